@@ -188,7 +188,11 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "jetbridge.compute.devices.base": {"Finding": "AuditFinding"},
     "jetbridge.compute.devices.port.binding": {"tell_changed_ports": "log_changed_ports"},
-    "jetbridge.compute.devices.vgpu.cards": {"look": "read_vgpus"},
+    "jetbridge.compute.devices.vgpu.cards": {
+        "look": "read_vgpus",
+        "note_cards": "store_cards",
+        "current_shares": "current_capacities",
+    },
     "jetbridge.compute.devices.vgpu.lifecycle": {"unmake": "clear_vendor_types", "take_down": "remove_unassigned"},
     "jetbridge.compute.reporting.allocations": {
         "judge": "classify_consumers",
@@ -199,8 +203,15 @@ RENAMED: dict[str, dict[str, str]] = {
     "jetbridge.compute.reporting.provider_writer": {"Placed": "ExistingProvider"},
     "jetbridge.config.options": {"nearest(likeness)": "cutoff", "nearest_option(likeness)": "cutoff"},
     "jetbridge.config.settings": {"Settings.__init__(*)": _SETTINGS_ORDER},
+    "jetbridge.db.sqlite_file": {"fold": "checkpoint"},
     "jetbridge.errors": {"in_words": "error_text"},
     "jetbridge.journey.spans": {"Seams": "HopTracer", "Crossing": "HopSpan"},
+    "jetbridge.mdev.capacity": {
+        "Share": "CardCapacity",
+        "shares": "capacities",
+        "lost": "missing_vgpus",
+        "idle_of(share)": "capacity",
+    },
     "jetbridge.mdev.choice": {"Wanted": "VgpuRequest"},
     "jetbridge.model.events": {"Seam": "HopKind", "SeamEvent": "HopEvent"},
     "jetbridge.model.host_state": {
@@ -221,7 +232,7 @@ RENAMED: dict[str, dict[str, str]] = {
     "jetbridge.numa.request": {"Asked": "FlavorImageSetting"},
     "jetbridge.numa.search": {"Answer": "Result"},
     "jetbridge.pci.choice": {"Take": "PoolPick"},
-    "jetbridge.pci.device": {"LIFE": "TRANSITIONS"},
+    "jetbridge.pci.device": {"LIFE": "TRANSITIONS", "unit_mates": "inseparable_devices"},
     "jetbridge.pci.eligible": {"Situation": "FitContext", "GIVEN_BY_NAME": "EXPLICIT_TYPES"},
     "jetbridge.pci.explain": {"GIVE_TO_ALIASES": "PHYSNET_ADVICE"},
     "jetbridge.pci.fit": {"Take": "PoolPick", "MOST_ORDERS": "MAX_ORDERS"},
@@ -247,6 +258,8 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "jetbridge.service.conductor_tasks": {"Conducting": "ConductorTasks"},
     "jetbridge.steps.observer": {"nobody": "no_observer"},
+    "jetbridge.service.http": {"bound": "bind_socket"},
+    "jetbridge.service.placement": {"EmbeddedPlacement.settle": "wait_until_serving"},
     "jetbridge.service.http_api": {"open_front": "start_http_api"},
     "jetbridge.service.liveness": {"gone_owners": "dead_owners", "LOOK_SECONDS": "POLL_SECONDS", "NAMED": "MAX_NAMED"},
 }

@@ -23,7 +23,7 @@ class ComputeOptions:
         " pinned and unpinned guests share all CPUs. If only one is set, the host takes only that kind of guest.",
         "a CPU list such as 4-15,^8",
         type=CpuSet(),
-        of_agents=True,
+        read_by_agent=True,
     )
     cpu_shared_set: str | None = text(
         "[compute]cpu_shared_set",
@@ -31,7 +31,7 @@ class ComputeOptions:
         "Host CPUs for unpinned guests, and for emulator threads, for example 0-3.",
         "a CPU list such as 0-3",
         type=CpuSet(),
-        of_agents=True,
+        read_by_agent=True,
     )
     cpu_allocation_ratio: float = number(
         "[DEFAULT]cpu_allocation_ratio",
@@ -39,7 +39,7 @@ class ComputeOptions:
         "CPU overcommit: virtual CPUs per host CPU.",
         "a number above 0, such as 1.5",
         min=0.01,
-        of_agents=True,
+        read_by_agent=True,
     )
     ram_allocation_ratio: float = number(
         "[DEFAULT]ram_allocation_ratio",
@@ -47,7 +47,7 @@ class ComputeOptions:
         "Memory overcommit: guest memory divided by host memory.",
         "a number above 0, such as 1.5",
         min=0.01,
-        of_agents=True,
+        read_by_agent=True,
     )
     disk_allocation_ratio: float = number(
         "[DEFAULT]disk_allocation_ratio",
@@ -55,17 +55,21 @@ class ComputeOptions:
         "Disk overcommit: guest disk size divided by host disk size.",
         "a number above 0, such as 1.5",
         min=0.01,
-        of_agents=True,
+        read_by_agent=True,
     )
     reserved_host_memory_mb: int = integer(
         "[DEFAULT]reserved_host_memory_mb",
         512,
         "Memory that is kept for the host itself, in MiB.",
         minimum=0,
-        of_agents=True,
+        read_by_agent=True,
     )
     reserved_host_disk_mb: int = integer(
-        "[DEFAULT]reserved_host_disk_mb", 0, "Disk that is kept for the host itself, in MiB.", minimum=0, of_agents=True
+        "[DEFAULT]reserved_host_disk_mb",
+        0,
+        "Disk that is kept for the host itself, in MiB.",
+        minimum=0,
+        read_by_agent=True,
     )
     resize_confirm_window: int = integer(
         "[DEFAULT]resize_confirm_window",
@@ -78,7 +82,7 @@ class ComputeOptions:
         60,
         "Seconds between two discovery and reconciliation passes over a host. A process with many hosts stretches it "
         "to stay within [hosts]max_passes_per_second.",
-        of_agents=True,
+        read_by_agent=True,
     )
     host: str | None = text(
         "[DEFAULT]host",
@@ -90,7 +94,7 @@ class ComputeOptions:
         "[DEFAULT]resume_guests_state_on_host_boot",
         False,
         "After a host reboot, start the guests that were running.",
-        of_agents=True,
+        read_by_agent=True,
     )
     connection_uri: str = text(
         "[libvirt]connection_uri",
@@ -103,7 +107,7 @@ class ComputeOptions:
         "kvm",
         "kvm, or qemu for machines without hardware virtualization (slow). Both support passthrough.",
         ["kvm", "qemu"],
-        of_agents=True,
+        read_by_agent=True,
     )
     num_pcie_ports: int = integer(
         "[libvirt]num_pcie_ports",
@@ -111,13 +115,13 @@ class ComputeOptions:
         "PCIe root ports of each guest, for devices added later. 0 leaves the number to libvirt.",
         minimum=0,
         maximum=28,
-        of_agents=True,
+        read_by_agent=True,
     )
     vnc_enabled: bool = flag(
         "[vnc]enabled",
         True,
         "Give guests an emulated display with a VNC console. QEMU opens no network port.",
-        of_agents=True,
+        read_by_agent=True,
     )
     console_relay_address: str = text(
         "[vnc]server_proxyclient_address",
@@ -126,7 +130,7 @@ class ComputeOptions:
         "temporary port and is not encrypted, so use a management network.",
         "a host name or an IP address",
         type=types.HostAddress(),
-        of_agents=True,
+        read_by_agent=True,
     )
     novnc_dir: str = text("[vnc]novnc_dir", "/usr/share/novnc", "The noVNC files that the API serves.", "a folder")
     console_ticket_seconds: int = integer(

@@ -50,7 +50,7 @@ class DeviceOptions:
         "prints the line for each function of a machine.",
         'a JSON object such as {"vendor_id": "10de", "product_id": "1eb8"}',
         old=["[pci]passthrough_whitelist", "[DEFAULT]pci_passthrough_whitelist"],
-        of_agents=True,
+        read_by_agent=True,
     )
     pci_alias: tuple[str, ...] = repeated(
         "[pci]alias",
@@ -66,7 +66,7 @@ class DeviceOptions:
         False,
         "Show the devices of this host in Placement, one provider per device or physical function. Can't be switched "
         "off again on a host.",
-        of_agents=True,
+        read_by_agent=True,
     )
     pci_cleaner: str | None = text(
         "[pci]cleaner",
@@ -76,14 +76,14 @@ class DeviceOptions:
         "fails, `jetbridge devices` says why. For example /usr/local/bin/wipe-gpu --full.",
         "a command such as /usr/local/bin/wipe-gpu --full",
         type=Command(),
-        of_agents=True,
+        read_by_agent=True,
     )
     pci_cleaner_timeout: int = integer(
         "[pci]cleaner_timeout",
         300,
         "Timeout in seconds, after which the cleaner and its children are killed. Background processes of a cleaner "
         "that exits in time are not awaited.",
-        of_agents=True,
+        read_by_agent=True,
     )
     pci_nvlink_group: tuple[str, ...] = repeated(
         "[pci]nvlink_group",
@@ -91,7 +91,7 @@ class DeviceOptions:
         'of "switches", a server gets one GPU, or all GPUs and these NVSwitches. `jetbridge scan --nvlink` prints the '
         "groups.",
         f"JSON such as {GROUP_EXAMPLE}",
-        of_agents=True,
+        read_by_agent=True,
     )
     pci_fabric_manager_command: str | None = text(
         "[pci]fabric_manager_command",
@@ -100,7 +100,7 @@ class DeviceOptions:
         "Each server then gets one whole partition, which is active while its guest runs.",
         "a command such as fmpm --hostname 127.0.0.1",
         type=Command(),
-        of_agents=True,
+        read_by_agent=True,
     )
     pci_nvlink_module_ids: tuple[str, ...] = listed(
         "[pci]nvlink_module_ids",
@@ -108,7 +108,7 @@ class DeviceOptions:
         "The PCI address of each GPU module id (Fabric Manager's physicalId). Required if Fabric Manager lists no "
         "addresses, or if the host has NVIDIA GPUs outside the baseboard. `jetbridge scan --nvlink` prints it.",
         f"a list such as {MODULES_EXAMPLE}",
-        of_agents=True,
+        read_by_agent=True,
     )
     enabled_mdev_types: tuple[str, ...] = listed(
         "[devices]enabled_mdev_types",
@@ -117,7 +117,7 @@ class DeviceOptions:
         "A section per type, such as [mdev_nvidia-558], assigns cards to it. If unset, the host offers no vGPUs.",
         "names of types separated by commas, such as nvidia-558",
         old=["[devices]enabled_vgpu_types"],
-        of_agents=True,
+        read_by_agent=True,
     )
     accelerator_device_spec: tuple[str, ...] = repeated(
         "[accelerator]device_spec",
@@ -126,13 +126,13 @@ class DeviceOptions:
         "(GPU, FPGA, AICHIP, QAT, NIC, SSD), resource_class, traits, mdev_type and mdev_count, and physical_network "
         '(for ports). May be repeated. Example: {"vendor_id": "10de", "product_id": "1eb8", "type": "GPU"}.',
         'a JSON object such as {"vendor_id": "10de", "product_id": "1eb8", "type": "GPU"}',
-        of_agents=True,
+        read_by_agent=True,
     )
     arq_binding_timeout: int = integer(
         "[DEFAULT]arq_binding_timeout",
         300,
         "Seconds that a build waits for its accelerator requests to be bound before it fails.",
-        of_agents=True,
+        read_by_agent=True,
     )
     cyborg_endpoint_override: str | None = _CYBORG["endpoint_override"]
     cyborg_auth_type: str = _CYBORG["auth_type"]

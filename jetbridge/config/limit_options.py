@@ -101,7 +101,7 @@ class LimitOptions:
         True,
         "Hold guests on libvirt's DHCP networks to their own MAC and IPv4 address. It applies at a guest's next hard"
         " reboot. `openstack port set --disable-port-security` exempts one port.",
-        of_agents=True,
+        read_by_agent=True,
     )
 
 

@@ -53,7 +53,7 @@ class NeutronOptions:
         "Physical networks with NUMA affinity. List each one's nodes in a section [neutron_physnet_PHYSNET]. A server "
         "with a guest topology and a port on one of them gets a NUMA node there.",
         "names of physical networks separated by commas, such as physnet0,physnet1",
-        of_agents=True,
+        read_by_agent=True,
     )
     vif_plugging_timeout: int = integer(
         "[DEFAULT]vif_plugging_timeout",
@@ -79,7 +79,7 @@ class NeutronOptions:
         node_list("The NUMA nodes of the NICs that carry tunnelled networks (vxlan, gre, geneve)."),
         (),
         NODES,
-        of_agents=True,
+        read_by_agent=True,
     )
 
 

@@ -34,7 +34,7 @@ SECTIONS_OF_FILES_ALONE = (
 OF_HOSTS = frozenset({("neutron", "physnets")})
 """Options in those sections that a fleet file may still set, because they describe a host, not a service."""
 
-OF_AGENTS = frozenset(setting.field for setting in SETTINGS if setting.of_agents)
+OF_AGENTS = frozenset(setting.field for setting in SETTINGS if setting.read_by_agent)
 """The ``Settings`` fields that agents read. A fleet reload applies them, while other fields need a restart."""
 
 NO_EFFECT_YET = (

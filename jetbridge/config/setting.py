@@ -1,7 +1,7 @@
 """The definition of one option, and the functions that declare it as a field of ``Settings``.
 
 They take the option's label, such as ``[pci]alias``, its default and its help. ``expects`` describes a valid value for
-error messages. ``old`` lists former labels, newest first. ``of_agents`` marks an option that a fleet reload applies.
+error messages. ``old`` lists former labels, newest first. ``read_by_agent`` marks an option that a fleet reload applies.
 Other keywords go to oslo.config.
 """
 
@@ -36,7 +36,7 @@ class Setting:
     option: cfg.Opt
     expects: str
     default: Any = None
-    of_agents: bool = False
+    read_by_agent: bool = False
 
     @property
     def name(self) -> str:
@@ -75,9 +75,9 @@ class UserPath(types.String):
         return Path(value).expanduser()
 
 
-def declare(group: str, option: cfg.Opt, default: Any, expects: str, of_agents: bool = False) -> Any:
+def declare(group: str, option: cfg.Opt, default: Any, expects: str, read_by_agent: bool = False) -> Any:
     """Return a dataclass field that carries its option."""
-    setting = Setting(group, "", option, expects, default, of_agents)
+    setting = Setting(group, "", option, expects, default, read_by_agent)
     return dataclasses.field(default=default, repr=not option.secret, metadata={"setting": setting})
 
 
@@ -100,12 +100,14 @@ def _declare(
     expects: str,
     *,
     old: Sequence[str] = (),
-    of_agents: bool = False,
+    read_by_agent: bool = False,
     **keywords: Any,
 ) -> T:
     group, name = label[1:].split("]")
     former = [cfg.DeprecatedOpt(name, group) for group, name in (each[1:].split("]") for each in old)]
-    declared: T = declare(group, kind(name, help=help, deprecated_opts=former, **keywords), default, expects, of_agents)
+    declared: T = declare(
+        group, kind(name, help=help, deprecated_opts=former, **keywords), default, expects, read_by_agent
+    )
     return declared
 
 

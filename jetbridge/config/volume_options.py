@@ -28,7 +28,7 @@ class VolumeOptions:
         "folder.",
         "the path of a folder",
         type=UserPath(),
-        of_agents=True,
+        read_by_agent=True,
     )
     # These three are checked at the first volume request, so that no [cinder] section keeps a service from starting.
     cinder_endpoint_override: str | None = text(

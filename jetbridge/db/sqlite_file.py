@@ -31,7 +31,7 @@ def prepare(path: Path) -> bool:
     return _open_and_close(path) == 0
 
 
-def fold(path: Path) -> None:
+def checkpoint(path: Path) -> None:
     """Checkpoint the write-ahead log into the file. Call this after all other connections are closed.
 
     The file can then be copied alone, or replaced by an older one. SQLite would apply a leftover log to the

@@ -9,7 +9,7 @@ from jetbridge.config.process_options import SECTION
 from jetbridge.diagnose.machine import Hardware, Machine
 from jetbridge.diagnose.quirks import check_quirks
 from jetbridge.findings import ERROR, INFO, WARNING
-from jetbridge.mdev.capacity import MIXED_SIZE, mixed_size_advice, shares, shortage
+from jetbridge.mdev.capacity import MIXED_SIZE, capacities, mixed_size_advice, shortage
 from jetbridge.mdev.values import HostVgpus
 from jetbridge.numa.networks import check_physnets
 from jetbridge.pci.lint import shadowed_specs, suspicious_keys
@@ -119,7 +119,7 @@ def _check_vgpu_cards(machine: Machine, hardware: Hardware) -> None:
             fix = f"list one of {some(parents)}" if parents else enable
             location = machine.locate(f"mdev_{name}", "device_addresses")
             machine.report("vgpu.no-card", ERROR, location, f"{machine.name} has no vGPU card at {address}", fix)
-    served = {share.type.id for share in shares(config, host, (), {device.address for device in machine.devices})}
+    served = {each.type.id for each in capacities(config, host, (), {device.address for device in machine.devices})}
     supported = {offer.type for parent in host.parents for offer in parent.offers}
     for name in sorted(config.types.keys() - served - _check_vgpu_supply(machine, host)):
         if name in supported:

@@ -19,7 +19,7 @@ MIXED_SIZE, NO_INSTANCES = "mixed_size", "no_instances"
 
 
 @dataclass(frozen=True)
-class Share:
+class CardCapacity:
     """A card's capacity for one vGPU type.
 
     ``used`` vGPUs belong to servers, ``idle`` ones are ours and free, and ``foreign`` ones were created outside
@@ -45,9 +45,9 @@ class Share:
         return self.used + self.free
 
 
-def shares(
+def capacities(
     config: VgpuConfig, host: HostVgpus, ours: Sequence[Vgpu], given_elsewhere: Collection[str] = ()
-) -> tuple[Share, ...]:
+) -> tuple[CardCapacity, ...]:
     """Return the capacity of each card and type, in card order.
 
     ``given_elsewhere`` are the addresses that device_spec passes through. They and their VFs carry no vGPUs.
@@ -58,11 +58,13 @@ def shares(
         shared_out = parent.address in given_elsewhere or parent.card_address in given_elsewhere
         if kind is not None and not shared_out and parent.offer(kind.id) is not None:
             groups.setdefault((parent.card, kind.id), []).append(parent)
-    found = [_share(config.types[type_id], parents, host.instances, ours) for (_, type_id), parents in groups.items()]
+    found = [
+        _capacity(config.types[type_id], parents, host.instances, ours) for (_, type_id), parents in groups.items()
+    ]
     return _capped(found, host, ours)
 
 
-def lost(host: HostVgpus, ours: Iterable[Vgpu]) -> list[Vgpu]:
+def missing_vgpus(host: HostVgpus, ours: Iterable[Vgpu]) -> list[Vgpu]:
     """Return the vGPUs of servers that existed once and are now missing from their parent."""
     return [
         vgpu
@@ -73,26 +75,26 @@ def lost(host: HostVgpus, ours: Iterable[Vgpu]) -> list[Vgpu]:
     ]
 
 
-def idle_of(share: Share, ours: Iterable[Vgpu]) -> tuple[Vgpu, ...]:
-    """Return our vGPUs on the share's card that are free for reuse."""
+def idle_of(capacity: CardCapacity, ours: Iterable[Vgpu]) -> tuple[Vgpu, ...]:
+    """Return our vGPUs on the capacity's card that are free for reuse."""
     return tuple(
         vgpu
         for vgpu in ours
-        if (vgpu.card, vgpu.type, vgpu.kind) == (share.card, share.type.id, share.kind)
+        if (vgpu.card, vgpu.type, vgpu.kind) == (capacity.card, capacity.type.id, capacity.kind)
         and vgpu.server is None
-        and vgpu.parent in share.room
+        and vgpu.parent in capacity.room
         and vgpu.state in (State.RESERVED, State.READY)
     )
 
 
-def inventories(found: Iterable[Share], ours: Iterable[Vgpu]) -> dict[str, dict[str, int]]:
+def inventories(found: Iterable[CardCapacity], ours: Iterable[Vgpu]) -> dict[str, dict[str, int]]:
     """Return the totals by card and resource class, omitting zeros.
 
     A server's vGPU counts under its original card and class until it is freed, even if they are no longer offered.
     """
     totals: dict[str, Counter[str]] = {}
-    for share in found:
-        totals.setdefault(share.card, Counter())[share.type.resource_class] += share.free
+    for capacity in found:
+        totals.setdefault(capacity.card, Counter())[capacity.type.resource_class] += capacity.free
     for vgpu in ours:
         if vgpu.server is not None:
             totals.setdefault(vgpu.card, Counter())[vgpu.resource_class] += 1
@@ -103,7 +105,9 @@ def inventories(found: Iterable[Share], ours: Iterable[Vgpu]) -> dict[str, dict[
     }
 
 
-def _share(kind: VgpuType, parents: Sequence[Parent], instances: Sequence[Instance], ours: Sequence[Vgpu]) -> Share:
+def _capacity(
+    kind: VgpuType, parents: Sequence[Parent], instances: Sequence[Instance], ours: Sequence[Vgpu]
+) -> CardCapacity:
     first = parents[0]
     names = {parent.name for parent in parents}
     here = [instance for instance in instances if instance.parent in names and instance.type == kind.id]
@@ -123,7 +127,7 @@ def _share(kind: VgpuType, parents: Sequence[Parent], instances: Sequence[Instan
     creatable = sum(free_slots.values())
     if limit is not None:
         creatable = min(creatable, max(0, limit - len(foreign) - len(of_type)))
-    share = Share(
+    capacity = CardCapacity(
         card=first.card,
         card_address=first.card_address,
         kind=first.kind,
@@ -134,23 +138,23 @@ def _share(kind: VgpuType, parents: Sequence[Parent], instances: Sequence[Instan
         creatable=creatable,
         room=free_slots,
     )
-    return replace(share, idle=len(idle_of(share, of_type)))
+    return replace(capacity, idle=len(idle_of(capacity, of_type)))
 
 
-def _capped(found: Sequence[Share], host: HostVgpus, ours: Sequence[Vgpu]) -> tuple[Share, ...]:
+def _capped(found: Sequence[CardCapacity], host: HostVgpus, ours: Sequence[Vgpu]) -> tuple[CardCapacity, ...]:
     """Apply ``max_instances``, which counts all vGPUs of a type on the host, foreign ones too. Fill cards in order."""
     left: dict[str, int] = {}
     capped = []
-    for share in found:
-        limit = share.type.max_instances
+    for capacity in found:
+        limit = capacity.type.max_instances
         if limit is None:
-            capped.append(share)
+            capped.append(capacity)
             continue
-        if share.type.id not in left:
-            left[share.type.id] = max(0, limit - _existing(share.type.id, host.instances, ours))
-        creatable = min(share.creatable, left[share.type.id])
-        left[share.type.id] -= creatable
-        capped.append(replace(share, creatable=creatable))
+        if capacity.type.id not in left:
+            left[capacity.type.id] = max(0, limit - _existing(capacity.type.id, host.instances, ours))
+        creatable = min(capacity.creatable, left[capacity.type.id])
+        left[capacity.type.id] -= creatable
+        capped.append(replace(capacity, creatable=creatable))
     return tuple(capped)
 
 

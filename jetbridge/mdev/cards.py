@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Container, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from jetbridge.mdev.capacity import Share, inventories
+from jetbridge.mdev.capacity import CardCapacity, inventories
 from jetbridge.mdev.values import HostVgpus, Instance, Kind, Vgpu, address_of
 
 
@@ -41,7 +41,7 @@ class Card:
     foreign: tuple[Instance, ...] = ()
 
 
-def cards_of(host: HostVgpus, found: Sequence[Share], ours: Sequence[Vgpu]) -> tuple[Card, ...]:
+def cards_of(host: HostVgpus, found: Sequence[CardCapacity], ours: Sequence[Vgpu]) -> tuple[Card, ...]:
     """Return the cards in host order, followed by missing cards whose vGPUs servers still own."""
     totals = inventories(found, ours)
     names = dict.fromkeys(parent.card for parent in host.parents)
@@ -77,7 +77,9 @@ def with_history(
     return (*kept, *waiting)
 
 
-def _card(name: str, host: HostVgpus, found: Sequence[Share], ours: Sequence[Vgpu], totals: Mapping[str, int]) -> Card:
+def _card(
+    name: str, host: HostVgpus, found: Sequence[CardCapacity], ours: Sequence[Vgpu], totals: Mapping[str, int]
+) -> Card:
     parents = [parent for parent in host.parents if parent.card == name]
     functions = {parent.name for parent in parents}
     foreign = tuple(
@@ -85,17 +87,17 @@ def _card(name: str, host: HostVgpus, found: Sequence[Share], ours: Sequence[Vgp
         for instance in host.instances
         if instance.parent in functions and not any(vgpu.is_(instance) for vgpu in ours)
     )
-    shares = {share.type.id: share for share in found if share.card == name}
+    capacities = {capacity.type.id: capacity for capacity in found if capacity.card == name}
     types: dict[str, CardType] = {}
     for offer in (offer for parent in parents for offer in parent.offers):
         before = types.get(offer.type)
-        share = shares.get(offer.type)
+        capacity = capacities.get(offer.type)
         types[offer.type] = CardType(
             offer.type,
             offer.name or (before.name if before else None),
             offer.available + (before.available if before else 0),
-            share.type.resource_class if share else None,
-            share.total if share else None,
+            capacity.type.resource_class if capacity else None,
+            capacity.total if capacity else None,
         )
     ordered = tuple(types[kind] for kind in sorted(types))
     return Card(name, parents[0].card_address, parents[0].kind, len(parents), ordered, totals, foreign)

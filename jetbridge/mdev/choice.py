@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
 from jetbridge.errors import PlacementOutdated
-from jetbridge.mdev.capacity import Share, idle_of
+from jetbridge.mdev.capacity import CardCapacity, idle_of
 from jetbridge.mdev.values import State, Vgpu
 
 
@@ -20,37 +20,41 @@ class VgpuRequest:
 
 
 def choose(
-    wanted: VgpuRequest, found: Sequence[Share], ours: Sequence[Vgpu], server: str, new_uuid: Callable[[], str]
+    wanted: VgpuRequest, found: Sequence[CardCapacity], ours: Sequence[Vgpu], server: str, new_uuid: Callable[[], str]
 ) -> tuple[Vgpu, ...]:
     """Return the vGPU records to store for ``server``. ``found`` and ``ours`` must be the host's current state.
 
     Raises ``PlacementOutdated`` with the card's capacity if another claim came first or Placement's inventory is stale.
     """
-    share = next(
-        (share for share in found if (share.card, share.type.resource_class) == (wanted.card, wanted.resource_class)),
+    capacity = next(
+        (
+            capacity
+            for capacity in found
+            if (capacity.card, capacity.type.resource_class) == (wanted.card, wanted.resource_class)
+        ),
         None,
     )
-    if share is None:
-        raise PlacementOutdated(reason=_no_share(wanted, found))
-    idle = sorted(idle_of(share, ours), key=lambda vgpu: (vgpu.state is not State.READY, vgpu.parent, vgpu.uuid))
+    if capacity is None:
+        raise PlacementOutdated(reason=_no_capacity(wanted, found))
+    idle = sorted(idle_of(capacity, ours), key=lambda vgpu: (vgpu.state is not State.READY, vgpu.parent, vgpu.uuid))
     reused = [replace(vgpu, server=server, resource_class=wanted.resource_class) for vgpu in idle[: wanted.amount]]
-    places = [parent for parent, count in share.room.items() for _ in range(min(count, wanted.amount))]
-    new = places[: min(wanted.amount - len(reused), share.creatable)]
+    places = [parent for parent, count in capacity.room.items() for _ in range(min(count, wanted.amount))]
+    new = places[: min(wanted.amount - len(reused), capacity.creatable)]
     if len(reused) + len(new) < wanted.amount:
-        foreign = f", {share.foreign} created outside Jetbridge" if share.foreign else ""
+        foreign = f", {capacity.foreign} created outside Jetbridge" if capacity.foreign else ""
         raise PlacementOutdated(
-            reason=f"card {share.card} has {share.free} of {share.total} vGPUs of type {share.type.id} ({wanted.resource_class}) left,"
+            reason=f"card {capacity.card} has {capacity.free} of {capacity.total} vGPUs of type {capacity.type.id} ({wanted.resource_class}) left,"
             f" {wanted.amount} wanted{foreign}"
         )
-    return (*reused, *(_new(share, parent, wanted.resource_class, server, new_uuid()) for parent in new))
+    return (*reused, *(_new(capacity, parent, wanted.resource_class, server, new_uuid()) for parent in new))
 
 
-def _new(share: Share, parent: str, resource_class: str, server: str, uuid: str) -> Vgpu:
-    return Vgpu(uuid, share.kind, share.card, parent, share.type.id, resource_class, server, State.RESERVED)
+def _new(capacity: CardCapacity, parent: str, resource_class: str, server: str, uuid: str) -> Vgpu:
+    return Vgpu(uuid, capacity.kind, capacity.card, parent, capacity.type.id, resource_class, server, State.RESERVED)
 
 
-def _no_share(wanted: VgpuRequest, found: Sequence[Share]) -> str:
-    classes = sorted({share.type.resource_class for share in found if share.card == wanted.card})
+def _no_capacity(wanted: VgpuRequest, found: Sequence[CardCapacity]) -> str:
+    classes = sorted({capacity.type.resource_class for capacity in found if capacity.card == wanted.card})
     offered = f"it offers {', '.join(classes)}" if classes else "it offers no vGPUs now"
     return (
         f"card {wanted.card} offers no {wanted.resource_class}: {offered}; check that [devices]enabled_mdev_types and the [mdev_*]"

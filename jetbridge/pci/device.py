@@ -263,7 +263,7 @@ def children_of(devices: Devices, parent: PciDevice) -> list[PciDevice]:
     ]
 
 
-def unit_mates(devices: Devices, device: PciDevice) -> list[PciDevice]:
+def inseparable_devices(devices: Devices, device: PciDevice) -> list[PciDevice]:
     """Return the other devices of the device's IOMMU group and card."""
     if device.unit is None:
         return []
@@ -272,7 +272,7 @@ def unit_mates(devices: Devices, device: PciDevice) -> list[PciDevice]:
 
 def reserved_for(devices: Devices, device: PciDevice, instance_uuid: str) -> bool:
     """Return whether the device is blocked only because this server owns part of its unit."""
-    owners = {mate.instance_uuid for mate in unit_mates(devices, device) if mate.owned}
+    owners = {mate.instance_uuid for mate in inseparable_devices(devices, device) if mate.owned}
     if not device.blocked or owners != {instance_uuid}:
         return False
     return not any(each and each.owned for each in (_parent(devices, device), *children_of(devices, device)))
@@ -295,7 +295,7 @@ def settled(devices: Devices) -> dict[str, PciDevice]:
         parent = _parent(devices, device)
         owners = [parent.status] if parent is not None and parent.owned else []
         owners += owned_children.get(address, [])
-        owners += [mate.status for mate in unit_mates(devices, device) if mate.owned]
+        owners += [mate.status for mate in inseparable_devices(devices, device) if mate.owned]
         status = _settled_status(device, owners)
         if status is not device.status:
             changed[address] = replace(device, status=status)
@@ -372,7 +372,8 @@ def _move(action: str, devices: Devices, device: PciDevice) -> dict[str, PciDevi
         moved[parent.address] = _with_mapped_status(parent, transition.parent_becomes)
     if transition.target in OWNED:  # the rest of the unit is blocked as a PF would be
         moved |= {
-            mate.address: _with_mapped_status(mate, transition.parent_becomes) for mate in unit_mates(devices, device)
+            mate.address: _with_mapped_status(mate, transition.parent_becomes)
+            for mate in inseparable_devices(devices, device)
         }
     moved = {address: new for address, new in moved.items() if new != devices[address]}
     moved[device.address] = replace(device, status=transition.target)

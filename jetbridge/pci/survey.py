@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from jetbridge.pci import health
 from jetbridge.pci.assessment import Facts, undeliverable
-from jetbridge.pci.device import Devices, PciDevice, settled, unit_mates
+from jetbridge.pci.device import Devices, PciDevice, inseparable_devices, settled
 from jetbridge.pci.device_spec import DeviceSpec
 from jetbridge.pci.health import DeviceState, HealthRecord
 from jetbridge.pci.iommu import Reports, wire
@@ -103,6 +103,6 @@ def _split_units(devices: Devices) -> dict[str, Problem]:
             "Stop one of the servers and run `jetbridge devices replace SERVER`.",
         )
         for address, device in devices.items()
-        for mate in unit_mates(devices, device)
+        for mate in inseparable_devices(devices, device)
         if device.owned and mate.owned and mate.instance_uuid != device.instance_uuid
     }

@@ -10,7 +10,7 @@ import enum
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 
-from jetbridge.pci.device import Condition, Devices, PciDevice, unit_mates
+from jetbridge.pci.device import Condition, Devices, PciDevice, inseparable_devices
 from jetbridge.pci.iommu import Report
 from jetbridge.pci.problem import UNCLEANED, Problem
 
@@ -21,11 +21,11 @@ USED, RESERVED, CLEANED = "used", "reserved", "cleaned"
 
 
 class Clearance(enum.StrEnum):
-    """The means that may declare the function clean, besides ``jetbridge devices clean``."""
+    """How a used function can become available again. ``jetbridge devices clean`` works in every case."""
 
     CLEANER = "cleaner"
     PLACEMENT = "placement"  # an operator lowers the provider's reservation
-    ADMIN = "admin"  # nothing else: a drive may hold data that is still wanted
+    ADMIN = "admin"  # only that command: a drive may hold data that is still wanted
 
 
 @dataclass(frozen=True)
@@ -78,15 +78,19 @@ def is_drive(pci_class: str | None) -> bool:
     return str(pci_class).startswith("0x01")
 
 
-def family(devices: Devices, address: str, parent: str | None) -> set[str]:
+def reachable_functions(devices: Devices, address: str, parent: str | None) -> set[str]:
     """Return the function, its PF, and the other functions of its card and IOMMU group. Its VFs are not included."""
     whole = [devices[each] for each in (address, parent) if each and each in devices]
-    return {address, parent or address, *(mate.address for each in whole for mate in unit_mates(devices, each))}
+    return {
+        address,
+        parent or address,
+        *(mate.address for each in whole for mate in inseparable_devices(devices, each)),
+    }
 
 
 def exposed_by(uses: Iterable[Use], devices: Devices, address: str, parent: str | None) -> list[Use]:
     """Return the released, uncleaned functions to which this function gives access. Sibling VFs are independent."""
-    related = family(devices, address, parent)
+    related = reachable_functions(devices, address, parent)
     return [use for use in uses if use.released and (use.address in related or use.parent_addr == address)]
 
 

@@ -112,7 +112,7 @@ class AllInOne(Process):
         self._start_heartbeat()
         if self.embedded:
             try:
-                self.embedded.settle()
+                self.embedded.wait_until_serving()
             except JetbridgeError:
                 self._ending.set()  # stop the running host reports from retrying
                 raise

@@ -89,7 +89,7 @@ class Certificate:
             ) from None
 
 
-def bound(listen: str, port: int, instead: str) -> socket.socket:
+def bind_socket(listen: str, port: int, instead: str) -> socket.socket:
     """Return a socket bound to the address. Port 0 picks a free one.
 
     Raises ``JetbridgeError`` on failure, with the advice to change the options named in ``instead``.
@@ -146,7 +146,7 @@ class HttpServer:
 
     def __init__(self, listen: str, port: int, certificate: Certificate | None = None) -> None:
         self.certificate = certificate
-        self._socket = bound(listen, port, "--listen or --port (0: any free one)")
+        self._socket = bind_socket(listen, port, "--listen or --port (0: any free one)")
         self.port: int = self._socket.getsockname()[1]
         self._listen = listen
         self._server: uvicorn.Server | None = None

@@ -15,9 +15,9 @@ from typing import Protocol
 
 from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.config.settings import Settings
-from jetbridge.db.sqlite_file import fold, prepare
+from jetbridge.db.sqlite_file import checkpoint, prepare
 from jetbridge.errors import DatabaseUnusable, JetbridgeError
-from jetbridge.service.http import bound, reachable_at
+from jetbridge.service.http import bind_socket, reachable_at
 from jetbridge.service.placement_config import ChildConfig
 from jetbridge.service.statedir import owner_only
 
@@ -68,7 +68,7 @@ class EmbeddedPlacement:
         settings: Settings = Settings(),
         users_database: str | None = None,
     ) -> None:
-        self._socket = bound(
+        self._socket = bind_socket(
             listen, port, "--placement-port, or [placement]endpoint_override for an existing Placement"
         )
         self._socket.listen(BACKLOG)
@@ -90,7 +90,7 @@ class EmbeddedPlacement:
         self._log = log
         self._spawn = spawn
         self._child: Child | None = None
-        self._settled = threading.Event()
+        self._serving = threading.Event()
         self._failed = threading.Event()
         self._stopping = threading.Event()
         self._changing = threading.Lock()
@@ -112,7 +112,7 @@ class EmbeddedPlacement:
         self._child = self._spawn(self._config, self._socket, self._log)
         self._watcher.start()
 
-    def settle(self) -> None:
+    def wait_until_serving(self) -> None:
         """Wait until the child serves. If it exits, stop and raise ``JetbridgeError`` with its last log line."""
         end = time.monotonic() + START_SECONDS
         while not self._is_responding() and time.monotonic() < end:
@@ -122,7 +122,7 @@ class EmbeddedPlacement:
                     f"The embedded Placement can't serve its database {self._config.database}:"
                     f" {_last_line(self._log)} (more in {self._log})"
                 )
-        self._settled.set()
+        self._serving.set()
 
     def _is_responding(self) -> bool:
         try:
@@ -141,7 +141,7 @@ class EmbeddedPlacement:
             if child.wait(STOP_SECONDS) is None:
                 child.kill()
             self._watcher.join()
-            fold(Path(self._config.database))
+            checkpoint(Path(self._config.database))
         self._socket.close()
 
     def _watch(self) -> None:
@@ -149,7 +149,7 @@ class EmbeddedPlacement:
             child, began = self._child, time.monotonic()
             assert child is not None
             code = child.wait()
-            if code and code > 0 and not self._settled.is_set():  # not a signal, so a restart would fail too
+            if code and code > 0 and not self._serving.is_set():  # not a signal, so a restart would fail too
                 self._failed.set()
                 return
             if not self._stopping.is_set():

@@ -49,5 +49,5 @@ class PlacementProcess(Process):
         )
         self._undo.callback(placement.stop)
         placement.start()
-        placement.settle()
+        placement.wait_until_serving()
         return placement.url

@@ -37,7 +37,8 @@ WITH_VOLUME = ("resize", "revert-resize", "shelve", "unshelve-volume", "snapshot
 """The other cases leave the host, which a local volume prevents."""
 
 
-def path(case):
+def step_names(case):
+    """Yield the steps that the case's last action runs, in order."""
     kind, _, name, _, _ = CASES[case]
     while name not in (None, "verify"):
         skipped = name in (CONNECT, SETTLE) and case not in WITH_VOLUME
@@ -46,9 +47,10 @@ def path(case):
         name = WORKFLOWS[kind].steps[name].then
 
 
-def test_every_step_is_killed_at_every_site():
-    killed = {(name, WORKFLOWS[CASES[case][0]].steps[name].site) for case in CASES for name in path(case)}
-    # test_volume_files has those of a volume
+def test_the_cases_cover_every_step_of_every_long_workflow():
+    """A step's ``site`` is where it runs. The same step name can run at several sites."""
+    killed = {(name, WORKFLOWS[CASES[case][0]].steps[name].site) for case in CASES for name in step_names(case)}
+    # test_volume_files.py covers the volume workflows.
     long = [each for kind, each in WORKFLOWS.items() if each.long and not kind.startswith("volume-")]
     assert killed == {
         (name, step.site) for each in long for name, step in each.steps.items() if name not in ("verify", "wait")
@@ -64,6 +66,7 @@ def cloud(killable):
 
 
 def argument(cloud, action, volumes):
+    """Return the request body of the action. For an evacuation, first force the source host down."""
     if action == "unshelve" and volumes:
         return None
     if action == "evacuate":
@@ -87,7 +90,7 @@ def test_a_workflow_that_is_killed_in_each_step_completes(cloud, case):
     if action == "recover":
         force_down(cloud, "h1", False)
         cloud.until(lambda: cloud.sql("SELECT id FROM claims WHERE role = 'retained'"), "the old disk is retained")
-    first, *rest = [KillPoint(name, Moment.CHANGED) for name in path(case)]
+    first, *rest = [KillPoint(name, Moment.CHANGED) for name in step_names(case)]
     if failing:
         cloud.reload(every_kind(fail={failing: "start_domain"}))
         cloud.write_fleet(every_kind())

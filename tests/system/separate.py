@@ -60,7 +60,7 @@ class SeparateCloud(Cloud):
         return super().placement_url if self.placement is None else self.placement.url
 
     def start(self, observe: Observer = no_observer) -> None:
-        assert observe is no_observer, "nobody can look into other processes"
+        assert observe is no_observer, "an observer works only in one process"
         if not is_configured(self.settings, PLACEMENT):
             self.state.mkdir(mode=0o711, exist_ok=True)
             self.placement = EmbeddedPlacement(

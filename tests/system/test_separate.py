@@ -220,10 +220,10 @@ def test_accelerator_requests_are_released_after_an_outage_of_the_api(begin: Beg
         lambda: cloud.sql("SELECT vm_state FROM instances WHERE uuid = :id", id=bad) == [("error",)], "it fails"
     )
     known = "SELECT count(*) FROM server_arqs WHERE instance_uuid = :id"
-    assert cloud.sql(known, id=bad) == [(1,)], "who could not be asked to take it back is asked later"
+    assert cloud.sql(known, id=bad) == [(1,)], "the request is kept until the API can delete it"
     cloud.begin("api", again)
     cloud.ready("api")
-    cloud.until(lambda: cloud.sql(known, id=bad) == [(0,)], "it is taken back")
+    cloud.until(lambda: cloud.sql(known, id=bad) == [(0,)], "the request is deleted")
     assert [arq["instance_uuid"] for arq in accelerators.arqs()] == [good]
     for server in (good, bad):
         cloud.delete(server)

@@ -41,10 +41,10 @@ def users(tmp_path: Path) -> Users:
 
 @pytest.fixture
 def cloud(tmp_path: Path, rabbit: RabbitNode, users: Users) -> Iterator[SeparateCloud]:
-    ours: dict[str, Any] = {}
+    credentials: dict[str, Any] = {}
     for group in ("cyborg", "placement"):
-        ours |= {f"{group}_auth_type": "http_basic", f"{group}_username": "jetbridge", f"{group}_password": "s"}
-    settings = replace(QUICK, auth_strategy="http_basic", http_basic_auth_user_file=users.path, **ours)
+        credentials |= {f"{group}_auth_type": "http_basic", f"{group}_username": "jetbridge", f"{group}_password": "s"}
+    settings = replace(QUICK, auth_strategy="http_basic", http_basic_auth_user_file=users.path, **credentials)
     created = SeparateCloud(tmp_path, rabbit, settings, in_pairs=False)
     created.write_fleet(fleet(accelerated("h1", gpu(1), gpu(2))))
     try:
@@ -85,14 +85,14 @@ def test_accelerator_requests_have_the_right_owner_with_authenticated_services(
     body = {"device_profile_name": "one"}
     path = f"{cloud.url}/accelerator/v2/accelerator_requests"
     (eves,) = cloud.client.post(path, json=body, headers=users.eve).json()["arqs"]
-    (lost,) = cloud.client.post(path, json=body, headers=users.service).json()["arqs"]
+    (orphan,) = cloud.client.post(path, json=body, headers=users.service).json()["arqs"]
     cloud.change(
         "INSERT INTO server_arqs (instance_uuid, build_id, profile, project_id, requester_id, attach_info)"
         " VALUES ('gone', 1, 'one', 'p', '', '{}')"
     )
     cloud.until(
         lambda: [arq["uuid"] for arq in arqs(cloud, users.root) if arq["instance_uuid"] is None] == [eves["uuid"]],
-        f"{lost['uuid']}, which nobody wrote down, is taken back",
+        f"the orphaned request {orphan['uuid']} is deleted",
         lambda: arqs(cloud, users.root),
     )
     assert cloud.client.delete(f"{path}/{eves['uuid']}", headers=users.eve).status_code == 204

@@ -75,7 +75,7 @@ def test_defaults_are_not_sent_and_an_unknown_field_is_refused():
 
 
 def test_every_option_of_an_agent_has_been_given_a_side():
-    kept = {each.label for each in SETTINGS if each.of_agents and sides.side_of(each) == "control plane"}
+    kept = {each.label for each in SETTINGS if each.read_by_agent and sides.side_of(each) == "control plane"}
     assert kept == {
         "[DEFAULT]arq_binding_timeout",
         "[DEFAULT]update_resources_interval",

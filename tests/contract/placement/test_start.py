@@ -53,7 +53,7 @@ def test_a_policy_file_in_the_home_folder_is_ignored(tmp_path: Path, monkeypatch
     server = placement(tmp_path)
     server.start()
     try:
-        server.settle()
+        server.wait_until_serving()
         assert httpx.get(server.url).status_code == 200
     finally:
         server.stop()
@@ -72,7 +72,7 @@ def test_an_unusable_database_fails_the_start_with_placements_error(tmp_path: Pa
     server = placement(tmp_path)
     server.start()
     with pytest.raises(JetbridgeError, match=r"placement\.sqlite3: .*'of-a-newer-one' \(more in .*placement\.log\)"):
-        server.settle()
+        server.wait_until_serving()
 
 
 @pytest.mark.parametrize("alone", [False, True])

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from jetbridge.mdev.capacity import Share, shares
+from jetbridge.mdev.capacity import CardCapacity, capacities
 from jetbridge.mdev.config import TypeOptions, VgpuConfig, read_config
 from jetbridge.mdev.values import HostVgpus, Instance, Kind, Offer, Parent, State, Vgpu, address_of
 
@@ -97,8 +97,8 @@ def host_of(case: Mapping[str, Any]) -> HostVgpus:
     return HostVgpus(parents, tuple(instances))
 
 
-def shares_of(case: Mapping[str, Any]) -> tuple[Share, ...]:
-    return shares(config_of(case), host_of(case), ours_of(case), frozenset(case.get("given_elsewhere", ())))
+def shares_of(case: Mapping[str, Any]) -> tuple[CardCapacity, ...]:
+    return capacities(config_of(case), host_of(case), ours_of(case), frozenset(case.get("given_elsewhere", ())))
 
 
 def numbered(prefix: str) -> Sequence[str]:

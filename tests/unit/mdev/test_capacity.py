@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from jetbridge.mdev.capacity import inventories, shares
+from jetbridge.mdev.capacity import capacities, inventories
 from jetbridge.mdev.config import TypeOptions, read_config
 from jetbridge.mdev.values import HostVgpus, Kind, Offer, Parent, Vgpu
 from tests.unit.mdev.build import Facts, ours_of, shares_of
@@ -20,13 +20,13 @@ def test_the_capacity_is_as_the_case_file_says(case: dict[str, Any]) -> None:
     found = shares_of(case)
     assert inventories(found, ours_of(case)) == case["totals"]
     for card, types in case.get("free", {}).items():
-        assert {share.type.id: share.free for share in found if share.card == card} == types
-    for share in found:
-        assert share.total == share.used + share.idle + share.creatable
+        assert {capacity.type.id: capacity.free for capacity in found if capacity.card == card} == types
+    for capacity in found:
+        assert capacity.total == capacity.used + capacity.idle + capacity.creatable
 
 
 def test_share_counts_used_idle_foreign_and_creatable_vgpus() -> None:
-    [share] = shares_of(
+    [capacity] = shares_of(
         {
             "enabled": ["t"],
             "parents": ["pci_0000_3b_00_0 t=3"],
@@ -34,9 +34,9 @@ def test_share_counts_used_idle_foreign_and_creatable_vgpus() -> None:
             "foreign": ["pci_0000_3b_00_0 t"],
         }
     )
-    assert (share.card, share.card_address, share.kind) == ("pci_0000_3b_00_0", "0000:3b:00.0", Kind.MDEV)
-    assert (share.used, share.idle, share.foreign, share.creatable, share.total) == (1, 1, 1, 3, 5)
-    assert share.room == {"pci_0000_3b_00_0": 3}
+    assert (capacity.card, capacity.card_address, capacity.kind) == ("pci_0000_3b_00_0", "0000:3b:00.0", Kind.MDEV)
+    assert (capacity.used, capacity.idle, capacity.foreign, capacity.creatable, capacity.total) == (1, 1, 1, 3, 5)
+    assert capacity.room == {"pci_0000_3b_00_0": 3}
 
 
 sizes = st.lists(st.tuples(st.integers(0, 20), st.integers(0, 6)), min_size=1, max_size=6)
@@ -60,11 +60,11 @@ def test_max_instances_caps_new_vgpus_and_keeps_used_ones(cards: list[tuple[int,
         Parent(p.name, p.address, p.card, p.card_address, p.kind, (Offer("t", free_slots + held),))
         for p, (free_slots, held) in zip(parents, cards, strict=True)
     )
-    found = shares(config, HostVgpus(parents), ours)
+    found = capacities(config, HostVgpus(parents), ours)
     held, free_slots = len(ours), sum(free_slots for free_slots, _ in cards)
-    assert sum(share.total for share in found) == max(held, min(held + free_slots, cap))
-    assert [share.used for share in found] == [held for _, held in cards]
+    assert sum(capacity.total for capacity in found) == max(held, min(held + free_slots, cap))
+    assert [capacity.used for capacity in found] == [held for _, held in cards]
     # A later card gets new vGPUs only once the earlier ones are full.
-    short = [share.creatable < free_slots for share, (free_slots, _) in zip(found, cards, strict=True)]
-    for number, share in enumerate(found):
-        assert not (share.creatable and any(short[:number]))
+    short = [capacity.creatable < free_slots for capacity, (free_slots, _) in zip(found, cards, strict=True)]
+    for number, capacity in enumerate(found):
+        assert not (capacity.creatable and any(short[:number]))

@@ -102,7 +102,7 @@ def gpu(node: int | None, address: str = "0000:3b:00.0", product_id: str = "1eb8
     return Pool("10de", product_id, node, DeviceType.PCI, address, 1)
 
 
-def joined(fabrics: str, nodes: Sequence[int]) -> list[Pool]:
+def nvlinked_gpus(fabrics: str, nodes: Sequence[int]) -> list[Pool]:
     """Build one GPU per letter, on the matching entry of ``nodes``. The letter names its fabric; "." means none."""
     return [
         replace(

@@ -9,7 +9,7 @@ import pytest
 from jetbridge.numa.devices import MAX_DEMANDS, Devices
 from jetbridge.numa.search import Demand
 from jetbridge.pci.request import ProviderChoice
-from tests.unit.numa.build import host_cell, joined
+from tests.unit.numa.build import host_cell, nvlinked_gpus
 from tests.unit.pci.build import pool, request
 
 CELLS = [host_cell(number, shared=1, socket=number // 2) for number in range(4)]
@@ -89,7 +89,7 @@ def test_only_nodes_without_devices_are_equivalent_when_order_matters() -> None:
 def test_partly_joined_is_true_only_when_devices_differ_in_fabric(fabrics: str, matters: bool) -> None:
     """The other request's NIC is on no fabric, which must not count."""
     requested = [request(one) for one in (T4, VF)]
-    assert Devices([*joined(fabrics, (0, 0, 1, 1)), POOLS[1]], requested, None).partly_joined is matters
+    assert Devices([*nvlinked_gpus(fabrics, (0, 0, 1, 1)), POOLS[1]], requested, None).partly_joined is matters
 
 
 def test_demands_for_a_single_device_and_with_a_preferred_request() -> None:

@@ -15,7 +15,7 @@ from jetbridge.pci.fit import Refusal
 from jetbridge.pci.pool import Group, Level, Pool
 from jetbridge.pci.request import NumaPolicy, PciRequest, ProviderChoice
 from jetbridge.reasons import Reason
-from tests.unit.numa.build import cases, gpu, guest, host, host_cell, host_cells, joined, rules, wants
+from tests.unit.numa.build import cases, gpu, guest, host, host_cell, host_cells, nvlinked_gpus, rules, wants
 
 CASES = cases("numa_fit.yaml")
 
@@ -226,7 +226,7 @@ def test_each_guest_cell_is_pinned_on_its_own_host_cell() -> None:
         assert {cpu // 100 for cpu in cell.pinning.values()} == {cell.host_cell}
 
 
-def functions(node: int, card: int, free: int, size: int) -> Pool:
+def vf_pool(node: int, card: int, free: int, size: int) -> Pool:
     """Build the pool of a NIC's VFs."""
     address = f"0000:{card:02x}:00.0"
     groups = (Group(Level.NODE, str(node), size), Group(Level.CARD, address, size))
@@ -240,12 +240,14 @@ GPU = PciRequest("id-of-GPU", 1, ({"vendor_id": "10de"},), "GPU", numa_policy=Nu
 @pytest.mark.parametrize(
     ("pools", "requests", "expected"),
     [
-        pytest.param([gpu(0, "0000:01:00.0"), functions(1, 0x81, 64, 64)], [], 1, id="a GPU is more than a NIC's VFs"),
         pytest.param(
-            [functions(0, 0x11, 8, 8), functions(1, 0x81, 8, 8), gpu(0, "0000:01:00.0")], [VF], 1, id="away from GPUs"
+            [gpu(0, "0000:01:00.0"), vf_pool(1, 0x81, 64, 64)], [], 1, id="one GPU is worth more than all VFs of a NIC"
         ),
         pytest.param(
-            [gpu(0, "0000:01:00.0"), functions(0, 0x11, 8, 8), functions(1, 0x81, 64, 64)],
+            [vf_pool(0, 0x11, 8, 8), vf_pool(1, 0x81, 8, 8), gpu(0, "0000:01:00.0")], [VF], 1, id="away from GPUs"
+        ),
+        pytest.param(
+            [gpu(0, "0000:01:00.0"), vf_pool(0, 0x11, 8, 8), vf_pool(1, 0x81, 64, 64)],
             [GPU, VF],
             0,
             id="where all of its devices are",
@@ -255,7 +257,7 @@ GPU = PciRequest("id-of-GPU", 1, ({"vendor_id": "10de"},), "GPU", numa_policy=Nu
             + [Pool("1002", "744c", 1, DeviceType.PCI, f"0000:{at:02x}:00.0", 1) for at in range(0x80, 0x83)],
             [GPU],
             1,
-            id="where the fewest are left of those it wants",
+            id="where the fewest of the requested devices are left",
         ),
         pytest.param(
             [gpu(at // 2, f"0000:{at:02x}:00.0") for at in range(1, 5)], [GPU], 0, id="where the fewest are left"
@@ -274,11 +276,13 @@ def test_guests_spread_over_nodes_by_default() -> None:
     assert host_cells(fit_server(cells, guest(shared=1), (), ())) == [1]
 
 
-def kind(letter: str, node: int | None, bus: int, dev_type: DeviceType = DeviceType.PCI, count: int = 1) -> Pool:
+def product_pool(
+    letter: str, node: int | None, bus: int, dev_type: DeviceType = DeviceType.PCI, count: int = 1
+) -> Pool:
     return Pool("10de", f"000{letter}", node, dev_type, f"0000:{bus:02x}:00.0", count)
 
 
-def wants_kinds(letters: str, policy: str, name: str, dev_type: str | None = None) -> PciRequest:
+def wants_products(letters: str, policy: str, name: str, dev_type: str | None = None) -> PciRequest:
     requested = {} if dev_type is None else {"dev_type": dev_type}
     spec = tuple({"product_id": f"000{letter}", **requested} for letter in letters)
     return PciRequest(f"id-of-{name}", 1, spec, name, numa_policy=NumaPolicy(policy))
@@ -286,47 +290,51 @@ def wants_kinds(letters: str, policy: str, name: str, dev_type: str | None = Non
 
 # Node 2 has the device that request FAR requires, but no CPU, so nothing fits. If the fit depends only on device
 # counts, the refusal names all usable nodes. Otherwise it names those of the first placement tried.
-FAR = wants_kinds("f", "required", "FAR")
+FAR = wants_products("f", "required", "FAR")
 ORDER_CASES: dict[str, tuple[list[Pool], list[PciRequest], str]] = {
     "one request": ([], [], "0, 1"),
     "requests that share all": (
-        [kind("a", 0, 1), kind("a", 0, 2)],
-        [wants_kinds("a", "preferred", "A"), wants_kinds("a", "preferred", "B")],
+        [product_pool("a", 0, 1), product_pool("a", 0, 2)],
+        [wants_products("a", "preferred", "A"), wants_products("a", "preferred", "B")],
         "0, 1",
     ),
     "requests that share none": (
-        [kind("a", 0, 1), kind("b", 0, 2)],
-        [wants_kinds("a", "preferred", "A"), wants_kinds("b", "legacy", "B")],
+        [product_pool("a", 0, 1), product_pool("b", 0, 2)],
+        [wants_products("a", "preferred", "A"), wants_products("b", "legacy", "B")],
         "0, 1",
     ),
     "requests that share some": (
-        [kind("a", 0, 1), kind("b", 0, 2)],
-        [wants_kinds("ab", "preferred", "A"), wants_kinds("b", "preferred", "B")],
+        [product_pool("a", 0, 1), product_pool("b", 0, 2)],
+        [wants_products("ab", "preferred", "A"), wants_products("b", "preferred", "B")],
         "0",
     ),
     "requests that share all under other policies": (
-        [kind("a", 0, 1), kind("a", 0, 2)],
-        [wants_kinds("a", "preferred", "A"), wants_kinds("a", "legacy", "B")],
+        [product_pool("a", 0, 1), product_pool("a", 0, 2)],
+        [wants_products("a", "preferred", "A"), wants_products("a", "legacy", "B")],
         "0",
     ),
     "VFs alone": (
-        [kind("a", 0, 1, DeviceType.VF, 2)],
-        [wants_kinds("a", "preferred", "A")],
+        [product_pool("a", 0, 1, DeviceType.VF, 2)],
+        [wants_products("a", "preferred", "A")],
         "0, 1",
     ),
     "PFs alone": (
-        [kind("a", 0, 1, DeviceType.PF)],
-        [wants_kinds("a", "preferred", "A", "type-PF")],
+        [product_pool("a", 0, 1, DeviceType.PF)],
+        [wants_products("a", "preferred", "A", "type-PF")],
         "0, 1",
     ),
     "a card whole and in parts": (
-        [kind("a", 0, 1, DeviceType.VF), kind("a", 0, 2, DeviceType.VF), kind("b", 0, 2, DeviceType.PF)],
-        [wants_kinds("a", "preferred", "A"), wants_kinds("b", "preferred", "B", "type-PF")],
+        [
+            product_pool("a", 0, 1, DeviceType.VF),
+            product_pool("a", 0, 2, DeviceType.VF),
+            product_pool("b", 0, 2, DeviceType.PF),
+        ],
+        [wants_products("a", "preferred", "A"), wants_products("b", "preferred", "B", "type-PF")],
         "0",
     ),
     "a card whole, another in parts": (
-        [kind("a", 0, 1, DeviceType.VF, 2), kind("b", 0, 2, DeviceType.PF)],
-        [wants_kinds("a", "preferred", "A"), wants_kinds("b", "preferred", "B", "type-PF")],
+        [product_pool("a", 0, 1, DeviceType.VF, 2), product_pool("b", 0, 2, DeviceType.PF)],
+        [wants_products("a", "preferred", "A"), wants_products("b", "preferred", "B", "type-PF")],
         "0, 1",
     ),
 }
@@ -336,7 +344,7 @@ ORDER_CASES: dict[str, tuple[list[Pool], list[PciRequest], str]] = {
 def test_refusal_names_all_usable_nodes_only_when_order_does_not_matter(name: str) -> None:
     pools, requests, nodes = ORDER_CASES[name]
     cells = host(host_cell(0, shared=1), host_cell(1, shared=1), host_cell(2))
-    result = fit_server(cells, guest(shared=1), [*pools, kind("f", 2, 9)], [*requests, FAR])
+    result = fit_server(cells, guest(shared=1), [*pools, product_pool("f", 2, 9)], [*requests, FAR])
     assert isinstance(result, Refusal)
     text = "1 device matches, on NUMA node 2, but policy required allows only the guest's NUMA node"
     assert result.reasons[0].text == f"{text} {nodes}: 0 left"
@@ -347,40 +355,50 @@ def test_host_node_that_fits_only_one_guest_node_is_still_used() -> None:
     cells = host(host_cell(0, shared=1), host_cell(1, shared=2), host_cell(2, shared=2))
     small, large = guest(2, shared=1).cells
     requested = GuestTopology((small, replace(large, cpus=frozenset({1, 2}))))
-    pools = [kind("a", 1, 1), kind("a", 2, 2), *(kind("b", 0, bus) for bus in (3, 4, 5))]
-    requests = [wants_kinds("a", "required", "A"), wants_kinds("b", "required", "B")]
+    pools = [product_pool("a", 1, 1), product_pool("a", 2, 2), *(product_pool("b", 0, bus) for bus in (3, 4, 5))]
+    requests = [wants_products("a", "required", "A"), wants_products("b", "required", "B")]
     assert host_cells(fit_server(cells, requested, pools, requests)) == [0, 1]
 
 
 def test_a_placement_is_found_though_all_cells_together_would_be_refused() -> None:
     """With both nodes allowed, the first request takes the VF of the card whose PF the second needs."""
     cells = host(host_cell(0, shared=1), host_cell(1, shared=1))
-    pools = [kind("a", 0, 1, DeviceType.VF), kind("b", 0, 1, DeviceType.PF), kind("a", 1, 2, DeviceType.VF)]
-    requests = [wants_kinds("a", "required", "PART"), wants_kinds("b", "preferred", "WHOLE", "type-PF")]
+    pools = [
+        product_pool("a", 0, 1, DeviceType.VF),
+        product_pool("b", 0, 1, DeviceType.PF),
+        product_pool("a", 1, 2, DeviceType.VF),
+    ]
+    requests = [wants_products("a", "required", "PART"), wants_products("b", "preferred", "WHOLE", "type-PF")]
     assert host_cells(fit_server(cells, guest(shared=1), pools, requests)) == [1]
 
 
 def test_nodes_with_different_devices_are_not_treated_as_equivalent() -> None:
     """Cell 0 has more of the devices and is tried first; only cell 1 has both kinds."""
     cells = host(host_cell(0, shared=1), host_cell(1, shared=1))
-    pools = [kind("a", 0, 1), kind("a", 0, 2), kind("a", 0, 3), kind("a", 1, 4), kind("b", 1, 5)]
-    requests = [wants_kinds("a", "required", "A"), wants_kinds("b", "required", "B")]
+    pools = [
+        product_pool("a", 0, 1),
+        product_pool("a", 0, 2),
+        product_pool("a", 0, 3),
+        product_pool("a", 1, 4),
+        product_pool("b", 1, 5),
+    ]
+    requests = [wants_products("a", "required", "A"), wants_products("b", "required", "B")]
     assert host_cells(fit_server(cells, guest(shared=1), pools, requests)) == [1]
 
 
 def test_one_socket_policy_request_makes_nodes_of_different_sockets_distinct() -> None:
     """Nodes 0 and 1 have no devices and are otherwise equal, but only node 1 is on the devices' socket."""
     cells = host(host_cell(0, shared=1, socket=0), host_cell(1, shared=1, socket=1), host_cell(2, socket=1))
-    pools = [kind("a", 2, 1), kind("b", 2, 2)]
-    requests = [wants_kinds("a", "socket", "A"), wants_kinds("b", "preferred", "B")]
+    pools = [product_pool("a", 2, 1), product_pool("b", 2, 2)]
+    requests = [wants_products("a", "socket", "A"), wants_products("b", "preferred", "B")]
     assert host_cells(fit_server(cells, guest(shared=1), pools, requests)) == [1]
 
 
 def test_nodes_with_different_providers_are_not_treated_as_equivalent() -> None:
     cells = host(host_cell(0, shared=1), host_cell(1, shared=1))
-    pools = [replace(kind("a", node, node + 1), rp_uuid=f"provider-{node}") for node in (0, 1)]
+    pools = [replace(product_pool("a", node, node + 1), rp_uuid=f"provider-{node}") for node in (0, 1)]
     chosen = ProviderChoice(by_request={"id-of-A": ("provider-1",)})
-    result = fit_server(cells, guest(shared=1), pools, [wants_kinds("a", "required", "A")], chosen)
+    result = fit_server(cells, guest(shared=1), pools, [wants_products("a", "required", "A")], chosen)
     assert host_cells(result) == [1]
 
 
@@ -397,8 +415,8 @@ def test_scheduler_and_claim_pick_the_node_of_the_allocated_device() -> None:
 
 def test_node_choice_prefers_linked_devices_and_keeps_nvlink_pairs_whole() -> None:
     """Node 0 has an NVLink pair. Node 1 has three free unlinked GPUs, and would always win by count alone."""
-    joined = (Group(Level.NODE, "0", 2), Group(Level.FABRIC, "pair", 2))
-    places = [(0, joined), (0, joined), *[(1, (Group(Level.NODE, "1", 4),))] * 3]
+    linked = (Group(Level.NODE, "0", 2), Group(Level.FABRIC, "pair", 2))
+    places = [(0, linked), (0, linked), *[(1, (Group(Level.NODE, "1", 4),))] * 3]
     free = [replace(gpu(node, f"0000:{0x11 + at:02x}:00.0"), groups=groups) for at, (node, groups) in enumerate(places)]
     cells = host(host_cell(0, shared=4), host_cell(1, shared=4))
     for count, cell in ((2, 0), (1, 1), (3, 1)):
@@ -429,7 +447,7 @@ def test_two_node_guest_gets_bridged_gpus_within_the_comparison_limit(
 
     Twelve usable nodes have too many pairs to compare, as do nine with two requests. Nodes without CPUs do not count.
     """
-    free = joined("abcdabcd", range(8))
+    free = nvlinked_gpus("abcdabcd", range(8))
     free += [gpu(None, "0000:81:00.0", "1017")] * nics
     cells = host(*(host_cell(cell, shared=4 if cell < usable else 0) for cell in range(12)))
     requests = [wants(2), *[wants(product_id="1017", name="NIC")] * nics]
@@ -441,7 +459,7 @@ def test_bridged_node_pair_must_include_the_node_of_the_network() -> None:
     cells = [host_cell(cell, shared=4) for cell in range(4)]
     cells[1] = replace(cells[1], physnets=frozenset({"net"}))
     requested = replace(guest(2, shared=1), physnets=frozenset({"net"}))
-    assert host_cells(fit_server(host(*cells), requested, joined("abab", range(4)), [wants(2)])) == [1, 3]
+    assert host_cells(fit_server(host(*cells), requested, nvlinked_gpus("abab", range(4)), [wants(2)])) == [1, 3]
 
 
 def test_devices_that_two_requests_share_are_counted_once() -> None:

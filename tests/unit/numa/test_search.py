@@ -21,7 +21,7 @@ from jetbridge.pci.fit import AffinityCells, Choice, Refusal, effect, fit
 from jetbridge.pci.matcher import PoolMatcher
 from jetbridge.pci.pool import Pool, pool_order
 from jetbridge.pci.request import NumaPolicy, PciRequest
-from tests.unit.numa.build import gpu, guest, host_cell, joined, wants
+from tests.unit.numa.build import gpu, guest, host_cell, nvlinked_gpus, wants
 
 PRODUCTS = ("0001", "0002")
 POLICIES = st.sampled_from([None, *NumaPolicy])
@@ -192,7 +192,7 @@ def test_multi_node_guest_gets_the_placement_with_the_best_fabric(
     nodes, fabrics = zip(*devices, strict=True)
     if len(set(fabrics)) == 1:
         return
-    free = joined("".join(fabrics), nodes)
+    free = nvlinked_gpus("".join(fabrics), nodes)
     requested = guest(2)
     requested = replace(
         requested,

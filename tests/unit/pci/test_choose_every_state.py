@@ -48,7 +48,12 @@ def test_the_choice_is_the_best_of_all_possible_choices(
     levels = [_groups(host.get(level, "." * 8)) for level in ("fabric", "node", "switch", "card")]
 
     def costs(free: frozenset[int], taken: frozenset[int]) -> tuple[int, ...]:
-        """Return the costs that the rules minimise, most important first."""
+        """Return the costs that the rules minimise, most important first.
+
+        They are: tagged devices taken, groups spanned at each level, wholly free groups left partly used, cards used,
+        wholly free groups used at levels where no group fits the request, free devices left in the used groups, and
+        wholly free groups used at any level.
+        """
         touched = [[group for group in groups if not group.isdisjoint(taken)] for groups in levels]
         *near, cards = map(len, touched)
         broken = sum(group <= free and not group <= taken for groups in touched for group in groups)

@@ -15,7 +15,7 @@ from jetbridge.pci.device import Condition, PciDevice
 from jetbridge.pci.health import ids_of
 from jetbridge.pci.iommu import Reports
 from jetbridge.pci.survey import Records, Survey
-from jetbridge.pci.used import Clearance, Use, family, reported_use, suspected, suspected_use, use_of
+from jetbridge.pci.used import Clearance, Use, reachable_functions, reported_use, suspected, suspected_use, use_of
 
 logger = logging.getLogger(__name__)
 
@@ -75,7 +75,7 @@ class Functions:
 
     def disturbed_by(self, address: str, others: Collection[str]) -> list[str]:
         """Return those of ``others`` that a reset or wipe of the function would affect."""
-        related = family(self.devices, address, self.parent(address))
+        related = reachable_functions(self.devices, address, self.parent(address))
         return sorted(each for each in others if each in related or self.parent(each) == address)
 
 

@@ -21,7 +21,7 @@ from jetbridge.db import (
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.errors import InvalidLibvirtMdevConfig
-from jetbridge.mdev.capacity import Share, lost, shares
+from jetbridge.mdev.capacity import CardCapacity, capacities, missing_vgpus
 from jetbridge.mdev.cards import Card, cards_of, with_history
 from jetbridge.mdev.config import VgpuConfig, read_config
 from jetbridge.mdev.values import HostVgpus
@@ -49,16 +49,18 @@ def read_vgpus(host: AgentHost, context: RequestContext | None = None, server: s
     return host_vgpus(documents, files)
 
 
-def current_shares(config: VgpuConfig, conn: Connection, node_id: int, discovered: HostVgpus) -> tuple[Share, ...]:
+def current_capacities(
+    config: VgpuConfig, conn: Connection, node_id: int, discovered: HostVgpus
+) -> tuple[CardCapacity, ...]:
     """Return each card's capacity, from the scan and the database."""
     excluded = {device.address for device in pci_devices.of_host(conn, node_id)}
     excluded |= {accelerator.address for accelerator in accelerators.of_host(conn, node_id)}
     excluded |= device_health.problems(conn, node_id).keys()
     excluded |= {use.parent_addr or use.address for use in used_devices.of_node(conn, node_id).values()}
-    return shares(config, discovered, vgpus.of_node(conn, node_id), excluded)
+    return capacities(config, discovered, vgpus.of_node(conn, node_id), excluded)
 
 
-def note_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | None, *, starting: bool = False) -> None:
+def store_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | None, *, starting: bool = False) -> None:
     """Store the host's cards, unless discovery failed and ``documents`` is None.
 
     Options that contradict the hardware raise ``InvalidLibvirtMdevConfig`` at start, and are logged later.
@@ -103,10 +105,10 @@ def _cards(
     recorded, enabled = vgpus.of_node(conn, node_id), config.types
     if not (discovered.parents or recorded or enabled):
         return ()
-    cards = cards_of(discovered, current_shares(config, conn, node_id, discovered), recorded)
+    cards = cards_of(discovered, current_capacities(config, conn, node_id, discovered), recorded)
     present = {parse_node_device(document).name for document in documents} if enabled else set()
     return with_history(
-        cards, vgpu_cards.of_node(conn, node_id), present, {vgpu.card for vgpu in lost(discovered, recorded)}
+        cards, vgpu_cards.of_node(conn, node_id), present, {vgpu.card for vgpu in missing_vgpus(discovered, recorded)}
     )
 
 
@@ -145,10 +147,10 @@ def contribute(host: AgentHost, node: ComputeNode, observed: Mapping[str, Observ
         consumers = claims.consumers_of_node(conn, node.id)
         held = [vgpu for vgpu in vgpus.of_node(conn, node.id) if vgpu.server is not None]
         empty = [card for card in cards if not card.totals]
-        held_back = device_health.problems(conn, node.id) if empty else {}
+        unhealthy = device_health.problems(conn, node.id) if empty else {}
         reported = {record.name for record in providers.of_node(conn, node.id)} if empty else set()
     # Deleting the provider of a card that will return would lose the traits and aggregates that operators set.
-    paused = [card for card in empty if not card.functions or card.address in held_back]
+    paused = [card for card in empty if not card.functions or card.address in unhealthy]
     children = tuple(
         Provider(
             provider_name(node, card.name),

@@ -63,7 +63,7 @@ class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation,
 
     def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
         documents = scan.documents and restore_vgpus(self.host, node.id, scan.documents)
-        cards.note_cards(self.host, node, documents, starting=starting)
+        cards.store_cards(self.host, node, documents, starting=starting)
 
     def renumber(self, conn: Connection, node_id: int, moves: Moves) -> None:
         for vgpu in vgpus.of_node(conn, node_id):
@@ -99,8 +99,8 @@ class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation,
             ]
             fit.shared.update((vgpu.uuid, None) for vgpu in reused)
             request = replace(full, amount=full.amount - len(reused))
-            shares = cards.current_shares(config, tx.conn, node_id, discovered)
-            chosen = choose(request, shares, vgpus.of_node(tx.conn, node_id), claim.server.uuid, host.new_id)
+            capacities = cards.current_capacities(config, tx.conn, node_id, discovered)
+            chosen = choose(request, capacities, vgpus.of_node(tx.conn, node_id), claim.server.uuid, host.new_id)
             vgpus.save(tx.conn, node_id, [replace(vgpu, claim_uuid=claim.uuid) for vgpu in chosen], now=host.now())
             reserved += chosen
         tx.after_commit.append(lambda: lifecycle.log_change(host, tx.context, "Reserved", reserved, claim.server.uuid))

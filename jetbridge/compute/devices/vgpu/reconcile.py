@@ -16,7 +16,7 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import claims, compute_nodes, vgpus
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HypervisorError, InvalidLibvirtMdevConfig
-from jetbridge.mdev.capacity import lost
+from jetbridge.mdev.capacity import missing_vgpus
 from jetbridge.mdev.config import VgpuConfig
 from jetbridge.mdev.values import HostVgpus, Kind, State, Vgpu
 from jetbridge.virt.connection import DomainInfo
@@ -93,7 +93,9 @@ def restore_vgpus(host: AgentHost, node_id: int, documents: Sequence[str]) -> Se
         recorded = vgpus.of_node(conn, node_id)
     discovered = host_vgpus(documents, host.files) if recorded else HostVgpus()
     missing = [
-        vgpu for vgpu in lost(discovered, recorded) if any(parent.name == vgpu.parent for parent in discovered.parents)
+        vgpu
+        for vgpu in missing_vgpus(discovered, recorded)
+        if any(parent.name == vgpu.parent for parent in discovered.parents)
     ]
     for vgpu in missing:
         with suppress(HypervisorError, InvalidLibvirtMdevConfig):  # reconciliation retries and logs it
