@@ -1,4 +1,4 @@
-"""Copies an SQLite database while it is in use."""
+"""Copies an SQLite database while it is in use, and keeps such a copy from restoring access that has ended."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
-from jetbridge.db.tables import auth_tokens, users
+from jetbridge.db.tables import auth_tokens, host_credentials, users
 from jetbridge.errors import DatabaseUnusable
 
 
@@ -27,6 +27,8 @@ def snapshot(source: Path, target: Path) -> str | None:
             # A restore must not make a used invitation valid again. Placement's database has another table `users`.
             if {auth_tokens.name, users.name} <= tables:
                 copy.execute(f"UPDATE {users.name} SET invitation = NULL, invitation_expires = NULL")
+            if host_credentials.name in tables:
+                copy.execute(f"UPDATE {host_credentials.name} SET token = NULL, token_expires_at = NULL")
             copy.commit()
             copy.execute("VACUUM")  # free pages may hold erased data
             if "alembic_version" not in tables:
@@ -42,3 +44,39 @@ def servers_with_tasks(copy: Path) -> list[str]:
     with closing(sqlite3.connect(copy)) as conn:
         rows = conn.execute("SELECT uuid FROM instances WHERE deleted = 0 AND task_state IS NOT NULL ORDER BY id")
         return [uuid for (uuid,) in rows]
+
+
+def keep_revocations(copy: Path, current: Path) -> list[str] | None:
+    """Revoke in ``copy`` each host's credential that ``current`` has since revoked or replaced.
+
+    Return the hosts that need a new token, including those that joined after the copy was made. Return None if
+    the copy has joined hosts, but ``current`` is lost, damaged or of another installation.
+    """
+    certificate, saved = _joined_hosts(copy)
+    if certificate is None:
+        return []
+    current_certificate, latest = _joined_hosts(current)
+    if current_certificate != certificate:
+        return None if any(credential for credential, _ in saved.values()) else []
+    changed = {}
+    for host, (credential, joined_at) in latest.items():
+        saved_credential, saved_at = saved.get(host, (None, ""))
+        if credential != saved_credential and joined_at >= saved_at:  # ``current`` may be from an older backup
+            changed[host] = joined_at
+    with closing(sqlite3.connect(copy)) as conn, conn:
+        conn.executemany(
+            "UPDATE host_credentials SET joined_at = ?, credential = NULL WHERE host = ?",
+            [(joined_at, host) for host, joined_at in changed.items()],
+        )
+    return sorted(changed)
+
+
+def _joined_hosts(database: Path) -> tuple[str | None, dict[str, tuple[str | None, str]]]:
+    """Return the controllers' certificate, and each host's credential and time of joining, if they can be read."""
+    try:
+        with closing(sqlite3.connect(f"{database.resolve().as_uri()}?mode=ro", uri=True)) as conn:
+            (certificate,) = conn.execute("SELECT max(certificate) FROM link_certificates").fetchone()
+            rows = conn.execute("SELECT host, credential, joined_at FROM host_credentials WHERE joined_at IS NOT NULL")
+            return certificate, {host: (credential, joined_at) for host, credential, joined_at in rows}
+    except sqlite3.DatabaseError:
+        return None, {}

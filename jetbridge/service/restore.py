@@ -14,9 +14,10 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from jetbridge.db.migrations.head import HEAD
+from jetbridge.db.snapshot import keep_revocations
 from jetbridge.errors import Conflict, Invalid, JetbridgeError
 from jetbridge.image.permissions import restrict
-from jetbridge.service.backup import DATABASE, DATABASES, IMAGE, Entry, Manifest, checksum
+from jetbridge.service.backup import DATABASE, DATABASES, IMAGE, MAIN_DATABASE, Entry, Manifest, checksum
 from jetbridge.service.operator_files import recorded, settings_in
 from jetbridge.service.statedir import StateDir
 from jetbridge.space import measure
@@ -48,12 +49,13 @@ def restore_backup(archive: Path, state: Path, progress: Callable[[str], None]) 
     try:
         with tempfile.TemporaryDirectory(prefix=".restore-", dir=state) as scratch:
             staged = _extract(archive, manifest, state, Path(scratch), progress)
+            of_hosts = _keep_revocations(staged, state)
             folder.restored.touch()
             aside = Path(tempfile.mkdtemp(prefix=f"restore-{datetime.now(UTC):%Y%m%d-%H%M%S}-", dir=state))
             done = [_install(entry, source, state, aside) for entry, source in staged]
         with suppress(OSError):  # fails unless it is empty
             aside.rmdir()
-        return done
+        return done + of_hosts
     except OSError as error:
         raise JetbridgeError(f"Cannot restore into {state}: {error}. Fix this and restore again") from None
     finally:
@@ -119,6 +121,19 @@ def _require_space(image: Entry, size: int, state: Path, min_free_mb: int | None
     for folder in (state, (state / image.path).parent):
         if refusal := measure(folder, min_free_mb).refusal(size):
             raise Conflict(f"Nothing was restored. Image {image.path.name} does not fit: {refusal}.")
+
+
+def _keep_revocations(staged: list[tuple[Entry, Path]], state: Path) -> list[str]:
+    """Keep revoked hosts out of the unpacked database. Return what the operator must do for joined hosts."""
+    copies = [path for entry, path in staged if entry.purpose == DATABASE and str(entry.path) == MAIN_DATABASE]
+    hosts = keep_revocations(copies[0], state / MAIN_DATABASE) if copies else []
+    if hosts is None:
+        return ["joined hosts have the access that they had at the backup: repeat any later `jetbridge hosts revoke`"]
+    return [
+        f"host {host} has no access, because it was revoked or joined after the backup."
+        f" `jetbridge hosts token {host}` lets it join again"
+        for host in hosts
+    ]
 
 
 def _install(entry: Entry, source: Path, state: Path, aside: Path) -> str:
