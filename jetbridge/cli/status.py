@@ -80,6 +80,12 @@ def status(
             out.print(f"version  {name}: the agent on {some(hosts_of_version, 10)}", style="yellow", markup=False)
         for host, problem in links["problems"].items():
             out.print(f"{host} is refused: {problem}", style="red", markup=False)
+        for host in links.get("never_connected", ()):
+            out.print(
+                f"{host} has joined, but has not connected yet. Run `jetbridge doctor` on it",
+                style="yellow",
+                markup=False,
+            )
         for host in links.get("revoked", ()):
             out.print(
                 f"{host} is revoked. `jetbridge hosts token {host}` lets it join again", style="red", markup=False

@@ -18,7 +18,7 @@ from jetbridge.journey.spans import HopTracer
 from jetbridge.model.context import RequestContext
 from jetbridge.model.events import HopKind
 from jetbridge.rpc.bus import Handler, Payload, run_handler
-from jetbridge.rpc.messages import log_fields, plain_message, sent, target_name
+from jetbridge.rpc.messages import log_fields, plain_message, sent, target_name, unserved
 
 logger = logging.getLogger(__name__)
 
@@ -138,7 +138,7 @@ class InProcessBus:
         with self._state:
             methods = self._handlers.get((topic, server))
         if methods is None:
-            raise UnknownDestination(topic=target_name(topic, server))
+            raise unserved(topic, server)
         handler = methods.get(method)
         if handler is None:
             raise UnknownDestination(topic=f"{target_name(topic, server)} with a method {method}")

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from contextlib import AbstractContextManager
 from typing import Any
 
-from jetbridge.errors import Invalid
+from jetbridge.errors import Invalid, UnknownDestination
 from jetbridge.journey.spans import HopSpan, HopTracer
 from jetbridge.model.context import RequestContext
 from jetbridge.model.events import HopKind
@@ -28,6 +28,16 @@ def plain_message(payload: Mapping[str, Any], what: str) -> dict[str, Any]:
 def target_name(topic: str, server: str | None) -> str:
     """Return a destination's name for events, logs and errors, such as ``scheduler`` or ``compute:HOST``."""
     return topic if server is None else f"{topic}:{server}"
+
+
+def unserved(topic: str, server: str | None) -> UnknownDestination:
+    """Return the error for a destination that no service has."""
+    if topic == "compute" and server is not None:
+        return UnknownDestination(
+            f"The compute agent of host {server} is not running, or not connected."
+            " See `jetbridge status`, and run `jetbridge doctor` on that host"
+        )
+    return UnknownDestination(topic=target_name(topic, server))
 
 
 def log_fields(context: RequestContext, message: Mapping[str, Any]) -> dict[str, Any]:

@@ -19,7 +19,7 @@ from jetbridge.model.events import HopKind
 from jetbridge.rpc import wire
 from jetbridge.rpc.broker import Broker
 from jetbridge.rpc.bus import Handler, Payload, run_handler
-from jetbridge.rpc.messages import log_fields, plain_message, sent, target_name
+from jetbridge.rpc.messages import log_fields, plain_message, sent, target_name, unserved
 from jetbridge.rpc.queues import QueueOptions
 from jetbridge.rpc.rabbit import Delivery, Receiver, Sender
 from jetbridge.rpc.tls import Tls
@@ -168,14 +168,14 @@ class RabbitBus:
         if self._stopping and not getattr(self._inside, "depth", 0):
             raise ServiceUnavailable(reason=f"The service is stopping: {what} was not sent")
         if server is not None and not self._served(topic, server):
-            raise UnknownDestination(topic=target_name(topic, server))
+            raise unserved(topic, server)
         try:
             name, about_it = _queue(topic, server), envelope.context.to_message()
             if timeout is None:
                 return self._sender.cast(name, about_it, envelope.to_message())
             return self._sender.call(name, about_it, envelope.to_message(), timeout)
         except LookupError as error:
-            raise UnknownDestination(topic=target_name(topic, server)) from error
+            raise unserved(topic, server) from error
         except ConnectionError as error:
             raise ServiceUnavailable(reason=f"RabbitMQ can't be reached, {what} was not sent: {error}") from error
 

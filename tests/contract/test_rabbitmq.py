@@ -122,7 +122,7 @@ def test_messages_to_a_host_wait_for_its_agent_to_return(processes: Any, rabbit:
 def test_a_host_that_is_known_to_be_down_gets_no_messages(processes: Any, rabbit: RabbitNode) -> None:
     agent, sender = processes(), processes(served=lambda topic, server: server != "h1")
     agent.bus.serve("compute", {"build": agent.note}, server="h1")
-    with pytest.raises(UnknownDestination, match="No service consumes compute:h1"):
+    with pytest.raises(UnknownDestination, match="agent of host h1 is not running"):
         sender.cast("build", topic="compute", server="h1")
 
 

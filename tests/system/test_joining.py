@@ -63,6 +63,24 @@ def test_a_new_gpu_model_needs_no_alias_line(tmp_path, capsys, in_placement):
         cloud.stop()
 
 
+@pytest.mark.all_in_one
+def test_commands_name_a_host_that_is_not_connected(tmp_path, capsys):
+    cloud = JoinedCloud(tmp_path)
+    cloud.write_fleet(fleet(host("h1", [gpu(1)])))
+    try:
+        cloud.start()
+        cloud.join(cloud.token("new"))
+        run(["status", "--url", cloud.url])
+        assert re.findall(r"(\S+) has joined, but has not connected", capsys.readouterr().out) == ["new"]
+        cloud.stop_host("h1")
+        assert run(["audit", "--url", cloud.url]) == 1
+        assert "agent of host h1 is not running, or not connected" in " ".join(capsys.readouterr().out.split())
+        assert run(["hosts", "token", "new", "--expires-in", "8d", "--url", cloud.url]) == 1
+        assert "8h, of at most 7d." in " ".join(capsys.readouterr().err.split())
+    finally:
+        cloud.stop()
+
+
 @pytest.mark.slow
 def test_a_controller_without_guests_needs_neither_libvirt_nor_the_helper(tmp_path, capsys):
     assert run(["init", "--controller-only", "--yes", "--root", str(tmp_path)]) == 0

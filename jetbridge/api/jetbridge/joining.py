@@ -26,7 +26,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid, NotFound
 from jetbridge.hostlink.credentials import JoinToken, checked_address, digest, fingerprint
-from jetbridge.model.time_limit import DURATION_SYNTAX, parse_duration
+from jetbridge.model.time_limit import parse_duration
 
 logger = logging.getLogger(__name__)
 
@@ -46,7 +46,7 @@ def router(services: ApiServices) -> APIRouter:
     def token(host: Name, body: NewToken, context: ContextOf) -> Any:
         seconds = parse_duration(body.expires_in)
         if seconds is None or seconds > MAX_TOKEN_SECONDS:
-            raise Invalid(f"Invalid expires_in {body.expires_in!r}: write {DURATION_SYNTAX}, of at most 7d.")
+            raise Invalid(f"Invalid expires_in {body.expires_in!r}: write a duration such as 30m or 8h, of at most 7d.")
         listener = services.bus.call(context, "conductor", "accept_hosts", {}, source=SOURCE)
         issued = JoinToken(
             host=host,
@@ -87,5 +87,6 @@ def summary(conn: Connection) -> dict[str, Any]:
         "on_database": len(hosts - joined.keys()),
         "other_versions": dict(versions),
         "problems": {host: each.problem for host, each in sorted(joined.items()) if each.credential and each.problem},
+        "never_connected": sorted(host for host, each in joined.items() if each.credential and not each.agent_version),
         "revoked": sorted(host for host, each in joined.items() if host in hosts and not each.credential),
     }
