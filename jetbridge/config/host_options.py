@@ -22,7 +22,7 @@ class HostOptions:
     hosts_addresses: tuple[str, ...] = listed(
         "[hosts]addresses",
         (),
-        "The addresses at which hosts reach the controllers, for join tokens. Without it: those of each controller.",
+        "The addresses at which hosts reach the controllers, for join tokens. Without it: those of the controller that issues the token.",
         "HOST:PORT separated by commas, such as ctl1.example.org:8773,ctl2.example.org:8773",
         item_type=types.String(regex=r"^[\w.:\[\]-]{1,253}:\d{1,5}\Z"),
     )
