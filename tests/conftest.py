@@ -49,7 +49,7 @@ def pytest_collection_finish() -> None:
 
 
 def _selected(item: pytest.Item) -> bool:
-    if item.get_closest_marker("at_length"):
+    if item.get_closest_marker("long_only"):
         return item.config.getoption("--long")
     if item.get_closest_marker("slow") or _needs_server(item):
         return _runs_all(item.config)

@@ -23,8 +23,8 @@ Launch = Callable[..., Cloud]
 SQLITE = "sqlite"
 on_every_database = pytest.mark.parametrize("database", [SQLITE, *SERVERS], indirect=True)
 """For tests of behaviour that differs between databases: locks, races and isolation."""
-on_every_database_at_length = pytest.mark.parametrize(
-    "database", [SQLITE, *(pytest.param(kind, marks=pytest.mark.at_length) for kind in SERVERS)], indirect=True
+on_every_database_if_long = pytest.mark.parametrize(
+    "database", [SQLITE, *(pytest.param(kind, marks=pytest.mark.long_only) for kind in SERVERS)], indirect=True
 )
 """The same, but database servers run only with ``--long``. `make test-load` covers them at a larger scale."""
 

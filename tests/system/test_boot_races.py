@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from tests.system.cloud import Cloud, fleet, gpu, host
-from tests.system.conftest import Launch, on_every_database_at_length
+from tests.system.conftest import Launch, on_every_database_if_long
 
 pytestmark = pytest.mark.slow
 
@@ -25,7 +25,7 @@ def delete_all(cloud: Cloud, servers: list[dict[str, object]]) -> None:
         list(pool.map(lambda server: cloud.wait_gone(str(server["id"])), servers))
 
 
-@on_every_database_at_length
+@on_every_database_if_long
 def test_eight_concurrent_boots_on_eight_free_gpus_all_succeed_repeatedly(
     launch: Launch, database: str | None, request: pytest.FixtureRequest
 ) -> None:
@@ -41,7 +41,7 @@ def test_eight_concurrent_boots_on_eight_free_gpus_all_succeed_repeatedly(
         assert cloud.domains("gpu1") == {}
 
 
-@on_every_database_at_length
+@on_every_database_if_long
 def test_exactly_ten_of_forty_concurrent_boots_get_the_ten_devices(launch: Launch) -> None:
     hosts = [
         host("h1", [gpu(bus) for bus in range(5)]),

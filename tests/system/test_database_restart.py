@@ -19,7 +19,7 @@ DEVICES = 10
 
 @pytest.mark.parametrize("database", SERVERS, indirect=True)
 @pytest.mark.parametrize(
-    "crash", [pytest.param(False, id="restart", marks=pytest.mark.at_length), pytest.param(True, id="crash")]
+    "crash", [pytest.param(False, id="restart", marks=pytest.mark.long_only), pytest.param(True, id="crash")]
 )
 def test_boots_and_deletes_continue_after_the_database_server_restarts(
     request: pytest.FixtureRequest, launch: Launch, database_server: DatabaseServers, crash: bool

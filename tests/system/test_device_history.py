@@ -9,7 +9,7 @@ from alembic.operations import Operations
 
 from jetbridge.db.migrations import versions
 from tests.system.cloud import T4, VF_CARD, VF_SPEC, fleet, gpu, host
-from tests.system.conftest import on_every_database_at_length
+from tests.system.conftest import on_every_database_if_long
 
 V100 = {"vendor_id": "10de", "product_id": "1db6"}
 A40 = gpu(0x65, product_id="2235", driver="nvidia", mdev_types={"nvidia-566": {"available": 4, "name": "A40-12Q"}})
@@ -60,7 +60,7 @@ def migrate_again(cloud):
     engine.dispose()
 
 
-@on_every_database_at_length
+@on_every_database_if_long
 def test_a_holding_lasts_from_claim_to_delete_and_the_upgrade_backfills_the_same_rows(launch):
     cloud = launch(EVERY_KIND)
     server = boot_with_every_kind(cloud)

@@ -199,7 +199,7 @@ def started(command, **options):
 
 
 @pytest.mark.slow
-@pytest.mark.at_length
+@pytest.mark.long_only
 @pytest.mark.timeout(600)
 def test_the_guides_commands_for_simulated_hosts(tmp_path):
     (tmp_path / "gpu2.yaml").write_text(re.search(r"(?s)```yaml\n(.*?)```", GUIDE.read_text())[1])

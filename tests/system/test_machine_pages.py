@@ -130,7 +130,7 @@ def machine(tmp_path: Path, page: str) -> Iterator[Machine]:
 
 @pytest.mark.timeout(300)
 @pytest.mark.parametrize(
-    "page", [pytest.param(page, marks=() if page in IN_CI else pytest.mark.at_length) for page in PAGES]
+    "page", [pytest.param(page, marks=() if page in IN_CI else pytest.mark.long_only) for page in PAGES]
 )
 def test_a_guide_can_be_followed_on_the_tutorials_machine(page: str, machine: Machine) -> None:
     for command in commands_of(GUIDES / page, KIND):

@@ -68,7 +68,7 @@ def environment(tmp_path: Path, page: str) -> Iterator[dict[str, str]]:
 
 @pytest.mark.timeout(600)
 @pytest.mark.parametrize(
-    "page", [pytest.param(page, marks=() if page in ALWAYS else pytest.mark.at_length) for page in PAGES]
+    "page", [pytest.param(page, marks=() if page in ALWAYS else pytest.mark.long_only) for page in PAGES]
 )
 def test_every_command_of_a_page_shows_what_the_page_says(page: str, environment: dict[str, str]) -> None:
     shell = Shell(ROOT, environment)

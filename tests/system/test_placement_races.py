@@ -58,7 +58,7 @@ def settled(cloud: Cloud, servers: list[dict[str, object]]) -> list[str]:
 
 
 @pytest.mark.parametrize(
-    "placement", [EMBEDDED, *(pytest.param(kind, marks=pytest.mark.at_length) for kind in SERVERS)]
+    "placement", [EMBEDDED, *(pytest.param(kind, marks=pytest.mark.long_only) for kind in SERVERS)]
 )
 @pytest.mark.parametrize("deployment", [ALL_IN_ONE], indirect=True)
 def test_concurrent_boots_get_distinct_devices_and_only_one_gets_the_last(

@@ -113,7 +113,7 @@ def test_the_proxy_command_names_the_chosen_cloud_and_its_file(monkeypatch, tmp_
     assert f"ProxyCommand env OS_CLOUD=lab OS_CLIENT_CONFIG_FILE={tmp_path}/mine.yaml " in capsys.readouterr().out
 
 
-@pytest.mark.parametrize("pause", [1, pytest.param(45, marks=pytest.mark.at_length)])
+@pytest.mark.parametrize("pause", [1, pytest.param(45, marks=pytest.mark.long_only)])
 def test_a_tunnel_outlasts_a_receiver_that_pauses(teams, pause):
     """All buffers fill in both directions. uvicorn's default ends a WebSocket after 40 seconds without a pong."""
     count = 30

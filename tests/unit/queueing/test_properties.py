@@ -12,7 +12,7 @@ from jetbridge.queueing.policy import plan
 from jetbridge.queueing.state import Demand, Holder, Host, Need, Pool, Request, Shape, State
 from tests.unit.queueing.world import EPOCH, LIMITS, RULES, World, seconds
 
-SEEDS = [range(6), pytest.param(range(6, 110), marks=[pytest.mark.at_length, pytest.mark.timeout(900)])]
+SEEDS = [range(6), pytest.param(range(6, 110), marks=[pytest.mark.long_only, pytest.mark.timeout(900)])]
 
 
 def with_reservations(seed, preemptible):
