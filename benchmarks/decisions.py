@@ -26,7 +26,7 @@ from benchmarks.boots import nova_cpu_ms
 from benchmarks.copies import HOST, PLACEMENT, copy_host
 from benchmarks.measure import ratio, report
 from benchmarks.running import MODES, Client, children_of, fleet
-from jetbridge.cli.memory import settle
+from jetbridge.cli.memory import tune_gc
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.settings import Settings
 from jetbridge.model.context import RequestContext
@@ -85,7 +85,7 @@ def measured(mode: str, hosts: int, folder: Path) -> dict[str, float]:
             with closing(sqlite3.connect(file)) as conn:
                 copy_host(conn, tables, hosts)
         client.boot(flavor, image, host=HOST)  # packing then prefers this host, the only one with an agent
-        settle()
+        tune_gc()
 
         def decide(prepare: Callable[[], TimedScheduler]) -> float:
             taken = []

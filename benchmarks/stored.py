@@ -8,7 +8,7 @@ from dataclasses import replace
 from statistics import median
 
 from benchmarks.fleets import CELLS, CPUS_PER_CELL, GPU, cell
-from jetbridge.cli.memory import settle
+from jetbridge.cli.memory import tune_gc
 from jetbridge.db import compute_nodes, pci_devices, services
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
@@ -83,7 +83,7 @@ def reload_ms(url: str, hosts: int, changed: int) -> dict[str, float]:
         start = time.process_time()
         nodes = [state.compute_node_id for state in snapshot.hosts()]
         everything = time.process_time() - start
-        settle()  # as each service does after startup
+        tune_gc()  # as each service does after startup
         step = max(len(nodes) // changed, 1)
         return {
             "nothing": _median(snapshot, lambda: None),

@@ -45,7 +45,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 
 def pytest_collection_finish() -> None:
-    memory.settle()  # keeps the collector from walking every imported module and collected test
+    memory.tune_gc()  # keeps the collector from walking every imported module and collected test
 
 
 def _selected(item: pytest.Item) -> bool:

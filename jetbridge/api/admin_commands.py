@@ -14,7 +14,7 @@ _IN_PARENTHESES = re.compile(rf" \([^()]*{_COMMAND}[^()]*\)")
 _CLAUSE = re.compile(r"(?<=[.;]) ")
 
 
-def for_caller(context: RequestContext, text: str) -> str:
+def hide_admin_commands(context: RequestContext, text: str) -> str:
     if not re.search(_COMMAND, text) or policy.allowed(context, "jetbridge:devices:list"):
         return text
     clauses = _CLAUSE.split(_IN_PARENTHESES.sub("", text))

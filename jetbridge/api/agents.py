@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from functools import partial
 
 from jetbridge.api.call import Call
-from jetbridge.api.host_names import hiding
+from jetbridge.api.host_names import redact_host_in_errors
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server
@@ -17,7 +17,7 @@ SOURCE = "api"
 
 
 def call_agent(call: Call, server: Server, method: str, payload: Payload, timeout: float = 60.0) -> Payload:
-    with hiding(call.context, server.host):
+    with redact_host_in_errors(call.context, server.host):
         return call.services.bus.call(
             call.context, "compute", method, payload, source=SOURCE, server=server.host, timeout=timeout
         )
@@ -28,9 +28,9 @@ def send_operations(call: Call, operations: Sequence[Operation]) -> None:
     error = workflows.announce(call.services.bus, call.context, operations[0], SOURCE)
     if error is not None:
         cancel_unsent(call, operations, error)
-        with hiding(call.context, operations[0].host):
+        with redact_host_in_errors(call.context, operations[0].host):
             raise error
-    for operation in operations[1:]:  # only builds that may wait do not follow the first
+    for operation in operations[1:]:  # the first schedules the others, unless they may wait in the queue
         workflows.announce(call.services.bus, call.context, operation, SOURCE)
 
 

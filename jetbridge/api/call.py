@@ -36,7 +36,7 @@ class Call:
     def require(self, rule: str, project: str | None = None, user: str | None = None) -> None:
         policy.require(self.context, rule, project, user)
 
-    def under(self, rule: str) -> Call:
+    def with_rule(self, rule: str) -> Call:
         """Check the rule of an action, and return the call that the action's handler uses."""
         self.require(rule)
         return replace(self, rule=rule)
@@ -47,6 +47,7 @@ class Call:
             self.require(self.rule, project, user)
 
     def shape(self, view: str, full: dict[str, Any]) -> dict[str, Any]:
+        """Keep the fields that the view has at this microversion, and that the caller may see."""
         return microversions.shape(view, full, self.version, self.allowed)
 
 

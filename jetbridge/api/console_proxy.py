@@ -25,7 +25,7 @@ from starlette.staticfiles import StaticFiles
 from starlette.types import ASGIApp, Receive, Scope, Send
 from starlette.websockets import WebSocket, WebSocketDisconnect, WebSocketState
 
-from jetbridge.api.host_names import hiding
+from jetbridge.api.host_names import redact_host_in_errors
 from jetbridge.api.services import ApiServices
 from jetbridge.config.settings import Settings
 from jetbridge.db import console_tickets, servers
@@ -70,7 +70,7 @@ def authorize(authenticator: Authenticator, ticket: Ticket, server: Server) -> N
     if ticket.kind is ConsoleKind.TUNNEL:
         rule, route = TUNNEL_RULE, f"/jetbridge/v1/servers/{server.uuid}/tunnels"
     try:
-        user = authenticator.holder(ticket.user_id, ticket.credential, route)
+        user = authenticator.check_credential(ticket.user_id, ticket.credential, route)
     except Unauthorized:
         raise Forbidden("The login that requested this console has ended. Request a new console URL.") from None
     require(replace(user.context(""), policy=authenticator.policy()), rule, server.project_id, server.user_id)
@@ -176,7 +176,7 @@ class ConsoleProxy:
         else:
             logger.info("User %s opens the %s console of server %s", ticket.user_id, ticket.kind, server.uuid)
             method, request = "open_console", {"server_uuid": server.uuid, "kind": ticket.kind.value}
-        with hiding(context, server.host):
+        with redact_host_in_errors(context, server.host):
             try:
                 return self._services.bus.call(context, "compute", method, request, source="api", server=server.host)
             except UnknownDestination:

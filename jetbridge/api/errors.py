@@ -23,8 +23,8 @@ logger = logging.getLogger(__name__)
 def from_error(path: str, error: JetbridgeError) -> JSONResponse:
     if error.http_status >= 500:
         # A 503 means that a dependency is unavailable. Its message says so, and a traceback would add nothing.
-        surprise = error if error.http_status == 500 else None
-        logger.error("%s while serving %s: %s", error.code, path, error.message, exc_info=surprise)
+        unexpected = error if error.http_status == 500 else None
+        logger.error("%s while serving %s: %s", error.code, path, error.message, exc_info=unexpected)
     return fault(path, error.http_status, error.message, code=error.code, headers=retry_after(error))
 
 

@@ -22,7 +22,7 @@ class Body(BaseModel):
     model_config = ConfigDict(extra="forbid", frozen=True, protected_namespaces=())
 
 
-def _storable(text: str) -> str:
+def _valid_text(text: str) -> str:
     try:
         text.encode("utf-8")
     except UnicodeEncodeError:
@@ -33,14 +33,14 @@ def _storable(text: str) -> str:
 
 
 def _printable(text: str) -> str:
-    for character in _storable(text):
+    for character in _valid_text(text):
         if unicodedata.category(character).startswith("C") or unicodedata.category(character) in ("Zl", "Zp"):
             raise ValueError(f"The character {character!a} is not printable: leave it out")
     return text
 
 
 def _printable_lines(text: str) -> str:
-    _printable(re.sub(r"[\n\r\t]", " ", _storable(text)))
+    _printable(re.sub(r"[\n\r\t]", " ", _valid_text(text)))
     return text
 
 
@@ -52,21 +52,21 @@ def _name(text: str) -> str:
     return _printable(text)
 
 
-def _sendable(value: Any) -> Any:
+def _valid_json(value: Any) -> Any:
     """Reject NaN, infinities, NUL and lone surrogates.
 
     Python's parser accepts them, but they cannot be stored or returned.
     """
     if isinstance(value, str):
-        _storable(value)
+        _valid_text(value)
     elif isinstance(value, float) and not math.isfinite(value):
         raise ValueError(f"The number {value} is not valid in JSON")
     elif isinstance(value, dict):
         for each in (*value, *value.values()):
-            _sendable(each)
+            _valid_json(each)
     elif isinstance(value, list):
         for each in value:
-            _sendable(each)
+            _valid_json(each)
     return value
 
 
@@ -109,8 +109,8 @@ def is_uuid(text: str) -> bool:
     return True
 
 
-Text = Annotated[str, AfterValidator(_storable)]
-Json = Annotated[Any, AfterValidator(_sendable)]
+Text = Annotated[str, AfterValidator(_valid_text)]
+Json = Annotated[Any, AfterValidator(_valid_json)]
 Name = Annotated[str, StringConstraints(max_length=255, min_length=1), AfterValidator(_name)]
 Line = Annotated[str, StringConstraints(max_length=255), AfterValidator(_printable)]
 Description = Annotated[str, StringConstraints(max_length=255), AfterValidator(_printable_lines)]
@@ -121,9 +121,9 @@ Whole = Annotated[int, BeforeValidator(_no_boolean), Field(ge=0, le=MAX_INT)]
 Positive = Annotated[int, BeforeValidator(_no_boolean), Field(ge=1, le=MAX_INT)]
 
 MetadataKey = Annotated[
-    str, StringConstraints(min_length=1, max_length=255, pattern=r"^[a-zA-Z0-9\-_:. ]+$"), AfterValidator(_storable)
+    str, StringConstraints(min_length=1, max_length=255, pattern=r"^[a-zA-Z0-9\-_:. ]+$"), AfterValidator(_valid_text)
 ]
-MetadataValue = Annotated[str, StringConstraints(max_length=255), AfterValidator(_storable)]
+MetadataValue = Annotated[str, StringConstraints(max_length=255), AfterValidator(_valid_text)]
 Metadata = Annotated[dict[MetadataKey, MetadataValue], BeforeValidator(limits.METADATA.check)]
 
 
@@ -138,4 +138,5 @@ def _tag(text: str) -> str:
 Tag = Annotated[str, StringConstraints(min_length=1, max_length=60), AfterValidator(_tag)]
 _HOSTNAME = r"^[a-zA-Z0-9]([a-zA-Z0-9\-]{0,62})?(\.[a-zA-Z0-9\-]{1,63})*$"
 Hostname = Annotated[str, StringConstraints(min_length=1, max_length=255, pattern=_HOSTNAME)]
+"""A guest's hostname. ``HostName`` is the name of a compute host."""
 HostName = Annotated[str, StringConstraints(min_length=1, max_length=255, pattern=r"^[a-zA-Z0-9._\-]+$")]

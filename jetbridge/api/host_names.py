@@ -10,7 +10,7 @@ from dataclasses import replace
 from http import HTTPStatus
 
 from jetbridge.api import policy
-from jetbridge.api.admin_commands import for_caller
+from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.advice import with_advice
 from jetbridge.db import compute_nodes, faults
 from jetbridge.db.connection import Connection
@@ -25,7 +25,7 @@ HIDDEN = "(hidden)"
 _WORD = re.compile(r"[\w-]+(?:\.[\w-]+)*")
 
 
-def without(hosts: Collection[str | None], text: str) -> str:
+def redact_hosts(hosts: Collection[str | None], text: str) -> str:
     return _WORD.sub(lambda word: HIDDEN if word[0] in hosts else word[0], text)
 
 
@@ -47,7 +47,7 @@ def visible_faults(conn: Connection, context: RequestContext, servers: Sequence[
     hosts = hidden_hosts(conn, context, (fault.whole_message for fault in found.values()))
 
     def shown(text: str) -> str:
-        return for_caller(context, without(hosts, text))
+        return hide_admin_commands(context, redact_hosts(hosts, text))
 
     visible = {
         uuid: replace(
@@ -63,12 +63,12 @@ def visible_faults(conn: Connection, context: RequestContext, servers: Sequence[
 
 
 @contextmanager
-def hiding(context: RequestContext, host: str | None) -> Iterator[None]:
+def redact_host_in_errors(context: RequestContext, host: str | None) -> Iterator[None]:
     """Wrap a message to a host's agent. If it fails, only the log names the host."""
     try:
         yield
     except JetbridgeError as error:
-        visible = without({host}, error.message)
+        visible = redact_hosts({host}, error.message)
         if visible != error.message and not policy.allowed(context, SHOW_HOST):
             logger.warning("[%s] %s", context.request_id, error.message)
             error.message = visible

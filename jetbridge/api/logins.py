@@ -1,4 +1,4 @@
-"""Runs password checks, and makes a slowed address wait without holding a thread."""
+"""Runs password checks. A throttled client waits without holding a thread."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ T = TypeVar("T")
 MAX_WAIT_SECONDS = 10.0
 
 
-async def when_admitted(login: Callable[[], T], threads: CapacityLimiter) -> T:
+async def run_throttled(login: Callable[[], T], threads: CapacityLimiter) -> T:
     """Run ``login`` in a thread as soon as the throttle allows it. Raises ``TooManyLogins`` instead of a long wait."""
     deadline = anyio.current_time() + MAX_WAIT_SECONDS
     while True:

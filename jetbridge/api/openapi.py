@@ -34,24 +34,24 @@ def install(app: FastAPI) -> None:
     def document() -> dict[str, Any]:
         if app.openapi_schema is None:
             schema = get_openapi(title=app.title, version=app.version, routes=app.routes)
-            app.openapi_schema = _completed(schema)
+            app.openapi_schema = _complete_document(schema)
         return app.openapi_schema
 
     app.openapi = document  # type: ignore[method-assign]  # as FastAPI documents it
 
 
-def _completed(document: dict[str, Any]) -> dict[str, Any]:
+def _complete_document(document: dict[str, Any]) -> dict[str, Any]:
     schemas = document.setdefault("components", {}).setdefault("schemas", {})
     for unused in ("HTTPValidationError", "ValidationError"):
         schemas.pop(unused, None)
     schemas["Error"] = _ERROR
     for path, operations in document["paths"].items():
         for method, operation in operations.items():
-            _complete(operation, with_filters=path in _LISTS_OF_SERVERS and method == "get")
+            _complete_operation(operation, with_filters=path in _LISTS_OF_SERVERS and method == "get")
     return document
 
 
-def _complete(operation: dict[str, Any], *, with_filters: bool) -> None:
+def _complete_operation(operation: dict[str, Any], *, with_filters: bool) -> None:
     responses = operation["responses"]
     responses.pop("422", None)  # invalid input gets a 400
     content = {"application/json": {"schema": {"$ref": "#/components/schemas/Error"}}}

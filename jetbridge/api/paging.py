@@ -51,7 +51,7 @@ def page_of(listing: Listing, sort_keys: Mapping[str, str], default_direction: D
     return Page(limit=limit + 1, marker=listing.marker, sort=tuple(sort))
 
 
-def cut(rows: Sequence[Any], page: Page) -> tuple[Sequence[Any], bool]:
+def split_page(rows: Sequence[Any], page: Page) -> tuple[Sequence[Any], bool]:
     """Return the page's rows and whether a next page exists."""
     assert page.limit is not None
     size = page.limit - 1

@@ -12,7 +12,7 @@ from jetbridge.policy.engine import allowed as allowed
 from jetbridge.policy.engine import require as require
 from jetbridge.policy.rules import RULES as RULES
 
-READING = frozenset({"GET", "HEAD"})
+READ_METHODS = frozenset({"GET", "HEAD"})
 
 
 def needs(rule: str) -> Any:
@@ -31,7 +31,7 @@ def needs(rule: str) -> Any:
 
 def require_method(context: RequestContext, method: str) -> None:
     """Apply the default for routes without a rule: only members may make changes. Raises ``Forbidden``."""
-    if method not in READING:
+    if method not in READ_METHODS:
         require(context, "project_member_or_admin")
 
 

@@ -14,7 +14,7 @@ NEWEST = 96
 
 
 @dataclass(frozen=True)
-class Span:
+class VersionRange:
     """An inclusive range of minor versions. ``rule`` is the policy rule that a caller needs to see the field."""
 
     since: int = OLDEST
@@ -30,28 +30,28 @@ class Span:
         return f"up to 2.{self.until}" if self.since == OLDEST else f"from 2.{self.since} to 2.{self.until}"
 
 
-def since(minor: int, rule: str | None = None) -> Span:
-    return Span(since=minor, rule=rule)
+def since(minor: int, rule: str | None = None) -> VersionRange:
+    return VersionRange(since=minor, rule=rule)
 
 
-def until(minor: int, rule: str | None = None) -> Span:
-    return Span(until=minor, rule=rule)
+def until(minor: int, rule: str | None = None) -> VersionRange:
+    return VersionRange(until=minor, rule=rule)
 
 
 ATTRIBUTES = "os_compute_api:os-extended-server-attributes"
 HOST_STATUS = "os_compute_api:servers:show:host_status"
 EVENT_HOST = "os_compute_api:os-instance-actions:events:details"
 
-VIEW_FIELDS: Mapping[str, Mapping[str, Span]] = {
+VIEW_FIELDS: Mapping[str, Mapping[str, VersionRange]] = {
     "server": {
         "flavor@ref": until(46),
         "flavor@embedded": since(47),
-        "OS-EXT-SRV-ATTR:host": Span(rule=ATTRIBUTES),
-        "OS-EXT-SRV-ATTR:hypervisor_hostname": Span(rule=ATTRIBUTES),
-        "OS-EXT-SRV-ATTR:instance_name": Span(rule=ATTRIBUTES),
+        "OS-EXT-SRV-ATTR:host": VersionRange(rule=ATTRIBUTES),
+        "OS-EXT-SRV-ATTR:hypervisor_hostname": VersionRange(rule=ATTRIBUTES),
+        "OS-EXT-SRV-ATTR:instance_name": VersionRange(rule=ATTRIBUTES),
         "OS-EXT-SRV-ATTR:reservation_id": since(3, ATTRIBUTES),
         "OS-EXT-SRV-ATTR:launch_index": since(3, ATTRIBUTES),
-        "OS-EXT-SRV-ATTR:hostname@admin": Span(3, 89, ATTRIBUTES),
+        "OS-EXT-SRV-ATTR:hostname@admin": VersionRange(3, 89, ATTRIBUTES),
         "OS-EXT-SRV-ATTR:hostname@all": since(90),
         "OS-EXT-SRV-ATTR:kernel_id": since(3, ATTRIBUTES),
         "OS-EXT-SRV-ATTR:ramdisk_id": since(3, ATTRIBUTES),
@@ -101,7 +101,7 @@ VIEW_FIELDS: Mapping[str, Mapping[str, Span]] = {
                 "locked_reason": None,
             }.items()
         },
-        "OS-EXT-SRV-ATTR:hostname@admin": Span(75, 89, ATTRIBUTES),
+        "OS-EXT-SRV-ATTR:hostname@admin": VersionRange(75, 89, ATTRIBUTES),
         "OS-EXT-SRV-ATTR:hostname@all": since(90),
     },
     "flavor": {
@@ -116,7 +116,7 @@ VIEW_FIELDS: Mapping[str, Mapping[str, Span]] = {
         "id@number": until(52),
         "id@uuid": since(53),
         "cpu_info@text": until(27),
-        "cpu_info@object": Span(28, 87),
+        "cpu_info@object": VersionRange(28, 87),
         "servers": since(53),
         "uptime": since(88),
         **{
@@ -152,7 +152,7 @@ VIEW_FIELDS: Mapping[str, Mapping[str, Span]] = {
     "migration": {"migration_type": since(23), "uuid": since(59), "user_id": since(80), "project_id": since(80)},
     "action": {"updated_at": since(58)},
     "event": {
-        "traceback": Span(rule=EVENT_HOST),
+        "traceback": VersionRange(rule=EVENT_HOST),
         "host": since(62, EVENT_HOST),
         "hostId": since(62),
         "details": since(84, EVENT_HOST),
@@ -189,7 +189,7 @@ VIEW_FIELDS: Mapping[str, Mapping[str, Span]] = {
     "server-volume": {"delete_on_termination": since(3)},
 }
 
-REQUEST_FIELDS: Mapping[str, Mapping[str, Span]] = {
+REQUEST_FIELDS: Mapping[str, Mapping[str, VersionRange]] = {
     "server": {
         "description": since(19),
         "tags": since(52),
@@ -209,12 +209,12 @@ REQUEST_FIELDS: Mapping[str, Mapping[str, Span]] = {
     "server_group": {"policies": until(63), "policy": since(64), "rules": since(64)},
     "migrate": {"host": since(56)},
     "unshelve": {"availability_zone": since(77), "host": since(91)},
-    "evacuate": {"onSharedStorage": until(13), "force": Span(29, 67)},
+    "evacuate": {"onSharedStorage": until(13), "force": VersionRange(29, 67)},
     "rebuild": {"description": since(19), "key_name": since(54), "user_data": since(57), "hostname": since(90)},
     "lock": {"locked_reason": since(73)},
 }
 
-ROUTES: Mapping[str, Span] = {
+ROUTES: Mapping[str, VersionRange] = {
     "images": until(35),
     "image-metadata": until(38),
     "flavor-update": since(55),
@@ -224,7 +224,7 @@ ROUTES: Mapping[str, Span] = {
     "remote-consoles": since(6),
     "console-actions": until(5),
     "server-tags": since(26),
-    "service-force-down": Span(11, 52),
+    "service-force-down": VersionRange(11, 52),
     "service-by-host": until(52),
     "service-by-uuid": since(53),
 }

@@ -48,7 +48,9 @@ def audit(
         print_json(report)
     else:
         rows = [(each["host"], each["ledger"], each["subject"], each["text"]) for each in report["findings"]]
-        print_table(("HOST", "LEDGER", "WHAT", "DRIFT"), rows, empty=agreement(report["hosts"], len(report["unseen"])))
+        print_table(
+            ("HOST", "LEDGER", "WHAT", "DRIFT"), rows, empty=no_findings_message(report["hosts"], len(report["unseen"]))
+        )
         for name, error in report["unseen"].items():
             typer.echo(f"{name}: can't be audited: {error}")
     if any(not each.get("notice") for each in report["findings"]) or report["unseen"]:
@@ -77,7 +79,7 @@ def _audit_in_pages(client: Client, host: str | None) -> dict[str, Any]:
                 typer.echo(f"audited {report['hosts']} of {total} hosts", err=True)
 
 
-def agreement(hosts: int, unseen: int) -> str:
+def no_findings_message(hosts: int, unseen: int) -> str:
     """Return the message for an audit without findings. Unreachable hosts do not count as agreeing."""
     if unseen:
         return f"{hosts - unseen} of {hosts} hosts agree, {unseen} can't be audited:"

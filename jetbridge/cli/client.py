@@ -22,14 +22,14 @@ if TYPE_CHECKING:
     import httpx
 
 DEFAULT_URL = "http://127.0.0.1:8774"
-SECONDS = 70.0
+TIMEOUT_SECONDS = 70.0
 """Longer than the service's timeout for a host, so that the service's own error arrives."""
 
-_LISTS = {"Compute host ": "jetbridge hosts", "Server ": "jetbridge servers", "Device ": "jetbridge devices"}
+_LIST_COMMANDS = {"Compute host ": "jetbridge hosts", "Server ": "jetbridge servers", "Device ": "jetbridge devices"}
 
 _LOCAL = ("localhost", "127.0.0.1", "::1")
 
-START = "`jetbridge up` (with separate services: `jetbridge api`)"
+START_COMMANDS = "`jetbridge up` (with separate services: `jetbridge api`)"
 
 
 @dataclass
@@ -39,8 +39,8 @@ class Client:
     base: str
     user: str | None = None
     password: str | None = None
-    seconds: float = SECONDS
-    guessed: Path | None = None
+    seconds: float = TIMEOUT_SECONDS
+    missing_clouds_file: Path | None = None
     """The missing clouds.yaml, if ``base`` is only the default address."""
     verify: bool | str = True
     """Whether to check the service's certificate, or the file of the authorities to trust."""
@@ -151,11 +151,11 @@ class Client:
                     UNREACHABLE,
                 ) from None
             guess = other = ""
-            if self.guessed:
-                guess = f" (the default: {self.guessed} does not exist)"
+            if self.missing_clouds_file:
+                guess = f" (the default: {self.missing_clouds_file} does not exist)"
                 other = ", or give the --state-dir of the running service. For another machine, run `jetbridge login`"
             raise CliError(
-                f"nothing listens at {self.base}{guess}: start it with {START}{other}", UNREACHABLE
+                f"nothing listens at {self.base}{guess}: start it with {START_COMMANDS}{other}", UNREACHABLE
             ) from None
         except httpx.TimeoutException:
             raise CliError(f"{self.base} did not answer within {self.seconds:.0f} s", UNREACHABLE) from None
@@ -215,7 +215,7 @@ class Client:
 
 def _list_command_hint(message: str) -> str:
     """Return a hint that names the list command for the object of a not-found message."""
-    for noun, command in _LISTS.items():
+    for noun, command in _LIST_COMMANDS.items():
         if message.startswith(noun) and message.endswith("could not be found."):
             return f" `{command}` lists the existing ones"
     return ""
@@ -248,11 +248,11 @@ def connect(url: str | None, state_dir: Path | None, user: str | None = None, pa
     cloud = {} if url else read_cloud(path, name)
     if cloud is None and name != DEFAULT_CLOUD:
         raise CliError(f"no clouds.yaml defines the cloud {name!r}: correct or unset OS_CLOUD, or give --url", USAGE)
-    guessed = path if cloud is None else None
-    if guessed and (state_dir or guessed != state_dir_or_default(None) / "clouds.yaml"):
-        namer = "this --state-dir" if state_dir else "the folder that OS_CLIENT_CONFIG_FILE names"
+    missing_clouds_file = path if cloud is None else None
+    if missing_clouds_file and (state_dir or missing_clouds_file != state_dir_or_default(None) / "clouds.yaml"):
+        source = "this --state-dir" if state_dir else "the folder that OS_CLIENT_CONFIG_FILE names"
         raise CliError(
-            f"{path} does not exist: no service was started with {namer}. Start it with {START}, or give --url",
+            f"{path} does not exist: no service was started with {source}. Start it with {START_COMMANDS}, or give --url",
             UNREACHABLE,
         )
     cloud = cloud or {}
@@ -269,7 +269,7 @@ def connect(url: str | None, state_dir: Path | None, user: str | None = None, pa
         base=(url or re.sub(r"(?<!/)/(compute|identity)(/.*)?$", "", str(override or auth_url))).rstrip("/"),
         user=user or auth.get("username") or environment.get("OS_USERNAME"),
         password=password or auth.get("password") or environment.get("OS_PASSWORD"),
-        guessed=guessed,
+        missing_clouds_file=missing_clouds_file,
         verify=cloud.get("verify") is not False and (cloud.get("cacert") or os.environ.get("OS_CACERT") or True),
         login=Login(None, name, given) if own_cloud else Login(path if cloud else None, name, {**auth, **given}),
         from_catalog="auth_url" in auth and not override,

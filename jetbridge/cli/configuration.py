@@ -39,7 +39,7 @@ def announce_outside_services(settings: Settings, *, simulated_fix: str | None) 
             warn(problem)
 
 
-def note_replaced(fleet: Path, before: Settings, effective: Settings) -> None:
+def report_overridden_options(fleet: Path, before: Settings, effective: Settings) -> None:
     """Tell the user which options of the configuration files the fleet file overrides, since editing them has no
     effect.
 

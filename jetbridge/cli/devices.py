@@ -96,17 +96,17 @@ def shown_status(device: Mapping[str, Any]) -> str:
     return str(device["status"]) if condition == "ok" else f"{device['status']} ({condition})"
 
 
-def shown_server(has: Mapping[str, Any]) -> str | None:
+def shown_server(device: Mapping[str, Any]) -> str | None:
     """Return the name of the server that owns a device or vGPU."""
-    name: str | None = has["server_name"] or has["instance_uuid"]
-    return f"{name} (deleted)" if has["server_deleted"] else name
+    name: str | None = device["server_name"] or device["instance_uuid"]
+    return f"{name} (deleted)" if device["server_deleted"] else name
 
 
-def deleted_note(has: Mapping[str, Any]) -> str | None:
+def deleted_note(device: Mapping[str, Any]) -> str | None:
     """Explain why a deleted server still owns a device or vGPU."""
-    if not has["server_deleted"]:
+    if not device["server_deleted"]:
         return None
-    return f"its server {has['instance_uuid']} is deleted; it is released when host {has['host']} is back"
+    return f"its server {device['instance_uuid']} is deleted; it is released when host {device['host']} is back"
 
 
 def health_note(device: Mapping[str, Any]) -> str | None:
@@ -128,8 +128,8 @@ def cleaning_note(device: Mapping[str, Any]) -> str | None:
     return f"{cleaning['reason']} (after {cleaning['seconds'] or 0:.1f} s){lines}; fix the cause, then run: {clean}"
 
 
-def _empty_message(narrowed: object) -> str:
-    if narrowed:
+def _empty_message(has_filter: object) -> str:
+    if has_filter:
         return "no devices match"
     return "there are no devices: name some in [pci]device_spec (`jetbridge scan --host HOST` prints the lines)"
 

@@ -16,7 +16,7 @@ import typer
 
 from jetbridge.cli.failures import FAILURE, USAGE, CliError
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
-from jetbridge.cli.transfer import bar, shown
+from jetbridge.cli.transfer import bar, with_progress
 
 if TYPE_CHECKING:
     from jetbridge.cli.client import Client
@@ -62,12 +62,14 @@ def export(
     if str(file) == "-" and (as_json or sys.stdout.isatty()):
         raise CliError("with FILE -, the export goes to standard output. Redirect it, and leave out --json", USAGE)
     with ExitStack() as stack:
-        target = stack.enter_context(_written(file, replace=force))
+        target = stack.enter_context(_atomic_output(file, replace=force))
         if libvirt:
-            size, chunks = stack.enter_context(_of_libvirt(server))
+            size, chunks = stack.enter_context(_export_libvirt_guest(server))
         else:
-            size, chunks = stack.enter_context(_downloaded(connect(url, state_dir, user, password), server, volumes))
-        reader = archive.Reader(_copied(shown("Exporting", size, chunks), target))
+            size, chunks = stack.enter_context(
+                _download_export(connect(url, state_dir, user, password), server, volumes)
+            )
+        reader = archive.Reader(_tee(with_progress("Exporting", size, chunks), target))
         reader.verify()
     manifest = reader.manifest
     if as_json:
@@ -121,13 +123,13 @@ def import_(
     def check(head: bytes) -> None:
         client.send("POST", "/jetbridge/v1/imports", {**options, "check": "true"}, headers=_TAR, content=head)
 
-    with _of_libvirt(str(file), check) if libvirt else _of_file(file, check) as (size, chunks):
+    with _export_libvirt_guest(str(file), check) if libvirt else _open_export_file(file, check) as (size, chunks):
         client.seconds = 3600  # the service answers only after it has stored the last disk
         reply = client.send(
-            "POST", "/jetbridge/v1/imports", options, headers=_TAR, content=shown("Importing", size, chunks)
+            "POST", "/jetbridge/v1/imports", options, headers=_TAR, content=with_progress("Importing", size, chunks)
         )
     result = reply["import"]
-    result["status"] = _built(client, result)
+    result["status"] = _wait_for_build(client, result)
     if as_json:
         print_json(result)
         return
@@ -140,7 +142,7 @@ def import_(
 
 
 @contextmanager
-def _downloaded(client: Client, server: str, volumes: bool) -> Iterator[tuple[int, Iterator[bytes]]]:
+def _download_export(client: Client, server: str, volumes: bool) -> Iterator[tuple[int, Iterator[bytes]]]:
     """Yield the size and data of a server's export. At the end, wait until the server accepts other actions."""
     from jetbridge.cli.client import segment
 
@@ -162,7 +164,7 @@ def _downloaded(client: Client, server: str, volumes: bool) -> Iterator[tuple[in
     next(None for _ in _polls() if not state()["busy"])
 
 
-def _built(client: Client, imported: Mapping[str, Any]) -> str:
+def _wait_for_build(client: Client, imported: Mapping[str, Any]) -> str:
     """Wait for the server and return its status. If it fails, delete it and raise ``CliError``."""
     from jetbridge.cli.output import note
 
@@ -195,7 +197,7 @@ def _polls() -> Iterator[None]:
 
 
 @contextmanager
-def _written(file: Path, *, replace: bool) -> Iterator[BinaryIO]:
+def _atomic_output(file: Path, *, replace: bool) -> Iterator[BinaryIO]:
     """Yield a private temporary file, which gets the name ``file`` only if the block succeeds."""
     if str(file) == "-":
         yield sys.stdout.buffer
@@ -220,7 +222,7 @@ def _written(file: Path, *, replace: bool) -> Iterator[BinaryIO]:
 
 
 @contextmanager
-def _of_file(file: Path, check: Callable[[bytes], None]) -> Iterator[tuple[int | None, Iterator[bytes]]]:
+def _open_export_file(file: Path, check: Callable[[bytes], None]) -> Iterator[tuple[int | None, Iterator[bytes]]]:
     from jetbridge.archive import chunks_of
 
     try:
@@ -232,7 +234,9 @@ def _of_file(file: Path, check: Callable[[bytes], None]) -> Iterator[tuple[int |
 
 
 @contextmanager
-def _of_libvirt(name: str, check: Callable[[bytes], None] = lambda head: None) -> Iterator[tuple[int, Iterator[bytes]]]:
+def _export_libvirt_guest(
+    name: str, check: Callable[[bytes], None] = lambda head: None
+) -> Iterator[tuple[int, Iterator[bytes]]]:
     """Copy the guest's disks to a temporary folder, and yield the size and data of their archive."""
     from jetbridge import archive
     from jetbridge.cli.output import note
@@ -246,7 +250,7 @@ def _of_libvirt(name: str, check: Callable[[bytes], None] = lambda head: None) -
             yield archive.size_of(manifest), archive.write(manifest, files)
 
 
-def _copied(chunks: Iterable[bytes], target: BinaryIO) -> Iterator[bytes]:
+def _tee(chunks: Iterable[bytes], target: BinaryIO) -> Iterator[bytes]:
     for chunk in chunks:
         target.write(chunk)
         yield chunk

@@ -19,12 +19,12 @@ import httpx
 
 from jetbridge import limits
 from jetbridge.cli.failures import NOT_FOUND, USAGE, CliError
-from jetbridge.cli.transfer import shown
+from jetbridge.cli.transfer import with_progress
 
 ALGORITHMS = {64: "sha256", 128: "sha512"}
 _COMPRESSED: dict[bytes, Callable[..., Any]] = {b"\xfd7zXZ\0": lzma.open, b"\x1f\x8b": gzip.open, b"BZh": bz2.open}
 _CHUNK = 1 << 20
-_SECONDS = 60
+_TIMEOUT_SECONDS = 60
 
 
 def is_url(source: str) -> bool:
@@ -58,12 +58,12 @@ def local_image(source: str, checksum: str | None) -> Iterator[Path]:
 def _download(url: str, target: Path) -> Path:
     try:
         headers = {"Accept-Encoding": "identity"}
-        with httpx.stream("GET", url, headers=headers, follow_redirects=True, timeout=_SECONDS) as response:
+        with httpx.stream("GET", url, headers=headers, follow_redirects=True, timeout=_TIMEOUT_SECONDS) as response:
             if response.status_code != 200:
                 raise CliError(f"cannot download {url}: the server answered {response.status_code}. Check the URL")
             length = response.headers.get("content-length", "")
             return _store(
-                shown("Downloading", int(length) if length.isdecimal() else None, response.iter_raw()), target
+                with_progress("Downloading", int(length) if length.isdecimal() else None, response.iter_raw()), target
             )
     except (httpx.HTTPError, httpx.InvalidURL) as error:
         raise CliError(f"cannot download {url}: {error}") from None
@@ -71,7 +71,7 @@ def _download(url: str, target: Path) -> Path:
 
 def _verify(path: Path, source: str, checksum: str) -> None:
     digest = hashlib.new(ALGORITHMS[len(checksum)])
-    for chunk in shown("Verifying", path.stat().st_size, chunks_of(path)):
+    for chunk in with_progress("Verifying", path.stat().st_size, chunks_of(path)):
         digest.update(chunk)
     if digest.hexdigest() != checksum:
         raise CliError(f"nothing was uploaded: the {digest.name} of {source} is {digest.hexdigest()}, not {checksum}")
@@ -82,7 +82,7 @@ def _unpacked(path: Path, source: str, target: Path) -> Path:
     if not (opener := next((each for magic, each in _COMPRESSED.items() if start.startswith(magic)), None)):
         return path
     try:
-        return _store(shown("Unpacking", None, chunks_of(path, opener)), target)
+        return _store(with_progress("Unpacking", None, chunks_of(path, opener)), target)
     except (EOFError, lzma.LZMAError, zlib.error, gzip.BadGzipFile) as error:
         raise CliError(f"cannot unpack {source}: {error}. Download it again") from None
 

@@ -131,10 +131,10 @@ def _format_of(file: Path, source: str) -> str:
 
 def _upload(client: Client, path: str, file: Path, fields: dict[str, Any]) -> None:
     from jetbridge.cli.image_source import chunks_of
-    from jetbridge.cli.transfer import shown
+    from jetbridge.cli.transfer import with_progress
 
     patch = [{"op": "add", "path": f"/{key}", "value": value} for key, value in fields.items()]
     client.send("PATCH", path, {}, patch, {"Content-Type": "application/openstack-images-v2.1-json-patch"})
     size = file.stat().st_size
     headers = {"Content-Type": "application/octet-stream", "Content-Length": str(size)}
-    client.send("PUT", f"{path}/file", {}, headers=headers, content=shown("Uploading", size, chunks_of(file)))
+    client.send("PUT", f"{path}/file", {}, headers=headers, content=with_progress("Uploading", size, chunks_of(file)))

@@ -85,11 +85,11 @@ def join(
                 f"the agent runs as {plan.ACCOUNT}, but another user owns {state}. Run"
                 f" `chown -R {plan.ACCOUNT}: {shlex.quote(str(state))}` and repeat the command. The token is still valid"
             )
-        if not state.is_dir():  # otherwise it would add files of root's to the agent's folder
+        if not state.is_dir():  # in an existing folder, this would create files that root owns
             make_state_dir(state)
-        _exchange(issued, credential, state)
+        _redeem_token(issued, credential, state)
         if not credential_only:
-            _take_name(state, issued.host)
+            _record_host_name(state, issued.host)
         for file in files:
             machine.write_file(file, account)
     except OSError as error:
@@ -120,7 +120,7 @@ def _check_identity(name: str, root: Path, state: Path) -> None:
         raise CliError(f"this machine has guests as host {known}, but the token is for {name}. Ask for one for {known}")
 
 
-def _take_name(state: Path, name: str) -> None:
+def _record_host_name(state: Path, name: str) -> None:
     """Record which host this machine is, and delete its credential for an earlier name."""
     from jetbridge.service.host_name_file import store_host_name, stored_host_name
     from jetbridge.service.host_process import credential_path
@@ -141,7 +141,7 @@ def _warn_of_old_credentials(root: Path, state: Path) -> None:
         note("`jetbridge doctor` lists these until they are gone. Change the passwords once every host has joined")
 
 
-def _exchange(token: JoinToken, credential: Credential, state: Path) -> None:
+def _redeem_token(token: JoinToken, credential: Credential, state: Path) -> None:
     """Redeem the token. The new secret is stored first, so that the command can be repeated after any failure."""
     from jetbridge.errors import Forbidden
     from jetbridge.hostlink.credentials import digest, redeem

@@ -49,7 +49,7 @@ from jetbridge.cli.demo import command as demo
 from jetbridge.cli.failures import FAILURE, NOT_FOUND, USAGE, CliError
 from jetbridge.errors import JetbridgeError
 
-_WORDS = {"config_file": "FILE", "fleet": "FILE", "state_dir": "FOLDER", "listen": "ADDRESS"}
+_METAVARS = {"config_file": "FILE", "fleet": "FILE", "state_dir": "FOLDER", "listen": "ADDRESS"}
 
 INTERRUPTED = 130
 
@@ -76,7 +76,7 @@ app.command(rich_help_panel=_RUN)(helper.helper)
 app.command(rich_help_panel=_RUN)(demo.demo)
 
 
-def with_plain_values(command: Any, parent: Any = None) -> Any:
+def with_plain_metavars(command: Any, parent: Any = None) -> Any:
     """Give each option of the command and its subcommands a plain placeholder.
 
     By default the parser shows Python types, such as ``<list[Path]>`` and ``<bool>``.
@@ -85,9 +85,9 @@ def with_plain_values(command: Any, parent: Any = None) -> Any:
     for parameter in (*command.params, command.get_help_option(context)):
         if parameter is not None and parameter.param_type_name == "option" and parameter.metavar is None:
             name = str(parameter.name)
-            parameter.metavar = "" if parameter.is_flag else _WORDS.get(name, name.upper())
+            parameter.metavar = "" if parameter.is_flag else _METAVARS.get(name, name.upper())
     for below in getattr(command, "commands", {}).values():
-        with_plain_values(below, context)
+        with_plain_metavars(below, context)
     return command
 
 
@@ -174,7 +174,7 @@ def run(arguments: list[str]) -> int:
         if not _is_text(argument):
             return _fail(f"{argument!a} on the command line is not UTF-8: write it as text", USAGE)
     try:
-        command = with_plain_values(typer.main.get_command(app))
+        command = with_plain_metavars(typer.main.get_command(app))
         code = command(arguments, prog_name="jetbridge", standalone_mode=False)
         sys.stdout.flush()
     except CliError as error:
@@ -187,7 +187,7 @@ def run(arguments: list[str]) -> int:
         # The reader has exited (`jetbridge devices | head`). Without this, the flush at exit would fail again.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         return FAILURE
-    except Exception as error:  # noqa: BLE001  the last stop: a person gets a sentence, not a traceback
+    except Exception as error:  # noqa: BLE001  print a message instead of a traceback
         return _unexpected_error(error)
     return code if isinstance(code, int) else 0
 

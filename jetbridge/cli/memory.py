@@ -11,7 +11,7 @@ Each request exceeds Python's default of 700 several times, without creating any
 """
 
 
-def settle() -> None:
+def tune_gc() -> None:
     """Exempt the objects from start-up from garbage collection.
 
     They live as long as the service, and grow with the fleet.

@@ -16,7 +16,7 @@ quota = typer.Typer(no_args_is_help=True, help="Limit the devices, servers and i
 
 Default = Annotated[bool, typer.Option("--default", help="The limits of all projects that have none of their own.")]
 
-_WORDS = {"unlimited": -1, "-1": -1, "default": None}
+_LIMIT_KEYWORDS = {"unlimited": -1, "-1": -1, "default": None}
 _DEFAULTS = "/jetbridge/v1/default-quotas"
 
 
@@ -117,9 +117,9 @@ def _path(project: str | None) -> str:
 
 def _limit(term: str) -> tuple[str, int | None]:
     name, _, value = term.rpartition("=")
-    if not name or not (value in _WORDS or re.fullmatch("[0-9]{1,10}", value)):
+    if not name or not (value in _LIMIT_KEYWORDS or re.fullmatch("[0-9]{1,10}", value)):
         raise CliError(f"invalid limit {term!r}: write CLASS=N, where N is a whole number, unlimited or default", USAGE)
-    return name, _WORDS[value] if value in _WORDS else int(value)
+    return name, _LIMIT_KEYWORDS[value] if value in _LIMIT_KEYWORDS else int(value)
 
 
 def _print(result: Mapping[str, Any], as_json: bool) -> None:

@@ -147,14 +147,14 @@ def _print_notes(functions: Iterable[Mapping[str, Any]]) -> None:
     out = console()
     for warning in dict.fromkeys(warning for function in functions for warning in function["warnings"]):
         out.print(f"! {warning}", style="yellow")
-    lines = paste_lines(functions)
+    lines = suggested_config_lines(functions)
     if not lines:
         out.print("None of these devices is suitable for passthrough.")
     for line in lines:
         out.print(line, style="dim" if line.startswith("#") else None, soft_wrap=True)
 
 
-def paste_lines(functions: Iterable[Mapping[str, Any]]) -> list[str]:
+def suggested_config_lines(functions: Iterable[Mapping[str, Any]]) -> list[str]:
     """Return the configuration lines of all suggested devices, and the flavor property of each kind."""
     suggested = [function for function in functions if function["suggestion"]]
     if not suggested:

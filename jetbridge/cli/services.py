@@ -12,8 +12,8 @@ import typer
 from jetbridge.cli import memory
 from jetbridge.cli.lint import warn_at_start
 from jetbridge.cli.options import StateDir, state_dir_or_default
-from jetbridge.cli.stop_signal import StopSignal, leave
-from jetbridge.cli.up import DEFAULT_PORT, PLACEMENT_PORT, ApiAddress, ApiPort, parse_port, stopping
+from jetbridge.cli.stop_signal import StopSignal, maybe_force_exit
+from jetbridge.cli.up import DEFAULT_PORT, PLACEMENT_PORT, ApiAddress, ApiPort, parse_port, shutdown_message
 
 if TYPE_CHECKING:
     from jetbridge.config.fleet import Fleet
@@ -190,7 +190,7 @@ def _serve_joined(
     finally:
         process.stop()
     note("stopped")
-    leave(at_once=True)
+    maybe_force_exit(at_once=True)
 
 
 def _serve(process: Process, stop: StopSignal) -> None:
@@ -199,11 +199,11 @@ def _serve(process: Process, stop: StopSignal) -> None:
     with log_warnings_shown(f"the logs in {process.state.path}"):
         where = process.start()
     try:
-        memory.settle()
+        memory.tune_gc()
         typer.echo(f"ready {where}")
         stop.wait(process.hangup)
-        note(stopping(process.running_operations()))
+        note(shutdown_message(process.running_operations()))
     finally:
         process.stop()
     note("stopped")
-    leave(at_once=process.left_behind)
+    maybe_force_exit(at_once=process.left_behind)

@@ -22,7 +22,7 @@ class StopSignal:
 
     def __init__(self) -> None:
         self._signals: SimpleQueue[int] = SimpleQueue()
-        self._again = False
+        self._stop_requested = False
         signal.signal(signal.SIGTERM, self._handle)
         signal.signal(signal.SIGINT, self._handle)
         signal.signal(signal.SIGHUP, lambda number, frame: self._signals.put(number))
@@ -39,13 +39,13 @@ class StopSignal:
             on_hangup()
 
     def _handle(self, number: int, frame: FrameType | None) -> None:
-        if self._again:
+        if self._stop_requested:
             raise KeyboardInterrupt
-        self._again = True
+        self._stop_requested = True
         self._signals.put(number)
 
 
-def leave(*, at_once: bool) -> None:
+def maybe_force_exit(*, at_once: bool) -> None:
     """With ``at_once``, exit immediately. A normal exit would wait for the threads that are still blocked."""
     if not at_once:
         return

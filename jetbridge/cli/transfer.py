@@ -34,7 +34,7 @@ def bar(title: str, total: int | None, *, in_bytes: bool = False) -> Iterator[Ca
     yield line
 
 
-def shown(title: str, total: int | None, chunks: Iterable[bytes]) -> Iterator[bytes]:
+def with_progress(title: str, total: int | None, chunks: Iterable[bytes]) -> Iterator[bytes]:
     done = 0
     with bar(title, total, in_bytes=True) as advance:
         for chunk in chunks:

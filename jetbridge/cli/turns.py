@@ -1,4 +1,4 @@
-"""jetbridge release and jetbridge start."""
+"""jetbridge release and jetbridge start: free a stopped server's GPUs, and claim them again."""
 
 from __future__ import annotations
 

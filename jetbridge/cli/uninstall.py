@@ -117,7 +117,7 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
         typer.echo(f"delete shelved server {cell(name)}")
     for path in plan.paths:
         typer.echo(f"delete {cell(path)}")
-    if rules := installation.image_rules.without(plan.kept):
+    if rules := installation.image_rules.rules_except(plan.kept):
         typer.echo(f"change {installation.image_rules.path}: remove the rules that uninstall wrote")
     if with_account := installation.can_remove_account(plan.kept):
         typer.echo(f"delete the system user {ACCOUNT}")
@@ -163,7 +163,7 @@ def _delete(installation: Installation, confirmed: list[Guest], with_account: bo
                 for guest in plan.guests:
                     typer.echo(f"deleting {guest.domain}")
                     remove_guest(connection, guest)
-        installation.image_rules.remove(installation.image_rules.without(plan.kept))
+        installation.image_rules.remove(installation.image_rules.rules_except(plan.kept))
         installation.delete(plan.paths)
     finally:
         lock.release()

@@ -14,7 +14,7 @@ import typer
 from jetbridge.cli import memory
 from jetbridge.cli.lint import warn_at_start
 from jetbridge.cli.options import ConfigFile, DatabaseUrl, StateDir, state_dir_or_default
-from jetbridge.cli.stop_signal import StopSignal, leave
+from jetbridge.cli.stop_signal import StopSignal, maybe_force_exit
 from jetbridge.reasons import counted
 
 DEFAULT_PORT = 8774
@@ -41,7 +41,7 @@ ApiPort = Annotated[
 ]
 
 
-def free_or(port: int, placement_port: int | None) -> int:
+def choose_placement_port(port: int, placement_port: int | None) -> int:
     """Choose Placement's port. A second instance, which has another API port, takes a free one."""
     if placement_port is not None:
         return placement_port
@@ -99,7 +99,7 @@ def up(
     """
     # Install the signal handlers first, so that a signal during start-up also stops the service cleanly.
     stop = StopSignal()
-    from jetbridge.cli.configuration import announce_outside_services, note_replaced, settings_of
+    from jetbridge.cli.configuration import announce_outside_services, report_overridden_options, settings_of
     from jetbridge.cli.output import log_warnings_shown, note
     from jetbridge.config.fleet import load_fleet
     from jetbridge.config.outside import without_outside_services
@@ -118,10 +118,10 @@ def up(
         folder,
         listen,
         port,
-        placement_port=free_or(port, placement_port),
+        placement_port=choose_placement_port(port, placement_port),
     )
     if fleet:
-        note_replaced(fleet, settings, service.settings)
+        report_overridden_options(fleet, settings, service.settings)
     announce_outside_services(
         replace(service.settings, transport_url=None),  # one process needs no message bus
         simulated_fix="add --ignore-outside-services to prevent this" if fleet else None,
@@ -129,7 +129,7 @@ def up(
     with log_warnings_shown(service.state.log):
         base_url = service.start()
     try:
-        memory.settle()
+        memory.tune_gc()
         if settings.auth_strategy == "http_basic":
             note(f"clients need OS_USERNAME and OS_PASSWORD too, of a user in {settings.http_basic_auth_user_file}")
         elif settings.auth_strategy == "keystone":
@@ -139,15 +139,15 @@ def up(
         typer.echo(f"ready {base_url}")
         notify_ready()
         stop.wait(service.hangup)
-        note(stopping(service.running_operations()))
+        note(shutdown_message(service.running_operations()))
     finally:
         service.stop()
     note("stopped")
-    leave(at_once=service.left_behind)
+    maybe_force_exit(at_once=service.left_behind)
     gc.freeze()  # otherwise the interpreter spends seconds on garbage collection at exit
 
 
-def stopping(builds: int) -> str:
+def shutdown_message(builds: int) -> str:
     """Return the shutdown message. It explains the wait, because a second Ctrl-C would leave builds half done."""
     if not builds:
         return "stopping"

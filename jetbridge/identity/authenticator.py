@@ -39,7 +39,7 @@ from jetbridge.watched import WatchedFile
 logger = logging.getLogger(__name__)
 
 TOKEN_SECONDS = 3600
-KNOWN_PASSWORDS = 1024
+PASSWORD_CACHE_SIZE = 1024
 MAX_EXCHANGES = 32
 """How often a token can be exchanged in a row. Each exchange adds a lookup to every request."""
 
@@ -95,7 +95,7 @@ class Authenticator:
         self.tokens: TokenStore = MemoryTokens()
         self._directory: UserDirectory | None = None
         self._key = secrets.token_bytes(32)
-        self._known: OrderedDict[bytes, None] = OrderedDict()
+        self._password_cache: OrderedDict[bytes, None] = OrderedDict()
         self._lock = threading.Lock()
 
     @classmethod
@@ -146,7 +146,7 @@ class Authenticator:
         users = self.users
         return (ADMIN,) if users is None else tuple(entry.principal for entry in users.values())
 
-    def remembered(self, user: str, password: str) -> Principal | None:
+    def cached_principal(self, user: str, password: str) -> Principal | None:
         """Return the user if this password is cached as correct. Does not run bcrypt."""
         if (users := self.users) is None:
             return ADMIN
@@ -154,9 +154,9 @@ class Authenticator:
             return None
         key = self._cache_key(users[user], password)
         with self._lock:
-            if key not in self._known:
+            if key not in self._password_cache:
                 return None
-            self._known.move_to_end(key)
+            self._password_cache.move_to_end(key)
         return users[user].principal
 
     def check_password(self, user: str, password: str, client: str = "an unknown address") -> Principal:
@@ -165,7 +165,7 @@ class Authenticator:
         Raises ``TooManyLogins`` while the address ``client`` must wait.
         """
         self.throttle.admit(client, user)
-        if known := self.remembered(user, password):
+        if known := self.cached_principal(user, password):
             if not self.open_to_all:
                 self.throttle.succeeded(client, user)
             return known
@@ -178,9 +178,9 @@ class Authenticator:
             raise Unauthorized(reason="the user or the password is wrong")
         self.throttle.succeeded(client, user)
         with self._lock:
-            self._known[self._cache_key(entry, password)] = None
-            while len(self._known) > KNOWN_PASSWORDS:
-                self._known.popitem(last=False)
+            self._password_cache[self._cache_key(entry, password)] = None
+            while len(self._password_cache) > PASSWORD_CACHE_SIZE:
+                self._password_cache.popitem(last=False)
         return entry.principal
 
     def _cache_key(self, entry: PasswordEntry, password: str) -> bytes:
@@ -217,11 +217,11 @@ class Authenticator:
         self.tokens.remove(_digest(token))
 
     def credential(self, context: RequestContext) -> str:
-        """Return a value with which ``holder`` can later check that the caller's login is still valid."""
+        """Return a value with which ``check_credential`` can later check that the caller's login is still valid."""
         entry = self._entry_by_id(context.user)
         return context.token or (_credential(entry) if entry else "")
 
-    def holder(self, user_id: str, credential: str, route: str) -> Principal:
+    def check_credential(self, user_id: str, credential: str, route: str) -> Principal:
         """Return the user with the current roles. ``route`` is the path of the POST that gave the credential.
 
         Raises ``Unauthorized`` after a removal or a new password, or once a Keystone token is invalid.

@@ -93,7 +93,7 @@ class UserDirectory:
             lines, accounts = self._locked(conn)
             before = find(accounts, key)
             after = _store(conn, lines, replace(before.stored, **changes))
-            if not after.is_working_admin:
+            if not after.is_active_admin:
                 _require_another_admin(accounts, before)
             return after
 
@@ -180,5 +180,5 @@ def _store(conn: Connection, lines: Mapping[str, PasswordEntry], stored: StoredU
 
 
 def _require_another_admin(accounts: Mapping[str, Account], account: Account) -> None:
-    if account.is_working_admin and sum(each.is_working_admin for each in accounts.values()) == 1:
+    if account.is_active_admin and sum(each.is_active_admin for each in accounts.values()) == 1:
         raise Conflict(f"{account.stored.name!r} is the last user with the role admin. Add another admin first.")

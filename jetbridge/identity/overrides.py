@@ -25,7 +25,7 @@ class Account:
         return self.entry.bcrypt_hash != NO_PASSWORD.encode()
 
     @property
-    def is_working_admin(self) -> bool:
+    def is_active_admin(self) -> bool:
         return self.has_password and "admin" in self.entry.principal.roles
 
 

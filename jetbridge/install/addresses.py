@@ -21,7 +21,7 @@ _DNS_NAME = re.compile(
 
 
 @dataclass(frozen=True)
-class Reach:
+class ApiAddresses:
     """How clients reach the API. ``hosts`` are its names and addresses, and invitations use the first."""
 
     bind: str
@@ -29,27 +29,30 @@ class Reach:
     is_guess: bool = False
 
 
-def reach(listen: str, names: Sequence[str], before: str | None) -> Reach:
-    """``before`` is the host of the present ``[api]public_endpoint``. Raises ``Invalid``."""
+def resolve_addresses(listen: str, names: Sequence[str], before: str | None) -> ApiAddresses:
+    """Choose the bind address and the names for clients. Raises ``Invalid``.
+
+    ``before`` is the host of the present ``[api]public_endpoint``.
+    """
     listen, given = _host("--listen", listen), [_host("--name", name) for name in names]
     if wildcard := next((name for name in given if name in WILDCARDS), None):
         raise Invalid(f"Clients cannot connect to --name {wildcard}. Give this machine's name or address.")
     if not _is_address(listen):
         bind = "127.0.0.1" if listen == "localhost" else "::" if _has_ipv6_address(listen) else "0.0.0.0"
-        return Reach(bind, (*given, listen))
+        return ApiAddresses(bind, (*given, listen))
     if listen not in WILDCARDS:
         if not leads_to(url_of(listen, 443), 443):
             raise Invalid(
                 f"--listen {listen} is not a usable address of this machine. `ip address` lists them. If a router"
                 f" forwards it to this machine, use --listen 0.0.0.0 --name {listen}"
             )
-        return Reach(listen, (*given, listen))
+        return ApiAddresses(listen, (*given, listen))
     own = machine_addresses(ipv6=listen == "::")
     kept = [before] if before and before not in LOOPBACK and (before in own or not _is_address(before)) else []
     host_name = [name for name in [socket.gethostname().lower()] if _DNS_NAME.fullmatch(name)]
     if not (hosts := (*given, *kept, *own, *host_name)):
         raise Invalid("This machine has no network address. Add --name with the name that clients will use.")
-    return Reach(listen, hosts, is_guess=not given)
+    return ApiAddresses(listen, hosts, is_guess=not given)
 
 
 def url_of(host: str, port: int) -> str:

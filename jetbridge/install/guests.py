@@ -1,4 +1,4 @@
-"""Tells an installation's libvirt guests from all others, and removes its own for ``uninstall --purge``."""
+"""Finds the libvirt guests that belong to this installation, and removes them for ``uninstall --purge``."""
 
 from __future__ import annotations
 

@@ -16,11 +16,11 @@ from jetbridge.errors import JetbridgeError
 from jetbridge.virt.apparmor import PROFILE_WRITER_FILE, quoted
 
 _PARSER = Path("/sbin/apparmor_parser")
-_MARK = "  # written by jetbridge uninstall\n"
+_MARKER_COMMENT = "  # written by jetbridge uninstall\n"
 
 
 class ImageRules:
-    """Our marked lines in the administrator's additions to the profile of virt-aa-helper."""
+    """Edits Jetbridge's marked lines in the local AppArmor include file of virt-aa-helper."""
 
     def __init__(self, root: Path) -> None:
         self._is_live = root == Path("/") and _PARSER.exists() and Path("/sys/kernel/security/apparmor").is_dir()
@@ -35,12 +35,12 @@ class ImageRules:
         """Replace our rules with one for each image."""
         self._write(_rules(images))
 
-    def without(self, kept: Iterable[Path]) -> list[str]:
+    def rules_except(self, kept: Iterable[Path]) -> list[str]:
         """Return our rules for all files except those in ``kept``."""
-        return sorted({line for line in self._lines() if line.endswith(_MARK)} - _rules(kept))
+        return sorted({line for line in self._lines() if line.endswith(_MARKER_COMMENT)} - _rules(kept))
 
     def remove(self, rules: Iterable[str]) -> None:
-        self._write({line for line in self._lines() if line.endswith(_MARK)} - set(rules))
+        self._write({line for line in self._lines() if line.endswith(_MARKER_COMMENT)} - set(rules))
 
     def _lines(self) -> list[str]:
         text = self.path.read_text(errors="surrogateescape") if self.path.exists() else ""
@@ -48,7 +48,7 @@ class ImageRules:
 
     def _write(self, rules: set[str]) -> None:
         before = self._lines()
-        after = [*(line for line in before if not line.endswith(_MARK)), *sorted(rules)]
+        after = [*(line for line in before if not line.endswith(_MARKER_COMMENT)), *sorted(rules)]
         if after == before:
             return
         self._replace(after)
@@ -75,4 +75,4 @@ class ImageRules:
 def _rules(images: Iterable[Path]) -> set[str]:
     """AppArmor sees paths without symbolic links."""
     paths = (str(image.resolve()) for image in images)
-    return {f"{quoted(path)} r,{_MARK}" for path in paths if path.isprintable()}
+    return {f"{quoted(path)} r,{_MARKER_COMMENT}" for path in paths if path.isprintable()}

@@ -21,7 +21,7 @@ from jetbridge.config.yaml_edit import with_values
 from jetbridge.errors import Invalid
 from jetbridge.identity.invitation import authority_pem
 from jetbridge.install import addresses
-from jetbridge.install.addresses import LOOPBACK, Reach, url_of
+from jetbridge.install.addresses import LOOPBACK, ApiAddresses, url_of
 from jetbridge.install.plan import CLOUDS, CONFIG, TLS, UNITS, PlannedFile
 from jetbridge.service.http import RENEWAL_PERIOD, reachable_at
 
@@ -82,7 +82,7 @@ def plan_remote_access(root: Path, request: Request, planned: Sequence[PlannedFi
             " Comment that section out first. Afterwards, give it the https address, and the authority in cafile."
         )
     port, old_host = request.port or old_port, urlsplit(settings.api_public_endpoint or "").hostname
-    reach = addresses.reach(request.listen, request.names, old_host)
+    reach = addresses.resolve_addresses(request.listen, request.names, old_host)
     tls = _tls(root / TLS, request, reach, settings)
     url = url_of(tls.host, port)
     options = {"public_endpoint": url, "ssl_cert_file": tls.cert, "ssl_key_file": tls.key, "ssl_ca_file": tls.ca}
@@ -96,7 +96,7 @@ def plan_remote_access(root: Path, request: Request, planned: Sequence[PlannedFi
         clouds = new.get(root / CLOUDS) or _existing(root / CLOUDS)
         local = reachable_at(reach.bind, port, "https") if tls.covers_loopback else url
         old_bind = re.findall(r" --listen[ =](\S+)", command)
-        files.append(_redirected(clouds, {*LOOPBACK, *old_bind, old_host or ""}, old_port, local, tls.ca))
+        files.append(_with_new_api_url(clouds, {*LOOPBACK, *old_bind, old_host or ""}, old_port, local, tls.ca))
     return RemoteAccess(files, reach.bind, port, url, reach.is_guess and tls.covers_loopback)
 
 
@@ -144,7 +144,7 @@ def with_api_options(text: str, options: Mapping[str, object | None]) -> str:
     return "\n".join([*lines[:end], *missing.values(), *lines[end:]]) + "\n"
 
 
-def _redirected(clouds: PlannedFile, hosts: set[str], port: int, url: str, ca: Path | None) -> PlannedFile:
+def _with_new_api_url(clouds: PlannedFile, hosts: set[str], port: int, url: str, ca: Path | None) -> PlannedFile:
     """Point every URL that leads to the API at its new address."""
     old = re.compile(rf"https?://\[?({'|'.join(map(re.escape, hosts))})\]?:{port}(?=/|$)")
 
@@ -166,12 +166,12 @@ def _redirected(clouds: PlannedFile, hosts: set[str], port: int, url: str, ca: P
         raise Invalid(f"{clouds.path} is not a plain clouds.yaml. Correct it, or move it away.") from None
 
 
-def _tls(folder: Path, request: Request, reach: Reach, settings: Settings) -> _Tls:
+def _tls(folder: Path, request: Request, reach: ApiAddresses, settings: Settings) -> _Tls:
     try:
         if request.cert:
-            return _copied(folder, request, reach)
+            return _copy_certificate(folder, request, reach)
         if settings.api_ssl_cert_file in (None, str(folder / "server.pem")):
-            return _generated(folder, reach)
+            return _generate_certificate(folder, reach)
         cert, ca = Path(settings.api_ssl_cert_file), settings.api_ssl_ca_file
         key, ca_file = Path(settings.api_ssl_key_file or cert), Path(ca) if ca else None
         return _Tls([], cert, key, ca_file, _certified_host(cert, key, ca_file, request, reach), False)
@@ -180,7 +180,7 @@ def _tls(folder: Path, request: Request, reach: Reach, settings: Settings) -> _T
         raise Invalid(f"Cannot use the certificate or key in {source}: {error}. They must be in PEM format.") from None
 
 
-def _generated(folder: Path, reach: Reach) -> _Tls:
+def _generate_certificate(folder: Path, reach: ApiAddresses) -> _Tls:
     """Keep the authority, because the clients trust it. Renew the server's certificate when necessary."""
     ca, ca_key, cert, key = (folder / name for name in ("ca.pem", "ca.key", "server.pem", "server.key"))
     hosts, files = list(dict.fromkeys((*reach.hosts, *LOOPBACK))), []
@@ -211,7 +211,7 @@ def _generated(folder: Path, reach: Reach) -> _Tls:
     return _Tls(files, cert, key, ca, hosts[0], True)
 
 
-def _copied(folder: Path, request: Request, reach: Reach) -> _Tls:
+def _copy_certificate(folder: Path, request: Request, reach: ApiAddresses) -> _Tls:
     """Copy the operator's files, because the service can rarely read them where they are."""
     assert request.cert is not None
     source_key, leaf = request.key or request.cert, certificates.load(_read(request.cert))
@@ -227,7 +227,7 @@ def _copied(folder: Path, request: Request, reach: Reach) -> _Tls:
     return _Tls(files, cert, key, ca if trusted else None, host, False)
 
 
-def _certified_host(cert: Path, key: Path, ca: Path | None, request: Request, reach: Reach) -> str:
+def _certified_host(cert: Path, key: Path, ca: Path | None, request: Request, reach: ApiAddresses) -> str:
     """Return the first host name for which the certificate is valid. A name that the operator gave must be valid."""
     in_certificate = [each for each in certificates.hosts_of(certificates.load(_read(cert))) if "*" not in each]
     trust = ca or Path(DEFAULT_CA_BUNDLE_PATH)

@@ -120,7 +120,7 @@ class Installation:
                 " hosts may use its data. Delete its servers through the API, and uninstall without --purge."
             )
         guests, foreign = self.guests()
-        kept = self._maybe_shared(guests) if self.is_joined else {}
+        kept = self._possibly_shared_paths(guests) if self.is_joined else {}
         paths = []
         for path in (each for each in self._our_paths() if each not in kept):
             real = path.resolve()
@@ -135,8 +135,11 @@ class Installation:
         kept |= {entry: "nothing shows that it is Jetbridge's" for entry in others if entry.name != "lost+found"}
         return Purge(guests, paths, kept)
 
-    def _maybe_shared(self, guests: Iterable[Guest]) -> dict[Path, str]:
-        """A joined host has no records. A folder without a guest here may be another host's, on shared storage."""
+    def _possibly_shared_paths(self, guests: Iterable[Guest]) -> dict[Path, str]:
+        """Return the paths to keep, with reasons, because another host may use them on shared storage.
+
+        A joined host has no database that could show who owns a folder without a local guest.
+        """
         own = {guest.uuid for guest in guests}
         others = [self.folders.path(name) for name, owner in self.folders.owners().items() if owner not in own]
         kept = dict.fromkeys(others, "no guest of this host uses it, so it may be another host's")

@@ -15,7 +15,7 @@ from typing import Any
 
 import yaml
 
-from jetbridge.api.compute.extra_specs import check_extra_specs, ineffective
+from jetbridge.api.compute.extra_specs import check_extra_specs, ineffective_spec_warnings
 from jetbridge.api.microversions import MAXIMUM
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.overrides import apply_overrides
@@ -294,7 +294,7 @@ def _use_groups(specs: dict[str, str], folder: Path) -> None:
             assert 1 <= amount <= MAX_AMOUNT, "Placement keeps it"
         assert all(is_trait(name) for name in group.required | group.forbidden)
         assert len(group.requester_id) <= 64
-    ineffective(specs)
+    ineffective_spec_warnings(specs)
     check_extra_specs(specs, MAXIMUM)
 
 

@@ -13,7 +13,7 @@ import httpx
 import pytest
 import yaml
 
-from jetbridge.cli.up import DRAIN_SECONDS, stopping
+from jetbridge.cli.up import DRAIN_SECONDS, shutdown_message
 from jetbridge.rpc import inprocess
 from tests.system.cloud import fleet, gpu, host
 
@@ -21,8 +21,8 @@ pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 
 def test_the_stop_message_counts_the_builds() -> None:
-    assert stopping(0) == "stopping"
-    assert stopping(2) == "stopping: waiting for 2 builds (at most 30 s)"
+    assert shutdown_message(0) == "stopping"
+    assert shutdown_message(2) == "stopping: waiting for 2 builds (at most 30 s)"
     assert DRAIN_SECONDS == inprocess.DRAIN_SECONDS
 
 

@@ -45,7 +45,7 @@ class NewArqs(fields.Body):
     image_uuid: Uuid | None = None
 
 
-def _path(text: str) -> str:
+def _patch_path(text: str) -> str:
     name = text.lstrip("/")
     if name not in ("hostname", "device_rp_uuid", "instance_uuid", "project_id"):
         raise ValueError("Write /hostname, /device_rp_uuid, /instance_uuid or /project_id")
@@ -53,7 +53,7 @@ def _path(text: str) -> str:
 
 
 class Patch(fields.Body):
-    path: Annotated[Text, AfterValidator(_path)]
+    path: Annotated[Text, AfterValidator(_patch_path)]
     op: Literal["add", "remove"]
     value: Annotated[Text, StringConstraints(min_length=1, max_length=255)] | None = None
 
@@ -150,7 +150,7 @@ def _add_requests(routes: APIRouter, service: AcceleratorService) -> None:
 
     @routes.get("/v2/accelerator_requests/{uuid}", dependencies=[needs("project_reader_or_admin")])
     def show(uuid: str, request: Request, context: ContextOf) -> Any:
-        return arq_view(service.get(context, _known(uuid)), _url(request))
+        return arq_view(service.get(context, _parse_uuid(uuid)), _url(request))
 
     @routes.post("/v2/accelerator_requests", status_code=201)
     def create(new: NewArqs, request: Request, context: ContextOf) -> Any:
@@ -163,7 +163,7 @@ def _add_requests(routes: APIRouter, service: AcceleratorService) -> None:
 
     @routes.patch("/v2/accelerator_requests/{uuid}", status_code=202)
     def patch_one(uuid: str, patches: Annotated[Patches, Body()], request: Request, context: ContextOf) -> Any:
-        if list(patches) != [_known(uuid)]:
+        if list(patches) != [_parse_uuid(uuid)]:
             raise Invalid(f"The body names accelerator request {', '.join(patches)}, the URL {uuid}: name the same.")
         service.bind(context, {uuid: _binding(uuid, patches[uuid])})
         return arq_view(service.get(context, uuid), _url(request))
@@ -177,13 +177,13 @@ def _add_requests(routes: APIRouter, service: AcceleratorService) -> None:
         if (arqs is None) == (instance is None):
             raise Invalid("Give either arqs=UUID,UUID,... or instance=UUID as a query parameter.")
         if arqs is not None:
-            service.delete(context, [_known(uuid) for uuid in arqs.split(",")])
+            service.delete(context, [_parse_uuid(uuid) for uuid in arqs.split(",")])
         elif instance is not None:
             service.delete_of_server(context, instance)
 
     @routes.delete("/v2/accelerator_requests/{uuid}", status_code=204)
     def delete_one(uuid: str, context: ContextOf) -> None:
-        service.delete(context, [_known(uuid)])
+        service.delete(context, [_parse_uuid(uuid)])
 
 
 def _add_devices(routes: APIRouter, service: AcceleratorService) -> None:
@@ -200,11 +200,11 @@ def _add_devices(routes: APIRouter, service: AcceleratorService) -> None:
 
     @routes.get("/v2/devices/{uuid}", dependencies=[needs("cyborg:device:get_one")])
     def device(uuid: str, request: Request, context: ContextOf) -> Any:
-        return device_view(service.device(_known(uuid)), _url(request))
+        return device_view(service.device(_parse_uuid(uuid)), _url(request))
 
     @routes.post("/v2/devices/{uuid}/{action}")
     def switch(uuid: str, action: Literal["enable", "disable"], context: ContextOf) -> Any:
-        service.enable(context, _known(uuid), action == "enable")
+        service.enable(context, _parse_uuid(uuid), action == "enable")
         return JSONResponse(None)
 
     @routes.get("/v2/deployables", dependencies=[needs("cyborg:deployable:get_all")])
@@ -213,14 +213,14 @@ def _add_devices(routes: APIRouter, service: AcceleratorService) -> None:
 
     @routes.get("/v2/deployables/{uuid}", dependencies=[needs("cyborg:deployable:get_one")])
     def deployable(uuid: str, request: Request, context: ContextOf) -> Any:
-        return deployable_view(service.device(_known(uuid)), _url(request))
+        return deployable_view(service.device(_parse_uuid(uuid)), _url(request))
 
 
 def _url(request: Request) -> str:
     return f"{str(request.base_url).rstrip('/')}{PREFIX}/v2"
 
 
-def _known(uuid: str) -> str:
+def _parse_uuid(uuid: str) -> str:
     """Return the canonical form of a UUID. Raises ``NotFound`` if it is malformed."""
     if not is_uuid(uuid):
         raise NotFound(noun="UUID", key=uuid)

@@ -1,4 +1,4 @@
-"""Resolves the volumes that a request gives a server, as the caller, and chooses their places in the guest."""
+"""Resolves a request's volumes with the caller's rights, and assigns their slots and device names in the guest."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from itertools import count
 
 from jetbridge.api.call import Call
 from jetbridge.api.compute.server_images import active_image
-from jetbridge.api.compute.server_requests import BlockDevice as Mapped
+from jetbridge.api.compute.server_requests import BlockDevice as BlockDeviceMapping
 from jetbridge.db import compute_nodes
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid, NotFound
@@ -25,13 +25,13 @@ _ROOT_NAMES = {"virtio": "/dev/vda", "ide": "/dev/hda"}
 class RequestedVolume:
     """An existing volume, or the ``source`` of a new one. ``host`` holds a local volume or snapshot."""
 
-    mapping: Mapped
+    mapping: BlockDeviceMapping
     source: NewVolume | None = None
     host: str | None = None
     image_metadata: Mapping[str, str] = field(default_factory=dict)
 
 
-def resolve(call: Call, mappings: Sequence[Mapped]) -> tuple[RequestedVolume, ...]:
+def resolve(call: Call, mappings: Sequence[BlockDeviceMapping]) -> tuple[RequestedVolume, ...]:
     """Check the mappings whose destination is a volume. Raises ``Invalid``."""
     try:
         return tuple(_resolve(call, each) for each in mappings if each.destination == "volume")
@@ -39,7 +39,7 @@ def resolve(call: Call, mappings: Sequence[Mapped]) -> tuple[RequestedVolume, ..
         raise Invalid(f"{_FIELD}: {error.message}") from None
 
 
-def _resolve(call: Call, mapping: Mapped) -> RequestedVolume:
+def _resolve(call: Call, mapping: BlockDeviceMapping) -> RequestedVolume:
     uuid, volumes = str(mapping.uuid), call.services.volumes
     new = NewVolume("", mapping.volume_size or 0, volume_type=mapping.volume_type)
     if mapping.source_type == "volume":

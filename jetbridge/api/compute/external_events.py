@@ -82,7 +82,7 @@ def create(body: Events, call: ComputeCall, response: Response) -> dict[str, Any
         elif event.name == arq_events.NAME and BoundEvent(event.server_uuid, event.tag or "", event.status) in unknown:
             code = 400
         elif event.name == "volume-extended":
-            code = 200 if server_volumes.extended(call, known[event.server_uuid], event.tag) else 400
+            code = 200 if server_volumes.on_volume_extended(call, known[event.server_uuid], event.tag) else 400
         results.append(
             {**event.model_dump(exclude_none=True), "code": code, "status": event.status if code == 200 else "failed"}
         )

@@ -12,7 +12,7 @@ from typing import Annotated
 
 from pydantic import AfterValidator, BeforeValidator, StringConstraints
 
-from jetbridge.api.fields import _storable
+from jetbridge.api.fields import _valid_text
 from jetbridge.api.microversions import Version
 from jetbridge.errors import Invalid
 from jetbridge.extra_specs.table import KEYS, flavor_key
@@ -31,7 +31,7 @@ def _text(value: object) -> object:
 
 
 SpecKey = Annotated[str, StringConstraints(min_length=1, max_length=255, pattern=r"^[a-zA-Z0-9\-_:. ]+$")]
-SpecValue = Annotated[str, BeforeValidator(_text), StringConstraints(max_length=255), AfterValidator(_storable)]
+SpecValue = Annotated[str, BeforeValidator(_text), StringConstraints(max_length=255), AfterValidator(_valid_text)]
 
 
 _NAMES = tuple(spelling for key in KEYS for spelling in key.flavor if not {"*", "#"} & set(spelling))
@@ -54,7 +54,7 @@ def check_extra_specs(specs: Mapping[str, str], version: Version) -> None:
             _check(key, value)
 
 
-def ineffective(specs: Mapping[str, str]) -> list[str]:
+def ineffective_spec_warnings(specs: Mapping[str, str]) -> list[str]:
     """Return a warning for each extra spec that will not have the intended effect.
 
     Its value is unsupported, or its key looks like a misspelling. Such specs are still stored, because the API allows
@@ -71,7 +71,7 @@ def ineffective(specs: Mapping[str, str]) -> list[str]:
 
 
 def warn_of_ineffective(flavor: str, specs: Mapping[str, str], request_id: str, server: str | None = None) -> None:
-    for text in ineffective(specs):
+    for text in ineffective_spec_warnings(specs):
         logger.warning("Flavor %s: %s", flavor, text, extra={"request_id": request_id, "server": server})
 
 

@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import logging
 
-from jetbridge.api.admin_commands import for_caller
+from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.advice import advice
 from jetbridge.api.call import Call
 from jetbridge.api.compute.servers import SOURCE
-from jetbridge.api.host_names import hidden_hosts, without
+from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.db import request_specs
 from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.model.request_spec import RequestSpec
@@ -38,7 +38,9 @@ def require_fit(call: Call, server: Server, kind: str, spec: RequestSpec) -> Non
     if reply["refusal"] is None:
         return
     with call.services.database.read() as conn:
-        refusal = for_caller(context, without(hidden_hosts(conn, context, [reply["refusal"]]), reply["refusal"]))
+        refusal = hide_admin_commands(
+            context, redact_hosts(hidden_hosts(conn, context, [reply["refusal"]]), reply["refusal"])
+        )
         holders = advice(conn, context, spec, reply["rules"], may_wait=may_wait)
     sentences = [
         f"Cannot '{WORKFLOWS[kind].transition.name}' instance {server.uuid}.",

@@ -9,7 +9,7 @@ from fastapi import APIRouter, Response
 from jetbridge import limits
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.extra_specs import SpecKey, SpecValue, check_extra_specs, warn_of_ineffective
-from jetbridge.api.compute.flavors import visible
+from jetbridge.api.compute.flavors import visible_flavor
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.policy import needs
 from jetbridge.db import flavors as db
@@ -28,7 +28,7 @@ class ExtraSpecs(Body):
 
 @router.get("/flavors/{flavor_id}/os-extra_specs", dependencies=[needs("os_compute_api:os-flavor-extra-specs:index")])
 def index(flavor_id: str, call: ComputeCall) -> dict[str, Any]:
-    return {"extra_specs": dict(visible(call, flavor_id).extra_specs)}
+    return {"extra_specs": dict(visible_flavor(call, flavor_id).extra_specs)}
 
 
 @router.post("/flavors/{flavor_id}/os-extra_specs", dependencies=[needs("os_compute_api:os-flavor-extra-specs:create")])
@@ -41,7 +41,7 @@ def create(flavor_id: str, body: ExtraSpecs, call: ComputeCall) -> dict[str, Any
     "/flavors/{flavor_id}/os-extra_specs/{key}", dependencies=[needs("os_compute_api:os-flavor-extra-specs:show")]
 )
 def show(flavor_id: str, key: str, call: ComputeCall) -> dict[str, str]:
-    specs = visible(call, flavor_id).extra_specs
+    specs = visible_flavor(call, flavor_id).extra_specs
     if key not in specs:
         raise NotFound(f"Flavor {flavor_id} has no extra specs with key {key}.")
     return {key: specs[key]}
@@ -91,7 +91,7 @@ class AccessAction(Body):
 
 @router.get("/flavors/{flavor_id}/os-flavor-access", dependencies=[needs("os_compute_api:os-flavor-access")])
 def access(flavor_id: str, call: ComputeCall) -> dict[str, Any]:
-    if visible(call, flavor_id).is_public:
+    if visible_flavor(call, flavor_id).is_public:
         raise NotFound(f"Access list not available for public flavors: flavor {flavor_id} is public.")
     return _access_list(call, flavor_id)
 
@@ -104,7 +104,7 @@ def change_access(flavor_id: str, body: AccessAction, call: ComputeCall) -> dict
         raise Invalid("Send exactly one action: addTenantAccess or removeTenantAccess.")
     if add is not None:
         call.require("os_compute_api:os-flavor-access:add_tenant_access")
-        if visible(call, flavor_id).is_public and call.at_least(CONFLICT_SINCE):
+        if visible_flavor(call, flavor_id).is_public and call.at_least(CONFLICT_SINCE):
             raise Conflict(f"Can not add access to a public flavor: {flavor_id} is public.")
 
         def grant(conn: Connection) -> None:

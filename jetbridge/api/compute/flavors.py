@@ -11,7 +11,7 @@ from jetbridge.api.call import Call, ComputeCall, at_version
 from jetbridge.api.compute.flavor_views import brief, detailed
 from jetbridge.api.fields import Body, LongDescription, Name, Positive, Whole
 from jetbridge.api.microversions import check_request
-from jetbridge.api.paging import Limit, Listing, cut, next_link, page_of, refuse_unknown
+from jetbridge.api.paging import Limit, Listing, next_link, page_of, refuse_unknown, split_page
 from jetbridge.api.policy import needs
 from jetbridge.db import flavors as db
 from jetbridge.db.connection import Connection
@@ -92,7 +92,7 @@ class FlavorListing(Listing):
 _LIST_PARAMETERS = frozenset({"is_public", "minRam", "minDisk", "limit", "marker", "sort_key", "sort_dir"})
 
 
-def visible(call: Call, flavorid: str, conn: Connection | None = None) -> Flavor:
+def visible_flavor(call: Call, flavorid: str, conn: Connection | None = None) -> Flavor:
     """Return a flavor. Raises ``NotFound`` if it is missing, or private to other projects."""
     if conn is not None:
         return db.get(conn, flavorid, project_id=call.context.project_scope)
@@ -147,7 +147,7 @@ def _list(listing: FlavorListing, request: Request, call: Call, path: str, view:
             min_root_gb=listing.min_disk,
             page=page,
         )
-    items, more = cut(rows, page)
+    items, more = split_page(rows, page)
     content: dict[str, Any] = {"flavors": [view(call, flavor) for flavor in items]}
     if more:
         content["flavors_links"] = next_link(request, call, path, items[-1].flavorid)
@@ -170,7 +170,7 @@ def _parse_is_public(text: str | None) -> bool | None:
 
 @router.get("/flavors/{flavor_id}")
 def show(flavor_id: str, call: ComputeCall) -> dict[str, Any]:
-    return {"flavor": detailed(call, visible(call, flavor_id))}
+    return {"flavor": detailed(call, visible_flavor(call, flavor_id))}
 
 
 @router.put(

@@ -10,7 +10,7 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Query, Request
 
 from jetbridge.api.call import Call, ComputeCall, at_version
-from jetbridge.api.paging import Listing, cut, next_link, page_of, refuse_unknown
+from jetbridge.api.paging import Listing, next_link, page_of, refuse_unknown, split_page
 from jetbridge.api.policy import needs
 from jetbridge.db import compute_nodes, servers, services
 from jetbridge.db.clock import utcnow
@@ -81,7 +81,7 @@ def _list(listing: HypervisorListing, request: Request, call: Call, path: str, v
             nodes = _matching(nodes, listing.hypervisor_hostname_pattern)
         more = False
         if "limit" in known:
-            items, more = cut(_after(call, nodes, listing.marker), page)
+            items, more = split_page(_after_marker(call, nodes, listing.marker), page)
         else:
             items = nodes
         with_servers = "with_servers" in known and listing.with_servers
@@ -96,7 +96,7 @@ def _key(call: Call, node: ComputeNode) -> str:
     return node.uuid if call.at_least(UUIDS_SINCE) else str(node.id)
 
 
-def _after(call: Call, nodes: Sequence[ComputeNode], marker: str | None) -> Sequence[ComputeNode]:
+def _after_marker(call: Call, nodes: Sequence[ComputeNode], marker: str | None) -> Sequence[ComputeNode]:
     if marker is None:
         return nodes
     keys = [_key(call, node) for node in nodes]
@@ -119,8 +119,8 @@ def _matching(nodes: Sequence[ComputeNode], pattern: str) -> list[ComputeNode]:
 def statistics(call: ComputeCall) -> dict[str, Any]:
     with call.services.database.read() as conn:
         hosts = _hosts(call, conn, compute_nodes.listing(conn), with_servers=False)
-    numbers = [_numbers(host) for host in hosts]
-    names = _numbers(Host(_NOTHING, Usage(), None, None))
+    numbers = [_usage_fields(host) for host in hosts]
+    names = _usage_fields(Host(_EMPTY_NODE, Usage(), None, None))
     return {
         "hypervisor_statistics": {
             "count": len(hosts),
@@ -193,10 +193,10 @@ def _find(call: Call, conn: Connection, key: str) -> ComputeNode:
 
 # --- views -----------------------------------------------------------------------------------------
 
-_NOTHING = ComputeNode("", "", "", "", 0, 0, 0, 0, 1.0, 1.0, 1.0)
+_EMPTY_NODE = ComputeNode("", "", "", "", 0, 0, 0, 0, 1.0, 1.0, 1.0)
 
 
-def _numbers(host: Host) -> dict[str, int]:
+def _usage_fields(host: Host) -> dict[str, int]:
     """Return the usage fields, with memory in MiB and disk in GiB. Reserved amounts count as used, as in Nova."""
     node, usage = host.node, host.usage
     memory_used = usage.memory_mb + node.reserved_memory_mb
@@ -257,7 +257,7 @@ def _detailed(call: Call, host: Host) -> dict[str, Any]:
             "cpu_info@text": node.cpu_info or "",
             "cpu_info@object": _cpu_info(node.cpu_info),
             "uptime": None,
-            **_numbers(host),
+            **_usage_fields(host),
             **_shown_servers(host),
         },
     )

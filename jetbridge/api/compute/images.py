@@ -12,7 +12,7 @@ from jetbridge.api.call import Call, ComputeCall, at_version
 from jetbridge.api.compute.flavor_views import links
 from jetbridge.api.compute.server_details import MetadataBody, MetadataItem
 from jetbridge.api.compute.server_views import timestamp
-from jetbridge.api.paging import Listing, cut, next_link, page_of
+from jetbridge.api.paging import Listing, next_link, page_of, split_page
 from jetbridge.api.times import parse_time
 from jetbridge.errors import Invalid, NotFound
 from jetbridge.image.catalog import is_property
@@ -64,7 +64,9 @@ def _list(
     markers = [None, *(image.id for image in images)]
     if listing.marker not in markers:
         raise Invalid(f"marker [{listing.marker}] not found: give the id of an image.")
-    items, more = cut(list(filter(listing.matches, images[markers.index(listing.marker) :])), page_of(listing, {}))
+    items, more = split_page(
+        list(filter(listing.matches, images[markers.index(listing.marker) :])), page_of(listing, {})
+    )
     following = {"images_links": next_link(request, call, path, items[-1].id)} if more else {}
     return {"images": [view(call, image) for image in items], **following}
 

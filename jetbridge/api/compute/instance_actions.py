@@ -9,11 +9,11 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Query, Request
 
-from jetbridge.api.admin_commands import for_caller
+from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_views import host_id, microseconds
-from jetbridge.api.host_names import hidden_hosts, without
-from jetbridge.api.paging import Listing, cut, next_link, page_of, refuse_unknown
+from jetbridge.api.host_names import hidden_hosts, redact_hosts
+from jetbridge.api.paging import Listing, next_link, page_of, refuse_unknown, split_page
 from jetbridge.api.policy import needs
 from jetbridge.api.times import parse_time
 from jetbridge.db import actions as db
@@ -49,7 +49,7 @@ def index(
 ) -> dict[str, Any]:
     refuse_unknown(call, request.query_params, {"limit", "marker", "changes-since", "changes-before"})
     with call.services.database.read() as conn:
-        found = _visible(call, conn, db.of_server(conn, _server(call, conn, server_id).uuid))
+        found = _redacted(call, conn, db.of_server(conn, _server(call, conn, server_id).uuid))
     if not call.at_least(PAGES_SINCE):
         return {"instanceActions": [_action(call, action) for action in found]}
     since, before = (
@@ -57,8 +57,8 @@ def index(
         parse_time("changes-before", listing.changes_before),
     )
     page = page_of(listing, {})
-    rows = [action for action in _after(found, listing.marker) if _touched_within(action, since, before)]
-    items, more = cut(rows, page)
+    rows = [action for action in _after_marker(found, listing.marker) if _touched_within(action, since, before)]
+    items, more = split_page(rows, page)
     content: dict[str, Any] = {"instanceActions": [_action(call, action) for action in items]}
     if more:
         path = f"/servers/{server_id}/os-instance-actions"
@@ -66,15 +66,17 @@ def index(
     return content
 
 
-def _visible(call: Call, conn: Connection, actions: Sequence[Action]) -> list[Action]:
+def _redacted(call: Call, conn: Connection, actions: Sequence[Action]) -> list[Action]:
     hosts = hidden_hosts(conn, call.context, (action.message for action in actions))
     return [
-        replace(action, message=action.message and for_caller(call.context, without(hosts, action.message)))
+        replace(
+            action, message=action.message and hide_admin_commands(call.context, redact_hosts(hosts, action.message))
+        )
         for action in actions
     ]
 
 
-def _after(found: list[Action], marker: str | None) -> list[Action]:
+def _after_marker(found: list[Action], marker: str | None) -> list[Action]:
     if marker is None:
         return found
     for position, action in enumerate(found):
@@ -99,7 +101,7 @@ def show(server_id: str, request_id: str, call: ComputeCall) -> dict[str, Any]:
             action, events = db.get(conn, server.uuid, request_id)
         except NotFound:
             raise NotFound(f"Action {request_id} not found on server {server_id}.") from None
-        (action,) = _visible(call, conn, [action])
+        (action,) = _redacted(call, conn, [action])
     view = _action(call, action)
     if call.allowed("os_compute_api:os-instance-actions:events") or call.at_least(EVENTS_FOR_ALL_SINCE):
         view["events"] = [_event(call, server, event) for event in events]

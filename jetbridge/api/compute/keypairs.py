@@ -18,7 +18,7 @@ from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_views import microseconds
 from jetbridge.api.fields import Body, Name, Text
 from jetbridge.api.microversions import check_request
-from jetbridge.api.paging import Listing, cut, next_link, page_of, refuse_unknown
+from jetbridge.api.paging import Listing, next_link, page_of, refuse_unknown, split_page
 from jetbridge.api.policy import needs
 from jetbridge.db import keypairs as db
 from jetbridge.db.connection import Connection
@@ -31,10 +31,10 @@ from jetbridge.quota.resources import KEY_PAIRS
 router = APIRouter(tags=["keypairs"])
 
 TYPE_SINCE = 2
-OTHERS_SINCE = 10
+USER_ID_SINCE = 10
 PAGES_SINCE = 35
 NOT_GENERATED_SINCE = 92
-_COMMON = frozenset("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_- ")
+_NAME_CHARACTERS = frozenset("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_- ")
 
 
 class NewKeyPair(Body):
@@ -54,7 +54,7 @@ class KeyPairListing(Listing):
 
 def _user(call: Call, user_id: str | None) -> str:
     """Return the user whose keys are meant: the caller, or from 2.10 ``user_id`` if the policy allows it."""
-    if user_id is None or not call.at_least(OTHERS_SINCE) or user_id == call.context.user:
+    if user_id is None or not call.at_least(USER_ID_SINCE) or user_id == call.context.user:
         return call.context.user
     call.require_owner(call.context.project, user_id)
     return user_id
@@ -108,13 +108,13 @@ def create(body: CreateKeyPair, call: ComputeCall, response: Response) -> dict[s
 
 @router.get("/os-keypairs", dependencies=[needs("os_compute_api:os-keypairs:index")])
 def index(listing: Annotated[KeyPairListing, Query()], request: Request, call: ComputeCall) -> dict[str, Any]:
-    known = {"user_id"} if call.at_least(OTHERS_SINCE) else set()
+    known = {"user_id"} if call.at_least(USER_ID_SINCE) else set()
     paged = call.at_least(PAGES_SINCE)
     refuse_unknown(call, request.query_params, known | ({"limit", "marker"} if paged else set()))
     page = page_of(listing if paged else Listing(), {})
     with call.services.database.read() as conn:
         rows = db.find(conn, _user(call, listing.user_id), page)
-    items, more = cut(rows, page)
+    items, more = split_page(rows, page)
     content: dict[str, Any] = {"keypairs": [{"keypair": call.shape("keypair", _brief(pair))} for pair in items]}
     if more and paged:
         content["keypairs_links"] = next_link(request, call, "/os-keypairs", items[-1].name)
@@ -159,11 +159,11 @@ def _brief(pair: KeyPair) -> dict[str, Any]:
 
 
 def _check_name(call: Call, name: str) -> None:
-    allowed = _COMMON | frozenset("@.") if call.at_least(NOT_GENERATED_SINCE) else _COMMON
-    strange = sorted(set(name) - allowed)
-    if strange:
+    allowed = _NAME_CHARACTERS | frozenset("@.") if call.at_least(NOT_GENERATED_SINCE) else _NAME_CHARACTERS
+    unsafe = sorted(set(name) - allowed)
+    if unsafe:
         raise Invalid(
-            f"Keypair data is invalid: Keypair name contains unsafe characters: {strange[0]!r} in {name!r}. Use"
+            f"Keypair data is invalid: Keypair name contains unsafe characters: {unsafe[0]!r} in {name!r}. Use"
             " letters, digits, blanks, _ and -."
         )
 

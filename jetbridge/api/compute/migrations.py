@@ -9,7 +9,7 @@ from fastapi import APIRouter, Query, Request
 
 from jetbridge.api.call import ComputeCall
 from jetbridge.api.compute.server_views import microseconds
-from jetbridge.api.paging import Listing, cut, next_link, page_of, refuse_unknown
+from jetbridge.api.paging import Listing, next_link, page_of, refuse_unknown, split_page
 from jetbridge.api.policy import needs
 from jetbridge.api.times import parse_time
 from jetbridge.db import operations
@@ -51,7 +51,7 @@ def index(listing: Annotated[Listing, Query()], request: Request, call: ComputeC
         if all(view[name] == query[name] for name in _FILTERS if name in query)
         and query.get("host") in (None, view["source_compute"], view["dest_compute"])
     ]
-    items, more = cut(matching, page_of(listing, {}))
+    items, more = split_page(matching, page_of(listing, {}))
     content: dict[str, Any] = {"migrations": [call.shape("migration", view) for view in items]}
     if more:
         content["migrations_links"] = next_link(request, call, "/os-migrations", items[-1]["uuid"])

@@ -25,13 +25,13 @@ router = APIRouter(tags=["limits"])
 RULE = "os_compute_api:os-quota-sets"
 CLASS_RULE = "os_compute_api:os-quota-class-sets"
 
-NEVER_USED = (
+LEGACY_RESOURCES = (
     *("fixed_ips", "floating_ips", "security_groups", "security_group_rules"),
     *("injected_files", "injected_file_content_bytes", "injected_file_path_bytes"),
 )
 """Resources of old microversions. The Compute API creates none of them, so any limit holds."""
 
-RESOURCES = (*COMPUTE_RESOURCES, *NEVER_USED)
+RESOURCES = (*COMPUTE_RESOURCES, *LEGACY_RESOURCES)
 
 QuotaLimit = Annotated[int, BeforeValidator(_no_boolean), Field(ge=UNLIMITED, le=MAX_INT)]
 
@@ -54,7 +54,7 @@ class UpdateQuotaClass(Body):
 def limits_of(call: Call, conn: Connection, project_id: str, user_id: str | None = None) -> dict[str, int]:
     """Return every limit of the Compute API. A user without an own limit has the project's."""
     own = db.limits(conn, project_id, user_id) if user_id else {}
-    return _complete(call.services.quotas.limits_for(conn, project_id) | own)
+    return _fill_unlimited(call.services.quotas.limits_for(conn, project_id) | own)
 
 
 def used_by(conn: Connection, project_id: str, user_id: str | None = None) -> Counter[str]:
@@ -89,7 +89,7 @@ def detail(project_id: Line, call: ComputeCall, user_id: Line | None = None) -> 
 def update(project_id: Line, body: UpdateQuotaSet, call: ComputeCall, user_id: Line | None = None) -> dict[str, Any]:
     call.require(f"{RULE}:update", project_id)
     changes = body.quota_set.model_extra or {}
-    _refuse_unknown("quota_set", changes, call.shape("quota", _complete({})))
+    _refuse_unknown("quota_set", changes, call.shape("quota", _fill_unlimited({})))
 
     def write(conn: Connection) -> dict[str, int]:
         db.set_limits(conn, project_id, changes, user_id)
@@ -119,19 +119,19 @@ def show_class(class_name: Line, call: ComputeCall) -> dict[str, Any]:
 def update_class(class_name: Line, body: UpdateQuotaClass, call: ComputeCall) -> dict[str, Any]:
     if class_name != db.DEFAULT_CLASS:
         raise Invalid(f"Quota class {class_name!r} would apply to no project. Use the class {db.DEFAULT_CLASS}.")
-    known = call.shape("quota_class", _complete({})) | dict.fromkeys(COMPUTE_RESOURCES)
+    known = call.shape("quota_class", _fill_unlimited({})) | dict.fromkeys(COMPUTE_RESOURCES)
     _refuse_unknown("quota_class_set", body.quota_class_set, known)
     call.services.database.write(lambda conn: db.set_defaults(conn, body.quota_class_set))
     return {"quota_class_set": _defaults(call, "quota_class")}
 
 
-def _complete(limits: Mapping[str, int]) -> dict[str, int]:
+def _fill_unlimited(limits: Mapping[str, int]) -> dict[str, int]:
     return {name: limits.get(name, UNLIMITED) for name in RESOURCES}
 
 
 def _defaults(call: Call, view: str) -> dict[str, Any]:
     with call.services.database.read() as conn:
-        return call.shape(view, _complete(db.defaults(conn)))
+        return call.shape(view, _fill_unlimited(db.defaults(conn)))
 
 
 def _refuse_unknown(field: str, changes: Mapping[str, int], known: Mapping[str, object]) -> None:

@@ -31,7 +31,7 @@ from jetbridge.api.compute import services as compute_services
 from jetbridge.api.compute import versions as compute_versions
 from jetbridge.api.services import ApiServices
 
-_NOUNS = (
+_RESOURCE_MODULES = (
     servers,  # first: routes are tried in order, at every request
     flavors,
     flavor_extra_specs,
@@ -65,6 +65,6 @@ def router(services: ApiServices) -> APIRouter:
 
 def install(routes: APIRouter | FastAPI) -> None:
     """Add the routes. Adding them to the application directly saves FastAPI one pass over all of them at start-up."""
-    for noun in _NOUNS:
+    for noun in _RESOURCE_MODULES:
         routes.include_router(noun.router, prefix=compute_versions.VERSION_PREFIX)
     routes.include_router(compute_versions.router)

@@ -256,7 +256,7 @@ def act(
         raise Invalid(f"There is no such action: {name!r}. Use one of {', '.join(ACTIONS)}.")
     rule, handler = ACTIONS[name]
     try:
-        return handler(call.under(rule), server_id, argument)
+        return handler(call.with_rule(rule), server_id, argument)
     except ServerInvalidState as error:
         if hint := server_turns.state_hint(call, server_id, name):
             error.message = f"{error.message.rstrip('.')}. {hint}"

@@ -16,7 +16,7 @@ from jetbridge.api.call import Call
 from jetbridge.api.compute import block_devices
 from jetbridge.api.compute.extra_specs import warn_of_ineffective
 from jetbridge.api.compute.flavor_resources import requested_groups
-from jetbridge.api.compute.flavors import visible
+from jetbridge.api.compute.flavors import visible_flavor
 from jetbridge.api.compute.security_groups import with_groups
 from jetbridge.api.compute.server_groups import checked_hints, join_group
 from jetbridge.api.compute.server_images import boot_image, sized_for, volume_image
@@ -129,7 +129,7 @@ def plan(call: Call, body: CreateServer) -> Plan:
         nics=nics,
         destination=destination,
         keypair=requested_keypair(call, new.key_name),
-        topology=near_networks(
+        topology=with_network_affinity(
             guest_topology(flavor.vcpus, flavor.memory_mb, flavor.extra_specs, image.properties), nics
         ),
         hints=hints,
@@ -210,7 +210,7 @@ def _draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, R
         availability_zone=planned.destination.zone,
         force_host=planned.destination.host,
         hints=planned.hints,
-        networks=networks_of_hosts(call, planned.nics),
+        networks=required_host_networks(call, planned.nics),
         groups=(*planned.groups, *devices),
         port_profiles=port_profiles(planned.nics),
     )
@@ -287,24 +287,24 @@ def hostname_of(name: str, uuid: str) -> str:
 
 def requested_flavor(call: Call, conn: Connection, flavorid: str) -> Flavor:
     try:
-        return visible(call, flavorid, conn)
+        return visible_flavor(call, flavorid, conn)
     except NotFound:
         raise Invalid(f"Flavor {flavorid} could not be found: give the id of a flavor as flavorRef.") from None
 
 
 def _nics(call: Call, new: NewServer) -> tuple[ResolvedNic, ...]:
     if isinstance(new.networks, str):
-        return _choose(call, new.networks)
+        return _resolve_nics(call, new.networks)
     if new.networks:
-        return _choose(call, [nic_request_of(item) for item in _distinct(new.networks)])
+        return _resolve_nics(call, [nic_request_of(item) for item in _require_unique_tags(new.networks)])
     # Up to 2.36, a missing or empty list means any available network, or none.
     try:
-        return _choose(call, "auto")
+        return _resolve_nics(call, "auto")
     except Invalid:
         return ()
 
 
-def _choose(call: Call, requested: Requested) -> tuple[ResolvedNic, ...]:
+def _resolve_nics(call: Call, requested: Requested) -> tuple[ResolvedNic, ...]:
     try:
         nics = choose(call.services.ports, call.context, requested)
     except NotFound as error:
@@ -319,7 +319,7 @@ def _choose(call: Call, requested: Requested) -> tuple[ResolvedNic, ...]:
     return nics
 
 
-def near_networks(topology: GuestTopology | None, nics: Sequence[ResolvedNic]) -> GuestTopology | None:
+def with_network_affinity(topology: GuestTopology | None, nics: Sequence[ResolvedNic]) -> GuestTopology | None:
     """Add the NICs' physical networks and tunnels to the topology, for NUMA affinity."""
     if topology is None:
         return None
@@ -327,7 +327,7 @@ def near_networks(topology: GuestTopology | None, nics: Sequence[ResolvedNic]) -
     return replace(topology, physnets=physnets, tunnels=any(nic.network.is_tunnelled for nic in nics))
 
 
-def networks_of_hosts(call: Call, nics: Sequence[ResolvedNic]) -> tuple[str, ...]:
+def required_host_networks(call: Call, nics: Sequence[ResolvedNic]) -> tuple[str, ...]:
     """Return the networks that must exist on the host. With Neutron there are none: it connects all hosts."""
     if call.services.neutron is not None:
         return ()
@@ -338,7 +338,7 @@ def nic_request_of(item: NetworkItem) -> NicRequest:
     return NicRequest(item.uuid, item.port, item.tag, (item.fixed_ip,) if item.fixed_ip else ())
 
 
-def _distinct(items: Sequence[NetworkItem]) -> Sequence[NetworkItem]:
+def _require_unique_tags(items: Sequence[NetworkItem]) -> Sequence[NetworkItem]:
     tags = [item.tag for item in items if item.tag is not None]
     if len(set(tags)) != len(tags):
         raise Invalid("Invalid input for field/attribute networks. The tags are not unique: name each once.")

@@ -15,7 +15,7 @@ from jetbridge.api.compute.overdue import refuse_overdue
 from jetbridge.api.compute.server_actions import refuse_locked
 from jetbridge.api.compute.servers import find
 from jetbridge.api.fields import Body, IpAddress, Line, Tag
-from jetbridge.api.host_names import hiding
+from jetbridge.api.host_names import redact_host_in_errors
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
 from jetbridge.db import operations
@@ -126,7 +126,7 @@ def _run_to_end(call: Call, server: Server, operation: Operation) -> Details:
         operation = operations.get(conn, operation.id)
     details = Details(**operation.details)
     if details.error is not None:
-        with hiding(call.context, server.host):
+        with redact_host_in_errors(call.context, server.host):
             raise decode_error({"code": details.error_code or Conflict.__name__, "message": details.error, "facts": {}})
     if operation.state != "done":  # the broker redelivered the call after the agent died
         raise InterfaceAttachFailed(server=server.uuid, reason="the request was interrupted. Retry it.")

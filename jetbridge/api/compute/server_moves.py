@@ -1,4 +1,4 @@
-"""The actions that give a server a new claim, or take it away: resize, migrate, evacuate, shelve and unshelve."""
+"""The actions that move a server or change its resources: resize, migrate, evacuate, shelve and unshelve."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from jetbridge.api.compute.action_arguments import no_argument, parse_argument
 from jetbridge.api.compute.server_create import requested_flavor
 from jetbridge.api.compute.server_images import check_size
 from jetbridge.api.compute.server_requests import FlavorRef
-from jetbridge.api.compute.server_workflows import next_spec, require_up, start, subject
+from jetbridge.api.compute.server_workflows import load_for_workflow, next_spec, require_up, start
 from jetbridge.api.compute.servers import SOURCE, find, refuse_locked
 from jetbridge.api.compute.zones import require_zone
 from jetbridge.api.microversions import check_request
@@ -52,7 +52,7 @@ class Evacuate(Migrate):
 
 def resize(call: Call, server_id: str, argument: Any) -> Response:
     wanted = parse_argument(Resize, "resize", argument)
-    server, spec = subject(call, server_id, "resize")
+    server, spec = load_for_workflow(call, server_id, "resize")
     with call.services.database.read() as conn:
         old, new = server.flavor, requested_flavor(call, conn, wanted.flavorRef)
     if new.flavorid == old.flavorid:
@@ -86,14 +86,14 @@ def migrate(call: Call, server_id: str, argument: Any) -> Response:
     check_request("migrate", wanted.model_fields_set, call.version)
     if wanted.host is not None:
         call.require("os_compute_api:os-migrate-server:migrate:host")
-    server, spec = subject(call, server_id, "migration")
+    server, spec = load_for_workflow(call, server_id, "migration")
     return start(call, server, "migration", next_spec(call, server, spec, host=_destination(call, server, wanted.host)))
 
 
 def evacuate(call: Call, server_id: str, argument: Any) -> Response:
     wanted = parse_argument(Evacuate, "evacuate", argument)
     check_request("evacuate", wanted.model_fields_set, call.version)
-    server, spec = subject(call, server_id, "evacuation")
+    server, spec = load_for_workflow(call, server_id, "evacuation")
     spec = next_spec(call, server, spec, host=_destination(call, server, wanted.host))
     runs = server.vm_state is not VmState.STOPPED and not call.at_least(STOPPED_AFTER_EVACUATION_SINCE)
     start(call, server, "evacuation", spec, start_guest=runs, needs_shared_storage=wanted.onSharedStorage)
@@ -102,17 +102,17 @@ def evacuate(call: Call, server_id: str, argument: Any) -> Response:
 
 def confirm(call: Call, server_id: str, argument: Any) -> Response:
     no_argument("confirmResize", argument)
-    _decide(call, server_id, states.CONFIRM)
+    _confirm_or_revert(call, server_id, states.CONFIRM)
     return Response(status_code=204)
 
 
 def revert(call: Call, server_id: str, argument: Any) -> Response:
     no_argument("revertResize", argument)
-    _decide(call, server_id, states.REVERT)
+    _confirm_or_revert(call, server_id, states.REVERT)
     return Response(status_code=202)
 
 
-def _decide(call: Call, server_id: str, transition: states.Transition) -> None:
+def _confirm_or_revert(call: Call, server_id: str, transition: states.Transition) -> None:
     def write(conn: Connection) -> Operation:
         server = find(call, server_id, conn)
         refuse_locked(call, server)
@@ -144,7 +144,7 @@ def unshelve(call: Call, server_id: str, argument: Any) -> Response:
     check_request("unshelve", wanted.model_fields_set, call.version)
     if wanted.host is not None:
         call.require("os_compute_api:os-shelve:unshelve_to_host")
-    server, spec = subject(call, server_id, "unshelve")
+    server, spec = load_for_workflow(call, server_id, "unshelve")
     if "availability_zone" in wanted.model_fields_set:
         spec = replace(spec, availability_zone=wanted.availability_zone)
     if spec.availability_zone is not None:

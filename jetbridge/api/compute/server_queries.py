@@ -20,17 +20,17 @@ from jetbridge.db.servers import ServerFilter
 from jetbridge.errors import Forbidden, Invalid
 from jetbridge.model.server import PowerState, TaskState, VmState
 
-_OWNERS = frozenset(
+_USER_PARAMETERS = frozenset(
     """all_tenants all_projects changes-since changes-before deleted flavor image ip ip6 limit locked marker name
     not-tags not-tags-any reservation_id sort_dir sort_key status tags tags-any uuid""".split()  # noqa: SIM905
 )
-_ADMINS = frozenset(
+_ADMIN_PARAMETERS = frozenset(
     """access_ip_v4 access_ip_v6 availability_zone config_drive created_at description display_description
     display_name host hostname image_ref instance_type_id kernel_id key_name launch_index launched_at locked_by node
     power_state progress project_id ramdisk_id root_device_name task_state tenant_id terminated_at user_id
     vm_state""".split()  # noqa: SIM905
 )
-_OWNERS_SINCE_83 = frozenset(("availability_zone", "key_name", "power_state", "task_state", "vm_state"))
+_USER_PARAMETERS_SINCE_83 = frozenset(("availability_zone", "key_name", "power_state", "task_state", "vm_state"))
 _SINCE: Mapping[str, int] = {
     "tags": 26,
     "tags-any": 26,
@@ -39,14 +39,14 @@ _SINCE: Mapping[str, int] = {
     "changes-before": 66,
     "locked": 73,
 }
-_NOT_KEPT = frozenset(
+_UNSUPPORTED_PARAMETERS = frozenset(
     """access_ip_v4 access_ip_v6 config_drive created_at description display_description instance_type_id
     kernel_id launch_index launched_at locked_by progress ramdisk_id root_device_name terminated_at""".split()  # noqa: SIM905
 )
 """Compute API filters that Jetbridge does not support. They are refused, because ignoring them would list every server.
 """
 
-PARAMETERS = (_OWNERS | _ADMINS) - _NOT_KEPT
+PARAMETERS = (_USER_PARAMETERS | _ADMIN_PARAMETERS) - _UNSUPPORTED_PARAMETERS
 """All supported query parameters of a server list, for any caller and microversion."""
 
 SORT_KEYS: Mapping[str, str] = {
@@ -75,18 +75,18 @@ class Filters:
         self.names = self._allowed_names()
 
     def _allowed_names(self) -> frozenset[str]:
-        names = _OWNERS
+        names = _USER_PARAMETERS
         if self.unrestricted:
-            names |= _ADMINS
+            names |= _ADMIN_PARAMETERS
         elif self.call.at_least(83):
-            names |= _OWNERS_SINCE_83
+            names |= _USER_PARAMETERS_SINCE_83
         names -= {name for name, minor in _SINCE.items() if not self.call.at_least(minor)}
-        unknown = sorted(set(self.all_values) - names - _ADMINS)
+        unknown = sorted(set(self.all_values) - names - _ADMIN_PARAMETERS)
         if unknown and self.call.at_least(STRICT_SINCE):
             raise Invalid(
                 f"Additional properties are not allowed ({unknown[0]!r} was unexpected): leave the query parameter out."
             )
-        refused = sorted(set(self.all_values) & names & _NOT_KEPT)
+        refused = sorted(set(self.all_values) & names & _UNSUPPORTED_PARAMETERS)
         if refused:
             raise Invalid(f"Servers can't be filtered by {refused[0]!r}: leave the query parameter out.")
         return names
@@ -161,8 +161,8 @@ def server_filter(filters: Filters) -> ServerFilter | None:
 def _project(filters: Filters) -> str | None:
     """Return the project to filter by, or None for all projects."""
     call = filters.call
-    everybody = filters.boolean("all_tenants") or filters.boolean("all_projects")
-    if not everybody:
+    all_projects = filters.boolean("all_tenants") or filters.boolean("all_projects")
+    if not all_projects:
         return call.context.project
     call.require(f"{call.rule}:get_all_tenants")
     return filters.text("project_id", "tenant_id")

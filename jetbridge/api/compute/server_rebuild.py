@@ -1,4 +1,4 @@
-"""The actions that go from a server's disk to an image and back: snapshot and rebuild."""
+"""The snapshot and rebuild actions."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from jetbridge.api.compute.action_arguments import parse_argument
 from jetbridge.api.compute.server_create import host_traits, requested_keypair
 from jetbridge.api.compute.server_images import boot_image, sized_for
 from jetbridge.api.compute.server_requests import AccessFields, UserData
-from jetbridge.api.compute.server_workflows import start, subject
+from jetbridge.api.compute.server_workflows import load_for_workflow, start
 from jetbridge.api.compute.servers import SOURCE
 from jetbridge.api.microversions import check_request
 from jetbridge.db import compute_nodes, request_specs
@@ -57,7 +57,7 @@ class Rebuild(AccessFields):
 
 def create_image(call: Call, server_id: str, argument: Any) -> Response:
     wanted = parse_argument(CreateImage, "createImage", argument)
-    server, spec = subject(call, server_id, "snapshot")
+    server, spec = load_for_workflow(call, server_id, "snapshot")
     quiesce = stored_settings(server.flavor, spec.image_properties).flag("os_require_quiesce")
     if quiesce and server.vm_state in (VmState.ACTIVE, VmState.PAUSED):
         raise Conflict(
@@ -86,7 +86,7 @@ def rebuild(call: Call, server_id: str, argument: Any) -> Response:
     wanted: Rebuild = parse_argument(Rebuild, "rebuild", argument)
     fields_set = wanted.model_fields_set
     check_request("rebuild", fields_set, call.version)
-    server, old = subject(call, server_id, "rebuild")
+    server, old = load_for_workflow(call, server_id, "rebuild")
     image = boot_image(call, wanted.imageRef, server.flavor)
     spec = _with_image(call, server, old, image)
     with call.services.database.read() as conn:

@@ -33,7 +33,7 @@ from jetbridge.errors import Invalid
 MAX_SERVERS = limits.SERVERS.maximum
 MAX_TAGS = limits.SERVER_TAGS.maximum
 NETWORKS_SINCE = 37
-UNHELD_HINTS: Mapping[str, str] = {
+UNSUPPORTED_HINTS: Mapping[str, str] = {
     "query": "no filter honours it",
     "target_cell": "there are no cells",
     "different_cell": "there are no cells",
@@ -183,7 +183,7 @@ class CreateServer(Body):
     def scheduler_hints(self) -> dict[str, tuple[str, ...]]:
         """Return the merged hints. Raises ``Invalid`` for an unsupported hint."""
         given = {**(self.old_hints or {}), **(self.hints or {})}
-        for name, why in UNHELD_HINTS.items():
+        for name, why in UNSUPPORTED_HINTS.items():
             if name in given:
                 raise Invalid(f"Invalid scheduler hint {name}={given[name]!r}: {why}. Leave the hint out.")
         return {name: (value,) if isinstance(value, str) else tuple(value) for name, value in given.items()}

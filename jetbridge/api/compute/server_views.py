@@ -24,7 +24,7 @@ from jetbridge.model.server import Footprint, Server, TaskState, VmState
 ATTRIBUTES = "os_compute_api:os-extended-server-attributes"
 assert ATTRIBUTES in RULES
 
-_STATUS_WORDS: Mapping[VmState, str] = {
+_STATUS_BY_VM_STATE: Mapping[VmState, str] = {
     VmState.BUILDING: "BUILD",
     VmState.ACTIVE: "ACTIVE",
     VmState.STOPPED: "SHUTOFF",
@@ -35,7 +35,7 @@ _STATUS_WORDS: Mapping[VmState, str] = {
     VmState.DELETED: "DELETED",
 }
 _REBOOTS: Mapping[TaskState, str] = {TaskState.REBOOTING: "REBOOT", TaskState.REBOOTING_HARD: "HARD_REBOOT"}
-_TASK_WORDS: Mapping[TaskState | None, str] = {
+_STATUS_BY_TASK: Mapping[TaskState | None, str] = {
     TaskState.RESIZE_MIGRATING: "RESIZE",
     TaskState.RESIZE_REVERTING: "REVERT_RESIZE",
     TaskState.REBUILDING: "REBUILD",
@@ -56,7 +56,7 @@ def microseconds(when: datetime | None) -> str | None:
 def status(server: Server) -> str:
     if server.vm_state is VmState.ACTIVE and server.task_state is not None and server.task_state in _REBOOTS:
         return _REBOOTS[server.task_state]
-    return _TASK_WORDS.get(server.task_state) or _STATUS_WORDS[server.vm_state]
+    return _STATUS_BY_TASK.get(server.task_state) or _STATUS_BY_VM_STATE[server.vm_state]
 
 
 def states_of(word: str) -> tuple[set[VmState], frozenset[TaskState | None]] | None:
@@ -65,11 +65,11 @@ def states_of(word: str) -> tuple[set[VmState], frozenset[TaskState | None]] | N
     for task, name in _REBOOTS.items():
         if word == name:
             return {VmState.ACTIVE}, frozenset({task})
-    if tasks := frozenset(task for task, name in _TASK_WORDS.items() if word == name):
+    if tasks := frozenset(task for task, name in _STATUS_BY_TASK.items() if word == name):
         return set(VmState) - {VmState.DELETED}, tasks
-    for state, name in _STATUS_WORDS.items():
+    for state, name in _STATUS_BY_VM_STATE.items():
         if word == name:
-            others = frozenset({None, *TaskState}) - set(_TASK_WORDS)
+            others = frozenset({None, *TaskState}) - set(_STATUS_BY_TASK)
             return {state}, (others - set(_REBOOTS) if state is VmState.ACTIVE else others)
     return None
 
@@ -114,7 +114,7 @@ def brief(call: Call, server: Server) -> dict[str, Any]:
 
 
 def detailed(call: Call, server: Server, related: RelatedData) -> dict[str, Any]:
-    return call.shape("server", _full(call, server, related))
+    return call.shape("server", _all_fields(call, server, related))
 
 
 def listed(call: Call, server: Server, related: RelatedData) -> dict[str, Any]:
@@ -122,7 +122,7 @@ def listed(call: Call, server: Server, related: RelatedData) -> dict[str, Any]:
 
 
 def updated(call: Call, server: Server, related: RelatedData) -> dict[str, Any]:
-    view = call.shape("server-updated", _full(call, server, related))
+    view = call.shape("server-updated", _all_fields(call, server, related))
     view["addresses"] = {
         name: [call.shape("address-updated", each) for each in found] for name, found in view["addresses"].items()
     }
@@ -147,7 +147,7 @@ def _disk_config(server: Server) -> str:
     return "AUTO" if server.auto_disk_config else "MANUAL"
 
 
-def _full(call: Call, server: Server, related: RelatedData) -> dict[str, Any]:
+def _all_fields(call: Call, server: Server, related: RelatedData) -> dict[str, Any]:
     word = status(server)
     zone = related.zones.get(server.host, DEFAULT_ZONE) if server.host else server.availability_zone
     properties = related.images.get(server.image_ref or "", {})

@@ -17,7 +17,7 @@ from jetbridge.api.compute.block_devices import attachable, data_device, node_of
 from jetbridge.api.compute.overdue import refuse_overdue
 from jetbridge.api.compute.server_workflows import require_up
 from jetbridge.api.compute.servers import find, refuse_locked
-from jetbridge.api.host_names import hiding
+from jetbridge.api.host_names import redact_host_in_errors
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
 from jetbridge.db import block_devices, operations, request_specs, servers
@@ -61,7 +61,7 @@ class UpdateAttachment(fields.Body):
     volumeAttachment: ChangedAttachment
 
 
-def _full(server: Server, device: BlockDevice) -> dict[str, Any]:
+def _all_fields(server: Server, device: BlockDevice) -> dict[str, Any]:
     return {
         "id": device.volume_id,
         "serverId": server.uuid,
@@ -75,7 +75,7 @@ def _full(server: Server, device: BlockDevice) -> dict[str, Any]:
 def _view(call: Call, server: Server, device: BlockDevice) -> dict[str, Any]:
     attachment = device.attachments.get(server.compute_node_id) or device.attachments.get(None)
     ids = {"attachment_id": attachment.id if attachment else None, "bdm_uuid": device.uuid}
-    return call.shape("volume-attachment", _full(server, device) | ids)
+    return call.shape("volume-attachment", _all_fields(server, device) | ids)
 
 
 @router.get(_PATH, dependencies=[needs(f"{_RULE}:index")])
@@ -106,7 +106,7 @@ def attach(server_id: str, body: AttachVolume, call: ComputeCall) -> dict[str, A
     uuid = call.services.new_id()
 
     def write(conn: Connection) -> tuple[Server, BlockDevice, Operation]:
-        server = _changeable(call, conn, server_id)
+        server = _find_changeable_server(call, conn, server_id)
         refuse_overdue(call, conn, server)
         limits.SERVER_VOLUMES.check((*server.volumes, wanted))
         settings = stored_settings(server.flavor, request_specs.get(conn, server.uuid).image_properties)
@@ -124,7 +124,7 @@ def attach(server_id: str, body: AttachVolume, call: ComputeCall) -> dict[str, A
 
     server, device, operation = call.services.database.write(write)
     _run(call, server, operation)
-    return {"volumeAttachment": call.shape("volume-attached", _full(server, device))}
+    return {"volumeAttachment": call.shape("volume-attached", _all_fields(server, device))}
 
 
 @router.put(f"{_PATH}/{{volume_id}}", status_code=202, dependencies=[needs(f"{_RULE}:update")])
@@ -142,7 +142,7 @@ def update(server_id: str, volume_id: str, body: UpdateAttachment, call: Compute
                 f"Invalid volumeId={wanted.volumeId!r}: swapping volumes is not supported."
                 " Detach the old volume and attach the new one."
             )
-        shown = _full(server, device)
+        shown = _all_fields(server, device)
         for name in sorted(wanted.model_fields_set - {"delete_on_termination"}):
             if (value := getattr(wanted, name)) != shown[name]:
                 raise Invalid(f"Invalid {name}={value!r}: it is {shown[name]!r} and cannot change. Leave it out.")
@@ -159,7 +159,7 @@ def detach(server_id: str, volume_id: str, call: ComputeCall) -> Response:
     """Detach a volume. The response waits until the guest has released it."""
 
     def write(conn: Connection) -> tuple[Server, Operation]:
-        server = _changeable(call, conn, server_id)
+        server = _find_changeable_server(call, conn, server_id)
         refuse_overdue(call, conn, server)
         device = _device(server, volume_id)
         if device.boots:
@@ -173,7 +173,7 @@ def detach(server_id: str, volume_id: str, call: ComputeCall) -> Response:
     return Response(status_code=202)
 
 
-def extended(call: Call, server: Server, volume_id: str | None) -> bool:
+def on_volume_extended(call: Call, server: Server, volume_id: str | None) -> bool:
     """Handle the event ``volume-extended``. Return False if the server does not have the volume."""
     device = next((each for each in server.attached_volumes if volume_id and each.volume_id == volume_id), None)
     if device is None:
@@ -188,7 +188,7 @@ def extended(call: Call, server: Server, volume_id: str | None) -> bool:
     return True
 
 
-def _changeable(call: Call, conn: Connection, server_id: str) -> Server:
+def _find_changeable_server(call: Call, conn: Connection, server_id: str) -> Server:
     server = find(call, server_id, conn)
     refuse_locked(call, server)
     if server.host is not None:
@@ -213,5 +213,5 @@ def _run(call: Call, server: Server, operation: Operation) -> None:
             operation = operations.get(conn, operation.id)
     details = Details(**operation.details)
     if details.error is not None:
-        with hiding(call.context, server.host):
+        with redact_host_in_errors(call.context, server.host):
             raise decode_error({"code": details.error_code or Conflict.__name__, "message": details.error, "facts": {}})

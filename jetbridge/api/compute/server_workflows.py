@@ -11,7 +11,7 @@ from jetbridge.api.call import Call
 from jetbridge.api.compute.fit_check import require_fit
 from jetbridge.api.compute.flavor_resources import requested_groups
 from jetbridge.api.compute.overdue import refuse_overdue, refuse_overdue_resize
-from jetbridge.api.compute.server_create import host_traits, near_networks, networks_of_hosts
+from jetbridge.api.compute.server_create import host_traits, required_host_networks, with_network_affinity
 from jetbridge.api.compute.server_profiles import port_groups, profile_groups
 from jetbridge.api.compute.servers import SOURCE, find, refuse_locked
 from jetbridge.db import request_specs, services
@@ -37,7 +37,7 @@ _NEED_ROOT_DISK = {
 }
 
 
-def subject(call: Call, server_id: str, kind: str) -> tuple[Server, RequestSpec]:
+def load_for_workflow(call: Call, server_id: str, kind: str) -> tuple[Server, RequestSpec]:
     """Return the server and its request spec, if its state allows the workflow."""
     with call.services.database.read() as conn:
         server = find(call, server_id, conn)
@@ -64,7 +64,8 @@ def begin(call: Call, loaded: Server, kind: str, spec: RequestSpec | None = None
         return workflows.begin(conn, call.context, server, kind, spec=admitted, **details)
 
     if spec is not None and kind in (*MIGRATION_KINDS, "unshelve"):
-        # The quota refuses first, and may confine the request. Its reservation counts only once the action has begun.
+        # Check the quota before the fit, because the quota may restrict the request to the server's host.
+        # The quota reservation counts only once the action has begun.
         require_fit(
             call, loaded, kind, call.services.database.write(lambda conn: _admit(call, conn, loaded, kind, spec))
         )
@@ -149,8 +150,8 @@ def next_spec(
         flavor=flavor or spec.flavor,
         pci_requests=requests,
         groups=(*groups, *(pci_groups(requests) if call.services.settings.pci_in_placement else ())),
-        numa_topology=near_networks(topology, nics),
-        networks=networks_of_hosts(call, nics),
+        numa_topology=with_network_affinity(topology, nics),
+        networks=required_host_networks(call, nics),
         force_host=host,
     )
     # A released server stays released. One that runs without its GPUs gets those of a new flavor.

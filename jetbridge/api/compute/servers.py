@@ -18,7 +18,7 @@ from jetbridge.api.compute.server_queries import Filters, server_filter, server_
 from jetbridge.api.compute.server_requests import AccessFields, CreateServer
 from jetbridge.api.fields import Body, Description, Hostname, Name
 from jetbridge.api.microversions import check_request
-from jetbridge.api.paging import cut, next_link
+from jetbridge.api.paging import next_link, split_page
 from jetbridge.api.policy import needs
 from jetbridge.db import actions, operations
 from jetbridge.db import servers as db
@@ -106,7 +106,7 @@ def _list(
     if wanted is None:
         return {"servers": []}
     with call.services.database.read() as conn:
-        rows, more = cut(db.find(conn, wanted, page), page)
+        rows, more = split_page(db.find(conn, wanted, page), page)
         content: dict[str, Any] = {"servers": views(conn, rows)}
     if more:
         content["servers_links"] = next_link(request, call, path, rows[-1].uuid)

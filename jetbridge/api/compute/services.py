@@ -63,24 +63,24 @@ def index(listing: Annotated[ServiceListing, Query()], request: Request, call: C
 
 @router.put("/os-services/enable", dependencies=[needs("os_compute_api:os-services:update"), *BY_HOST])
 def enable(body: ServiceOfHost, call: ComputeCall) -> dict[str, Any]:
-    return _switch(call, body, disabled=False)
+    return _set_disabled(call, body, disabled=False)
 
 
 @router.put("/os-services/disable", dependencies=[needs("os_compute_api:os-services:update"), *BY_HOST])
 def disable(body: ServiceOfHost, call: ComputeCall) -> dict[str, Any]:
-    return _switch(call, body, disabled=True)
+    return _set_disabled(call, body, disabled=True)
 
 
 @router.put("/os-services/disable-log-reason", dependencies=[needs("os_compute_api:os-services:update"), *BY_HOST])
 def disable_log_reason(body: ServiceOfHost, call: ComputeCall) -> dict[str, Any]:
     if body.disabled_reason is None:
         raise Invalid("Missing disabled reason field: give disabled_reason.")
-    content = _switch(call, body, disabled=True)
+    content = _set_disabled(call, body, disabled=True)
     content["service"]["disabled_reason"] = body.disabled_reason
     return content
 
 
-def _switch(call: Call, body: ServiceOfHost, *, disabled: bool) -> dict[str, Any]:
+def _set_disabled(call: Call, body: ServiceOfHost, *, disabled: bool) -> dict[str, Any]:
 
     def write(conn: Connection) -> Service:
         service = db.find(conn, body.host, body.binary)

@@ -116,7 +116,7 @@ DEVICE_KEYS = ("pci_passthrough:alias", "resources", PROFILE)
 """Prefixes of the flavor keys that request devices."""
 
 _ROLLBACK_STEPS = ("halt", "switch-back", "swap-back", "restore", "clean")
-_REVERSING = ("destroy", "undefine", "delete", "release", "clear", "detach")
+_UNDO_VERBS = ("destroy", "undefine", "delete", "release", "clear", "detach")
 
 
 @dataclass(frozen=True)
@@ -164,7 +164,7 @@ def _leaves_queue(span: Span) -> bool:
     return (service_of(span.source), service_of(span.target)) == ("scheduler", "conductor")
 
 
-def carried(span: Span, facts: Facts) -> list[dict[str, str]]:
+def request_forms(span: Span, facts: Facts) -> list[dict[str, str]]:
     """Return the forms of the device request that appear in this hop: alias, request, pool, device or xml."""
     service = service_of(span.target)
     found: dict[str, list[str]] = {"xml": span.essentials.get("xml", "").splitlines()}
@@ -236,5 +236,5 @@ def is_undo(span: Span, action: str, after_failure: bool) -> bool:
     """Whether a hop of a request with a failure reversed an earlier change. A boot removes things only to undo."""
     if span.essentials.get("step") in _ROLLBACK_STEPS:
         return after_failure
-    removed = span.what.lower().startswith(_REVERSING) and not span.error and span.essentials.get("status") != "404"
+    removed = span.what.lower().startswith(_UNDO_VERBS) and not span.error and span.essentials.get("status") != "404"
     return removed and (action == "create" or (after_failure and action != "delete"))

@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import Any
 
 from jetbridge.api.console.journey_checks import checks
-from jetbridge.api.console.journey_hops import Facts, carried, cause_of, describe, device_models, is_undo
+from jetbridge.api.console.journey_hops import Facts, cause_of, describe, device_models, is_undo, request_forms
 from jetbridge.api.jetbridge.views import journey_view
 from jetbridge.api.services import ApiServices
 from jetbridge.db import actions, activity, compute_nodes, faults, holdings, request_specs, spans, verdicts
@@ -36,7 +36,7 @@ def journey(services: ApiServices, server: Server, request_id: str | None) -> di
     failed_before = False
     for index, (hop, step) in enumerate(zip(hops, trace, strict=True)):
         title, text = describe(step.span)
-        hop.update(title=title, text=text, carried=carried(step.span, facts), checks=checks(step.span, facts))
+        hop.update(title=title, text=text, carried=request_forms(step.span, facts), checks=checks(step.span, facts))
         hop["undo"] = (failed_before or cause is not None) and is_undo(step.span, request.action, failed_before)
         failed_before = failed_before or step.span.error is not None or index == cause
     view = asdict(request) | {"models": device_models(facts), "hops": hops, "failure": None}

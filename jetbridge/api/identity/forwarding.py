@@ -6,7 +6,7 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Body, Request, Response
 
-from jetbridge.api.logins import when_admitted
+from jetbridge.api.logins import run_throttled
 from jetbridge.api.middleware.auth import client_of
 from jetbridge.errors import NotFound
 from jetbridge.identity.keystone import Keystone
@@ -26,7 +26,7 @@ async def login(request: Request, body: Annotated[dict[str, Any] | None, Body()]
             throttle.failed(client)
         return response
 
-    return await when_admitted(forward, request.state.bcrypt_threads)
+    return await run_throttled(forward, request.state.bcrypt_threads)
 
 
 @router.api_route("/v3/auth/tokens", methods=["GET", "DELETE"])

@@ -16,7 +16,7 @@ from fastapi.responses import JSONResponse
 
 from jetbridge.api import placement, policy
 from jetbridge.api.identity import forwarding
-from jetbridge.api.logins import when_admitted
+from jetbridge.api.logins import run_throttled
 from jetbridge.api.middleware.auth import Authenticator, Principal, authenticator_of, client_of, principal_of
 from jetbridge.api.services import ApiServices
 from jetbridge.errors import Invalid, NotFound, Unauthorized
@@ -56,7 +56,7 @@ def _base(request: Request) -> str:
     return str(request.base_url).rstrip("/")
 
 
-def _stable(*parts: str) -> str:
+def _stable_id(*parts: str) -> str:
     return hashlib.sha256(" ".join(parts).encode()).hexdigest()[:32]
 
 
@@ -141,9 +141,9 @@ def token_view(principal: Principal, ends: float, request: Request, method: str 
             },
             "project": {"id": principal.project_id, "name": principal.project_name, "domain": DOMAIN},
             "is_domain": False,
-            "roles": [{"id": _stable("role", role), "name": role} for role in sorted(principal.roles)],
+            "roles": [{"id": _stable_id("role", role), "name": role} for role in sorted(principal.roles)],
             "catalog": catalog(request),
-            "audit_ids": [_stable("audit", principal.user_id, str(ends))[:22]],
+            "audit_ids": [_stable_id("audit", principal.user_id, str(ends))[:22]],
             "issued_at": _time(time.time()),
             "expires_at": _time(ends),
         }
@@ -159,7 +159,7 @@ def _add_tokens(routes: APIRouter) -> None:
     async def issue(
         request: Request, authenticator: AuthenticatorOf, body: Annotated[dict[str, Any], Body()]
     ) -> Response:
-        principal = await when_admitted(
+        principal = await run_throttled(
             partial(authenticate, authenticator, body, client_of(request)), request.state.bcrypt_threads
         )
         identity = body["auth"]["identity"]
@@ -172,7 +172,7 @@ def _add_tokens(routes: APIRouter) -> None:
     @routes.get("/v3/auth/tokens")
     @routes.head("/v3/auth/tokens")
     def validate(request: Request, authenticator: AuthenticatorOf) -> Response:
-        token = _subject(request)
+        token = _subject_token(request)
         try:
             owner, ends = authenticator.check_token(token)
         except Unauthorized as error:
@@ -182,13 +182,13 @@ def _add_tokens(routes: APIRouter) -> None:
 
     @routes.delete("/v3/auth/tokens", status_code=204)
     def revoke(request: Request, authenticator: AuthenticatorOf) -> None:
-        token = _subject(request)
+        token = _subject_token(request)
         owner, _ = authenticator.check_token(token)
         policy.require(request.state.context, "identity:revoke_token", owner.project_id, owner.user_id)
         authenticator.revoke_token(token)
 
 
-def _subject(request: Request) -> str:
+def _subject_token(request: Request) -> str:
     token = request.headers.get("x-subject-token")
     if token is None:
         raise Invalid(reason="the header X-Subject-Token is missing: send the token to validate or revoke in it")
@@ -214,12 +214,12 @@ def _services(request: Request) -> list[tuple[str, str, str]]:
 def catalog(request: Request) -> list[dict[str, Any]]:
     return [
         {
-            "id": _stable("service", kind),
+            "id": _stable_id("service", kind),
             "type": kind,
             "name": name,
             "endpoints": [
                 {
-                    "id": _stable("endpoint", kind, interface),
+                    "id": _stable_id("endpoint", kind, interface),
                     "interface": interface,
                     "region": REGION,
                     "region_id": REGION,
@@ -241,7 +241,7 @@ def _add_catalog(routes: APIRouter) -> None:
     def list_services(request: Request) -> Any:
         wanted = {"type": request.query_params.get("type"), "name": request.query_params.get("name")}
         found = [
-            {"id": _stable("service", kind), "type": kind, "name": name, "enabled": True}
+            {"id": _stable_id("service", kind), "type": kind, "name": name, "enabled": True}
             for kind, name, _ in _services(request)
             if wanted["type"] in (None, kind) and wanted["name"] in (None, name)
         ]
@@ -305,12 +305,12 @@ def _projects(principals: Iterable[Principal]) -> list[dict[str, Any]]:
     return [project_view(project_id, name) for project_id, name in sorted(by_id.items(), key=lambda item: item[1])]
 
 
-def _named(views: Iterable[dict[str, Any]], request: Request) -> list[dict[str, Any]]:
+def _filter_by_name(views: Iterable[dict[str, Any]], request: Request) -> list[dict[str, Any]]:
     name = request.query_params.get("name")
     return [view for view in views if name in (None, view["name"])]
 
 
-def _one(views: Iterable[dict[str, Any]], key: str, noun: str) -> dict[str, Any]:
+def _find_by_id(views: Iterable[dict[str, Any]], key: str, noun: str) -> dict[str, Any]:
     for view in views:
         if view["id"] == key:
             return view
@@ -320,7 +320,7 @@ def _one(views: Iterable[dict[str, Any]], key: str, noun: str) -> dict[str, Any]
 def _add_users_and_projects(routes: APIRouter) -> None:
     @routes.get("/v3/projects")
     def list_projects(request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
-        found = _named(_projects(_visible_users(principal, authenticator)), request)
+        found = _filter_by_name(_projects(_visible_users(principal, authenticator)), request)
         return {"projects": found, "links": _links(request)}
 
     @routes.get("/v3/auth/projects")
@@ -329,16 +329,16 @@ def _add_users_and_projects(routes: APIRouter) -> None:
 
     @routes.get("/v3/projects/{key}")
     def show_project(key: str, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
-        return {"project": _one(_projects(_visible_users(principal, authenticator)), key, "Project")}
+        return {"project": _find_by_id(_projects(_visible_users(principal, authenticator)), key, "Project")}
 
     @routes.get("/v3/users")
     def list_users(request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
-        found = _named(map(user_view, _visible_users(principal, authenticator)), request)
+        found = _filter_by_name(map(user_view, _visible_users(principal, authenticator)), request)
         return {"users": found, "links": _links(request)}
 
     @routes.get("/v3/users/{key}")
     def show_user(key: str, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
-        return {"user": _one(map(user_view, _visible_users(principal, authenticator)), key, "User")}
+        return {"user": _find_by_id(map(user_view, _visible_users(principal, authenticator)), key, "User")}
 
     @routes.get("/v3/users/{key}/projects")
     def projects_of_user(key: str, request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
@@ -349,17 +349,20 @@ def _add_users_and_projects(routes: APIRouter) -> None:
 
     @routes.get("/v3/domains")
     def list_domains(request: Request) -> Any:
-        return {"domains": _named([{**DOMAIN, "enabled": True, "description": ""}], request), "links": _links(request)}
+        return {
+            "domains": _filter_by_name([{**DOMAIN, "enabled": True, "description": ""}], request),
+            "links": _links(request),
+        }
 
     @routes.get("/v3/domains/{key}")
     def show_domain(key: str) -> Any:
-        return {"domain": _one([{**DOMAIN, "enabled": True, "description": ""}], key, "Domain")}
+        return {"domain": _find_by_id([{**DOMAIN, "enabled": True, "description": ""}], key, "Domain")}
 
     @routes.get("/v3/roles")
     def list_roles(request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
         names = sorted({role for each in _visible_users(principal, authenticator) for role in each.roles})
-        found = [{"id": _stable("role", name), "name": name, "domain_id": None} for name in names]
-        return {"roles": _named(found, request), "links": _links(request)}
+        found = [{"id": _stable_id("role", name), "name": name, "domain_id": None} for name in names]
+        return {"roles": _filter_by_name(found, request), "links": _links(request)}
 
 
 def _add_password_change(routes: APIRouter) -> None:
@@ -380,4 +383,4 @@ def _add_password_change(routes: APIRouter) -> None:
             require_long_enough(new)
             directory.update(key, password=new)
 
-        await when_admitted(change, request.state.bcrypt_threads)
+        await run_throttled(change, request.state.bcrypt_threads)

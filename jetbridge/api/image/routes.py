@@ -31,7 +31,7 @@ PATCH_TYPES = (
     "application/openstack-images-v2.0-json-patch",
     "application/json-patch+json",
 )
-_PIECE = 4 * 1024 * 1024
+_CHUNK_BYTES = 4 * 1024 * 1024
 
 
 class UnsupportedMediaType(JetbridgeError):
@@ -194,7 +194,7 @@ def _add_data(routes: APIRouter, images: ImageDirectory) -> None:
         length = request.headers.get("content-length", "")
         expected = int(length) if length.isdigit() else None
         await run_in_threadpool(lambda: require_change(context, images.get(image_id)))
-        taking = await run_in_threadpool(
+        writer = await run_in_threadpool(
             images.begin_upload,
             image_id,
             expected,
@@ -202,11 +202,11 @@ def _add_data(routes: APIRouter, images: ImageDirectory) -> None:
             claim=request.headers.get(CLAIM_HEADER),
         )
         try:
-            async for piece in pieces(request.stream()):
-                await run_in_threadpool(taking.write, piece)
-            await run_in_threadpool(taking.finish)
+            async for piece in merged_chunks(request.stream()):
+                await run_in_threadpool(writer.write, piece)
+            await run_in_threadpool(writer.finish)
         finally:
-            await run_in_threadpool(taking.close)
+            await run_in_threadpool(writer.close)
 
     @routes.get("/v2/images/{image_id}/file", dependencies=[needs("download_image")])
     def download(image_id: str, context: ContextOf) -> Response:
@@ -218,12 +218,12 @@ def _add_data(routes: APIRouter, images: ImageDirectory) -> None:
         return FileResponse(images.path(image_id), media_type="application/octet-stream", headers=headers)
 
 
-async def pieces(stream: AsyncIterator[bytes]) -> AsyncIterator[bytes]:
+async def merged_chunks(stream: AsyncIterator[bytes]) -> AsyncIterator[bytes]:
     """Merge the stream into larger chunks, because each chunk costs a thread switch."""
     buffer = bytearray()
     async for chunk in stream:
         buffer += chunk
-        if len(buffer) >= _PIECE:
+        if len(buffer) >= _CHUNK_BYTES:
             yield bytes(buffer)
             buffer.clear()
     if buffer:

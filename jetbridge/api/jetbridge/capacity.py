@@ -7,7 +7,7 @@ from typing import Any
 
 from fastapi import APIRouter
 
-from jetbridge.api.admin_commands import for_caller
+from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.call import ComputeCall
 from jetbridge.api.compute.flavor_request import request_for
 from jetbridge.api.jetbridge.access import PREFIX
@@ -56,7 +56,7 @@ def router(services: ApiServices) -> APIRouter:
                 **_within_quota(result["fits"], spec, headroom),
             )
         for view in views.values():
-            view["reason"] = view["reason"] and for_caller(call.context, view["reason"])
+            view["reason"] = view["reason"] and hide_admin_commands(call.context, view["reason"])
         return {"flavors": list(views.values())}
 
     return routes

@@ -78,14 +78,16 @@ def _extend(call: Call, uuid: str, seconds: int) -> dict[str, Any]:
 
     def extend(conn: Connection) -> tuple[Server, Timer, bool]:
         server, timer = _extended(call, conn, uuid, seconds)
-        promises = services.settings.reservations_enabled or queue.is_in_use(conn) or bool(reservations.checksum(conn))
-        if not promises:
+        needs_scheduler = (
+            services.settings.reservations_enabled or queue.is_in_use(conn) or bool(reservations.checksum(conn))
+        )
+        if not needs_scheduler:
             time_limits.save(conn, uuid, timer)
             record(conn)
-        return server, timer, promises
+        return server, timer, needs_scheduler
 
-    server, timer, promises = services.database.write(extend)
-    if promises and (deadline := timer.deadline(server.flavor)):
+    server, timer, needs_scheduler = services.database.write(extend)
+    if needs_scheduler and (deadline := timer.deadline(server.flavor)):
         payload = {"server_uuid": uuid, "deadline": deadline.isoformat()}
         services.bus.call(context, "scheduler", "extend_time_limit", payload, source="api")
         services.database.write(record)

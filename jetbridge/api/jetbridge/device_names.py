@@ -42,7 +42,7 @@ class DeviceNames:
             for each in request.spec
             if (vendor := each.get("vendor_id")) and (product := each.get("product_id"))
         ]
-        return _either(product_name(*each) for each in ids) or request.alias_name or "SR-IOV port"
+        return _join_with_or(product_name(*each) for each in ids) or request.alias_name or "SR-IOV port"
 
     def of_groups(self, groups: Iterable[RequestGroup]) -> Counter[str]:
         """Count resources by model. A class that no host reports, as with an external Cyborg, keeps its name."""
@@ -53,10 +53,10 @@ class DeviceNames:
                 # The database lacks the traits that operators set in Placement, so those cannot narrow the choice.
                 required = {trait for trait in group.required if any(trait in each.traits for each in offered)}
                 names = (each.name for each in offered if required <= each.traits and not group.forbidden & each.traits)
-                devices[_either(names) or resource_class] += amount
+                devices[_join_with_or(names) or resource_class] += amount
         return devices
 
 
-def _either(names: Iterable[str]) -> str:
+def _join_with_or(names: Iterable[str]) -> str:
     found = sorted(set(names))
     return " or ".join(found if len(found) <= MAX_NAMES else [*found[: MAX_NAMES - 1], "another model"])

@@ -12,7 +12,7 @@ from pydantic import Field
 from jetbridge.api import fields
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_views import status
-from jetbridge.api.compute.server_workflows import next_spec, subject
+from jetbridge.api.compute.server_workflows import load_for_workflow, next_spec
 from jetbridge.api.jetbridge import unused_disks
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
@@ -104,8 +104,8 @@ def _plan(call: Call, host: str, confirmed: Mapping[str, str] | None = None) -> 
     specs, blocked = {}, []
     for server in present.values():
         try:
-            _require_settled(server, host)
-            specs[server.uuid] = next_spec(call, *subject(call, server.uuid, "migration"))
+            _require_no_pending_move(server, host)
+            specs[server.uuid] = next_spec(call, *load_for_workflow(call, server.uuid, "migration"))
         except (Conflict, Forbidden, Invalid, NotFound) as error:
             blocked.append(_move(server, reason=error.message))
     request = {"host": host, "specs": [request_specs.to_json(spec) for spec in specs.values()]}
@@ -126,7 +126,7 @@ def _plan(call: Call, host: str, confirmed: Mapping[str, str] | None = None) -> 
     return [*moves, *blocked]
 
 
-def _require_settled(server: Server, host: str) -> None:
+def _require_no_pending_move(server: Server, host: str) -> None:
     if server.vm_state is VmState.RESIZED:
         raise Conflict(f"An earlier move is unconfirmed. Run: openstack server resize confirm {server.uuid}")
     if server.host != host:

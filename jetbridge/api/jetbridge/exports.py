@@ -15,10 +15,10 @@ from starlette.concurrency import run_in_threadpool
 
 from jetbridge.api.agents import call_agent
 from jetbridge.api.call import Call, ComputeCall
-from jetbridge.api.compute.server_workflows import begin, subject
+from jetbridge.api.compute.server_workflows import begin, load_for_workflow
 from jetbridge.api.console_proxy import connect_relay
 from jetbridge.api.fields import Body
-from jetbridge.api.host_names import hidden_hosts, without
+from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
@@ -45,7 +45,7 @@ def router(services: ApiServices) -> APIRouter:
 
     @routes.post("", status_code=202)
     def create(key: str, body: NewExport, call: ComputeCall) -> Any:
-        server, spec = subject(call, find_server(services, call.context, key).uuid, "export")
+        server, spec = load_for_workflow(call, find_server(services, call.context, key).uuid, "export")
         quiesce = stored_settings(server.flavor, spec.image_properties).flag("os_require_quiesce")
         if quiesce and server.vm_state is not VmState.STOPPED:
             raise Conflict(
@@ -119,6 +119,6 @@ def _view(call: Call, server: Server, operation: Operation) -> dict[str, Any]:
         "progress": server.progress,
         "size": export.get("size"),
         "left_out": export.get("left_out", []),
-        "error": error and without(hidden, error),
+        "error": error and redact_hosts(hidden, error),
     }
     return {"export": view}

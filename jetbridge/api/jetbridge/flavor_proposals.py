@@ -60,7 +60,7 @@ def _proposals(services: ApiServices, conn: Connection) -> Iterator[Flavor]:
         for node, each in pools.with_installed(conn).items()
     }
     vgpus = _vgpu_totals(conn)
-    shares = {
+    host_capacities = {
         node.id: (
             HostSize(node.vcpus, node.memory_mb // 1024, node.local_gb),
             sum(pool.count for pool in gpus.get(node.id, ())) + vgpus.get(node.id, Counter()).total(),
@@ -69,7 +69,7 @@ def _proposals(services: ApiServices, conn: Connection) -> Iterator[Flavor]:
     }
     aliases = with_built_in(services, (pool for each in gpus.values() for pool in each))
     for alias in (each for each in aliases.values() if each.name not in served):
-        hosts = {share for node, share in shares.items() if selects(services, alias, gpus.get(node, []))}
+        hosts = {capacity for node, capacity in host_capacities.items() if selects(services, alias, gpus.get(node, []))}
         name = f"gpu.{alias.name}"
         if alias.name not in services.aliases and (readable := f"gpu.{readable_name(alias)}") not in names:
             name = readable
@@ -80,7 +80,7 @@ def _proposals(services: ApiServices, conn: Connection) -> Iterator[Flavor]:
         key.partition(":")[2] for flavor in existing for key in flavor.extra_specs if key.startswith("resources")
     }
     for resource_class in sorted({each for totals in vgpus.values() for each in totals} - classes):
-        hosts = {share for node, share in shares.items() if resource_class in vgpus.get(node, ())}
+        hosts = {capacity for node, capacity in host_capacities.items() if resource_class in vgpus.get(node, ())}
         if hosts and (name := next((each for each in _vgpu_names(conn, resource_class) if each not in names), "")):
             names.add(name)
             yield vgpu_flavor(name, resource_class, *hosts)

@@ -76,11 +76,11 @@ def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
     """Raises ``Invalid``, ``NotFound`` or ``Forbidden``, and changes nothing."""
     flavor = find_flavor(call, options.flavor) if options.flavor else _same_flavor(call, manifest.flavor)
     _require_disk_fits(manifest, flavor)
-    name, bottom = options.name or manifest.name, manifest.file("base") or manifest.file("root")
+    name, base_disk = options.name or manifest.name, manifest.file("base") or manifest.file("root")
     properties = {key: value for key, value in manifest.properties.items() if _GUEST_PROPERTY.fullmatch(key)}
     guest_settings(flavor, effective_properties(flavor, properties))
     disks = [each for each in manifest.files if each.role not in FIRMWARE_FILES]
-    boot = bottom or manifest.boot_volume
+    boot = base_disk or manifest.boot_volume
     images = {each.name: _image(call, name, each, properties if each is boot else {}) for each in disks}
     networks = _networks(call, manifest, options)
     hints = {SHARE_HINT: list(options.shares)} if options.shares else {}
@@ -89,7 +89,7 @@ def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
     server: dict[str, Any] = {
         "name": name,
         "flavorRef": flavor.flavorid,
-        "imageRef": images[bottom.name].id if bottom else "",
+        "imageRef": images[base_disk.name].id if base_disk else "",
         "networks": [{"uuid": each.id} for each in networks] or "none",
         "metadata": manifest.metadata,
         "tags": manifest.tags,

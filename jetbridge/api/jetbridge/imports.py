@@ -23,7 +23,7 @@ from jetbridge import archive, limits
 from jetbridge.api.agents import send_operations
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute import server_create
-from jetbridge.api.image.routes import pieces
+from jetbridge.api.image.routes import merged_chunks
 from jetbridge.api.jetbridge import import_plan
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.diagnosis import try_schedule
@@ -70,13 +70,15 @@ def router(services: ApiServices) -> APIRouter:
         if not threads.available_tokens:
             raise ServiceUnavailable(reason=f"{limits.IMPORTS.maximum} imports are running. Retry when one has ended")
         options = ImportOptions(name, flavor, network, key_name, share)
-        work = partial(_import, replace(call, version=MAXIMUM), _blocking(pieces(request.stream())), options, check)
+        work = partial(
+            _import, replace(call, version=MAXIMUM), _read_from_thread(merged_chunks(request.stream())), options, check
+        )
         return {"import": await anyio.to_thread.run_sync(work, limiter=threads)}
 
     return routes
 
 
-def _blocking(stream: AsyncIterator[bytes]) -> Iterator[bytes]:
+def _read_from_thread(stream: AsyncIterator[bytes]) -> Iterator[bytes]:
     """Read a request's body from a worker thread. A lost client ends it early."""
 
     async def receive() -> bytes:

@@ -40,7 +40,7 @@ from jetbridge.quota.resources import (
 from jetbridge.quota.usage import project_usage
 
 SHOW, UPDATE = "jetbridge:quotas:show", "jetbridge:quotas:update"
-_NAMED = (*COMPUTE_RESOURCES, IMAGE_SIZE, *VOLUME_RESOURCES)
+_NON_DEVICE_RESOURCES = (*COMPUTE_RESOURCES, IMAGE_SIZE, *VOLUME_RESOURCES)
 _ALWAYS_SHOWN = (*SERVER_RESOURCES, IMAGE_SIZE)
 
 
@@ -112,9 +112,9 @@ def _rows(
             "used": used[name] if used is not None and name in counted else None,
             "unit": "MiB" if name in IN_MIB else None,
             "aliases": aliases.get(name, []),
-            "offered": name in offered or name in _NAMED,
+            "offered": name in offered or name in _NON_DEVICE_RESOURCES,
         }
-        for name in (*classes, *(name for name in _NAMED if name in shown))
+        for name in (*classes, *(name for name in _NON_DEVICE_RESOURCES if name in shown))
     ]
 
 
@@ -133,13 +133,13 @@ def _resource(services: ApiServices, name: str) -> str:
         raise Invalid(f"{name} cannot be limited. Use cores, ram, instances or the resource class of a device.")
     if name in VOLUME_RESOURCES and uses_cinder(services.settings):
         raise Invalid(f"Cinder keeps the quota for {name}. Run `openstack quota set --{name}`.")
-    if name in _NAMED:
+    if name in _NON_DEVICE_RESOURCES:
         return name
     if alias := find_alias(name, services.aliases):
         return demand.class_of_alias(alias, pci_in_placement=services.settings.pci_in_placement)
     if is_resource_class(name):
         return name
-    known = (*sorted(services.aliases), *_NAMED)
+    known = (*sorted(services.aliases), *_NON_DEVICE_RESOURCES)
     near = name.upper() if is_resource_class(name.upper()) else nearest(name, known)
     raise Invalid(
         f"Unknown quota resource {name!r}{f' (did you mean {near}?)' if near else ''}. Use a resource class such as "

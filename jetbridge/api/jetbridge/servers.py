@@ -8,10 +8,10 @@ from typing import Any
 from fastapi import APIRouter
 
 from jetbridge.api import policy
-from jetbridge.api.admin_commands import for_caller
+from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.advice import advice_while_waiting
 from jetbridge.api.call import ContextOf
-from jetbridge.api.compute.extra_specs import ineffective
+from jetbridge.api.compute.extra_specs import ineffective_spec_warnings
 from jetbridge.api.compute.flavor_resources import unattached_devices
 from jetbridge.api.host_names import SHOW_HOST, visible_faults
 from jetbridge.api.jetbridge.access import PREFIX, find_server
@@ -79,7 +79,7 @@ def router(services: ApiServices) -> APIRouter:
             stored = verdicts.of_server(conn, server.uuid)
             fault = visible_faults(conn, context, [server]).get(server.uuid)
             warnings = [
-                *ineffective(server.flavor.extra_specs),
+                *ineffective_spec_warnings(server.flavor.extra_specs),
                 *unattached_devices(conn, services.aliases, server.flavor),
             ]
             entry = queue.of_server(conn, server.uuid)
@@ -96,7 +96,9 @@ def router(services: ApiServices) -> APIRouter:
             "details": fault.details if fault and policy.allowed(context, SHOW_HOST) else None,
             "warnings": [*waits, *(f"flavor {server.flavor.name}: {text}" for text in warnings)],
             "verdicts": [
-                verdict_view(each, admin=policy.allowed(context, SHOW_HOST), shown=partial(for_caller, context))
+                verdict_view(
+                    each, admin=policy.allowed(context, SHOW_HOST), shown=partial(hide_admin_commands, context)
+                )
                 for each in stored
             ],
         }

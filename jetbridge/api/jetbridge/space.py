@@ -22,7 +22,7 @@ class FileSystem(NamedTuple):
     space: Space
 
 
-def own(services: ApiServices) -> list[FileSystem]:
+def of_api(services: ApiServices) -> list[FileSystem]:
     """Measure the API's file systems now. A full disk may keep the agents from storing their reports."""
     found = [] if services.glance else [FileSystem("images", "", services.images.space())]
     url = services.database.url
@@ -41,7 +41,7 @@ def summary(services: ApiServices, conn: Connection) -> dict[str, Any]:
     """List the API's file systems, and the hosts below their reserve or else the fullest one."""
     hosts = of_hosts(conn)
     low = [each for each in hosts if each.space.is_low]
-    listed = [*own(services), *(low[:MAX_LISTED_HOSTS] or hosts[:1])]
+    listed = [*of_api(services), *(low[:MAX_LISTED_HOSTS] or hosts[:1])]
     return {
         "file_systems": [{"use": each.use, "host": each.host or None, **view(each.space)} for each in listed],
         "low_hosts": len(low),

@@ -78,9 +78,9 @@ def router(services: ApiServices) -> APIRouter:
     return routes
 
 
-def _versions(like_api: int, others: Sequence[service_rows.Service]) -> dict[str, Any]:
+def _versions(same_version: int, others: Sequence[service_rows.Service]) -> dict[str, Any]:
     """Count this API and the running services by version, and list those that differ from this API."""
-    counts = Counter({__version__: like_api + 1}) + Counter(row.version or "unknown" for row in others)
+    counts = Counter({__version__: same_version + 1}) + Counter(row.version or "unknown" for row in others)
     return {
         "versions": dict(counts.most_common()),
         "other_versions": [

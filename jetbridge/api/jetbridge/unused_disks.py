@@ -96,7 +96,7 @@ def _unrecorded_files(services: ApiServices) -> Iterator[UnusedDisk]:
 
 
 def _unlinked_shelve_images(services: ApiServices, context: RequestContext) -> Iterator[UnusedDisk]:
-    """Yield the recorded shelve images that their server does not name. Glance keeps them through our restore."""
+    """Yield the recorded shelve images that their server no longer refers to, as after a database restore."""
     candidates = [
         image
         for image in services.image_catalog.list(context)

@@ -43,7 +43,7 @@ def router(services: ApiServices) -> APIRouter:
         with services.database.read() as conn:
             found = holdings.in_period(conn, first, last, scope)
             hours = device_hours(
-                _noting_names(found, servers) if "server" in groupings else found, first, last, groupings
+                _collect_server_names(found, servers) if "server" in groupings else found, first, last, groupings
             )
         named = {"project": names.projects, "user": names.users, "server": servers}
         rows = []
@@ -59,7 +59,7 @@ def router(services: ApiServices) -> APIRouter:
     return routes
 
 
-def _noting_names(found: Iterable[Holding], names: dict[str, str]) -> Iterator[Holding]:
+def _collect_server_names(found: Iterable[Holding], names: dict[str, str]) -> Iterator[Holding]:
     for holding in found:
         names[holding.instance_uuid] = holding.server_name
         yield holding

@@ -84,7 +84,7 @@ class Metrics:
     def _report_space(self, conn: Connection) -> None:
         self._free.clear()
         self._reserve.clear()
-        for each in (*space.own(self._services), *space.of_hosts(conn)):
+        for each in (*space.of_api(self._services), *space.of_hosts(conn)):
             self._free.labels(each.host, each.use).set(each.space.free)
             self._reserve.labels(each.host, each.use).set(each.space.reserve)
 

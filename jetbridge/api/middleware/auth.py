@@ -12,7 +12,7 @@ from starlette.requests import HTTPConnection
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from jetbridge.api.faults import retry_after
-from jetbridge.api.logins import when_admitted
+from jetbridge.api.logins import run_throttled
 from jetbridge.api.middleware.guards import refuse
 from jetbridge.errors import JetbridgeError, Unauthorized
 from jetbridge.identity.authenticator import TOKEN_SECONDS as TOKEN_SECONDS
@@ -125,11 +125,11 @@ class AuthenticationMiddleware:
             client, throttle = client_of(request), authenticator.throttle
             # The cache responds at once, so it would let an address test passwords without waiting.
             if not throttle.has_failures(client, user) and (
-                known := await to_thread.run_sync(authenticator.remembered, user, password)
+                known := await to_thread.run_sync(authenticator.cached_principal, user, password)
             ):
                 throttle.succeeded(client, user)
                 return known
-            return await when_admitted(
+            return await run_throttled(
                 partial(authenticator.check_password, user, password, client), self._bcrypt_threads
             )
         raise Unauthorized(reason="send user and password (http_basic) or a token of /identity/v3")

@@ -16,7 +16,7 @@ from jetbridge import limits
 from jetbridge.api import policy
 from jetbridge.api.call import ContextOf
 from jetbridge.api.fields import Body, Description, IpAddress, Json, Line, Text
-from jetbridge.api.network.views import can_be_filtered, filtered, port_view
+from jetbridge.api.network.views import filtered, port_view, supports_port_security
 from jetbridge.api.policy import needs
 from jetbridge.errors import Invalid
 from jetbridge.model.context import RequestContext
@@ -143,7 +143,7 @@ def _check_rights(context: RequestContext, fields: PortFields) -> None:
 
 def _port_security(context: RequestContext, fields: PortFields, port: Port, network: Network | None) -> dict[str, Any]:
     """Return the change of ``port_security``, if any. Only an admin may exempt a port from the anti-spoofing filter."""
-    wanted, applies = fields.port_security_enabled, can_be_filtered(port, network)
+    wanted, applies = fields.port_security_enabled, supports_port_security(port, network)
     if "port_security_enabled" not in fields.model_fields_set or wanted == (applies and bool(port.port_security)):
         return {}
     if not applies:

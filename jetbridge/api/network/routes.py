@@ -77,7 +77,7 @@ def router(services: ApiServices) -> APIRouter:
     _add_networks(routes, embedded)
     ports.add_ports(routes, embedded, services.new_id)
     _add_quotas(routes, embedded)
-    _add_empty(routes)
+    _add_empty_collections(routes)
     return routes
 
 
@@ -208,12 +208,12 @@ def _network(body: NetworkBody, project: str) -> Network:
 
 
 UNSUPPORTED_REASON = "the embedded Network service has only networks and ports; for other resources, set [neutron]endpoint_override to a Neutron"
-_INSTEAD = {
+_ALTERNATIVES = {
     "subnets": "the embedded Network service needs no subnets: boot with --network NETWORK; to manage subnets, set [neutron]endpoint_override to a Neutron"
 }
 
 
-def _add_empty(routes: APIRouter) -> None:
+def _add_empty_collections(routes: APIRouter) -> None:
     def add(collection: str) -> None:
         def index() -> Any:
             return {collection.replace("-", "_"): []}
@@ -223,7 +223,7 @@ def _add_empty(routes: APIRouter) -> None:
 
         def create() -> Any:
             raise NotSupported(
-                reason=f"there are no {collection} to make: {_INSTEAD.get(collection, UNSUPPORTED_REASON)}"
+                reason=f"there are no {collection} to make: {_ALTERNATIVES.get(collection, UNSUPPORTED_REASON)}"
             )
 
         routes.add_api_route(f"/v2.0/{collection}", index)

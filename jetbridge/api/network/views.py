@@ -13,12 +13,12 @@ from jetbridge.model.network import Network, Port
 from jetbridge.pci.port import VnicType
 
 _PAGING = frozenset({"limit", "marker", "page_reverse", "sort_key", "sort_dir", "fields"})
-_OF_HOSTS = {"network": "libvirt network", "bridge": "host bridge"}
+_KIND_DESCRIPTIONS = {"network": "libvirt network", "bridge": "host bridge"}
 
 
 def network_view(network: Network, context: RequestContext) -> dict[str, Any]:
     """Return the view of a network. Only administrators see its provider attributes, as in Neutron."""
-    described = network.description or " and ".join(_OF_HOSTS.get(kind, kind) for kind in network.kinds)
+    described = network.description or " and ".join(_KIND_DESCRIPTIONS.get(kind, kind) for kind in network.kinds)
     provider = {
         "provider:network_type": network.network_type or "local",
         "provider:physical_network": network.physical_network,
@@ -45,7 +45,7 @@ def network_view(network: Network, context: RequestContext) -> dict[str, Any]:
     }
 
 
-def can_be_filtered(port: Port, network: Network | None) -> bool:
+def supports_port_security(port: Port, network: Network | None) -> bool:
     return port.vnic_type is VnicType.NORMAL and network is not None and network.is_filtered
 
 
@@ -68,7 +68,7 @@ def port_view(port: Port, context: RequestContext, network: Network | None = Non
         "status": port.status,
         "admin_state_up": port.admin_state_up,
         "security_groups": [],
-        "port_security_enabled": bool(port.port_security) and can_be_filtered(port, network),
+        "port_security_enabled": bool(port.port_security) and supports_port_security(port, network),
         "allowed_address_pairs": [],
         "extra_dhcp_opts": [],
         "binding:vnic_type": port.vnic_type.value,

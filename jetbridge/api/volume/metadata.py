@@ -45,11 +45,11 @@ def add_metadata(routes: APIRouter, embedded: EmbeddedVolumes, collection: str, 
 
     @routes.delete(f"{path}/{{name}}", dependencies=[needs(write)])
     def delete(key: str, name: str, context: ContextOf) -> Response:
-        change(context, key, lambda old: without(old, name))
+        change(context, key, lambda old: without_key(old, name))
         return Response()
 
 
-def without(items: Mapping[str, str], name: str) -> dict[str, str]:
+def without_key(items: Mapping[str, str], name: str) -> dict[str, str]:
     if name not in items:
         raise NotFound(noun="Metadata item", key=name)
     return {key: value for key, value in items.items() if key != name}

@@ -50,7 +50,7 @@ def add_snapshots(routes: APIRouter, services: ApiServices, embedded: EmbeddedVo
         fields = body.snapshot.fields()
         volume_id, force = fields.pop("volume_id"), bool(fields.pop("force", False))
         snapshot = embedded.create_snapshot(context, volume_id, services.new_id(), force=force, **fields)
-        return {"snapshot": views.changed(views.snapshot_view(request, snapshot))}
+        return {"snapshot": views.without_extensions(views.snapshot_view(request, snapshot))}
 
     @routes.get("/v3/snapshots/{key}", dependencies=[needs("volume:get_snapshot")])
     def show(key: str, request: Request, context: ContextOf) -> Any:
@@ -59,7 +59,7 @@ def add_snapshots(routes: APIRouter, services: ApiServices, embedded: EmbeddedVo
     @routes.put("/v3/snapshots/{key}", dependencies=[needs("volume:update_snapshot")])
     def update(key: str, body: UpdateSnapshot, request: Request, context: ContextOf) -> Any:
         embedded.update(context, key, lambda old: replace(old, **body.snapshot.fields()), snapshot=True)
-        return {"snapshot": views.changed(show(key, request, context)["snapshot"])}
+        return {"snapshot": views.without_extensions(show(key, request, context)["snapshot"])}
 
     @routes.delete("/v3/snapshots/{key}", dependencies=[needs("volume:delete_snapshot")])
     def delete(key: str, context: ContextOf) -> Response:

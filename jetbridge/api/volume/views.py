@@ -10,7 +10,7 @@ from typing import Any
 from fastapi import Request
 
 from jetbridge.api import policy
-from jetbridge.api.host_names import without
+from jetbridge.api.host_names import redact_hosts
 from jetbridge.api.paging import MAX_LIMIT
 from jetbridge.errors import Invalid
 from jetbridge.model.context import RequestContext
@@ -24,7 +24,17 @@ View = dict[str, Any]
 _FILTERS = ("id", "name", "status", "size", "bootable", "volume_id", "availability_zone", "description")
 _SORT_KEYS = ("id", "name", "status", "size", "bootable", "created_at", "updated_at")
 _ALIASES = {"display_name": "name"}
-_OTHERS = ("all_tenants", "project_id", "limit", "marker", "offset", "sort", "sort_key", "sort_dir", "with_count")
+_OTHER_PARAMETERS = (
+    "all_tenants",
+    "project_id",
+    "limit",
+    "marker",
+    "offset",
+    "sort",
+    "sort_key",
+    "sort_dir",
+    "with_count",
+)
 
 
 def _time(moment: datetime | None) -> str | None:
@@ -43,7 +53,7 @@ def _common(request: Request, item: Volume | VolumeSnapshot) -> View:
         "metadata": dict(item.metadata),
         "created_at": _time(item.created_at),
         "updated_at": _time(item.updated_at),
-        **({"fault": item.fault if sees_hosts else without({item.host}, item.fault)} if item.fault else {}),
+        **({"fault": item.fault if sees_hosts else redact_hosts({item.host}, item.fault)} if item.fault else {}),
     }
 
 
@@ -91,7 +101,7 @@ def snapshot_view(request: Request, snapshot: VolumeSnapshot) -> View:
     }
 
 
-def changed(view: View) -> View:
+def without_extensions(view: View) -> View:
     """Return the response to a change. Cinder leaves its extensions' fields out of it."""
     return {key: value for key, value in view.items() if not key.startswith(("os-", "volume_image_metadata"))}
 
@@ -141,7 +151,7 @@ def page(request: Request, collection: str, views: Sequence[View], fields: Seque
 
 def check_query(request: Request) -> None:
     for key in request.query_params:
-        if _ALIASES.get(key, key) not in (*_FILTERS, *_OTHERS, "metadata"):
+        if _ALIASES.get(key, key) not in (*_FILTERS, *_OTHER_PARAMETERS, "metadata"):
             raise Invalid(f"Invalid filter {key!r}: use one of {', '.join(_FILTERS)} or metadata.")
 
 

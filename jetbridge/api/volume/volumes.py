@@ -15,7 +15,7 @@ from jetbridge.api.fields import Body, Description, Json, Line, Metadata, Positi
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.api.volume import views
-from jetbridge.api.volume.metadata import add_metadata, without
+from jetbridge.api.volume.metadata import add_metadata, without_key
 from jetbridge.db import servers
 from jetbridge.db import volumes as rows
 from jetbridge.errors import Invalid, NotFound, NotSupported
@@ -95,7 +95,7 @@ class Action(Body, extra="allow"):
     force_delete: Annotated[Json, Field(alias="os-force_delete")] = None
 
 
-_INSTEAD = {
+_ALTERNATIVES = {
     "os-update_readonly_flag": "A volume is always writable. For read-only data, see `jetbridge shares`.",
     "os-reset_status": "The status follows the volume's file and server. `jetbridge audit` finds mismatches.",
     "os-volume_upload_image": "To copy it, use `openstack volume create --source` or `jetbridge export --volumes`.",
@@ -135,7 +135,7 @@ def add_volumes(routes: APIRouter, services: ApiServices, embedded: EmbeddedVolu
     @routes.post("/v3/volumes", status_code=202, dependencies=[needs("volume:create")])
     def create(body: CreateVolume, request: Request, context: ContextOf) -> Any:
         volume = embedded.create(context, _new_volume(services, context, body))
-        return {"volume": views.changed(views.volume_view(request, volume))}
+        return {"volume": views.without_extensions(views.volume_view(request, volume))}
 
     @routes.get("/v3/volumes/{key}", dependencies=[needs("volume:get")])
     def show(key: str, request: Request, context: ContextOf) -> Any:
@@ -146,7 +146,7 @@ def add_volumes(routes: APIRouter, services: ApiServices, embedded: EmbeddedVolu
         if body.volume.metadata is not None:
             policy.require(context, "volume:update_volume_metadata")
         embedded.update(context, key, lambda old: replace(old, **body.volume.fields()))
-        return {"volume": views.changed(show(key, request, context)["volume"])}
+        return {"volume": views.without_extensions(show(key, request, context)["volume"])}
 
     @routes.delete("/v3/volumes/{key}", dependencies=[needs("volume:delete")])
     def delete(key: str, context: ContextOf, cascade: bool = False, force: bool = False) -> Response:
@@ -229,9 +229,11 @@ def _act(embedded: EmbeddedVolumes, context: RequestContext, key: str, body: Act
         return {"metadata": changed.image_metadata}
     if removed := body.unset_image:
         policy.require(context, "volume_extension:volume_image_metadata:remove")
-        embedded.update(context, key, lambda old: replace(old, image_metadata=without(old.image_metadata, removed.key)))
+        embedded.update(
+            context, key, lambda old: replace(old, image_metadata=without_key(old.image_metadata, removed.key))
+        )
         return Response()
     [name] = body.model_dump(by_alias=True, exclude_unset=True)
     known = ", ".join(str(field.alias) for field in Action.model_fields.values())
-    fix = _INSTEAD.get(name, f"Use one of {known}, with its arguments.")
+    fix = _ALTERNATIVES.get(name, f"Use one of {known}, with its arguments.")
     raise NotSupported(reason=f"the action {name[:100]!r} of local volumes. {fix}")

@@ -49,7 +49,7 @@ def run_accelerator_demo(run: DemoRun, printer: Printer) -> AcceleratorResults:
     printer.chapter("The accelerators", f"the accelerator service owns {len(devices)} GPUs of {devices[0]['hostname']}")
     results.profile = client.post(f"{API}/device_profiles", [{"name": PROFILE, "groups": GROUPS}])
     printer.chapter("The device profile", f"{PROFILE}: {GROUPS[0]}")
-    run.make_flavor_of({"accel:device_profile": PROFILE})
+    run.make_flavor_with_specs({"accel:device_profile": PROFILE})
     printer.chapter("The flavor", f"demo: accel:device_profile={PROFILE}")
     printer.chapter("The build", "the conductor creates the accelerator request and binds it, the host waits for it")
     run.boot()

@@ -72,7 +72,7 @@ def demo(
     path = fleet or Path(__file__).with_name("example-fleet.yaml")
     printer = Printer(quiet=as_json)
     results = _run_demos(load_fleet(path), printer)
-    accelerated = _accelerate(printer) if fleet is None else None
+    accelerated = _run_accelerator_demo(printer) if fleet is None else None
     printer.say(
         f"Next: `{_program()} demo --serve` for the web console, or docs/tutorials/simulated-fleet.md",
         "dim",
@@ -81,7 +81,7 @@ def demo(
         print_json(results.to_json() | ({"accelerators": accelerated.to_json()} if accelerated else {}))
 
 
-def _accelerate(printer: Printer) -> AcceleratorResults:
+def _run_accelerator_demo(printer: Printer) -> AcceleratorResults:
     """Run the accelerator demo on its own fleet."""
     from jetbridge.cli.demo.accelerator import run_accelerator_demo
     from jetbridge.config.fleet import load_fleet
@@ -116,29 +116,33 @@ def _run_alias_demo(fleet: Fleet, folder: Path, printer: Printer) -> tuple[Fleet
         if target is not None:
             return fleet, _boot_and_delete(run, target.alias, printer)
         if aliases:
-            raise CliError(f"{fleet.path}: no free device for {_wanted(aliases)}. {_offered(pools)}")
-        extra = _lines_for(run, fleet, pools)
+            raise CliError(
+                f"{fleet.path}: no free device for {_describe_aliases(aliases)}. {_describe_free_devices(pools)}"
+            )
+        extra = _missing_pci_options(run, fleet, pools)
     # Aliases are read only at start-up, so restart the service with the added options.
-    printer.say(f"{fleet.path} has no alias: the demo adds {_shown(extra)}", "dim")
-    fleet = _with_lines(fleet, extra)
+    printer.say(f"{fleet.path} has no alias: the demo adds {_format_options(extra)}", "dim")
+    fleet = _with_pci_options(fleet, extra)
     with _service(fleet, folder, printer) as (run, aliases, _):
         target = find_target(aliases, run.wait_for_hosts(aliases))
         if target is None:
-            raise CliError(f"{fleet.path}: no free device for {_wanted(aliases)}")
+            raise CliError(f"{fleet.path}: no free device for {_describe_aliases(aliases)}")
         return fleet, _boot_and_delete(run, target.alias, printer)
 
 
 def _run_placement_demo(fleet: Fleet, folder: Path, results: DemoResults, printer: Printer) -> None:
     """Restart the service with PCI in Placement and boot again. If the fleet's options forbid that, print why."""
-    from jetbridge.cli.demo.placement import SWITCHES, by_placement
+    from jetbridge.cli.demo.placement import PCI_IN_PLACEMENT_OPTIONS, boot_with_placement
     from jetbridge.errors import JetbridgeError
 
     printer.chapter("PCI in Placement", "[pci]report_in_placement, [filter_scheduler]pci_in_placement")
-    switched = with_options(fleet, SWITCHES)
+    switched = with_options(fleet, PCI_IN_PLACEMENT_OPTIONS)
     try:
         with _service(switched, folder, printer) as (run, aliases, placement):
             run.wait_for_hosts(aliases)
-            shown = by_placement(run, placement, results.host, lambda label, text: printer.say(f"   {label:<9} {text}"))
+            shown = boot_with_placement(
+                run, placement, results.host, lambda label, text: printer.say(f"   {label:<9} {text}")
+            )
     except JetbridgeError as error:
         printer.say(f"   not for this fleet: {error.message}", "yellow")
         return
@@ -171,35 +175,37 @@ def _service(fleet: Fleet, folder: Path, printer: Printer) -> Iterator[tuple[Dem
 def _boot_and_delete(run: DemoRun, alias: Alias, printer: Printer) -> DemoResults:
     results = run.results
     before = run.pools()
-    printer.chapter("The fleet", f"{_some(results.hosts)}: {sum(pool['count'] for pool in before)} devices are free")
+    printer.chapter(
+        "The fleet", f"{_abbreviate_hosts(results.hosts)}: {sum(pool['count'] for pool in before)} devices are free"
+    )
     run.make_flavor(alias)
     printer.chapter("The flavor", f"demo: pci_passthrough:alias={alias.name}:1")
     printer.chapter("The build", "the messages between the services")
     run.boot()
     printer.say(f"ACTIVE after {results.build_seconds:.2f} s", "bold green")
     run.inspect_server()
-    results.free_before = run.free_in(before)
-    results.free_during = run.free_in(run.pools())
+    results.free_before = run.count_free(before)
+    results.free_during = run.count_free(run.pools())
     printer.chapter("The assigned device", "")
     printer.outcome(results)
-    _require(results.free_during == results.free_before - 1, "taken", results.free_before, results.free_during)
+    _check_free_count(results.free_during == results.free_before - 1, "taken", results.free_before, results.free_during)
     printer.chapter(
         "The pools", f"{results.host} had {results.free_before} of this kind free, now {results.free_during}"
     )
     printer.chapter("The delete", "")
     run.delete()
-    results.free_after = run.free_in(run.pools())
-    _require(results.free_after == results.free_before, "given back", results.free_before, results.free_after)
+    results.free_after = run.count_free(run.pools())
+    _check_free_count(results.free_after == results.free_before, "given back", results.free_before, results.free_after)
     printer.say(f"the device is back: {results.free_after} free on {results.host}", "bold green")
-    _slice(run, printer)
+    _run_vgpu_demo(run, printer)
     return results
 
 
-def _slice(run: DemoRun, printer: Printer) -> None:
+def _run_vgpu_demo(run: DemoRun, printer: Printer) -> None:
     """Boot and delete a server with a vGPU, if the fleet has one."""
-    from jetbridge.cli.demo.vgpu import boot_and_delete, offered
+    from jetbridge.cli.demo.vgpu import boot_and_delete, free_vgpu_type
 
-    kind = offered(run)
+    kind = free_vgpu_type(run)
     if kind is None:
         return
     extra_spec = f"resources:{kind['resource_class']}=1"
@@ -214,7 +220,7 @@ def _slice(run: DemoRun, printer: Printer) -> None:
     printer.say("the server is deleted, and its vGPU waits for the next one", "bold green")
 
 
-def _require(holds: bool, what: str, before: int, now: int) -> None:
+def _check_free_count(holds: bool, what: str, before: int, now: int) -> None:
     if not holds:
         raise CliError(f"the device was not {what}: {before} of its kind were free before the boot, {now} are now")
 
@@ -222,7 +228,7 @@ def _require(holds: bool, what: str, before: int, now: int) -> None:
 # --- fleets that lack configuration ---------------------------------------------------------------
 
 
-def _lines_for(run: DemoRun, fleet: Fleet, pools: Mapping[str, Sequence[Any]]) -> Any:
+def _missing_pci_options(run: DemoRun, fleet: Fleet, pools: Mapping[str, Sequence[Any]]) -> Any:
     """Return the options for a fleet without aliases, derived from a pool or else from a scan of its hosts."""
     from jetbridge.cli.demo.passthrough import alias_of_pool, has_alias
 
@@ -233,9 +239,9 @@ def _lines_for(run: DemoRun, fleet: Fleet, pools: Mapping[str, Sequence[Any]]) -
         found = run.client.get("/jetbridge/v1/scan", host=host)["functions"]
         for function in sorted(found, key=lambda each: (bool(each["warnings"]), not _is_gpu(each))):
             if (suggestion := function["suggestion"]) is not None:
-                return {key: _parsed(suggestion[key]) for key in ("device_spec", "alias")}
+                return {key: _option_value(suggestion[key]) for key in ("device_spec", "alias")}
     raise CliError(
-        f"{fleet.path}: its hosts ({_some(run.results.hosts)}) have no device that can be passed through: add"
+        f"{fleet.path}: its hosts ({_abbreviate_hosts(run.results.hosts)}) have no device that can be passed through: add"
         " `hardware:` to a host (`jetbridge fleet templates` lists the choices)"
     )
 
@@ -244,24 +250,24 @@ def _is_gpu(function: Mapping[str, Any]) -> bool:
     return str(function["class_code"]).startswith(("0x03", "0x12"))
 
 
-def _parsed(line: str) -> Any:
+def _option_value(line: str) -> Any:
     """Parse the JSON value of a configuration line."""
     import json
 
     return json.loads(line.partition(" = ")[2])
 
 
-def _with_lines(fleet: Fleet, extra: Mapping[str, Any]) -> Fleet:
+def _with_pci_options(fleet: Fleet, extra: Mapping[str, Any]) -> Fleet:
     return with_options(fleet, {"pci": {key: [value] for key, value in extra.items()}})
 
 
-def _shown(extra: Mapping[str, Any]) -> str:
+def _format_options(extra: Mapping[str, Any]) -> str:
     import json
 
     return " and ".join(f"{key} = {json.dumps(value)}" for key, value in extra.items())
 
 
-def _wanted(aliases: AliasTable) -> str:
+def _describe_aliases(aliases: AliasTable) -> str:
     names = [
         f"{alias.name} ({' or '.join(', '.join(f'{k}={v}' for k, v in each.items()) for each in alias.properties)})"
         for alias in aliases.values()
@@ -269,12 +275,12 @@ def _wanted(aliases: AliasTable) -> str:
     return "any of its aliases " + "; ".join(names) if len(names) > 1 else f"its alias {names[0]}"
 
 
-def _offered(pools: Mapping[str, Sequence[Any]]) -> str:
+def _describe_free_devices(pools: Mapping[str, Sequence[Any]]) -> str:
     kinds = sorted(
         {f"{pool.vendor_id}:{pool.product_id} {pool.dev_type}" for of_host in pools.values() for pool in of_host}
     )
     return f"What is free: {', '.join(kinds)}" if kinds else "Nothing is free: does [pci]device_spec name devices?"
 
 
-def _some(names: Sequence[str]) -> str:
+def _abbreviate_hosts(names: Sequence[str]) -> str:
     return ", ".join(names) if len(names) <= 4 else f"{', '.join(names[:3])} and {len(names) - 3} more hosts"

@@ -14,6 +14,6 @@ def with_options(fleet: Fleet, options: Mapping[str, Mapping[str, Any]]) -> Flee
     def merged(config: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
         return {**config, **{section: {**config.get(section, {}), **values} for section, values in options.items()}}
 
-    # A host's own configuration carries the fleet's.
+    # Each host's configuration includes a copy of the fleet's, so update it too.
     hosts = tuple(replace(host, config=merged(host.config)) for host in fleet.hosts)
     return replace(fleet, config=merged(fleet.config), hosts=hosts)

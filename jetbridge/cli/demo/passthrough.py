@@ -19,7 +19,7 @@ from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import Alias, AliasTable, PciRequest
 
 COMPUTE = "/compute/v2.1"
-OURS = "/jetbridge/v1"
+JETBRIDGE_API = "/jetbridge/v1"
 _PAUSE_SECONDS = 0.02
 READY_SECONDS = 30.0
 BUILD_SECONDS = 90.0
@@ -96,7 +96,7 @@ class Target:
 
 def pools_by_host(client: Client) -> dict[str, list[Pool]]:
     found: dict[str, list[Pool]] = {}
-    for view in client.get(f"{OURS}/pools")["pools"]:
+    for view in client.get(f"{JETBRIDGE_API}/pools")["pools"]:
         pool = Pool(
             vendor_id=view["vendor_id"],
             product_id=view["product_id"],
@@ -152,7 +152,7 @@ class DemoRun:
         """Wait up to ``READY_SECONDS`` until every host is up and in Placement, and return the pools by host."""
         deadline = time.monotonic() + READY_SECONDS
         while True:
-            hosts = self.client.get(f"{OURS}/hosts")["hosts"]
+            hosts = self.client.get(f"{JETBRIDGE_API}/hosts")["hosts"]
             if (
                 hosts and all(host["state"] == "up" and host["reported"] for host in hosts)
             ) or time.monotonic() > deadline:
@@ -164,10 +164,10 @@ class DemoRun:
         return pools_by_host(self.client)
 
     def make_flavor(self, alias: Alias) -> None:
-        self.make_flavor_of({"pci_passthrough:alias": f"{alias.name}:1"})
+        self.make_flavor_with_specs({"pci_passthrough:alias": f"{alias.name}:1"})
         self.results.alias = alias
 
-    def make_flavor_of(self, extra: Mapping[str, str]) -> None:
+    def make_flavor_with_specs(self, extra: Mapping[str, str]) -> None:
         body = {"name": "demo", "ram": 256, "vcpus": 1, "disk": 0, "id": "demo"}
         self.client.post(f"{COMPUTE}/flavors", {"flavor": body})
         self.client.post(f"{COMPUTE}/flavors/demo/os-extra_specs", {"extra_specs": extra})
@@ -178,7 +178,7 @@ class DemoRun:
         images = self.client.get("/image/v2/images", name="tiny")["images"]
         if not images:
             raise CliError("the built-in image tiny is missing")
-        self._forget_events()
+        self._discard_events()
         body = {
             "name": "demo",
             "imageRef": images[0]["id"],
@@ -195,32 +195,32 @@ class DemoRun:
             if server is None:
                 raise CliError("the server vanished while it was built")
             if server["status"] == "ERROR":
-                self._listen()
+                self._print_new_events()
                 fault = server.get("fault", {}).get("message", "no reason was given")
                 raise CliError(f"the server went to ERROR: {fault}")
             if server["status"] == "ACTIVE":
                 self.results.build_seconds = time.monotonic() - began
-                self._listen()
+                self._print_new_events()
                 return
 
     def inspect_server(self) -> None:
         """Record the server's host, its device and the ``<hostdev>`` in the hypervisor's XML."""
         results = self.results
-        devices = self.client.get(f"{OURS}/devices", server=results.server)["devices"]
+        devices = self.client.get(f"{JETBRIDGE_API}/devices", server=results.server)["devices"]
         if not devices:
             raise CliError(f"server {results.server} is ACTIVE but owns no device")
         results.device = devices[0]
         results.host = devices[0]["host"]
-        document = self.client.get(f"{OURS}/servers/{results.server}/xml")
+        document = self.client.get(f"{JETBRIDGE_API}/servers/{results.server}/xml")
         results.domain = document["domain"]
         results.hostdev = hostdev_of(document["xml"], results.device["address"])
-        self._listen()
+        self._print_new_events()
 
     def pools(self) -> Sequence[Mapping[str, Any]]:
-        found: Sequence[Mapping[str, Any]] = self.client.get(f"{OURS}/pools")["pools"]
+        found: Sequence[Mapping[str, Any]] = self.client.get(f"{JETBRIDGE_API}/pools")["pools"]
         return found
 
-    def free_in(self, pools: Sequence[Mapping[str, Any]]) -> int:
+    def count_free(self, pools: Sequence[Mapping[str, Any]]) -> int:
         """Count the free devices of the demo's kind on the demo's host."""
         wanted = (self.results.host, *(self.results.device[key] for key in ("vendor_id", "product_id", "dev_type")))
         return sum(
@@ -234,7 +234,7 @@ class DemoRun:
         self.client.send("DELETE", f"{COMPUTE}/servers/{self.results.server}", {})
         for server in self._watch():
             if server is None:
-                self._listen()
+                self._print_new_events()
                 return
             if server["status"] == "ERROR":
                 raise CliError(f"the delete failed: {server.get('fault', {}).get('message', 'no reason was given')}")
@@ -243,12 +243,12 @@ class DemoRun:
         """Poll the server, yielding None once it is gone. Raises ``CliError`` after ``BUILD_SECONDS``."""
         deadline = time.monotonic() + BUILD_SECONDS
         while time.monotonic() < deadline:
-            self._listen()
+            self._print_new_events()
             yield self.client.get_or_none(f"{COMPUTE}/servers/{self.results.server}", "server")
             time.sleep(_PAUSE_SECONDS)
         raise CliError(f"timed out waiting for server {self.results.server} after {BUILD_SECONDS:.0f} s")
 
-    def _listen(self) -> None:
+    def _print_new_events(self) -> None:
         received = []
         while not self.events.empty():
             event = self.events.get()
@@ -261,7 +261,7 @@ class DemoRun:
             self.results.events.append(event)
             self.print_event(event)
 
-    def _forget_events(self) -> None:
+    def _discard_events(self) -> None:
         while not self.events.empty():
             self.events.get()
 

@@ -14,8 +14,8 @@ import typer
 
 from jetbridge.cli.client import Client
 from jetbridge.cli.demo.fleet_options import with_options
-from jetbridge.cli.demo.passthrough import BUILD_SECONDS, COMPUTE, OURS
-from jetbridge.cli.demo.placement import SWITCHES
+from jetbridge.cli.demo.passthrough import BUILD_SECONDS, COMPUTE, JETBRIDGE_API
+from jetbridge.cli.demo.placement import PCI_IN_PLACEMENT_OPTIONS
 from jetbridge.cli.failures import CliError
 from jetbridge.cli.output import note, print_json
 from jetbridge.cli.stop_signal import StopSignal
@@ -72,8 +72,11 @@ def example_cloud(folder: Path, port: int = 0) -> Iterator[str]:
     with _running(fleet, folder, port) as client:
         client.post("/accelerator/v2/device_profiles", [{"name": "v100", "groups": [{"resources:PGPU": "1"}]}])
         _boot(client, BY_ALIAS)
-    with _running(with_options(fleet, SWITCHES), folder, port) as client:
-        _wait(lambda: all(each["rp_uuid"] for each in client.get(f"{OURS}/devices")["devices"]), "the PCI providers")
+    with _running(with_options(fleet, PCI_IN_PLACEMENT_OPTIONS), folder, port) as client:
+        _wait(
+            lambda: all(each["rp_uuid"] for each in client.get(f"{JETBRIDGE_API}/devices")["devices"]),
+            "the PCI providers",
+        )
         for example in WITH_PLACEMENT:
             _boot(client, example)
         yield client.base
@@ -85,7 +88,7 @@ def _running(fleet: Fleet, folder: Path, port: int) -> Iterator[Client]:
     url = service.start()
     try:
         with closing(Client(url)) as client:
-            _wait(lambda: all(host["reported"] for host in client.get(f"{OURS}/hosts")["hosts"]), "the hosts")
+            _wait(lambda: all(host["reported"] for host in client.get(f"{JETBRIDGE_API}/hosts")["hosts"]), "the hosts")
             yield client
     finally:
         service.stop()

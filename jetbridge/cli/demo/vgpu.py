@@ -6,15 +6,15 @@ import time
 from collections.abc import Mapping
 from typing import Any
 
-from jetbridge.cli.demo.passthrough import BUILD_SECONDS, COMPUTE, OURS, READY_SECONDS, DemoRun
+from jetbridge.cli.demo.passthrough import BUILD_SECONDS, COMPUTE, JETBRIDGE_API, READY_SECONDS, DemoRun
 from jetbridge.cli.failures import CliError
 
 _PAUSE_SECONDS = 0.05
 
 
-def offered(run: DemoRun) -> Mapping[str, Any] | None:
+def free_vgpu_type(run: DemoRun) -> Mapping[str, Any] | None:
     """Return a vGPU type with free capacity on some card, if any."""
-    types = run.client.get(f"{OURS}/vgpus/types")["types"]
+    types = run.client.get(f"{JETBRIDGE_API}/vgpus/types")["types"]
     return next((each for each in types if each["total"] and each["used"] < each["total"]), None)
 
 
@@ -25,14 +25,14 @@ def boot_and_delete(run: DemoRun, kind: Mapping[str, Any]) -> dict[str, Any]:
     extra_specs = {f"resources:{kind['resource_class']}": "1"}
     run.client.post(f"{COMPUTE}/flavors/demo-vgpu/os-extra_specs", {"extra_specs": extra_specs})
     server = _boot(run, kind["host"])
-    rows = [row for row in run.client.get(f"{OURS}/vgpus")["vgpus"] if row["instance_uuid"] == server]
+    rows = [row for row in run.client.get(f"{JETBRIDGE_API}/vgpus")["vgpus"] if row["instance_uuid"] == server]
     if not rows:
         raise CliError(f"server {server} is ACTIVE but has no vGPU")
-    xml = run.client.get(f"{OURS}/servers/{server}/xml")["xml"]
+    xml = run.client.get(f"{JETBRIDGE_API}/servers/{server}/xml")["xml"]
     found = {"wish": extra_specs, "vgpu": rows[0], "hostdev": _hostdev(xml, rows[0])}
     run.client.send("DELETE", f"{COMPUTE}/servers/{server}", {})
-    _until(run, server, None)
-    left = [row for row in run.client.get(f"{OURS}/vgpus")["vgpus"] if row["instance_uuid"] == server]
+    _wait_for_status(run, server, None)
+    left = [row for row in run.client.get(f"{JETBRIDGE_API}/vgpus")["vgpus"] if row["instance_uuid"] == server]
     if left:
         raise CliError(f"the vGPU {left[0]['uuid']} was not released")
     return found
@@ -51,17 +51,17 @@ def _boot(run: DemoRun, host: str) -> str:
     deadline = time.monotonic() + READY_SECONDS
     while True:
         created: str = run.client.post(f"{COMPUTE}/servers", {"server": body}, version="2.37")["server"]["id"]
-        server = _until(run, created, "ACTIVE")
+        server = _wait_for_status(run, created, "ACTIVE")
         if server is not None and server["status"] == "ACTIVE":
             return created
         if time.monotonic() > deadline:
             fault = (server or {}).get("fault", {}).get("message", "no reason was given")
             raise CliError(f"the server with a vGPU went to ERROR: {fault}")
         run.client.send("DELETE", f"{COMPUTE}/servers/{created}", {})
-        _until(run, created, None)
+        _wait_for_status(run, created, None)
 
 
-def _until(run: DemoRun, server: str, wanted: str | None) -> Mapping[str, Any] | None:
+def _wait_for_status(run: DemoRun, server: str, wanted: str | None) -> Mapping[str, Any] | None:
     """Wait until the server has the status ``wanted`` or ERROR, and return it. Return None once it is gone."""
     deadline = time.monotonic() + BUILD_SECONDS
     while time.monotonic() < deadline:

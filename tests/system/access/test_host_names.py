@@ -2,7 +2,7 @@
 
 import pytest
 
-from jetbridge.api.host_names import without
+from jetbridge.api.host_names import redact_hosts
 from tests.system.cloud import fleet, gpu, host, running
 from tests.unit.api.app import PasswordFile
 
@@ -63,4 +63,4 @@ def test_an_error_from_the_agent(cloud):
 
 
 def test_only_whole_names_are_hidden():
-    assert without({"h1"}, "compute:h1, h10, eth1 and h1.") == "compute:(hidden), h10, eth1 and (hidden)."
+    assert redact_hosts({"h1"}, "compute:h1, h10, eth1 and h1.") == "compute:(hidden), h10, eth1 and (hidden)."

@@ -105,10 +105,10 @@ def test_a_wrong_password_is_refused_after_the_right_one_was_cached(api: Api) ->
 def test_correct_passwords_are_cached_but_not_in_plain_text(accounts: PasswordFile) -> None:
     accounts.add("ann", "hunter22", "p", "member")
     authenticator = Authenticator.from_settings(accounts.settings)
-    assert authenticator.remembered("ann", "hunter22") is None
+    assert authenticator.cached_principal("ann", "hunter22") is None
     principal = authenticator.check_password("ann", "hunter22")
-    assert authenticator.remembered("ann", "hunter22") == principal
-    assert b"hunter22" not in b"".join(authenticator._known)
+    assert authenticator.cached_principal("ann", "hunter22") == principal
+    assert b"hunter22" not in b"".join(authenticator._password_cache)
 
 
 def test_a_password_that_bcrypt_would_truncate_is_refused(accounts: PasswordFile) -> None:

@@ -21,7 +21,7 @@ from jetbridge.api.microversions import (
     shape,
 )
 from jetbridge.api.policy import RULES
-from jetbridge.api.version_table import REQUEST_FIELDS, ROUTES, VIEW_FIELDS, Span
+from jetbridge.api.version_table import REQUEST_FIELDS, ROUTES, VIEW_FIELDS, VersionRange
 from jetbridge.db import flavors, servers
 from jetbridge.identity.authenticator import Authenticator
 from jetbridge.model.context import ADMIN_ID, RequestContext
@@ -109,7 +109,7 @@ def test_every_version_range_is_valid_and_names_a_known_rule() -> None:
 
 def test_variants_of_a_field_never_overlap_and_leave_no_gap_between_them() -> None:
     for view, table in VIEW_FIELDS.items():
-        by_name: dict[str, list[Span]] = {}
+        by_name: dict[str, list[VersionRange]] = {}
         for name, span in table.items():
             if "@" in name:
                 by_name.setdefault(name.partition("@")[0], []).append(span)

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from jetbridge import __version__
-from jetbridge.cli.configuration import note_replaced, settings_of
+from jetbridge.cli.configuration import report_overridden_options, settings_of
 from jetbridge.cli.main import run
 from jetbridge.cli.options import state_dir_to_query
 from jetbridge.config.fleet import load_fleet
@@ -244,10 +244,10 @@ def test_options_overridden_by_a_fleet_file_are_noted(tmp_path: Path, capsys: py
     config.write_text('[pci]\nalias = {"name": "mine"}\n[scheduler]\nmax_attempts = 2\n')
     before = settings_of([config])
     fleet.write_text("hosts: [{name: h1}]\n")
-    note_replaced(fleet, before, fleet_settings(before, load_fleet(fleet)))
+    report_overridden_options(fleet, before, fleet_settings(before, load_fleet(fleet)))
     assert capsys.readouterr().err == ""
     fleet.write_text("hosts: [{name: h1}]\nconfig: {pci: {alias: []}, libvirt: {virt_type: qemu}}\n")
-    note_replaced(fleet, before, fleet_settings(before, load_fleet(fleet)))
+    report_overridden_options(fleet, before, fleet_settings(before, load_fleet(fleet)))
     assert capsys.readouterr().err == f"note: {fleet} has options of its own instead of [pci]alias of {config}\n"
 
 

@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from jetbridge.cli.audit import agreement
+from jetbridge.cli.audit import no_findings_message
 from jetbridge.cli.fleet import reload_lines
-from jetbridge.cli.scan import paste_lines
+from jetbridge.cli.scan import suggested_config_lines
 from jetbridge.cli.servers import explanation
 from jetbridge.model.capacity import capacity_refusals
 from jetbridge.model.flavor import Flavor
@@ -122,7 +122,9 @@ def function(address: str, kind: str | None, caution: str | None = None) -> dict
 
 
 def test_each_device_gets_its_spec_and_each_kind_one_alias() -> None:
-    lines = paste_lines([function("a", "t4"), function("b", None), function("c", "t4"), function("d", "h100")])
+    lines = suggested_config_lines(
+        [function("a", "t4"), function("b", None), function("c", "t4"), function("d", "h100")]
+    )
     assert [line for line in lines if line.startswith("device_spec")] == [
         'device_spec = {"address": "a"}',
         'device_spec = {"address": "c"}',
@@ -133,16 +135,16 @@ def test_each_device_gets_its_spec_and_each_kind_one_alias() -> None:
         'alias = {"name": "h100"}',
     ]
     assert len([line for line in lines if line.startswith("openstack flavor set")]) == 2
-    assert paste_lines([function("b", None)]) == []
+    assert suggested_config_lines([function("b", None)]) == []
 
 
 def test_a_device_with_a_caution_is_commented_out_with_the_reason() -> None:
-    lines = paste_lines([function("a", "nic", "only if the host can do without eth0"), function("c", "t4")])
+    lines = suggested_config_lines([function("a", "nic", "only if the host can do without eth0"), function("c", "t4")])
     given = [line for line in lines if line and not line.startswith("#")]
     assert given[:3] == ["[pci]", 'device_spec = {"address": "c"}', 'alias = {"name": "t4"}']
     at = lines.index("# a card, only if the host can do without eth0:")
     assert lines[at + 1 : at + 3] == ['#device_spec = {"address": "a"}', '#alias = {"name": "nic"}']
-    alone = paste_lines([function("a", "nic", "only if the host can do without eth0")])
+    alone = suggested_config_lines([function("a", "nic", "only if the host can do without eth0")])
     assert not [line for line in alone if line.startswith(("device_spec", "alias", "openstack"))]
 
 
@@ -165,8 +167,8 @@ def test_hidden_host_names_are_explained() -> None:
 
 
 def test_audit_does_not_count_unreachable_hosts_as_agreeing() -> None:
-    assert agreement(5, 4) == "1 of 5 hosts agree, 4 can't be audited:"
-    assert (agreement(1, 0), agreement(5, 0)) == (
+    assert no_findings_message(5, 4) == "1 of 5 hosts agree, 4 can't be audited:"
+    assert (no_findings_message(1, 0), no_findings_message(5, 0)) == (
         "1 host: the database, Placement and libvirt agree",
         "5 hosts: the database, Placement and libvirt agree",
     )

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from jetbridge.cli.scan import paste_lines
+from jetbridge.cli.scan import suggested_config_lines
 from jetbridge.config.settings import Settings
 from jetbridge.diagnose.doctor import examine
 from jetbridge.diagnose.machine import Hardware, Machine
@@ -60,7 +60,7 @@ def views(probe, address):
 
 
 def offered(scanned):
-    return any(line.startswith("device_spec") for line in paste_lines([scanned.to_json()]))
+    return any(line.startswith("device_spec") for line in suggested_config_lines([scanned.to_json()]))
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ import yaml
 from jetbridge import certificates
 from jetbridge.cli.main import run
 from jetbridge.config.load import load_settings
-from jetbridge.install.addresses import reach
+from jetbridge.install.addresses import resolve_addresses
 from jetbridge.install.plan import CLOUDS, CONFIG, STATE, TLS
 from jetbridge.install.remote_access import UNIT, with_api_options
 from jetbridge.service.addresses import ordered_addresses
@@ -152,7 +152,7 @@ def test_the_outward_address_comes_first_and_a_lost_one_is_dropped():
     interfaces = [interface("virbr0", "192.168.122.1"), interface("eno1", "2001:db8::5", "192.0.2.5")]
     assert ordered_addresses(interfaces, ["eno1"], ipv6=True) == ["192.0.2.5", "2001:db8::5", "192.168.122.1"]
     assert ordered_addresses(interfaces, ["eno1"], ipv6=False) == ["192.0.2.5", "192.168.122.1"]
-    assert "192.0.2.77" not in reach("0.0.0.0", [], "192.0.2.77").hosts
+    assert "192.0.2.77" not in resolve_addresses("0.0.0.0", [], "192.0.2.77").hosts
 
 
 def test_options_go_into_the_api_section_only():
