@@ -52,7 +52,7 @@ def multiply(database: Path, server: str, count: int) -> None:
 
 def prepare(cloud: Cloud, deleted: int) -> None:
     cloud.poll_seconds = 0.2
-    cloud.reported()
+    cloud.wait_hosts_reported()
     cloud.flavor("nine", {"pci_passthrough:alias": "GPU:9"}, id="nine")
     cloud.flavor("one", {"pci_passthrough:alias": "GPU:1"}, id="one")
     cloud.wait(cloud.boot("one"), "ACTIVE")
@@ -61,7 +61,7 @@ def prepare(cloud: Cloud, deleted: int) -> None:
         cloud.stop()
         multiply(cloud.state / "jetbridge.sqlite3", server, deleted)
         cloud.start()
-        cloud.reported()
+        cloud.wait_hosts_reported()
 
 
 def boot_and_delete(cloud: Cloud, flavor: str, status: str) -> str:

@@ -57,7 +57,7 @@ def with_users(folder, content, **options):
     settings = Settings(auth_strategy="http_basic", http_basic_auth_user_file=folder / "users", **options)
     with running(folder, content, settings) as cloud:
         cloud.client.auth = ("admin", PASSWORD)
-        cloud.reported()
+        cloud.wait_hosts_reported()
         yield cloud
 
 

@@ -11,7 +11,7 @@ def test_a_drain_reports_each_server_and_can_be_repeated(page, tmp_path):
     full = {"fail": {"fetch_disk": {"error": "No space left on device", "times": 1}}}
     content = fleet(host("old", [gpu(bus) for bus in range(3)]), host("new", [gpu(0)], simulate=full))
     with running(tmp_path, content) as cloud:
-        cloud.reported()
+        cloud.wait_hosts_reported()
         servers = {}
         for name, count in (("large", 2), ("small", 1), ("web", 0)):
             flavor = cloud.flavor(name, {"pci_passthrough:alias": f"GPU:{count}"} if count else {})

@@ -24,7 +24,7 @@ def hardware(tmp_path_factory):
         devices={"enabled_mdev_types": ["nvidia-566"]},
     )
     with running(folder, content) as cloud:
-        cloud.reported()
+        cloud.wait_hosts_reported()
         yield cloud
 
 
@@ -32,7 +32,7 @@ def test_a_host_shows_its_partitions_and_the_functions_that_go_together(page, ha
     server = hardware.boot(hardware.flavor("pair", {"pci_passthrough:alias": "H100:2"}))
     hardware.wait(server, "ACTIVE")
     visit(page, hardware, "hosts/hgx")
-    for address in hardware.owned(server):
+    for address in hardware.owned_addresses(server):
         expect(page.locator(".partition", has_text="Active")).to_contain_text(address)
     assert serious_violations(page) == []
     visit(page, hardware, "hosts/desk")
@@ -43,7 +43,7 @@ def test_a_host_shows_its_partitions_and_the_functions_that_go_together(page, ha
 def test_a_disabled_device_shows_its_reason_and_is_replaced(page, hardware):
     server = hardware.boot(hardware.flavor("one", {"pci_passthrough:alias": "GPU:1"}), "holder")
     hardware.wait(server, "ACTIVE")
-    (before,) = hardware.owned(server)
+    (before,) = hardware.owned_addresses(server)
     for address in ("0000:65:00.0", before):
         visit(page, hardware, f"hosts/desk/devices/{address}")
         confirm(page, "Disable", Reason="fan noise")
@@ -51,7 +51,7 @@ def test_a_disabled_device_shows_its_reason_and_is_replaced(page, hardware):
     link(page, "holder").click()
     act(page, "Stop", "Stopped")
     act(page, "Replace devices")
-    assert hardware.owned(server) != [before]
+    assert hardware.owned_addresses(server) != [before]
 
     visit(page, hardware, "hosts/desk")
     expect(page.locator(".tile", has_text="fan noise").locator(".badge")).to_have_text(["Disabled"] * 2)

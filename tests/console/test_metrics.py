@@ -34,7 +34,9 @@ def test_metrics_count_devices_boots_stages_and_audit_findings(tmp_path):
         def scrape():
             return cloud.client.get(f"{cloud.url}/metrics").raise_for_status().text
 
-        cloud.change("UPDATE pci_devices SET status = 'allocated', instance_uuid = 'gone' WHERE status = 'available'")
+        cloud.execute_sql(
+            "UPDATE pci_devices SET status = 'allocated', instance_uuid = 'gone' WHERE status = 'available'"
+        )
         record_audit(cloud.service.agents["one"].host)
         cloud.update_resources("one")  # frees the orphan
         text = scrape()

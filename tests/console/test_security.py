@@ -55,7 +55,7 @@ def test_names_with_markup_stay_text(page, cloud):
     server = boot_as(cloud, "member", MARKUP, flavor, description=MARKUP)
     host = f"hosts/{cloud.show(server)['OS-EXT-SRV-ATTR:host']}"
     sign_in(page, cloud, "admin")
-    device = f"{host}/devices/{cloud.owned(server)[0]}"
+    device = f"{host}/devices/{cloud.owned_addresses(server)[0]}"
     for path in (
         "fleet",
         "flavors",

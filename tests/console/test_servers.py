@@ -72,7 +72,7 @@ def test_each_operation_has_an_action_and_a_journey(page, cloud):
         cloud.until(lambda: cloud.show(server)["OS-EXT-STS:task_state"] is None, label)
         page.reload()
         expect(page.locator(".heading .badge")).to_have_text(status)
-        assert devices in (None, len(cloud.owned(server))), label
+        assert devices in (None, len(cloud.owned_addresses(server))), label
     visit(page, cloud, "journeys")
     expect(page.locator("tr", has_text="mover").filter(has_not_text="Succeeded")).to_have_text([])
     link(page, "Migrate mover").click()

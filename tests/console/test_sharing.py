@@ -11,7 +11,7 @@ from tests.console.steps import act, boot_as, sign_in, visit
 def test_a_member_sees_the_usage_and_quota_of_their_own_project(page, cloud):
     for user in ("member", "outsider"):
         backdate = "UPDATE device_holdings SET started_at = :at WHERE instance_uuid = :server"
-        cloud.change(backdate, at=str(utcnow() - timedelta(hours=48)), server=boot_as(cloud, user, "s"))
+        cloud.execute_sql(backdate, at=str(utcnow() - timedelta(hours=48)), server=boot_as(cloud, user, "s"))
     sign_in(page, cloud, "member", "usage")
     page.get_by_label("Grouping").select_option("project")
     expect(page.locator("td[data-label=Project]")).to_have_text(["vision"])

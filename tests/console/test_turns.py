@@ -42,7 +42,7 @@ def test_a_stopped_server_is_released_and_starts_without_its_gpu_while_that_is_b
     check_layout(page, "start-refused")
     page.keyboard.press("Escape")
     act(page, "Start without GPUs", "Active without GPUs")
-    assert (cloud.owned(server), len(cloud.owned(other))) == ([], 1)
+    assert (cloud.owned_addresses(server), len(cloud.owned_addresses(other))) == ([], 1)
     expect(journey_of(page, cloud, "Release mine")).to_contain_text("Stop the server and release it")
     expect(journey_of(page, cloud, "Start mine")).to_contain_text("Claim devices again")
 

@@ -93,7 +93,7 @@ class TwoHosts:
         agents.start([local_agent(agents._resources, replace(self.settings[1], host="h2"), state)])
         headers = {"OpenStack-API-Version": "compute 2.96"}
         cloud.client = httpx.Client(base_url=f"{cloud.url}/compute/v2.1", headers=headers, timeout=cloud.deadline)
-        cloud.reported()
+        cloud.wait_hosts_reported()
 
 
 @pytest.fixture
@@ -128,7 +128,7 @@ def test_tpm_and_uefi_variables_survive_a_host_rename_a_move_a_shelve_and_a_rest
     guest = Guest(
         cloud, cloud.boot(flavor, imageRef=image, user_data=base64.b64encode(USER_DATA).decode(), host="node7")
     )
-    assert guest.settle() == "ACTIVE", cloud.show(guest.id)
+    assert guest.wait_stable() == "ACTIVE", cloud.show(guest.id)
     boot = next_boot(guest, "")
 
     pair.start("node7.example.org")
@@ -172,7 +172,7 @@ def test_changes_made_with_virsh_are_kept_or_named_before_and_when_they_are_drop
     cloud, host = pair.cloud, pair.hosts[0]
     image = upload(cloud, "raw", bytes(1024**2), os_shutdown_timeout="0")
     guest = Guest(cloud, cloud.boot(cloud.flavor("plain", {}), imageRef=image, host="node7"))
-    assert (guest.settle(), notices(cloud)) == ("ACTIVE", "")
+    assert (guest.wait_stable(), notices(cloud)) == ("ACTIVE", "")
 
     host.run(f"truncate -s 1M live.img; virsh attach-disk {guest.id} $PWD/live.img vdb")
     assert "dropped when the guest stops" in notices(cloud)

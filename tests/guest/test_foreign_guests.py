@@ -30,7 +30,7 @@ class RealCloud(Cloud):
         self.url = self.service.start()
         headers = {"OpenStack-API-Version": "compute 2.96"}
         self.client = httpx.Client(base_url=f"{self.url}/compute/v2.1", headers=headers, timeout=self.deadline)
-        self.reported()
+        self.wait_hosts_reported()
 
     def create(self):
         flavor = self.client.get("/flavors").json()["flavors"][0]["id"]

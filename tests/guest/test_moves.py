@@ -59,7 +59,7 @@ def cloud(hosts, tmp_path):
         agents.start([local_agent(agents._resources, settings("h2", "h1"), state)])
         headers = {"OpenStack-API-Version": "compute 2.96"}
         cloud.client = httpx.Client(base_url=f"{cloud.url}/compute/v2.1", headers=headers, timeout=cloud.deadline)
-        cloud.reported()
+        cloud.wait_hosts_reported()
         yield cloud
     finally:
         cloud.stop()
@@ -100,7 +100,7 @@ def test_a_file_survives_migration_resize_revert_shelving_and_a_live_snapshot(cl
     def leftovers(name):
         return hosts[name].run("virsh -q list --all --uuid; find state/instances -name '*.qcow2'").split()
 
-    assert guest.settle() == "ACTIVE", cloud.show(guest.id)
+    assert guest.wait_stable() == "ACTIVE", cloud.show(guest.id)
     boots = next_boot(guest, [])
 
     assert (guest.do("migrate"), guest.host) == ("VERIFY_RESIZE", "h2")

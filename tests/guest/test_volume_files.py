@@ -27,7 +27,7 @@ def storage(host):
     try:
         headers = {"OpenStack-API-Version": "compute 2.96"}
         cloud.client = httpx.Client(base_url=f"{cloud.url}/compute/v2.1", headers=headers, timeout=cloud.deadline)
-        cloud.reported()
+        cloud.wait_hosts_reported()
         yield BlockStorage(cloud)
     finally:
         cloud.stop()
@@ -85,7 +85,7 @@ def test_a_running_guests_volume_is_copied_and_is_not_deleted_under_it(storage):
     storage.delete(snapshot, "snapshot")
 
     for table in ("volume_attachments", "block_devices"):  # as after a restore of an older database
-        cloud.change(f"DELETE FROM {table}")
+        cloud.execute_sql(f"DELETE FROM {table}")
     storage.ok("DELETE", f"/volumes/{volume}")
     cloud.until(lambda: server in storage.show(volume).get("fault", ""), "the delete waits for the guest")
     assert head(storage, volume, 8) == b"results\n"

@@ -52,7 +52,7 @@ def cloud(host):
     try:
         headers = {"OpenStack-API-Version": "compute 2.96"}
         cloud.client = httpx.Client(base_url=f"{cloud.url}/compute/v2.1", headers=headers, timeout=cloud.deadline)
-        cloud.reported()
+        cloud.wait_hosts_reported()
         yield cloud
     finally:
         cloud.stop()
@@ -71,7 +71,7 @@ def image(cloud):
 def boot(cloud, name, image, script=b"", **fields):
     user_data = {"user_data": base64.b64encode(script).decode()} if script else {}
     guest = Guest(cloud, cloud.boot(cloud.flavor(name, {}, ram=256), imageRef=image, **user_data, **fields))
-    assert guest.settle() == "ACTIVE", cloud.show(guest.id)
+    assert guest.wait_stable() == "ACTIVE", cloud.show(guest.id)
     printed(guest, READY)
     return guest
 

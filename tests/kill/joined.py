@@ -145,7 +145,7 @@ class KillableJoinedCloud(KillableCloud):
             self.hosts[name].start()
         with suppress(EOFError, ConnectionError):  # the controller has reached its kill point
             self.until(lambda: self._alarm.poll() or self.ask(_connected) == set(self.hosts), "the hosts are connected")
-            self.reported()
+            self.wait_hosts_reported()
 
     def _joined(self, name):
         """Return the host's state folder, with its credential."""

@@ -33,6 +33,6 @@ def test_a_drain_resumes_after_the_service_is_killed(killable, point):
     url = f"{cloud.url}/jetbridge/v1/hosts/h1/drain"
     cloud.until(lambda: not cloud.client.get(url).json()["drain"]["running"], "the drain has ended")
     for guest in guests:
-        assert (guest.settle(), guest.running_on, guest.read()) == ("ACTIVE", ["h2"], guest.id)
+        assert (guest.wait_stable(), guest.running_on, guest.read()) == ("ACTIVE", ["h2"], guest.id)
     assert cloud.sql("SELECT state FROM builds WHERE kind = 'migration'") == [("done",), ("done",)]
     check_agreement(cloud)

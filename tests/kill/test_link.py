@@ -73,7 +73,7 @@ def test_operations_complete_although_the_reply_to_each_call_of_each_step_is_los
     for action, status in actions.items():
         assert guest.do(action, argument(lossy, action, ())) == status
     if story == "volume":
-        volume = Volume.marked(guest)
+        volume = Volume.attached_with_marker(guest)
         assert volume.read_in(guest) == volume.id
         volume.detach(guest)
         check_attachments(lossy)
@@ -109,7 +109,7 @@ def test_a_move_completes_although_the_other_host_is_lost_in_each_step(cloud):
     for kill_point in (*rest, None):
         cloud.wait_killed()
         cloud.start(kill_point=kill_point)
-    assert (guest.settle(), guest.running_on, guest.read()) == ("VERIFY_RESIZE", ["h2"], guest.id), guest.message
+    assert (guest.wait_stable(), guest.running_on, guest.read()) == ("VERIFY_RESIZE", ["h2"], guest.id), guest.message
     check_agreement(cloud)
 
 
@@ -123,7 +123,7 @@ def test_operations_resume_after_the_controller_was_down_for_an_hour(cloud, step
     cloud.wait_killed()
     assert guest.running_on == ([] if step == "copy-disks" else ["h1"])
     for table, column in (("services", "last_seen_up"), ("builds", "heartbeat")):
-        cloud.change(f"UPDATE {table} SET {column} = datetime({column}, '-1 hour')")
+        cloud.execute_sql(f"UPDATE {table} SET {column} = datetime({column}, '-1 hour')")
     cloud.start()
     check_agreement(cloud)
     states = [("resized",)] if step == "copy-disks" else [("active",)] * 2

@@ -51,7 +51,7 @@ def test_a_move_continues_when_the_service_is_back(cloud, guest, role, step):
     arguments = cloud.arm(role, KillPoint(step, Moment.CHANGED))
     cloud.act(guest.id, "migrate")
     cloud.restart_killed(role, arguments, Journals(cloud))
-    assert (guest.settle(), guest.running_on, guest.read()) == ("VERIFY_RESIZE", ["h2"], guest.id)
+    assert (guest.wait_stable(), guest.running_on, guest.read()) == ("VERIFY_RESIZE", ["h2"], guest.id)
 
 
 def test_a_drain_continues_when_the_conductor_is_back(cloud, guest):
@@ -62,7 +62,7 @@ def test_a_drain_continues_when_the_conductor_is_back(cloud, guest):
     cloud.until(lambda: not cloud.client.get(url).json()["drain"]["running"], "the drain has ended")
     [(service,)] = cloud.sql("SELECT uuid FROM services WHERE disabled")
     cloud.client.put(f"/os-services/{service}", json={"status": "enabled"}).raise_for_status()
-    assert (guest.settle(), guest.running_on, guest.read()) == ("ACTIVE", ["h2"], guest.id)
+    assert (guest.wait_stable(), guest.running_on, guest.read()) == ("ACTIVE", ["h2"], guest.id)
 
 
 def test_a_move_rolls_back_when_the_destination_dies_while_copying(cloud, guest):
@@ -78,13 +78,13 @@ def test_a_destination_that_may_run_the_guest_must_be_forced_down_first(cloud, g
     time.sleep(QUICK.service_down_time + 2 * QUICK.update_resources_interval)
     assert (cloud.show(guest.id)["status"], guest.running_on) == ("RESIZE", [])
     force_down(cloud, "h2")
-    assert (guest.settle(), guest.running_on, guest.read()) == ("ACTIVE", ["h1"], guest.id)
+    assert (guest.wait_stable(), guest.running_on, guest.read()) == ("ACTIVE", ["h1"], guest.id)
 
 
 def test_a_host_that_returns_after_an_evacuation_frees_the_gpu_and_keeps_the_disk(cloud, guest):
     disk, arguments = guest.disk, cloud.kill(SOURCE)
     force_down(cloud, "h1")
     assert (guest.do("evacuate", {}), guest.host) == ("SHUTOFF", "h2")
-    cloud.begin(SOURCE, arguments)
-    cloud.ready(SOURCE)
+    cloud.start_service(SOURCE, arguments)
+    cloud.wait_ready(SOURCE)
     assert (cloud.statuses("h1"), cloud.domains("h1"), read_data(disk)) == (["available"], {}, guest.id)

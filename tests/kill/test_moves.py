@@ -83,7 +83,7 @@ def test_a_workflow_that_is_killed_in_each_step_completes(cloud, case):
     """Each step is killed after its work and before that is recorded, so it runs twice. One message is lost too."""
     _, (*earlier, action), _, failing, result = CASES[case]
     guest, journals = Guest.boot(cloud, EVERYTHING, "port"), Journals(cloud)
-    volumes = [Volume.marked(guest)] if case in WITH_VOLUME else []
+    volumes = [Volume.attached_with_marker(guest)] if case in WITH_VOLUME else []
     old_folder = guest.disk.parent.name
     for each in earlier:
         guest.do(each, argument(cloud, each, volumes))
@@ -110,7 +110,7 @@ def test_a_workflow_that_is_killed_in_each_step_completes(cloud, case):
         assert len(guest.running_on) <= 1
         with suppress(EOFError):  # it may reach the step before it has finished starting
             cloud.start(kill_point=kill_point)
-    assert (guest.settle(), guest.host) == result, guest.message
+    assert (guest.wait_stable(), guest.host) == result, guest.message
     force_down(cloud, "h1", False)
     check_agreement(cloud)
     if guest.host is None:

@@ -47,7 +47,7 @@ def check(cloud: KillableCloud, server_id: str, port_id: str, *, there: bool) ->
     check_at_rest(cloud)
     assert cloud.show(server_id)["status"] == "ACTIVE"
     assert (port_of(cloud, port_id)["device_id"] == server_id) is there
-    assert len(cloud.owned(server_id)) == (1 if there else 0)
+    assert len(cloud.owned_addresses(server_id)) == (1 if there else 0)
     [domain] = cloud.domains("h1").values()
     assert ("<interface" in domain["live_xml"]) is there
     assert ("<interface" in domain["xml"]) is there

@@ -31,8 +31,8 @@ def cloud(tmp_path_factory, rabbit, database_server):
     cloud.make_schema()
     try:
         cloud.start()
-        cloud.begin("api-2", ["api", "--port", str(second)])
-        cloud.ready("api-2")
+        cloud.start_service("api-2", ["api", "--port", str(second)])
+        cloud.wait_ready("api-2")
         ports = itertools.cycle([cloud.port, second])
 
         def alternate(request):
@@ -47,7 +47,7 @@ def cloud(tmp_path_factory, rabbit, database_server):
             event_hooks={"request": [alternate]},
         )
         known.close()
-        cloud.reported()
+        cloud.wait_hosts_reported()
         yield cloud
     finally:
         cloud.stop()
@@ -77,10 +77,10 @@ def test_every_request_starts_once_although_a_scheduler_is_killed(cloud):
         )
         assert with_status(cloud, "ERROR") == []
         if number == 1:
-            cloud.begin("scheduler", cloud.kill("scheduler"))
+            cloud.start_service("scheduler", cloud.kill("scheduler"))
         remove(cloud, active)
         if number == 1:
-            cloud.ready("scheduler")
+            cloud.wait_ready("scheduler")
         left -= set(active)
     check_at_rest(cloud)
     journals.check()

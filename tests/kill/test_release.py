@@ -48,7 +48,7 @@ def test_a_release_or_start_that_is_killed_in_each_step_completes(cloud, case, m
         check_always(cloud)
         with suppress(EOFError):  # it may reach the step before it has finished starting
             cloud.start(kill_point=kill_point)
-    assert (guest.settle(), len(guest.devices)) == result, guest.message
+    assert (guest.wait_stable(), len(guest.devices)) == result, guest.message
     check_agreement(cloud)
     if result[0] == "SHUTOFF":
         guest.do("os-start")

@@ -44,8 +44,10 @@ class KillableServices(SeparateCloud):
         """Restart the role's service so that it kills itself at ``kill_point``, and return its command line."""
         arguments = self.kill(role)
         self.armed[role] = arguments
-        self.begin(role, arguments, "tests.kill.self_kill", kill_point.step, kill_point.moment, str(kill_point.skip))
-        self.ready(role)
+        self.start_service(
+            role, arguments, "tests.kill.self_kill", kill_point.step, kill_point.moment, str(kill_point.skip)
+        )
+        self.wait_ready(role)
         if role == "api":
             self.client.base_url = httpx.URL(f"{self.url}/compute/v2.1")
         return arguments
@@ -61,8 +63,8 @@ class KillableServices(SeparateCloud):
         """Replace a self-killing service with a normal one."""
         self.kill(role)
         del self.armed[role]
-        self.begin(role, arguments)
-        self.ready(role)
+        self.start_service(role, arguments)
+        self.wait_ready(role)
         if role == "api":
             self.client.base_url = httpx.URL(f"{self.url}/compute/v2.1")
 

@@ -47,7 +47,7 @@ def guest(cloud):
 @pytest.fixture
 def spare(guest):
     """An available volume with a marker."""
-    volume = Volume.marked(guest)
+    volume = Volume.attached_with_marker(guest)
     volume.detach(guest)
     return volume
 
@@ -85,7 +85,7 @@ def test_a_killed_rollback_of_an_attach_frees_the_volume(cloud, guest, spare, ki
 
 @at("unplug-volume", "release-volume", "settle-volumes", ("detach_device", SENT))
 def test_a_killed_detach_completes(cloud, guest, kill_point):
-    volume = Volume.marked(guest, delete_on_termination=True)
+    volume = Volume.attached_with_marker(guest, delete_on_termination=True)
     if kill_point.step == "release-volume":
         guest.do("shelve")
     with killed(cloud, kill_point):
@@ -95,7 +95,7 @@ def test_a_killed_detach_completes(cloud, guest, kill_point):
 
 @at("grow-volume")
 def test_a_killed_extension_reaches_the_guest(cloud, guest, kill_point):
-    volume = Volume.marked(guest)
+    volume = Volume.attached_with_marker(guest)
     with killed(cloud, kill_point):
         event = {"name": "volume-extended", "server_uuid": guest.id, "tag": volume.id}
         cloud.client.post("/os-server-external-events", json={"events": [event]})
@@ -109,7 +109,7 @@ def test_a_killed_build_gets_each_volume_once(cloud, spare, kill_point):
         create(cloud, new("image", uuid=cloud.image(), boot_index=0), spare.mapping(), image=False)
     [(uuid,)] = cloud.sql("SELECT instance_uuid FROM block_devices WHERE volume_id = :id", id=spare.id)
     built = Guest(cloud, uuid)
-    assert (built.settle(), spare.read_in(built)) == ("ACTIVE", spare.id)
+    assert (built.wait_stable(), spare.read_in(built)) == ("ACTIVE", spare.id)
     assert volume_files(cloud).keys() == {each.id for each in Volume.of(built)}
     assert len(Volume.of(built)) == 2
 
@@ -124,7 +124,7 @@ def test_a_killed_rollback_of_a_build_leaves_only_the_volume_that_existed(cloud,
 
 @at("remove-guest", "free-volumes", "stop")
 def test_a_killed_delete_erases_only_the_volume_that_was_to_go(cloud, guest, kill_point):
-    kept, doomed = Volume.marked(guest), Volume.marked(guest, delete_on_termination=True)
+    kept, doomed = Volume.attached_with_marker(guest), Volume.attached_with_marker(guest, delete_on_termination=True)
     with killed(cloud, kill_point):
         cloud.delete(guest.id)
     assert (kept.status, read_data(kept.file), doomed.status) == ("available", kept.id, "gone")

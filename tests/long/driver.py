@@ -37,7 +37,7 @@ from tests.long.operations import (
 )
 from tests.long.volumes import VolumeUser
 from tests.system.child import KillableCloud
-from tests.system.invariants import HOLDING, Journals, check_always, check_at_rest
+from tests.system.invariants import ACTIVE_DOMAIN_STATES, Journals, check_always, check_at_rest
 from tests.system.markers import Markers
 from tests.system.moves import Guest, force_down
 from tests.system.volumes import check_exclusive
@@ -248,11 +248,14 @@ class Driver:
         self.counts["died"] += 1
         self._journals.killed()
         running = [
-            each["uuid"] for host in HOSTS for each in self.cloud.domains(host).values() if each["state"] in HOLDING
+            each["uuid"]
+            for host in HOSTS
+            for each in self.cloud.domains(host).values()
+            if each["state"] in ACTIVE_DOMAIN_STATES
         ]
         assert len(running) == len(set(running)), "a server runs twice"
         check_exclusive(self.cloud)
-        self.cloud.change("UPDATE services SET forced_down = false")
+        self.cloud.execute_sql("UPDATE services SET forced_down = false")
         check_always(self.cloud)
         self.cloud.start()
         if not any(hardware in DISCOVERY_FAULTS for hardware in self.hardware.values()):

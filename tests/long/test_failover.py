@@ -11,7 +11,7 @@ from tests.servers.databases import PgBouncer, Postgres
 from tests.servers.rabbitmq import RabbitCluster
 from tests.system.allocations import check_allocations
 from tests.system.cloud import fleet, gpu, host
-from tests.system.invariants import Journals, check_always, check_at_rest, holdings
+from tests.system.invariants import Journals, check_always, check_at_rest, usage_snapshot
 from tests.system.separate import SeparateCloud
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(1800)]
@@ -36,7 +36,7 @@ def launch(stack, folder, rabbit, **settings):
 
 def boot_during(cloud, failures):
     """Boot a share of the servers during each failure, then delete them all. ``failures`` are (begin, end) pairs."""
-    journals, before = Journals(cloud), holdings(cloud)
+    journals, before = Journals(cloud), usage_snapshot(cloud)
     flavor = cloud.flavor("gpu1", {"pci_passthrough:alias": "GPU:1"})
     servers = []
     with ThreadPoolExecutor(10) as pool:
@@ -64,7 +64,7 @@ def boot_during(cloud, failures):
         "all builds ended",
     )
     check_at_rest(cloud)
-    assert holdings(cloud) == before
+    assert usage_snapshot(cloud) == before
     check_allocations(cloud, ())
 
 
@@ -111,8 +111,8 @@ def test_twelve_agents_fit_a_default_postgresql_and_each_keeps_two_connections(s
     shared = config.read_text()
     for name in agents:
         config.write_text(shared.replace(url, f"{url}&application_name={name}"))
-        cloud.begin(name, ["compute", "--host", name])
-        cloud.ready(name)
+        cloud.start_service(name, ["compute", "--host", name])
+        cloud.wait_ready(name)
     boot_during(cloud, [(lambda: None, lambda: None)])
 
     def held():

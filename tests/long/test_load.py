@@ -14,7 +14,7 @@ from tests.servers.rabbitmq import RabbitNode
 from tests.system.allocations import check_allocations, providers
 from tests.system.cloud import fleet, gpu, host
 from tests.system.conftest import ALL_IN_ONE, SEPARATE, SQLITE, Launch
-from tests.system.invariants import Journals, check_always, check_at_rest, holdings
+from tests.system.invariants import Journals, check_always, check_at_rest, usage_snapshot
 
 WANTED, HOSTS, DEVICES_PER_HOST = 200, 20, 5
 GIVEN = HOSTS * DEVICES_PER_HOST
@@ -62,7 +62,7 @@ def load(launch: Launch, in_the_middle: Callable[[], None]) -> list[dict[str, An
     cloud.client.timeout = 600.0
     journals = Journals(cloud)
     flavor = cloud.flavor("gpu1", {"pci_passthrough:alias": "GPU:1"})
-    before, providers_before = holdings(cloud), providers(cloud)
+    before, providers_before = usage_snapshot(cloud), providers(cloud)
     with ThreadPoolExecutor(CLIENTS) as pool:
         booting = [pool.submit(cloud.boot, flavor, f"s{number}") for number in range(WANTED)]
         cloud.until(lambda: set(cloud.statuses()) & {"claimed", "allocated"}, "builds are under way")
@@ -73,7 +73,7 @@ def load(launch: Launch, in_the_middle: Callable[[], None]) -> list[dict[str, An
             journals.check()
         ended = list(pool.map(lambda server_id: cloud.wait(server_id, "ACTIVE", "ERROR"), ids))
         for server in ended:
-            assert len(cloud.owned(server["id"])) == (server["status"] == "ACTIVE")
+            assert len(cloud.owned_addresses(server["id"])) == (server["status"] == "ACTIVE")
         assert cloud.statuses() == ["allocated"] * GIVEN
         check_at_rest(cloud)
         journals.check()
@@ -89,7 +89,7 @@ def load(launch: Launch, in_the_middle: Callable[[], None]) -> list[dict[str, An
     )
     check_at_rest(cloud)
     journals.check()
-    assert holdings(cloud) == before
+    assert usage_snapshot(cloud) == before
     check_allocations(cloud, ())
     assert providers(cloud) == providers_before
     assert not any(journals.holders(f"h{number:02}") for number in range(HOSTS))

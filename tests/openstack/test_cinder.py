@@ -62,7 +62,7 @@ class Alice:
         response = self.cloud.client.post("/servers", json={"server": {**body, "block_device_mapping_v2": mappings}})
         assert response.status_code == 202, response.text
         guest = Guest(self.cloud, response.json()["server"]["id"])
-        assert status is None or guest.settle() == status, self.cloud.show(guest.id).get("fault")
+        assert status is None or guest.wait_stable() == status, self.cloud.show(guest.id).get("fault")
         return guest
 
     def attach(self, guest, volume):
@@ -113,7 +113,7 @@ def alice(openstack, cinder, hooks, tmp_path_factory):
     try:
         cloud.client.headers.update(token(openstack, "admin"))
         cloud.flavor("gpu", GPU, id="gpu")
-        cloud.reported()
+        cloud.wait_hosts_reported()
         cloud.client.headers.update(token(openstack, "alice"))
         yield Alice(cinder, cloud)
     finally:

@@ -123,11 +123,11 @@ def test_a_member_boots_shelves_and_unshelves_with_a_gpu_and_a_direct_port(cloud
     assert [each["owner"] for each in snapshots(openstack, "alice", server)] == [alice.get_project_id()]
     assert snapshots(openstack, "bob", server) == []
     assert [bool(port["binding:host_id"]) for port in ports_of(openstack, server)] == [False]
-    assert (cloud.owned(server), allocations(openstack, server)) == ([], {})
+    assert (cloud.owned_addresses(server), allocations(openstack, server)) == ([], {})
 
     cloud.act(server, "unshelve")
     assert active(cloud, server)["addresses"] == shown["addresses"]
-    _, function = cloud.owned(server)
+    _, function = cloud.owned_addresses(server)
     assert [port["binding:profile"]["pci_slot"] for port in ports_of(openstack, server)] == [function]
     cloud.delete(server)
     cloud.until(lambda: not snapshots(openstack, "admin", server), "the shelved image is deleted")
@@ -197,7 +197,7 @@ def test_a_server_shows_the_address_port_state_mtu_and_security_groups_from_neut
 def test_a_port_deleted_in_neutron_is_detached_and_its_function_freed(cloud, openstack, boot, direct_port):
     server = active(cloud, boot(networks=[{"port": direct_port}]))["id"]
     openstack.api("admin", "neutron").delete(f"/ports/{direct_port}")
-    cloud.until(lambda: len(cloud.owned(server)) == 1, "only the GPU is left")
+    cloud.until(lambda: len(cloud.owned_addresses(server)) == 1, "only the GPU is left")
     (domain,) = cloud.domains(HOST).values()
     assert ("<interface" in domain["live_xml"], cloud.show(server)["addresses"]) == (False, {})
 

@@ -32,7 +32,7 @@ def running(openstack, folder, name, **config):
     cloud.url = cloud.service.start()
     try:
         cloud.client = httpx.Client(base_url=openstack.url("nova"), headers=token(openstack, "admin"), timeout=120)
-        cloud.reported()
+        cloud.wait_hosts_reported()
         yield cloud
     finally:
         cloud.stop()

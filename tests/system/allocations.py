@@ -72,7 +72,7 @@ def over_allocated(cloud: Cloud) -> list[str]:
     return found
 
 
-def disagreements(cloud: Cloud) -> list[str]:
+def placement_mismatches(cloud: Cloud) -> list[str]:
     """List the differences between Placement's allocations and our database. The cloud must be at rest."""
     consumer = "CASE c.role WHEN 'current' THEN c.instance_uuid ELSE c.uuid END"
     servers = {
@@ -88,7 +88,7 @@ def disagreements(cloud: Cloud) -> list[str]:
     found = []
     for uuid, node, kind, name in cloud.sql("SELECT uuid, compute_node_id, kind, name FROM placement_providers"):
         allocated = {consumer: dict(amounts) for consumer, amounts in client.provider_allocations(uuid).items()}
-        living = {server for server, (where, _, _) in servers.items() if where == node}
+        on_node = {server for server, (where, _, _) in servers.items() if where == node}
         if kind == "pci":
             wanted = {server: count for (provider, server), count in devices.items() if provider == uuid}
             held = {consumer: sum(amounts.values()) for consumer, amounts in allocated.items()}
@@ -100,9 +100,9 @@ def disagreements(cloud: Cloud) -> list[str]:
                 for consumer, amounts in allocated.items()
                 if amounts.keys() != {"DISK_GB"}  # a released server
             }
-            expected = {server: servers[server][1:] for server in living if any(servers[server][1:])}
+            expected = {server: servers[server][1:] for server in on_node if any(servers[server][1:])}
             if sizes != expected:
                 found.append(f"{name}: allocated {sizes}, servers {expected}")
-        elif not allocated.keys() <= living:
-            found.append(f"{name}: allocated {allocated}, servers {sorted(living)}")
+        elif not allocated.keys() <= on_node:
+            found.append(f"{name}: allocated {allocated}, servers {sorted(on_node)}")
     return found

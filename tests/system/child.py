@@ -96,9 +96,9 @@ class KillableCloud(Cloud):
             timeout=DEADLINE,
         )
 
-    def ask(self, question: Callable[[AllInOne], T]) -> T:
+    def ask(self, function: Callable[[AllInOne], T]) -> T:
         """Run a picklable function in the service's process."""
-        self._pipe.send(question)
+        self._pipe.send(function)
         return self._receive_reply()
 
     def arm(self, kill_point: KillPoint) -> None:
@@ -118,8 +118,8 @@ class KillableCloud(Cloud):
 
     def wait_killed(self) -> None:
         self.process.join(DEADLINE)
-        assert self.process.exitcode == -signal.SIGKILL, f"it lives, or ended by itself: {self.process.exitcode}"
-        self._gone()
+        assert self.process.exitcode == -signal.SIGKILL, f"the child was not killed; exit code: {self.process.exitcode}"
+        self._close_connections()
 
     def only_server(self) -> str:
         """Read the only server's id from the database. The create request may have got no response."""
@@ -141,11 +141,11 @@ class KillableCloud(Cloud):
             self.process.join(EXIT_SECONDS)
             if self.process.exitcode != -signal.SIGKILL:
                 self.process.kill()
-                self._gone()
+                self._close_connections()
             raise
-        self._gone()
+        self._close_connections()
 
-    def _gone(self) -> None:
+    def _close_connections(self) -> None:
         self.client.close()
         self._pipe.close()
         self.process = None

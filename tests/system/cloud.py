@@ -252,7 +252,7 @@ class Cloud:
         finally:
             engine.dispose()
 
-    def change(self, statement: str, **values: Any) -> None:
+    def execute_sql(self, statement: str, **values: Any) -> None:
         """Run a write statement, to simulate a crash or a manual edit."""
         engine = sa.create_engine(self.database_url)
         try:
@@ -272,10 +272,10 @@ class Cloud:
     def statuses(self, host_name: str | None = None) -> list[str]:
         return sorted(status for status, _ in self.devices(host_name).values())
 
-    def owned(self, server_id: str) -> list[str]:
+    def owned_addresses(self, server_id: str) -> list[str]:
         return sorted(address for (_, address), (_, owner) in self.devices().items() if owner == server_id)
 
-    def reported(self) -> None:
+    def wait_hosts_reported(self) -> None:
         """Wait until the background reports have put every host into Placement. A host gets no servers before that."""
         self.until(
             lambda: not self.sql("SELECT id FROM compute_nodes WHERE deleted = 0 AND NOT reported"),
@@ -289,7 +289,7 @@ class Cloud:
 
     def resource_snapshot(self) -> dict[str, Any]:
         """Return a snapshot of the resource tables and hypervisors, to check that a request changed nothing."""
-        self.reported()
+        self.wait_hosts_reported()
         rows: dict[str, Any] = {name: sorted(map(repr, self.sql(f"SELECT * FROM {name}"))) for name in RESOURCE_TABLES}
         rows["services"] = self.sql("SELECT host, disabled, forced_down FROM services ORDER BY id")
         for path in sorted((self.state / "sim").glob("*/state.json")):
@@ -311,7 +311,7 @@ class Cloud:
                 return response
             if time.monotonic() > end:
                 raise AssertionError(
-                    f"Not so after {self.deadline:g} s: {what}; {show() if show else ''}\n{self.log()[-4000:]}"
+                    f"Timed out after {self.deadline:g} s waiting until {what}; {show() if show else ''}\n{self.log()[-4000:]}"
                 )
             if back_off:
                 pause = min(pause + 0.05, 1.0)

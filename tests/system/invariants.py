@@ -14,15 +14,15 @@ import sqlalchemy as sa
 from jetbridge.model.server import PowerState
 from jetbridge.virt.folders import IMAGE_CACHE
 from tests.system import foreign
-from tests.system.allocations import disagreements
+from tests.system.allocations import placement_mismatches
 from tests.system.cloud import Cloud
 
 Row = Mapping[str, Any]
 
-LIVING = ("available", "claimed", "allocated", "unclaimable", "unavailable")
+VALID_STATUSES = ("available", "claimed", "allocated", "unclaimable", "unavailable")
 OWNED = ("claimed", "allocated")
 BLOCKED = ("unclaimable", "unavailable")
-HOLDING = ("running", "paused")
+ACTIVE_DOMAIN_STATES = ("running", "paused")
 IN_USE = "in use by driver QEMU"
 
 _QUERIES = {
@@ -88,11 +88,11 @@ def check_always(cloud: Cloud) -> Tables:
     placed = [(uuid, row["compute_node_id"]) for uuid, row in servers.items() if row["compute_node_id"] is not None]
     assert sorted((row["instance_uuid"], row["compute_node_id"]) for row in current.values()) == sorted(placed)
     places = Counter((row["compute_node_id"], row["address"]) for row in tables.devices)
-    assert not [place for place, count in places.items() if count > 1], "a function has one row"
-    families = {(row["compute_node_id"], row["address"]): row for row in tables.devices}
+    assert not [place for place, count in places.items() if count > 1], "a PCI function has several rows"
+    by_address = {(row["compute_node_id"], row["address"]): row for row in tables.devices}
     for row in tables.devices:
         summary = {name: row[name] for name in ("node_host", "address", "status", "condition", "instance_uuid")}
-        assert row["status"] in LIVING, summary
+        assert row["status"] in VALID_STATUSES, summary
         owned = row["status"] in OWNED
         assert owned == (row["instance_uuid"] is not None), summary
         if owned:
@@ -103,7 +103,7 @@ def check_always(cloud: Cloud) -> Tables:
             for column in ("compute_node_id", "instance_uuid"):
                 assert claim[column] == row[column], f"its claim belongs to another server: {summary} {claim}"
             assert row["status"] == "allocated" or pending, f"no build is using it: {summary}"
-        parent = families.get((row["compute_node_id"], row["parent_addr"]))
+        parent = by_address.get((row["compute_node_id"], row["parent_addr"]))
         if parent is not None:
             assert not (owned and parent["status"] not in BLOCKED), f"its PF is not blocked: {summary}"
             assert not (parent["status"] in OWNED and row["status"] not in BLOCKED), f"its PF is assigned: {summary}"
@@ -145,7 +145,7 @@ def check_at_rest(cloud: Cloud) -> None:
     cloud.until(lambda: not tables_of(cloud).builds, "all operations have ended", lambda: tables_of(cloud).builds)
     tables = check_always(cloud)
     assert [row for row in tables.devices if row["status"] == "claimed"] == []
-    assert tables.actions == [], f"requests without an answer: {_describe_unfinished(tables)}"
+    assert tables.actions == [], f"unfinished actions: {_describe_unfinished(tables)}"
     faults = {row["instance_uuid"] for row in tables.faults}
     for server in tables.servers:
         assert server["task_state"] is None, server
@@ -169,11 +169,11 @@ def check_at_rest(cloud: Cloud) -> None:
             server = servers.get(domain["uuid"])
             assert server is not None, f"domain {name} on {folder.name} has no server"
             if server["host"] != folder.name and (server["uuid"], folder.name) in outgoing:
-                assert domain["state"] not in HOLDING, f"{name} runs twice"
+                assert domain["state"] not in ACTIVE_DOMAIN_STATES, f"{name} runs twice"
                 continue
             assert server["host"] == folder.name, f"domain {name} on {folder.name} is of a server on {server['host']}"
             seen.add(domain["uuid"])
-            running = domain["state"] in HOLDING
+            running = domain["state"] in ACTIVE_DOMAIN_STATES
             held = sorted(addresses.get(domain["uuid"], [])) if running else []
             assert sorted(domain["held"]) == held, f"domain {name} on {folder.name}"
             if server["vm_state"] in ("active", "stopped"):
@@ -183,26 +183,28 @@ def check_at_rest(cloud: Cloud) -> None:
         files -= {
             ".storage-id",
             *(row["folder"] for row in tables.servers + tables.claims if row["host"] == folder.name),
-            *(_first_folder(row) for row in tables.servers if row["host"] == folder.name and _has_no_domain(row)),
+            *(_default_folder(row) for row in tables.servers if row["host"] == folder.name and _has_no_domain(row)),
         }
         assert files - {IMAGE_CACHE} <= set(cloud.domains(folder.name)), f"files without a domain on {folder.name}"
     cloud.until(
-        lambda: not disagreements(cloud), "Placement has what the tables have", lambda: "; ".join(disagreements(cloud))
+        lambda: not placement_mismatches(cloud),
+        "Placement matches the database",
+        lambda: "; ".join(placement_mismatches(cloud)),
     )
     missing = [row["uuid"] for row in tables.servers if row["vm_state"] == "active" and row["uuid"] not in seen]
     assert not missing, f"ACTIVE without a domain: {missing}"
 
 
 def _has_no_domain(server: Row) -> bool:
-    """A rollback that cannot get the server's devices leaves it so. The next start defines the domain."""
+    """This happens if a rollback cannot reclaim the server's devices. The next start defines the domain."""
     return server["folder"] is None and server["power_state"] == PowerState.NOSTATE
 
 
-def _first_folder(server: Row) -> str:
+def _default_folder(server: Row) -> str:
     return server["instance_name"] or f"instance-{server['id']:08x}"
 
 
-def holdings(cloud: Cloud) -> dict[str, Any]:
+def usage_snapshot(cloud: Cloud) -> dict[str, Any]:
     """Return a snapshot of the devices, the server count per host, and the hypervisors' domains and files."""
     return {
         "devices": cloud.devices(),
@@ -275,7 +277,7 @@ class Journals:
         query = "SELECT address, parent_addr FROM pci_devices d JOIN compute_nodes n ON n.id = d.compute_node_id WHERE n.host = :host"
         parents = dict(self._cloud.sql(query, host=host))
         if entry["call"] == "cleaned":
-            assert entry["device"] not in self._holders[path], f"{host}: cleaned under a guest: {entry}"
+            assert entry["device"] not in self._holders[path], f"{host}: cleaned while a guest uses it: {entry}"
             for used in [each for each in users if entry["device"] in (each, parents.get(each))]:
                 del users[used]
                 self.cleaned += 1

@@ -92,9 +92,9 @@ class JoinedCloud(Cloud):
         self._running.pop(name).cancel()
         self.until(lambda: name not in self.service.joined.sessions, f"the session of {name} has ended")
 
-    def connected(self, *names):
+    def wait_connected(self, *names):
         self._wait_for_sessions(*names)
-        self.reported()
+        self.wait_hosts_reported()
 
     def reload(self, content):
         """Apply a changed fleet as an operator would: join new hosts, and restart those with new options."""
@@ -136,7 +136,7 @@ class JoinedCloud(Cloud):
     def _remove_host(self, name):
         """Stop the host, let its heartbeat time out, and delete its service unless it has servers or volumes."""
         self.stop_host(name)
-        self.change("UPDATE services SET last_seen_up = NULL WHERE host = :name", name=name)
+        self.execute_sql("UPDATE services SET last_seen_up = NULL WHERE host = :name", name=name)
         (service,) = self.client.get("/os-services", params={"host": name}).json()["services"]
         if self.client.delete(f"/os-services/{service['id']}").is_success:
             del self.credentials[name]

@@ -9,7 +9,7 @@ from uuid import uuid4
 from jetbridge.virt.guest import hostdevs_of, mdevs_of
 from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.system.cloud import T4, VF_CARD, VF_SPEC, fleet, gpu, host
-from tests.system.invariants import HOLDING, check_at_rest
+from tests.system.invariants import ACTIVE_DOMAIN_STATES, check_at_rest
 
 HOSTS = ("h1", "h2")
 V100 = {"vendor_id": "10de", "product_id": "1db4"}
@@ -28,11 +28,15 @@ KINDS = {
 }
 """The extra specs that request one device."""
 EVERYTHING = {name: value for specs in KINDS.values() for name, value in specs.items()}
+"""The extra specs that request a PCI GPU, a vGPU and an accelerator together."""
 STABLE = ("ACTIVE", "SHUTOFF", "PAUSED", "ERROR", "VERIFY_RESIZE", "SHELVED_OFFLOADED")
 
 
 def every_kind(*, in_placement=True, fail=None):
-    """``fail`` gives the failing hypervisor call by host. The hosts' GPUs have different addresses."""
+    """Return a fleet of two hosts that each have every device kind, with their GPUs at different addresses.
+
+    ``fail`` gives the failing hypervisor call by host.
+    """
 
     def machine(name, bus):
         card = gpu(bus + 6, product_id="1db6", driver="nvidia", mdev_types={"nvidia-222": {"available": 2}})
@@ -133,11 +137,11 @@ class Guest:
     def boot(cls, cloud, specs, port=None, on="h1", **size):
         networks = [{"port": new_port(cloud, port)}] if port else "none"
         guest = cls(cloud, cloud.boot(flavor(cloud, specs, **size), host=on, networks=networks))
-        assert guest.settle() == "ACTIVE", cloud.show(guest.id)
+        assert guest.wait_stable() == "ACTIVE", cloud.show(guest.id)
         guest.write(guest.id)
         return guest
 
-    def settle(self):
+    def wait_stable(self):
         return self.cloud.wait(self.id, *STABLE)["status"]
 
     def attempt(self, action, argument=None):
@@ -147,9 +151,10 @@ class Guest:
             response.text
         )
         self._refusal = None if response.is_success else f"Error: {response.json()['conflictingRequest']['message']}"
-        return self.settle()
+        return self.wait_stable()
 
     def do(self, action, argument=None):
+        """Run an action that must succeed, and return the status of the server."""
         status = self.attempt(action, argument)
         assert not self.message.startswith("Error"), self._refusal or self.cloud.sql(
             "SELECT reason FROM builds ORDER BY id DESC LIMIT 1"
@@ -191,7 +196,7 @@ class Guest:
             name
             for name in HOSTS
             for each in self.cloud.domains(name).values()
-            if each["uuid"] == self.id and each["state"] in HOLDING
+            if each["uuid"] == self.id and each["state"] in ACTIVE_DOMAIN_STATES
         ]
 
     def write(self, text):

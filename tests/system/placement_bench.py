@@ -38,7 +38,7 @@ class Bench:
     config: Mapping[str, Any] = field(default_factory=dict)
 
     def content(self, hosts: Mapping[str, Mapping[str, Any]] | None = None) -> dict[str, Any]:
-        return cloud_of(self.hosts if hosts is None else hosts, **self.config)
+        return fleet_of(self.hosts if hosts is None else hosts, **self.config)
 
     def host(
         self,
@@ -56,7 +56,7 @@ class Bench:
         pci = {"device_spec": [dict(spec) for spec in specs], "report_in_placement": report, **options}
         self.hosts[name] = host(name, devices, config={"pci": pci})
         self.cloud.reload(self.content())
-        self.settle(name)
+        self.update_resources(name)
 
     def refused(self, name: str, specs: Sequence[Mapping[str, Any]], *, report: bool = True) -> str:
         """Reload with options that must be refused, restore the old ones, and return the error."""
@@ -64,10 +64,10 @@ class Bench:
         pci = {"device_spec": [dict(spec) for spec in specs], "report_in_placement": report}
         message = self.cloud.refused_reload(self.content({**self.hosts, name: {**before, "config": {"pci": pci}}}))
         self.cloud.reload(self.content())
-        self.settle(name)
+        self.update_resources(name)
         return message
 
-    def settle(self, name: str) -> None:
+    def update_resources(self, name: str) -> None:
         """Run one resource update of the host's agent."""
         self.cloud.update_resources(name)
 
@@ -101,7 +101,7 @@ class Bench:
         return {names[uuid]: resources for uuid, resources in allocation.items() if names[uuid] != name}
 
 
-def cloud_of(hosts: Mapping[str, Mapping[str, Any]], **config: Any) -> dict[str, Any]:
+def fleet_of(hosts: Mapping[str, Mapping[str, Any]], **config: Any) -> dict[str, Any]:
     aliases = [
         {"name": "GPU", **T4, "device_type": "type-PCI"},
         {"name": "VF", **VF, "device_type": "type-VF"},
@@ -116,7 +116,7 @@ def open_bench(folder: Path, settings: Settings | None = None, **config: Any) ->
     hosts = {"plain": host("plain", [gpu(0x17)], numa={"cells": 1, "cpus_per_cell": 4, "memory_mb_per_cell": 4096})}
     for gone in ("vcpus", "memory_mb"):
         hosts["plain"].pop(gone)
-    with running(folder, cloud_of(hosts, **config), settings) as cloud, openstack_client(cloud) as openstack:
+    with running(folder, fleet_of(hosts, **config), settings) as cloud, openstack_client(cloud) as openstack:
         cloud.update_resources("plain")
         yield Bench(cloud, Providers(openstack), hosts, config)
 

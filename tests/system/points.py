@@ -21,8 +21,8 @@ from jetbridge.service.joined.bus import SessionBus
 from tests.system.cloud import T4, T4_ALIAS, Cloud, fleet, gpu, host
 
 ARRIVED, HANDLED = "arrived", "handled"
-WRITES, WRITTEN = "before-commit", "committed"
-MOMENTS = (ARRIVED, HANDLED, WRITES, WRITTEN)
+BEFORE_COMMIT, COMMITTED = "before-commit", "committed"
+MOMENTS = (ARRIVED, HANDLED, BEFORE_COMMIT, COMMITTED)
 
 V100 = {"vendor_id": "10de", "product_id": "1db4"}
 FLEET = fleet(
@@ -35,7 +35,7 @@ FLOWS = {"build": "GPU:1", "delete": "GPU:1", "failed": "BAD:1", "refused": "GPU
 
 Observe = Callable[[str, str], None]
 
-_here = threading.local()
+_thread_state = threading.local()
 """``roles`` is the stack of services whose handlers this thread is running."""
 
 
@@ -53,8 +53,8 @@ def watch(observe: Observe) -> Callable[[], None]:
     buses = (InProcessBus, RabbitBus, SessionBus)
     served, write = [bus.serve for bus in buses], Database.write
     for bus, serve in zip(buses, served, strict=True):
-        bus.serve = _serving(serve, observe)  # type: ignore[method-assign]
-    Database.write = _writing(write, observe)  # type: ignore[method-assign]
+        bus.serve = _observed_serve(serve, observe)  # type: ignore[method-assign]
+    Database.write = _observed_write(write, observe)  # type: ignore[method-assign]
 
     def end() -> None:
         for bus, serve in zip(buses, served, strict=True):
@@ -64,17 +64,17 @@ def watch(observe: Observe) -> Callable[[], None]:
     return end
 
 
-def role_of() -> str | None:
+def current_role() -> str | None:
     """Return the service whose handler this thread is running."""
-    roles: list[str] = getattr(_here, "roles", [])
+    roles: list[str] = getattr(_thread_state, "roles", [])
     return roles[-1] if roles else None
 
 
-def _serving(serve: Any, observe: Observe) -> Any:
+def _observed_serve(serve: Any, observe: Observe) -> Any:
     def watch(topic: str, method: str, handler: Any) -> Any:
         @wraps(handler)
         def handle(context: Any, payload: Any) -> Any:
-            roles = _here.__dict__.setdefault("roles", [])
+            roles = _thread_state.__dict__.setdefault("roles", [])
             roles.append(topic)
             try:
                 observe(f"{topic}.{method}", ARRIVED)
@@ -92,24 +92,24 @@ def _serving(serve: Any, observe: Observe) -> Any:
     return serves
 
 
-def _writing(write: Any, observe: Observe) -> Any:
+def _observed_write(write: Any, observe: Observe) -> Any:
     def writes(self: Any, fn: Any) -> Any:
         work = getattr(fn, "func", fn)
         package, _, function = work.__module__.removeprefix("jetbridge.").partition(".")
-        of_api = package == "api" and role_of() is None
-        if not (of_api or role_of()):
+        from_api = package == "api" and current_role() is None
+        if not (from_api or current_role()):
             return write(self, fn)
-        if of_api:
-            _here.__dict__.setdefault("roles", []).append("api")
+        if from_api:
+            _thread_state.__dict__.setdefault("roles", []).append("api")
         name = f"{package}.{function}.{work.__qualname__.partition('.<locals>')[0]}"
         try:
-            observe(name, WRITES)
+            observe(name, BEFORE_COMMIT)
             response = write(self, fn)
-            observe(name, WRITTEN)
+            observe(name, COMMITTED)
             return response
         finally:
-            if of_api:
-                _here.roles.pop()
+            if from_api:
+                _thread_state.roles.pop()
 
     return writes
 
@@ -122,7 +122,7 @@ def discovered() -> dict[str, tuple[Point, ...]]:
     now: list[set[Point]] = [set()]
 
     def note(name: str, moment: str) -> None:
-        now[0].add(Point(role_of() or "", name, moment))
+        now[0].add(Point(current_role() or "", name, moment))
 
     with tempfile.TemporaryDirectory() as folder, ExitStack() as stack:
         stack.callback(watch(note))

@@ -26,7 +26,7 @@ def limit(duration):
     return {"jetbridge:time_limit": duration}
 
 
-def one_of_each(*, in_placement):
+def one_gpu_per_model(*, in_placement):
     """Return a fleet with one GPU for aliases, one vGPU and one accelerator."""
     card = gpu(3, product_id="1db6", driver="nvidia", mdev_types={"nvidia-222": {"available": 1}})
     return fleet(
@@ -39,7 +39,7 @@ def one_of_each(*, in_placement):
 
 
 class Queue(Teams):
-    """Its methods take and return server IDs."""
+    """A client for queue tests. Its methods take and return server IDs."""
 
     def flavor(self, specs, **size):
         number = len(self.ok("GET", "/flavors")["flavors"])
@@ -51,6 +51,7 @@ class Queue(Teams):
         return response.json()["server"]["id"]
 
     def run(self, flavor, user="ana", **more):
+        """Boot a server that must become ACTIVE."""
         server = self.boot(flavor, user, **more)
         assert server["status"] == "ACTIVE", server.get("fault")
         return server["id"]
@@ -61,14 +62,15 @@ class Queue(Teams):
         return server["fault"].get("details") or server["fault"]["message"]
 
     def join(self, flavor, user="ana", **more):
+        """Request a server, and wait until it is in the queue."""
         server = self.request(flavor, user, **more)
-        self.waiting(server)
+        self.wait_queued(server)
         return server
 
     def listed(self, user="admin"):
         return {each["server_id"]: each for each in self.ok("GET", QUEUE, user=user)["queue"]}
 
-    def waiting(self, server):
+    def wait_queued(self, server):
         """Wait until the server's operation is in the step ``wait``, and return its row of the queue."""
 
         def row():

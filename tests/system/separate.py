@@ -83,10 +83,10 @@ class SeparateCloud(Cloud):
             hosts = [word for name in part for word in ("--host", name)]
             roles["compute" if number == 1 else f"compute-{number}"] = ["compute", *hosts]
         for role, arguments in roles.items():
-            self.begin(role, arguments)
+            self.start_service(role, arguments)
         try:
             for role in roles:
-                self.ready(role)
+                self.wait_ready(role)
         except JetbridgeError:
             self.stop()
             raise
@@ -103,7 +103,7 @@ class SeparateCloud(Cloud):
         database.upgrade()
         database.close()
 
-    def begin(self, role: str, arguments: Sequence[str], program: str | None = None, *first: str) -> None:
+    def start_service(self, role: str, arguments: Sequence[str], program: str | None = None, *first: str) -> None:
         """Start a service.
 
         ``program`` is a module to run instead of `jetbridge`, and ``first`` are its leading arguments.
@@ -124,7 +124,7 @@ class SeparateCloud(Cloud):
             env=environment,
         )
 
-    def ready(self, role: str) -> None:
+    def wait_ready(self, role: str) -> None:
         """Wait until the service is ready. If it exits, raise its stderr."""
         output = self.processes[role].stdout
         assert output is not None
@@ -136,7 +136,7 @@ class SeparateCloud(Cloud):
             self.url = line[-1]
 
     def kill(self, role: str) -> list[str]:
-        """Kill a service with SIGKILL, and return its arguments for ``begin``."""
+        """Kill a service with SIGKILL, and return its arguments for ``start_service``."""
         process = self.processes.pop(role)
         process.kill()
         process.wait()

@@ -10,6 +10,7 @@ VISION = stable_id("project", "vision")
 
 
 def with_users(folder):
+    """Write a password file for the users in ``PROJECTS``, and return settings that use it."""
     secret = bcrypt.hashpw(b"secret", bcrypt.gensalt(4)).decode()
     path = folder / "users"
     lines = [
@@ -25,7 +26,7 @@ class Teams:
     def __init__(self, cloud):
         self.cloud = cloud
         cloud.client.auth = ("admin", "secret")
-        cloud.reported()
+        cloud.wait_hosts_reported()
         self.image = cloud.image()
 
     def send(self, method, path, body=None, user="admin", **more):

@@ -7,11 +7,11 @@ from __future__ import annotations
 
 from tests.system.cloud import fleet, gpu, host
 from tests.system.conftest import Launch
-from tests.system.test_accelerators import Accelerators, accelerated
+from tests.system.test_accelerators import Accelerators, accelerator_host
 
 
 def test_an_accelerator_in_use_that_moves_to_pci_is_withheld_without_an_audit_finding(launch: Launch) -> None:
-    cloud = launch(fleet(accelerated("h1", gpu(1))))
+    cloud = launch(fleet(accelerator_host("h1", gpu(1))))
     accelerators = Accelerators(cloud)
     accelerators.prepare()
     server = accelerators.boot("one")

@@ -32,7 +32,7 @@ def nic(address: str, product: str, network: str | None, **more: Any) -> dict[st
     return line if network is None else {**line, "physical_network": network}
 
 
-LINES = [
+ACCELERATOR_SPECS = [
     {**T4, "type": "GPU"},
     nic("0000:a1:00.0", VF, "n1"),
     nic("0000:b1:00.0", PF, "n1", resource_class="CUSTOM_CARD"),
@@ -44,7 +44,7 @@ PCI = [{**MELLANOX, "product_id": PF, "address": "0000:c1:00.0", "physical_netwo
 DEVICES = [gpu(0x3B), card(0xA1, 2), card(0xB1, 0), card(0xC1, 1), card(0xD1, 1), card(0xE1, 1)]
 FLEET: dict[str, Any] = {
     "hosts": [
-        host("net1", DEVICES, config={"pci": {"device_spec": PCI}, "accelerator": {"device_spec": LINES}}),
+        host("net1", DEVICES, config={"pci": {"device_spec": PCI}, "accelerator": {"device_spec": ACCELERATOR_SPECS}}),
     ]
 }
 PROFILES = {
@@ -90,18 +90,18 @@ def openstack(cloud: Cloud) -> Iterator[OpenStack]:
 
 
 @pytest.fixture(autouse=True)
-def leaves_nothing(cloud: Cloud) -> Iterator[None]:
+def clean_up(cloud: Cloud) -> Iterator[None]:
     """Delete all servers after each test, and check that their resources are free."""
     yield
     for (server_id,) in cloud.sql("SELECT uuid FROM instances WHERE deleted = 0"):
         cloud.delete(server_id)
         cloud.wait_gone(server_id)
 
-    def left() -> dict[str, Any]:
+    def leftovers() -> dict[str, Any]:
         found = {name: cloud.sql(query) for name, query in RESOURCE_TABLES.items()}
         return {name: rows for name, rows in found.items() if rows}
 
-    cloud.until(lambda: not left(), "nothing is left", left)
+    cloud.until(lambda: not leftovers(), "nothing is left", leftovers)
     check_at_rest(cloud)
     assert set(cloud.statuses()) == {"available"}
     for (port_id,) in cloud.sql("SELECT id FROM ports"):
@@ -140,7 +140,7 @@ def devices_of(cloud: Cloud, server: Mapping[str, Any]) -> etree._Element:
     return root.find("devices")
 
 
-def place(source: etree._Element) -> str:
+def pci_address(source: etree._Element) -> str:
     """Format a PCI address as the accelerator service does."""
     domain, bus, slot, function = (int(source.get(name), 16) for name in ("domain", "bus", "slot", "function"))
     return f"{domain:04x}:{bus:02x}:{slot:02x}.{function:x}"
@@ -183,7 +183,7 @@ def check_device(kind: str, devices: etree._Element, slot: str, mac: str) -> Non
     (device,) = nics + hostdevs
     assert (device.get("type"), device.get("managed")) == ("pci" if hostdevs else "hostdev", "yes")
     assert bool(hostdevs) is (kind == "accelerator-direct-physical")
-    assert place(device.find("source/address")) == slot
+    assert pci_address(device.find("source/address")) == slot
     if nics:
         assert (device.find("mac").get("address"), device.find("vlan/tag").get("id")) == (mac, "42")
 
@@ -197,11 +197,11 @@ def test_the_accelerators_of_a_flavor_and_two_ports_are_bound_together(openstack
     of_ports = [openstack.json("port", "show", port["id"])["binding_profile"] for port in (first, second)]
     assert {arqs[profile["arq_uuid"]]["device_profile_name"] for profile in of_ports} == {"nic"}
     devices = devices_of(cloud, server)
-    assert [place(each) for each in devices.findall("hostdev/source/address")] == ["0000:3b:00.0"]
+    assert [pci_address(each) for each in devices.findall("hostdev/source/address")] == ["0000:3b:00.0"]
     assert [each.get("type") for each in devices.findall("interface")] == ["hostdev", "hostdev", "network"]
-    places = [place(each) for each in devices.findall("interface/source/address")]
-    assert places == [profile["pci_slot"] for profile in of_ports]
-    assert sorted(places) == ["0000:a1:00.1", "0000:a1:00.2"]
+    addresses = [pci_address(each) for each in devices.findall("interface/source/address")]
+    assert addresses == [profile["pci_slot"] for profile in of_ports]
+    assert sorted(addresses) == ["0000:a1:00.1", "0000:a1:00.2"]
     late = make_port(openstack, "nic")
     assert "No valid host" in refused(openstack, cloud, late["id"])
     assert len(openstack.json("accelerator", "arq", "list")) == 3

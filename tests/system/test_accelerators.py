@@ -20,27 +20,29 @@ T4 = {"vendor_id": "10de", "product_id": "1eb8"}
 GRID = "nvidia-55"
 
 
-def accelerated(name: str, *devices: Mapping[str, Any], lines: list[Mapping[str, Any]] | None = None) -> dict[str, Any]:
+def accelerator_host(
+    name: str, *devices: Mapping[str, Any], lines: list[Mapping[str, Any]] | None = None
+) -> dict[str, Any]:
     """Return a host whose T4s belong to the accelerator service."""
     config = {"pci": {"device_spec": []}, "accelerator": {"device_spec": lines or [{**T4, "type": "GPU"}]}}
     return host(name, devices, config=config)
 
 
-def mediated(bus: int) -> dict[str, Any]:
+def mdev_card(bus: int) -> dict[str, Any]:
     """Return a card that supports mediated devices."""
     return gpu(bus, mdev_types={GRID: {"available": 2, "name": "GRID", "device_api": "vfio-pci"}})
 
 
-MIXED = [
+PCI_AND_MDEV_SPECS = [
     {**T4, "address": "0000:03:00.0", "type": "GPU", "traits": "CUSTOM_WHOLE"},
     {**T4, "address": "0000:04:00.0", "type": "GPU", "mdev_type": GRID, "mdev_count": 2},
 ]
 CARD = {"vendor_id": "10de", "product_id": "2235"}
 SLICE = {"vendor_id": "10de", "product_id": "2236"}
-CUT = {"address": "0000:81:00.0", **CARD, "pf": {"vfs": 2, "max_vfs": 2, "vf_product_id": "2236"}}
-BOTH_WAYS = host(
+SRIOV_CARD = {"address": "0000:81:00.0", **CARD, "pf": {"vfs": 2, "max_vfs": 2, "vf_product_id": "2236"}}
+SRIOV_HOST = host(
     "h3",
-    [CUT],
+    [SRIOV_CARD],
     config={
         "pci": {"device_spec": [CARD]},
         "accelerator": {"device_spec": [{**SLICE, "type": "GPU", "resource_class": "CUSTOM_SLICE"}]},
@@ -49,11 +51,11 @@ BOTH_WAYS = host(
 """A host whose card is assigned whole through an alias, or as VFs through a device profile."""
 ALIASES = [{"name": "CARD", **CARD, "device_type": "type-PF"}]
 NIC = {"address": "0000:a1:00.0", "vendor_id": "15b3", "product_id": "101d", "driver": "mlx5_core"}
-NIC_LINE = {"vendor_id": "15b3", "product_id": "101d", "type": "NIC", "physical_network": "n1"}
+NIC_SPEC = {"vendor_id": "15b3", "product_id": "101d", "type": "NIC", "physical_network": "n1"}
 HOSTS = fleet(
-    accelerated("h1", gpu(1), gpu(2), NIC, lines=[{**T4, "type": "GPU"}, NIC_LINE]),
-    accelerated("h2", gpu(3), mediated(4), lines=MIXED),
-    BOTH_WAYS,
+    accelerator_host("h1", gpu(1), gpu(2), NIC, lines=[{**T4, "type": "GPU"}, NIC_SPEC]),
+    accelerator_host("h2", gpu(3), mdev_card(4), lines=PCI_AND_MDEV_SPECS),
+    SRIOV_HOST,
     pci={"alias": ALIASES},
 )
 PROFILES: dict[str, list[dict[str, str]]] = {
@@ -119,7 +121,7 @@ def accelerators(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPa
         yield accelerators
 
 
-def gone(accelerators: Accelerators, server: str) -> None:
+def delete_and_check_released(accelerators: Accelerators, server: str) -> None:
     accelerators.cloud.delete(server)
     accelerators.cloud.wait_gone(server)
     accelerators.check_nothing_left()
@@ -148,7 +150,7 @@ def test_a_profile_gives_the_guest_a_device_that_a_delete_releases(accelerators:
         assert (
             json.loads(openstack.ok("accelerator", "device", "profile", "show", "one", "-f", "json"))["name"] == "one"
         )
-    gone(accelerators, server)
+    delete_and_check_released(accelerators, server)
 
 
 def test_a_two_group_profile_takes_two_devices_and_a_later_server_is_refused(accelerators: Accelerators) -> None:
@@ -159,10 +161,10 @@ def test_a_two_group_profile_takes_two_devices_and_a_later_server_is_refused(acc
     assert "No valid host" in accelerators.cloud.wait(late, "ERROR")["fault"]["message"]
     assert {arq["instance_uuid"] for arq in accelerators.arqs()} == {both}
     accelerators.cloud.delete(late)
-    gone(accelerators, both)
+    delete_and_check_released(accelerators, both)
     again = accelerators.boot("two")
     accelerators.cloud.wait(again, "ACTIVE")
-    gone(accelerators, again)
+    delete_and_check_released(accelerators, again)
 
 
 def test_a_function_and_a_mediated_device_may_be_mixed(accelerators: Accelerators) -> None:
@@ -175,7 +177,7 @@ def test_a_function_and_a_mediated_device_may_be_mixed(accelerators: Accelerator
     view = accelerators.cloud.client.get(f"{accelerators.cloud.url}/jetbridge/v1/servers/{server}").json()["server"]
     assert {each["held_as"] for each in view["accelerators"]} == {"0000:03:00.0", mdev.uuid}
     assert {each["arq"] for each in view["accelerators"]} == {arq["uuid"] for arq in accelerators.arqs()}
-    gone(accelerators, server)
+    delete_and_check_released(accelerators, server)
 
 
 @pytest.mark.parametrize("key", ["resources:VGPU", "resources1:VGPU"])
@@ -193,23 +195,23 @@ def test_a_failed_binding_of_one_of_two_accelerators_fails_the_build_and_leaks_n
     accelerators: Accelerators,
 ) -> None:
     cloud = accelerators.cloud
-    cloud.change("UPDATE attach_handles SET arq_uuid = 'somebody' WHERE address = '0000:02:00.0'")
-    cloud.change(  # the scheduler counts a handle as free until its request has a claim
+    cloud.execute_sql("UPDATE attach_handles SET arq_uuid = 'somebody' WHERE address = '0000:02:00.0'")
+    cloud.execute_sql(  # the scheduler counts a handle as free until its request has a claim
         "INSERT INTO server_arqs (instance_uuid, build_id, profile, project_id, requester_id, attach_info, arq_uuid)"
         " VALUES ('other', 0, 'one', 'p', '', '{}', 'somebody')"
     )
     server = accelerators.boot("two")
     fault = cloud.wait(server, "ERROR")["fault"]["message"]
     assert "is BindFailed" in fault
-    cloud.change("UPDATE attach_handles SET arq_uuid = NULL WHERE arq_uuid = 'somebody'")
-    cloud.change("DELETE FROM server_arqs WHERE arq_uuid = 'somebody'")
+    cloud.execute_sql("UPDATE attach_handles SET arq_uuid = NULL WHERE arq_uuid = 'somebody'")
+    cloud.execute_sql("DELETE FROM server_arqs WHERE arq_uuid = 'somebody'")
     accelerators.check_nothing_left()
     assert cloud.domains("h1") == {}
     cloud.delete(server)
     cloud.wait_gone(server)
     again = accelerators.boot("two")  # succeeds only if the failed allocation was deleted
     cloud.wait(again, "ACTIVE")
-    gone(accelerators, again)
+    delete_and_check_released(accelerators, again)
 
 
 def test_a_stopped_server_keeps_its_accelerator(accelerators: Accelerators) -> None:
@@ -226,7 +228,7 @@ def test_a_stopped_server_keeps_its_accelerator(accelerators: Accelerators) -> N
     cloud.act(server, "reboot", {"type": "HARD"})
     cloud.wait(server, "ACTIVE")
     assert len(accelerators.xml(server, "h1").hostdevs) == 1
-    gone(accelerators, server)
+    delete_and_check_released(accelerators, server)
 
 
 @pytest.mark.parametrize("name", ["missing", "", "one,one"])
@@ -248,7 +250,7 @@ def test_a_leftover_accelerator_request_is_deleted_by_the_next_pass(accelerators
     cloud.delete(server)
     cloud.wait_gone(server)
     accelerators.check_nothing_left()
-    cloud.change(
+    cloud.execute_sql(
         "INSERT INTO accelerator_requests (uuid, state, project_id, device_profile_name, device_profile_group_id,"
         " profile_group,"
         " hostname, device_rp_uuid, instance_uuid) VALUES (:uuid, 'Bound', 'p', 'one', 0, '{}', 'h1', :rp, :server)",
@@ -256,14 +258,14 @@ def test_a_leftover_accelerator_request_is_deleted_by_the_next_pass(accelerators
         rp=arq["device_rp_uuid"],
         server=server,
     )
-    cloud.change(
+    cloud.execute_sql(
         "INSERT INTO server_arqs (instance_uuid, build_id, profile, project_id, requester_id, arq_uuid, hostname,"
         " attach_info)"
         " VALUES (:server, 1, 'one', 'p', 'device_profile_0', :uuid, 'h1', '{}')",
         uuid=arq["uuid"],
         server=server,
     )
-    cloud.change("UPDATE attach_handles SET arq_uuid = :uuid WHERE address = '0000:01:00.0'", uuid=arq["uuid"])
+    cloud.execute_sql("UPDATE attach_handles SET arq_uuid = :uuid WHERE address = '0000:01:00.0'", uuid=arq["uuid"])
     cloud.update_resources("h1")
     accelerators.check_nothing_left()
 
@@ -286,10 +288,10 @@ def test_a_card_by_alias_and_its_vfs_by_profile_exclude_each_other(accelerators:
     refused = cloud.boot(card)
     assert "No valid host" in cloud.wait(refused, "ERROR")["fault"]["message"]
     cloud.delete(refused)
-    gone(accelerators, part)
+    delete_and_check_released(accelerators, part)
     whole = cloud.boot(card)
     cloud.wait(whole, "ACTIVE")
-    assert cloud.owned(whole) == ["0000:81:00.0"]
+    assert cloud.owned_addresses(whole) == ["0000:81:00.0"]
     late = accelerators.boot("slice")
     cloud.wait(late, "ERROR")
     assert accelerators.arqs() == []
@@ -298,4 +300,4 @@ def test_a_card_by_alias_and_its_vfs_by_profile_exclude_each_other(accelerators:
         cloud.wait_gone(server)
     again = accelerators.boot("slice")
     cloud.wait(again, "ACTIVE")
-    gone(accelerators, again)
+    delete_and_check_released(accelerators, again)

@@ -98,7 +98,7 @@ def test_a_backup_of_a_running_service_restores_servers_users_and_images(cloud, 
     damaged.write_bytes(archive.read_bytes()[:-3000])
     assert "Nothing was restored" in jetbridge("restore", damaged, "--yes", code=1)
     assert "add --yes" in jetbridge("restore", archive, code=2)
-    assert cloud.owned(later)
+    assert cloud.owned_addresses(later)
     accounts.path.unlink()
     image.unlink()
     assert "the previous one is in" in jetbridge("restore", archive, "--yes")
@@ -136,7 +136,7 @@ def test_a_backup_does_not_capture_an_unfinished_operation(cloud, jetbridge, tmp
     cloud.client.headers.update(log_in(cloud, "root", "pw"))
     server = cloud.wait(cloud.boot(cloud.flavor("plain", {})), "ACTIVE")["id"]
     cloud.stop()
-    cloud.change("UPDATE instances SET task_state = 'spawning'")
+    cloud.execute_sql("UPDATE instances SET task_state = 'spawning'")
     refusal = jetbridge("backup", archive, "--timeout", "2.5", code=1)
     assert refusal.count(f"waiting for the operation of server {server}") == 1
     assert "Start the service if it is stopped" in refusal

@@ -34,8 +34,8 @@ def teams(started):
         started.ok("DELETE", f"/os-aggregates/{one['id']}")
 
 
-def act(teams, made, **body):
-    return teams.send("POST", f"/os-aggregates/{made['id']}/action", body)
+def act(teams, target, **body):
+    return teams.send("POST", f"/os-aggregates/{target['id']}/action", body)
 
 
 def aggregate(teams, name, *hosts, **metadata):
@@ -129,9 +129,9 @@ def test_a_host_busy_with_disk_operations_is_skipped_until_they_end(teams):
     aggregate(teams, "slow", "h1", max_io_ops_per_host="1")
     first = teams.boot("gpu")
     change = "UPDATE instances SET task_state = :task WHERE uuid = :uuid"
-    teams.cloud.change(change, task="spawning", uuid=first["id"])
+    teams.cloud.execute_sql(change, task="spawning", uuid=first["id"])
     assert host_of(teams.boot("gpu")) == "h2"
-    teams.cloud.change(change, task=None, uuid=first["id"])
+    teams.cloud.execute_sql(change, task=None, uuid=first["id"])
     assert host_of(teams.boot("gpu")) == "h1"
 
 

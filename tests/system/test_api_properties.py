@@ -26,13 +26,13 @@ from hypothesis.stateful import (
 
 from tests.long.operations import DISCOVERY_FAULTS, FLAVORS, content
 from tests.system.cloud import new_cloud
-from tests.system.invariants import Journals, check_always, check_at_rest, holdings
+from tests.system.invariants import Journals, check_always, check_at_rest, usage_snapshot
 
 pytestmark = pytest.mark.slow
 
 HOSTS = ("h1", "h2", "h3")
 HARDWARE = ("whole", "a card less", "no network card", "another card", "one more", "no start", "blind", "half blind")
-WANTED = {
+DEVICES_PER_FLAVOR = {
     name: sum(int(term.partition(":")[2]) for term in terms.split(",") if term) for name, terms in FLAVORS.items()
 }
 
@@ -65,26 +65,26 @@ class Api(RuleBasedStateMachine):
 
     @rule(flavor=st.sampled_from(sorted(FLAVORS)))
     def boot(self, flavor: str) -> None:
-        before = holdings(self.cloud)
+        before = usage_snapshot(self.cloud)
         server_id = self.cloud.boot(self.flavors[flavor], config_drive=True)
-        if self._ended(server_id, flavor):
-            assert holdings(self.cloud) == before, "a refused or failed build changes no resource"
+        if self._build_failed(server_id, flavor):
+            assert usage_snapshot(self.cloud) == before, "a refused or failed build changes no resource"
 
     @rule(flavors=st.lists(st.sampled_from(sorted(FLAVORS)), min_size=2, max_size=4))
     def boot_at_once(self, flavors: list[str]) -> None:
         ids = [self.cloud.boot(self.flavors[flavor]) for flavor in flavors]
         for server_id, flavor in zip(ids, flavors, strict=True):
-            self._ended(server_id, flavor)
+            self._build_failed(server_id, flavor)
 
-    def _ended(self, server_id: str, flavor: str) -> bool:
+    def _build_failed(self, server_id: str, flavor: str) -> bool:
         """Wait for the build, check its devices, record the server, and return whether it failed."""
         ended = self.cloud.wait(server_id, "ACTIVE", "ERROR")
         if ended["status"] == "ERROR":
             assert ended["fault"]["message"]
-            assert self.cloud.owned(server_id) == []
+            assert self.cloud.owned_addresses(server_id) == []
             self.failed.append(server_id)
             return True
-        assert len(self.cloud.owned(server_id)) == WANTED[flavor]
+        assert len(self.cloud.owned_addresses(server_id)) == DEVICES_PER_FLAVOR[flavor]
         self.servers[server_id] = flavor
         return False
 
@@ -108,19 +108,19 @@ class Api(RuleBasedStateMachine):
     @rule(data=st.data(), action=st.sampled_from(["os-stop", "os-start", "reboot"]))
     def power(self, data: st.DataObject, action: str) -> None:
         server_id = data.draw(st.sampled_from(list(self.servers)))
-        owned = self.cloud.owned(server_id)
+        owned = self.cloud.owned_addresses(server_id)
         argument = {"type": "HARD"} if action == "reboot" else None
         response = self.cloud.client.post(f"/servers/{server_id}/action", json={action: argument})
         assert response.status_code in (202, 409), response.text
         self.cloud.wait(server_id, "ACTIVE", "SHUTOFF", "ERROR")
-        assert self.cloud.owned(server_id) == owned, "its devices stay its own"
+        assert self.cloud.owned_addresses(server_id) == owned, "its devices stay its own"
 
     @rule(host=st.sampled_from(HOSTS), hardware=st.sampled_from(HARDWARE))
     def change_hardware(self, host: str, hardware: str) -> None:
-        owned = {server_id: self.cloud.owned(server_id) for server_id in self.servers}
+        owned = {server_id: self.cloud.owned_addresses(server_id) for server_id in self.servers}
         self.hardware[host] = hardware
         self.cloud.reload(content(self.hardware))
-        assert {server_id: self.cloud.owned(server_id) for server_id in self.servers} == owned
+        assert {server_id: self.cloud.owned_addresses(server_id) for server_id in self.servers} == owned
 
     @rule()
     def restart(self) -> None:
@@ -131,13 +131,14 @@ class Api(RuleBasedStateMachine):
 
     def _server_states(self) -> dict[str, Any]:
         return {
-            server_id: (self.cloud.owned(server_id), self.cloud.show(server_id)["status"]) for server_id in self.servers
+            server_id: (self.cloud.owned_addresses(server_id), self.cloud.show(server_id)["status"])
+            for server_id in self.servers
         }
 
     # --- invariants ---
 
     @invariant()
-    def one_owner_per_device_all_are_accounted_for_and_no_card_is_given_with_its_functions(self) -> None:
+    def device_ownership_is_consistent(self) -> None:
         if self.cloud.service is not None:
             check_always(self.cloud)
             self.journals.check()

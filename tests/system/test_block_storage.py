@@ -85,7 +85,7 @@ def test_the_openstack_client_manages_volumes_snapshots_and_quotas(storage):
         assert "nova" in client.ok("availability", "zone", "list")
 
 
-def test_a_snapshot_keeps_the_data_of_its_instant(storage):
+def test_a_snapshot_keeps_the_data_from_when_it_was_taken(storage):
     volume = storage.create(2, imageRef=storage.cloud.image())
     write_data(storage.file(volume), "first")
     snapshot = storage.snapshot(volume)
@@ -174,16 +174,16 @@ def test_only_one_of_many_servers_gets_a_volume_and_it_is_then_not_deleted(launc
 
 def test_a_volume_that_is_being_copied_is_not_attached_changed_or_deleted(launch):
     cloud = launch(ONE_HOST)
-    storage, go_on = BlockStorage(cloud), threading.Event()
+    storage, resume = BlockStorage(cloud), threading.Event()
     volume = storage.create()
     cloud.stop()
-    cloud.start(lambda step, moment: (step, moment) == ("create-volume-file", Moment.RECORDED) and go_on.wait(60))
+    cloud.start(lambda step, moment: (step, moment) == ("create-volume-file", Moment.RECORDED) and resume.wait(60))
     snapshot = storage.ok("POST", "/snapshots", {"snapshot": {"volume_id": volume}})["snapshot"]["id"]
     with pytest.raises(Invalid, match="being copied"):
         service_of(cloud).reserve(None, volume, SERVER)
     assert "being copied" in storage.refused(400, "POST", f"/volumes/{volume}/action", {"os-extend": {"new_size": 2}})
     assert "status creating" in storage.refused(400, "DELETE", f"/volumes/{volume}?cascade=true")
-    go_on.set()
+    resume.set()
     storage.wait(snapshot, noun="snapshot")
 
 
@@ -241,19 +241,19 @@ def test_among_several_hosts_a_blank_volume_takes_the_host_of_its_first_server(l
 
 def test_a_copy_whose_source_is_deleted_first_fails_and_can_be_deleted(launch):
     cloud = launch(TWO_HOSTS)
-    storage, go_on = BlockStorage(cloud), threading.Event()
+    storage, resume = BlockStorage(cloud), threading.Event()
     cloud.stop()
-    cloud.start(lambda step, moment: (step, moment) == ("create-volume-file", Moment.RECORDED) and go_on.wait(60))
+    cloud.start(lambda step, moment: (step, moment) == ("create-volume-file", Moment.RECORDED) and resume.wait(60))
     blank, server = storage.create(), cloud.wait(cloud.boot(cloud.flavor("f", {})), "ACTIVE")["id"]
     body = {"volume": {"source_volid": blank}, "OS-SCH-HNT:scheduler_hints": {"local_to_instance": server}}
     copy = storage.ok("POST", "/volumes", body)["volume"]["id"]
     storage.delete(blank)
-    go_on.set()
+    resume.set()
     assert f"source {blank} was deleted" in storage.wait(copy, "error")["fault"]
     storage.delete(copy)
 
 
-def test_a_host_with_volumes_stays_until_an_admin_gives_them_up(launch):
+def test_a_host_with_volumes_stays_until_an_admin_force_deletes_them(launch):
     cloud = launch(TWO_HOSTS)
     storage = BlockStorage(cloud)
     volume = storage.create(imageRef=cloud.image())

@@ -59,7 +59,7 @@ def test_a_refused_claim_fails_the_build_and_frees_its_devices(launch: Launch) -
     server = cloud.wait(cloud.boot(cloud.flavor("both", {"pci_passthrough:alias": "a:1,b:1"})), "ACTIVE", "ERROR")
     assert server["status"] == "ERROR"
     assert cloud.statuses() == ["available"]
-    assert cloud.owned(server["id"]) == []
+    assert cloud.owned_addresses(server["id"]) == []
     assert cloud.domains("h1") == {}
 
 
@@ -102,7 +102,7 @@ def test_an_unstoppable_guest_keeps_its_resources_and_starts_nowhere_else(launch
     cloud.wait(server_id, "ERROR")
     name = str(cloud.show(server_id)["OS-EXT-SRV-ATTR:host"])
     (domain,) = cloud.domains(name).values()
-    assert domain["held"] == cloud.owned(server_id) == ["0000:01:00.0"]
+    assert domain["held"] == cloud.owned_addresses(server_id) == ["0000:01:00.0"]
     cloud.update_resources(name)
     assert cloud.show(server_id)["status"] == "ERROR"
     cloud.delete(server_id)
@@ -128,7 +128,7 @@ def test_a_build_whose_guest_cannot_be_stopped_is_not_rescheduled(tmp_path: Path
         assert "Device or resource busy" in fault_text(server)
         assert cloud.sql("SELECT attempts FROM builds") == [(0,)]
         (domain,) = cloud.domains(server["OS-EXT-SRV-ATTR:host"]).values()
-        assert (domain["state"], domain["held"]) == ("running", cloud.owned(server["id"]))
+        assert (domain["state"], domain["held"]) == ("running", cloud.owned_addresses(server["id"]))
     finally:
         cloud.stop()
 

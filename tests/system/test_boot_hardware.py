@@ -54,12 +54,12 @@ def test_pools_follow_a_card_that_becomes_a_pf_at_once(launch: Launch) -> None:
     aliases = [{"name": "VF", "vendor_id": "10de", "product_id": "1eb9", "device_type": "type-VF"}]
     spec = [{"vendor_id": "10de"}]
     cloud = launch(fleet(host("h1", [gpu(1)]), pci={"alias": aliases, "device_spec": spec}))
-    carved = gpu(1, pf={"vfs": 2, "vf_product_id": "1eb9"})
-    cloud.reload(fleet(host("h1", [carved]), pci={"alias": aliases, "device_spec": spec}))
+    with_vfs = gpu(1, pf={"vfs": 2, "vf_product_id": "1eb9"})
+    cloud.reload(fleet(host("h1", [with_vfs]), pci={"alias": aliases, "device_spec": spec}))
     types = cloud.sql("SELECT dev_type, status FROM pci_devices WHERE deleted = 0 ORDER BY address")
     assert types == [("type-PF", "available"), ("type-VF", "available"), ("type-VF", "available")]
     server_id = boot(cloud, "VF:1")
-    [taken] = cloud.owned(server_id)
+    [taken] = cloud.owned_addresses(server_id)
     assert taken != "0000:01:00.0"
 
 
@@ -112,7 +112,7 @@ def test_another_card_at_the_address_stops_the_start_and_names_both(launch: Laun
     assert "SN-A" in server["fault"]["message"]
     assert "SN-B" in server["fault"]["message"]
     assert cloud.domains("h1")[server["OS-EXT-SRV-ATTR:instance_name"]]["state"] == "shutoff"
-    assert cloud.owned(server_id) == ["0000:01:00.0"]
+    assert cloud.owned_addresses(server_id) == ["0000:01:00.0"]
     cloud.reload(fleet(host("h1", [first])))
     cloud.act(server_id, "reboot", {"type": "HARD"})
     cloud.wait(server_id, "ACTIVE")
@@ -121,9 +121,9 @@ def test_another_card_at_the_address_stops_the_start_and_names_both(launch: Laun
 def test_a_device_that_vanishes_in_use_is_held_until_its_server_goes(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1), gpu(2)])))
     server_id = boot(cloud)
-    assert cloud.owned(server_id) == ["0000:01:00.0"]
+    assert cloud.owned_addresses(server_id) == ["0000:01:00.0"]
     cloud.reload(fleet(host("h1", [gpu(2)])))
-    assert cloud.owned(server_id) == ["0000:01:00.0"]
+    assert cloud.owned_addresses(server_id) == ["0000:01:00.0"]
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
     assert set(cloud.devices()) == {("h1", "0000:02:00.0")}
@@ -213,7 +213,7 @@ def test_reload_adds_and_removes_hosts(launch: Launch) -> None:
     response = cloud.reload(fleet(host("h2", [gpu(1), gpu(2)])))
     assert response == {"added": ["h2"], "removed": ["h1"], "changed": [], "unserved": [], "kept": [], "waiting": []}
     assert {name for name, _ in cloud.devices()} == {"h2"}
-    cloud.reported()
+    cloud.wait_hosts_reported()
     server_id = boot(cloud, "GPU:2")
     assert cloud.show(server_id)["OS-EXT-SRV-ATTR:host"] == "h2"
 
@@ -229,7 +229,7 @@ def test_a_host_removed_from_the_fleet_is_down_and_keeps_its_servers(launch: Lau
     refused = cloud.wait(cloud.boot(cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"})), "ERROR")
     assert "ComputeFilter" in refused["fault"]["message"]
     cloud.reload(fleet(host("h1", [gpu(1)]), host("h2", [])))
-    assert cloud.owned(server_id) == ["0000:01:00.0"]
+    assert cloud.owned_addresses(server_id) == ["0000:01:00.0"]
     cloud.act(server_id, "reboot", {"type": "HARD"})
     cloud.wait(server_id, "ACTIVE")
 

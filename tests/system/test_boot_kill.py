@@ -99,7 +99,7 @@ def test_a_host_removes_the_files_of_a_killed_delete_that_the_conductor_finished
         cloud.delete(server_id)
     [folder] = [each for each in (cloud.state / "sim/h1/guests").iterdir() if each.name not in cloud.foreign["h1"]]
     database = Database(cloud.database_url.render_as_string(hide_password=False))
-    cloud.change("UPDATE builds SET state = 'queued' WHERE kind = 'delete'")
+    cloud.execute_sql("UPDATE builds SET state = 'queued' WHERE kind = 'delete'")
     host_down = UnknownDestination(topic="compute:h1")
     skipped = database.write(lambda conn: workflows.skip_unsent(conn, operations.unfinished(conn)[0], host_down))
     assert skipped.step == "forget"

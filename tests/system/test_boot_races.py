@@ -35,7 +35,7 @@ def test_eight_concurrent_boots_on_eight_free_gpus_all_succeed_repeatedly(
         servers = boot_at_once(cloud, flavor, 8)
         assert [server["status"] for server in servers] == ["ACTIVE"] * 8
         assert cloud.statuses() == ["allocated"] * 8
-        assert all(len(cloud.owned(str(server["id"]))) == 1 for server in servers)
+        assert all(len(cloud.owned_addresses(str(server["id"]))) == 1 for server in servers)
         delete_all(cloud, servers)
         assert cloud.statuses() == ["available"] * 8
         assert cloud.domains("gpu1") == {}
@@ -60,7 +60,7 @@ def test_exactly_ten_of_forty_concurrent_boots_get_the_ten_devices(launch: Launc
             assert isinstance(fault, dict)
             assert fault["code"] == 500
             assert "No valid host" in fault["message"]
-            assert cloud.owned(str(server["id"])) == []
+            assert cloud.owned_addresses(str(server["id"])) == []
     check_journals(cloud)
     delete_all(cloud, servers)
     assert cloud.statuses() == ["available"] * 10

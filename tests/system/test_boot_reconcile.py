@@ -41,7 +41,9 @@ def domain_of(cloud: Cloud, server_id: str) -> str:
 
 def test_a_claimed_device_without_a_build_is_freed_in_one_pass(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1), gpu(2)])))
-    cloud.change("UPDATE pci_devices SET status = 'claimed', instance_uuid = :id WHERE address LIKE '%01%'", id=FOREIGN)
+    cloud.execute_sql(
+        "UPDATE pci_devices SET status = 'claimed', instance_uuid = :id WHERE address LIKE '%01%'", id=FOREIGN
+    )
     cloud.update_resources("h1")
     assert cloud.statuses() == ["available", "available"]
     assert FOREIGN in next(line for line in cloud.log().splitlines() if "Freed" in line)
@@ -49,14 +51,14 @@ def test_a_claimed_device_without_a_build_is_freed_in_one_pass(launch: Launch) -
 
 def test_an_allocated_device_without_a_server_is_freed_in_one_pass(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
-    cloud.change("UPDATE pci_devices SET status = 'allocated', instance_uuid = :id", id=FOREIGN)
+    cloud.execute_sql("UPDATE pci_devices SET status = 'allocated', instance_uuid = :id", id=FOREIGN)
     cloud.update_resources("h1")
     assert cloud.statuses() == ["available"]
 
 
 def test_nothing_is_freed_on_a_failed_probe(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
-    cloud.change("UPDATE pci_devices SET status = 'allocated', instance_uuid = :id", id=FOREIGN)
+    cloud.execute_sql("UPDATE pci_devices SET status = 'allocated', instance_uuid = :id", id=FOREIGN)
     cloud.reload(fleet(host("h1", [gpu(1)], simulate={"discovery": "raise"})))
     cloud.update_resources("h1")
     assert cloud.statuses() == ["allocated"]
@@ -65,7 +67,7 @@ def test_nothing_is_freed_on_a_failed_probe(launch: Launch) -> None:
 def test_a_device_that_a_running_guest_holds_is_not_freed_whatever_the_tables_say(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
     boot(cloud)
-    cloud.change("UPDATE instances SET uuid = :id", id=FOREIGN)  # the guest now matches no server
+    cloud.execute_sql("UPDATE instances SET uuid = :id", id=FOREIGN)  # the guest now matches no server
     cloud.update_resources("h1")
     assert cloud.statuses() == ["allocated"]
     assert len(cloud.domains("h1")) == 1
@@ -75,7 +77,7 @@ def test_a_device_that_a_running_guest_holds_is_not_freed_whatever_the_tables_sa
 def test_a_domain_whose_server_was_deleted_is_removed_and_its_device_freed(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
     server_id = boot(cloud)
-    cloud.change("UPDATE instances SET deleted = id, vm_state = 'deleted' WHERE uuid = :id", id=server_id)
+    cloud.execute_sql("UPDATE instances SET deleted = id, vm_state = 'deleted' WHERE uuid = :id", id=server_id)
     cloud.update_resources("h1")
     assert cloud.domains("h1") == {}
     assert cloud.statuses() == ["available"]
@@ -160,7 +162,7 @@ def test_device_health_lists_the_vgpu_and_the_mediated_accelerator_that_a_foreig
     line = {**T4, "address": "0000:02:00.0", "type": "GPU", "mdev_type": "nvidia-222", "mdev_count": 2}
     options = {"devices": {"enabled_mdev_types": ["nvidia-222"]}, "accelerator": {"device_spec": [line]}}
     cloud = launch(fleet(host("h1", cards), pci={"device_spec": []}, **options))
-    cloud.reported()
+    cloud.wait_hosts_reported()
     server = cloud.boot(cloud.flavor("v", {"resources:VGPU": "1"}))
     assert cloud.wait(server, "ACTIVE", "ERROR")["status"] == "ACTIVE"
     cloud.delete(server)
@@ -191,7 +193,7 @@ def test_an_owned_device_in_a_foreign_guest_keeps_its_owner_and_stays_withheld_a
     cloud.wait(server_id, "SHUTOFF")
     foreign_guest(cloud, "0000:01:00.0")
     cloud.update_resources("h1")
-    assert (cloud.owned(server_id), conditions(cloud)) == (["0000:01:00.0"], ["held"])
+    assert (cloud.owned_addresses(server_id), conditions(cloud)) == (["0000:01:00.0"], ["held"])
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
     assert (cloud.statuses(), conditions(cloud)) == (["available"], ["held"])
@@ -212,7 +214,7 @@ def test_a_guest_that_runs_without_its_device_is_logged_and_keeps_owning_it(laun
     server_id = boot(cloud)
     hypervisor(cloud, "h1").detach_device(domain_of(cloud, server_id), hostdev_xml("0000:01:00.0", managed=True))
     cloud.update_resources("h1")
-    assert cloud.owned(server_id) == ["0000:01:00.0"]
+    assert cloud.owned_addresses(server_id) == ["0000:01:00.0"]
     assert any(" ERROR " in line and "runs without it" in line for line in cloud.log().splitlines())
 
 
@@ -287,7 +289,7 @@ def test_a_server_whose_domain_is_gone_is_stopped_not_deleted(launch: Launch) ->
     hypervisor(cloud, "h1").undefine_domain(name)
     cloud.update_resources("h1")
     assert cloud.wait(server_id, "SHUTOFF")["OS-EXT-STS:power_state"] == 0
-    assert len(cloud.owned(server_id)) == 1
+    assert len(cloud.owned_addresses(server_id)) == 1
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
     assert cloud.statuses() == ["available"]
@@ -298,7 +300,7 @@ def test_a_guest_that_powers_off_by_itself_is_shown_as_stopped_and_keeps_its_dev
     server_id = boot(cloud)
     hypervisor(cloud, "h1").guest_poweroff(domain_of(cloud, server_id))
     cloud.wait(server_id, "SHUTOFF")
-    assert len(cloud.owned(server_id)) == 1
+    assert len(cloud.owned_addresses(server_id)) == 1
     cloud.act(server_id, "os-start")
     cloud.wait(server_id, "ACTIVE")
 
@@ -306,7 +308,7 @@ def test_a_guest_that_powers_off_by_itself_is_shown_as_stopped_and_keeps_its_dev
 def test_stop_start_and_reboots_keep_the_device(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)])))
     server_id = boot(cloud)
-    owned = cloud.owned(server_id)
+    owned = cloud.owned_addresses(server_id)
     for action, argument, status in (
         ("os-stop", None, "SHUTOFF"),
         ("os-start", None, "ACTIVE"),
@@ -315,7 +317,7 @@ def test_stop_start_and_reboots_keep_the_device(launch: Launch) -> None:
     ):
         cloud.act(server_id, action, argument)
         cloud.wait(server_id, status)
-        assert cloud.owned(server_id) == owned
+        assert cloud.owned_addresses(server_id) == owned
         assert cloud.statuses() == ["allocated"]
     actions = cloud.client.get(f"/servers/{server_id}/os-instance-actions").json()["instanceActions"]
     assert [action["action"] for action in actions] == ["reboot", "reboot", "start", "stop", "create"]
@@ -334,7 +336,7 @@ def test_a_delete_that_the_hypervisor_refuses_is_an_error_and_works_the_second_t
     cloud.delete(server_id)
     server = cloud.wait(server_id, "ERROR")
     assert "not now" in server["fault"]["message"]
-    assert len(cloud.owned(server_id)) == 1  # the guest may still be there
+    assert len(cloud.owned_addresses(server_id)) == 1  # the guest may still be there
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
     assert cloud.statuses() == ["available"]

@@ -27,7 +27,7 @@ def test_flavors_name_the_gpu_model_for_all_four_device_models(launch):
             accelerator={"device_spec": [{**V100, "type": "GPU"}]},
         )
     )
-    cloud.reported()
+    cloud.wait_hosts_reported()
     cloud.client.post(f"{cloud.url}/accelerator/v2/device_profiles", json=[profile]).raise_for_status()
     choices = cloud.client.get(f"{cloud.url}/jetbridge/v1/console/flavor-devices").json()["devices"]
     for at, each in enumerate(choices):
@@ -52,7 +52,7 @@ def test_exactly_as_many_servers_boot_as_the_capacity_report_predicts(launch, in
             accelerator={"device_spec": [{**V100, "type": "GPU"}]},
         )
     )
-    cloud.reported()
+    cloud.wait_hosts_reported()
     profile = [{"name": "p", "groups": [{"resources:PGPU": "1"}]}]
     cloud.client.post(f"{cloud.url}/accelerator/v2/device_profiles", json=profile).raise_for_status()
     cases = {

@@ -76,7 +76,7 @@ def test_two_servers_of_one_request_get_two_of_three_devices(launch: Launch, mod
     flavor = cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"})
     two = boot(cloud, flavor, 2)
     assert statuses(two) == ["ACTIVE"] * 2
-    assert len({address for server in two for address in cloud.owned(server["id"])}) == 2
+    assert len({address for server in two for address in cloud.owned_addresses(server["id"])}) == 2
     assert cloud.statuses() == ["allocated", "allocated", "available"]
     check_at_rest(cloud)
     delete(cloud, two)

@@ -29,7 +29,7 @@ def boot_with_every_kind(cloud):
     def post(path, body):
         return cloud.client.post(f"{cloud.url}{path}", json=body).raise_for_status().json()
 
-    cloud.reported()
+    cloud.wait_hosts_reported()
     post("/accelerator/v2/device_profiles", [{"name": "p", "groups": [{"resources:PGPU": "1"}]}])
     flat = {"name": "n", "provider:network_type": "flat", "provider:physical_network": "n1"}
     network = post("/network/v2.0/networks", {"network": flat})["network"]["id"]

@@ -50,7 +50,7 @@ class HeldDrain:
         """Return the status and the host of each server after the drain."""
         self.release()
         self.wait_until_ended()
-        return [(guest.settle(), guest.host) for guest in self.guests]
+        return [(guest.wait_stable(), guest.host) for guest in self.guests]
 
 
 @contextmanager
@@ -164,7 +164,7 @@ def test_the_old_disk_is_kept_while_the_destination_is_down(tmp_path):
         force_down(cloud, "h2")
         held.release()
         cloud.until(lambda: "Host h2 is down" in cloud.client.get(held.url).text, "the drain waits for h2")
-        assert (guest.settle(), held.states()) == ("VERIFY_RESIZE", ["moving", "waiting"])
+        assert (guest.wait_stable(), held.states()) == ("VERIFY_RESIZE", ["moving", "waiting"])
         guest.do("revertResize")
         assert held.finish() == [("ACTIVE", "h1"), ("ACTIVE", "h1")]
         assert (held.states(), guest.read()) == (["failed", "failed"], guest.id)
@@ -213,14 +213,19 @@ def test_drain_plans_moves_reports_failures_and_can_be_repeated(launch, capsys, 
     assert all(
         text in output.err for text in ("No space left on device", "[2/2] s: done", "2 servers did not leave h1")
     )
-    assert (large.settle(), large.host, stopped.settle(), stopped.host) == ("ACTIVE", "h1", "SHUTOFF", "h2")
+    assert (large.wait_stable(), large.host, stopped.wait_stable(), stopped.host) == ("ACTIVE", "h1", "SHUTOFF", "h2")
 
     small.resize({})
     assert f"openstack server resize confirm {small.id}" in drain("h1", "--dry-run")[1].out
     small.do("confirmResize")
     code, output = drain("h1")
     assert (code, output.out.splitlines()[-1], disabled()) == (0, "h1 is empty", [("h1", "new fan")])
-    assert (large.settle(), large.running_on, large.read(), stopped.read()) == ("ACTIVE", ["h2"], large.id, stopped.id)
+    assert (large.wait_stable(), large.running_on, large.read(), stopped.read()) == (
+        "ACTIVE",
+        ["h2"],
+        large.id,
+        stopped.id,
+    )
     assert cloud.statuses("h1") == ["available"] * 3
     check_agreement(cloud)
 

@@ -22,7 +22,7 @@ def cloud(request, tmp_path_factory):
         devices={"enabled_mdev_types": ["nvidia-566"]},
     )
     with deployed(request, tmp_path_factory.mktemp("cloud"), content) as running:
-        running.reported()
+        running.wait_hosts_reported()
         yield running
 
 

@@ -81,7 +81,7 @@ def test_an_attach_that_is_redelivered_after_a_crash_is_not_reported_as_done(
 ) -> None:
     def taken_by_a_dead_process(point: str, moment: str) -> None:
         if (point, moment) == ("compute.run_operation", points.ARRIVED):
-            cloud.change("UPDATE builds SET state = 'running', owner = 'gone' WHERE kind = 'attach'")
+            cloud.execute_sql("UPDATE builds SET state = 'running', owner = 'gone' WHERE kind = 'attach'")
 
     request.addfinalizer(points.watch(taken_by_a_dead_process))
     with running(tmp_path, fleet(host("h1", [gpu(1)]))) as cloud:

@@ -113,7 +113,7 @@ def test_a_server_that_ran_without_its_gpus_returns_to_the_queue_without_them(cl
     client.act(spot, "jetbridge:startWithoutGpus")
     client.active(spot)
     regular = client.run(client.flavor({}, ram=200_000), "bo")
-    assert client.waiting(spot)["devices"] == 0
+    assert client.wait_queued(spot)["devices"] == 0
     client.remove(regular)
     assert client.active(spot)["jetbridge:footprint"] == "without_gpus"
 
@@ -121,10 +121,10 @@ def test_a_server_that_ran_without_its_gpus_returns_to_the_queue_without_them(cl
 def test_a_reservation_preempts_a_server_whose_flavor_was_deleted(client):
     spot = client.run(client.flavor(gpus(1) | PREEMPTIBLE), "bo")
     regular = client.flavor(gpus(1))
-    client.cloud.change("DELETE FROM flavor_extra_specs WHERE \"key\" = 'jetbridge:preemptible'")
+    client.cloud.execute_sql("DELETE FROM flavor_extra_specs WHERE \"key\" = 'jetbridge:preemptible'")
     client.reserve(regular)
     client.run(regular)
-    client.waiting(spot)
+    client.wait_queued(spot)
 
 
 def test_a_guest_that_powers_off_during_an_attachment_is_released_afterwards(client):

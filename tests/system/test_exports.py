@@ -74,14 +74,14 @@ def test_an_import_has_the_disks_firmware_state_and_description_of_the_export(cl
     if stopped:
         guest.do("os-stop")
     assert "passed-through devices" in run("export", guest.id, "vm.tar")
-    assert (guest.settle(), guest.read()) == ("SHUTOFF" if stopped else "ACTIVE", "results")
+    assert (guest.wait_stable(), guest.read()) == ("SHUTOFF" if stopped else "ACTIVE", "results")
     assert stat.S_IMODE((tmp_path / "vm.tar").stat().st_mode) == 0o600
     with tarfile.open(tmp_path / "vm.tar") as tar:
         assert tar.getnames()[1:-1] == ["root.raw", "ephemeral.raw", "nvram.fd", "tpm.saved"]
 
     other = flavor(cloud, GPU, **EPHEMERAL)  # it has no TPM of its own
     copy = Guest(cloud, run("import", "vm.tar", "--flavor", other, "--json", user="ana")["id"])
-    assert (copy.settle(), copy.read(), state(copy), len(copy.devices)) == ("ACTIVE", "results", state(guest), 1)
+    assert (copy.wait_stable(), copy.read(), state(copy), len(copy.devices)) == ("ACTIVE", "results", state(guest), 1)
     assert read_data(copy.disk.with_name("ephemeral.qcow2")) == "scratch"
     assert cloud.show(copy.id)["metadata"] == {"job": "train"}
     clean_up(cloud)
@@ -129,7 +129,7 @@ def test_a_stopped_server_cannot_start_during_its_download_and_is_free_after_a_l
         assert response.status_code == 200
         assert teams.send("POST", f"/servers/{guest.id}/action", {"os-start": None}).status_code == 409
         assert "downloaded already" in teams.send("GET", f"{path}/file").text
-    assert guest.settle() == "SHUTOFF"
+    assert guest.wait_stable() == "SHUTOFF"
     assert "the download ended early" in teams.ok("GET", path)["export"]["error"]
     assert guest.do("os-start") == "ACTIVE"
 
@@ -176,7 +176,7 @@ def test_an_upload_that_goes_silent_is_cleaned_up_by_the_conductor(cloud):
         client.sendall(f"{head}Authorization: Basic YW5hOnNlY3JldA==\r\n\r\n".encode() + data[: 8 << 20])
         cloud.until(lambda: cloud.sql("SELECT id FROM images WHERE status = 'saving'"), "the upload has begun")
         long_ago = utcnow() - timedelta(hours=1)
-        cloud.change("UPDATE imported_images SET heartbeat = :time", time=str(long_ago))
+        cloud.execute_sql("UPDATE imported_images SET heartbeat = :time", time=str(long_ago))
         clean_up(cloud, running_since=utcnow())
         assert cloud.sql("SELECT count(*) FROM imported_images") == [(1,)]
         clean_up(cloud, running_since=long_ago)
@@ -224,6 +224,6 @@ def test_a_released_server_is_exported_without_taking_its_gpu(cloud, run):
     before = state(guest)
     guest.do("os-stop")
     assert "passed-through devices" in run("export", guest.id, "vm.tar")
-    assert (guest.settle(), cloud.owned(guest.id)) == ("SHUTOFF", [])
+    assert (guest.wait_stable(), cloud.owned_addresses(guest.id)) == ("SHUTOFF", [])
     assert state(Guest(cloud, run("import", "vm.tar", "--json")["id"])) == before
     assert guest.do("os-start") == "ACTIVE"

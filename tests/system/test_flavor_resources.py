@@ -25,7 +25,7 @@ def every_kind(launch):
             accelerator={"device_spec": [{**V100, "type": "GPU"}]},
         )
     )
-    cloud.reported()
+    cloud.wait_hosts_reported()
     return cloud
 
 
@@ -72,9 +72,9 @@ def test_a_class_that_vgpus_and_pci_devices_share_gives_only_vgpus(launch, key):
 def test_an_existing_server_with_such_a_flavor_keeps_working_until_it_is_resized(launch):
     cloud = every_kind(launch)
     # Earlier releases accepted the flavor, and did not record the class.
-    cloud.change("UPDATE placement_providers SET device_class = NULL")
+    cloud.execute_sql("UPDATE placement_providers SET device_class = NULL")
     server = cloud.wait(cloud.boot(cloud.flavor("old", {"resources:CUSTOM_CARD": "1"})), "ACTIVE")["id"]
-    cloud.change("UPDATE placement_providers SET device_class = 'CUSTOM_CARD' WHERE name LIKE '%:01:00.0'")
+    cloud.execute_sql("UPDATE placement_providers SET device_class = 'CUSTOM_CARD' WHERE name LIKE '%:01:00.0'")
 
     [warning] = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{server}/verdicts").json()["warnings"]
     assert f"{ALIAS}=card:1" in warning
@@ -86,4 +86,4 @@ def test_an_existing_server_with_such_a_flavor_keeps_working_until_it_is_resized
     ):
         cloud.act(server, action, argument)
         cloud.wait(server, status)
-    assert cloud.owned(server) == ["0000:01:00.0"]
+    assert cloud.owned_addresses(server) == ["0000:01:00.0"]

@@ -21,7 +21,7 @@ def clouds(tmp_path_factory):
             hosts = [host(f"h{number:02}", [gpu(1), gpu(2)]) for number in range(size)]
             content = fleet(*hosts, pci={"report_in_placement": True}, filter_scheduler={"pci_in_placement": True})
             cloud = stack.enter_context(running(tmp_path_factory.mktemp("fleet"), content))
-            cloud.reported()
+            cloud.wait_hosts_reported()
             cloud.service.ticker.stop()
             cloud.settle_reports(cloud.deadline)
             cloud.client.get(f"{cloud.url}/metrics").raise_for_status()
@@ -76,8 +76,8 @@ def test_the_health_check_of_placement_downloads_no_provider(clouds, monkeypatch
 
 def test_audit_merges_pages_with_progress_and_does_not_wait_for_hosts_that_are_down(clouds, capsys):
     cloud = clouds[1]
-    cloud.change("UPDATE services SET owner = NULL, last_seen_up = NULL WHERE host = 'h05'")
-    cloud.change(
+    cloud.execute_sql("UPDATE services SET owner = NULL, last_seen_up = NULL WHERE host = 'h05'")
+    cloud.execute_sql(
         "UPDATE pci_devices SET status = 'allocated', instance_uuid = 'gone' WHERE address = '0000:01:00.0'"
         " AND compute_node_id IN (SELECT id FROM compute_nodes WHERE host IN ('h02', 'h17'))"
     )
@@ -101,6 +101,6 @@ def test_an_audit_makes_no_request_for_each_unused_device(launch):
         host("few", [gpu(1)]), host("many", [gpu(bus) for bus in range(1, 9)]), pci={"report_in_placement": True}
     )
     cloud = launch(content)
-    cloud.reported()
+    cloud.wait_hosts_reported()
     few, many = (cost(cloud, get(f"/jetbridge/v1/audit?host={name}"))[1] for name in ("few", "many"))
     assert few.count("placement") == many.count("placement") == 3

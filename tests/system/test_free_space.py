@@ -103,4 +103,4 @@ def delete_on_a_full_disk(folder):
         cloud.until(lambda: not held.exists(), "the ballast is freed")
         cloud.delete(guest.id)
         cloud.wait_gone(guest.id)
-        assert cloud.owned(guest.id) == []
+        assert cloud.owned_addresses(guest.id) == []

@@ -43,7 +43,7 @@ def boot_uefi(cloud, specs=TPM, **size):
     headers = {"Content-Type": "application/octet-stream"}
     cloud.client.put(f"{cloud.url}/image/v2/images/{image}/file", content=bytes(512), headers=headers)
     guest = Guest(cloud, cloud.boot(flavor(cloud, specs, **size), imageRef=image, host="h1"))
-    assert guest.settle() == "ACTIVE", cloud.show(guest.id)
+    assert guest.wait_stable() == "ACTIVE", cloud.show(guest.id)
     return guest
 
 
@@ -297,11 +297,11 @@ def test_a_database_restored_from_the_middle_of_a_build_does_not_delete_the_gues
     guest = Guest.boot(cloud, {})
     cloud.update_resources("h1")
     old = "'2020-01-01 00:00:00.000000'"
-    cloud.change(
+    cloud.execute_sql(
         f"UPDATE builds SET state = 'running', step = 'start', owner = 'gone', heartbeat = {old} WHERE instance_uuid = :id",
         id=guest.id,
     )
-    cloud.change(
+    cloud.execute_sql(
         "UPDATE instances SET vm_state = 'building', task_state = 'spawning', launched_at = NULL WHERE uuid = :id",
         id=guest.id,
     )

@@ -80,14 +80,14 @@ def test_a_server_from_before_reservations_gets_an_address_at_the_next_pass(clou
     server = boot()
     dhcp = cloud.hypervisor("h1").dhcp
     dhcp.release("default", server["addresses"]["default"][0]["OS-EXT-IPS-MAC:mac_addr"])
-    cloud.change("UPDATE virtual_interfaces SET fixed_ips = '[]', automatic_ips = NULL")
+    cloud.execute_sql("UPDATE virtual_interfaces SET fixed_ips = '[]', automatic_ips = NULL")
     cloud.until(lambda: cloud.update_resources("h1") or dhcp.subnet("default").reservations, "an address is reserved")
     assert list(dhcp.subnet("default").reservations) == [address(cloud.show(server["id"]))]
 
 
 def test_a_hard_reboot_falls_back_to_the_previous_definition(cloud, boot):
     server = boot({"older:iommu": "smmuv3"})
-    cloud.change("UPDATE instance_extra SET flavor = REPLACE(flavor, 'older:iommu', 'hw:viommu_model')")
+    cloud.execute_sql("UPDATE instance_extra SET flavor = REPLACE(flavor, 'older:iommu', 'hw:viommu_model')")
     cloud.act(server["id"], "reboot", {"type": "HARD"})
     cloud.wait(server["id"], "ACTIVE")
     assert f"Server {server['id']} keeps its previous definition" in cloud.log()
@@ -129,7 +129,7 @@ def test_client_fields_are_stored_and_the_password_is_only_on_the_config_drive(c
 def test_an_unsupported_key_refuses_new_servers_but_an_existing_one_restarts(cloud, boot):
     assert "hw:mem_encryption='true' is not supported" in boot({"hw:mem_encryption": "true"})
     server = boot({"older:key": "true"})["id"]
-    cloud.change("UPDATE instance_extra SET flavor = REPLACE(flavor, 'older:key', 'hw:mem_encryption')")
+    cloud.execute_sql("UPDATE instance_extra SET flavor = REPLACE(flavor, 'older:key', 'hw:mem_encryption')")
     cloud.act(server, "reboot", {"type": "HARD"})
     cloud.wait(server, "ACTIVE")
     assert "This existing server runs without it" in cloud.log()
@@ -222,7 +222,7 @@ def test_a_wrong_or_expired_ticket_is_refused(cloud, boot):
     url = console_url(cloud, boot()["id"])
     with pytest.raises(InvalidStatus, match="403"):
         connect(url + "0", proxy=None).close()
-    cloud.change("UPDATE console_tickets SET expires_at = '2020-01-01 00:00:00'")
+    cloud.execute_sql("UPDATE console_tickets SET expires_at = '2020-01-01 00:00:00'")
     with pytest.raises(InvalidStatus, match="403"):
         connect(url, proxy=None).close()
 

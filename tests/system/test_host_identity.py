@@ -41,8 +41,8 @@ def test_a_guest_whose_records_name_another_host_is_left_alone(tmp_path):
     with running(tmp_path, fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)]))) as cloud:
         guest = Guest.boot(cloud, GPU)
         other = "host = 'h2', compute_node_id = (SELECT id FROM compute_nodes WHERE host = 'h2')"
-        cloud.change(f"UPDATE claims SET {other}")
-        cloud.change(f"UPDATE instances SET {other}")
+        cloud.execute_sql(f"UPDATE claims SET {other}")
+        cloud.execute_sql(f"UPDATE instances SET {other}")
         cloud.update_resources("h1")
         assert guest.running_on == ["h1"]
         findings = cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()["findings"]

@@ -114,7 +114,7 @@ def test_devices_come_and_go_with_the_next_pass(bench: Bench) -> None:
 
 def test_a_claimed_device_without_a_build_is_freed_by_the_next_pass(bench: Bench) -> None:
     idle(bench, "claimed")
-    bench.cloud.change(
+    bench.cloud.execute_sql(
         "UPDATE pci_devices SET status = 'claimed', instance_uuid = :id WHERE address LIKE '%17%' AND compute_node_id ="
         " (SELECT id FROM compute_nodes WHERE host = 'claimed')",
         id="11111111-2222-3333-4444-555555555555",

@@ -138,7 +138,7 @@ def test_only_a_present_gpu_without_a_flavor_gets_one(cloud, jetbridge):
     ]
     assert json.loads(jetbridge("flavor", "generate", "--json")) == []
     (flavor,) = (each["id"] for each in cloud.client.get("/flavors").json()["flavors"] if each["name"] == "gpu.a100")
-    assert cloud.owned(cloud.wait(cloud.boot(flavor), "ACTIVE")["id"]) == ["0000:13:00.0"]
+    assert cloud.owned_addresses(cloud.wait(cloud.boot(flavor), "ACTIVE")["id"]) == ["0000:13:00.0"]
 
 
 def test_an_enabled_vgpu_class_without_a_flavor_gets_one(launch, capsys):

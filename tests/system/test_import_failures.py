@@ -24,7 +24,7 @@ def run(cloud, *words):
 
 def test_a_volume_that_grew_after_the_request_is_imported_with_its_new_size(cloud):
     guest = Guest.boot(cloud, {})
-    volume = Volume.marked(guest)
+    volume = Volume.attached_with_marker(guest)
     guest.do("os-stop")
     cloud.hypervisor("h1").volumes.grow(volume.id, 2)  # an extend records the size afterwards
     assert run(cloud, "export", guest.id, "vm.tar", "--volumes") == run(cloud, "import", "vm.tar") == 0
@@ -33,7 +33,7 @@ def test_a_volume_that_grew_after_the_request_is_imported_with_its_new_size(clou
 
 def test_an_import_that_cannot_start_says_that_its_volumes_are_left(cloud, capsys):
     guest = Guest.boot(cloud, {})
-    Volume.marked(guest)
+    Volume.attached_with_marker(guest)
     assert run(cloud, "export", guest.id, "vm.tar", "--volumes") == 0
     cloud.reload(hosts(fail={"start_domain": {"error": "injected"}}))
     [other] = cloud.client.get("/os-services?host=h2").json()["services"]

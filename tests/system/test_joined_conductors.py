@@ -24,12 +24,12 @@ class TwoConductors(SeparateCloud):
         self.addresses = {role: f"127.0.0.1:{free_port()}" for role in CONDUCTORS}
         self.hosts = ExitStack()
 
-    def begin(self, role, arguments):
+    def start_service(self, role, arguments):
         if role in self.addresses:
             own = self.folder / f"jetbridge-{role}.conf"
             own.write_text("[hosts]\nlisten = {}\nport = {}\n".format(*self.addresses[role].split(":")))
             arguments = ["conductor", "--config-file", str(own)]
-        super().begin(role, arguments)
+        super().start_service(role, arguments)
 
     def join(self, name, *conductors):
         """Join a host that knows these conductors, start its agent, and return the conductor that it has chosen."""
@@ -63,7 +63,7 @@ def cloud(tmp_path_factory, rabbit, database_server):
     try:
         cloud.start()
         cloud.join("h1", *{*CONDUCTORS} - {cloud.join("h2", *CONDUCTORS)})
-        cloud.reported()
+        cloud.wait_hosts_reported()
         yield cloud
     finally:
         cloud.hosts.close()
@@ -92,7 +92,7 @@ def test_a_host_goes_to_the_other_conductor_when_its_own_dies_during_a_move(clou
     assert guest.do("migrate", {"host": "h1"}) == "VERIFY_RESIZE"
     cloud.kill(dead)
     cloud.act(guest.id, "revertResize")
-    assert (guest.settle(), guest.running_on, guest.read()) == ("ACTIVE", ["h2"], guest.id), guest.message
+    assert (guest.wait_stable(), guest.running_on, guest.read()) == ("ACTIVE", ["h2"], guest.id), guest.message
     assert cloud.conductor_of("h2") == cloud.conductor_of("h1") != dead
     check_agreement(cloud)
     delete_all(cloud)

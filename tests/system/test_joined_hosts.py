@@ -61,7 +61,7 @@ def test_a_guest_keeps_running_while_its_link_is_down(cloud):
     cloud.stop_host("h1")
     assert guest.running_on == ["h1"]
     cloud.start_host("h1")
-    cloud.connected("h1")
+    cloud.wait_connected("h1")
     assert guest.do("os-stop") == "SHUTOFF"
     delete_all(cloud)
 
@@ -69,7 +69,7 @@ def test_a_guest_keeps_running_while_its_link_is_down(cloud):
 def test_used_expired_and_revoked_tokens_fail(cloud):
     cloud.join(used := cloud.token("new1"))
     expired, revoked = cloud.token("new2"), cloud.token("new3")
-    cloud.change("UPDATE host_credentials SET token_expires_at = '2020-01-01 00:00:00.000000' WHERE host = 'new2'")
+    cloud.execute_sql("UPDATE host_credentials SET token_expires_at = '2020-01-01 00:00:00.000000' WHERE host = 'new2'")
     assert run(["hosts", "revoke", "new3", "--url", cloud.url]) == 0
     for token in (used, expired, revoked):
         with pytest.raises(Forbidden, match="expired, was used or was revoked"):
@@ -94,7 +94,7 @@ def scripted(cloud):
 
     yield restart
     restart(lambda agent: None)
-    cloud.connected("h2")
+    cloud.wait_connected("h2")
     delete_all(cloud)
 
 
@@ -107,7 +107,7 @@ def with_hello(**changes):
 
 def test_an_older_agent_serves_everything_but_the_call_that_it_lacks(cloud, scripted):
     scripted(with_hello(calls=lambda hello: hello.calls - {"connection.pause_domain"}, version=lambda hello: "0.1"))
-    cloud.connected("h2")
+    cloud.wait_connected("h2")
     guest = Guest.boot(cloud, {}, on="h2")
     assert guest.attempt("pause") == "ACTIVE"
     actions = f"/servers/{guest.id}/os-instance-actions"
@@ -136,14 +136,14 @@ def test_a_host_reports_only_its_own_options(cloud, scripted, options, reason):
 def test_a_host_that_stalls_and_floods_holds_up_no_other_host(cloud, scripted):
     answer, size = threading.Event(), flavor(cloud, {}, ram=16, disk=1)
     agent = scripted(lambda agent: None)
-    cloud.connected("h2")
+    cloud.wait_connected("h2")
     create = (connection := agent._parts["connection"]).create_root_disk
     connection.create_root_disk = lambda disk: answer.wait(300) and create(disk)
     try:
         stalled = [cloud.boot(size, host="h2") for _ in range(cloud.settings.workers + 1)]
         for _ in range(300):
             agent.notify(HypervisorEvent("domain-stopped", "instance-00000001"))
-        assert Guest.boot(cloud, {}, on="h1").settle() == "ACTIVE"
+        assert Guest.boot(cloud, {}, on="h1").wait_stable() == "ACTIVE"
         assert "ACTIVE" not in {cloud.show(each)["status"] for each in stalled}
     finally:
         answer.set()
@@ -152,7 +152,7 @@ def test_a_host_that_stalls_and_floods_holds_up_no_other_host(cloud, scripted):
 def test_a_host_that_lies_changes_no_other_hosts_records(cloud, scripted):
     victim = Guest.boot(cloud, EVERYTHING, on="h1")
     name = cloud.show(victim.id)["OS-EXT-SRV-ATTR:instance_name"]
-    before = cloud.owned(victim.id), cloud.show(victim.id)
+    before = cloud.owned_addresses(victim.id), cloud.show(victim.id)
     lie = DomainInfo(name, victim.id, "shutoff")
 
     def claim_the_guest(agent):
@@ -160,10 +160,10 @@ def test_a_host_that_lies_changes_no_other_hosts_records(cloud, scripted):
         connection.domains, connection.domain_by_uuid = lambda: [lie], lambda uuid: lie
 
     agent = scripted(claim_the_guest)
-    cloud.connected("h2")
+    cloud.wait_connected("h2")
     agent.notify(HypervisorEvent("domain-stopped", name))
     cloud.update_resources("h2")
-    assert (cloud.owned(victim.id), cloud.show(victim.id)) == before
+    assert (cloud.owned_addresses(victim.id), cloud.show(victim.id)) == before
     session = cloud.service.joined.sessions["h2"]
     agent._post(agent._session, Message("result", 10**9, body=b"[null]"))
     cloud.until(session.link.ended.is_set, "a reply that nobody awaits ends the session")
@@ -200,7 +200,7 @@ ABSURD = {
 def test_an_absurd_inventory_fails_only_that_hosts_discovery(cloud, scripted, case):
     change, reason = ABSURD[case]
     scripted(change)
-    cloud.connected("h2")
+    cloud.wait_connected("h2")
     errors = dict(cloud.sql("SELECT host, probe_error FROM compute_nodes"))
     assert (reason in errors["h2"], errors["h1"]) == (True, None)
     assert Guest.boot(cloud, KINDS["pci"], on="h1").running_on == ["h1"]
@@ -216,7 +216,7 @@ def test_a_host_that_offers_endless_vgpus_and_refuses_every_name_fails_only_its_
         replying("connection", "domain_by_name", lambda found: DomainInfo("taken", str(uuid4()), "shutoff"))(agent)
 
     scripted(change)
-    cloud.connected("h2")
+    cloud.wait_connected("h2")
     failed = cloud.wait(cloud.boot(flavor(cloud, KINDS["vgpu"]), host="h2"), "ERROR")
     assert "refused 100 names" in failed["fault"]["message"]
 
@@ -233,7 +233,7 @@ def test_a_host_that_offers_endless_vgpus_and_refuses_every_name_fails_only_its_
 )
 def test_a_false_snapshot_is_not_stored(cloud, scripted, lie, reason):
     scripted(replying("disks", "snapshot", lie))
-    cloud.connected("h2")
+    cloud.wait_connected("h2")
     guest, images = Guest.boot(cloud, {}, on="h2"), set((cloud.state / "images").iterdir())
     assert guest.attempt("createImage", {"name": "false"}) == "ACTIVE"
     assert reason in cloud.sql("SELECT reason FROM builds ORDER BY id DESC")[0][0]
@@ -244,7 +244,7 @@ def test_a_false_snapshot_is_not_stored(cloud, scripted, lie, reason):
 def test_a_source_cannot_make_a_move_copy_another_servers_disk(cloud, scripted):
     victim = Guest.boot(cloud, {}, on="h1")
     scripted(replying("disks", "export", lambda files: [replace(each, path=str(victim.disk)) for each in files]))
-    cloud.connected("h2")
+    cloud.wait_connected("h2")
     guest = Guest.boot(cloud, {}, on="h2")
     assert (guest.attempt("migrate"), guest.host, guest.read()) == ("ACTIVE", "h2", guest.id)
     assert "not a file of this server" in guest.message
@@ -252,12 +252,12 @@ def test_a_source_cannot_make_a_move_copy_another_servers_disk(cloud, scripted):
 
 def test_a_host_can_bring_back_its_own_volumes_but_cannot_invent_or_take_any(cloud):
     storage, guest = BlockStorage(cloud), Guest.boot(cloud, {}, on="h2")
-    (own := Volume.marked(guest)).detach(guest)
+    (own := Volume.attached_with_marker(guest)).detach(guest)
     file, unplaced = storage.file(own.id), storage.create()
     for forged in (str(uuid4()), unplaced):
         shutil.copy(file, file.with_stem(forged))
         file.with_name(f"{forged}.json").write_text(file.with_suffix(".json").read_text().replace(own.id, forged))
-    cloud.change("DELETE FROM volumes WHERE id = :id", id=own.id)  # as after a restore
+    cloud.execute_sql("DELETE FROM volumes WHERE id = :id", id=own.id)  # as after a restore
     cloud.update_resources("h2")
     assert dict(cloud.sql("SELECT id, host FROM volumes")) == {own.id: "h2", unplaced: None}
     for volume in (own.id, unplaced):
@@ -270,7 +270,7 @@ def test_a_host_can_bring_back_its_own_volumes_but_cannot_invent_or_take_any(clo
 def test_a_flood_of_events_causes_few_scans(cloud, scripted):
     scans = []
     agent = scripted(replying("connection", "networks", lambda found: scans.append(time.monotonic()) or found))
-    cloud.connected("h2")
+    cloud.wait_connected("h2")
     began, before = time.monotonic(), len(scans)
     while len(scans) < 3 + before:
         agent.notify(HypervisorEvent("device-added", "pci_0000_01_00_0"))
@@ -288,7 +288,7 @@ def test_a_flood_of_pings_ends_the_session(cloud):
     asyncio.run_coroutine_threadsafe(flood(agent._session.websocket), agent._loop)
     cloud.until(link.ended.is_set, "the session has ended")
     cloud.until(lambda: not agent.state.startswith("connected"), "the host has noticed")
-    cloud.connected("h2")
+    cloud.wait_connected("h2")
 
 
 def test_a_second_conductor_of_a_machine_issues_tokens_for_the_port_of_the_first(cloud):
@@ -305,7 +305,7 @@ def test_a_second_conductor_of_a_machine_issues_tokens_for_the_port_of_the_first
 def test_a_session_that_waits_for_a_guest_to_shut_down_ends_with_its_link(cloud, scripted):
     asked = threading.Event()
     scripted(lambda agent: setattr(agent._parts["connection"], "shutdown_domain", lambda name: asked.set()))
-    cloud.connected("h2")
+    cloud.wait_connected("h2")
     guest = Guest.boot(cloud, {}, on="h2")
     cloud.act(guest.id, "os-stop")
     cloud.until(lambda: cloud.agent("h2")._waits._waits and asked.is_set(), "the guest ignores the request")
@@ -314,7 +314,7 @@ def test_a_session_that_waits_for_a_guest_to_shut_down_ends_with_its_link(cloud,
     session.link.close("the test cuts it")
     assert session.finished.wait(cloud.agent("h1").host.shutdown_seconds / 2)
     scripted(lambda agent: None)
-    assert guest.settle() == "SHUTOFF"
+    assert guest.wait_stable() == "SHUTOFF"
 
 
 def test_a_delete_waits_for_a_host_that_reconnects(cloud):
@@ -346,7 +346,7 @@ def test_a_host_receives_no_secret_and_nothing_of_another_hosts_servers(tmp_path
         prepare(cloud)
         cloud.stop_host("h2")
         cloud.start_host("h2", listening)
-        cloud.connected("h2")
+        cloud.wait_connected("h2")
         other, guest = Guest.boot(cloud, KINDS["pci"], on="h1"), Guest.boot(cloud, EVERYTHING, "port", on="h1")
         other.do("createImage", {"name": "private"})
         [(image,)] = cloud.sql("SELECT id FROM images WHERE name = 'private'")
@@ -396,7 +396,7 @@ def test_a_token_is_all_that_another_process_needs_to_exchange_servers_with_the_
     with subprocess.Popen(command, cwd=tmp_path) as agent:
         try:
             cloud.until(lambda: ("h2", "0000:01:00.0") in cloud.devices(), "the host has reported its GPU")
-            cloud.reported()
+            cloud.wait_hosts_reported()
             guest = Guest.boot(cloud, {"pci_passthrough:alias": "GPU:1"})
             for target in ("h2", "h1"):
                 assert (guest.do("migrate"), guest.do("confirmResize"), guest.host) == (

@@ -107,13 +107,13 @@ def test_a_host_has_heartbeats_while_it_waits_for_its_turn_to_start(cloud):
         cloud.until(
             lambda: cloud.sql("SELECT 1 FROM services WHERE host = 'h2' AND owner IS NOT NULL"), "it has an owner"
         )
-        cloud.change("UPDATE services SET last_seen_up = NULL WHERE host = 'h2'")
+        cloud.execute_sql("UPDATE services SET last_seen_up = NULL WHERE host = 'h2'")
         joined.tick()
         assert cloud.agent("h2") is None
         assert cloud.sql("SELECT 1 FROM services WHERE host = 'h2' AND last_seen_up IS NOT NULL")
     finally:
         joined._starts.release(hosts.STARTS_AT_ONCE)
-    cloud.connected("h2")
+    cloud.wait_connected("h2")
 
 
 def test_a_controller_raises_its_limit_on_open_files_when_it_opens_the_port(cloud):
@@ -146,6 +146,6 @@ def test_a_host_reaches_a_controller_whose_handshakes_take_longer_than_its_first
         slow = {"addresses": (f"127.0.0.1:{port.getsockname()[1]}",)}
         cloud.credentials["h3"] = cloud.credentials["h3"].model_copy(update=slow)
         cloud.start_host("h3")
-        cloud.connected("h3")
+        cloud.wait_connected("h3")
         assert cloud.agent("h3") is not None
         port.shutdown(socket.SHUT_RDWR)

@@ -52,7 +52,7 @@ def test_a_new_gpu_model_needs_no_alias_line(tmp_path, capsys, in_placement):
         assert created == {"gpu.GPU": "GPU:1", "gpu.h100-sxm5-80gb-pf": "10de-2330-pf:1"}
         assert post(cloud, "/jetbridge/v1/flavor-proposals", {}) == {"flavors": []}
         (flavor,) = (each["id"] for each in cloud.client.get("/flavors").json()["flavors"] if "h100" in each["name"])
-        assert cloud.owned(cloud.wait(cloud.boot(flavor), "ACTIVE")["id"]) == ["0000:03:00.0"]
+        assert cloud.owned_addresses(cloud.wait(cloud.boot(flavor), "ACTIVE")["id"]) == ["0000:03:00.0"]
         assert run(["quota", "set", "admin", "10de-2330-pf=1", "--url", cloud.url]) == 0
         body = {"name": "second", "flavorRef": flavor, "imageRef": cloud.image(), "networks": "none"}
         assert (
@@ -177,8 +177,8 @@ def test_an_agent_that_uses_the_database_joins_while_its_guest_runs(launch, tmp_
     assert run(["join", token(cloud, "h2"), "--credential-only", "--state-dir", str(cloud.state)]) == 0
     cloud.processes["compute-2"].send_signal(signal.SIGTERM)
     cloud.processes["compute-2"].wait(60)
-    cloud.begin("compute-2", cloud.kill("compute-2"))
-    cloud.ready("compute-2")
+    cloud.start_service("compute-2", cloud.kill("compute-2"))
+    cloud.wait_ready("compute-2")
     cloud.until(lambda: host_process.link_state(cloud.state, "h2").startswith("connected"), "h2 is connected")
     cloud.update_resources("h2")
     assert facts() == before

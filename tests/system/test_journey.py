@@ -167,7 +167,7 @@ def test_spans_are_kept_as_long_as_explanations(launch: Launch) -> None:
     cloud.wait(server, "ERROR")
     assert wait_for_spans(cloud, server, "select_destinations")
     for days, left in ((1, True), (3, False)):
-        cloud.change("UPDATE spans SET started_at = :then", then=utcnow() - timedelta(days=days))
+        cloud.execute_sql("UPDATE spans SET started_at = :then", then=utcnow() - timedelta(days=days))
         assert cloud.service is not None
         cloud.service._purge()  # normally runs once an hour
         assert bool(requests_of(cloud, server)) is left

@@ -89,5 +89,5 @@ def test_a_periodic_pass_deletes_the_leftover_providers_of_a_removed_host(tmp_pa
         restarted(cloud, SECOND)
         # Simulate a crash between the database update and the Placement update.
         for table in ("compute_nodes", "services"):
-            cloud.change(f"UPDATE {table} SET deleted = id WHERE host = 'a1'")
+            cloud.execute_sql(f"UPDATE {table} SET deleted = id WHERE host = 'a1'")
         cloud.until(lambda: "a1" not in provider_names(cloud), "the periodic pass takes its providers away")

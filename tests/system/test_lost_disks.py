@@ -49,7 +49,7 @@ def upload(cloud, **fields):
 
 def boot_from(cloud, image, **more):
     guest = Guest(cloud, cloud.boot(flavor(cloud, DEVICES), "train", imageRef=image, **more))
-    assert guest.settle() == "ACTIVE"
+    assert guest.wait_stable() == "ACTIVE"
     guest.write("newest")
     return guest
 
@@ -64,7 +64,7 @@ def audit(cloud):
 
 def recover(cloud, disk, **body):
     guest = Guest(cloud, post(cloud, f"/jetbridge/v1/disks/{disk['id']}/recover", body)["server"])
-    guest.settle()
+    guest.wait_stable()
     return guest
 
 

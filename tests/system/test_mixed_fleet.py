@@ -8,7 +8,7 @@ import pytest
 
 from tests.system.cloud import Cloud, fleet, gpu, host
 from tests.system.conftest import deployed
-from tests.system.test_accelerators import Accelerators, accelerated
+from tests.system.test_accelerators import Accelerators, accelerator_host
 from tests.system.test_vgpu import card, offering, types
 
 HOSTS = fleet(
@@ -17,14 +17,14 @@ HOSTS = fleet(
         host(f"vgpu{number}", [card(0x3B, mdev_types=types(nvidia_222=2))], config=offering("nvidia-222"))
         for number in range(5)
     ),
-    *(accelerated(f"accelerator{number}", gpu(1), gpu(2)) for number in range(2)),
+    *(accelerator_host(f"accelerator{number}", gpu(1), gpu(2)) for number in range(2)),
 )
 
 
 @pytest.fixture(scope="module")
 def cloud(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cloud]:
     with deployed(request, tmp_path_factory.mktemp("mixed"), HOSTS) as cloud:
-        cloud.reported()
+        cloud.wait_hosts_reported()
         api = Accelerators(cloud)
         api.prepare()
         for count in (1, 3):

@@ -62,7 +62,7 @@ def check_every_operation(guest, specs, count):
     first = guest.devices
     assert (guest.do("pause"), guest.do("unpause")) == ("PAUSED", "ACTIVE")
     image = post(cloud, f"/compute/v2.1/servers/{guest.id}/action", {"createImage": {"name": "backup"}})["image_id"]
-    guest.settle()
+    guest.wait_stable()
     guest.write("after the snapshot")
     guest.do("rebuild", {"imageRef": image})
     check("h1")
@@ -80,7 +80,7 @@ def check_every_operation(guest, specs, count):
     assert guest.do("confirmResize") == "ACTIVE"
     check("h2", "moved")
     assert guest.do("shelve") == "SHELVED_OFFLOADED"
-    assert (guest.running_on, cloud.owned(guest.id), allocations.consumers(cloud)) == ([], [], set())
+    assert (guest.running_on, cloud.owned_addresses(guest.id), allocations.consumers(cloud)) == ([], [], set())
     guest.do("unshelve", {"host": "h2"})
     check("h2", "moved")
     old_disk = guest.disk
@@ -120,7 +120,7 @@ def test_a_resize_reuses_the_servers_own_gpus_and_memory(cloud):
     cloud.update_resources("h1")
     check_agreement(cloud)
     assert len(guest.devices) == 1
-    assert Guest(cloud, cloud.boot(flavor(cloud, gpus(1)), host="h1")).settle() == "ERROR", "the revert needs them"
+    assert Guest(cloud, cloud.boot(flavor(cloud, gpus(1)), host="h1")).wait_stable() == "ERROR", "the revert needs them"
     guest.do("revertResize")
     assert (guest.devices, guest.read()) == (all_four, guest.id)
 
@@ -298,10 +298,10 @@ def test_a_move_claims_the_device_that_placement_chose_and_cleans_the_old_one(tm
                 {on, f"{on}_0000:01:00.0"},
             )
         guest.do("shelve")
-        assert cloud.owned(guest.id) == []
+        assert cloud.owned_addresses(guest.id) == []
         cloud.until(lambda: cloud.sql("SELECT state FROM device_cleanings") == [("done",)] * 2, "both GPUs are cleaned")
         cloud.until(lambda: guest.attempt("unshelve") == "ACTIVE", "Placement offers a cleaned GPU")
-        assert (guest.devices, cloud.owned(guest.id)) == ({"0000:01:00.0"}, ["0000:01:00.0"])
+        assert (guest.devices, cloud.owned_addresses(guest.id)) == ({"0000:01:00.0"}, ["0000:01:00.0"])
         check_agreement(cloud)
 
 

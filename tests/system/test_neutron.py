@@ -58,7 +58,7 @@ def test_a_server_boots_with_ports_of_an_external_neutron(
     server = cloud.wait(server_id, "ACTIVE", "ERROR")
     assert server["status"] == "ACTIVE", server["fault"]
     existing, created = service[0].ports.values()
-    assert existing["binding:profile"]["pci_slot"] == cloud.owned(server_id)[0]
+    assert existing["binding:profile"]["pci_slot"] == cloud.owned_addresses(server_id)[0]
     assert {port["binding:host_id"] for port in (existing, created)} == {server["OS-EXT-SRV-ATTR:host"]}
     vf, normal = nics(cloud, server)
     assert (vf.get("type"), vf.find("vlan/tag").get("id")) == ("hostdev", "42")
@@ -66,7 +66,7 @@ def test_a_server_boots_with_ports_of_an_external_neutron(
     assert normal.find("virtualport/parameters").get("interfaceid") == created["id"]
     path = f"/servers/{server_id}/os-interface"
     assert cloud.client.delete(f"{path}/{existing['id']}").status_code == 202
-    cloud.until(lambda: cloud.owned(server_id) == [], "the port is out")
+    cloud.until(lambda: cloud.owned_addresses(server_id) == [], "the port is out")
     assert cloud.client.post(path, json={"interfaceAttachment": {"port_id": existing["id"]}}).status_code == 200
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
@@ -110,7 +110,7 @@ def test_an_attach_whose_binding_fails_leaves_the_device_free(
     check_at_rest(cloud)
     service[0].dead.clear()
     assert cloud.client.post(path, json=wanted).status_code == 200
-    assert len(cloud.owned(server_id)) == 1
+    assert len(cloud.owned_addresses(server_id)) == 1
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
     check_at_rest(cloud)
@@ -124,7 +124,7 @@ def test_changing_the_vnic_type_of_a_bound_port_does_not_affect_its_server(
     server_id = cloud.boot(cloud.flavor("h", {}), networks=[{"port": port["id"]}])
     before = cloud.wait(server_id, "ACTIVE", "ERROR")
     assert before["status"] == "ACTIVE", before["fault"]
-    (address,) = cloud.owned(server_id)
+    (address,) = cloud.owned_addresses(server_id)
     port["binding:vnic_type"] = "macvtap"
     cloud.stop()
     cloud.start()
@@ -135,7 +135,7 @@ def test_changing_the_vnic_type_of_a_bound_port_does_not_affect_its_server(
     cloud.act(server_id, "reboot", {"type": "HARD"})
     server = cloud.wait(server_id, "ACTIVE")
     assert [nic.get("type") for nic in nics(cloud, server)] == ["hostdev"]
-    assert cloud.owned(server_id) == [address]
+    assert cloud.owned_addresses(server_id) == [address]
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
     assert (port["device_id"], port["binding:host_id"]) == ("", None)

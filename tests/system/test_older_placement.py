@@ -33,5 +33,5 @@ def test_traits_that_placement_lacks_are_left_out_until_it_is_upgraded(tmp_path)
         bench.boot("old", "GPU")
 
         change_traits("replace(name, '_LATER', '')")
-        bench.settle("old")
+        bench.update_resources("old")
         assert traits() == (True, MANAGED | {ON_DEVICE})

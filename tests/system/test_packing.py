@@ -9,7 +9,7 @@ import pytest
 from jetbridge.cli.main import run
 from tests.system.cloud import Cloud, fleet, gpu, host
 from tests.system.conftest import Launch
-from tests.system.test_accelerators import Accelerators, accelerated
+from tests.system.test_accelerators import Accelerators, accelerator_host
 from tests.system.test_vgpu import card, offering, types
 
 pytestmark = pytest.mark.slow
@@ -26,7 +26,7 @@ def test_a_small_server_leaves_the_large_host_free_and_explain_says_so(
     launch: Launch, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     cloud = launch(fleet(host("large", EIGHT, memory_mb=768 * GIB), host("small", EIGHT, memory_mb=384 * GIB)))
-    cloud.reported()
+    cloud.wait_hosts_reported()
     monkeypatch.setenv("JETBRIDGE_STATE_DIR", str(cloud.state))
     monkeypatch.delenv("JETBRIDGE_URL", raising=False)
     flavor = cloud.flavor("one", {"pci_passthrough:alias": "GPU:1"}, ram=16 * GIB)
@@ -47,11 +47,11 @@ def test_a_small_server_leaves_the_large_host_free_and_explain_says_so(
 
 
 def test_servers_with_one_accelerator_leave_a_host_for_eight(launch: Launch) -> None:
-    cloud = launch(fleet(*(accelerated(f"h{at}", *EIGHT) for at in range(10))))
+    cloud = launch(fleet(*(accelerator_host(f"h{at}", *EIGHT) for at in range(10))))
     accelerators = Accelerators(cloud)
     accelerators.prepare()
     accelerators.api("POST", "/device_profiles", [{"name": "eight", "groups": [{"resources:PGPU": "1"}] * 8}])
-    cloud.reported()
+    cloud.wait_hosts_reported()
     used = {host_of(cloud, accelerators.boot("one")) for _ in range(10)}
     assert len(used) == 2
     assert host_of(cloud, accelerators.boot("eight")) not in used
@@ -59,8 +59,8 @@ def test_servers_with_one_accelerator_leave_a_host_for_eight(launch: Launch) -> 
 
 def test_servers_without_devices_go_to_the_plain_host(launch: Launch) -> None:
     vgpus = host("vgpu", [card(0x3B, mdev_types=types(nvidia_222=8))], config=offering("nvidia-222"))
-    cloud = launch(fleet(host("alias", [gpu(1)]), vgpus, accelerated("cyborg", gpu(1)), host("plain", [])))
+    cloud = launch(fleet(host("alias", [gpu(1)]), vgpus, accelerator_host("cyborg", gpu(1)), host("plain", [])))
     Accelerators(cloud).prepare()
-    cloud.reported()
+    cloud.wait_hosts_reported()
     flavor = cloud.flavor("plain", {})
     assert {host_of(cloud, server) for server in [cloud.boot(flavor) for _ in range(12)]} == {"plain"}

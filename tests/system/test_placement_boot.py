@@ -85,7 +85,7 @@ def delete_and_wait(cloud: Cloud, *server_ids: str) -> None:
 def test_the_claim_takes_the_device_whose_provider_has_the_trait(cloud: Cloud, osc: Providers) -> None:
     server = boot(cloud, "one-fast", {"pci_passthrough:alias": "fast:1"})
     cloud.wait(server, "ACTIVE")
-    assert cloud.owned(server) == ["0000:3b:00.0"]
+    assert cloud.owned_addresses(server) == ["0000:3b:00.0"]
     assert osc.allocation_by_name(server) == {
         "gpu1": {"VCPU": 1, "MEMORY_MB": 512, "DISK_GB": 1},
         "gpu1_0000:3B:00.0": {GPU_CLASS: 1},
@@ -101,7 +101,7 @@ def test_requests_that_share_a_kind_are_chosen_jointly(cloud: Cloud) -> None:
     """The only fast device goes to the request that needs it."""
     server = boot(cloud, "mixed", {"pci_passthrough:alias": "GPU:2,fast:1"})
     cloud.wait(server, "ACTIVE")
-    assert len(cloud.owned(server)) == 3
+    assert len(cloud.owned_addresses(server)) == 3
     assert placement_requests(cloud, server) == [f"PUT /allocations/{server}"]
     delete_and_wait(cloud, server)
 
@@ -133,7 +133,7 @@ def test_the_claim_takes_exactly_the_allocated_devices_of_one_provider(cloud: Cl
     allocated = osc.allocation_by_name(server)
     held = {name: amounts["CUSTOM_PCI_15B3_101E"] for name, amounts in allocated.items() if name != "gpu1"}
     assert sorted(held.values()) == [1, 2]
-    owned = cloud.owned(server)
+    owned = cloud.owned_addresses(server)
     for name, amount in held.items():
         bus = name.removeprefix("gpu1_").lower()[:7]
         assert sum(address.startswith(bus) for address in owned) == amount
@@ -143,7 +143,7 @@ def test_the_claim_takes_exactly_the_allocated_devices_of_one_provider(cloud: Cl
 def test_group_policy_isolate_uses_different_providers(cloud: Cloud, osc: Providers) -> None:
     server = boot(cloud, "apart", {"pci_passthrough:alias": "vf:2", "group_policy": "isolate"})
     cloud.wait(server, "ACTIVE")
-    assert {address[:7] for address in cloud.owned(server)} == {"0000:5e", "0000:5f"}
+    assert {address[:7] for address in cloud.owned_addresses(server)} == {"0000:5e", "0000:5f"}
     devices = {name: amounts for name, amounts in osc.allocation_by_name(server).items() if name != "gpu1"}
     one = {"CUSTOM_PCI_15B3_101E": 1}
     assert devices == {"gpu1_0000:5E:00.0": one, "gpu1_0000:5F:00.0": one}
@@ -160,7 +160,7 @@ def test_a_device_reserved_by_an_operator_is_not_assigned(cloud: Cloud) -> None:
         client.set_inventories(names[name], generation, {GPU_CLASS: {**inventories[GPU_CLASS], "reserved": 1}})
     server = boot(cloud, "reserved", {"pci_passthrough:alias": "GPU:1"})
     cloud.wait(server, "ACTIVE")
-    assert cloud.owned(server) == ["0000:3b:00.0"]
+    assert cloud.owned_addresses(server) == ["0000:3b:00.0"]
     for name in ("gpu1_0000:3C:00.0", "gpu1_0000:3D:00.0"):
         generation, inventories = client.inventories(names[name])
         client.set_inventories(names[name], generation, {GPU_CLASS: {**inventories[GPU_CLASS], "reserved": 0}})
@@ -216,7 +216,7 @@ def test_eight_concurrent_boots_get_the_eight_free_devices_of_one_host(tmp_path:
             servers = list(pool.map(lambda number: cloud.boot(flavor, f"s{number}"), range(8)))
         for server in servers:
             cloud.wait(server, "ACTIVE")
-        assert sorted(address for server in servers for address in cloud.owned(server)) == sorted(
+        assert sorted(address for server in servers for address in cloud.owned_addresses(server)) == sorted(
             f"0000:{0x30 + n:02x}:00.0" for n in range(8)
         )
         ninth = cloud.boot(flavor, "ninth")
@@ -224,7 +224,7 @@ def test_eight_concurrent_boots_get_the_eight_free_devices_of_one_host(tmp_path:
         assert consumers(cloud) == set(servers)
         for server in servers:
             (device,) = [name for name in allocation(cloud, server) if name != "gpu1"]
-            assert [f"gpu1_{address.upper()}" for address in cloud.owned(server)] == [device]
+            assert [f"gpu1_{address.upper()}" for address in cloud.owned_addresses(server)] == [device]
 
 
 @pytest.mark.slow
@@ -247,6 +247,6 @@ def test_eight_of_sixteen_gpus_on_the_free_numa_node_are_found_without_a_search(
         specs = {**one_cell, "hw:pci_numa_affinity_policy": "required", "pci_passthrough:alias": "GPU:8"}
         server = cloud.boot(cloud.flavor("eight", specs, vcpus=4), "eight")
         cloud.wait(server, "ACTIVE")
-        assert cloud.owned(server) == [f"0000:{0x38 + number:02x}:00.0" for number in range(8)]
+        assert cloud.owned_addresses(server) == [f"0000:{0x38 + number:02x}:00.0" for number in range(8)]
         assert placement_requests(cloud, server) == [f"PUT /allocations/{server}"]
         assert len(allocation(cloud, server)) == 9

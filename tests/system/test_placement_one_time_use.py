@@ -45,11 +45,11 @@ def test_a_one_time_use_device_stays_reserved_until_an_operator_releases_it(
     assert bench.providers.inventory(card) == {T4_CLASS: (1, 0)}
     assert bench.providers.traits(card) == MANAGED | {"HW_PCI_ONE_TIME_USE"}
     server = bench.boot("once", "GPU")
-    bench.settle("once")
+    bench.update_resources("once")
     assert bench.providers.inventory(card) == {T4_CLASS: (1, 1)}
     assert bench.providers.usage(card) == {T4_CLASS: 1}
     bench.delete(server)
-    bench.settle("once")
+    bench.update_resources("once")
     assert bench.providers.inventory(card) == {T4_CLASS: (1, 1)}
     note = "used, and not cleaned yet: jetbridge devices clean once 0000:17:00.0"
     kept_by = "used" if request.node.callspec.id == "by-placement" else "cleaning"
@@ -58,13 +58,13 @@ def test_a_one_time_use_device_stays_reserved_until_an_operator_releases_it(
     assert "No valid host was found" in bench.cloud.show(refused)["fault"]["message"]
     # An operator's own tool resets the reserved amount.
     bench.providers.set_reserved(card, T4_CLASS, 0)
-    bench.settle("once")
+    bench.update_resources("once")
     assert shown_state(bench, "once") == ("available", None)
     again = bench.boot("once", "GPU")
     bench.delete(again)
     # Or the operator marks the device clean through Jetbridge.
     assert clean(bench, "once") == {"state": "done"}
-    bench.settle("once")
+    bench.update_resources("once")
     assert bench.providers.inventory(card) == {T4_CLASS: (1, 0)}
     bench.delete(bench.boot("once", "GPU"))
 
@@ -87,13 +87,13 @@ def test_a_cleaner_makes_one_time_use_devices_available_again(bench: Bench, tmp_
     bench.cloud.until(lambda: (device()["cleaning"] or {}).get("state") == "failed", "the cleaner has failed", device)
     assert device()["condition"] == "cleaning"
     assert (device()["cleaning"]["exit_code"], device()["cleaning"]["output"]) == (1, "cannot wipe")
-    bench.settle("wiped")
+    bench.update_resources("wiped")
     assert bench.providers.inventory(card) == {T4_CLASS: (1, 1)}
     fails.unlink()
     assert clean(bench, "wiped") == {"state": "running"}
     bench.cloud.until(lambda: device()["condition"] == "ok", "it is back", device)
     assert log.read_text() == "wiped 0000:17:00.0\n" * 2
-    bench.settle("wiped")
+    bench.update_resources("wiped")
     assert bench.providers.inventory(card) == {T4_CLASS: (1, 0)}
     bench.delete(bench.boot("wiped", "GPU"))
 
@@ -102,10 +102,10 @@ def test_a_used_device_that_disappears_is_still_reserved_when_it_returns(bench: 
     """This holds if it vanished while assigned, and if no device_spec matched it for a while."""
     bench.host("away", [gpu(0x17)], ONCE)
     server = bench.boot("away", "GPU")
-    bench.settle("away")
+    bench.update_resources("away")
     bench.host("away", [], ONCE)
     bench.delete(server)
-    bench.settle("away")
+    bench.update_resources("away")
     assert bench.totals("away") == {}
     for devices, specs in (([gpu(0x17)], ONCE), ([gpu(0x17)], []), ([], ONCE), ([gpu(0x17)], ONCE)):
         bench.host("away", devices, specs)
@@ -113,7 +113,7 @@ def test_a_used_device_that_disappears_is_still_reserved_when_it_returns(bench: 
     assert bench.providers.inventory(card) == {T4_CLASS: (1, 1)}
     refused = bench.boot("away", "GPU", status="ERROR")
     assert clean(bench, "away") == {"state": "done"}
-    bench.settle("away")
+    bench.update_resources("away")
     assert bench.providers.inventory(card) == {T4_CLASS: (1, 0)}
     again = bench.boot("away", "GPU")
     for each in (refused, again):
@@ -128,7 +128,7 @@ def test_one_time_use_can_be_enabled_while_a_server_has_the_device(bench: Bench)
     assert bench.providers.inventory(card) == {T4_CLASS: (1, 1)}
     assert bench.devices(server, "later") == {"later_0000:17:00.0": {T4_CLASS: 1}}
     bench.delete(server)
-    bench.settle("later")
+    bench.update_resources("later")
     assert bench.providers.inventory(card) == {T4_CLASS: (1, 1)}
     bench.delete(bench.boot("later", "GPU", status="ERROR"))
 
@@ -137,6 +137,6 @@ def test_an_operators_earlier_reservation_is_kept(bench: Bench) -> None:
     bench.host("before", [gpu(0x17)], ONCE)
     card = bench.providers.tree("before")["before_0000:17:00.0"]
     bench.providers.set_reserved(card, T4_CLASS, 1)
-    bench.settle("before")
+    bench.update_resources("before")
     bench.host("before", [gpu(0x17)], [{**ONCE[0], "traits": "new"}])
     assert bench.providers.inventory(card) == {T4_CLASS: (1, 1)}

@@ -53,7 +53,7 @@ def settled(cloud: Cloud, servers: list[dict[str, object]]) -> list[str]:
     for server in active:
         held = {name for name in allocation(cloud, server) if "_" in name}
         node = cloud.show(server)["OS-EXT-SRV-ATTR:host"]
-        assert held == {f"{node}_{address.upper()}" for address in cloud.owned(server)}
+        assert held == {f"{node}_{address.upper()}" for address in cloud.owned_addresses(server)}
     return active
 
 

@@ -24,7 +24,7 @@ from tests.system.placement_bench import (
     VF_CLASS,
     Bench,
     audit,
-    cloud_of,
+    fleet_of,
     nic,
     open_bench,
     placement_url,
@@ -101,7 +101,7 @@ def test_traits_reservations_and_aggregates_set_by_operators_are_kept(bench: Ben
     providers.set_reserved(card, T4_CLASS, 1)
     providers.set_reserved(port, VF_CLASS, 1)
     providers.set_traits(tree["ops"], "CUSTOM_RACK_7")
-    bench.settle("ops")
+    bench.update_resources("ops")
     assert providers.traits(card) == MANAGED | {"CUSTOM_RED", "CUSTOM_MINE", "HW_GPU_API_VULKAN"}
     bench.host("ops", [gpu(0x17), nic(2)], [{**T4, "traits": "blue"}, VF])
     assert providers.traits(card) == MANAGED | {"CUSTOM_BLUE", "CUSTOM_MINE", "HW_GPU_API_VULKAN"}
@@ -142,7 +142,7 @@ def test_a_device_spec_conflict_that_arises_at_runtime_is_logged_and_changes_not
     bench.hosts["grown"]["devices"] = [nic(2), gpu(0x17)]
     bench.cloud.reload(bench.content())
     with pytest.raises(PlacementPciException, match="exclude each other"):
-        bench.settle("grown")
+        bench.update_resources("grown")
     assert bench.totals("grown") == before
     expected = "The report of host grown to Placement failed: Failed to report PCI devices to Placement: [pci]device_spec offers 0000:3b:00.1"
     bench.cloud.agent("grown").periodic()
@@ -182,7 +182,7 @@ def test_providers_follow_a_switch_from_vfs_to_their_pf_and_back(bench: Bench) -
 def test_a_pf_in_use_keeps_its_provider_and_allocation(bench: Bench) -> None:
     bench.host("held", [nic(2), gpu(0x17)], [PF, T4])
     server = bench.boot("held", "PF")
-    bench.settle("held")
+    bench.update_resources("held")
     usage = {"held_0000:3B:00.0": {"CUSTOM_PCI_8086_1521": 1}}
     assert bench.devices(server, "held") == usage
     message = bench.refused("held", [VF, T4])
@@ -194,14 +194,14 @@ def test_a_pf_in_use_keeps_its_provider_and_allocation(bench: Bench) -> None:
     assert bench.devices(server, "held") == usage
     assert "the host doesn't report it any more: reinstall the card" in bench.cloud.log()
     bench.delete(server)
-    bench.settle("held")
+    bench.update_resources("held")
     assert bench.totals("held") == {"held_0000:17:00.0": {T4_CLASS: 1}}
 
 
 def test_vfs_in_use_are_not_replaced_by_their_pf(bench: Bench) -> None:
     bench.host("kept", [nic(2)], [VF])
     server = bench.boot("kept", "VF")
-    bench.settle("kept")
+    bench.update_resources("kept")
     message = bench.refused("kept", [PF])
     assert server in message
     assert bench.totals("kept") == {"kept_0000:3B:00.0": {VF_CLASS: 2}}
@@ -242,7 +242,7 @@ def test_an_operators_reservation_survives_healing(bench: Bench, reserved: int) 
     port = bench.providers.tree(name)[f"{name}_0000:3B:00.0"]
     bench.providers.set_reserved(port, VF_CLASS, reserved)
     assert bench.devices(server, name) == {}
-    bench.settle(name)
+    bench.update_resources(name)
     assert bench.devices(server, name) == {f"{name}_0000:3B:00.0": {VF_CLASS: 2}}
     assert bench.providers.inventory(port) == {VF_CLASS: (4, reserved)}
     bench.delete(server)
@@ -259,14 +259,14 @@ def test_a_device_in_use_stays_after_its_device_spec_line_is_removed(
     name, lines = f"f1-{alias.lower()}", [T4, VF if alias == "VF" else PF]
     bench.host(name, [nic(1), gpu(0x17)], lines)
     server = bench.boot(name, alias)
-    bench.settle(name)
+    bench.update_resources(name)
     before = bench.devices(server, name)
     bench.host(name, [nic(1), gpu(0x17)], specs)
     assert bench.devices(server, name) == before
     assert len(bench.totals(name)) == 2
     assert f"used by server {server}, and no [pci]device_spec line matches it" in bench.cloud.log()
     bench.delete(server)
-    bench.settle(name)
+    bench.update_resources(name)
     assert bench.totals(name) == {f"{name}_0000:17:00.0": {T4_CLASS: 1}}
     assert bench.cloud.statuses(name) == ["available"]
 
@@ -274,7 +274,7 @@ def test_a_device_in_use_stays_after_its_device_spec_line_is_removed(
 def test_a_vf_in_use_stays_in_the_total_after_its_line_is_removed(bench: Bench) -> None:
     bench.host("f1-mid", [nic(3)], [VF])
     server = bench.boot("f1-mid", "VF")
-    (address,) = bench.cloud.owned(server)
+    (address,) = bench.cloud.owned_addresses(server)
     others = [{**VF, "address": f"0000:3b:00.{n}"} for n in (1, 2, 3) if address != f"0000:3b:00.{n}"]
     bench.host("f1-mid", [nic(3)], others)
     card = bench.providers.tree("f1-mid")["f1-mid_0000:3B:00.0"]
@@ -283,7 +283,7 @@ def test_a_vf_in_use_stays_in_the_total_after_its_line_is_removed(bench: Bench) 
     assert bench.providers.usage(card) == {VF_CLASS: 1}
     other = bench.boot("f1-mid", "VF", 2)
     bench.delete(server)
-    bench.settle("f1-mid")
+    bench.update_resources("f1-mid")
     assert bench.providers.inventory(card) == {VF_CLASS: (2, 0)}
     assert bench.devices(other, "f1-mid") == {"f1-mid_0000:3B:00.0": {VF_CLASS: 2}}
     bench.delete(other)
@@ -292,14 +292,14 @@ def test_a_vf_in_use_stays_in_the_total_after_its_line_is_removed(bench: Bench) 
 def test_only_the_vf_in_use_stays_after_all_lines_are_removed(bench: Bench) -> None:
     bench.host("empty", [nic(3)], [{**VF, "traits": "red"}])
     server = bench.boot("empty", "VF")
-    bench.settle("empty")
+    bench.update_resources("empty")
     bench.host("empty", [nic(3)], [])
     card = bench.providers.tree("empty")["empty_0000:3B:00.0"]
     assert bench.providers.inventory(card) == {VF_CLASS: (1, 0)}
     assert bench.providers.traits(card) == MANAGED | {"CUSTOM_RED"}
     assert bench.cloud.statuses("empty") == ["allocated"]
     bench.delete(server)
-    bench.settle("empty")
+    bench.update_resources("empty")
     assert bench.totals("empty") == {}
 
 
@@ -308,16 +308,16 @@ def test_orphaned_allocations_are_deleted_and_missing_ones_restored(bench: Bench
     bench.host("drift", [gpu(0x17), gpu(0x18)], [T4])
     server = bench.boot("drift", "GPU")
     gone = bench.boot("drift", "GPU")
-    bench.settle("drift")
+    bench.update_resources("drift")
     stale = stored_allocation(bench, gone)
     before = bench.devices(server, "drift")
     bench.delete(gone)
-    bench.settle("drift")
+    bench.update_resources("drift")
     write_allocation(bench, gone, {**stale, "consumer_generation": None})
     bench.providers.ok("resource", "provider", "allocation", "delete", server)
     found = audit(bench, "drift")
     assert {f["subject"] for f in found} >= {gone, server}
-    bench.settle("drift")
+    bench.update_resources("drift")
     bench.host("drift", [gpu(0x17), gpu(0x18)], [{**T4, "traits": "again"}])
     assert bench.devices(server, "drift") == before
     assert bench.providers.allocation(gone) == {}
@@ -329,7 +329,7 @@ def test_the_audit_reports_an_allocation_that_was_changed_by_hand(bench: Bench) 
     """It is left unchanged. Once it is deleted, the correct allocation is restored."""
     bench.host("changed", [gpu(0x17)], [T4])
     server = bench.boot("changed", "GPU")
-    bench.settle("changed")
+    bench.update_resources("changed")
     assert audit(bench, "changed") == []
     stored, root = stored_allocation(bench, server), bench.providers.tree("changed")["changed"]
     correct = dict(stored["allocations"][root]["resources"])
@@ -340,7 +340,7 @@ def test_the_audit_reports_an_allocation_that_was_changed_by_hand(bench: Bench) 
     wanted = ", ".join(f"{name}:{amount}" for name, amount in sorted(correct.items()))
     assert found["text"] == f"takes {wanted} of the host and has VCPU:7 of it allocated"
     bench.providers.ok("resource", "provider", "allocation", "delete", server)
-    bench.settle("changed")
+    bench.update_resources("changed")
     assert audit(bench, "changed") == []
     bench.delete(server)
 
@@ -349,17 +349,17 @@ def test_an_orphaned_allocation_on_only_a_device_provider_is_deleted(bench: Benc
     """The root provider does not list this consumer."""
     bench.host("stray", [gpu(0x17), gpu(0x18)], [T4])
     gone, stays = bench.boot("stray", "GPU"), bench.boot("stray", "GPU")
-    bench.settle("stray")
+    bench.update_resources("stray")
     stale, root = stored_allocation(bench, gone), bench.providers.tree("stray")["stray"]
     bench.delete(gone)
-    bench.settle("stray")
+    bench.update_resources("stray")
     del stale["allocations"][root]
     write_allocation(bench, gone, {**stale, "consumer_generation": None})
     assert len(bench.providers.allocation(gone)) == 1
     assert [finding["text"] for finding in audit(bench, "stray")] == [
         f"server {gone} owns 0 of its devices and has 1 of it allocated"
     ]
-    bench.settle("stray")
+    bench.update_resources("stray")
     assert bench.providers.allocation(gone) == {}
     assert list(bench.devices(stays, "stray").values()) == [{T4_CLASS: 1}]
     assert audit(bench, "stray") == []
@@ -409,7 +409,7 @@ def test_a_host_that_leaves_the_fleet_leaves_placement(bench: Bench) -> None:
 def test_an_unchanged_restart_sends_one_placement_query_per_host(tmp_path: Path) -> None:
     pci = {"device_spec": [T4], "report_in_placement": True}
     hosts = {name: host(name, [gpu(0x17), gpu(0x18)], config={"pci": pci}) for name in ("h1", "h2", "h3")}
-    with running(tmp_path, cloud_of(hosts)) as cloud:
+    with running(tmp_path, fleet_of(hosts)) as cloud:
         for name in hosts:
             cloud.update_resources(name)
         cloud.stop()

@@ -99,7 +99,7 @@ def create(openstack: OpenStack, cloud: Cloud, flavor: str, port: str) -> dict[s
 def test_the_flavors_device_comes_from_placement_and_the_ports_from_pools(openstack: OpenStack, cloud: Cloud) -> None:
     server = create(openstack, cloud, "gpu", make_port(openstack, "n1"))
     assert server["status"] == "ACTIVE", server["fault"]
-    assert cloud.owned(server["id"]) == ["0000:3b:00.0", "0000:a1:00.2"]
+    assert cloud.owned_addresses(server["id"]) == ["0000:3b:00.0", "0000:a1:00.2"]
     providers = Providers(openstack)
     assert set(providers.tree("net1")) == {"net1", "net1_0000:3B:00.0"}
     assert providers.allocation_by_name(server["id"]) == {
@@ -141,13 +141,13 @@ def test_an_attached_port_follows_its_numa_policy_for_the_guests_node(openstack:
         add = ("server", "add", "port", server, port)
         if fits:
             openstack.ok(*add)
-            assert len(cloud.owned(server)) == 2
+            assert len(cloud.owned_addresses(server)) == 2
             continue
         output = openstack.refused(*add)
         assert "Failed to claim PCI device" in output
         assert f"policy {policy} allows only the guest's NUMA node 0" in output
     openstack.ok("server", "add", "port", server, make_port(openstack, "n2", "--numa-policy-preferred"))
-    assert len(cloud.owned(server)) == 3
+    assert len(cloud.owned_addresses(server)) == 3
 
 
 def test_networks_and_ports_are_listed_shown_and_deleted(openstack: OpenStack, cloud: Cloud) -> None:
@@ -183,10 +183,10 @@ def test_a_guest_that_ignores_the_unplug_keeps_its_port_across_a_hard_reboot(
     cloud.act(server["id"], "reboot", {"type": "HARD"})
     cloud.wait(server["id"], "ACTIVE")
     [domain] = cloud.domains("net1").values()
-    assert (cloud.owned(server["id"]), list(domain["held"])) == ([slot], [slot])
+    assert (cloud.owned_addresses(server["id"]), list(domain["held"])) == ([slot], [slot])
     cloud.reload(FLEET)
     openstack.ok("server", "remove", "port", server["id"], port)
-    cloud.until(lambda: cloud.owned(server["id"]) == [], "the device is free")
+    cloud.until(lambda: cloud.owned_addresses(server["id"]) == [], "the device is free")
     [domain] = cloud.domains("net1").values()
     assert "<interface" not in domain["live_xml"] + domain["xml"]
 
@@ -208,7 +208,7 @@ def test_a_vdpa_guest_stops_and_starts_and_refuses_suspend_and_live_migration(
     assert (shown["status"], shown["OS-EXT-STS:task_state"]) == ("ACTIVE", None)
     openstack.ok("server", "stop", server["id"])
     cloud.wait(server["id"], "SHUTOFF")
-    assert cloud.owned(server["id"]) == [before["binding_profile"]["pci_slot"]]
+    assert cloud.owned_addresses(server["id"]) == [before["binding_profile"]["pci_slot"]]
     openstack.ok("server", "start", server["id"])
     cloud.wait(server["id"], "ACTIVE")
     [domain] = cloud.domains("net1").values()

@@ -188,7 +188,7 @@ def test_every_kind_of_port_boots_with_its_device(openstack: OpenStack, cloud: C
     network, profile = KINDS[kind]
     port = make_port(openstack, kind, network)
     server = boot(openstack, cloud, "--port", port["id"])
-    assert cloud.owned(server["id"]) == [profile["pci_slot"]]
+    assert cloud.owned_addresses(server["id"]) == [profile["pci_slot"]]
     bound = openstack.json("port", "show", port["id"])
     assert bound["binding_profile"] == profile
     assert (bound["device_id"], bound["binding_host_id"], bound["status"]) == (server["id"], "net1", "ACTIVE")
@@ -247,7 +247,7 @@ def test_a_guest_with_a_vf_and_one_with_its_pf_exclude_each_other(openstack: Ope
 def test_a_server_gets_both_a_port_and_a_flavor_device(openstack: OpenStack, cloud: Cloud) -> None:
     port = make_port(openstack, "direct")
     server = boot(openstack, cloud, "--port", port["id"], "--network", "default", flavor="gpu")
-    assert cloud.owned(server["id"]) == ["0000:3b:00.0", "0000:a1:00.5"]
+    assert cloud.owned_addresses(server["id"]) == ["0000:3b:00.0", "0000:a1:00.5"]
     root = domain(cloud, server)
     assert [address_of(found) for found in root.findall("devices/hostdev/source/address")] == ["0000:3b:00.0"]
     assert [nic.get("type") for nic in root.findall("devices/interface")] == ["hostdev", "network"]
@@ -261,7 +261,7 @@ def test_a_server_gets_both_a_port_and_a_flavor_device(openstack: OpenStack, clo
 def test_trusted_and_overlay_ports_get_only_devices_tagged_for_them(openstack: OpenStack, cloud: Cloud) -> None:
     trusted = make_port(openstack, "direct", "fast", "--binding-profile", "trusted=true")
     server = boot(openstack, cloud, "--port", trusted["id"])
-    assert cloud.owned(server["id"]) == ["0000:d1:00.2"]
+    assert cloud.owned_addresses(server["id"]) == ["0000:d1:00.2"]
     assert openstack.json("port", "show", trusted["id"])["binding_profile"]["trusted"] == "true"
     for kind, network, profile in (
         ("direct", "overlay", ()),
@@ -277,7 +277,7 @@ def test_trusted_and_overlay_ports_get_only_devices_tagged_for_them(openstack: O
 
 def test_live_migratable_is_matched_on_a_device_with_a_physical_network(openstack: OpenStack, cloud: Cloud) -> None:
     server = boot(openstack, cloud, "--nic", "none", flavor="moves")
-    assert cloud.owned(server["id"]) == ["0000:f1:00.1"]
+    assert cloud.owned_addresses(server["id"]) == ["0000:f1:00.1"]
 
 
 ATTACHED = {kind: case for kind, case in KINDS.items() if kind != "virtio-forwarder"}
@@ -289,7 +289,7 @@ def test_a_port_is_attached_to_a_running_server_and_detached(openstack: OpenStac
     server = boot(openstack, cloud, "--nic", "none", flavor="gpu")
     port = make_port(openstack, kind, network)
     openstack.ok("server", "add", "port", server["id"], port["id"])
-    assert cloud.owned(server["id"]) == sorted(["0000:3b:00.0", profile["pci_slot"]])
+    assert cloud.owned_addresses(server["id"]) == sorted(["0000:3b:00.0", profile["pci_slot"]])
     assert {status for status, owner in cloud.devices().values() if owner == server["id"]} == {"allocated"}
     bound = openstack.json("port", "show", port["id"])
     assert (bound["binding_profile"], bound["device_id"]) == (profile, server["id"])
@@ -304,7 +304,7 @@ def test_a_port_is_attached_to_a_running_server_and_detached(openstack: OpenStac
     check_at_rest(cloud)
 
     openstack.ok("server", "remove", "port", server["id"], port["id"])
-    cloud.until(lambda: cloud.owned(server["id"]) == ["0000:3b:00.0"], "the device is free")
+    cloud.until(lambda: cloud.owned_addresses(server["id"]) == ["0000:3b:00.0"], "the device is free")
     cloud.until(lambda: openstack.json("port", "list", "--server", server["id"]) == [], "the port is free")
     left = openstack.json("port", "show", port["id"])
     assert (left["device_id"], left["mac_address"]) == ("", port["mac_address"])
@@ -346,7 +346,7 @@ def test_a_port_is_attached_to_a_stopped_server(openstack: OpenStack, cloud: Clo
     cloud.wait(server["id"], "ACTIVE")
     assert len(domain(cloud, server).findall("devices/interface")) == 1
     sdk.compute.delete_server_interface(nic, server=server["id"])
-    cloud.until(lambda: cloud.owned(server["id"]) == [], "the device is free")
+    cloud.until(lambda: cloud.owned_addresses(server["id"]) == [], "the device is free")
 
 
 @pytest.mark.parametrize(("kind", "why"), [("direct", "internal error: no"), ("normal", "the host has only default")])
@@ -381,10 +381,10 @@ def test_a_failed_detach_keeps_the_port_and_can_be_retried(openstack: OpenStack,
         return next((each for each in listed if each["action"] == "detach_interface" and each["message"]), {})
 
     cloud.until(detached, "the detach has failed")
-    assert cloud.owned(server["id"]) == ["0000:a1:00.5"]
+    assert cloud.owned_addresses(server["id"]) == ["0000:a1:00.5"]
     reload(cloud)
     openstack.ok("server", "remove", "port", server["id"], port["id"])
-    cloud.until(lambda: cloud.owned(server["id"]) == [], "the device is free")
+    cloud.until(lambda: cloud.owned_addresses(server["id"]) == [], "the device is free")
 
 
 @pytest.mark.all_in_one  # a separate compute process keeps its hosts on reload

@@ -40,7 +40,7 @@ def test_the_fewest_servers_shut_down_cleanly_and_keep_their_disks(queue):
     large.write("checkpoint")
     queue.act(large.id, "lock")
     regular = queue.run("regular2")
-    queue.waiting(large.id)
+    queue.wait_queued(large.id)
     assert [queue.status(each) for each in (*small, large.id)] == ["ACTIVE", "ACTIVE", "SHUTOFF"]
     assert actions(queue, large.id)[1:] == [("release", "preemption"), ("start", "preemption")]
     [(grace,)] = queue.cloud.sql(
@@ -76,7 +76,7 @@ def test_a_request_for_several_servers_preempts_only_if_all_would_fit(queue):
     queue.request("regular2", min_count=2, name="pair")
     for each in queue.ok("GET", "/servers?name=pair")["servers"]:
         queue.active(each["id"])
-    queue.waiting(spot)
+    queue.wait_queued(spot)
 
 
 def test_nothing_is_preempted_for_a_request_that_lacks_disk_space(queue):
@@ -93,7 +93,7 @@ def test_only_a_preemptible_server_may_use_reserved_devices_until_their_owner_ne
     assert "promised to a reservation" in queue.refusal("regular1")
     spot = queue.run("spot1")
     queue.run("regular4")
-    queue.waiting(spot)
+    queue.wait_queued(spot)
     queue.ok("DELETE", f"/jetbridge/v1/reservations/{reservation}")
     queue.active(spot)
 
@@ -111,7 +111,7 @@ def test_a_request_starts_when_the_cleaner_has_finished(tmp_path):
         done.unlink()
         queue.remove(holder)
         cloud.until(lambda: cloud.sql("SELECT 1 FROM device_cleanings WHERE state = 'running'"), "the cleaner runs")
-        assert queue.waiting(server)["expected_start"] is not None
+        assert queue.wait_queued(server)["expected_start"] is not None
         assert [each for each in queue.ok("GET", "/jetbridge/v1/audit")["findings"] if not each.get("notice")] == []
         done.touch()
         queue.active(server)
@@ -123,7 +123,7 @@ def test_a_request_waits_until_its_devices_are_on_one_numa_node(tmp_path):
     with running(tmp_path, fleet({"name": "h1", "devices": devices, "numa": NUMA})) as cloud:
         queue = Queue(cloud)
         one = queue.flavor(gpus(1))
-        holders = {cloud.owned(server)[0]: server for server in [queue.run(one) for _ in range(4)]}
+        holders = {cloud.owned_addresses(server)[0]: server for server in [queue.run(one) for _ in range(4)]}
         first, second, third, _ = (holders[address] for address in sorted(holders))
         server = queue.join(
             queue.flavor(gpus(2) | WAIT | {"hw:numa_nodes": "1", "hw:pci_numa_affinity_policy": "required"})
@@ -131,7 +131,7 @@ def test_a_request_waits_until_its_devices_are_on_one_numa_node(tmp_path):
         queue.remove(first)
         queue.remove(third)
         assert "promised" in queue.refusal(one)
-        queue.waiting(server)
+        queue.wait_queued(server)
         queue.remove(second)
         queue.active(server)
 

@@ -15,7 +15,7 @@ GPU = {"pci_passthrough:alias": "GPU:1"}
 @pytest.fixture(scope="module")
 def cloud(tmp_path_factory):
     with running(tmp_path_factory.mktemp("purge"), fleet(host("h1", [gpu(1), gpu(2)]))) as started:
-        started.reported()
+        started.wait_hosts_reported()
         started.flavor("gpu", GPU, id="gpu")
         started.flavor("nine", {"pci_passthrough:alias": "GPU:9"}, id="nine")
         yield started
@@ -60,8 +60,8 @@ def test_a_purge_keeps_usage_living_servers_and_servers_in_cleanup(cloud, capsys
     recent, living = deleted(cloud, cloud.boot("gpu")), cloud.boot("gpu")
     cloud.wait(living, "ACTIVE")
     for server in old:
-        cloud.change("UPDATE instances SET deleted_at = '2020-01-01 00:00:00' WHERE uuid = :id", id=server)
-    cloud.change(
+        cloud.execute_sql("UPDATE instances SET deleted_at = '2020-01-01 00:00:00' WHERE uuid = :id", id=server)
+    cloud.execute_sql(
         "INSERT INTO claims (uuid, instance_uuid, role, host, compute_node_id, vcpus, memory_mb, disk_gb, keep_disk)"
         " VALUES ('c', :id, 'released', 'dead-host', 99, 1, 1, 1, false)",
         id=unclean,

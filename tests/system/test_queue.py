@@ -45,7 +45,7 @@ def queue(started):
         started.remove(server)
     started.delete_all()
     for table in "quotas", "device_holdings":
-        started.cloud.change(f"DELETE FROM {table}")
+        started.cloud.execute_sql(f"DELETE FROM {table}")
 
 
 def command(queue, capsys, *arguments, user="ana"):
@@ -128,7 +128,7 @@ def test_a_cancelled_start_or_unshelve_leaves_the_server_as_it_was(queue):
     holder = queue.run("two")
     for server, _, action, status in cases:
         queue.act(server, action)
-        queue.waiting(server)
+        queue.wait_queued(server)
         queue.ok("DELETE", f"{QUEUE}/{server}", user="ana")
         queue.cloud.wait(server, status)
     queue.remove(holder)
@@ -167,7 +167,7 @@ def test_the_project_with_fewer_device_hours_goes_first(queue):
     earlier, later = queue.join("wait-two", "ana"), queue.join("wait-two", "bo")
     queue.remove(holder)
     queue.active(later)
-    assert queue.waiting(earlier)["position"] == 1
+    assert queue.wait_queued(earlier)["position"] == 1
 
 
 def test_the_servers_of_one_request_take_their_turns_one_by_one(queue):
@@ -284,7 +284,7 @@ def test_equal_requests_wait_for_the_hosts_of_their_own_volumes(tmp_path):
             cloud.wait(server, "SHELVED_OFFLOADED")
             holders[name] = queue.run(one, host=name)
             queue.act(server, "unshelve")
-            queue.waiting(server)
+            queue.wait_queued(server)
         queue.remove(holders["h2"])
         assert host_of(queue.active(shelved["h2"])) == "h2"
         assert list(queue.listed()) == [shelved["h1"]]

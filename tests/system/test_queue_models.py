@@ -4,7 +4,7 @@ import pytest
 
 from tests.system.cloud import running
 from tests.system.moves import check_agreement, post
-from tests.system.queues import MODELS, PREEMPTIBLE, RELEASE, WAIT, Queue, one_of_each
+from tests.system.queues import MODELS, PREEMPTIBLE, RELEASE, WAIT, Queue, one_gpu_per_model
 
 
 @pytest.fixture(
@@ -12,7 +12,7 @@ from tests.system.queues import MODELS, PREEMPTIBLE, RELEASE, WAIT, Queue, one_o
 )
 def model(request, tmp_path_factory):
     folder = tmp_path_factory.mktemp("queue-models")
-    with running(folder, one_of_each(in_placement=request.param == "placement")) as cloud:
+    with running(folder, one_gpu_per_model(in_placement=request.param == "placement")) as cloud:
         queue = Queue(cloud)
         post(cloud, "/accelerator/v2/device_profiles", [{"name": "gpu", "groups": [{"resources:PGPU": "1"}]}])
         yield queue, MODELS[request.param]
@@ -28,13 +28,13 @@ def test_a_create_a_start_and_an_unshelve_wait_for_the_device(model):
 
     queue.cloud.wait(first, "SHUTOFF")
     queue.act(first, "os-start")
-    assert queue.waiting(first)["action"] == "start"
+    assert queue.wait_queued(first)["action"] == "start"
     queue.act(second, "shelve")
     queue.active(first)
 
     queue.cloud.wait(second, "SHELVED_OFFLOADED")
     queue.act(second, "unshelve")
-    assert queue.waiting(second)["action"] == "unshelve"
+    assert queue.wait_queued(second)["action"] == "unshelve"
     queue.remove(first)
     queue.active(second)
     check_agreement(queue.cloud)
@@ -45,7 +45,7 @@ def test_a_preempted_server_returns_when_the_device_is_free_again(model):
     queue, specs = model
     spot = queue.run(queue.flavor(specs | PREEMPTIBLE))
     regular = queue.run(queue.flavor(specs))
-    row = queue.waiting(spot)
+    row = queue.wait_queued(spot)
     assert (row["action"], row["preempted"], row["expires_at"], queue.status(spot)) == ("start", True, None, "SHUTOFF")
     queue.remove(regular)
     queue.active(spot)

@@ -56,7 +56,7 @@ def teams(started):
     yield started
     started.delete_all()
     for table in ("quotas", "quota_classes"):
-        started.cloud.change(f"DELETE FROM {table}")
+        started.cloud.execute_sql(f"DELETE FROM {table}")
 
 
 def refusal(response):
@@ -215,8 +215,8 @@ def test_fifty_concurrent_requests_get_exactly_four_gpus(teams):
 @pytest.mark.parametrize("database", ["postgresql", "mariadb"], indirect=True)
 def test_fifty_requests_through_two_api_processes_get_exactly_four_gpus(launch):
     cloud, port = launch(fleet(host("h1", T4S))), free_port()
-    cloud.begin("api-2", ["api", "--port", str(port)])
-    cloud.ready("api-2")
+    cloud.start_service("api-2", ["api", "--port", str(port)])
+    cloud.wait_ready("api-2")
     teams = Teams(cloud)
     cloud.flavor("GPU", FLAVORS["GPU"], id="GPU")
     teams.limit("admin", GPU=4)

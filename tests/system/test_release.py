@@ -81,8 +81,8 @@ def test_a_stop_releases_every_kind_of_gpu_and_keeps_the_port_and_the_disk(cloud
 def test_the_release_action_releases_a_stopped_server_of_any_flavor(cloud):
     guest = Guest.boot(cloud, KINDS["pci"])
     guest.do("os-stop")
-    assert (footprint(guest), len(cloud.owned(guest.id))) == ("full", 1)
-    assert (guest.do(RELEASE), footprint(guest), cloud.owned(guest.id)) == ("SHUTOFF", "disks_only", [])
+    assert (footprint(guest), len(cloud.owned_addresses(guest.id))) == ("full", 1)
+    assert (guest.do(RELEASE), footprint(guest), cloud.owned_addresses(guest.id)) == ("SHUTOFF", "disks_only", [])
     assert (guest.do("os-start"), len(guest.devices)) == ("ACTIVE", 1)
 
 
@@ -126,8 +126,8 @@ def test_a_guest_that_powers_itself_off_is_released_and_one_that_crashes_is_not(
     hypervisor(cloud).guest_poweroff(domain(polite))
     for guest in (polite, crashed):
         cloud.wait(guest.id, "SHUTOFF")
-    assert (footprint(polite), cloud.owned(polite.id), polite.devices) == ("disks_only", [], set())
-    assert (footprint(crashed), len(cloud.owned(crashed.id))) == ("full", 1)
+    assert (footprint(polite), cloud.owned_addresses(polite.id), polite.devices) == ("disks_only", [], set())
+    assert (footprint(crashed), len(cloud.owned_addresses(crashed.id))) == ("full", 1)
 
 
 def test_a_stop_inside_another_operation_releases_nothing(cloud):
@@ -136,7 +136,7 @@ def test_a_stop_inside_another_operation_releases_nothing(cloud):
     guest.resize(KINDS["pci"] | RELEASING, ram=1024)
     guest.do("revertResize")
     guest.do("rebuild", {"imageRef": cloud.image()})
-    assert (guest.settle(), footprint(guest)) == ("ACTIVE", "full")
+    assert (guest.wait_stable(), footprint(guest)) == ("ACTIVE", "full")
     assert cloud.sql("SELECT id FROM builds WHERE kind = 'stop-and-release' AND instance_uuid = :id", id=guest.id) == []
 
 
@@ -152,12 +152,12 @@ def test_a_released_server_stays_released_through_other_operations(cloud):
     others = [Guest.boot(cloud, {"pci_passthrough:alias": "GPU:4"}, on=name) for name in HOSTS]
 
     def check(host):
-        assert (guest.settle(), guest.host, footprint(guest)) == ("SHUTOFF", host, "disks_only")
+        assert (guest.wait_stable(), guest.host, footprint(guest)) == ("SHUTOFF", host, "disks_only")
         assert (len(guest.devices), guest.read(), allocated(guest).keys()) == (1, guest.id, {"DISK_GB"})
         check_agreement(cloud)
 
     image = post(cloud, f"/compute/v2.1/servers/{guest.id}/action", {"createImage": {"name": "x"}})["image_id"]
-    guest.settle()
+    guest.wait_stable()
     guest.do("rebuild", {"imageRef": image})
     check("h1")
     guest.do("migrate")
@@ -181,7 +181,7 @@ def test_a_drain_moves_a_released_server_although_all_gpus_are_busy(cloud):
     try:
         assert run(["hosts", "drain", "h1", "--yes", "--url", cloud.url]) == 0
     finally:
-        cloud.change("UPDATE services SET disabled = :no", no=False)
+        cloud.execute_sql("UPDATE services SET disabled = :no", no=False)
     assert (guest.host, footprint(guest), guest.read()) == ("h2", "disks_only", guest.id)
 
 
@@ -221,7 +221,7 @@ def test_the_domain_of_a_released_server_cannot_take_its_old_device(cloud):
     hypervisor(cloud).start_domain(domain(guest))
     cloud.update_resources("h1")
     assert "runs although" in cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").text
-    assert (guest.settle(), guest.do("os-stop"), footprint(guest)) == ("ACTIVE", "SHUTOFF", "disks_only")
+    assert (guest.wait_stable(), guest.do("os-stop"), footprint(guest)) == ("ACTIVE", "SHUTOFF", "disks_only")
 
 
 def test_the_commands_release_and_start(cloud, capsys):

@@ -39,7 +39,7 @@ def test_a_passed_drive_stays_with_its_server(launch, in_placement):
     first = Guest.boot(cloud, {"pci_passthrough:alias": "NVME:1"})
     guest = released(cloud, {"pci_passthrough:alias": "NVME:1,GPU:1"})
     [drive] = guest.devices
-    assert cloud.owned(guest.id) == [drive]
+    assert cloud.owned_addresses(guest.id) == [drive]
     check_agreement(cloud)
     cloud.delete(first.id)
     cloud.wait_gone(first.id)
@@ -84,7 +84,7 @@ def test_a_start_gets_only_a_cleaned_device(launch, tmp_path, specs):
     cleaner.repair()
     clean(cloud, "0000:01:00.0")
     wait_clean(cloud)
-    cloud.reported()
+    cloud.wait_hosts_reported()
     assert (guest.do("os-start"), guest.devices) == ("ACTIVE", {"0000:01:00.0"})
 
 
@@ -124,6 +124,6 @@ def test_a_host_reboot_releases_nothing_and_does_not_resume_a_released_server(la
     cloud.stop()
     open_fleet_host(load_fleet(cloud.fleet_file).hosts[0], cloud.state / "sim")[0].reboot_host()
     cloud.start()
-    assert (holder.settle(), footprint(holder), footprint(waiting)) == ("SHUTOFF", "full", "disks_only")
+    assert (holder.wait_stable(), footprint(holder), footprint(waiting)) == ("SHUTOFF", "full", "disks_only")
     holder.do("jetbridge:release")
     assert (waiting.do("os-start"), tpm_file(waiting).read_text()) == ("ACTIVE", state)

@@ -38,4 +38,4 @@ def test_a_migration_does_not_claim_the_gpus_of_a_server_that_was_just_released(
         finally:
             held.may_continue.set()
         assert "changed by another request" in migration.result().text
-        assert (guest.host, cloud.owned(guest.id)) == ("h1", [])
+        assert (guest.host, cloud.owned_addresses(guest.id)) == ("h1", [])

@@ -34,7 +34,7 @@ def started(tmp_path_factory):
 def teams(started):
     yield started
     started.delete_all()
-    started.cloud.change("DELETE FROM quotas")
+    started.cloud.execute_sql("DELETE FROM quotas")
 
 
 def act(teams, server, action, argument=None, user="ana"):
@@ -80,7 +80,7 @@ def test_a_time_limit_releases_instead_of_shelving_and_a_start_begins_a_new_peri
     server = teams.boot(cloud.flavor("scratch", FLAVORS["turns-8h"], **{"OS-FLV-EXT-DATA:ephemeral": 1}))["id"]
     [first] = cloud.sql("SELECT started_at FROM time_limits WHERE instance_uuid = :id", id=server)
     shelve_expired(cloud.service.database, cloud.service.bus, utcnow() + timedelta(hours=9), service_down_time=10**7)
-    assert (cloud.wait(server, "SHUTOFF")["jetbridge:footprint"], cloud.owned(server)) == ("disks_only", [])
+    assert (cloud.wait(server, "SHUTOFF")["jetbridge:footprint"], cloud.owned_addresses(server)) == ("disks_only", [])
     assert teams.ok("GET", "/jetbridge/v1/deadlines")["deadlines"] == []
     do(teams, server, "os-start")
     assert cloud.sql("SELECT started_at FROM time_limits WHERE instance_uuid = :id", id=server) > [first]

@@ -11,9 +11,9 @@ from jetbridge.db.clock import utcnow
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import Guest, post
-from tests.system.queues import MODELS, PREEMPTIBLE, RELEASE, WAIT, Queue, gpus, limit, one_of_each
+from tests.system.queues import MODELS, PREEMPTIBLE, RELEASE, WAIT, Queue, gpus, limit, one_gpu_per_model
 from tests.system.teams import host_of, with_users
-from tests.system.test_accelerators import ALIASES, BOTH_WAYS
+from tests.system.test_accelerators import ALIASES, SRIOV_HOST
 
 pytestmark = pytest.mark.all_in_one
 
@@ -59,7 +59,7 @@ class ReservationClient(Queue):
         """Change a reservation's times, as if time had passed."""
         for column, time in {**times, "updated_at": utcnow()}.items():
             statement = f"UPDATE reservations SET {column} = :time WHERE uuid = :id"
-            self.cloud.change(statement, time=f"{time:%Y-%m-%d %H:%M:%S.%f}", id=reservation["id"])
+            self.cloud.execute_sql(statement, time=f"{time:%Y-%m-%d %H:%M:%S.%f}", id=reservation["id"])
 
     def released(self, server):
         assert self.cloud.wait(server, "SHUTOFF")["jetbridge:footprint"] == "disks_only"
@@ -74,7 +74,7 @@ class ReservationClient(Queue):
         self.delete_all()
         for reservation in self.ok("GET", PATH)["reservations"]:
             self.cancel(reservation)
-        self.cloud.change("DELETE FROM quotas")
+        self.cloud.execute_sql("DELETE FROM quotas")
 
 
 def reservation_settings(folder):
@@ -98,7 +98,9 @@ def teams(two_hosts):
 @pytest.mark.slow
 @pytest.mark.parametrize("models", [("alias", "vgpu", "accelerator"), ("placement",)], ids="-".join)
 def test_a_reserved_device_is_kept_for_its_project_and_released_at_the_end(tmp_path, models):
-    with running(tmp_path, one_of_each(in_placement="placement" in models), reservation_settings(tmp_path)) as cloud:
+    with running(
+        tmp_path, one_gpu_per_model(in_placement="placement" in models), reservation_settings(tmp_path)
+    ) as cloud:
         teams = ReservationClient(cloud)
         post(cloud, "/accelerator/v2/device_profiles", [{"name": "gpu", "groups": [{"resources:PGPU": "1"}]}])
         flavors = [teams.flavor(MODELS[model]) for model in models]
@@ -131,7 +133,7 @@ def test_flavors_of_different_models_compete_for_one_card(tmp_path):
     config = {"devices": {"enabled_mdev_types": ["nvidia-1", "nvidia-2"]}, **types}
     sizes = {"1": {"name": "A40-4Q", "max_instance": 2}, "2": {"name": "A40-8Q", "max_instance": 2}}
     mixed = gpu(0x3B, product_id="2235", driver="nvidia", pf={"vfs": 2, "max_vfs": 2}, vgpu_types=sizes)
-    content = fleet(BOTH_WAYS, host("v1", [mixed], config=config), pci={"alias": ALIASES})
+    content = fleet(SRIOV_HOST, host("v1", [mixed], config=config), pci={"alias": ALIASES})
     with running(tmp_path, content, reservation_settings(tmp_path)) as cloud:
         teams = ReservationClient(cloud)
         post(cloud, "/accelerator/v2/device_profiles", [{"name": "part", "groups": [{"resources:CUSTOM_SLICE": "1"}]}])
@@ -263,7 +265,7 @@ def test_a_waiting_request_starts_with_its_reservation_and_preempts(teams):
     teams.run(flavor, "bo")
     reservation = teams.reserve(flavor, start=in_hours(1))
     victim, server = teams.run(spot, "bo"), teams.join(flavor)
-    assert (teams.waiting(server)["expected_start"], teams.status(victim)) == (reservation["start"], "ACTIVE")
+    assert (teams.wait_queued(server)["expected_start"], teams.status(victim)) == (reservation["start"], "ACTIVE")
     teams.set_times(reservation, start_at=utcnow())
     teams.active(server)
     assert (teams.servers_in(reservation), teams.status(victim)) == ({server}, "SHUTOFF")

@@ -7,13 +7,13 @@ import pytest
 from jetbridge.virt.simulated.disks import read_data
 from tests.system.cloud import T4, fleet, gpu, host
 from tests.system.moves import Guest, every_kind, prepare
-from tests.system.test_accelerators import GRID, Accelerators, mediated
+from tests.system.test_accelerators import GRID, Accelerators, mdev_card
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 
 def test_stopped_unknown_guests_keep_their_devices(launch, tmp_path):
-    cards = [gpu(1), gpu(2), gpu(3), gpu(4), mediated(5), mediated(6)]
+    cards = [gpu(1), gpu(2), gpu(3), gpu(4), mdev_card(5), mdev_card(6)]
     accelerators = [
         {**T4, "address": "0000:03:00.0", "type": "GPU"},
         {**T4, "address": "0000:04:00.0", "type": "GPU"},
@@ -79,7 +79,7 @@ def test_a_guest_that_is_newer_than_the_database_keeps_running(launch, tmp_path,
     assert any(guest.id in each["text"] and f"rm -r {disk.parent}" in each["text"] for each in findings)
     other = cloud.boot(cloud.flavor("rest", {"pci_passthrough:alias": "GPU:3"}), imageRef=image, host=name)
     cloud.wait(other, "ACTIVE")
-    assert devices.isdisjoint(cloud.owned(other))
+    assert devices.isdisjoint(cloud.owned_addresses(other))
 
 
 def copy_databases(cloud, source, target):

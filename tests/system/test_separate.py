@@ -19,7 +19,7 @@ from tests.conftest import DatabaseServers
 from tests.servers.rabbitmq import RabbitNode
 from tests.system.cloud import T4, fleet, gpu, host
 from tests.system.separate import SeparateCloud
-from tests.system.test_accelerators import Accelerators, accelerated
+from tests.system.test_accelerators import Accelerators, accelerator_host
 from tests.system.test_boot_races import boot_at_once, check_journals, delete_all
 
 QUICK = Settings(service_down_time=15, report_interval=1, update_resources_interval=2)
@@ -140,15 +140,15 @@ def test_a_dead_computes_build_fails_and_is_cleaned_up_when_it_returns(begin: Be
     assert cloud.sql(starting), "h1 is still at it"
     command = cloud.kill("compute")
     for conductor in ("conductor", "conductor-2"):
-        cloud.begin(conductor + "-again", cloud.kill(conductor))
-        cloud.ready(conductor + "-again")
+        cloud.start_service(conductor + "-again", cloud.kill(conductor))
+        cloud.wait_ready(conductor + "-again")
     server = cloud.wait(on_h1, "ERROR")  # without waiting for its host to return
     assert "Host h1 went down in step start" in server["fault"]["message"]
     assert cloud.statuses("h1") == ["claimed"], "nothing is freed before the host can tell what runs there"
     cloud.delete(on_h1)
     cloud.wait_gone(on_h1)
-    cloud.begin("compute", command)
-    cloud.ready("compute")
+    cloud.start_service("compute", command)
+    cloud.wait_ready("compute")
     cloud.until(lambda: cloud.statuses("h1") == ["available"], "the build is rolled back")
     assert cloud.domains("h1") == {}
     assert cloud.show(other)["status"] == "ACTIVE"
@@ -168,7 +168,7 @@ def test_status_lists_services_invalid_agents_are_refused_and_a_reload_reaches_e
         ("rival", ["compute", "--host", "h2"], "Host h2 is served by another jetbridge compute"),
         ("nobody", ["compute", "--host", "h9"], "no host is named h9"),
     ):
-        cloud.begin(role, arguments)
+        cloud.start_service(role, arguments)
         process = cloud.processes.pop(role)
         assert process.wait(60) == 1
         assert process.stdout is not None
@@ -201,7 +201,7 @@ FAILING_DEFINE = {"fail": {"define_domain": {"error": "internal error: no"}}, "d
 @pytest.mark.timeout(600)
 def test_accelerator_requests_are_released_after_an_outage_of_the_api(begin: Begin) -> None:
     """All processes share one config file, in which the API recognises its own endpoint. Builds on h1 fail."""
-    content = fleet(accelerated("h1", gpu(1)), accelerated("h2", gpu(2)))
+    content = fleet(accelerator_host("h1", gpu(1)), accelerator_host("h2", gpu(2)))
     cloud = begin(
         {**content, "hosts": [{**content["hosts"][0], "simulate": FAILING_DEFINE}, content["hosts"][1]]}, QUICK
     )
@@ -221,8 +221,8 @@ def test_accelerator_requests_are_released_after_an_outage_of_the_api(begin: Beg
     )
     known = "SELECT count(*) FROM server_arqs WHERE instance_uuid = :id"
     assert cloud.sql(known, id=bad) == [(1,)], "the request is kept until the API can delete it"
-    cloud.begin("api", again)
-    cloud.ready("api")
+    cloud.start_service("api", again)
+    cloud.wait_ready("api")
     cloud.until(lambda: cloud.sql(known, id=bad) == [(0,)], "the request is deleted")
     assert [arq["instance_uuid"] for arq in accelerators.arqs()] == [good]
     for server in (good, bad):

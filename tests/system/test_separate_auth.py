@@ -14,7 +14,7 @@ from tests.servers.rabbitmq import RabbitNode
 from tests.system.cloud import fleet, gpu
 from tests.system.invariants import check_at_rest
 from tests.system.separate import SeparateCloud
-from tests.system.test_accelerators import Accelerators, accelerated
+from tests.system.test_accelerators import Accelerators, accelerator_host
 from tests.unit.api.app import PasswordFile
 
 QUICK = Settings(report_interval=1, update_resources_interval=2)
@@ -46,7 +46,7 @@ def cloud(tmp_path: Path, rabbit: RabbitNode, users: Users) -> Iterator[Separate
         credentials |= {f"{group}_auth_type": "http_basic", f"{group}_username": "jetbridge", f"{group}_password": "s"}
     settings = replace(QUICK, auth_strategy="http_basic", http_basic_auth_user_file=users.path, **credentials)
     created = SeparateCloud(tmp_path, rabbit, settings, in_pairs=False)
-    created.write_fleet(fleet(accelerated("h1", gpu(1), gpu(2))))
+    created.write_fleet(fleet(accelerator_host("h1", gpu(1), gpu(2))))
     try:
         created.start()
         created.client.headers.update(users.root)
@@ -86,7 +86,7 @@ def test_accelerator_requests_have_the_right_owner_with_authenticated_services(
     path = f"{cloud.url}/accelerator/v2/accelerator_requests"
     (eves,) = cloud.client.post(path, json=body, headers=users.eve).json()["arqs"]
     (orphan,) = cloud.client.post(path, json=body, headers=users.service).json()["arqs"]
-    cloud.change(
+    cloud.execute_sql(
         "INSERT INTO server_arqs (instance_uuid, build_id, profile, project_id, requester_id, attach_info)"
         " VALUES ('gone', 1, 'one', 'p', '', '{}')"
     )

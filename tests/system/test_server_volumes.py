@@ -23,7 +23,7 @@ UNKNOWN = "11111111-2222-4333-8444-555555555555"
 @pytest.fixture(scope="module")
 def shared(request, tmp_path_factory):
     with deployed(request, tmp_path_factory.mktemp("volumes"), hosts()) as cloud:
-        cloud.reported()
+        cloud.wait_hosts_reported()
         yield cloud
 
 
@@ -43,7 +43,7 @@ def version(minor):
 @pytest.mark.parametrize("action", [None, "os-stop", "pause", "shelve"])
 def test_data_passes_from_one_server_to_the_next(cloud, action):
     first, second = Guest.boot(cloud, GPU), Guest.boot(cloud, GPU)
-    volume = Volume.marked(first)
+    volume = Volume.attached_with_marker(first)
     for guest in (first, second) if action else ():
         guest.do(action)
     assert volume.attach(second).status_code == 400
@@ -78,8 +78,10 @@ def test_an_attachment_has_the_fields_of_its_microversion(cloud):
 
 def test_only_volumes_that_are_set_so_are_deleted_with_their_server(cloud):
     guest = Guest.boot(cloud, {})
-    kept, doomed, changed = (Volume.marked(guest, delete_on_termination=flag) for flag in (False, True, False))
-    detached = Volume.marked(guest, delete_on_termination=True)
+    kept, doomed, changed = (
+        Volume.attached_with_marker(guest, delete_on_termination=flag) for flag in (False, True, False)
+    )
+    detached = Volume.attached_with_marker(guest, delete_on_termination=True)
     detached.detach(guest)
     path = f"/servers/{guest.id}/os-volume_attachments/{changed.id}"
     for fields, status in (({"volumeId": kept.id}, 400), ({"tag": "x"}, 400), ({"delete_on_termination": True}, 202)):
@@ -123,7 +125,7 @@ def test_of_several_servers_that_ask_for_a_volume_at_once_one_gets_it(launch):
 
 def test_the_journey_of_an_attach_shows_the_volume_service_and_libvirt(cloud):
     guest = Guest.boot(cloud, {})
-    Volume.marked(guest)
+    Volume.attached_with_marker(guest)
     caused_by = parents(wait_for_spans(cloud, guest.id, "complete_attachment", "attach_device"))
     calls = ("create_attachment", "connect_attachment", "attach_device", "complete_attachment")
     assert [caused_by[each] for each in calls] == [
@@ -136,7 +138,7 @@ def test_the_journey_of_an_attach_shows_the_volume_service_and_libvirt(cloud):
 
 def test_refusals_name_the_cause(cloud):
     guest, other = Guest.boot(cloud, {}), Guest.boot(cloud, {}, on="h2")
-    volume = Volume.marked(guest)
+    volume = Volume.attached_with_marker(guest)
     assert Volume(cloud, UNKNOWN).attach(guest).status_code == 404
     assert volume.detach(other).status_code == 404
     guest.resize({}, ram=1024)
@@ -165,7 +167,7 @@ def test_a_volume_stays_attached_until_the_guest_has_released_it(launch, monkeyp
     monkeypatch.setattr(volume_steps, "UNPLUG_SECONDS", 0.1)
     cloud = launch(hosts(deaf=True))
     guest = Guest.boot(cloud, {})
-    volume = Volume.marked(guest)
+    volume = Volume.attached_with_marker(guest)
     refused = volume.detach(guest)
     assert (refused.status_code, volume.status) == (409, "in-use")
     assert "did not release" in refused.text
@@ -176,7 +178,7 @@ def test_a_volume_stays_attached_until_the_guest_has_released_it(launch, monkeyp
 
 def test_the_event_volume_extended_reaches_the_running_guest(cloud):
     guest = Guest.boot(cloud, {})
-    volume = Volume.marked(guest)
+    volume = Volume.attached_with_marker(guest)
     events = [{"name": "volume-extended", "server_uuid": guest.id, "tag": tag} for tag in (volume.id, UNKNOWN)]
     response = cloud.client.post("/os-server-external-events", json={"events": events})
     assert [each["code"] for each in response.json()["events"]] == [200, 400]
@@ -187,7 +189,7 @@ def test_the_event_volume_extended_reaches_the_running_guest(cloud):
 
 def test_a_new_server_gets_existing_and_new_volumes_on_the_host_of_its_data(cloud):
     writer = Guest.boot(cloud, {}, on="h2")
-    volume = Volume.marked(writer)
+    volume = Volume.attached_with_marker(writer)
     volume.detach(writer)
     request = {"snapshot": {"volume_id": volume.id}}
     snapshot = cloud.client.post(f"{cloud.url}/volume/v3/snapshots", json=request).json()["snapshot"]["id"]

@@ -40,8 +40,8 @@ def test_tokens_and_servers_are_shared_and_outlast_a_process(tmp_path, rabbit, r
     cloud.write_fleet(fleet(host("gpu1", [gpu(0x10)])))
     request.addfinalizer(cloud.stop)
     cloud.start()
-    cloud.begin("api-2", ["api", "--port", str(second)])
-    cloud.ready("api-2")
+    cloud.start_service("api-2", ["api", "--port", str(second)])
+    cloud.wait_ready("api-2")
     balancer = Balancer([cloud.port, second])
     cloud.url, cloud.client.base_url = PUBLIC, f"{PUBLIC}/compute/v2.1"
     cloud.client = httpx.Client(

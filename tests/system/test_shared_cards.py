@@ -14,7 +14,7 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from tests.system.cloud import Cloud, fleet, host, running
-from tests.system.test_accelerators import ALIASES, BOTH_WAYS, Accelerators
+from tests.system.test_accelerators import ALIASES, SRIOV_HOST, Accelerators
 
 pytestmark = pytest.mark.slow
 
@@ -25,7 +25,7 @@ WHOLE = {"pci_passthrough:alias": "CARD:1"}
 @pytest.fixture
 def accelerators(tmp_path: Path) -> Iterator[Accelerators]:
     """Run three hosts, each with a card that is assigned whole through an alias or as VFs through a device profile."""
-    hosts = [{**BOTH_WAYS, "name": name} for name in ("a1", "a2", "a3")]
+    hosts = [{**SRIOV_HOST, "name": name} for name in ("a1", "a2", "a3")]
     with running(tmp_path, fleet(*hosts, pci={"alias": ALIASES}), NO_PASSES) as cloud:
         accelerators = Accelerators(cloud)
         accelerators.prepare()
@@ -77,7 +77,7 @@ def vendor(name: str, memory_mb: int) -> dict[str, Any]:
 def cards(tmp_path: Path) -> Iterator[Cloud]:
     hosts = [*(vendor(name, 262144) for name in ("v1", "v2", "v3")), vendor("v4", 65536)]
     with running(tmp_path, {"hosts": hosts}, NO_PASSES) as cloud:
-        cloud.reported()
+        cloud.wait_hosts_reported()
         yield cloud
 
 

@@ -77,7 +77,7 @@ def test_a_hard_reboot_retries_the_start_once_if_the_iommu_group_is_busy(launch:
     assert starts(cloud) == [True, False, True]
     assert last_action(cloud, server_id)["events"][0]["result"] == "Success"
     assert cloud.sql("SELECT uuid, instance_uuid FROM vgpus") == held
-    assert cloud.owned(server_id) == ["0000:01:00.0"]
+    assert cloud.owned_addresses(server_id) == ["0000:01:00.0"]
 
 
 def test_the_end_of_a_stop_start_and_reboot_is_in_the_log(launch: Launch) -> None:

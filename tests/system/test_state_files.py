@@ -44,7 +44,7 @@ def test_a_corrupt_placement_database_is_named_and_can_be_moved_away(tmp_path: P
     database.rename(tmp_path / "away")
     cloud.start()
     try:
-        cloud.reported()
+        cloud.wait_hosts_reported()
         cloud.update_resources("h1")
         cloud.until(lambda: consumers(cloud) == {server_id}, "the server has its allocation back")
     finally:

@@ -83,7 +83,7 @@ def attempt(cloud, config, specs):
     except JetbridgeError as error:
         return "no start", [error.message]
     try:
-        cloud.reported()
+        cloud.wait_hosts_reported()
         known = cloud.sql("SELECT flavorid FROM flavors WHERE name = 'wanted'")
         flavor = known[0][0] if known else cloud.flavor("wanted", specs)
         findings = cloud.client.get(f"{cloud.url}/jetbridge/v1/dry-run?flavor=wanted").json()["dry_run"]["findings"]

@@ -40,7 +40,7 @@ def started(tmp_path_factory):
 def teams(started):
     yield started
     started.delete_all()
-    started.cloud.change("DELETE FROM quotas")
+    started.cloud.execute_sql("DELETE FROM quotas")
 
 
 def after(teams, server, hours):
@@ -71,16 +71,16 @@ def hours_left(teams, server):
 @pytest.mark.slow
 def test_the_periodic_pass_shelves_an_expired_server(launch):
     cloud = launch(fleet(host("h1", T4S), DEFAULT={"update_resources_interval": 1}))
-    cloud.reported()
+    cloud.wait_hosts_reported()
     server = cloud.boot(cloud.flavor("brief", {**ONE, "jetbridge:time_limit": "1s"}))
     cloud.wait(server, SHELVED)
-    assert cloud.owned(server) == []
+    assert cloud.owned_addresses(server) == []
 
 
 @pytest.mark.slow
 def test_a_server_with_a_disk_above_the_image_size_limit_is_shelved_at_its_deadline(launch):
     cloud = launch(fleet(host("h1", T4S, disk_gb=2000)))
-    cloud.reported()
+    cloud.wait_hosts_reported()
     server = cloud.boot(cloud.flavor("large", ONE | LIMITED, disk=1500))
     cloud.wait(server, "ACTIVE")
     shelve_expired(cloud.service.database, cloud.service.bus, utcnow() + timedelta(hours=9), service_down_time=10**7)
@@ -139,7 +139,7 @@ def test_an_extension_ends_at_the_new_flavors_maximum_and_returns_with_a_revert(
 
 
 def has_run(teams, hours):
-    teams.cloud.change("UPDATE time_limits SET started_at = :at", at=str(utcnow() - timedelta(hours=hours)))
+    teams.cloud.execute_sql("UPDATE time_limits SET started_at = :at", at=str(utcnow() - timedelta(hours=hours)))
 
 
 def test_a_resize_to_a_limit_that_has_already_ended_is_refused(teams):
@@ -161,7 +161,7 @@ def test_an_unconfirmed_resize_to_an_unlimited_flavor_frees_the_old_devices_at_t
     server = teams.boot("two-8h")["id"]
     resize(teams, server, "one")
     assert [after(teams, server, hours) for hours in (7, 9, 9)] == ["VERIFY_RESIZE", "ACTIVE", "ACTIVE"]
-    assert len(teams.cloud.owned(server)) == 1
+    assert len(teams.cloud.owned_addresses(server)) == 1
 
 
 @pytest.mark.parametrize(("action", "argument"), [("os-stop", None), ("os-resetState", {"state": "error"})])

@@ -79,7 +79,7 @@ def forwarded(teams):
 def test_forward_carries_connections_and_passes_on_their_half_close(teams):
     with forwarded(teams) as (port, _):
         for _ in range(2):
-            teams.cloud.change("delete from console_tickets")  # as if the ticket had expired
+            teams.cloud.execute_sql("delete from console_tickets")  # as if the ticket had expired
             with socket.create_connection(("127.0.0.1", port)) as local, local.makefile("rb") as output:
                 threading.Thread(target=lambda: (local.sendall(DATA), local.shutdown(socket.SHUT_WR))).start()
                 assert output.read() == DATA
@@ -179,11 +179,11 @@ def test_only_members_of_the_project_get_a_tunnel(teams):
 
 
 def test_a_host_without_an_agent_is_explained(teams):
-    teams.cloud.change("update instances set host = 'gone' where display_name = 'vm'")
+    teams.cloud.execute_sql("update instances set host = 'gone' where display_name = 'vm'")
     try:
         assert "host is not connected" in refusal(teams)
     finally:
-        teams.cloud.change("update instances set host = 'h1' where display_name = 'vm'")
+        teams.cloud.execute_sql("update instances set host = 'h1' where display_name = 'vm'")
 
 
 @pytest.mark.parametrize("body", [{"port": 0}, {"port": 65536}, {"port": "22"}, {"port": 7, "address": "192.0.2.1"}])
@@ -282,6 +282,6 @@ class TestAntiSpoofing:
 
     def test_a_guest_from_before_the_filter_gets_none(self, teams, guest):
         server, port = guest
-        teams.cloud.change("update ports set port_security = null where id = :id", id=port["id"])
+        teams.cloud.execute_sql("update ports set port_security = null where id = :id", id=port["id"])
         assert self.held_to(teams, server) is None
         assert not teams.ok("GET", f"/network/v2.0/ports/{port['id']}")["port"]["port_security_enabled"]

@@ -124,7 +124,7 @@ def test_a_shelved_server_and_an_unconfirmed_resize_of_the_second_release_keep_t
     cloud.start()
     request.addfinalizer(cloud.stop)
     guests = guests_by_name(cloud)
-    states = {name: guest.settle() for name, guest in guests.items()}
+    states = {name: guest.wait_stable() for name, guest in guests.items()}
     assert states == {"running": "ACTIVE", "shelved": "SHELVED_OFFLOADED", "resized": "VERIFY_RESIZE"}
     check_agreement(cloud)
 

@@ -27,7 +27,7 @@ class History:
     def wait(self, hours):
         """Let time pass by moving the stored timestamps into the past."""
         moved = [f"{name} = strftime('%Y-%m-%d %H:%M:%f', {name}, :back)" for name in ("started_at", "ended_at")]
-        self.teams.cloud.change(f"UPDATE device_holdings SET {', '.join(moved)}", back=f"-{hours} hours")
+        self.teams.cloud.execute_sql(f"UPDATE device_holdings SET {', '.join(moved)}", back=f"-{hours} hours")
         self.hours += [sum(self.holders.values(), Counter())] * hours
 
     def hold(self, server_id, user, flavor):

@@ -7,7 +7,7 @@ from jetbridge.service.backup import write_backup
 from jetbridge.service.restore import restore_backup
 from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host
 from tests.system.moves import Guest
-from tests.system.test_accelerators import ALIASES, BOTH_WAYS, CARD, CUT, SLICE, Accelerators, accelerated
+from tests.system.test_accelerators import ALIASES, CARD, SLICE, SRIOV_CARD, SRIOV_HOST, Accelerators, accelerator_host
 
 pytestmark = pytest.mark.all_in_one
 
@@ -108,7 +108,7 @@ def test_a_used_card_without_a_serial_number_is_withheld_at_its_new_address(laun
 
 
 def test_a_whole_accelerator_is_withheld_until_it_is_clean(launch, cleaner):
-    cloud = launch(fleet(accelerated("h1", gpu(1)), pci={"cleaner": cleaner.command}))
+    cloud = launch(fleet(accelerator_host("h1", gpu(1)), pci={"cleaner": cleaner.command}))
     profile(cloud)
     delete(cloud, boot(cloud, PROFILE))
     wait_failed(cloud, ADDRESS)
@@ -122,7 +122,9 @@ def test_a_whole_accelerator_is_withheld_until_it_is_clean(launch, cleaner):
 
 
 def test_an_accelerator_is_not_cleaned_while_its_server_may_return_to_it(launch, cleaner):
-    cloud = launch(fleet(accelerated("h1", gpu(1)), accelerated("h2", gpu(2)), pci={"cleaner": cleaner.command}))
+    cloud = launch(
+        fleet(accelerator_host("h1", gpu(1)), accelerator_host("h2", gpu(2)), pci={"cleaner": cleaner.command})
+    )
     profile(cloud)
     guest = Guest.boot(cloud, PROFILE)
     assert guest.do("migrate") == "VERIFY_RESIZE"
@@ -133,7 +135,7 @@ def test_an_accelerator_is_not_cleaned_while_its_server_may_return_to_it(launch,
 
 @pytest.mark.parametrize("first", ["card", "slice"])
 def test_a_card_and_its_functions_withhold_each_other_across_models(launch, cleaner, first):
-    cloud = launch(fleet(BOTH_WAYS, pci={"alias": ALIASES, "cleaner": cleaner.command}))
+    cloud = launch(fleet(SRIOV_HOST, pci={"alias": ALIASES, "cleaner": cleaner.command}))
     profile(cloud, "CUSTOM_SLICE")
     kinds = {"card": {"pci_passthrough:alias": "CARD:1"}, "slice": PROFILE}
     delete(cloud, boot(cloud, kinds.pop(first)))
@@ -147,9 +149,9 @@ def test_a_card_and_its_functions_withhold_each_other_across_models(launch, clea
 
 def test_a_card_is_not_cleaned_while_a_server_has_one_of_its_functions(launch, cleaner):
     options = {"device_spec": [CARD, SLICE], "alias": [{"name": "VF", **SLICE, "device_type": "type-VF"}]}
-    cloud = launch(fleet(host("h1", [CUT]), pci={**options, "cleaner": cleaner.command}))
+    cloud = launch(fleet(host("h1", [SRIOV_CARD]), pci={**options, "cleaner": cleaner.command}))
     assert boot(cloud, {"pci_passthrough:alias": "VF:1"})["status"] == "ACTIVE"
-    refused = clean(cloud, CUT["address"])
+    refused = clean(cloud, SRIOV_CARD["address"])
     assert (refused.status_code, cleaner.calls) == (409, [])
 
 

@@ -68,7 +68,7 @@ def test_an_invitation_works_once(service):
 def test_an_invitation_ends_when_it_expires_is_replaced_or_its_user_is_removed(service):
     first = service.invite("ben", hours=1)
     assert secret_is_not_stored(service, first)
-    service.cloud.change("UPDATE users SET invitation_expires = invitation_expires - 3600 WHERE name = 'ben'")
+    service.cloud.execute_sql("UPDATE users SET invitation_expires = invitation_expires - 3600 WHERE name = 'ben'")
     assert service.redeem(first, "long enough") == 404
     second, third = (service.send("POST /users/ben/invitation").json()["invitation"]["url"][-40:] for _ in range(2))
     assert service.redeem(second, "long enough") == 404

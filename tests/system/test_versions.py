@@ -37,7 +37,7 @@ def test_each_commit_has_a_higher_version_that_names_it(tmp_path):
 @pytest.mark.all_in_one
 def test_status_counts_services_by_version_and_names_those_that_differ(tmp_path, capsys):
     with running(tmp_path, fleet(host("h1", []), host("h2", []))) as cloud:
-        cloud.change("UPDATE services SET version = '0.2.1' WHERE host = 'h2'")
+        cloud.execute_sql("UPDATE services SET version = '0.2.1' WHERE host = 'h2'")
         response = cloud.client.get(f"{cloud.url}/jetbridge/v1/status").json()
         status(url=cloud.url)
     assert response["versions"] == {__version__: 4, "0.2.1": 1}

@@ -340,9 +340,9 @@ def test_the_audit_compares_vgpus_with_guests_and_placement(clean: Cloud) -> Non
     provider = "two_pci_0000_3b_00_0"
     lacking = ("allocations", provider, f"server {mine} owns 0 of its vGPUs and has 1 of it allocated")
     own = "UPDATE vgpus SET instance_uuid = :owner WHERE uuid = :uuid"
-    clean.change(own, owner=None, uuid=uuid)
+    clean.execute_sql(own, owner=None, uuid=uuid)
     assert found() == [("domains", uuid, f"is owned by no server, and domain {name} runs with it"), lacking]
-    clean.change(own, owner=FOREIGN, uuid=uuid)
+    clean.execute_sql(own, owner=FOREIGN, uuid=uuid)
     assert found() == [
         ("vgpus", uuid, f"is held by server {FOREIGN}, which is not on this host"),
         ("domains", uuid, f"is owned by server {FOREIGN}, and domain {name} runs with it"),
@@ -350,7 +350,7 @@ def test_the_audit_compares_vgpus_with_guests_and_placement(clean: Cloud) -> Non
             [lacking, ("allocations", provider, f"server {FOREIGN} owns 1 of its vGPUs and has 0 of it allocated")]
         ),
     ]
-    clean.change(own, owner=mine, uuid=uuid)
+    clean.execute_sql(own, owner=mine, uuid=uuid)
     clean.act(mine, "os-stop")
     clean.wait(mine, "SHUTOFF")
     with clean.agent("two").host.locks.hold(mine):  # otherwise discovery recreates the vGPU at once
@@ -447,7 +447,7 @@ def test_a_failed_mdev_creation_leaks_no_capacity(clean: Cloud) -> None:
     [failing] = [one for one in HOSTS if one["name"] == "sliced"]
     broken = {**failing, "simulate": {"fail": {"create_mdev": {"times": 1, "error": "no room for mdevs"}}}}
     clean.reload({"hosts": [broken if one is failing else one for one in HOSTS]})
-    clean.change("DELETE FROM vgpus WHERE compute_node_id = (SELECT id FROM compute_nodes WHERE host = 'sliced')")
+    clean.execute_sql("DELETE FROM vgpus WHERE compute_node_id = (SELECT id FROM compute_nodes WHERE host = 'sliced')")
     for name in [record.name for record in simulated(clean, "sliced")._machine.memory.mdevs.values()]:
         simulated(clean, "sliced").destroy_mdev(name)
     [server] = boot(clean, "sliced", ONE)

@@ -38,7 +38,7 @@ def findings(cloud):
 
 def test_no_operation_copies_or_erases_a_volume(cloud):
     guest = Guest.boot(cloud, GPU)
-    volume = Volume.marked(guest, delete_on_termination=True)
+    volume = Volume.attached_with_marker(guest, delete_on_termination=True)
     file = volume.file.stat()
 
     def check():
@@ -73,12 +73,12 @@ def test_no_operation_copies_or_erases_a_volume(cloud):
 
 def test_the_scheduler_explains_that_a_local_volume_keeps_its_server_on_the_host(cloud):
     guest = Guest.boot(cloud, GPU)
-    volume = Volume.marked(guest)
+    volume = Volume.attached_with_marker(guest)
     reason = f"local volume {volume.id} is on another host"
 
     def refusal(action, argument=None):
         response = cloud.client.post(f"/servers/{guest.id}/action", json={action: argument})
-        guest.settle()
+        guest.wait_stable()
         check_attachments(cloud)
         return guest.message if response.is_success else response.text
 
@@ -97,11 +97,11 @@ def test_the_scheduler_explains_that_a_local_volume_keeps_its_server_on_the_host
 
 def test_a_server_that_has_released_its_gpu_takes_and_gives_volumes(cloud):
     guest = Guest.boot(cloud, GPU)
-    first = Volume.marked(guest)
+    first = Volume.attached_with_marker(guest)
     guest.do("os-stop")
     guest.do("jetbridge:release")
-    assert (cloud.owned(guest.id), first.status) == ([], "in-use")
-    second = Volume.marked(guest)
+    assert (cloud.owned_addresses(guest.id), first.status) == ([], "in-use")
+    second = Volume.attached_with_marker(guest)
     assert first.detach(guest).status_code == 202
     assert (guest.do("os-start"), len(guest.devices), second.read_in(guest)) == ("ACTIVE", 1, second.id)
     check_attachments(cloud)
@@ -111,18 +111,18 @@ def test_a_server_that_has_released_its_gpu_takes_and_gives_volumes(cloud):
 @pytest.mark.all_in_one
 def test_a_guest_gets_its_volume_back_after_a_host_reboot_and_after_losing_its_domain(cloud):
     guest = Guest.boot(cloud, GPU)
-    volume = Volume.marked(guest)
+    volume = Volume.attached_with_marker(guest)
     cloud.stop()
     with simulator(cloud) as connection:
         connection.reboot_host()
     cloud.start()
-    assert (guest.settle(), guest.running_on, volume.read_in(guest)) == ("ACTIVE", ["h1"], volume.id)
+    assert (guest.wait_stable(), guest.running_on, volume.read_in(guest)) == ("ACTIVE", ["h1"], volume.id)
     guest.do("os-stop")
     cloud.stop()
     with simulator(cloud) as connection:
         connection.undefine_domain(connection.domain_by_uuid(guest.id).name)
     cloud.start()
-    second = Volume.marked(guest)
+    second = Volume.attached_with_marker(guest)
     guest.do("os-start")
     assert (volume.read_in(guest), second.read_in(guest)) == (volume.id, second.id)
     check_attachments(cloud)
@@ -131,7 +131,7 @@ def test_a_guest_gets_its_volume_back_after_a_host_reboot_and_after_losing_its_d
 @pytest.mark.all_in_one
 def test_after_the_volume_folder_has_moved_a_guest_starts_with_the_new_file(cloud, tmp_path):
     guest = Guest.boot(cloud, {})
-    volume = Volume.marked(guest)
+    volume = Volume.attached_with_marker(guest)
     guest.do("os-stop")
     cloud.stop()
     cloud.settings = replace(cloud.settings, volume_dir=shutil.copytree(volume.file.parent, tmp_path / "moved"))
@@ -150,7 +150,7 @@ def simulator(cloud):
 def test_the_volume_of_a_server_that_is_deleted_on_an_unreachable_host_waits_for_that_host(launch):
     cloud = launch(hosts(), replace(Settings(), update_resources_interval=1))
     guest = Guest.boot(cloud, GPU)
-    volume = Volume.marked(guest)
+    volume = Volume.attached_with_marker(guest)
     cloud.reload(fleet(hosts()["hosts"][1]))
     cloud.delete(guest.id)
     cloud.wait_gone(guest.id)
@@ -165,7 +165,7 @@ def test_the_volume_of_a_server_that_is_deleted_on_an_unreachable_host_waits_for
 @pytest.mark.all_in_one
 def test_a_volume_that_was_detached_after_the_backup_is_not_deleted_with_its_server(cloud, tmp_path):
     guest = Guest.boot(cloud, {})
-    kept, scratch = (Volume.marked(guest, delete_on_termination=True) for _ in range(2))
+    kept, scratch = (Volume.attached_with_marker(guest, delete_on_termination=True) for _ in range(2))
     write_backup(tmp_path / "backup", cloud.state, {}, None, lambda _: None, 90)
     kept.detach(guest)
     cloud.stop()
@@ -179,7 +179,7 @@ def test_a_volume_that_was_detached_after_the_backup_is_not_deleted_with_its_ser
 @pytest.mark.all_in_one
 def test_a_restored_database_does_not_put_a_volume_into_two_guests_or_erase_it(cloud, tmp_path):
     first, second, third = (Guest.boot(cloud, {}) for _ in range(3))
-    moved, spare = Volume.marked(first, delete_on_termination=True), Volume.marked(first)
+    moved, spare = Volume.attached_with_marker(first, delete_on_termination=True), Volume.attached_with_marker(first)
     spare.detach(first)
     write_backup(tmp_path / "backup", cloud.state, {}, None, lambda _: None, 90)
     moved.detach(first)

@@ -28,11 +28,12 @@ def boot(cloud, *mappings, status="ACTIVE", **options):
     response = create(cloud, *mappings, **options)
     assert response.status_code == 202, response.text
     guest = Guest(cloud, response.json()["server"]["id"])
-    assert guest.settle() == status, cloud.show(guest.id).get("fault")
+    assert guest.wait_stable() == status, cloud.show(guest.id).get("fault")
     return guest
 
 
 def new(source, **fields):
+    """Return a block device mapping that creates a volume from ``source``."""
     return {"source_type": source, "destination_type": "volume", "volume_size": 1, **fields}
 
 
@@ -46,8 +47,8 @@ class Volume:
         return cls(cloud, response.raise_for_status().json()["volume"]["id"]).wait("available")
 
     @classmethod
-    def marked(cls, guest, **fields):
-        """Return a new volume that the guest has, and that holds its own ID."""
+    def attached_with_marker(cls, guest, **fields):
+        """Attach a new volume to the guest, and write the volume's ID to it."""
         volume = cls.create(guest.cloud)
         assert (response := volume.attach(guest, **fields)).status_code == 200, response.text
         volume.write(volume.id)

@@ -17,7 +17,7 @@ with running(Path(sys.argv[1]), fleet(*hosts)) as cloud:
     def findings():
         return [(each["subject"], each["text"]) for each in get("audit")["findings"]]
 
-    cloud.reported()
+    cloud.wait_hosts_reported()
     guest = Guest.boot(cloud, {"resources:CUSTOM_DONGLE": "1"})
     assert guest.devices == {FIRST}
     [shown] = get("servers")["servers"]
@@ -28,9 +28,9 @@ with running(Path(sys.argv[1]), fleet(*hosts)) as cloud:
     guest.do("confirmResize")
     assert (guest.host, guest.devices, findings()) == ("h2", {SECOND}, [])
 
-    cloud.change("UPDATE dongles SET instance_uuid = 'gone' WHERE instance_uuid IS NULL")
+    cloud.execute_sql("UPDATE dongles SET instance_uuid = 'gone' WHERE instance_uuid IS NULL")
     assert (FIRST, "is an orphaned dongle") in findings()
-    cloud.change("UPDATE dongles SET instance_uuid = NULL WHERE instance_uuid = 'gone'")
+    cloud.execute_sql("UPDATE dongles SET instance_uuid = NULL WHERE instance_uuid = 'gone'")
 
     delete_all(cloud)
     assert cloud.sql("SELECT instance_uuid FROM dongles") == [(None,), (None,)]

@@ -20,6 +20,7 @@ USERS = {
 CALLERS = ("anonymous", *USERS)
 
 OK = "ok"
+# The expected status for each of CALLERS, in order.
 PUBLIC = (OK, OK, OK, OK, OK)
 ANY_USER = (401, OK, OK, OK, OK)
 ANY_MEMBER = (401, 403, OK, OK, OK)

@@ -73,7 +73,7 @@ def test_a_flavor_without_a_disk_size_counts_the_image(world):
 
 def test_an_exchanged_token_expires_and_is_revoked_with_the_first(world):
     tokens, first = f"{V3}/auth/tokens", {"X-Subject-Token": world["token"]}
-    world.cloud.change("UPDATE auth_tokens SET expires = expires - 600")
+    world.cloud.execute_sql("UPDATE auth_tokens SET expires = expires - 600")
     exchange = {"auth": {"identity": {"methods": ["token"], "token": {"id": "<token>"}}}}
     second = world.send("anonymous", f"POST {tokens}", exchange)
     assert (

@@ -101,7 +101,7 @@ class Rig:
     def attached(self, server):
         """Return the addresses in the guest, without their domain. They are the ones that the server owns."""
         addresses = sorted(self.guest(server).vfio_devices)
-        assert addresses == self.cloud.owned(server)
+        assert addresses == self.cloud.owned_addresses(server)
         return [address[5:] for address in addresses]
 
     def get(self, path):

@@ -10,7 +10,7 @@ LARGE = {"hw:mem_page_size": "large"}
 CHIPSET = {"address": "0000:00:1f.3", "vendor_id": "8086", "product_id": "a1f0"}
 
 
-def test_a_dead_chipset_function_holds_nothing_back(rig):
+def test_a_dead_chipset_function_blocks_no_other_device(rig):
     rig.set(devices=[gpu(1), {**CHIPSET, "off_bus": True}])
     assert (rig.attached(rig.boot("gpu:1")), rig.health(), rig.audit()) == (["01:00.0"], {}, [])
     assert "0000:00:1f.3" in str(rig.get(f"scan?host={rig.name}"))
@@ -46,7 +46,7 @@ def test_a_fault_of_the_flavor_quarantines_nothing(rig):
     assert (rig.audit(), rig.health(), rig.attached(rig.boot("gpu:1"))) == ([], {}, ["01:00.0"])
 
 
-def test_a_guest_is_no_wider_than_the_iommu(rig):
+def test_a_guest_has_no_more_address_bits_than_the_iommu(rig):
     rig.set(devices=[gpu(1, bar_mb=32 * GIB)], iommu_address_bits=39)
     assert "IOMMU has 39 address bits" in rig.refused("gpu:1", {"hw:maxphysaddr_bits": "46"})
     guest = rig.guest(rig.boot("gpu:1", {"hw:viommu_model": "intel"}))
@@ -54,7 +54,7 @@ def test_a_guest_is_no_wider_than_the_iommu(rig):
 
 
 @pytest.mark.parametrize("ratio", [1.0, 1.5])
-def test_huge_pages_are_no_memory_for_other_guests(rig, ratio):
+def test_huge_pages_are_unavailable_to_guests_with_small_pages(rig, ratio):
     rig.set(devices=[gpu(1), gpu(2)], numa=HUGE_HOST, config={"DEFAULT": {"ram_allocation_ratio": ratio}})
     assert "57344 of the host's 65536 are huge pages" in rig.refused("gpu:1", ram=32 * GIB)
     assert "small pages" in rig.refused(None, ram=9 * GIB)

@@ -9,11 +9,11 @@ from tests.system.cloud import T4, gpu
 from tests.system.hardware.conftest import content, in_both_modes
 from tests.system.hardware.test_vgpu_cards import CONFIG, VGPU, card
 
-HELD = {"driver": "nvidia", "open_by": "nvidia-persiste"}
+OPEN_ON_HOST = {"driver": "nvidia", "open_by": "nvidia-persiste"}
 
 
-def open_unnoticed(rig, devices):
-    """Change the hardware without an inventory."""
+def change_without_inventory(rig, devices):
+    """Change the hardware, but do not let the agent rescan it."""
     rig.connection.apply_hardware(parsed_host(rig, devices))
 
 
@@ -29,7 +29,7 @@ def faults(rig, server):
 
 @in_both_modes
 def test_an_open_gpu_is_withheld_until_it_is_closed(rig):
-    rig.set(devices=[gpu(1, **HELD), gpu(2)])
+    rig.set(devices=[gpu(1, **OPEN_ON_HOST), gpu(2)])
     assert (rig.attached(rig.boot("gpu:1")), rig.health()) == (["02:00.0"], {"01:00.0": "in_use"})
     assert "nvidia-persiste (pid" in str(rig.get("device-health"))
     rig.set(devices=[gpu(1, driver="nvidia"), gpu(2)])
@@ -39,7 +39,7 @@ def test_an_open_gpu_is_withheld_until_it_is_closed(rig):
 @pytest.mark.slow
 def test_a_boot_takes_another_gpu_if_one_was_opened_since_the_inventory(rig):
     rig.set(devices=[gpu(1, driver="nvidia"), gpu(2)])
-    open_unnoticed(rig, [gpu(1, **HELD), gpu(2)])
+    change_without_inventory(rig, [gpu(1, **OPEN_ON_HOST), gpu(2)])
     assert (rig.attached(rig.boot("gpu:1")), rig.health()) == (["02:00.0"], {"01:00.0": "in_use"})
 
 
@@ -47,7 +47,7 @@ def test_a_boot_takes_another_gpu_if_one_was_opened_since_the_inventory(rig):
 def test_a_start_is_refused_and_names_the_process(rig):
     rig.set(devices=[gpu(1, driver="nvidia")])
     rig.act(server := rig.boot("gpu:1"), "os-stop")
-    rig.set(devices=[gpu(1, **HELD)])
+    rig.set(devices=[gpu(1, **OPEN_ON_HOST)])
     assert rig.act(server, "os-start") == "SHUTOFF"
     assert "nvidia-persiste (pid" in faults(rig, server)
     rig.set(devices=[gpu(1, driver="nvidia")])
@@ -58,7 +58,7 @@ def test_a_start_is_refused_and_names_the_process(rig):
 def test_a_resize_to_an_open_gpu_returns_to_the_old_flavor(rig):
     rig.set(devices=[gpu(1, driver="nvidia")])
     server = rig.boot(None)
-    open_unnoticed(rig, [gpu(1, **HELD)])
+    change_without_inventory(rig, [gpu(1, **OPEN_ON_HOST)])
     flavor = moves.flavor(rig.cloud, {"pci_passthrough:alias": "gpu:1"})
     rig.cloud.client.post(f"/servers/{server}/action", json={"resize": {"flavorRef": flavor}}).raise_for_status()
     rig.cloud.until(lambda: "nvidia-persiste (pid" in faults(rig, server), "the resize has failed")
@@ -81,7 +81,7 @@ def test_an_accelerator_and_a_port_are_refused_while_open(rig):
     wanted = {"port": {"network_id": network, "binding:vnic_type": "direct-physical"}}
     port = moves.post(rig.cloud, "/network/v2.0/ports", wanted)["port"]["id"]
     rig.act(server, "os-stop")
-    open_unnoticed(rig, [gpu(1, **HELD), {**nic, "open_by": "ib_write_bw"}])
+    change_without_inventory(rig, [gpu(1, **OPEN_ON_HOST), {**nic, "open_by": "ib_write_bw"}])
     refusal = rig.cloud.client.post(f"/servers/{server}/os-interface", json={"interfaceAttachment": {"port_id": port}})
     assert "ib_write_bw (pid" in refusal.text
     assert rig.act(server, "os-start") == "SHUTOFF"
@@ -92,7 +92,7 @@ def test_an_accelerator_and_a_port_are_refused_while_open(rig):
 def test_the_cleaner_does_not_run_on_a_device_that_the_host_uses(rig, tmp_path):
     config = {"pci": {"cleaner": f"touch {tmp_path}/ran"}}
     rig.set(devices=[gpu(1, driver="nvidia")], config=config)
-    open_unnoticed(rig, [gpu(1, **HELD)])
+    change_without_inventory(rig, [gpu(1, **OPEN_ON_HOST)])
     rig.refused("gpu:1")
     rig.cloud.until(lambda: "nvidia-persiste" in str(rig.cloud.sql("SELECT * FROM device_cleanings")), "it is refused")
     assert not (tmp_path / "ran").exists()
@@ -116,7 +116,7 @@ def test_a_vgpu_is_made_the_new_way_after_a_driver_upgrade(rig, before, after):
 
 
 @pytest.mark.slow
-def test_a_vgpu_whose_type_is_gone_names_the_way_out(rig):
+def test_a_vgpu_whose_type_is_gone_names_the_fix(rig):
     rig.set(devices=card("mdev"), config=CONFIG)
     rig.act(server := rig.boot(None, VGPU), "os-stop")
     other = [{**card("vendor")[0], "vgpu_types": {567: "A40-48Q"}}]

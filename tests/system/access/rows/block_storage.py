@@ -6,7 +6,7 @@ V = "/volume/v3"
 ITEMS = {"metadata": {"key": "value"}}
 
 
-def _available(world, noun, **fields):
+def _create_and_wait(world, noun, **fields):
     key = world.ok("owner", f"POST {V}/{noun}s", {noun: {"name": "<unique>", **ITEMS, **fields}})[noun]["id"]
     world.cloud.until(lambda: world.ok("owner", f"GET {V}/{noun}s/{key}")[noun]["status"] == "available", noun)
     return key
@@ -14,15 +14,15 @@ def _available(world, noun, **fields):
 
 @provides
 def local_volume(world):
-    return _available(world, "volume", size=1)
+    return _create_and_wait(world, "volume", size=1)
 
 
 @provides
 def volume_snapshot(world):
-    return _available(world, "snapshot", volume_id="<local_volume>")
+    return _create_and_wait(world, "snapshot", volume_id="<local_volume>")
 
 
-def _of_both(noun, path):
+def _common_rows(noun, path):
     return [
         *gets(ANY_USER, V, f"/{noun}s?all_tenants=1", f"/{noun}s/detail?project_id=<project>"),
         *gets(READ, path, "", "/metadata"),
@@ -42,8 +42,8 @@ ROWS = [
     *gets(ANY_USER, V, "/types", "/types/default", "/os-availability-zone", "/limits?project_id=<project>"),
     *gets(ANY_USER, V, "/volumes/summary?all_tenants=1", "/backups", "/backups/detail"),
     Row(f"POST {V}/backups", ANY_USER, {"backup": {}}, ok=400),
-    *_of_both("volume", f"{V}/volumes/<local_volume>"),
-    *_of_both("snapshot", f"{V}/snapshots/<volume_snapshot>"),
+    *_common_rows("volume", f"{V}/volumes/<local_volume>"),
+    *_common_rows("snapshot", f"{V}/snapshots/<volume_snapshot>"),
     Row(f"POST {V}/volumes", ANY_MEMBER, {"volume": {"size": 1}}),
     Row(f"POST {V}/volumes", WRITE, {"volume": {"source_volid": "<local_volume>"}}),
     Row(f"POST {V}/volumes", WRITE, {"volume": {"size": 1, "snapshot_id": "<volume_snapshot>"}}),

@@ -14,7 +14,7 @@ from tests.system.access.table import (
     provides,
 )
 
-ONE = f"{IMAGE}/images/<image>"
+IMAGE_PATH = f"{IMAGE}/images/<image>"
 NEW = {
     "name": "<unique>",
     "k": "v",
@@ -44,19 +44,19 @@ def queued_image(world):
 
 
 ROWS = [
-    *gets(READ, ONE, "", "/members"),
-    *gets(WRITE, ONE, "/file"),
+    *gets(READ, IMAGE_PATH, "", "/members"),
+    *gets(WRITE, IMAGE_PATH, "/file"),
     *gets(ANY_USER, IMAGE, "/images", "/images?id=<image>", "/images?visibility=all"),
     Row(f"POST {IMAGE}/images", ANY_MEMBER, {"name": "new"}),
     Row(f"POST {IMAGE}/images", ADMIN, {"visibility": "public"}),
     Row(f"POST {IMAGE}/images", SELF, {"owner": "<project>"}),
     Row(f"PUT {IMAGE}/images/<queued_image>/file", WRITE, b"disk", headers=BYTES),
-    Row(f"PATCH {ONE}", WRITE, [{"op": "add", "path": "/k", "value": "v"}], headers=PATCH),
-    Row(f"PUT {ONE}/tags/u", WRITE),
-    Row(f"DELETE {ONE}/tags/t", WRITE),
-    Row(f"DELETE {ONE}", WRITE),
-    Row(f"POST {ONE}/members", WRITE, ok=403),
-    Row(f"POST {ONE}/import", WRITE, ok=409),
+    Row(f"PATCH {IMAGE_PATH}", WRITE, [{"op": "add", "path": "/k", "value": "v"}], headers=PATCH),
+    Row(f"PUT {IMAGE_PATH}/tags/u", WRITE),
+    Row(f"DELETE {IMAGE_PATH}/tags/t", WRITE),
+    Row(f"DELETE {IMAGE_PATH}", WRITE),
+    Row(f"POST {IMAGE_PATH}/members", WRITE, ok=403),
+    Row(f"POST {IMAGE_PATH}/import", WRITE, ok=409),
     *gets(READ, f"{C}/images/<image>", "", "/metadata", "/metadata/k", version="2.1"),
     *gets(ANY_USER, C, "/images", "/images/detail", version="2.1"),
     *(Row(f"{how} {C}/images/<image>/metadata", WRITE, {"metadata": {"a": "b"}}, "2.1") for how in ("POST", "PUT")),
