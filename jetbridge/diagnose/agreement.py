@@ -10,17 +10,17 @@ from jetbridge.pci.request import Alias, NumaPolicy
 from jetbridge.scheduler.filters.load import installed_filters
 from jetbridge.scheduler.filters.unsupported import intended_filter, missing_filters
 
-_FILTERS = ("filter_scheduler", "enabled_filters")
-_IN_PLACEMENT = ("filter_scheduler", "pci_in_placement")
+_FILTERS_OPTION = ("filter_scheduler", "enabled_filters")
+_IN_PLACEMENT_OPTION = ("filter_scheduler", "pci_in_placement")
 
 
 def disagreements(machines: Sequence[Machine]) -> Iterator[Finding]:
-    yield from _aliases(machines)
-    yield from _placement(machines)
-    yield from _filters(machines)
+    yield from _alias_findings(machines)
+    yield from _placement_findings(machines)
+    yield from _filter_findings(machines)
 
 
-def _aliases(machines: Sequence[Machine]) -> Iterator[Finding]:
+def _alias_findings(machines: Sequence[Machine]) -> Iterator[Finding]:
     first: dict[str, AliasLine] = {}
     for machine in machines:
         for name, line in machine.aliases.items():
@@ -51,8 +51,10 @@ def _has_alias_devices(machine: Machine) -> bool:
     return any("physical_network" not in spec.tags for spec in machine.specs)
 
 
-def _placement(machines: Sequence[Machine]) -> Iterator[Finding]:
-    enabled = next((machine.locate(*_IN_PLACEMENT) for machine in machines if machine.settings.pci_in_placement), None)
+def _placement_findings(machines: Sequence[Machine]) -> Iterator[Finding]:
+    enabled = next(
+        (machine.locate(*_IN_PLACEMENT_OPTION) for machine in machines if machine.settings.pci_in_placement), None
+    )
     enable = "set [filter_scheduler]pci_in_placement = true"
     for machine in machines:
         if enabled and _has_alias_devices(machine) and not machine.settings.pci_report_in_placement:
@@ -63,21 +65,21 @@ def _placement(machines: Sequence[Machine]) -> Iterator[Finding]:
             continue
         if enabled:
             cause = f"pci_in_placement is off here and on at {enabled}"
-            yield Finding("placement.differs", ERROR, machine.locate(*_IN_PLACEMENT), cause, enable)
+            yield Finding("placement.differs", ERROR, machine.locate(*_IN_PLACEMENT_OPTION), cause, enable)
         for line in machine.alias_lines:
             if keys := " and ".join(key for key in ("resource_class", "traits") if line.fields.get(key)):
                 cause = f"the scheduler ignores the {keys} of alias {line.alias.name}"
                 yield Finding("placement.ignored", WARNING, line.location, cause, enable)
 
 
-def _filters(machines: Sequence[Machine]) -> Iterator[Finding]:
+def _filter_findings(machines: Sequence[Machine]) -> Iterator[Finding]:
     needed = {}
     if any(machine.settings.pci_alias or machine.settings.pci_device_spec for machine in machines):
         needed["PciPassthroughFilter"] = ERROR, "free devices"
     policies = {line.alias.numa_policy for machine in machines for line in machine.alias_lines}
     if policies & {NumaPolicy.REQUIRED, NumaPolicy.SOCKET} or any(each.settings.cpu_dedicated_set for each in machines):
         needed["NUMATopologyFilter"] = WARNING, "a NUMA node that fits"
-    schedulers = {machine.locate(*_FILTERS): machine for machine in machines if machine.sets(*_FILTERS)}
+    schedulers = {machine.locate(*_FILTERS_OPTION): machine for machine in machines if machine.sets(*_FILTERS_OPTION)}
     nova = max((machine for machine in machines if machine.nova), key=lambda each: each.controller, default=None)
     for name, (severity, lacking) in needed.items():
         effect = f"so servers are sent to hosts without {lacking}"

@@ -20,7 +20,7 @@ from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.storage import Folders
 from jetbridge.virt.vgpus import MDEV_BUS, host_vgpus
 
-_NOT_ABOUT_THE_HOST = ("config.not-read", "config.unsupported", "filter.", "alias.unsatisfiable")
+_NON_HOST_CODES = ("config.not-read", "config.unsupported", "filter.", "alias.unsatisfiable")
 
 
 def examine(configured: Machine, probe: Probe, folders: Folders | None = None) -> replies.Examination:
@@ -36,9 +36,7 @@ def examine(configured: Machine, probe: Probe, folders: Folders | None = None) -
     _check_vfs(machine, reports, files)
     if types := {offer.type for each in host_vgpus(hardware.documents, files).parents for offer in each.offers}:
         checks["vGPU types"] = f"{some(types)}; enabled: {some(machine.vgpu_config.types) or 'none'}"
-    findings = [
-        each for each in lint([machine]) if each.severity is ERROR or not each.code.startswith(_NOT_ABOUT_THE_HOST)
-    ]
+    findings = [each for each in lint([machine]) if each.severity is ERROR or not each.code.startswith(_NON_HOST_CODES)]
     devices = [
         {
             "address": report["address"],

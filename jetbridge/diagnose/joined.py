@@ -12,9 +12,9 @@ from jetbridge.findings import ERROR, WARNING, Finding
 
 _SECRET_OPTION = re.compile(r"(.*_)?(password|secret|token)|transport_url|((slave|sql)_)?connection")
 _KEY_OPTION = re.compile(r"(?:-i\s*|IdentityFile[ =])(/\S+)")
-_OF_CONTROLLER = ("users", "users.*.bak", "clouds.yaml*", "tls/*.key*")
-_IN_STATE = (".ssh/id_*", ".ssh/authorized_keys", "clouds.yaml", "jetbridge.sqlite3*", "placement.sqlite3*")
-_UNLESS = "unless another service on this machine uses it"
+_CONTROLLER_SECRET_FILES = ("users", "users.*.bak", "clouds.yaml*", "tls/*.key*")
+_STATE_SECRET_FILES = (".ssh/id_*", ".ssh/authorized_keys", "clouds.yaml", "jetbridge.sqlite3*", "placement.sqlite3*")
+_UNLESS_SHARED = "unless another service on this machine uses it"
 
 
 def link_findings(host: str, link: str) -> Iterator[Finding]:
@@ -31,11 +31,13 @@ def old_credentials(files: Sequence[Path], state: Path) -> Iterator[Finding]:
     for entry in entries:
         if _SECRET_OPTION.fullmatch(entry.name) and entry.value.strip():
             cause = f"a joined host does not need {entry.label}"
-            yield Finding("host.old-credential", WARNING, entry.location, cause, f"remove the line, {_UNLESS}")
+            yield Finding("host.old-credential", WARNING, entry.location, cause, f"remove the line, {_UNLESS_SHARED}")
         elif entry.name == "migration_ssh_command":
             keys += map(Path, _KEY_OPTION.findall(entry.value))
-    keys += (path for file in files for pattern in _OF_CONTROLLER for path in sorted(file.parent.glob(pattern)))
-    keys += (path for pattern in _IN_STATE for path in sorted(state.glob(pattern)) if path.suffix != ".pub")
+    keys += (
+        path for file in files for pattern in _CONTROLLER_SECRET_FILES for path in sorted(file.parent.glob(pattern))
+    )
+    keys += (path for pattern in _STATE_SECRET_FILES for path in sorted(state.glob(pattern)) if path.suffix != ".pub")
     for path in (each for each in dict.fromkeys(keys) if os.path.isfile(each) and os.path.getsize(each)):
         cause = "a joined host does not need this file, which holds keys or passwords"
-        yield Finding("host.old-credential", WARNING, str(path), cause, f"delete it, {_UNLESS}")
+        yield Finding("host.old-credential", WARNING, str(path), cause, f"delete it, {_UNLESS_SHARED}")

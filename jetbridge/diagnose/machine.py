@@ -31,7 +31,9 @@ from jetbridge.virt.nodedev import host_report
 from jetbridge.virt.usage import read_facts
 from jetbridge.virt.vgpus import VgpuFacts
 
-_FIX = re.compile(r"[;:.] (?=(?:write|give|take|list|correct|did you mean|lines with|set|use|remove) )", re.IGNORECASE)
+_FIX_SEPARATOR = re.compile(
+    r"[;:.] (?=(?:write|give|take|list|correct|did you mean|lines with|set|use|remove) )", re.IGNORECASE
+)
 
 
 @dataclass(frozen=True)
@@ -101,7 +103,7 @@ class Machine:
         """Report a message of the agent's rules. ``fix`` is used if the message does not end with its own."""
         # Those messages number the device_spec values, which would be mistaken for line numbers here.
         message = re.sub(r" line \d+:? (?=\{)", " ", message).removeprefix("Invalid configuration: ").rstrip(".")
-        cause, *own = _FIX.split(message, maxsplit=1)
+        cause, *own = _FIX_SEPARATOR.split(message, maxsplit=1)
         self.report(code, severity, location, cause, own[0] if own else fix)
 
     @contextmanager
@@ -120,11 +122,11 @@ class Machine:
     def lines(self) -> list[SpecLine]:
         """The valid ``device_spec`` objects. Invalid ones are reported."""
         lines: list[SpecLine] = []
-        unknowable = () if self.hardware else (PciDeviceRemoteManagedNotPresent,)
+        needs_hardware = () if self.hardware else (PciDeviceRemoteManagedNotPresent,)
         reported = self.settings.pci_report_in_placement
         for index, value in enumerate(self.settings.pci_device_spec):
             location = self.locate("pci", "device_spec", index)
-            with self.checking("spec.invalid", location), suppress(*unknowable):
+            with self.checking("spec.invalid", location), suppress(*needs_hardware):
                 for spec in parse_device_specs([value], self.facts, report_in_placement=reported):
                     lines.append(SpecLine(replace(spec, position=len(lines) + 1), location))
         return lines
@@ -187,7 +189,7 @@ class Machine:
             address
             for address, report in reports.items()
             if any(
-                aims_behind_vmd(spec, report)
+                targets_vmd_device(spec, report)
                 for spec in (*self.specs, *(line.selector for line in self.accelerator_specs))
             )
             or (is_behind_vmd(address) and any(address in text.lower() for text in self.settings.pci_device_spec))
@@ -196,7 +198,7 @@ class Machine:
         return Assessment(facts, assess(facts, allowed, whole, self.holds))
 
 
-def aims_behind_vmd(spec: DeviceSpec, report: Mapping[str, Any]) -> bool:
+def targets_vmd_device(spec: DeviceSpec, report: Mapping[str, Any]) -> bool:
     """Return whether the line would select the function by its ids, if it were not behind Intel VMD."""
     return (
         is_behind_vmd(report["address"])

@@ -17,12 +17,12 @@ from jetbridge.scheduler.filters.unsupported import intended_filter
 
 Entries = Mapping[tuple[str, str], Sequence[Entry]]
 
-_IN_PLACEMENT = "remove it: Placement does this check"
+_MOVED_TO_PLACEMENT_FIX = "remove it: Placement does this check"
 _REMOVED_FILTERS = {
-    "AvailabilityZoneFilter": _IN_PLACEMENT,
+    "AvailabilityZoneFilter": _MOVED_TO_PLACEMENT_FIX,
     "RetryFilter": "remove it: the scheduler chooses alternate hosts instead",
     **{
-        f"{prefix}{kind}Filter": _IN_PLACEMENT
+        f"{prefix}{kind}Filter": _MOVED_TO_PLACEMENT_FIX
         for prefix in ("", "Aggregate", "Exact")
         for kind in ("Core", "Ram", "Disk")
     },
@@ -73,10 +73,14 @@ def nova_findings(paths: Sequence[Path]) -> list[Finding]:
     for parsed in map(read_entries, paths):
         for entry in () if isinstance(parsed, Finding) else parsed:
             entries.setdefault((entry.section, entry.name), []).append(entry)
-    return [finding for rule in (_filters, _weighers, _values, _cpus, _devices) for finding in rule(entries)]
+    return [
+        finding
+        for rule in (_check_filters, _check_weighers, _check_values, _check_cpus, _check_devices)
+        for finding in rule(entries)
+    ]
 
 
-def _effective(entries: Entries, section: str, name: str) -> Entry | None:
+def _effective_entry(entries: Entries, section: str, name: str) -> Entry | None:
     """Return the last assignment, unless it is empty."""
     return next((entry for entry in entries.get((section, name), ())[-1:] if entry.value.strip()), None)
 
@@ -86,55 +90,59 @@ def _items(entry: Entry) -> list[str]:
     return [item.strip() for item in entry.value.strip().rstrip(",").split(",") if "$" not in item]
 
 
-def _no_start(entry: Entry, service: str, cause: str, fix: str) -> Finding:
+def _startup_failure(entry: Entry, service: str, cause: str, fix: str) -> Finding:
     # Not an error, because Jetbridge can run with the same file.
     return Finding("nova.no-start", WARNING, entry.location, f"{service} does not start: {cause}", fix)
 
 
-def _filters(entries: Entries) -> Iterator[Finding]:
+def _check_filters(entries: Entries) -> Iterator[Finding]:
     loaders = [entry for entry in entries.get(("filter_scheduler", "available_filters"), ()) if entry.value.strip()]
     for loader in loaders:
         if "," in loader.value or not ("." in loader.value or "$" in loader.value):
             cause = f"it cannot import available_filters = {loader.value!r}"
-            yield _no_start(loader, "nova-scheduler", cause, "write one line for each full class path")
+            yield _startup_failure(loader, "nova-scheduler", cause, "write one line for each full class path")
     sources = [path for loader in loaders for path in _items(loader)] if loaders else [_ALL_FILTERS]
     available = {path.rpartition(".")[2] for path in sources if path != _ALL_FILTERS}
     if not sources or any(name[:1].islower() for name in available):
         return  # the operator's own function may return any filter
     available |= FILTERS if _ALL_FILTERS in sources else set()
-    enabled = _effective(entries, "filter_scheduler", "enabled_filters")
+    enabled = _effective_entry(entries, "filter_scheduler", "enabled_filters")
     add_all = f"add the line available_filters = {_ALL_FILTERS}"
     if enabled is None:
         if "ComputeFilter" not in available:
-            yield _no_start(loaders[0], "nova-scheduler", "available_filters replaces Nova's own filters", add_all)
+            yield _startup_failure(
+                loaders[0], "nova-scheduler", "available_filters replaces Nova's own filters", add_all
+            )
         return
     for name in dict.fromkeys(_items(enabled)):
         if name in available:
             continue
         if name in FILTERS:
-            yield _no_start(enabled, "nova-scheduler", f"available_filters does not provide {name}", add_all)
+            yield _startup_failure(enabled, "nova-scheduler", f"available_filters does not provide {name}", add_all)
         elif name in _REMOVED_FILTERS:
-            yield _no_start(enabled, "nova-scheduler", f"Nova no longer has {name}", _REMOVED_FILTERS[name])
+            yield _startup_failure(enabled, "nova-scheduler", f"Nova no longer has {name}", _REMOVED_FILTERS[name])
         elif not intended_filter(name):  # a misspelling is already an error
             fix = "remove it, or name its class in [filter_scheduler]available_filters"
-            yield _no_start(enabled, "nova-scheduler", f"Nova has no filter {name!r}", fix)
+            yield _startup_failure(enabled, "nova-scheduler", f"Nova has no filter {name!r}", fix)
 
 
-def _weighers(entries: Entries) -> Iterator[Finding]:
-    if entry := _effective(entries, "filter_scheduler", "weight_classes"):
+def _check_weighers(entries: Entries) -> Iterator[Finding]:
+    if entry := _effective_entry(entries, "filter_scheduler", "weight_classes"):
         by_name = {path.rpartition(".")[2]: path for path in WEIGHERS}
         for path in _items(entry):
             if path not in WEIGHERS and (path.startswith("nova.") or "." not in path):
                 near = by_name.get(nearest(path.rpartition(".")[2], by_name) or "", "a full class path")
-                yield _no_start(entry, "nova-scheduler", f"it cannot import the weigher {path!r}", f"write {near}")
+                yield _startup_failure(
+                    entry, "nova-scheduler", f"it cannot import the weigher {path!r}", f"write {near}"
+                )
             elif path == by_name["ImagePropertiesWeigher"]:
                 cause = "Nova 29 (2024.1) lacks ImagePropertiesWeigher, and its scheduler does not start"
                 yield Finding("nova.release", INFO, entry.location, cause, "check that your release has this weigher")
 
 
-def _values(entries: Entries) -> Iterator[Finding]:
+def _check_values(entries: Entries) -> Iterator[Finding]:
     for option, parse in TYPES.items():
-        if (entry := _effective(entries, *option)) and "$" not in entry.value:
+        if (entry := _effective_entry(entries, *option)) and "$" not in entry.value:
             try:
                 parse(entry.value)
             except ValueError as error:
@@ -144,26 +152,30 @@ def _values(entries: Entries) -> Iterator[Finding]:
                 yield Finding("nova.value", WARNING, entry.location, cause, "correct the value")
 
 
-def _cpus(entries: Entries) -> Iterator[Finding]:
-    dedicated, shared = (_effective(entries, "compute", f"cpu_{kind}_set") for kind in ("dedicated", "shared"))
-    pinned, reserved = (_effective(entries, "DEFAULT", name) for name in ("vcpu_pin_set", "reserved_host_cpus"))
+def _check_cpus(entries: Entries) -> Iterator[Finding]:
+    dedicated, shared = (_effective_entry(entries, "compute", f"cpu_{kind}_set") for kind in ("dedicated", "shared"))
+    pinned, reserved = (_effective_entry(entries, "DEFAULT", name) for name in ("vcpu_pin_set", "reserved_host_cpus"))
     if pinned and dedicated:
-        yield _no_start(pinned, "nova-compute", f"vcpu_pin_set conflicts with {dedicated.label}", "remove vcpu_pin_set")
+        yield _startup_failure(
+            pinned, "nova-compute", f"vcpu_pin_set conflicts with {dedicated.label}", "remove vcpu_pin_set"
+        )
     if reserved and reserved.value.strip() != "0" and not pinned and (other := dedicated or shared):
         fix = "remove reserved_host_cpus, and leave the host's CPUs out of the CPU sets"
-        yield _no_start(reserved, "nova-compute", f"reserved_host_cpus conflicts with {other.label}", fix)
-    mode = _effective(entries, "libvirt", "cpu_mode")
-    models = _effective(entries, "libvirt", "cpu_models") or _effective(entries, "libvirt", "cpu_model")
+        yield _startup_failure(reserved, "nova-compute", f"reserved_host_cpus conflicts with {other.label}", fix)
+    mode = _effective_entry(entries, "libvirt", "cpu_mode")
+    models = _effective_entry(entries, "libvirt", "cpu_models") or _effective_entry(entries, "libvirt", "cpu_model")
     if mode and mode.value == "custom":
         if not models:
-            yield _no_start(mode, "nova-compute", "cpu_mode = custom needs a model", "set [libvirt]cpu_models")
+            yield _startup_failure(mode, "nova-compute", "cpu_mode = custom needs a model", "set [libvirt]cpu_models")
     elif models:
-        yield _no_start(models, "nova-compute", f"{models.label} needs cpu_mode = custom", "set that, or remove it")
+        yield _startup_failure(
+            models, "nova-compute", f"{models.label} needs cpu_mode = custom", "set that, or remove it"
+        )
 
 
-def _devices(entries: Entries) -> Iterator[Finding]:
+def _check_devices(entries: Entries) -> Iterator[Finding]:
     for name in OWN_OPTIONS:
-        if entry := _effective(entries, "pci", name):
+        if entry := _effective_entry(entries, "pci", name):
             cause = f"Nova ignores {entry.label}, which only Jetbridge has"
             yield Finding("nova.ignored", WARNING, entry.location, cause, "move it to jetbridge.conf")
     for name, (effect, keys) in _NEWER_KEYS.items():

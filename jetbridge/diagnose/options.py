@@ -24,7 +24,7 @@ _TLS_OPTIONS = ("ssl_ca_file", "ssl_cert_file", "ssl_key_file", "ssl_version")
 def check_options(machine: Machine) -> None:
     check_quirks(machine)
     check_connections(machine)
-    _check_lines(machine)
+    _check_device_specs(machine)
     _check_placement(machine)
     _check_topology(machine)
     _check_owners(machine)
@@ -34,11 +34,11 @@ def check_options(machine: Machine) -> None:
         location = machine.locate("devices", "enabled_mdev_types")
         machine.report_message("vgpu.unused", WARNING, location, warning, "enable the type, or remove its section")
     if machine.hardware:
-        _check_delivery(machine)
+        _check_passthrough(machine)
         _check_vgpu_cards(machine, machine.hardware)
 
 
-def _check_lines(machine: Machine) -> None:
+def _check_device_specs(machine: Machine) -> None:
     for shadow in shadowed_specs(machine.specs, machine.hardware.reports if machine.hardware else None):
         devices = some(shadow.addresses) or ("all its devices" if shadow.certain else "any devices that both select")
         cause = f"{shadow.spec.text} loses {devices} to {shadow.by.text} at {machine.locate_spec(shadow.by)}"
@@ -96,7 +96,7 @@ def _check_owners(machine: Machine) -> None:
         check_one_owner(machine.name, claims)
 
 
-def _check_delivery(machine: Machine) -> None:
+def _check_passthrough(machine: Machine) -> None:
     reported = set()
     for address, concerns in machine.assessment.concerns.items():
         for severity, problem, _ in concerns:
@@ -167,7 +167,7 @@ def check_connections(machine: Machine) -> None:
     if settings.transport_url:
         location = machine.locate("DEFAULT", "transport_url")
         with machine.checking("config.value", location):
-            _check_nodes(machine, settings.transport_url, location)
+            _check_rabbit_nodes(machine, settings.transport_url, location)
     for name in () if settings.oslo_messaging_rabbit_ssl else _TLS_OPTIONS:
         if getattr(settings, f"{SECTION}_{name}"):
             cause = f"[{SECTION}]{name} has no effect: ssl is off, so messages and the password are sent unencrypted"
@@ -175,7 +175,7 @@ def check_connections(machine: Machine) -> None:
             machine.report("rabbit.no-tls", WARNING, machine.locate(SECTION, name), cause, fix)
 
 
-def _check_nodes(machine: Machine, url: str, location: str) -> None:
+def _check_rabbit_nodes(machine: Machine, url: str, location: str) -> None:
     from jetbridge.rpc.broker import parse_transport_url
 
     nodes = parse_transport_url(url)

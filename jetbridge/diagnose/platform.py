@@ -22,8 +22,8 @@ from jetbridge.virt.vgpus import host_vgpus
 from jetbridge.virt.xml import parse_xml
 
 NOT_CHECKED = "not checked"
-_VGPU_LIBVIRT = {Kind.MDEV: 7_003_000, Kind.VFIO: 10_000_000}
-_ON_THE_HOST = "run doctor on a real host, outside a container"
+_MIN_LIBVIRT_FOR_VGPU = {Kind.MDEV: 7_003_000, Kind.VFIO: 10_000_000}
+_RUN_ON_HOST_FIX = "run doctor on a real host, outside a container"
 
 
 def check_platform(machine: Machine, probe: Probe, folders: Folders | None) -> dict[str, str]:
@@ -91,7 +91,7 @@ def _vfio(machine: Machine, files: HostFiles) -> str:
     release = (files.read_text("/proc/sys/kernel/osrelease") or "").strip()
     modules = files.read_text(f"/lib/modules/{release}/modules.dep")
     if modules is None:
-        return unchecked(machine, f"whether vfio-pci can be loaded (no /lib/modules/{release})", _ON_THE_HOST)
+        return unchecked(machine, f"whether vfio-pci can be loaded (no /lib/modules/{release})", _RUN_ON_HOST_FIX)
     if "/vfio-pci.ko" in modules:
         return "vfio-pci is installed; libvirt loads it when needed"
     fix = "install the kernel's extra modules, or a kernel with CONFIG_VFIO_PCI"
@@ -103,7 +103,7 @@ def _kvm(machine: Machine, files: HostFiles) -> str:
     if machine.settings.virt_type != "kvm":
         return "not used"
     if not (nodes := files.list_dir("/dev")):
-        return unchecked(machine, "KVM (no /dev)", _ON_THE_HOST)
+        return unchecked(machine, "KVM (no /dev)", _RUN_ON_HOST_FIX)
     if "kvm" in nodes:
         return "available"
     fix = "enable VT-x or SVM in the firmware setup and load kvm_intel or kvm_amd, or set [libvirt]virt_type = qemu"
@@ -122,7 +122,7 @@ def _hypervisor(machine: Machine, probe: Probe) -> str:
     with machine.checking("host.version", machine.locate("pci", "device_spec")):
         check_live_migratable(machine.specs, lambda: version)
     parents = host_vgpus(probe.hardware.documents, probe.hardware.files).parents
-    needed = max((_VGPU_LIBVIRT[each.kind] for each in parents if machine.vgpu_config.type_of(each)), default=0)
+    needed = max((_MIN_LIBVIRT_FOR_VGPU[each.kind] for each in parents if machine.vgpu_config.type_of(each)), default=0)
     if version.libvirt < needed:
         cause = f"libvirt {dotted(version.libvirt)} is too old for the vGPUs of this host"
         machine.report("host.version", ERROR, machine.name, cause, f"upgrade to libvirt {dotted(needed)}")

@@ -34,20 +34,25 @@ def check_quirks(machine: Machine) -> None:
     for (group, name), entries in machine.entries.items():
         setting = options.lookup(group, name)
         for entry in entries:
-            report(entry.location, *_spelling(entry, machine.nova, secret=bool(setting and setting.secret)))
+            report(entry.location, *_spelling_quirks(entry, machine.nova, secret=bool(setting and setting.secret)))
             report(
                 entry.location, *(_repeated_keys(entry) if setting and setting.multi else _overridden(entry, entries))
             )
     for line in machine.lines:
         written = json.loads(line.spec.text)
-        report(line.location, *_ids(line.spec, written), *_address(line.spec, written), *_tags(written, machine.nova))
+        report(
+            line.location,
+            *_id_quirks(line.spec, written),
+            *_address_quirks(line.spec, written),
+            *_tag_quirks(written, machine.nova),
+        )
         if machine.settings.pci_report_in_placement:
-            report(line.location, *_placement_names(line.spec.tags))
+            report(line.location, *_placement_name_quirks(line.spec.tags))
     for alias in machine.alias_lines:
-        report(alias.location, *_alias(alias, machine.nova), *_placement_names(alias.fields))
+        report(alias.location, *_alias_quirks(alias, machine.nova), *_placement_name_quirks(alias.fields))
 
 
-def _spelling(entry: Entry, nova: bool, *, secret: bool) -> Iterator[Quirk]:
+def _spelling_quirks(entry: Entry, nova: bool, *, secret: bool) -> Iterator[Quirk]:
     section, name = entry.spelling
     if nova and (name != entry.name or section != entry.section == "DEFAULT"):
         yield "config.spelling", ERROR, f"Nova ignores [{section}]{name}", f"write {entry.label}"
@@ -80,21 +85,21 @@ def _repeated_keys(entry: Entry) -> Iterator[Quirk]:
                 yield "config.overridden", WARNING, cause, "write one line for each value"
 
 
-def _ids(spec: DeviceSpec, written: Mapping[str, Any]) -> Iterator[Quirk]:
+def _id_quirks(spec: DeviceSpec, written: Mapping[str, Any]) -> Iterator[Quirk]:
     for key, parsed in (("vendor_id", spec.vendor_id), ("product_id", spec.product_id)):
         if not re.fullmatch(r"\*|(0x)?[0-9a-f]{4}", written.get(key, ANY).strip().lower()):
             cause = f"{key} {written[key]!r} is read as {parsed}"
             yield "spec.id", WARNING, cause, "write the four hexadecimal digits that `lspci -nn` shows"
 
 
-def _address(spec: DeviceSpec, written: Mapping[str, Any]) -> Iterator[Quirk]:
+def _address_quirks(spec: DeviceSpec, written: Mapping[str, Any]) -> Iterator[Quirk]:
     pattern, text = spec.address, written.get("address")
     if pattern in (GlobPattern(), RegexPattern()) and spec.vendor_id == spec.product_id == ANY:
         cause = f"{spec.text} selects every PCI function of the host, including its disks and network cards"
         yield "spec.matches-all", WARNING, cause, "add vendor_id and product_id, or an address"
     elif isinstance(pattern, RegexPattern):
         for field, expression, maximum in zip(address.FIELDS, pattern.texts, _MAXIMA, strict=True):
-            if expression != ".*" and (quirk := _expression(field, expression, maximum)):
+            if expression != ".*" and (quirk := _regex_quirk(field, expression, maximum)):
                 yield quirk
     elif pattern and "address" in written and not text and not spec.devname:
         yield "spec.address", WARNING, "an empty address matches every address", "write the address, or remove the key"
@@ -106,7 +111,7 @@ def _address(spec: DeviceSpec, written: Mapping[str, Any]) -> Iterator[Quirk]:
 
 
 @cache
-def _expression(field: str, expression: str, maximum: int) -> Quirk | None:
+def _regex_quirk(field: str, expression: str, maximum: int) -> Quirk | None:
     width, pattern = len(f"{maximum:x}"), re.compile(expression)
     matched = [text for number in range(maximum + 1) if pattern.match(text := f"{number:0{width}x}")]
     fix = f"match all {width} digits of the {field}, in lower case"
@@ -122,7 +127,7 @@ def _expression(field: str, expression: str, maximum: int) -> Quirk | None:
     return None
 
 
-def _tags(written: Mapping[str, Any], nova: bool) -> Iterator[Quirk]:
+def _tag_quirks(written: Mapping[str, Any], nova: bool) -> Iterator[Quirk]:
     for key, value in written.items():
         shown = f"{key}: {json.dumps(value)}"
         is_flag = key in ("trusted", "remote_managed")
@@ -147,7 +152,7 @@ def _tags(written: Mapping[str, Any], nova: bool) -> Iterator[Quirk]:
             yield "spec.tag", INFO, cause, "check the versions with `jetbridge doctor`"
 
 
-def _placement_names(tags: Mapping[str, str | None]) -> Iterator[Quirk]:
+def _placement_name_quirks(tags: Mapping[str, str | None]) -> Iterator[Quirk]:
     if written := tags.get("resource_class"):
         name = resource_class_name(written, None, None)
         if not is_resource_class(name) or written != written.strip() or name.startswith(CUSTOM * 2):
@@ -165,7 +170,7 @@ def _placement_names(tags: Mapping[str, str | None]) -> Iterator[Quirk]:
             yield "placement.name", WARNING, cause, f"write {written.upper()} for the standard trait"
 
 
-def _alias(line: AliasLine, nova: bool) -> Iterator[Quirk]:
+def _alias_quirks(line: AliasLine, nova: bool) -> Iterator[Quirk]:
     name, fields = line.alias.name, line.fields
     if not name or re.search("[,:]", name):
         cause = f"no flavor can request the alias {fields['name']!r}"

@@ -24,14 +24,14 @@ from jetbridge.virt.xml import parse_xml
 
 FLEET_FILE = "fleet.yaml"
 
-_OPTIONS = re.compile(
+_RECORDED_OPTIONS = re.compile(
     r"\[(filter_scheduler|devices|neutron_tunnel)\].*|\[(pci|accelerator)\](device_spec|alias|nvlink_group|report_in_placement)"
     r"|\[compute\](cpu|packing)_.*|\[DEFAULT\](.*_allocation_ratio|reserved_.*)|\[neutron\]physnets|.*\]ignored_filters"
 )
 """The options that are recorded. The others can hold passwords, addresses, or commands that a replay would run."""
 
 _UUID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}", re.IGNORECASE)
-_NODES = "/sys/devices/system/node"
+_NUMA_SYSFS_DIR = "/sys/devices/system/node"
 
 
 def record(probe: Probe, settings: Settings) -> dict[str, str]:
@@ -95,7 +95,9 @@ def _replacements(documents: Sequence[str], capabilities: str) -> Iterator[tuple
 def _config(settings: Settings) -> dict[str, dict[str, Any]]:
     config: dict[str, dict[str, Any]] = {}
     for setting in SETTINGS:
-        if _OPTIONS.fullmatch(setting.label) and (value := getattr(settings, setting.field)) != default_of(setting):
+        if _RECORDED_OPTIONS.fullmatch(setting.label) and (value := getattr(settings, setting.field)) != default_of(
+            setting
+        ):
             config.setdefault(setting.group, {})[setting.name] = value
     for family in (each for each in FAMILIES if each.group != SHARE):  # shares name private folders and projects
         for suffix, section in getattr(settings, family.field).items():
@@ -105,9 +107,9 @@ def _config(settings: Settings) -> dict[str, dict[str, Any]]:
 
 def _numa(files: HostFiles) -> dict[str, int] | None:
     """Approximate the NUMA nodes by copies of the first, for a host without libvirt's capabilities."""
-    nodes = [int(name[4:]) for name in files.list_dir(_NODES) if re.fullmatch(r"node\d+", name)]
-    cpus = (files.read_text(f"{_NODES}/node0/cpulist") or "").strip()
-    memory = re.search(r"MemTotal:\s*([1-9]\d*)", files.read_text(f"{_NODES}/node0/meminfo") or "")
+    nodes = [int(name[4:]) for name in files.list_dir(_NUMA_SYSFS_DIR) if re.fullmatch(r"node\d+", name)]
+    cpus = (files.read_text(f"{_NUMA_SYSFS_DIR}/node0/cpulist") or "").strip()
+    memory = re.search(r"MemTotal:\s*([1-9]\d*)", files.read_text(f"{_NUMA_SYSFS_DIR}/node0/meminfo") or "")
     if not (cpus and memory):
         return None
     return {

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from fnmatch import fnmatchcase
 
-from jetbridge.diagnose.machine import Machine, aims_behind_vmd
+from jetbridge.diagnose.machine import Machine, targets_vmd_device
 from jetbridge.findings import ERROR, WARNING, Finding, Severity
 from jetbridge.pci.address import ANY
 from jetbridge.pci.device import DeviceType
@@ -30,7 +30,7 @@ def unmatched_lines(machines: Sequence[Machine]) -> Iterator[Finding]:
             present = {(report["vendor_id"], report["product_id"]) for report in reports}
             for line in machine.lines:
                 lines[line.location, line.spec.text] = line.spec, present
-                if any(line.spec.gives(report) or aims_behind_vmd(line.spec, report) for report in reports):
+                if any(line.spec.gives(report) or targets_vmd_device(line.spec, report) for report in reports):
                     matched.add((line.location, line.spec.text))
     for (location, text), (spec, present) in lines.items():
         if (location, text) not in matched:
@@ -57,7 +57,7 @@ def unsatisfiable_aliases(machines: Sequence[Machine], severity: Severity) -> It
         if not any(_serves(offer, line.alias, in_placement) for offer in offers):
             suspects = [offer for offer in unused if line.fields.get("vendor_id", offer[1]).lower() == offer[1]]
             cause = f"no device_spec selects a device that alias {line.alias.name} can use"
-            fix = _fix(line.alias, [*suspects, *offers], [*suspects, *unused], in_placement)
+            fix = _suggest_fix(line.alias, [*suspects, *offers], [*suspects, *unused], in_placement)
             yield Finding("alias.unsatisfiable", ERROR if suspects else severity, line.location, cause, fix)
 
 
@@ -92,7 +92,7 @@ def _matches(offer: Offer, wanted: Properties, in_placement: bool) -> bool:
     )
 
 
-def _fix(alias: Alias, offers: Sequence[Offer], unused: Sequence[Offer], in_placement: bool) -> str:
+def _suggest_fix(alias: Alias, offers: Sequence[Offer], unused: Sequence[Offer], in_placement: bool) -> str:
     """Find one field of the alias that would make it match if it were changed."""
     for field in ("dev_type", "live_migratable", "traits", "resource_class", "product_id", "vendor_id"):
         # A product that already has an alias is another card, not a mistyped id.

@@ -21,14 +21,14 @@ Problems = Iterator[tuple[str, str]]
 def check_combination(settings: GuestSettings, flavor: Flavor, image_properties: Mapping[str, str]) -> None:
     """Raise ``NotSupported`` for the first setting that cannot take effect."""
     _check_size_overrides(flavor)
-    for key, reason in _time_limit(flavor):
+    for key, reason in _time_limit_problems(flavor):
         raise Entry(key, flavor.extra_specs[key], None, from_image=False).refusal(reason)
     cpu_topology(settings, flavor.vcpus)
     for name, reason in (
-        *_machine(settings, image_properties),
-        *_cpu_and_memory(settings, flavor, image_properties),
-        *_limits(settings),
-        *_devices(settings),
+        *_machine_problems(settings, image_properties),
+        *_cpu_and_memory_problems(settings, flavor, image_properties),
+        *_rate_limit_problems(settings),
+        *_device_problems(settings),
     ):
         raise settings.refusal(name, reason)
 
@@ -44,7 +44,7 @@ def _check_size_overrides(flavor: Flavor) -> None:
             raise entry.refusal(f"the flavor's own size ({size}) is always counted. Remove the key")
 
 
-def _time_limit(flavor: Flavor) -> Problems:
+def _time_limit_problems(flavor: Flavor) -> Problems:
     limit, total = limit_seconds(flavor), parse_duration(flavor.extra_specs.get(MAX_KEY, ""))
     if total and (limit is None or total < limit):
         yield MAX_KEY, f"it needs a {LIMIT_KEY} of at most that length"
@@ -55,7 +55,7 @@ def _time_limit(flavor: Flavor) -> Problems:
         )
 
 
-def _machine(settings: GuestSettings, image: Mapping[str, str]) -> Problems:
+def _machine_problems(settings: GuestSettings, image: Mapping[str, str]) -> Problems:
     if settings.text("hw:tpm_version") and image.get("ramdisk_id") and settings.text("hw_firmware_type") != "uefi":
         # On QEMU 7.2 such a guest boots with corrupt ACPI tables, and finds no disk and no NIC.
         yield "hw:tpm_version", "with ramdisk_id it needs hw_firmware_type=uefi"
@@ -71,7 +71,7 @@ def _machine(settings: GuestSettings, image: Mapping[str, str]) -> Problems:
             yield name, "only hw_machine_type=pc has an IDE bus. Set that, or use sata"
 
 
-def _cpu_and_memory(settings: GuestSettings, flavor: Flavor, image: Mapping[str, str]) -> Problems:
+def _cpu_and_memory_problems(settings: GuestSettings, flavor: Flavor, image: Mapping[str, str]) -> Problems:
     specs = flavor.extra_specs
     if settings.address_mode == "emulate" and not settings.number("hw:maxphysaddr_bits"):
         yield "hw:maxphysaddr_mode", "it needs hw:maxphysaddr_bits"
@@ -89,7 +89,7 @@ def _cpu_and_memory(settings: GuestSettings, flavor: Flavor, image: Mapping[str,
         yield "hw:cpu_realtime_mask", "it needs hw:cpu_realtime=true"
 
 
-def _limits(settings: GuestSettings) -> Problems:
+def _rate_limit_problems(settings: GuestSettings) -> Problems:
     for unit in ("bytes", "iops"):
         total = f"quota:disk_total_{unit}_sec"
         for name in (f"quota:disk_read_{unit}_sec", f"quota:disk_write_{unit}_sec"):
@@ -105,7 +105,7 @@ def _limits(settings: GuestSettings) -> Problems:
             yield name, f"it needs {needed}"
 
 
-def _devices(settings: GuestSettings) -> Problems:
+def _device_problems(settings: GuestSettings) -> Problems:
     if settings.text("hw:tpm_model") and not settings.text("hw:tpm_version"):
         yield "hw:tpm_model", "it needs hw:tpm_version"
     if (settings.text("hw:tpm_model"), settings.text("hw:tpm_version")) == ("tpm-crb", "1.2"):

@@ -27,20 +27,23 @@ def effective_properties(flavor: Flavor, written: Mapping[str, str]) -> dict[str
     properties = _current_spellings(written)
     specs = flavor.extra_specs
 
-    def either(name: str) -> str:
+    def image_or_flavor(name: str) -> str:
         return (properties.get(name.replace(":", "_")) or specs.get(name, "")).strip()
 
-    needs_q35 = either("hw:viommu_model") or either("os:secure_boot") == "required"
-    if "ide" in (either("hw_disk_bus"), either("hw_cdrom_bus")) and not (either("hw:machine_type") or needs_q35):
+    needs_q35 = image_or_flavor("hw:viommu_model") or image_or_flavor("os:secure_boot") == "required"
+    if "ide" in (image_or_flavor("hw_disk_bus"), image_or_flavor("hw_cdrom_bus")) and not (
+        image_or_flavor("hw:machine_type") or needs_q35
+    ):
         properties["hw_machine_type"] = "pc"  # Nova's default, and the only machine with IDE
-    has_ide = either("hw:machine_type").startswith("pc") and "q35" not in either("hw:machine_type")
+    has_ide = image_or_flavor("hw:machine_type").startswith("pc") and "q35" not in image_or_flavor("hw:machine_type")
     unused = {
         # Nova boots with these until the guest needs a CD-ROM drive. Here the drive gets a bus that exists.
-        "hw_cdrom_bus": either("hw_cdrom_bus") == "virtio" or (either("hw_cdrom_bus") == "ide" and not has_ide),
-        "hw_tpm_model": not either("hw:tpm_version"),
-        "hw_video_ram": either("hw_video_model") not in VIDEO_WITH_RAM,
-        "os_shutdown_timeout": not either("os_shutdown_timeout").isdecimal(),
-        **dict.fromkeys(("kernel_id", "ramdisk_id"), either("kernel_id") == "nokernel"),
+        "hw_cdrom_bus": image_or_flavor("hw_cdrom_bus") == "virtio"
+        or (image_or_flavor("hw_cdrom_bus") == "ide" and not has_ide),
+        "hw_tpm_model": not image_or_flavor("hw:tpm_version"),
+        "hw_video_ram": image_or_flavor("hw_video_model") not in VIDEO_WITH_RAM,
+        "os_shutdown_timeout": not image_or_flavor("os_shutdown_timeout").isdecimal(),
+        **dict.fromkeys(("kernel_id", "ramdisk_id"), image_or_flavor("kernel_id") == "nokernel"),
         **{name: value != "required" for name, value in properties.items() if name.startswith("trait:")},
     }
     return {name: value for name, value in properties.items() if not unused.get(name)}

@@ -36,13 +36,13 @@ class Booking(NamedTuple):
     cause: Cause
 
 
-class _Steps:
+class _StepFunction:
     """A step function of time: ``values[i]`` applies from ``times[i]`` until the next time."""
 
     def __init__(self, times: list[float], values: list[int]) -> None:
         self.times, self.values = times, values
 
-    def least(self, start: float, end: float) -> int:
+    def min_free(self, start: float, end: float) -> int:
         first = bisect_right(self.times, start) - 1
         return min(self.values[first : max(bisect_left(self.times, end), first + 1)])
 
@@ -66,7 +66,7 @@ class Calendar:
         self.host, self.cards = host, cards_of(host.pools)
         self.holds = sorted(holds, key=lambda hold: hold.until)
         self.bookings = list(bookings)
-        self._steps: dict[Resource, _Steps] = {}
+        self._steps: dict[Resource, _StepFunction] = {}
         self._unheld: dict[Resource, int] = {}
 
     def book(self, booking: Booking) -> None:
@@ -94,12 +94,12 @@ class Calendar:
     def unheld(self, resource: Resource) -> int:
         """Return the amount that no running server holds now. Bookings are ignored."""
         if resource not in self._unheld:
-            self._free(resource)
+            self._free_over_time(resource)
         return self._unheld[resource]
 
-    def least(self, resource: Resource, start: float, end: float) -> int:
+    def min_free(self, resource: Resource, start: float, end: float) -> int:
         """Return the lowest free amount during the interval, after subtracting holds and bookings."""
-        return self._free(resource).least(start, end)
+        return self._free_over_time(resource).min_free(start, end)
 
     def conflict(self, demand: Demand, start: float, end: float) -> Booking | None:
         """Return a booking that would lack resources if ``demand`` were taken during the interval, or None."""
@@ -107,7 +107,7 @@ class Calendar:
             if booking.start < end and start < booking.end:
                 for resource, amount in required(booking.demand).items():
                     if taken := self.cards.taken(demand, resource):
-                        left = self.least(resource, max(start, booking.start), min(end, booking.end))
+                        left = self.min_free(resource, max(start, booking.start), min(end, booking.end))
                         # ``left`` already excludes the booking's worst-case use, so add that back.
                         if left + self.cards.taken(booking.demand, resource) - taken < amount:
                             return booking
@@ -123,7 +123,7 @@ class Calendar:
     def fits(self, demand: Demand, start: float, end: float) -> bool:
         """Return whether a server could claim at any time of the interval, and stay until its end."""
         for resource, amount in required(demand).items():
-            if self.least(resource, start, end) < amount:
+            if self.min_free(resource, start, end) < amount:
                 return False
         return self.conflict(demand, start, end) is None
 
@@ -134,7 +134,7 @@ class Calendar:
 
     def spare(self, demand: Demand, time: float) -> int:
         """Count the matching devices that would stay free if the demand were served. A shortage is negative."""
-        return sum(self.least(need.pools, time, time) - need.count for need in demand.needs)
+        return sum(self.min_free(need.pools, time, time) - need.count for need in demand.needs)
 
     def narrowed(self, demand: Demand) -> Demand:
         """Return the demand without the pools that running servers occupy and are not about to release."""
@@ -155,7 +155,7 @@ class Calendar:
                     held[next(iter(pools))] += count
         return held
 
-    def _free(self, resource: Resource) -> _Steps:
+    def _free_over_time(self, resource: Resource) -> _StepFunction:
         steps = self._steps.get(resource)
         if steps is None:
             steps = self._steps[resource] = (
@@ -166,11 +166,11 @@ class Calendar:
                 steps.add(-self.cards.taken(booking.demand, resource), booking.start, booking.end)
         return steps
 
-    def _free_amount(self, name: str) -> _Steps:
+    def _free_amount(self, name: str) -> _StepFunction:
         gains = [self.cards.taken(hold.holder.demand, name) for hold in self.holds]
         return self._steps_from_gains(self.host.amounts.get(name, 0), gains)
 
-    def _free_devices(self, pools: frozenset[str]) -> _Steps:
+    def _free_devices(self, pools: frozenset[str]) -> _StepFunction:
         """Return the free devices of the pools over time.
 
         The holders are added to an empty host, the last to leave first. The devices that each one removes are then
@@ -192,7 +192,7 @@ class Calendar:
             gains.append(gain)
         return self._steps_from_gains(total, gains[::-1])
 
-    def _steps_from_gains(self, total: int, gains: list[int]) -> _Steps:
+    def _steps_from_gains(self, total: int, gains: list[int]) -> _StepFunction:
         """Return a step function that rises by each hold's gain at its end, up to ``total``."""
         times, values = [0.0], [total - sum(gains)]
         for (_, until), gain in zip(self.holds, gains, strict=True):
@@ -201,4 +201,4 @@ class Calendar:
             elif gain and until < inf:
                 times.append(until)
                 values.append(values[-1] + gain)
-        return _Steps(times, values)
+        return _StepFunction(times, values)

@@ -46,7 +46,7 @@ class Planner:
         With ``every_kind``, the first request of each kind gets a promise, however far back it is.
         """
         ordered = in_order(self.state, requests)
-        reserved = [each for each in ordered if self._enter_reserved(each)] if self._slots else []
+        reserved = [each for each in ordered if self._start_in_reservation(each)] if self._slots else []
         if done := {each.server for each in reserved}:
             ordered = [each for each in ordered if each.server not in done]
         too_long: dict[Hashable, float] = {}  # by kind of request, the shortest that could not start
@@ -58,13 +58,13 @@ class Planner:
                 if self._start(request, self.length(request)):
                     continue
                 too_long[kind] = seconds
-            first = limit is None and (every_kind or not self._has_rival(request))
+            first = limit is None and (every_kind or not self._competes_with_earlier(request))
             if first or request.protected or promised < self.state.rules.depth:
                 promised += 1
                 self.promise(request, self.length(request))
         return reserved + ordered
 
-    def _has_rival(self, request: Request) -> bool:
+    def _competes_with_earlier(self, request: Request) -> bool:
         """Return whether devices that this request could use are already promised to an earlier one."""
         for host, demand in self.table.demands(request.shape, request.host):
             calendar = self.calendar(request, host)
@@ -103,14 +103,14 @@ class Planner:
 
         Slots that have no host are removed too, because they must not block one that has a host.
         """
-        lifted = [
+        unbooked = [
             slot,
             *(each for slots in self._slots.values() for each in slots if each.missing and each is not slot),
         ]
-        for each in lifted:
+        for each in unbooked:
             self.table.unbook(each)
         yield
-        for each in lifted:
+        for each in unbooked:
             self.table.book(each)
 
     def take_later_slot(self, request: Request, before: float) -> float:
@@ -132,9 +132,9 @@ class Planner:
     def _may_move(self, slot: Slot, host: str) -> bool:
         """Return whether the slot can move to the host, which needs capacity until the reservation ends."""
         start = max(slot.start, self.table.turnover)
-        return slot.missing or self.table.tightest(slot.reservation.shape, start, slot.end, host) is not None
+        return slot.missing or self.table.best_fit_host(slot.reservation.shape, start, slot.end, host) is not None
 
-    def _enter_reserved(self, request: Request) -> bool:
+    def _start_in_reservation(self, request: Request) -> bool:
         """Start the request in a slot, or prepare one that is about to be usable. Return whether it has a slot."""
         slots = self.slots_for(request)
         if not slots or slots[0].start > self.table.turnover:
@@ -157,7 +157,7 @@ class Planner:
     def _start(self, request: Request, length: float, slot: Slot | None = None) -> bool:
         if not (hosts := self.hosts_for(request, length, slot)):
             return False
-        host = min(hosts, key=lambda each: self._fit(request, each))
+        host = min(hosts, key=lambda each: self._best_fit_key(request, each))
         if slot is not None:
             slot.host = host
         self.table.hold(
@@ -166,13 +166,13 @@ class Planner:
         self.starts[request.server] = Start(request.server, host, slot.reservation.id if slot else None)
         return True
 
-    def _fit(self, request: Request, host: str) -> tuple[int, str]:
+    def _best_fit_key(self, request: Request, host: str) -> tuple[int, str]:
         """Return a sort key that prefers the fullest host, which keeps whole hosts free for large requests."""
         return self.calendar(request, host).spare(request.shape.demands[host], 0), host
 
     def promise(self, request: Request, length: float) -> None:
         """Book the earliest start for the request, or an undated one if no start is known."""
-        if promise := self.soonest(request, length) or self._undated(request):
+        if promise := self.soonest(request, length) or self._undated_promise(request):
             self._book_promise(request, promise, length)
 
     def _book_promise(self, request: Request, promise: Promise, length: float) -> None:
@@ -229,7 +229,7 @@ class Planner:
                 return Promise(time, host)
         return None
 
-    def _undated(self, request: Request) -> Promise | None:
+    def _undated_promise(self, request: Request) -> Promise | None:
         """Promise the host that lacks the fewest devices, without a start time.
 
         Servers without a time limit could otherwise keep filling that host.

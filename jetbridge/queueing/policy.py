@@ -31,12 +31,12 @@ def plan(state: State) -> Plan:
     return Plan(
         tuple(planner.starts.values()),
         tuple(planner.preemptions),
-        _passed(planner, ordered) if planner.starts else (),
+        _overtaken_requests(planner, ordered) if planner.starts else (),
         table.time(min(times)) if times else None,
     )
 
 
-def _passed(planner: Planner, ordered: Sequence[Request]) -> tuple[str, ...]:
+def _overtaken_requests(planner: Planner, ordered: Sequence[Request]) -> tuple[str, ...]:
     """Return the requests that a smaller, newer one overtakes. Only a project's oldest for those devices counts."""
     passed: dict[str, None] = {}
     waiting = [each for each in ordered if each.server not in planner.starts]
@@ -70,9 +70,11 @@ def forecast(state: State) -> dict[str, Wait]:
             planner.promise(request, planner.length(request))
         promise = planner.promises.get(request.server)
         if (kind := (request.shape, request.host, request.preemptible, request.seconds)) not in causes:
-            causes[kind] = _cause(state, request, planner.obstacles(request, planner.length(request)))
+            causes[kind] = _wait_cause(state, request, planner.obstacles(request, planner.length(request)))
         cause = Cause.PREEMPTING if promise and promise.victims else causes[kind]
-        waits[request.server] = Wait(position, cause, _expected(planner, request, promise.start if promise else inf))
+        waits[request.server] = Wait(
+            position, cause, _expected_start(planner, request, promise.start if promise else inf)
+        )
     return waits
 
 
@@ -103,16 +105,18 @@ def admit(state: State, request: Request) -> Admission:
                 return Admission(frozenset(), None, Cause.PREEMPTING, table.time(promise.start))
     length = planner.length(request)
     obstacles = planner.obstacles(request, length)
-    refused = _promised(planner, request, obstacles)
+    refused = _promised_hosts(planner, request, obstacles)
     obstacles |= {host: cause for host, cause in refused.items() if obstacles[host] is None}
     if hosts := [host for host, cause in obstacles.items() if cause is None]:
         return Admission(frozenset(hosts), refused=refused)
     promise = planner.soonest(request, length)
-    cause = Cause.PREEMPTING if promise and promise.victims else _cause(state, request, obstacles)
-    return Admission(frozenset(), None, cause, _expected(planner, request, promise.start if promise else inf), refused)
+    cause = Cause.PREEMPTING if promise and promise.victims else _wait_cause(state, request, obstacles)
+    return Admission(
+        frozenset(), None, cause, _expected_start(planner, request, promise.start if promise else inf), refused
+    )
 
 
-def _promised(planner: Planner, request: Request, obstacles: Mapping[str, Cause | None]) -> dict[str, Cause]:
+def _promised_hosts(planner: Planner, request: Request, obstacles: Mapping[str, Cause | None]) -> dict[str, Cause]:
     """Return the hosts on which a request that does not wait would take promised resources.
 
     That includes busy hosts, where the scheduler may find room by overcommitting memory or by waiting for a delete.
@@ -181,21 +185,21 @@ def latest_end(state: State, server: str) -> datetime | None:
         for booking in calendar.bookings:
             start = max(booking.start, free_at)
             if start < min(booking.end, UNDATED) and any(
-                longer.least(resource, start, booking.end) < min(calendar.least(resource, start, booking.end), 0)
+                longer.min_free(resource, start, booking.end) < min(calendar.min_free(resource, start, booking.end), 0)
                 for resource in required(booking.demand)
             ):
                 bounds.append(max(state.now + timedelta(seconds=start - table.turnover), holder.ends))
     return min(bounds, default=None)
 
 
-def _cause(state: State, request: Request, obstacles: dict[str, Cause | None]) -> Cause:
+def _wait_cause(state: State, request: Request, obstacles: dict[str, Cause | None]) -> Cause:
     for cause in Cause.QUEUED, Cause.RESERVED:
         if cause in obstacles.values():
             return cause
     return shortage(state, request.shape, request.host) or Cause.BUSY
 
 
-def _expected(planner: Planner, request: Request, start: float) -> datetime | None:
+def _expected_start(planner: Planner, request: Request, start: float) -> datetime | None:
     """Return the promised start, or that of the project's next reserved slot if it is sooner."""
     if request.server not in planner.promises or start > planner.table.turnover + 1:
         start = planner.take_later_slot(request, start)

@@ -109,7 +109,7 @@ class Timetable:
             self.firm(slot.host).cancel(slot.booking)
             slot.booking = None
 
-    def tightest(self, shape: Shape, start: float, end: float, only: str | None = None) -> str | None:
+    def best_fit_host(self, shape: Shape, start: float, end: float, only: str | None = None) -> str | None:
         """Return the best-fitting host: it has capacity for the whole interval, and the fewest devices left over."""
         fitting = (
             (self.firm(host).spare(demand, start), host)
@@ -150,4 +150,4 @@ class Timetable:
 
     def _host_for(self, slot: Slot, only: str | None = None) -> str | None:
         # Devices that are being cleaned or handed over are no reason to move a slot.
-        return self.tightest(slot.reservation.shape, max(slot.start, self.turnover), slot.end, only)
+        return self.best_fit_host(slot.reservation.shape, max(slot.start, self.turnover), slot.end, only)

@@ -31,11 +31,11 @@ def fewest_victims(calendar: Calendar, demand: Demand, time: float) -> tuple[str
     ]:  # keep small and old servers running if possible
         if suffice(others := [each for each in needed if each is not holder]):
             needed = others
-    fewer = _smaller_set(_equivalent(calendar, demand, candidates), len(needed), suffice)
+    fewer = _smaller_set(_equivalent_groups(calendar, demand, candidates), len(needed), suffice)
     return tuple(dict.fromkeys(each.server for each in fewer or needed))
 
 
-def _equivalent(calendar: Calendar, demand: Demand, candidates: Sequence[Holder]) -> list[list[Holder]]:
+def _equivalent_groups(calendar: Calendar, demand: Demand, candidates: Sequence[Holder]) -> list[list[Holder]]:
     """Group the servers that free the same amounts. On a card with several pools it also matters which card they free."""
     cards = calendar.cards
     resources = dict.fromkeys(chain(required(demand), *(required(each.demand) for each in calendar.bookings)))

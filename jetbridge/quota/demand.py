@@ -24,7 +24,7 @@ from jetbridge.quota.resources import CORES, INSTANCES, RAM
 Kinds = Sequence[Pool]
 """One pool for each kind of PCI device in the fleet, without its location."""
 
-_LOCATION = frozenset({"numa_node", "address", "parent_ifname"})
+_LOCATION_KEYS = frozenset({"numa_node", "address", "parent_ifname"})
 
 
 def device_classes(resource_class: str | None, vendor_id: str, product_id: str) -> set[str]:
@@ -37,8 +37,10 @@ def of_flavor(flavor: Flavor) -> Counter[str]:
 
 def of_groups(spec: RequestSpec) -> Counter[str]:
     """Count vGPUs, accelerators and other Placement resources, but not the devices of aliases."""
-    of_aliases = {group.requester_id for request in spec.pci_requests for group in groups_of(request, spec.groups)}
-    return sum((Counter(group.resources) for group in spec.groups if group.requester_id not in of_aliases), Counter())
+    alias_group_ids = {group.requester_id for request in spec.pci_requests for group in groups_of(request, spec.groups)}
+    return sum(
+        (Counter(group.resources) for group in spec.groups if group.requester_id not in alias_group_ids), Counter()
+    )
 
 
 def of_pci(request: PciRequest, kinds: Kinds, groups: Iterable[RequestGroup] = ()) -> Counter[str]:
@@ -75,7 +77,7 @@ def _named_classes(request: PciRequest) -> set[str]:
 def candidates(request: PciRequest, kinds: Kinds, groups: Iterable[RequestGroup]) -> list[Pool]:
     """Return the kinds of device that could serve the request on some host."""
     in_placement = _placement_classes(request, groups)
-    anywhere = tuple({key: value for key, value in each.items() if key not in _LOCATION} for each in request.spec)
+    anywhere = tuple({key: value for key, value in each.items() if key not in _LOCATION_KEYS} for each in request.spec)
     return [
         kind
         for kind in kinds

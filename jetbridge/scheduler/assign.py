@@ -9,7 +9,7 @@ MAX_DEAD_ENDS = 10_000
 """The limit on dead ends in one search. Fitting groups of different sizes is a bin-packing problem."""
 
 
-def assigned(eligible: Sequence[Sequence[str]], capacity: Mapping[str, int]) -> tuple[str, ...] | None:
+def match_providers(eligible: Sequence[Sequence[str]], capacity: Mapping[str, int]) -> tuple[str, ...] | None:
     """Assign one eligible provider to each group, or return None if that is impossible.
 
     ``capacity`` is the maximum number of groups per provider. This is a maximum matching by augmenting paths (Kuhn's
@@ -38,7 +38,7 @@ def assigned(eligible: Sequence[Sequence[str]], capacity: Mapping[str, int]) -> 
     return tuple(provider_of[group] for group in range(len(eligible)))
 
 
-def kept(
+def reuse_held_providers(
     wanted: Sequence[Mapping[str, int]],
     eligible: Sequence[Sequence[str]],
     held: Mapping[str, Mapping[str, int]],
@@ -60,7 +60,7 @@ def kept(
     return found
 
 
-def packed(
+def pack_providers(
     wanted: Sequence[Mapping[str, int]], eligible: Sequence[Sequence[str]], free: Mapping[str, Mapping[str, int]]
 ) -> tuple[str, ...] | None:
     """Assign a provider to each group. Groups may share a provider that has enough ``free`` of every class.
@@ -71,13 +71,13 @@ def packed(
     order = sorted(range(len(wanted)), key=lambda group: -sum(wanted[group].values()))
     left = {provider: dict(classes) for provider, classes in free.items()}
     chosen: dict[int, str] = {}
-    dead: set[object] = set()
+    failed_states: set[object] = set()
 
     def assign(at: int) -> bool:
         if at == len(order):
             return True
         state = (at, frozenset((provider, frozenset(classes.items())) for provider, classes in left.items()))
-        if state in dead or len(dead) >= MAX_DEAD_ENDS:
+        if state in failed_states or len(failed_states) >= MAX_DEAD_ENDS:
             return False
         group = order[at]
         for provider in eligible[group]:
@@ -90,13 +90,13 @@ def packed(
             if assign(at + 1):
                 return True
             left[provider] = before
-        dead.add(state)
+        failed_states.add(state)
         return False
 
     return tuple(chosen[group] for group in range(len(wanted))) if assign(0) else None
 
 
-def split(amount: int, free: Mapping[str, int]) -> dict[str, int] | None:
+def split_amount(amount: int, free: Mapping[str, int]) -> dict[str, int] | None:
     """Split ``amount`` over as few providers as possible, most free first. Return None if they have too little."""
     taken: dict[str, int] = {}
     for provider, available in sorted(free.items(), key=lambda item: -item[1]):

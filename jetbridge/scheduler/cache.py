@@ -71,7 +71,7 @@ class FilterPass:
         if not self._cacheable:
             return self.run_on(fleet, fleet.all)
         if sum(map(len, self._last_fingerprints)) != len(fleet):
-            self._last_results = _grouped(enumerate(map(self._cached_check, fleet)))
+            self._last_results = _masks_by_result(enumerate(map(self._cached_check, fleet)))
         else:
             # Compute all results before updating any mask, because a filter may raise.
             changes = [
@@ -89,7 +89,7 @@ class FilterPass:
 
     def run_on(self, fleet: Fleet, hosts: int) -> Results:
         """Check each host of a mask."""
-        results = _grouped((position, self._check(fleet[position])) for position in positions_of(hosts))
+        results = _masks_by_result((position, self._check(fleet[position])) for position in positions_of(hosts))
         return self._with_subset_filters(fleet, results, hosts)
 
     def _with_subset_filters(self, fleet: Fleet, results: Results, hosts: int) -> Results:
@@ -104,7 +104,7 @@ class FilterPass:
                 if reached := mask & remaining:
                     refused[FilterResult(one.name, reason)] = reached
                     remaining ^= reached
-        return restricted(results, hosts ^ union(refused.values())) | refused
+        return restrict_to_hosts(results, hosts ^ union(refused.values())) | refused
 
     def _cached_check(self, state: HostState) -> FilterResult:
         result = self._by_fingerprint.get(state.fingerprint)
@@ -132,11 +132,11 @@ class FilterPass:
         return self._by_filter[key]
 
 
-def restricted(results: Results, hosts: int) -> Results:
+def restrict_to_hosts(results: Results, hosts: int) -> Results:
     return {result: kept for result, mask in results.items() if (kept := mask & hosts)}
 
 
-def _grouped(results: Iterable[tuple[int, FilterResult]]) -> Results:
+def _masks_by_result(results: Iterable[tuple[int, FilterResult]]) -> Results:
     positions: dict[FilterResult, list[int]] = {}
     for position, result in results:
         positions.setdefault(result, []).append(position)

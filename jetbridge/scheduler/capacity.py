@@ -14,7 +14,7 @@ from jetbridge.placement.snapshot import PlacementSnapshot, ProviderTrees
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.allocation import Allocator
 from jetbridge.scheduler.cache import request_key
-from jetbridge.scheduler.consume import NO_CHOICE, consumed, fitted_on
+from jetbridge.scheduler.consume import NO_CHOICE, consumed, predict_fit
 from jetbridge.scheduler.filters.base import ValueFilter
 from jetbridge.scheduler.filters.subset import SubsetFilter
 from jetbridge.scheduler.fleet import Fleet, union
@@ -31,7 +31,7 @@ from jetbridge.scheduler.select import (
 
 MAX_PER_HOST = 2**16
 MAX_CACHED = 100_000
-MAX_GUARDED = 32
+MAX_PROMISE_CHECKS = 32
 """Each server that is checked against the promises costs a pass of the queueing policy."""
 
 Capacity = tuple[int, Outcome | None]
@@ -60,11 +60,13 @@ class CapacityCounter:
             counts = [self._count(context, fleet, with_fleet_facts(spec, fleet), trees) for spec in specs]
             if promised is None:
                 return counts
-            return [self._unpromised(fleet, spec, count, promised) for spec, count in zip(specs, counts, strict=True)]
+            return [
+                self._limit_by_promises(fleet, spec, count, promised) for spec, count in zip(specs, counts, strict=True)
+            ]
 
-    def _unpromised(self, fleet: Fleet, spec: RequestSpec, count: Capacity, promised: Promised) -> Capacity:
-        """Lower the count if a promise stops one of the first ``MAX_GUARDED`` servers."""
-        copies = [replace(spec, instance_uuid=str(number)) for number in range(min(count[0], MAX_GUARDED))]
+    def _limit_by_promises(self, fleet: Fleet, spec: RequestSpec, count: Capacity, promised: Promised) -> Capacity:
+        """Lower the count if a promise stops one of the first ``MAX_PROMISE_CHECKS`` servers."""
+        copies = [replace(spec, instance_uuid=str(number)) for number in range(min(count[0], MAX_PROMISE_CHECKS))]
         outcome = select_destinations(None, fleet, copies, self._options, HostLimits(promised=promised), self._cache)
         if outcome.selections is not None or all(each.filter != PROMISED for each in outcome.last_verdicts):
             return count
@@ -79,7 +81,7 @@ class CapacityCounter:
         for state in fleet.states(passed):
             key = _host_key(state, snapshot)
             if key not in known or not self._cacheable:
-                known[key] = self._on_host(context, state, spec, snapshot)
+                known[key] = self._count_on_host(context, state, spec, snapshot)
             fits += known[key]
         if fits:
             return fits, None
@@ -90,14 +92,14 @@ class CapacityCounter:
         outcome = select_destinations(None, fleet, [spec], self._options, cache=self._cache, allocator=allocator)
         return 0, outcome if outcome.selections is None else None
 
-    def _on_host(
+    def _count_on_host(
         self, context: RequestContext, state: HostState, spec: RequestSpec, snapshot: PlacementSnapshot | None
     ) -> int:
         packing = self._options.packing
         sizes_only = not (spec.pci_requests or spec.numa_topology or any(group.resources for group in spec.groups))
         count = 0
         # Check the devices even if no enabled filter does, because the claim would.
-        while self._passes(state, spec) and (state.pools is None or fitted_on(state, spec, packing) is not None):
+        while self._passes(state, spec) and (state.pools is None or predict_fit(state, spec, packing) is not None):
             providers = NO_CHOICE
             if snapshot is not None:
                 selection = Allocator(snapshot, context, spec, packing).allocate(state)
@@ -107,11 +109,11 @@ class CapacityCounter:
             # a build's I/O is temporary, so it does not limit capacity
             after = replace(consumed(state, spec, packing, providers), io_ops=state.io_ops)
             if sizes_only:
-                return self._by_bisection(state, after, spec)
+                return self._count_by_bisection(state, after, spec)
             state, count = after, count + 1
         return count
 
-    def _by_bisection(self, state: HostState, after_one: HostState, spec: RequestSpec) -> int:
+    def _count_by_bisection(self, state: HostState, after_one: HostState, spec: RequestSpec) -> int:
         """Count by binary search, for servers that only add to the host's counters. Thousands of them may fit."""
         pairs = {each.name: (getattr(state, each.name), getattr(after_one, each.name)) for each in fields(state)}
         counters = {name: (old, new - old) for name, (old, new) in pairs.items() if type(old) is int and old != new}

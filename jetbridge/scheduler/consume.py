@@ -29,14 +29,14 @@ def consumed(state: HostState, spec: RequestSpec, packing: bool, providers: Prov
     or devices that do not fit are not consumed: no enabled filter checked them, so the claim decides.
     """
     topology, pools = state.numa, state.pools
-    fitted = fitted_on(state, spec, packing, providers)
+    fitted = predict_fit(state, spec, packing, providers)
     if fitted is None and providers:
-        fitted = fitted_on(state, spec, packing)
+        fitted = predict_fit(state, spec, packing)
     if fitted is not None:
         if topology is not None and fitted.guest is not None:
             topology = with_usage(topology, (fitted.guest,))
         if pools is not None:
-            pools = without(pools, fitted.choice)
+            pools = pools_after(pools, fitted.choice)
     pins = state.ram_allocation_ratio > 1 and spec.pins_memory
     return replace(
         state,
@@ -70,7 +70,7 @@ def _inventories_after(
     return tuple(each._replace(free=free[each]) for each in inventories)
 
 
-def without(pools: Sequence[Pool], choice: Choice) -> tuple[Pool, ...]:
+def pools_after(pools: Sequence[Pool], choice: Choice) -> tuple[Pool, ...]:
     """Return the pools left after ``choice``, in order. Taking a PF removes its VFs, and taking a VF removes its PF."""
     taken = choice.taken
     units = {take.pool.wiring.unit for take in taken if take.pool.wiring} - {None}
@@ -90,7 +90,7 @@ def without(pools: Sequence[Pool], choice: Choice) -> tuple[Pool, ...]:
     return tuple(left)
 
 
-def with_reported(state: HostState, stored: HostState) -> HostState:
+def with_placement_pools(state: HostState, stored: HostState) -> HostState:
     """Restore the ``stored`` pools that Placement tracks to a ``state`` that has pending servers subtracted.
 
     The scheduler only guesses which devices pending servers get. Placement has their real allocations.
@@ -106,13 +106,15 @@ def with_reported(state: HostState, stored: HostState) -> HostState:
     return replace(state, pools=tuple(pool for pool in found if pool is not None))
 
 
-def fitted_on(state: HostState, spec: RequestSpec, packing: bool, providers: Providers = NO_CHOICE) -> ServerFit | None:
+def predict_fit(
+    state: HostState, spec: RequestSpec, packing: bool, providers: Providers = NO_CHOICE
+) -> ServerFit | None:
     """Predict the server's NUMA placement and devices on the host. Return None if it does not fit."""
-    bound = provider_choice(spec.pci_requests, spec.groups, providers) if providers else None
+    provider_limits = provider_choice(spec.pci_requests, spec.groups, providers) if providers else None
     # Without NUMATopologyFilter the guest topology may not fit. Count the devices regardless.
     for guest in (spec.numa_topology, None) if spec.numa_topology is not None else (None,):
         answer = fit_server(
-            state.numa, guest, state.pools or (), spec.pci_requests, bound, numa_limits(state, spec), packing
+            state.numa, guest, state.pools or (), spec.pci_requests, provider_limits, numa_limits(state, spec), packing
         )
         if isinstance(answer, ServerFit):
             return answer

@@ -27,7 +27,7 @@ from jetbridge.model.verdict import Selection
 from jetbridge.placement.client import PlacementClient
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.allocation import SOURCE, Allocator
-from jetbridge.scheduler.consume import NO_CHOICE, with_reported
+from jetbridge.scheduler.consume import NO_CHOICE, with_placement_pools
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.moves import Move, without_own_claim
 from jetbridge.scheduler.pending import PendingServers, after_deletes
@@ -108,7 +108,7 @@ class Coordinator:
         self._lock = threading.Condition(threading.Lock())  # guards the fields below
         self._cache = options.new_cache()
         self._pending = PendingServers(options.packing)
-        self._undecided: dict[str, Request] = {}  # the requests that wait for Placement, by server
+        self._awaiting_placement: dict[str, Request] = {}  # the requests that wait for Placement, by server
         self._waiting_for_deletes = 0
 
     def hosts(self) -> Fleet:
@@ -123,12 +123,12 @@ class Coordinator:
         with self._lock:
             for attempt in count(1):
                 request, fleet = self._load(request)
-                others = dict(self._undecided)
-                with self._undecided_until_done(request):
+                others = dict(self._awaiting_placement)
+                with self._mark_awaiting_placement(request):
                     outcome = self._attempt(request, fleet)
                 if outcome.selections is not None:
                     break
-                others |= self._undecided
+                others |= self._awaiting_placement
                 pending = self._pending.servers
                 # A batch may delete its allocations again, so Placement's refusals are not final while one runs.
                 batch = request.is_batch or any(other.is_batch for other in others.values())
@@ -136,7 +136,9 @@ class Coordinator:
                 if (others or pending) and self._count_hosts(request, fleet) > final:
                     outcome = replace(outcome, pending=len(pending))
                     if others and attempt < MAX_ATTEMPTS:
-                        self._lock.wait_for(partial(self._undecided.keys().isdisjoint, others), REQUEST_WAIT_SECONDS)
+                        self._lock.wait_for(
+                            partial(self._awaiting_placement.keys().isdisjoint, others), REQUEST_WAIT_SECONDS
+                        )
                         continue
                 if not self._wait_for_deletes(request, fleet, seen_deletes, deadline):
                     break
@@ -156,13 +158,13 @@ class Coordinator:
         return self._snapshot.hosts_in(conn)
 
     @contextmanager
-    def _undecided_until_done(self, request: Request) -> Iterator[None]:
-        self._undecided |= dict.fromkeys(request.uuids, request)
+    def _mark_awaiting_placement(self, request: Request) -> Iterator[None]:
+        self._awaiting_placement |= dict.fromkeys(request.uuids, request)
         try:
             yield
         finally:
             for uuid in request.uuids:
-                self._undecided.pop(uuid, None)  # the bus may have delivered the request twice
+                self._awaiting_placement.pop(uuid, None)  # the bus may have delivered the request twice
             self._lock.notify_all()
 
     def _attempt(self, request: Request, fleet: Fleet) -> Outcome:
@@ -224,7 +226,7 @@ class Coordinator:
             plan = allocator.plan(state, partial(self._provider_records, node))
             self._pending.add(node, spec, plan.providers if plan else NO_CHOICE, in_batch=request.is_batch)
             with self._unlocked():
-                result = allocator.allocate(with_reported(state, fleet.get(node) or state), plan)
+                result = allocator.allocate(with_placement_pools(state, fleet.get(node) or state), plan)
             if isinstance(result, Reason):
                 self._pending.remove([spec.instance_uuid])
             else:

@@ -55,7 +55,7 @@ def is_auxiliary(pool: Pool) -> bool:
 
 def all_devices(state: HostState) -> DeviceCount:
     """Count every device of the host."""
-    return _count(state.pools or (), state.installed, state.inventories)
+    return _count_by_card(state.pools or (), state.installed, state.inventories)
 
 
 class DeviceMatcher:
@@ -74,7 +74,7 @@ class DeviceMatcher:
     def matching(self, state: HostState) -> DeviceCount:
         """Count the host's devices that could serve any part of the request."""
         inventories = dict.fromkeys(each for group in self._groups for each in candidates(group, state.inventories))
-        return _count(filter(self.users, state.pools or ()), filter(self.users, state.installed), inventories)
+        return _count_by_card(filter(self.users, state.pools or ()), filter(self.users, state.installed), inventories)
 
     def users(self, pool: Pool) -> frozenset[int]:
         """Return the indexes of the PCI requests that a device of the pool could serve."""
@@ -87,20 +87,20 @@ class DeviceMatcher:
 
 def device_groups(spec: RequestSpec) -> list[RequestGroup]:
     """Return the request groups that can ask for vGPUs or accelerators: those with resources that are not an alias's."""
-    of_aliases = {group.requester_id for request in spec.pci_requests for group in groups_of(request, spec.groups)}
+    alias_group_ids = {group.requester_id for request in spec.pci_requests for group in groups_of(request, spec.groups)}
     return [
         without_accelerators(group)
         for group in spec.groups
-        if group.requester_id not in of_aliases and group.resources.keys() - SIZES
+        if group.requester_id not in alias_group_ids and group.resources.keys() - SIZES
     ]
 
 
-def is_profile(group: RequestGroup) -> bool:
+def is_device_profile(group: RequestGroup) -> bool:
     return OWNER_TRAIT in group.forbidden
 
 
 def amounts_of(group: RequestGroup) -> dict[DeviceClass, int]:
-    return {DeviceClass(name, is_profile(group)): amount for name, amount in group.resources.items()}
+    return {DeviceClass(name, is_device_profile(group)): amount for name, amount in group.resources.items()}
 
 
 def cards_of(state: HostState, classes: Container[DeviceClass]) -> list[DeviceInventory]:
@@ -119,7 +119,8 @@ def has_traits(state: HostState, groups: Iterable[RequestGroup]) -> bool:
 def needs_operator_traits(spec: RequestSpec) -> bool:
     """Return whether the ranking depends on traits that only Placement has. Agents report those of accelerators."""
     return any(
-        group.forbidden - OWNERS or (not is_profile(group) and group.required - OWNERS) for group in device_groups(spec)
+        group.forbidden - OWNERS or (not is_device_profile(group) and group.required - OWNERS)
+        for group in device_groups(spec)
     )
 
 
@@ -141,7 +142,9 @@ def candidates(group: RequestGroup, inventories: Iterable[DeviceInventory]) -> S
     return [each for each in possible if group.required <= each.traits] or possible
 
 
-def _count(free: Iterable[Pool], installed: Iterable[Pool], inventories: Iterable[DeviceInventory]) -> DeviceCount:
+def _count_by_card(
+    free: Iterable[Pool], installed: Iterable[Pool], inventories: Iterable[DeviceInventory]
+) -> DeviceCount:
     # A PF and its VFs have one address, but count apart. So do the resource classes of a vGPU card.
     available, totals = _by_card(free), _by_card(installed)
     pci = [Card(available[card], total, auxiliary=card[2]) for card, total in (totals | available).items()]

@@ -95,8 +95,8 @@ class DryRunner:
         hosts, reasons = Counter(host for host, _ in chosen), dict(reversed(chosen))
         if outcome.selections is not None:
             return DryRun(hosts, reasons, list(self._missing_filters(spec)))
-        groups = sorted(self._explain(outcome, specs)[0].last_verdicts, key=self._nearness, reverse=True)
-        refusals = list(_refusals(groups, name_hosts))
+        groups = sorted(self._explain(outcome, specs)[0].last_verdicts, key=self._closeness_to_passing, reverse=True)
+        refusals = list(_refusal_findings(groups, name_hosts))
         if hosts:
             cause, fix = f"only {hosts.total()} of {count} servers fit", f"request {counted(hosts.total(), 'server')}"
         elif not refusals:
@@ -104,7 +104,7 @@ class DryRunner:
         elif groups[0].filter == PROMISED:
             cause, fix = "the hosts that fit are promised to others", refusals[0].fix
         else:
-            change = smallest_change(spec, _sample(fleet, groups), partial(self._fits, context))
+            change = smallest_change(spec, _sample_hosts(fleet, groups), partial(self._fits, context))
             cause = f"no host fits ({counted(len(fleet), 'host')} checked)"
             fix = f"{change} (then at least one server fits)" if change else refusals[0].fix
         return DryRun(
@@ -129,7 +129,7 @@ class DryRunner:
         planned: list[tuple[RequestSpec, str]] = []
         if promised is not None:
             limits = limits._replace(promised=lambda spec, _: promised(spec, planned))
-        for spec in sorted(specs, key=_size, reverse=True):
+        for spec in sorted(specs, key=_size_key, reverse=True):
             own = (
                 limits._replace(excluded=[host, *unfit(spec)], reason=LEAVING_FAILED_OR_UNFIT)
                 if spec.omitted
@@ -169,7 +169,7 @@ class DryRunner:
         source = PlacementSnapshot.of(client, ProviderTrees(client.summaries()), groups) if several else client
         return lambda spec: Allocator(source, context, spec, self._options.packing, write=several).allocate
 
-    def _nearness(self, group: VerdictGroup) -> tuple[bool, int, int, int]:
+    def _closeness_to_passing(self, group: VerdictGroup) -> tuple[bool, int, int, int]:
         """Rank a refusal by how close its hosts came to passing."""
         reason = group.reason or Reason("", "")
         has_devices = reason.rule != OTHER_DEVICES or bool(reason.after)
@@ -182,7 +182,7 @@ class DryRunner:
             yield Finding("filter.missing", WARNING, "scheduler", cause, "add it to [filter_scheduler]enabled_filters")
 
 
-def _size(spec: RequestSpec) -> tuple[int, int, int]:
+def _size_key(spec: RequestSpec) -> tuple[int, int, int]:
     return DeviceMatcher(spec).requested, spec.flavor.memory_mb, spec.flavor.vcpus
 
 
@@ -193,7 +193,7 @@ def _by_rule(groups: Sequence[VerdictGroup]) -> list[list[VerdictGroup]]:
     return list(kinds.values())
 
 
-def _sample(fleet: Fleet, groups: Sequence[VerdictGroup]) -> list[HostState]:
+def _sample_hosts(fleet: Fleet, groups: Sequence[VerdictGroup]) -> list[HostState]:
     """Take hosts from each rule in turn, and within a rule from each reason in turn."""
     names = _interleaved(_interleaved(group.hosts for group in kind) for kind in _by_rule(groups))
     return list(fleet.states(fleet.named(islice(names, SAMPLED_HOSTS))))
@@ -203,7 +203,7 @@ def _interleaved(lists: Iterable[Iterable[str]]) -> Iterator[str]:
     return filter(None, chain.from_iterable(zip_longest(*lists)))
 
 
-def _refusals(groups: Sequence[VerdictGroup], name_hosts: bool) -> Iterator[Finding]:
+def _refusal_findings(groups: Sequence[VerdictGroup], name_hosts: bool) -> Iterator[Finding]:
     """Show each reason if there are few. Otherwise show one example of each rule."""
     kinds = [[group] for group in groups] if len(groups) <= MAX_REASONS else _by_rule(groups)
     for first, *others in kinds[:MAX_REASONS]:

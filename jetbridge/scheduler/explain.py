@@ -29,10 +29,10 @@ MAX_REASONS = 3
 
 MAX_CHARACTERS = 1200
 
-TOO_FEW = (OTHER_DEVICES, "pci.count", TOO_FEW_DEVICES, "placement.eligible")
+SHORTAGE_RULES = (OTHER_DEVICES, "pci.count", TOO_FEW_DEVICES, "placement.eligible")
 """The rules that refuse a host for having too few free devices of the requested kind."""
 
-_OFFER = "[pci]device_spec must list the devices to expose (jetbridge scan prints the lines)"
+_DEVICE_SPEC_ADVICE = "[pci]device_spec must list the devices to expose (jetbridge scan prints the lines)"
 _FINDINGS = (
     (("pci.numa", "numa"), "refused.numa", "relax the flavor's NUMA, CPU pinning or page size keys"),
     ((OTHER_DEVICES,), "refused.devices", "if the host has such a device, free it or offer it in its configuration"),
@@ -71,9 +71,11 @@ class Explainer:
             if spec.pci_requests or spec.groups:
                 self._recount()
             existing = cache(lambda: [kind.times(hosts) for kind, hosts in self._pci.items()])
-            outcome = _not_built(outcome)
-            message = failure(outcome, specs, existing, dict(self._class_totals(spec)))
-            return _without_wrong_hints(outcome, with_devices(spec.pci_requests, existing, _classes(spec))), message
+            outcome = _mark_not_built(outcome)
+            message = refusal_message(outcome, specs, existing, dict(self._class_totals(spec)))
+            return _without_wrong_hints(
+                outcome, with_devices(spec.pci_requests, existing, _classes_by_request(spec))
+            ), message
 
     def _recount(self) -> None:
         fleet, before = self._hosts(), self._fleet
@@ -85,16 +87,16 @@ class Explainer:
         with self._database.read() as conn:
             found = pci_devices.existing(conn, [state.compute_node_id for state in added]) if added else {}
         for state in removed:
-            self._count(state, self._pci_by_node.pop(state.compute_node_id), -1)
+            self._add_to_totals(state, self._pci_by_node.pop(state.compute_node_id), -1)
         for state in added:
             self._pci_by_node[state.compute_node_id] = kinds = [
                 replace(kind, resource_class=resource_class_name(kind.resource_class, kind.vendor_id, kind.product_id))
                 for kind in found.get(state.compute_node_id, ())
             ]
-            self._count(state, kinds, 1)
+            self._add_to_totals(state, kinds, 1)
         self._pci, self._fleet = +self._pci, fleet
 
-    def _count(self, state: HostState, pci: Iterable[Existing], sign: int) -> None:
+    def _add_to_totals(self, state: HostState, pci: Iterable[Existing], sign: int) -> None:
         for kind in pci:
             self._pci[kind] += sign
         for each in state.inventories:
@@ -108,7 +110,7 @@ class Explainer:
                     yield each.name, f"{total} {each.name} in all, {self._free[each] or 'none'} of them free"
 
 
-def _not_built(outcome: Outcome) -> Outcome:
+def _mark_not_built(outcome: Outcome) -> Outcome:
     """Note in the earlier servers' verdicts that they are not built, because the last one found no host."""
     note = f"; not built, since server {len(outcome.verdicts)} of the request found none"
     return _reworded(
@@ -134,7 +136,7 @@ def _reworded(outcome: Outcome, reword: Callable[[Reason], Reason]) -> Outcome:
     return replace(outcome, verdicts=verdicts)
 
 
-def failure(
+def refusal_message(
     outcome: Outcome,
     specs: Sequence[RequestSpec],
     existing: Callable[[], Sequence[Existing]] = tuple,
@@ -152,11 +154,11 @@ def failure(
         notes += ": a request is scheduled as a whole"
     if outcome.pending:
         notes += f". {counted(outcome.pending, 'server')} with pending builds counted"
-    totals = {**in_all(spec.pci_requests, existing, _classes(spec)), **(class_totals or {})}
+    totals = {**in_all(spec.pci_requests, existing, _classes_by_request(spec)), **(class_totals or {})}
     return which + summary(outcome.last_verdicts, totals, with_pending=bool(notes)) + notes
 
 
-def _classes(spec: RequestSpec) -> dict[str, str]:
+def _classes_by_request(spec: RequestSpec) -> dict[str, str]:
     """Return the resource class requested from Placement for each PCI request ID."""
     groups = ((request, group) for request in spec.pci_requests for group in groups_of(request, spec.groups))
     return {request.request_id: name for request, group in groups for name in group.resources}
@@ -183,13 +185,13 @@ def summary(
         parts.append(f"{count} {'' if parts else 'refused '}by {name} ({_describe_reasons(counts)})")
         reasons += [reason for reason, _ in counts[:MAX_REASONS]]
     known = {alias: words for alias, words in (totals or {}).items() if words is not None}
-    lacking = {reason.request for reason in reasons if reason.rule in TOO_FEW}
-    only_devices = all(group.reason and group.reason.rule in TOO_FEW for group in groups)
+    lacking = {reason.request for reason in reasons if reason.rule in SHORTAGE_RULES}
+    only_devices = all(group.reason and group.reason.rule in SHORTAGE_RULES for group in groups)
     maxima = _per_host_maxima(groups) if only_devices and not with_pending else {}
     sentences = [f"{counted(sum(group.host_count for group in groups), 'host')} considered: {', '.join(parts)}"]
     sentences += [words + maxima.get(alias, "") for alias, words in known.items() if alias in lacking]
     if nowhere := [alias for alias in totals or {} if alias in lacking - known.keys()]:
-        sentences.append(f"No host offers a device of {' or '.join(nowhere)}: {_OFFER}")
+        sentences.append(f"No host offers a device of {' or '.join(nowhere)}: {_DEVICE_SPEC_ADVICE}")
     if len(lacking & known.keys()) > 1 and only_devices:
         sentences.append(f"No host has enough of {' and '.join(alias for alias in known if alias in lacking)} at once")
     if hints := _hints(reasons, known):

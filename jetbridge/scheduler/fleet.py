@@ -16,7 +16,7 @@ from jetbridge.model.host_state import HostState
 
 T = TypeVar("T")
 
-ROW = 16
+ROW_SIZE = 16
 """The number of hosts per row. Changing one host copies its row."""
 
 
@@ -42,14 +42,14 @@ def union(masks: Iterable[int]) -> int:
 class Fleet:
     """Host states in a fixed order.
 
-    ``rows`` has the states, and ``fingerprints`` their fingerprints, in rows of ``ROW``. ``changed`` returns a new fleet
+    ``rows`` has the states, and ``fingerprints`` their fingerprints, in rows of ``ROW_SIZE``. ``changed`` returns a new fleet
     that shares all untouched rows, so that ``differences`` can skip them.
     """
 
     def __init__(self, states: Iterable[HostState]) -> None:
         states = list(states)
         self._size = len(states)
-        self.rows = [states[at : at + ROW] for at in range(0, len(states), ROW)]
+        self.rows = [states[at : at + ROW_SIZE] for at in range(0, len(states), ROW_SIZE)]
         self.fingerprints = [[state.fingerprint for state in row] for row in self.rows]
         self._by_id = {state.compute_node_id: position for position, state in enumerate(states)}
         self._by_name: dict[str, list[int]] = {}
@@ -83,7 +83,7 @@ class Fleet:
         return chain.from_iterable(self.rows)
 
     def __getitem__(self, position: int) -> HostState:
-        return self.rows[position // ROW][position % ROW]
+        return self.rows[position // ROW_SIZE][position % ROW_SIZE]
 
     def get(self, compute_node_id: int) -> HostState | None:
         position = self._by_id.get(compute_node_id)
@@ -115,7 +115,7 @@ class Fleet:
 
 
 def _replace(rows: list[list[T]], position: int, value: T) -> None:
-    row, column = divmod(position, ROW)
+    row, column = divmod(position, ROW_SIZE)
     rows[row] = [*rows[row][:column], value, *rows[row][column + 1 :]]
 
 
@@ -125,4 +125,4 @@ def differences(before: Sequence[Sequence[T]], after: Sequence[Sequence[T]]) -> 
         if old_row is not new_row:
             for column, (old, new) in enumerate(zip(old_row, new_row, strict=True)):
                 if old is not new:
-                    yield row * ROW + column, old, new
+                    yield row * ROW_SIZE + column, old, new

@@ -36,7 +36,7 @@ from jetbridge.scheduler.filters.unsupported import require_filters
 from jetbridge.scheduler.moves import LEAVING_FAILED_OR_UNFIT, LEAVING_OR_FAILED, Move
 from jetbridge.scheduler.provider_view import ProviderView
 from jetbridge.scheduler.queue.admission import NEVER_FITS, Admissions, NeverFits
-from jetbridge.scheduler.queue.forecast import places
+from jetbridge.scheduler.queue.forecast import queue_positions
 from jetbridge.scheduler.queue.reader import StateReader
 from jetbridge.scheduler.queue.reservations import Reservations
 from jetbridge.scheduler.queue.service import QueueService
@@ -112,7 +112,7 @@ class SchedulerManager:
             "dry_run": self.handle_dry_run,
             "plan_drain": self.handle_plan_drain,
             "serve_queue": lambda context, payload: self.queue.wake(),
-            "forecast_queue": lambda context, payload: {"waiting": places(self._reader.read().state)},
+            "forecast_queue": lambda context, payload: {"waiting": queue_positions(self._reader.read().state)},
             "reserve": self._reservations.handle_reserve,
             "extend_time_limit": self._reservations.handle_extend,
             "count_capacity": self.handle_count_capacity,
@@ -131,19 +131,21 @@ class SchedulerManager:
     ) -> Sequence[Selection]:
         """Return a host for each new server. Raises ``NoValidHost``, or ``ServerNotFound`` if one has no request spec."""
         with self._database.read() as conn:
-            stored, guarded = request_specs.get_many(conn, server_uuids), self._admissions.has_promises(conn)
+            stored, has_promises = request_specs.get_many(conn, server_uuids), self._admissions.has_promises(conn)
         if missing := [uuid for uuid in server_uuids if uuid not in stored]:
             raise ServerNotFound(server=missing[0])
         specs = [stored[uuid] for uuid in server_uuids]
         # Recording their hosts sends the rest of a burst into the queue, instead of into a race for the same devices.
         may_wait = any(WAIT_KEY in spec.flavor.extra_specs for spec in specs[:1])
-        return self._schedule(Request(context, specs, HostLimits(exclude_hosts)), guarded or may_wait)
+        return self._schedule(Request(context, specs, HostLimits(exclude_hosts)), has_promises or may_wait)
 
     def handle_select_move(self, context: RequestContext, payload: payloads.SelectMove) -> replies.MoveDestination:
         """Return the selection and the full allocation for a server's new claim. Raises ``NoValidHost``."""
         spec = request_specs.from_json(payload["spec"])
-        request, guarded = self._move(context, spec, payload["exclude_hosts"], payload["claim_uuid"], payload["held"])
-        (selection,) = self._schedule(request, guarded)
+        request, has_promises = self._move_request(
+            context, spec, payload["exclude_hosts"], payload["claim_uuid"], payload["held"]
+        )
+        (selection,) = self._schedule(request, has_promises)
         return {
             "selection": selection.to_message(),
             "spec": request_specs.to_json(_with_providers(spec, selection)),
@@ -154,7 +156,7 @@ class SchedulerManager:
         """Return why ``select_move`` would now refuse the request instead of placing or queueing it. Records nothing."""
         spec, uuid = request_specs.from_json(payload["spec"]), payload["server_uuid"]
         held = self._placement.by(SOURCE, context, uuid).allocations(uuid).by_provider if self._placement else {}
-        request, _ = self._move(context, spec, payload["exclude_hosts"], str(uuid4()), held)
+        request, _ = self._move_request(context, spec, payload["exclude_hosts"], str(uuid4()), held)
         limits = request.limits._replace(promised=self._admissions.guard([spec]))
         self._update_view([spec], current=False)
         outcome, prefix = self._select(replace(request, limits=limits, allocates=False)), ""
@@ -167,27 +169,31 @@ class SchedulerManager:
         rules = [] if prefix else sorted({group.reason.rule for group in outcome.last_verdicts if group.reason})
         return {"refusal": NoValidHost(reason=prefix + message).message, "rules": rules}
 
-    def _move(
+    def _move_request(
         self, context: RequestContext, spec: RequestSpec, excluded: Sequence[str], claim_uuid: str, held: Allocation
     ) -> tuple[Request, bool]:
         """Return the request for a move, and whether it must respect promises."""
         with self._database.read() as conn:
             source = claims.current(conn, servers.get(conn, spec.instance_uuid))
             owned = owned_by(pci_devices.of_claim(conn, source), source.uuid) if source else {}
-            guarded = self._admissions.has_promises(conn)
+            has_promises = self._admissions.has_promises(conn)
         reason, starts = LEAVING_OR_FAILED, source is not None and source.spec.footprint is not spec.footprint
         if spec.omitted is not None and not starts:  # its next start can use only the host that it moves to
             reason, excluded = LEAVING_FAILED_OR_UNFIT, [*excluded, *self._admissions.unfit_hosts(spec)]
         limits = HostLimits(excluded, reason, source.host if source and source.host not in excluded else None)
-        return Request(context, [spec], limits, Move(claim_uuid, held, owned)), guarded
+        return Request(context, [spec], limits, Move(claim_uuid, held, owned)), has_promises
 
-    def _schedule(self, request: Request, guarded: bool) -> Sequence[Selection]:
-        """Select hosts, and store the verdicts with the servers. If ``guarded``, respect the promises.
+    def _schedule(self, request: Request, has_promises: bool) -> Sequence[Selection]:
+        """Select hosts, and store the verdicts with the servers. If ``has_promises``, respect the promises.
 
         Raises ``NoValidHost``, which is ``WaitsForDevices`` if the request has joined the queue.
         """
         self._update_view(request.specs, current=False)
-        outcome = self._admissions.schedule(request, self._select, self._undo) if guarded else self._select(request)
+        outcome = (
+            self._admissions.schedule(request, self._select, self._delete_allocations)
+            if has_promises
+            else self._select(request)
+        )
         outcome, message = self._explainer.explain(outcome, request.specs)
         self._store(request, outcome)
         request_id = request.context.request_id
@@ -204,7 +210,7 @@ class SchedulerManager:
             return self._coordinator.schedule(request)
         return outcome
 
-    def _undo(self, request: Request) -> None:
+    def _delete_allocations(self, request: Request) -> None:
         if self._placement is not None:
             for uuid in request.uuids:
                 consumer = request.move.claim if request.move else uuid
@@ -249,7 +255,7 @@ class SchedulerManager:
 
     def handle_dry_run(self, context: RequestContext, payload: payloads.DryRunRequest) -> replies.DryRun:
         """Return where ``count`` servers of a request spec would go, or why they do not fit."""
-        (spec,), named = self._prepare([payload["spec"]]), payload["name_hosts"]
+        (spec,), named = self._prepare_query([payload["spec"]]), payload["name_hosts"]
         fleet, promised = self._coordinator.hosts(), self._admissions.guard([spec])
         result = self._dry_runner.run(context, fleet, spec, payload["count"], name_hosts=named, promised=promised)
         return {
@@ -269,7 +275,7 @@ class SchedulerManager:
 
     def handle_plan_drain(self, context: RequestContext, payload: payloads.PlanDrain) -> replies.DrainPlan:
         """Return a destination for each server of a host, or the reason why there is none."""
-        specs = self._prepare(payload["specs"])
+        specs = self._prepare_query(payload["specs"])
         moves = self._dry_runner.plan_drain(
             context,
             self._snapshot.hosts(),
@@ -282,7 +288,7 @@ class SchedulerManager:
 
     def handle_count_capacity(self, context: RequestContext, payload: payloads.RequestSpecs) -> replies.Capacity:
         """Return how many more servers fit for each request spec, and the reason if none does."""
-        specs = self._prepare(payload["specs"])
+        specs = self._prepare_query(payload["specs"])
         counts = self._capacity.count(context, self._snapshot.hosts(), specs, self._admissions.guard(specs))
         return {
             "capacity": [
@@ -291,7 +297,7 @@ class SchedulerManager:
             ]
         }
 
-    def _prepare(self, stored: Sequence[Any]) -> list[RequestSpec]:
+    def _prepare_query(self, stored: Sequence[Any]) -> list[RequestSpec]:
         """Decode the request specs of a query, and refresh the host states that they depend on."""
         with self._database.read() as conn:
             specs = [with_constraints(conn, request_specs.from_json(spec), self._settings) for spec in stored]
@@ -302,7 +308,7 @@ class SchedulerManager:
     def handle_check_image(self, context: RequestContext, payload: payloads.CheckImage) -> replies.ImageRefusals:
         """Return the reasons why a host refuses the image of a rebuild."""
         spec, fleet = request_specs.from_json(payload["spec"]), self._snapshot.hosts()
-        filters = [one for one in self._options.filters if one.name in load.ON_REBUILD]
+        filters = [one for one in self._options.filters if one.name in load.REBUILD_FILTERS]
         reasons = (one.check(state, spec) for state in fleet.states(fleet.named([payload["host"]])) for one in filters)
         return {"refusals": [reason.text for reason in reasons if reason is not None]}
 

@@ -27,7 +27,7 @@ MAX_CARDS_SHOWN = 4
 ENABLE_VGPUS = "set [devices]enabled_mdev_types to one of the types that `jetbridge vgpu types` lists"
 
 _FIND_UUID = "to find the UUID, run `openstack resource provider list --name HOST`"
-_CLASS = re.compile(r"for '?([A-Z0-9_]+)'? on")
+_CLASS_IN_ERROR = re.compile(r"for '?([A-Z0-9_]+)'? on")
 
 
 @dataclass(frozen=True)
@@ -49,23 +49,25 @@ class CardUsage:
         if self.withheld:
             return f"card {self.name} is {self.withheld} (see jetbridge devices health)"
         amounts = " and ".join(f"{free} of {total} {name}" for name, (free, total) in sorted(self.amounts.items()))
-        traits = _listed(" and lacks trait ", self.missing_traits) + _listed(" and has trait ", self.forbidden_traits)
+        traits = _names_with_prefix(" and lacks trait ", self.missing_traits) + _names_with_prefix(
+            " and has trait ", self.forbidden_traits
+        )
         return f"card {self.name} has {amounts} free{traits}"
 
 
-def described(group: RequestGroup) -> str:
+def describe_group(group: RequestGroup) -> str:
     """Describe a group, as in ``2 VGPU with trait CUSTOM_FAST``. Owner traits are omitted."""
     amounts = (name if amount == 1 else f"{amount} {name}" for name, amount in sorted(group.resources.items()))
     return (
         " and ".join(amounts)
-        + _listed(" with trait ", group.required - OWNERS)
-        + _listed(" without trait ", group.forbidden - OWNERS)
-        + _listed(" in aggregate ", group.member_of)
-        + _listed(" outside of aggregate ", group.outside_of)
+        + _names_with_prefix(" with trait ", group.required - OWNERS)
+        + _names_with_prefix(" without trait ", group.forbidden - OWNERS)
+        + _names_with_prefix(" in aggregate ", group.member_of)
+        + _names_with_prefix(" outside of aggregate ", group.outside_of)
     )
 
 
-def described_cards(cards: Sequence[CardUsage]) -> str:
+def describe_cards(cards: Sequence[CardUsage]) -> str:
     """Describe the cards, as in ``: card pci_0000_3b_00_0 has 0 of 16 VGPU free``. Empty if none was examined."""
     shown = [str(card) for card in cards if card.amounts or card.withheld]
     others = f", and {counted(len(cards) - len(shown), 'other card')}" if len(cards) > len(shown) else ""
@@ -83,29 +85,29 @@ def none_free(
 
     ``reserved`` counts the alias's devices that are free in the database but reserved in Placement.
     """
-    text = f"Placement has no free {described(group)}{described_cards(cards)}"
+    text = f"Placement has no free {describe_group(group)}{describe_cards(cards)}"
     if reserved:
         text += f": {reserved} {'is' if reserved == 1 else 'are'} reserved there"
     if left_to_ports:
         text += f": {left_to_ports}"
-    hint = PHYSNET_ADVICE if left_to_ports else _how_to_list(group)
+    hint = PHYSNET_ADVICE if left_to_ports else _candidate_list_hint(group)
     return Reason("placement.eligible", text, request=alias, before=0, after=0, hint=hint)
 
 
 def no_vgpu_type(group: RequestGroup) -> Reason:
-    text = f"Placement has no free {described(group)}: the host offers no vGPU type"
+    text = f"Placement has no free {describe_group(group)}: the host offers no vGPU type"
     return Reason("placement.eligible", text, before=0, after=0, hint=ENABLE_VGPUS)
 
 
 def too_few(groups: Sequence[RequestGroup], providers: int, cards: Sequence[CardUsage], *, isolate: bool) -> Reason:
     """Return the reason for groups that each have an eligible provider, but cannot all be served together."""
     policy = ", each from a different provider because of group_policy isolate" if isolate else ""
-    wanted = "; ".join(map(described, groups))
-    text = f"Placement has too few providers for all of {wanted}{policy}{described_cards(cards)}"
-    return Reason("placement.eligible", text, before=providers, after=0, hint=_how_to_list(groups[0]))
+    wanted = "; ".join(map(describe_group, groups))
+    text = f"Placement has too few providers for all of {wanted}{policy}{describe_cards(cards)}"
+    return Reason("placement.eligible", text, before=providers, after=0, hint=_candidate_list_hint(groups[0]))
 
 
-def _how_to_list(group: RequestGroup) -> str:
+def _candidate_list_hint(group: RequestGroup) -> str:
     options = [f"--resource {name}={amount}" for name, amount in sorted(group.resources.items())]
     options += [f"--required {name}" for name in sorted(group.required)]
     options += [f"--forbidden {name}" for name in sorted(group.forbidden)]
@@ -129,28 +131,28 @@ def unknown(error: PlacementUnknownName, left_to_ports: str = "") -> Reason:
 def conflict(error: PlacementConflict, inventories: Iterable[DeviceInventory] = ()) -> Reason:
     """Return the reason for an allocation that Placement rejected."""
     text = error.message
-    if names := sorted(set(_CLASS.findall(text))):
+    if names := sorted(set(_CLASS_IN_ERROR.findall(text))):
         cards = {each.name for each in inventories if each.provider and each.provider in text}
-        text = f"Placement has not enough {' and '.join(names)} free{_listed(' on card ', cards)}"
+        text = f"Placement has not enough {' and '.join(names)} free{_names_with_prefix(' on card ', cards)}"
     hint = f"to see the host's usage, run `openstack resource provider usage show UUID`; {_FIND_UUID}"
     return Reason(CONFLICT, text, hint=hint)
 
 
 def host_aggregates(*, missing: Collection[str] = (), forbidden: Collection[str] = ()) -> Reason:
-    text = _listed("the host is not in aggregate ", missing) or (
-        f"{_listed('the host is in aggregate ', forbidden)}, which the flavor forbids"
+    text = _names_with_prefix("the host is not in aggregate ", missing) or (
+        f"{_names_with_prefix('the host is in aggregate ', forbidden)}, which the flavor forbids"
     )
     hint = f"to see its aggregates, run `openstack resource provider aggregate list UUID`; {_FIND_UUID}"
     return Reason("placement.aggregates", text, hint=hint)
 
 
 def host_traits(*, missing: Collection[str] = (), forbidden: Collection[str] = ()) -> Reason:
-    text = _listed("the host lacks the trait ", missing) or (
-        f"{_listed('the host has the trait ', forbidden)}, which the flavor forbids"
+    text = _names_with_prefix("the host lacks the trait ", missing) or (
+        f"{_names_with_prefix('the host has the trait ', forbidden)}, which the flavor forbids"
     )
     hint = f"to see its traits, run `openstack resource provider trait list UUID`; {_FIND_UUID}"
     return Reason("placement.traits", text, hint=hint)
 
 
-def _listed(prefix: str, names: Collection[str]) -> str:
+def _names_with_prefix(prefix: str, names: Collection[str]) -> str:
     return f"{prefix}{', '.join(sorted(names))}" if names else ""

@@ -32,8 +32,8 @@ from jetbridge.placement.host_tree import server_resources
 from jetbridge.placement.records import Resources
 from jetbridge.reasons import Reason
 from jetbridge.scheduler import placement_reasons as reasons
-from jetbridge.scheduler.assign import assigned, kept, packed, split
-from jetbridge.scheduler.devices import amounts_of, cards_of, is_profile
+from jetbridge.scheduler.assign import match_providers, pack_providers, reuse_held_providers, split_amount
+from jetbridge.scheduler.devices import amounts_of, cards_of, is_device_profile
 from jetbridge.scheduler.filters.base import merged
 from jetbridge.scheduler.moves import Move
 from jetbridge.scheduler.placement_reasons import MAX_CARDS_SHOWN, CardUsage
@@ -111,7 +111,7 @@ class ProviderChooser:
         demand = self._demand
         for group in demand.suffixed:
             if group.key not in self._eligible:
-                self._eligible[group.key] = self._require(self._within_host(group))
+                self._eligible[group.key] = self._require_providers(self._without_host_aggregates(group))
         plan = self._add_pci(Plan({self._state.uuid: Counter(demand.sizes.resources)}))
         try:
             return self._add_unsuffixed(self._add_suffixed(plan))
@@ -132,7 +132,7 @@ class ProviderChooser:
         order = {card.provider: (card.free, card.name) for card in cards_of(self._state, amounts_of(group))}
         return sorted(found, key=lambda provider: (provider not in self._held, order.get(provider, (0, ""))))
 
-    def _require(self, group: RequestGroup) -> Sequence[str]:
+    def _require_providers(self, group: RequestGroup) -> Sequence[str]:
         if found := self._query(group):
             return found
         raise self._none_free(group)
@@ -141,7 +141,7 @@ class ProviderChooser:
     def _host_aggregates(self) -> frozenset[str]:
         return self._client.aggregates(self._state.uuid)
 
-    def _within_host(self, group: RequestGroup) -> RequestGroup:
+    def _without_host_aggregates(self, group: RequestGroup) -> RequestGroup:
         """Remove from ``member_of`` the host's aggregates, which apply to its whole tree. Refuse forbidden ones."""
         if not group.member_of and not group.outside_of:
             return group
@@ -149,7 +149,7 @@ class ProviderChooser:
             raise Refused(reasons.host_aggregates(forbidden=forbidden))
         return replace(group, member_of=group.member_of - self._host_aggregates)
 
-    def _left(self, providers: Iterable[str], plan: Plan) -> dict[str, dict[str, int]]:
+    def _free_after_plan(self, providers: Iterable[str], plan: Plan) -> dict[str, dict[str, int]]:
         """Return each provider's free amounts after the plan."""
         return {
             provider: {
@@ -200,7 +200,9 @@ class ProviderChooser:
         """Serve the suffixed groups that are not PCI requests, preferring what the server already holds."""
         groups = self._demand.not_pci
         wanted, eligible = [group.resources for group in groups], [self._eligible[group.key] for group in groups]
-        if stay := kept(wanted, eligible, surplus(self._held, plan.amounts), apart=self._demand.isolate):
+        if stay := reuse_held_providers(
+            wanted, eligible, surplus(self._held, plan.amounts), apart=self._demand.isolate
+        ):
             keeping = plan.copy()
             for at, provider in stay.items():
                 keeping.take(groups[at], provider, wanted[at])
@@ -213,10 +215,10 @@ class ProviderChooser:
         taken = {provider for providers in plan.providers.values() for provider in providers}
         eligible = [self._eligible[group.key] for group in groups]
         unused = {provider: 1 for providers in eligible for provider in providers if provider not in taken}
-        found = assigned(eligible, unused)
+        found = match_providers(eligible, unused)
         if found is None and not self._demand.isolate:
-            free = self._left((provider for providers in eligible for provider in providers), plan)
-            found = packed([group.resources for group in groups], eligible, free)
+            free = self._free_after_plan((provider for providers in eligible for provider in providers), plan)
+            found = pack_providers([group.resources for group in groups], eligible, free)
         if found is None:
             raise Refused(reasons.too_few(groups, len(unused), self._card_usage(groups), isolate=self._demand.isolate))
         plan = plan.copy()
@@ -231,7 +233,7 @@ class ProviderChooser:
         """
         if self._demand.unsuffixed is None:
             return plan
-        group = self._without_host_traits(self._within_host(self._demand.unsuffixed))
+        group = self._without_host_traits(self._without_host_aggregates(self._demand.unsuffixed))
         refusals = []
         for trait_class in sorted(group.resources) if group.required else [None]:
             attempt = plan.copy()
@@ -265,12 +267,14 @@ class ProviderChooser:
         own = {provider: count for provider, count in held.items() if provider in usable}
         if not own:
             return self._split(group, name, amount, plan)
-        if parts := split(amount, own):
+        if parts := split_amount(amount, own):
             return parts
         rest, plan = amount - sum(own.values()), plan.copy()
         for provider, count in own.items():
             plan.take(group, provider, {name: count})
-        same = next((provider for provider, left in self._left(own, plan).items() if left[name] >= rest), None)
+        same = next(
+            (provider for provider, left in self._free_after_plan(own, plan).items() if left[name] >= rest), None
+        )
         return dict(Counter(own) + Counter({same: rest} if same else self._split(group, name, rest, plan)))
 
     def _split(self, group: RequestGroup, name: str, amount: int, plan: Plan) -> dict[str, int]:
@@ -278,8 +282,8 @@ class ProviderChooser:
         for provider in self._query(whole):
             if name not in plan.amounts.get(provider, ()):
                 return {provider: amount}
-        left = self._left(self._require(replace(group, resources={name: 1})), plan)
-        if parts := split(amount, {provider: classes.get(name, 0) for provider, classes in left.items()}):
+        left = self._free_after_plan(self._require_providers(replace(group, resources={name: 1})), plan)
+        if parts := split_amount(amount, {provider: classes.get(name, 0) for provider, classes in left.items()}):
             return parts
         raise self._none_free(whole)
 
@@ -287,7 +291,7 @@ class ProviderChooser:
 
     def _none_free(self, group: RequestGroup) -> Refused:
         has_vgpus = any(each.kind == VGPU for each in self._state.inventories)
-        if DEFAULT_CLASS in group.resources and not is_profile(group) and not has_vgpus:
+        if DEFAULT_CLASS in group.resources and not is_device_profile(group) and not has_vgpus:
             return Refused(reasons.no_vgpu_type(group))
         alias, ports = self._demand.alias_of(group), self._demand.left_to_ports(group, self._state)
         return Refused(reasons.none_free(group, self._card_usage([group]), alias, self._count_reserved(group), ports))

@@ -16,12 +16,12 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import MAX_HOSTS_NAMED, Selection, VerdictGroup
 from jetbridge.pci.fit import explained
 from jetbridge.reasons import NOT_CHECKED_IN_PLACEMENT, Reason
-from jetbridge.scheduler.cache import FilterCache, FilterPass, FilterResult, Results, restricted
-from jetbridge.scheduler.consume import consumed, fitted_on
+from jetbridge.scheduler.cache import FilterCache, FilterPass, FilterResult, Results, restrict_to_hosts
+from jetbridge.scheduler.consume import consumed, predict_fit
 from jetbridge.scheduler.filters.base import HostFilter
 from jetbridge.scheduler.filters.subset import SubsetFilter
 from jetbridge.scheduler.fleet import Fleet, union
-from jetbridge.scheduler.weighers import Score, WeigherOptions, advantage, group_preference, scores
+from jetbridge.scheduler.weighers import Score, WeigherOptions, deciding_weigher, group_preference, scores
 
 logger = logging.getLogger(__name__)
 
@@ -153,14 +153,14 @@ def filter_hosts(fleet: Fleet, filters: FilterPass, limits: HostLimits = NO_LIMI
     hosts = fleet.all if forced is None else fleet.named([forced])
     results = filters.run(fleet) if forced is None else filters.run_on(fleet, hosts)
     if excluded := hosts & fleet.named(limits.excluded):
-        results = restricted(results, hosts ^ excluded) | {FilterResult(EXCLUDED, limits.reason): excluded}
+        results = restrict_to_hosts(results, hosts ^ excluded) | {FilterResult(EXCLUDED, limits.reason): excluded}
     return dict(sorted(results.items(), key=lambda item: item[1] & -item[1]))  # the lowest bit of each mask
 
 
 def _without_promised(fleet: Fleet, results: Results, promised: Mapping[Reason, Collection[str]]) -> Results:
     passed = union(mask for result, mask in results.items() if result.filter is None)
     refused = {FilterResult(PROMISED, reason): passed & fleet.named(hosts) for reason, hosts in promised.items()}
-    return restricted(results, fleet.all ^ union(refused.values())) | restricted(refused, passed)
+    return restrict_to_hosts(results, fleet.all ^ union(refused.values())) | restrict_to_hosts(refused, passed)
 
 
 def rank_hosts(
@@ -230,7 +230,7 @@ def _accept(state: HostState) -> Selection:
 def group_hosts(fleet: Fleet, results: Results, refused: Mapping[str, Reason]) -> tuple[VerdictGroup, ...]:
     """Group the hosts by filter and reason. ``refused`` are those that passed the filters and failed in Placement."""
     masks: dict[tuple[str | None, Reason | None], int] = {}
-    for result, mask in restricted(results, fleet.all ^ fleet.named(refused)).items():
+    for result, mask in restrict_to_hosts(results, fleet.all ^ fleet.named(refused)).items():
         masks[result.filter, result.reason] = masks.get((result.filter, result.reason), 0) | mask
     for host, reason in refused.items():
         masks[PLACEMENT, reason] = masks.get((PLACEMENT, reason), 0) | fleet.named([host])
@@ -249,7 +249,7 @@ def _why_chosen(
     runner_up: tuple[Rank, HostState] | None,
 ) -> Reason:
     """Name the server's PCI devices, and why the next host lost. That host is not named: tenants can read the text."""
-    fitted = fitted_on(state, spec, packing, selection.providers) if spec.pci_requests else None
+    fitted = predict_fit(state, spec, packing, selection.providers) if spec.pci_requests else None
     text = f"chosen: {explained(spec.pci_requests, fitted.choice)}" if fitted and fitted.choice.takes else "chosen"
     if runner_up is None:
         return Reason(CHOSEN, text)
@@ -259,7 +259,7 @@ def _why_chosen(
     elif rank.has_traits > other.has_traits:
         weigher, phrase = "traits", "has no card that is known to have the requested traits"
     else:
-        weigher, phrase = advantage(rank.score, other.score)
+        weigher, phrase = deciding_weigher(rank.score, other.score)
     return Reason(CHOSEN, f"{text}; the next best host {phrase}", weigher=weigher)
 
 

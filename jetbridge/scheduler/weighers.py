@@ -123,7 +123,7 @@ class Weigher:
             already = _stranded(devices.free, devices.total, before)
             stranded = max(_stranded(devices.free - devices.taken, devices.total, after) - already, 0)
         multipliers = tuple(pair for pair in state.aggregates.overrides if pair[0] in MULTIPLIERS)
-        packed = _packed(devices, stranded, memory_mb, vcpus)
+        packed = _pack_score(devices, stranded, memory_mb, vcpus)
         return Weight(devices, packed, memory_mb, max(vcpus, 0), max(disk_gb, 0), multipliers)
 
     def _device_weight(self, state: HostState) -> DeviceWeight:
@@ -138,13 +138,13 @@ class Weigher:
             taken = sum(
                 take.count for takes in fit.choice.takes.values() for take in takes if not is_auxiliary(take.pool)
             )
-        main = _main(matching)
+        main = _main_devices(matching)
         amount = sum(self._amounts[name] for name in {each.resource_class for each in state.inventories})
         if divided := [card for card in main.cards if card.total > 1]:
             broken_cards += amount > sum(card.free for card in divided if card.free < card.total)
         taken = min(taken + amount, main.free)
         if not taken:
-            main = _main(everything)
+            main = _main_devices(everything)
         return DeviceWeight(
             matches=bool(matching.cards),
             whole=min(counted.whole, MAX_COUNTED),
@@ -173,7 +173,7 @@ class Weigher:
         return fit if isinstance(fit, ServerFit) else None
 
 
-def _main(devices: DeviceCount) -> DeviceCount:
+def _main_devices(devices: DeviceCount) -> DeviceCount:
     """Leave out VFs and NICs. Hosts have more of them than servers use, so no capacity is kept for them."""
     return DeviceCount(tuple(card for card in devices.cards if not card.auxiliary))
 
@@ -196,7 +196,7 @@ def group_preference(policy: GroupPolicy, members: int, weight: Weight, *, first
 def scores(weights: Sequence[Weight], options: WeigherOptions) -> Sequence[Score]:
     """Return a score for each weight of one request."""
     if not any(one.devices.matches for one in weights):
-        return _spread(weights, options)
+        return _spread_scores(weights, options)
     if not options.pci_multiplier:
         return [
             PackScore(one.preference, -one.devices.far, -one.devices.distance, free_capacity=free)
@@ -214,7 +214,7 @@ def scores(weights: Sequence[Weight], options: WeigherOptions) -> Sequence[Score
     ]
 
 
-def _packed(devices: DeviceWeight, stranded: int, memory_mb: int, vcpus: float) -> PackScore:
+def _pack_score(devices: DeviceWeight, stranded: int, memory_mb: int, vcpus: float) -> PackScore:
     """Score a host for a server with devices. ``stranded`` counts the devices that the server would strand."""
     # Starting on an empty host keeps large requests off it, and stranded devices are lost to every request. Adding the
     # two opens a
@@ -235,7 +235,7 @@ def _packed(devices: DeviceWeight, stranded: int, memory_mb: int, vcpus: float) 
     )
 
 
-def _spread(weights: Sequence[Weight], options: WeigherOptions) -> list[Score]:
+def _spread_scores(weights: Sequence[Weight], options: WeigherOptions) -> list[Score]:
     """Score the hosts for a server without devices, by Nova's sum of free capacity and few free devices.
 
     Plain hosts come first and stranding counts next, unless an operator has changed the balance of that sum.
@@ -245,12 +245,12 @@ def _spread(weights: Sequence[Weight], options: WeigherOptions) -> list[Score]:
         and not options.multipliers
         and not any(one.multipliers and one.devices.total for one in weights)
     )
-    few = normalised([-(one.devices.whole + one.devices.parts) for one in weights], options.pci_multiplier)
+    device_avoidance = normalised([-(one.devices.whole + one.devices.parts) for one in weights], options.pci_multiplier)
     return [
         (one.preference, -(one.devices.total > 0), one.packed.stranding, free + avoidance, avoidance)
         if protect
         else (one.preference, 0, 0, free + avoidance, avoidance)
-        for one, avoidance, free in zip(weights, few, _free_capacity(weights, options), strict=True)
+        for one, avoidance, free in zip(weights, device_avoidance, _free_capacity(weights, options), strict=True)
     ]
 
 
@@ -270,7 +270,7 @@ def _free_capacity(weights: Sequence[Weight], options: WeigherOptions) -> list[f
     for one in weights:
         of_ram, of_cpu, of_disk = factors[one.multipliers]
         sums.append(of_ram * one.memory_mb / memory + of_cpu * one.vcpus / vcpus + of_disk * one.disk_gb / disk)
-    scale = max(abs(factor) for three in factors.values() for factor in three)
+    scale = max(abs(factor) for multipliers_of_host in factors.values() for factor in multipliers_of_host)
     return normalised(sums, scale)
 
 
@@ -298,11 +298,11 @@ _DISADVANTAGES = {
     "least_memory": "has more free memory, which is kept for a larger server",
     "least_vcpus": "has more free vCPUs, which are kept for a larger server",
 }
-_SUMS = {"whole_host": "stranding", "free_capacity": "device_avoidance"}
+_SCORE_COMPONENTS = {"whole_host": "stranding", "free_capacity": "device_avoidance"}
 """Maps a score item to a part of it. The part is the better explanation if it also favours the chosen host."""
 
 
-def advantage(chosen: Score, other: Score) -> tuple[str, str]:
+def deciding_weigher(chosen: Score, other: Score) -> tuple[str, str]:
     """Return the name of the deciding weigher, and a phrase that follows "the next best host"."""
     if chosen == other:
         return "tie", "is as good"
@@ -310,5 +310,5 @@ def advantage(chosen: Score, other: Score) -> tuple[str, str]:
         return "host_subset", "is better, but the scheduler picks at random among the best"
     names = chosen._fields if isinstance(chosen, PackScore) else SPREAD_WEIGHERS
     ahead = [name for name, mine, its in zip(names, chosen, other, strict=True) if mine > its]
-    name = _SUMS[ahead[0]] if _SUMS.get(ahead[0]) in ahead else ahead[0]
+    name = _SCORE_COMPONENTS[ahead[0]] if _SCORE_COMPONENTS.get(ahead[0]) in ahead else ahead[0]
     return name, _DISADVANTAGES[name]

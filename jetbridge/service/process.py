@@ -41,7 +41,7 @@ from jetbridge.placement.transport import Transport
 from jetbridge.rpc.bus import Bus
 from jetbridge.rpc.checked import CheckedBus
 from jetbridge.rpc.inprocess import LAST_SECONDS
-from jetbridge.scheduler.queue.service import REVIEW, QueueService
+from jetbridge.scheduler.queue.service import REVIEW_INTERVAL, QueueService
 from jetbridge.service.accelerators import LoopbackServer, embedded_service, external_client
 from jetbridge.service.agents import AgentResources, Agents, image_store, local_agent
 from jetbridge.service.conductor_tasks import ENDS_SECONDS, ConductorTasks
@@ -368,7 +368,7 @@ class Process:
         self.ticker.add("purge", HOUR, self._purge, after=60)
 
     def _serve_queue(self, service: QueueService) -> None:
-        self.ticker.add("queue", REVIEW.total_seconds(), service.poll)
+        self.ticker.add("queue", REVIEW_INTERVAL.total_seconds(), service.poll)
         service.start(self.bus, lambda seconds: self.ticker.once("queue-soon", seconds, service.poll))
 
     def _start_heartbeat(self) -> None:

@@ -16,12 +16,12 @@ from jetbridge.placement.records import ProviderRecord
 from jetbridge.reasons import counted
 
 CLAIM_TIMEOUT = timedelta(hours=1)
-_OWNED = ("claimed", "allocated")
+_OWNED_STATUSES = ("claimed", "allocated")
 
 
 def audit(cloud: NovaCloud, progress: Callable[[Sequence[Node]], Iterable[Node]] = iter) -> list[Finding]:
     """Audit every node. ``progress`` wraps the loop that queries Placement."""
-    findings = [finding for node in cloud.nodes for finding in (*_owners(cloud, node), *_pools(node))]
+    findings = [finding for node in cloud.nodes for finding in (*_check_owners(cloud, node), *_check_pools(node))]
     try:
         children = defaultdict(list)
         for provider in cloud.placement.providers():
@@ -29,7 +29,7 @@ def audit(cloud: NovaCloud, progress: Callable[[Sequence[Node]], Iterable[Node]]
                 children[provider.root_uuid].append(provider)
         for node in progress(cloud.nodes):
             for provider in children[node.row["uuid"]]:
-                findings += _allocations(cloud, node, provider)
+                findings += _check_allocations(cloud, node, provider)
     except PlacementUnavailable as error:
         findings.append(placement_unchecked(error))
     return findings
@@ -42,10 +42,10 @@ def _is_moving(cloud: NovaCloud, server: str, node: Node) -> bool:
     )
 
 
-def _owners(cloud: NovaCloud, node: Node) -> Iterator[Finding]:
+def _check_owners(cloud: NovaCloud, node: Node) -> Iterator[Finding]:
     fix = f"check that no guest on {node.host} uses it, then restart nova-compute there"
     for device in node.devices:
-        if device["status"] not in _OWNED:
+        if device["status"] not in _OWNED_STATUSES:
             continue
         owner, location = device["instance_uuid"], f"{node.host} {device['address']}"
         server, held = cloud.servers.get(owner), f"{device['status']} for server {owner}"
@@ -66,7 +66,7 @@ def _owners(cloud: NovaCloud, node: Node) -> Iterator[Finding]:
             )
 
 
-def _pools(node: Node) -> Iterator[Finding]:
+def _check_pools(node: Node) -> Iterator[Finding]:
     kind = "{vendor_id}:{product_id} {dev_type} on NUMA node {numa_node}"
     available = Counter(kind.format_map(row) for row in node.devices if row["status"] == "available")
     stored: Counter[str] = Counter()
@@ -79,13 +79,15 @@ def _pools(node: Node) -> Iterator[Finding]:
             yield Finding("nova.pool-differs", ERROR, node.host, cause, fix)
 
 
-def _allocations(cloud: NovaCloud, node: Node, provider: ProviderRecord) -> Iterator[Finding]:
+def _check_allocations(cloud: NovaCloud, node: Node, provider: ProviderRecord) -> Iterator[Finding]:
     """Check a child provider. Only PCI providers have device records; the others need a server on the host."""
     name = node.row["hypervisor_hostname"]
     devices = [
         row for row in node.devices if provider_name(name, row["parent_addr"] or row["address"]) == provider.name
     ]
-    owned = Counter(row["instance_uuid"] for row in devices if row["status"] in _OWNED and row["instance_uuid"])
+    owned = Counter(
+        row["instance_uuid"] for row in devices if row["status"] in _OWNED_STATUSES and row["instance_uuid"]
+    )
     allocated = {uuid: sum(each.values()) for uuid, each in cloud.placement.provider_allocations(provider.uuid).items()}
     for consumer in sorted({*owned, *allocated} - cloud.migrations.keys()):
         server, amount = cloud.servers.get(consumer), allocated.get(consumer, 0)

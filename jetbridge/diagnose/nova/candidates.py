@@ -20,8 +20,8 @@ from jetbridge.placement.records import ProviderSummary
 from jetbridge.placement.snapshot import ProviderTrees
 from jetbridge.placement.transport import detail_of
 from jetbridge.reasons import Reason, counted, some
-from jetbridge.scheduler.assign import assigned, packed
-from jetbridge.scheduler.placement_reasons import described
+from jetbridge.scheduler.assign import match_providers, pack_providers
+from jetbridge.scheduler.placement_reasons import describe_group
 from jetbridge.scheduler.select import PLACEMENT
 
 
@@ -40,7 +40,7 @@ class Candidates:
         self._roots = {root for group in unsuffixed for root in self._candidate_roots(group, zone)}
         self._in_zone = self._candidate_roots(RequestGroup("", {"MEMORY_MB": 1}), zone) if zone else None
         self._suffixed = [group for group in spec.groups if group.suffixed]
-        kinds = {described(group): group for group in self._suffixed}
+        kinds = {describe_group(group): group for group in self._suffixed}
         self._eligible = {kind: self._providers(group) for kind, group in kinds.items()}
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
@@ -69,7 +69,7 @@ class Candidates:
         groups = [group for request in spec.pci_requests for group in groups_of(request, spec.groups)]
         if not groups:
             return state
-        offered = [self._eligible[described(group)] for group in groups]
+        offered = [self._eligible[describe_group(group)] for group in groups]
         pools = (
             pool
             for pool in state.pools or ()
@@ -99,18 +99,23 @@ class Candidates:
 
     def _suffixed_refusal(self, spec: RequestSpec, tree: Sequence[ProviderSummary]) -> Reason | None:
         groups = self._suffixed
-        choices = [[each.uuid for each in tree if each.uuid in self._eligible[described(group)]] for group in groups]
+        choices = [
+            [each.uuid for each in tree if each.uuid in self._eligible[describe_group(group)]] for group in groups
+        ]
         for group, choice in zip(groups, choices, strict=True):
             if not choice:
                 hint = "compare the traits with `openstack resource provider trait list UUID`"
-                text = f"no provider has a free {described(group)}"
+                text = f"no provider has a free {describe_group(group)}"
                 return _shortage(group, tree) or Reason("placement.traits", text, hint=hint)
-        kinds = some({described(group) for group in groups})
+        kinds = some({describe_group(group) for group in groups})
         providers = {uuid: 1 for choice in choices for uuid in choice}
         text = f"{len(groups)} groups of {kinds} wanted, too many for the {counted(len(providers), 'free provider')}"
-        if packed([group.resources for group in groups], choices, {each.uuid: each.free for each in tree}) is None:
+        if (
+            pack_providers([group.resources for group in groups], choices, {each.uuid: each.free for each in tree})
+            is None
+        ):
             return Reason("placement.eligible", text, hint="request fewer devices, or free some")
-        if isolated(spec.flavor.extra_specs) and assigned(choices, providers) is None:
+        if isolated(spec.flavor.extra_specs) and match_providers(choices, providers) is None:
             return Reason("placement.eligible", text, hint="set group_policy=none in the flavor")
         return None
 

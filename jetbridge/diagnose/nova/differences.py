@@ -18,10 +18,10 @@ from jetbridge.scheduler.filters.aggregate import SCOPE
 from jetbridge.scheduler.filters.load import ALWAYS_APPLIED, IMPLEMENTED
 from jetbridge.scheduler.select import PLACEMENT
 
-_FROM_FILTER = "There are not enough hosts available"
+_FILTER_FAULT_TEXT = "There are not enough hosts available"
 
 
-def as_nova_filters_see(spec: RequestSpec, node: Node) -> RequestSpec:
+def adapt_to_nova_filters(spec: RequestSpec, node: Node) -> RequestSpec:
     """Adapt a request so that Jetbridge's filters decide as Nova's do.
 
     Nova demands every unscoped extra spec of the aggregates, accepts each architecture that the host can emulate, and
@@ -50,8 +50,12 @@ def caveats(conf: NovaConf, server: Row, spec: RequestSpec, refused_by: str | No
     if server["host"]:
         cause = f"the server is on {server['host']}, and its own resources count as used"
         yield Finding("nova.changed", INFO, name, cause, "read the result as that of one more such server")
-    elif fault.startswith("No valid host") and (not refused_by or (_FROM_FILTER in fault) == (refused_by == PLACEMENT)):
-        cause = f"the fault points to {'a filter' if _FROM_FILTER in fault else PLACEMENT}, unlike the present state"
+    elif fault.startswith("No valid host") and (
+        not refused_by or (_FILTER_FAULT_TEXT in fault) == (refused_by == PLACEMENT)
+    ):
+        cause = (
+            f"the fault points to {'a filter' if _FILTER_FAULT_TEXT in fault else PLACEMENT}, unlike the present state"
+        )
         yield Finding("nova.changed", WARNING, name, cause, "check that nova.conf is the scheduler's, and boot again")
 
 

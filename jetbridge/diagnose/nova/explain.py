@@ -13,7 +13,7 @@ from jetbridge.db.nova import Row
 from jetbridge.diagnose.nova import objects
 from jetbridge.diagnose.nova.candidates import Candidates
 from jetbridge.diagnose.nova.cloud import Node, NovaCloud, placement_unchecked
-from jetbridge.diagnose.nova.differences import as_nova_filters_see, caveats
+from jetbridge.diagnose.nova.differences import adapt_to_nova_filters, caveats
 from jetbridge.diagnose.nova.groups import nova_groups, requested, without_pinning
 from jetbridge.errors import PlacementUnavailable
 from jetbridge.findings import ERROR, INFO, WARNING, Finding
@@ -79,7 +79,7 @@ def explain(cloud: NovaCloud, key: str) -> Explanation:
             if reason := each.check(state, spec):
                 return HostVerdict(node.host, PLACEMENT, reason)
         state = candidates.narrowed(state, spec) if candidates else state
-        filtered = as_nova_filters_see(spec, node)
+        filtered = adapt_to_nova_filters(spec, node)
         for each in filters:
             if reason := each.check(state, filtered):
                 return HostVerdict(node.host, each.name, _with_device_states(reason, node, spec))

@@ -32,7 +32,7 @@ def requested(spec: RequestSpec, key: str) -> str | None:
 def nova_groups(spec: RequestSpec, *, pci_in_placement: bool, image_format: str | None) -> tuple[RequestGroup, ...]:
     """Return the unsuffixed group, with CPUs, memory and disk, followed by the suffixed groups."""
     extra_specs = spec.flavor.extra_specs
-    groups = flavor_groups({key: value for key, value in extra_specs.items() if not _is_unread(key)})
+    groups = flavor_groups({key: value for key, value in extra_specs.items() if not _is_skipped_key(key)})
     own = next((group for group in groups if not group.suffixed), RequestGroup(""))
     resources = {**server_resources(spec.flavor, spec.numa_topology), **own.resources}
     if spec.numa_topology and spec.numa_topology.emulator_isolate and "PCPU" in resources:
@@ -65,6 +65,6 @@ def without_pinning(group: RequestGroup) -> RequestGroup:
     return RequestGroup("", resources, group.required - {HYPERTHREADING}, group.forbidden - {HYPERTHREADING})
 
 
-def _is_unread(key: str) -> bool:
+def _is_skipped_key(key: str) -> bool:
     """``member_of`` keys are Jetbridge's own, and the sizes are counted separately."""
     return key.startswith("member_of") or key.partition(":")[2] in SIZES

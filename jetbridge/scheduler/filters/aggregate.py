@@ -15,7 +15,7 @@ from jetbridge.scheduler.filters.conditions import satisfies
 from jetbridge.scheduler.filters.subset import ProfileFilter
 
 SCOPE = "aggregate_instance_extra_specs:"
-_OTHER_PURPOSE = frozenset({"group_policy", "hide_hypervisor_id"})
+_NON_AGGREGATE_KEYS = frozenset({"group_policy", "hide_hypervisor_id"})
 """Unscoped extra specs that have their own meaning. Nova also demands them of aggregates, which refuses every host."""
 
 _IMAGE_PREFIXES = ("hw_", "img_", "os_")
@@ -29,15 +29,15 @@ class AggregateInstanceExtraSpecsFilter(ProfileFilter):
         super().__init__()
         self._unscoped = unscoped
 
-    def reads(self, spec: RequestSpec) -> tuple[tuple[str, str], ...]:
+    def request_inputs(self, spec: RequestSpec) -> tuple[tuple[str, str], ...]:
         return tuple(
             (key, condition)
             for key, condition in spec.flavor.extra_specs.items()
-            if key.startswith(SCOPE) or (self._unscoped and ":" not in key and key not in _OTHER_PURPOSE)
+            if key.startswith(SCOPE) or (self._unscoped and ":" not in key and key not in _NON_AGGREGATE_KEYS)
         )
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
-        for key, condition in self.reads(spec):
+        for key, condition in self.request_inputs(spec):
             name = key.removeprefix(SCOPE)
             if not any(satisfies(value, condition) for value in state.aggregates.metadata.get(name, ())):
                 return Reason(
@@ -51,11 +51,11 @@ class AggregateInstanceExtraSpecsFilter(ProfileFilter):
 class AggregateImagePropertiesIsolation(ProfileFilter):
     """Refuses an image whose property contradicts the aggregates. An image without the property passes."""
 
-    def reads(self, spec: RequestSpec) -> tuple[tuple[str, str], ...]:
+    def request_inputs(self, spec: RequestSpec) -> tuple[tuple[str, str], ...]:
         return tuple(pair for pair in spec.image_properties.items() if pair[0].startswith(_IMAGE_PREFIXES) and pair[1])
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
-        for key, value in self.reads(spec):
+        for key, value in self.request_inputs(spec):
             accepted = state.aggregates.metadata.get(key)
             if accepted is not None and value not in accepted:
                 return Reason(
@@ -69,7 +69,7 @@ class AggregateImagePropertiesIsolation(ProfileFilter):
 class AggregateMultiTenancyIsolation(ProfileFilter):
     """Reserves hosts for the projects in ``filter_tenant_id``. Those projects can still use unreserved hosts."""
 
-    def reads(self, spec: RequestSpec) -> Hashable:
+    def request_inputs(self, spec: RequestSpec) -> Hashable:
         return spec.project_id
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
@@ -86,7 +86,7 @@ class AggregateMultiTenancyIsolation(ProfileFilter):
 class AggregateTypeAffinityFilter(ProfileFilter):
     """Reserves hosts for the flavors named in ``instance_type``."""
 
-    def reads(self, spec: RequestSpec) -> Hashable:
+    def request_inputs(self, spec: RequestSpec) -> Hashable:
         return spec.flavor.name
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
@@ -107,7 +107,7 @@ class TenantAggregatePrefilter(ProfileFilter):
         super().__init__()
         self._required = required
 
-    def reads(self, spec: RequestSpec) -> Hashable:
+    def request_inputs(self, spec: RequestSpec) -> Hashable:
         return spec.project_id, spec.constraints.project_has_aggregate
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
@@ -125,14 +125,14 @@ class TenantAggregatePrefilter(ProfileFilter):
 class IsolatedAggregatePrefilter(ProfileFilter):
     """Reserves hosts whose aggregates have ``trait:NAME=required`` for requests that require those traits."""
 
-    def reads(self, spec: RequestSpec) -> frozenset[str]:
+    def request_inputs(self, spec: RequestSpec) -> frozenset[str]:
         pairs = (*spec.flavor.extra_specs.items(), *spec.image_properties.items())
         named = {key.partition(":")[2] for key, value in pairs if key.startswith("trait") and value == "required"}
         return frozenset(named.union(*(group.required for group in spec.groups)))
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
         demanded = (key for key, value in state.aggregates.pairs if key.startswith("trait:") and value == "required")
-        missing = {key.removeprefix("trait:") for key in demanded} - self.reads(spec)
+        missing = {key.removeprefix("trait:") for key in demanded} - self.request_inputs(spec)
         if not missing:
             return None
         return Reason(

@@ -14,12 +14,12 @@ from jetbridge.pci.request import PciRequest
 from jetbridge.reasons import OTHER_DEVICES, Reason, some
 from jetbridge.scheduler.devices import amounts_of, cards_of, device_groups
 from jetbridge.scheduler.filters.base import merged
-from jetbridge.scheduler.placement_reasons import MAX_CARDS_SHOWN, CardUsage, described_cards
+from jetbridge.scheduler.placement_reasons import MAX_CARDS_SHOWN, CardUsage, describe_cards
 
 TOO_FEW_DEVICES = "device.count"
 
-_LIST_SERVERS = "to see which servers have them, run `jetbridge servers`"
-_ONE_GROUP_PER_CARD = "one card serves a whole group of a device profile or flavor, so use one group for each card"
+_LIST_SERVERS_HINT = "to see which servers have them, run `jetbridge servers`"
+_ONE_GROUP_PER_CARD_HINT = "one card serves a whole group of a device profile or flavor, so use one group for each card"
 
 
 class PciPassthroughFilter:
@@ -46,10 +46,10 @@ class PciPassthroughFilter:
         request = next(
             (each for each in spec.pci_requests if each.alias_name and each.alias_name == reason.request), None
         )
-        return reason if request is None else _not_offered(state, request, reason)
+        return reason if request is None else _reword_if_not_offered(state, request, reason)
 
 
-def _not_offered(state: HostState, request: PciRequest, reason: Reason) -> Reason:
+def _reword_if_not_offered(state: HostState, request: PciRequest, reason: Reason) -> Reason:
     """Reword the reason if the host has no device of the alias at all. The PCI fit sees only free devices."""
     if reason.after or reason.rule not in (OTHER_DEVICES, "pci.count"):
         return reason
@@ -76,28 +76,28 @@ class DeviceFilter:
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
         total: Counter[DeviceClass] = Counter()
-        of_one_card: Counter[DeviceClass] = Counter()
+        from_one_card: Counter[DeviceClass] = Counter()
         for group in device_groups(spec):
             total.update(amounts_of(group))
             if group.suffixed:
-                of_one_card |= Counter(amounts_of(group))
+                from_one_card |= Counter(amounts_of(group))
         for wanted in sorted(total.keys() & spec.constraints.device_classes):
-            if reason := _too_few(cards_of(state, [wanted]), wanted.name, total[wanted], of_one_card[wanted]):
+            if reason := _shortage_reason(cards_of(state, [wanted]), wanted.name, total[wanted], from_one_card[wanted]):
                 return reason
         return None
 
 
-def _too_few(cards: Sequence[DeviceInventory], name: str, amount: int, of_one_card: int) -> Reason | None:
+def _shortage_reason(cards: Sequence[DeviceInventory], name: str, amount: int, from_one_card: int) -> Reason | None:
     if not cards:
         return Reason(OTHER_DEVICES, f"the host offers no {name}", request=name)
     total, free = sum(card.total for card in cards), sum(card.free for card in cards)
-    hint = _LIST_SERVERS
-    if 0 < (largest := max(card.total for card in cards)) < of_one_card:
-        text, hint = f"{of_one_card} {name} wanted from one card, the largest has {largest}", _ONE_GROUP_PER_CARD
+    hint = _LIST_SERVERS_HINT
+    if 0 < (largest := max(card.total for card in cards)) < from_one_card:
+        text, hint = f"{from_one_card} {name} wanted from one card, the largest has {largest}", _ONE_GROUP_PER_CARD_HINT
     elif free < amount:
         text = f"{amount} {name} wanted, {free} free" if free else f"the host has no free {name}"
-    elif all(card.free < of_one_card for card in cards):
-        text = f"{of_one_card} {name} wanted from one card"
+    elif all(card.free < from_one_card for card in cards):
+        text = f"{from_one_card} {name} wanted from one card"
     else:
         return None
     notable = [card for card in cards if card.total > 1 or card.withheld]  # the count says enough about whole cards
@@ -105,4 +105,4 @@ def _too_few(cards: Sequence[DeviceInventory], name: str, amount: int, of_one_ca
         CardUsage(card.name, {name: (card.free, card.total)} if at < MAX_CARDS_SHOWN else {}, withheld=card.withheld)
         for at, card in enumerate(notable)
     ]
-    return Reason(TOO_FEW_DEVICES, text + described_cards(usage), request=name, before=total, after=free, hint=hint)
+    return Reason(TOO_FEW_DEVICES, text + describe_cards(usage), request=name, before=total, after=free, hint=hint)

@@ -23,12 +23,12 @@ def _cpu_info(text: str | None) -> Mapping[str, Any]:
     return dict(json.loads(text or "{}"))
 
 
-_OF_PROFILE: Mapping[str, Callable[[HostState], object]] = {
+_HYPERVISOR_CAPABILITIES: Mapping[str, Callable[[HostState], object]] = {
     "cpu_info": lambda host: _cpu_info(host.hypervisor.cpu_info),
     "hypervisor_type": attrgetter("hypervisor.type"),
     "hypervisor_version": attrgetter("hypervisor.version"),
 }
-_OF_HOST: Mapping[str, Callable[[HostState], object]] = {
+_PER_HOST_CAPABILITIES: Mapping[str, Callable[[HostState], object]] = {
     "host": attrgetter("host"),
     "nodename": attrgetter("hypervisor_hostname"),
     "hypervisor_hostname": attrgetter("hypervisor_hostname"),
@@ -41,7 +41,7 @@ _OF_HOST: Mapping[str, Callable[[HostState], object]] = {
     "num_instances": attrgetter("running_servers"),
     "num_io_ops": attrgetter("io_ops"),
 }
-_CAPABILITIES = {**_OF_PROFILE, **_OF_HOST}
+_CAPABILITIES = {**_HYPERVISOR_CAPABILITIES, **_PER_HOST_CAPABILITIES}
 
 
 class ComputeCapabilitiesFilter(ProfileFilter):
@@ -51,7 +51,7 @@ class ComputeCapabilitiesFilter(ProfileFilter):
         super().__init__()
         self._unscoped = unscoped
 
-    def reads(self, spec: RequestSpec) -> tuple[tuple[str, str], ...]:
+    def request_inputs(self, spec: RequestSpec) -> tuple[tuple[str, str], ...]:
         return tuple(
             (key.removeprefix(SCOPE), condition)
             for key, condition in spec.flavor.extra_specs.items()
@@ -59,12 +59,12 @@ class ComputeCapabilitiesFilter(ProfileFilter):
         )
 
     def refusals(self, fleet: Fleet, spec: RequestSpec) -> Refusals:
-        if any(path in _OF_HOST for path, _ in self.reads(spec)):
+        if any(path in _PER_HOST_CAPABILITIES for path, _ in self.request_inputs(spec)):
             return self.check_groups(fleet, spec, (1 << place for place in range(len(fleet))))
         return super().refusals(fleet, spec)
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
-        for path, condition in self.reads(spec):
+        for path, condition in self.request_inputs(spec):
             name, *parts = path.split(":")
             value = _CAPABILITIES[name](state) if name in _CAPABILITIES else None
             for part in parts:
@@ -72,7 +72,11 @@ class ComputeCapabilitiesFilter(ProfileFilter):
             if value is None:
                 return Reason("capability", f"the host does not report {SCOPE}{path}", hint="correct the flavor's key")
             if not satisfies(str(value), condition):
-                actual = f"its {path} is {value}" if name in _OF_PROFILE and isinstance(value, str | int) else None
+                actual = (
+                    f"its {path} is {value}"
+                    if name in _HYPERVISOR_CAPABILITIES and isinstance(value, str | int)
+                    else None
+                )
                 return Reason("capability", f"the host does not match {SCOPE}{path}={condition}", hint=actual)
         return None
 
@@ -94,7 +98,7 @@ def _image_requirements(spec: RequestSpec) -> dict[str, str]:
 class ImagePropertiesFilter(ProfileFilter):
     """Requires the image's architecture, hypervisor type, VM mode and hypervisor version. No CPU is emulated."""
 
-    def reads(self, spec: RequestSpec) -> Hashable:
+    def request_inputs(self, spec: RequestSpec) -> Hashable:
         return tuple(_image_requirements(spec).items())
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:

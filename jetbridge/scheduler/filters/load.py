@@ -50,10 +50,10 @@ NOT_IMPLEMENTED = frozenset({"IsolatedHostsFilter", "JsonFilter", "MetricsFilter
 ALWAYS_APPLIED = frozenset({ResourceFilter.name, DeviceFilter.name, "RetryFilter", "AllHostsFilter"})
 """Names that change nothing when listed: the scheduler always behaves this way."""
 
-ON_REBUILD = frozenset({"ImagePropertiesFilter", "AggregateImagePropertiesIsolation"})
+REBUILD_FILTERS = frozenset({"ImagePropertiesFilter", "AggregateImagePropertiesIsolation"})
 """The filters that must also accept the new image of a server that stays on its host."""
 
-_READERS = {
+_FILTERS_BY_PROPERTY = {
     TENANT_KEY: ("AggregateMultiTenancyIsolation", "TenantAggregatePrefilter"),
     "instance_type": ("AggregateTypeAffinityFilter",),
     "max_instances_per_host": ("AggregateNumInstancesFilter",),
@@ -147,7 +147,7 @@ def ignored_properties(keys: Collection[str], active: Collection[str]) -> dict[s
     """Return the aggregate properties that no active filter reads, each with the filter or option to enable."""
     return {
         key: readers[0]
-        for prefix, readers in _READERS.items()
+        for prefix, readers in _FILTERS_BY_PROPERTY.items()
         for key in sorted(keys)
         if key.startswith(prefix) and set(readers).isdisjoint(active)
     }

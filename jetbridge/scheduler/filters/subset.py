@@ -55,7 +55,7 @@ class ProfileFilter(SubsetFilter):
         self._cache: tuple[object, dict[Hashable, Refusals]] = (None, {})
 
     @abstractmethod
-    def reads(self, spec: RequestSpec) -> Hashable:
+    def request_inputs(self, spec: RequestSpec) -> Hashable:
         """Return the part of the request that the result depends on."""
 
     def refusals(self, fleet: Fleet, spec: RequestSpec) -> Refusals:
@@ -63,7 +63,7 @@ class ProfileFilter(SubsetFilter):
         if profiles is not fleet.profiles or len(results) >= MAX_CACHED:
             results = {}
             self._cache = fleet.profiles, results
-        key = self.reads(spec)
+        key = self.request_inputs(spec)
         if key not in results:
             results[key] = self.check_groups(fleet, spec, fleet.profiles)
         return results[key]

@@ -27,7 +27,7 @@ from jetbridge.model.waiting import wait_seconds
 from jetbridge.model.workflow import WAIT, WORKFLOWS
 from jetbridge.scheduler.coordinator import Request
 from jetbridge.scheduler.queue.guard import ADMITTED, ELSEWHERE, Guard
-from jetbridge.scheduler.queue.reader import StateReader, View
+from jetbridge.scheduler.queue.reader import QueueView, StateReader
 from jetbridge.scheduler.queue.shapes import shape_key
 from jetbridge.scheduler.select import PROMISED, Outcome, Promised
 
@@ -64,13 +64,15 @@ class Admissions:
     ) -> Outcome:
         """Run ``select`` within the promises, and record its choice. ``undo`` deletes the allocations of a choice."""
         specs, limits = request.specs, request.limits
-        if (granted := self._granted(request)) is not None:
+        if (granted := self._granted_entry(request)) is not None:
             return self._schedule_granted(request, granted, select)
         with self.database.read() as conn:
             simple = not queue.has_promises(conn, utcnow()) and not wait_seconds(specs[0].flavor)
         if simple:  # the queue's state is read only if a promise exists
             outcome = select(request)
-            if outcome.selections is None or self.database.write(partial(_record_first, request, outcome.selections)):
+            if outcome.selections is None or self.database.write(
+                partial(_record_if_no_promises, request, outcome.selections)
+            ):
                 return outcome
             undo(request)
         for attempt in range(1, MAX_ATTEMPTS + 1):
@@ -81,7 +83,9 @@ class Admissions:
                 if promised and attempt < MAX_RECHECKS and self.reader.hosts() is not view.fleet:
                     continue  # selection may have waited for a delete
                 return outcome
-            if self.reader.locked(partial(self._record, request, outcome.selections), specs, limits.excluded):
+            if self.reader.locked(
+                partial(self._record_unless_promised, request, outcome.selections), specs, limits.excluded
+            ):
                 return outcome
             undo(request)
         raise NoValidHost(reason=f"On each chosen host, {ADMITTED.text}. Try again.")
@@ -93,7 +97,7 @@ class Admissions:
         """
         spec, excluded = request.specs[0], request.limits.excluded
         with self.database.read() as conn:
-            operation = _scheduling(conn, spec.instance_uuid)
+            operation = _operation_awaiting_host(conn, spec.instance_uuid)
             if operation is None or WAIT not in WORKFLOWS[operation.kind].steps:
                 return False
             seconds = wait_seconds(spec.flavor, spec.hints if operation.kind == "build" else None)
@@ -146,7 +150,7 @@ class Admissions:
         view = self.reader.read(request.specs, request.limits.excluded, fresh=fresh)
         return Guard(view, request.specs)
 
-    def _granted(self, request: Request) -> Entry | None:
+    def _granted_entry(self, request: Request) -> Entry | None:
         spec = request.specs[0]
         with self.database.read() as conn:
             entry = queue.of_server(conn, spec.instance_uuid)
@@ -164,7 +168,9 @@ class Admissions:
             self.database.write(lambda conn: queue.set_claim(conn, entry.instance_uuid, move.claim))
         return outcome
 
-    def _record(self, request: Request, selections: Sequence[Selection], conn: Connection, view: View) -> bool:
+    def _record_unless_promised(
+        self, request: Request, selections: Sequence[Selection], conn: Connection, view: QueueView
+    ) -> bool:
         """Store the chosen hosts as promises, unless one of them is now promised to another request."""
         guard = Guard(view, request.specs)
         placed: list[tuple[RequestSpec, str]] = []
@@ -186,7 +192,7 @@ def _may_preempt(conn: Connection) -> bool:
     return holders.any_preemptible_flavor(conn) or queue.has_promises(conn, utcnow())
 
 
-def _record_first(request: Request, selections: Sequence[Selection], conn: Connection) -> bool:
+def _record_if_no_promises(request: Request, selections: Sequence[Selection], conn: Connection) -> bool:
     """Store the chosen hosts, unless something has been promised since they were chosen."""
     queue.lock(conn)
     if queue.has_promises(conn, utcnow()):
@@ -199,7 +205,7 @@ def _store(conn: Connection, request: Request, selections: Sequence[Selection], 
     """``used`` has the reservation of each server."""
     for spec, selection, reservation in zip(request.specs, selections, used, strict=True):
         uuid, excluded = spec.instance_uuid, request.limits.excluded
-        if (operation := _scheduling(conn, uuid)) is None:
+        if (operation := _operation_awaiting_host(conn, uuid)) is None:
             continue  # it was deleted meanwhile
         entry = (queue.of_server(conn, uuid) or Entry(uuid, operation.id, spec.project_id, ""))._replace(
             shape=shape_key(conn, spec, excluded),
@@ -216,7 +222,7 @@ class NeverFits(Exception):
     """A request that may wait would not fit on any empty host."""
 
 
-def _scheduling(conn: Connection, server_uuid: str) -> Operation | None:
+def _operation_awaiting_host(conn: Connection, server_uuid: str) -> Operation | None:
     """Return the server's operation that is waiting for the scheduler."""
     found = operations.unfinished(conn, instance_uuid=server_uuid)
     return next((each for each in found if each.host is None and each.kind != "delete"), None)

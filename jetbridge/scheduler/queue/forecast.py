@@ -17,7 +17,7 @@ REASONS = {
 }
 
 
-def places(state: State) -> list[replies.QueuePlace]:
+def queue_positions(state: State) -> list[replies.QueuePlace]:
     """Return the requests that cannot start now, in the order of the queue."""
     waits = sorted(policy.forecast(state).items(), key=lambda item: item[1].position)
     return [

@@ -17,8 +17,8 @@ from jetbridge.queueing import policy
 from jetbridge.queueing.decisions import Admission, Cause
 from jetbridge.queueing.state import Request
 from jetbridge.reasons import Reason
-from jetbridge.scheduler.queue.hosts import vacated
-from jetbridge.scheduler.queue.reader import View
+from jetbridge.scheduler.queue.hosts import state_without_servers
+from jetbridge.scheduler.queue.reader import QueueView
 
 QUEUED = Reason(
     "promised.queue",
@@ -37,7 +37,7 @@ ELSEWHERE = Reason("promised.elsewhere", "the queue or a reservation has promise
 class Guard:
     """Applies the queue policy to the servers of one request, in order, on one snapshot."""
 
-    def __init__(self, view: View, specs: Sequence[RequestSpec]) -> None:
+    def __init__(self, view: QueueView, specs: Sequence[RequestSpec]) -> None:
         self._view = view
         self._kinds = {spec.instance_uuid: kind for spec, kind in zip(specs, view.asked, strict=True)}
         self._by_flavor = {kind.spec.flavor.flavorid: kind for kind in view.asked}
@@ -46,9 +46,9 @@ class Guard:
         self._states = [view.state]  # before each server
         self._in_reservation = {each.server for each in view.state.holders if each.reservation}
         self._placed: list[str] = []
-        self._starting = {hosts.get(node) for uuid, node in promised.items() if uuid not in self._kinds}
+        self._hosts_with_starts = {hosts.get(node) for uuid, node in promised.items() if uuid not in self._kinds}
         shapes = {each.shape for each in view.state.waiting if each.server not in self._kinds}
-        self._awaited = {host for shape in shapes for host in shape.demands}
+        self._hosts_with_waiters = {host for shape in shapes for host in shape.demands}
 
     def admission(self, spec: RequestSpec, earlier: Sequence[tuple[RequestSpec, str]] = ()) -> Admission:
         """Ask the policy, after placing the ``earlier`` servers of the request on their hosts."""
@@ -72,11 +72,13 @@ class Guard:
         for host in self._view.models.keys() - admission.hosts:
             if (cause := admission.refused.get(host)) is not None:
                 refused[RESERVED if cause is Cause.RESERVED else QUEUED].append(host)
-            elif host in self._starting:
+            elif host in self._hosts_with_starts:
                 refused[ADMITTED].append(host)
             elif admission.reservation is not None:
                 refused[ELSEWHERE].append(host)
-            elif host in self._awaited:  # the policy counts the requests that it is about to start as holders
+            elif (
+                host in self._hosts_with_waiters
+            ):  # the policy counts the requests that it is about to start as holders
                 refused[QUEUED].append(host)
         return refused
 
@@ -86,15 +88,21 @@ class Guard:
     def fits_by_preempting(self, specs: Sequence[RequestSpec]) -> bool:
         """Return whether preemptible servers are all that keeps the request from starting."""
         state, requests = self._states[0], [self._request(spec) for spec in specs]
-        yielding = {each.host for each in state.holders if each.preemptible}
-        yielding.update(str(each.host) for each in state.waiting if each.preemptible)  # its devices may be in cleaning
-        if requests[0].preemptible or not any(self._has_disk(specs[0], host) for host in yielding):
+        preemptible_hosts = {each.host for each in state.holders if each.preemptible}
+        preemptible_hosts.update(
+            str(each.host) for each in state.waiting if each.preemptible
+        )  # its devices may be in cleaning
+        if requests[0].preemptible or not any(self._has_disk(specs[0], host) for host in preemptible_hosts):
             return False
         if len(specs) == 1 and (first := policy.admit(state, requests[0])).hosts:
             return False  # the filters refuse it for another reason
         if len(specs) == 1 and first.cause is Cause.PREEMPTING:
             return True
-        staying = [each for each in state.holders if not (each.preemptible or (each.leaving and each.host in yielding))]
+        staying = [
+            each
+            for each in state.holders
+            if not (each.preemptible or (each.leaving and each.host in preemptible_hosts))
+        ]
         state = replace(state, holders=staying)
         for request in requests:
             admission = policy.admit(state, request)
@@ -110,7 +118,7 @@ class Guard:
         """
         if (model := self._view.models.get(host)) is None:
             return False
-        state = vacated(model, (), spec.instance_uuid)
+        state = state_without_servers(model, (), spec.instance_uuid)
         return all(each.rule != "disk" for each in capacity_refusals(state, spec.flavor))
 
     def _request(self, spec: RequestSpec) -> Request:

@@ -69,7 +69,7 @@ def read_host(conn: Connection, state: HostState) -> HostModel:
 
     missing = Counter({name: card.total - card.free for name, card in cards.items()})
     for claim in sorted(live, key=lambda claim: claim.role is not Role.CURRENT):
-        held[claim.uuid].update(_take_cards(claim.spec, cards, missing))
+        held[claim.uuid].update(_claimed_card_pools(claim.spec, cards, missing))
     if missing.total():
         being_cleaned = _cleaning_by_card(conn, node)
         for name, card in cards.items():
@@ -88,16 +88,19 @@ def read_host(conn: Connection, state: HostState) -> HostModel:
     current = {claim.server.uuid: claim for claim in live if claim.role is Role.CURRENT}
     return HostModel(
         state,
-        _emptied(conn, state, installed),
+        _empty_state(conn, state, installed),
         Host(state.host, tuple(pools), _capacity(state, has_devices=bool(pools)), available),
         pci,
         cards,
-        [(claim, Demand(_needs(held[claim.uuid]), _claimed(claim, current.get(claim.server.uuid)))) for claim in live],
+        [
+            (claim, Demand(_needs(held[claim.uuid]), _claimed_amounts(claim, current.get(claim.server.uuid))))
+            for claim in live
+        ],
         Demand(_needs(cleaning)),
     )
 
 
-def vacated(model: HostModel, gone: Collection[str], starting: str) -> HostState:
+def state_without_servers(model: HostModel, gone: Collection[str], starting: str) -> HostState:
     """Return the host's disk, NUMA nodes and PCI devices as if these servers were stopped. The policy does not model
     those.
 
@@ -125,7 +128,7 @@ def amounts_of(spec: RequestSpec) -> Counter[str]:
     return +Counter({CPUS: spec.flavor.vcpus, PINNED_CPUS: pinned, MEMORY: spec.flavor.memory_mb})
 
 
-def _claimed(claim: Claim, current: Claim | None) -> tuple[tuple[str, int], ...]:
+def _claimed_amounts(claim: Claim, current: Claim | None) -> tuple[tuple[str, int], ...]:
     """Return a claim's amounts. A second claim on the same host counts only what exceeds the current one."""
     shared = amounts_of(current.spec) if current is not None and current is not claim else Counter()
     return tuple((amounts_of(claim.spec) - shared).items())
@@ -141,7 +144,7 @@ def _capacity(state: HostState, *, has_devices: bool) -> dict[str, int]:
     }
 
 
-def _emptied(conn: Connection, state: HostState, installed: tuple[PciPool, ...]) -> HostState:
+def _empty_state(conn: Connection, state: HostState, installed: tuple[PciPool, ...]) -> HostState:
     return replace(
         state,
         vcpus_used=0,
@@ -175,7 +178,9 @@ def _physical_cards(pci: Mapping[str, PciPool], cards: Mapping[str, DeviceInvent
     return {name: units.get(address, address) for name, address in addresses.items()}
 
 
-def _take_cards(spec: RequestSpec, cards: Mapping[str, DeviceInventory], missing: Counter[str]) -> Iterator[str]:
+def _claimed_card_pools(
+    spec: RequestSpec, cards: Mapping[str, DeviceInventory], missing: Counter[str]
+) -> Iterator[str]:
     """Yield the pool of each of a claim's vGPUs and accelerators, and subtract it from the devices that are not free."""
     for group in device_groups(spec):
         chosen = [card for card in cards.values() if card.provider in group.providers] or candidates(

@@ -29,11 +29,11 @@ from jetbridge.scheduler.snapshot import SnapshotCache
 
 T = TypeVar("T")
 
-LEAVING = ("delete", "shelve", STOP_AND_RELEASE)
+RELEASING_OPERATIONS = ("delete", "shelve", STOP_AND_RELEASE)
 """The operations after which a server holds no devices."""
 
 
-class Kind(NamedTuple):
+class RequestKind(NamedTuple):
     """A class of equal requests. ``spec`` is the request spec of any one of them, with its constraints."""
 
     spec: RequestSpec
@@ -48,7 +48,7 @@ class Kind(NamedTuple):
         return Request(server, spec.project_id, self.shape, submitted, *facts)
 
 
-class View(NamedTuple):
+class QueueView(NamedTuple):
     """One snapshot. ``asked`` has the kinds of the caller's request specs, and ``kinds`` those of ``entries`` too.
 
     ``entries`` are by server, ``kinds`` by shape key, and ``models`` by host name. ``running`` are the servers that
@@ -56,11 +56,11 @@ class View(NamedTuple):
     """
 
     state: State
-    asked: tuple[Kind, ...]
+    asked: tuple[RequestKind, ...]
     fleet: Fleet
     models: Mapping[str, HostModel]
     entries: Mapping[str, Entry]
-    kinds: Mapping[str, Kind]
+    kinds: Mapping[str, RequestKind]
     timers: Mapping[str, Timer]
     running: frozenset[str]
 
@@ -87,14 +87,19 @@ class StateReader:
     def hosts(self) -> Fleet:
         return self._snapshot.hosts()
 
-    def read(self, specs: Sequence[RequestSpec] = (), excluded: Collection[str] = (), *, fresh: bool = False) -> View:
+    def read(
+        self, specs: Sequence[RequestSpec] = (), excluded: Collection[str] = (), *, fresh: bool = False
+    ) -> QueueView:
         """Read a snapshot, with the shapes of ``specs``. With ``fresh``, ask Placement again about traits."""
         with self._lock:
             self._shapes.forget(self._stored, traits=fresh)
             return self._read(specs, excluded)
 
     def locked(
-        self, work: Callable[[Connection, View], T], specs: Sequence[RequestSpec] = (), excluded: Collection[str] = ()
+        self,
+        work: Callable[[Connection, QueueView], T],
+        specs: Sequence[RequestSpec] = (),
+        excluded: Collection[str] = (),
     ) -> T:
         """Run ``work`` in a transaction during which no other process promises anything.
 
@@ -109,12 +114,12 @@ class StateReader:
 
         return self._database.write(write)
 
-    def _read(self, specs: Sequence[RequestSpec], excluded: Collection[str]) -> View:
+    def _read(self, specs: Sequence[RequestSpec], excluded: Collection[str]) -> QueueView:
         with self._database.read() as conn:
             fleet, now = self._snapshot.hosts_in(conn), utcnow()
             self._update_hosts(conn, fleet)
             entries = {each.instance_uuid: each for each in queue.entries(conn)}
-            booked = reservations.current(conn, now)
+            current_reservations = reservations.current(conn, now)
             stored: dict[str, tuple[RequestSpec, Collection[str]]] = {}
             for key, server in {each.shape: server for server, each in entries.items()}.items():
                 spec, avoided = self._stored.get(key) or queue.request(conn, server)
@@ -124,13 +129,13 @@ class StateReader:
                 )  # use the constraints of a server that still exists
             asked = [shape_key(conn, spec, excluded) for spec in specs]
             stored |= {key: (spec, excluded) for key, spec in zip(asked, specs, strict=True)}
-            stored |= {each.id: (each.spec, ()) for each in booked}
+            stored |= {each.id: (each.spec, ()) for each in current_reservations}
             self._stored = stored
             kinds = {key: self._kind(conn, key, *each) for key, each in stored.items()}
-            timers, members = holders.timers(conn), reservations.members(conn) if booked else {}
+            timers, members = holders.timers(conn), reservations.members(conn) if current_reservations else {}
             held = [
-                *self._claims(entries, timers, holders.in_operation(conn, LEAVING), members),
-                *self._promised(entries, kinds, timers, members, now),
+                *self._claim_holders(entries, timers, holders.in_operation(conn, RELEASING_OPERATIONS), members),
+                *self._promised_holders(entries, kinds, timers, members, now),
             ]
             waiting = [
                 kinds[each.shape].request(server, each.since, each.protected_at)
@@ -141,12 +146,12 @@ class StateReader:
         models = {model.host.name: model for model in self._models.values()}
         promises = [
             Reservation(each.id, each.project, each.flavor, kinds[each.id].shape, each.start, each.end, each.hosts)
-            for each in booked
+            for each in current_reservations
         ]
         state = State(now, [model.host for model in models.values()], held, waiting, promises, usage, self._rules)
         claims = (claim for model in models.values() for claim, _ in model.held)
         running = frozenset(claim.server.uuid for claim in claims if not claim.server.is_released)
-        return View(state, tuple(kinds[key] for key in asked), fleet, models, entries, kinds, timers, running)
+        return QueueView(state, tuple(kinds[key] for key in asked), fleet, models, entries, kinds, timers, running)
 
     def _update_hosts(self, conn: Connection, fleet: Fleet) -> None:
         models = {}
@@ -159,13 +164,13 @@ class StateReader:
         ] and models.keys() == self._models.keys()
         self._models, self._empty = models, self._empty.changed(empty) if same_hosts else Fleet(empty)
 
-    def _kind(self, conn: Connection, key: str, spec: RequestSpec, excluded: Collection[str]) -> Kind:
+    def _kind(self, conn: Connection, key: str, spec: RequestSpec, excluded: Collection[str]) -> RequestKind:
         spec = with_constraints(conn, spec, self._settings)
         shape = self._shapes.build(key, spec, excluded, self._empty, self._models)
         flavor = spec.flavor.flavorid if spec.omitted is None and may_use_reservation(spec) else None
-        return Kind(spec, shape, limit_seconds(spec.flavor), is_preemptible(spec.flavor), flavor)
+        return RequestKind(spec, shape, limit_seconds(spec.flavor), is_preemptible(spec.flavor), flavor)
 
-    def _claims(
+    def _claim_holders(
         self,
         entries: Mapping[str, Entry],
         timers: Mapping[str, Timer],
@@ -191,10 +196,10 @@ class StateReader:
                         uuid, host, demand, ends, uuid in leaving, is_preemptible(flavor), started, reservation
                     )
 
-    def _promised(
+    def _promised_holders(
         self,
         entries: Mapping[str, Entry],
-        kinds: Mapping[str, Kind],
+        kinds: Mapping[str, RequestKind],
         timers: Mapping[str, Timer],
         members: Mapping[str, str],
         now: datetime,

@@ -24,11 +24,11 @@ from jetbridge.queueing.reservations import grant, review
 from jetbridge.quota.reserved import require_within
 from jetbridge.quota.resources import Allowance
 from jetbridge.rpc import payloads, replies
-from jetbridge.scheduler.queue.reader import LEAVING, StateReader, View
+from jetbridge.scheduler.queue.reader import RELEASING_OPERATIONS, QueueView, StateReader
 
 logger = logging.getLogger(__name__)
 
-TAKEN = "the resources are in use or promised at that time."
+IN_USE_REASON = "the resources are in use or promised at that time."
 REASONS = {
     Cause.BUSY: "servers without a time limit hold or wait for the resources, so no start can be promised."
     " Reserve fewer servers or another flavor, or try again later.",
@@ -51,34 +51,36 @@ class Reservations:
         self.reader.read([spec], fresh=True)
         return self.reader.locked(partial(self._reserve, context, payload), [spec])
 
-    def _reserve(self, context: RequestContext, asked: payloads.Reserve, conn: Connection, view: View) -> replies.Grant:
-        spec, now = request_specs.from_json(asked["spec"]), view.state.now
-        start, end = datetime.fromisoformat(asked["start"]), datetime.fromisoformat(asked["end"])
-        if reservations.matching(conn, asked["id"]):  # a duplicate message
+    def _reserve(
+        self, context: RequestContext, payload: payloads.Reserve, conn: Connection, view: QueueView
+    ) -> replies.Grant:
+        spec, now = request_specs.from_json(payload["spec"]), view.state.now
+        start, end = datetime.fromisoformat(payload["start"]), datetime.fromisoformat(payload["end"])
+        if reservations.matching(conn, payload["id"]):  # a duplicate message
             return {"granted": True, "earliest": None, "reason": ""}
         others, limit = reservations.current(conn, now, spec.project_id), self.settings.reservations_max_per_project
         if len(others) >= limit:
             option = "[reservations]max_per_project"
             raise LimitReached(objects="reservations in the project", limit=limit, fix="Delete some", option=option)
-        new = Reservation(asked["id"], asked["name"], context.user, spec, asked["amounts"], start, end, (), now)
-        require_within((Allowance(**each) for each in asked["allowances"]), new, asked["count"], others)
-        decided = grant(view.state, view.shapes[0], asked["count"], start, end, spec.force_host)
+        new = Reservation(payload["id"], payload["name"], context.user, spec, payload["amounts"], start, end, (), now)
+        require_within((Allowance(**each) for each in payload["allowances"]), new, payload["count"], others)
+        decided = grant(view.state, view.shapes[0], payload["count"], start, end, spec.force_host)
         if not decided.hosts:
             return _refusal(decided)
         self._store_review(conn, view)  # the grant counts on the others being where the policy has placed them
         reservations.create(conn, replace(new, hosts=tuple(sorted(decided.hosts))))
         return {"granted": True, "earliest": None, "reason": ""}
 
-    def review(self, view: View) -> None:
+    def review(self, view: QueueView) -> None:
         """Store the reservations' hosts and risks if they have changed."""
         if view.state.reservations:
             with self.database.read() as conn:
-                changed = _changed(conn, view)
+                changed = _changed_placements(conn, view)
             if changed:
                 self.reader.locked(self._store_review)
 
-    def _store_review(self, conn: Connection, view: View) -> None:
-        for uuid, standing in _changed(conn, view).items():
+    def _store_review(self, conn: Connection, view: QueueView) -> None:
+        for uuid, standing in _changed_placements(conn, view).items():
             reservations.place(conn, uuid, standing.hosts, standing.missing, view.state.now)
             if standing.missing:
                 logger.warning(
@@ -96,20 +98,20 @@ class Reservations:
 
 def _refusal(decided: Grant) -> replies.Grant:
     if decided.earliest is not None:
-        return {"granted": False, "earliest": decided.earliest.isoformat(), "reason": TAKEN}
+        return {"granted": False, "earliest": decided.earliest.isoformat(), "reason": IN_USE_REASON}
     return {"granted": False, "earliest": None, "reason": REASONS[decided.cause or Cause.BUSY]}
 
 
-def _changed(conn: Connection, view: View) -> dict[str, Standing]:
+def _changed_placements(conn: Connection, view: QueueView) -> dict[str, Standing]:
     stored = {each.id: (tuple(sorted(each.hosts)), each.missing) for each in reservations.current(conn, view.state.now)}
     return {uuid: standing for uuid, standing in review(view.state).items() if stored.get(uuid, standing) != standing}
 
 
-def _extend(asked: payloads.ExtendTimeLimit, conn: Connection, view: View) -> None:
-    server = servers.get(conn, asked["server_uuid"])  # the row lock excludes a stop at the deadline
+def _extend(payload: payloads.ExtendTimeLimit, conn: Connection, view: QueueView) -> None:
+    server = servers.get(conn, payload["server_uuid"])  # the row lock excludes a stop at the deadline
     timer, refused = time_limits.of_server(conn, server), f"Cannot extend server {server.display_name}"
-    deadline, wanted = timer.deadline(server.flavor) if timer else None, datetime.fromisoformat(asked["deadline"])
-    if timer is None or deadline is None or server.uuid in holders.in_operation(conn, LEAVING):
+    deadline, wanted = timer.deadline(server.flavor) if timer else None, datetime.fromisoformat(payload["deadline"])
+    if timer is None or deadline is None or server.uuid in holders.in_operation(conn, RELEASING_OPERATIONS):
         raise Conflict(f"{refused}: its time limit is no longer running.")
     if wanted <= deadline:  # a duplicate message
         return

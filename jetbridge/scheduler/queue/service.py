@@ -29,8 +29,8 @@ from jetbridge.scheduler.allocation import SOURCE
 from jetbridge.scheduler.consume import consumed
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.moves import Move, without_own_claim
-from jetbridge.scheduler.queue.hosts import vacated
-from jetbridge.scheduler.queue.reader import StateReader, View, is_overdue
+from jetbridge.scheduler.queue.hosts import state_without_servers
+from jetbridge.scheduler.queue.reader import QueueView, StateReader, is_overdue
 from jetbridge.scheduler.select import SelectionOptions, select_destinations
 from jetbridge.steps import preemption, waiting, workflows
 
@@ -39,13 +39,13 @@ logger = logging.getLogger(__name__)
 POLL_SECONDS = 0.2
 """While requests wait, the hosts' generations are read this often. Agents need not know about the queue."""
 
-REVIEW = timedelta(seconds=10)
+REVIEW_INTERVAL = timedelta(seconds=10)
 """The longest time between two passes, for changes that no generation shows, such as an extended time limit."""
 
-GRANT_RETRIES = timedelta(seconds=15)
+GRANT_RETRY_PERIOD = timedelta(seconds=15)
 """How long a granted request is retried on its host. Placement frees a device a moment after the database does."""
 
-REFUSED_FOR = timedelta(minutes=1)
+REFUSAL_PERIOD = timedelta(minutes=1)
 """How long a host that refused a kind of request is not offered to it, unless the host changes."""
 
 
@@ -56,42 +56,42 @@ class QueueService:
         self._database = database
         self._reader = reader
         self._options = options
-        self.on_pass: list[Callable[[View], None]] = []
+        self.on_pass: list[Callable[[QueueView], None]] = []
         self._bus: Bus | None = None
-        self._call_in: Callable[[float], None] = lambda seconds: None
+        self._schedule_poll: Callable[[float], None] = lambda seconds: None
         self._lock = threading.Lock()  # guards the fields below
         self._cache = options.new_cache()
         self._seen: tuple[Hashable, Fleet] | None = None
         self._review_at = datetime.min
         self._refused: dict[tuple[str, str], tuple[int, datetime]] = {}  # by shape and host: its generation, and until
 
-    def start(self, bus: Bus, call_in: Callable[[float], None]) -> None:
-        """``call_in`` schedules one call of ``poll``. The process must also call that every ``REVIEW``."""
-        self._bus, self._call_in = bus, call_in
+    def start(self, bus: Bus, schedule_poll: Callable[[float], None]) -> None:
+        """``schedule_poll`` schedules one call of ``poll``. The process must also call that every ``REVIEW_INTERVAL``."""
+        self._bus, self._schedule_poll = bus, schedule_poll
         self.wake()
 
     def wake(self) -> None:
-        self._call_in(0)
+        self._schedule_poll(0)
 
     def poll(self) -> None:
         """Run a pass if the queue, a reservation or a host has changed, or if the last plan's review time has come."""
         if not self._lock.acquire(blocking=False):
-            self._call_in(POLL_SECONDS)
+            self._schedule_poll(POLL_SECONDS)
             return
         try:
             with self._database.read() as conn:
-                waits, marks = queue.is_in_use(conn), (queue.checksum(conn), reservations.checksum(conn))
+                waits, checksums = queue.is_in_use(conn), (queue.checksum(conn), reservations.checksum(conn))
             if waits:
-                self._call_in(POLL_SECONDS)
-            if waits or marks[1]:
-                seen = marks, self._reader.hosts()
+                self._schedule_poll(POLL_SECONDS)
+            if waits or checksums[1]:
+                seen = checksums, self._reader.hosts()
                 if seen != self._seen or utcnow() >= self._review_at:
-                    self._seen, self._review_at = seen, utcnow() + REVIEW
-                    self._serve()
+                    self._seen, self._review_at = seen, utcnow() + REVIEW_INTERVAL
+                    self._run_pass()
         finally:
             self._lock.release()
 
-    def _serve(self) -> None:
+    def _run_pass(self) -> None:
         view = self._reader.read()
         for hook in self.on_pass:
             hook(view)
@@ -108,10 +108,10 @@ class QueueService:
                     self._bus, RequestContext.from_message(operation.details["context"]), operation, SOURCE
                 )
 
-    def _apply(self, conn: Connection, view: View) -> list[Operation]:
+    def _apply(self, conn: Connection, view: QueueView) -> list[Operation]:
         """Return the operations to announce."""
         now = view.state.now
-        changed = [self._review(conn, view, each) for each in view.entries.values() if each.parked]
+        changed = [self._review_parked(conn, view, each) for each in view.entries.values() if each.parked]
         plan = self._checked_plan(conn, view)
         for start in plan.starts:
             entry = view.entries[start.server]
@@ -127,7 +127,7 @@ class QueueService:
         changed += [preemption.begin(conn, victim, grace) for each in plan.preemptions for victim in each.victims]
         return [each for each in changed if each is not None]
 
-    def _review(self, conn: Connection, view: View, entry: Entry) -> Operation | None:
+    def _review_parked(self, conn: Connection, view: QueueView, entry: Entry) -> Operation | None:
         """Retry a parked request on its promised host, withdraw that promise, or end a wait that has timed out."""
         uuid, now = entry.instance_uuid, view.state.now
         if entry.compute_node_id is None:
@@ -138,25 +138,25 @@ class QueueService:
             error = WaitEnded(reason=f"none became available within {waited}. Try again later.")
             return waiting.give_up(conn, uuid, entry.operation_id, error)
         state = view.fleet.get(entry.compute_node_id)
-        if state is not None and now - (entry.granted_at or now) < GRANT_RETRIES:
+        if state is not None and now - (entry.granted_at or now) < GRANT_RETRY_PERIOD:
             return waiting.resume(conn, uuid, entry.operation_id)
         queue.grant(conn, uuid, None, None)
         if state is not None:
             self._refuse(view, entry.shape, state.host)
         return None
 
-    def _checked_plan(self, conn: Connection, view: View) -> Plan:
+    def _checked_plan(self, conn: Connection, view: QueueView) -> Plan:
         """Return a plan that the filters accept, replanning if necessary. The policy ignores NUMA nodes and disks."""
         while True:
             state = self._with_refusals(view)
             plan = policy.plan(state)
-            while futile := self._futile(view, plan):
+            while futile := self._futile_preemptions(view, plan):
                 state = _without_hosts(state, futile)
                 plan = policy.plan(state)
-            if not self._refuse_starts(conn, view, plan):
+            if not self._refuse_unfit_starts(conn, view, plan):
                 return plan
 
-    def _refuse_starts(self, conn: Connection, view: View, plan: Plan) -> bool:
+    def _refuse_unfit_starts(self, conn: Connection, view: QueueView, plan: Plan) -> bool:
         fleet, refused = view.fleet, False
         for server, host, _ in plan.starts:
             key = view.entries[server].shape
@@ -169,26 +169,28 @@ class QueueService:
                 refused = self._refuse(view, key, host)
         return refused
 
-    def _futile(self, view: View, plan: Plan) -> dict[str, str]:
+    def _futile_preemptions(self, view: QueueView, plan: Plan) -> dict[str, str]:
         """Return the requests that would fail the filters even after their preemptions, each with its host."""
         hosts = {each.server: each.host for each in view.state.holders} if plan.preemptions else {}
         gone, futile = {each.server for each in view.state.holders if each.leaving}, {}
         for server, victims in plan.preemptions:
             model, kind = view.models[hosts[victims[0]]], view.entries[server].shape
             gone.update(victims)
-            if not self._passes(view, view.fleet.changed([vacated(model, gone, server)]), kind, model.host.name):
+            if not self._passes(
+                view, view.fleet.changed([state_without_servers(model, gone, server)]), kind, model.host.name
+            ):
                 futile[server] = model.host.name
         return futile
 
-    def _passes(self, view: View, fleet: Fleet, key: str, host: str) -> bool:
+    def _passes(self, view: QueueView, fleet: Fleet, key: str, host: str) -> bool:
         spec = replace(view.kinds[key].spec, force_host=host)
         return select_destinations(None, fleet, [spec], self._options, cache=self._cache).selections is not None
 
-    def _refuse(self, view: View, key: str, host: str) -> bool:
-        self._refused[key, host] = view.models[host].state.generation, view.state.now + REFUSED_FOR
+    def _refuse(self, view: QueueView, key: str, host: str) -> bool:
+        self._refused[key, host] = view.models[host].state.generation, view.state.now + REFUSAL_PERIOD
         return True
 
-    def _with_refusals(self, view: View) -> State:
+    def _with_refusals(self, view: QueueView) -> State:
         state, by_shape = view.state, defaultdict[str, frozenset[str]](frozenset)
         for (key, host), (generation, until) in list(self._refused.items()):
             if host in view.models and view.models[host].state.generation == generation and state.now < until:

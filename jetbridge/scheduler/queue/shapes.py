@@ -45,7 +45,7 @@ class _Members(NamedTuple):
     roots: frozenset[str] = frozenset()
 
 
-class _Known(NamedTuple):
+class _CachedDemand(NamedTuple):
     model: HostModel
     demand: Demand | None
 
@@ -58,7 +58,7 @@ class ShapeBuilder:
         self._placement = placement
         self._members: dict[tuple[str, bool], _Members] = {}
         self._members_at = time.monotonic()
-        self._demands: dict[str, dict[int, _Known]] = {}
+        self._demands: dict[str, dict[int, _CachedDemand]] = {}
 
     def build(
         self, key: str, spec: RequestSpec, excluded: Collection[str], empty: Fleet, models: Mapping[int, HostModel]
@@ -71,7 +71,7 @@ class ShapeBuilder:
         for state in empty.states(union(mask for result, mask in results.items() if result.filter is None)):
             model, found = models[state.compute_node_id], known.get(state.compute_node_id)
             if found is None or found.model is not model:
-                found = known[state.compute_node_id] = _Known(model, self._demand(spec, matcher, model))
+                found = known[state.compute_node_id] = _CachedDemand(model, self._demand(spec, matcher, model))
             if found.demand is not None:
                 demands[state.host] = found.demand
         return Shape(demands)
@@ -85,7 +85,7 @@ class ShapeBuilder:
     def _demand(self, spec: RequestSpec, matcher: DeviceMatcher, model: HostModel) -> Demand | None:
         root = model.state.uuid
         for group in (each for each in spec.groups if not each.resources):
-            in_tree = group.suffixed and all(root in self._of(name).roots for name in group.required - OWNERS)
+            in_tree = group.suffixed and all(root in self._members_of(name).roots for name in group.required - OWNERS)
             if not self._allows(replace(group, required=frozenset()) if in_tree else group, root, root):
                 return None
         needs = tuple(self._needs(spec, matcher, model))
@@ -126,13 +126,13 @@ class ShapeBuilder:
         both = {provider, root}
         with_traits = {provider} if group.suffixed else both
         return (
-            all(with_traits & self._of(name).providers for name in group.required - OWNERS)
-            and not any(with_traits & self._of(name).providers for name in group.forbidden - OWNERS)
-            and all(both & self._of(name, aggregate=True).providers for name in group.member_of)
-            and not any(both & self._of(name, aggregate=True).providers for name in group.outside_of)
+            all(with_traits & self._members_of(name).providers for name in group.required - OWNERS)
+            and not any(with_traits & self._members_of(name).providers for name in group.forbidden - OWNERS)
+            and all(both & self._members_of(name, aggregate=True).providers for name in group.member_of)
+            and not any(both & self._members_of(name, aggregate=True).providers for name in group.outside_of)
         )
 
-    def _of(self, name: str, *, aggregate: bool = False) -> _Members:
+    def _members_of(self, name: str, *, aggregate: bool = False) -> _Members:
         if self._placement is not None and (name, aggregate) not in self._members:
             names = frozenset({name})
             group = RequestGroup("", member_of=names) if aggregate else RequestGroup("", required=names)

@@ -13,11 +13,11 @@ from jetbridge.queueing.fair_share import decayed_hours
 HALF_LIVES = 8
 """Older use would count less than half a percent, and is not read."""
 
-REFRESH = timedelta(minutes=10)
+REFRESH_INTERVAL = timedelta(minutes=10)
 
 
 class RecentUsage:
-    """Reads the history once in ``REFRESH``, and otherwise only what is held or has ended since. Not thread-safe."""
+    """Reads the history once in ``REFRESH_INTERVAL``, and otherwise only what is held or has ended since. Not thread-safe."""
 
     def __init__(self, half_life: timedelta) -> None:
         self._half_life = half_life
@@ -25,8 +25,8 @@ class RecentUsage:
         self._ended: dict[str, float] = {}  # the hours that ended before ``_until``, as they counted then
 
     def read(self, conn: Connection, now: datetime) -> dict[str, float]:
-        if self._until is None or not self._until <= now < self._until + 2 * REFRESH:
-            self._until = until = now - REFRESH  # later rows may not be committed yet
+        if self._until is None or not self._until <= now < self._until + 2 * REFRESH_INTERVAL:
+            self._until = until = now - REFRESH_INTERVAL  # later rows may not be committed yet
             self._ended = self._sum(holders.used_between(conn, until - HALF_LIVES * self._half_life, until), until)
         usage, weight = (
             self._sum(holders.used_since(conn, self._until), now),

@@ -10,28 +10,28 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from jetbridge.scheduler.assign import assigned, packed, split
+from jetbridge.scheduler.assign import match_providers, pack_providers, split_amount
 
 
 def test_each_group_gets_a_provider_of_its_own() -> None:
-    found = assigned([["a", "b"], ["a", "b"]], {"a": 1, "b": 1})
+    found = match_providers([["a", "b"], ["a", "b"]], {"a": 1, "b": 1})
     assert found is not None
     assert set(found) == {"a", "b"}
 
 
 def test_an_earlier_group_is_reassigned_for_a_group_without_alternatives() -> None:
-    assert assigned([["a", "b"], ["b", "c"], ["a"]], {"a": 1, "b": 1, "c": 1}) == ("b", "c", "a")
+    assert match_providers([["a", "b"], ["b", "c"], ["a"]], {"a": 1, "b": 1, "c": 1}) == ("b", "c", "a")
 
 
 def test_a_provider_serves_at_most_its_limit_of_groups() -> None:
-    assert assigned([["a"], ["a"]], {"a": 2}) == ("a", "a")
-    assert assigned([["a"], ["a"]], {"a": 1}) is None
-    assert assigned([["a"]], {}) is None
+    assert match_providers([["a"], ["a"]], {"a": 2}) == ("a", "a")
+    assert match_providers([["a"], ["a"]], {"a": 1}) is None
+    assert match_providers([["a"]], {}) is None
 
 
 def test_a_group_without_eligible_providers_cannot_be_assigned() -> None:
-    assert assigned([["a"], []], {"a": 9}) is None
-    assert assigned([], {}) == ()
+    assert match_providers([["a"], []], {"a": 9}) is None
+    assert match_providers([], {}) == ()
 
 
 PROVIDERS = "abc"
@@ -45,7 +45,7 @@ def test_assignment_succeeds_exactly_when_brute_force_does(eligible: list[list[s
     def fits(assignment: tuple[str, ...]) -> bool:
         return all(used <= limits.get(provider, 0) for provider, used in Counter(assignment).items())
 
-    found = assigned(eligible, limits)
+    found = match_providers(eligible, limits)
     assert (found is not None) == any(fits(assignment) for assignment in product(*eligible))
     if found is not None:
         assert fits(found)
@@ -65,7 +65,7 @@ def test_assignment_succeeds_exactly_when_brute_force_does(eligible: list[list[s
 def test_an_amount_is_split_over_the_fewest_providers(
     amount: int, free: dict[str, int], parts: dict[str, int] | None
 ) -> None:
-    assert split(amount, free) == parts
+    assert split_amount(amount, free) == parts
 
 
 VGPU = {"VGPU": 1}
@@ -90,11 +90,11 @@ VGPU = {"VGPU": 1}
 def test_groups_share_a_provider_that_has_enough(
     wanted: Sequence[Mapping[str, int]], free: Mapping[str, Mapping[str, int]], found: tuple[str, ...] | None
 ) -> None:
-    assert packed(wanted, [list(free)] * len(wanted), free) == found
+    assert pack_providers(wanted, [list(free)] * len(wanted), free) == found
 
 
 def test_packing_uses_only_eligible_providers() -> None:
-    assert packed([VGPU, VGPU], [["b"], ["a", "b"]], {"a": {"VGPU": 2}, "b": {"VGPU": 1}}) == ("b", "a")
+    assert pack_providers([VGPU, VGPU], [["b"], ["a", "b"]], {"a": {"VGPU": 2}, "b": {"VGPU": 1}}) == ("b", "a")
 
 
 sizes = st.lists(st.integers(1, 4), min_size=1, max_size=5)
@@ -114,7 +114,7 @@ def test_packing_succeeds_exactly_when_brute_force_does(
             taken[card] += size
         return all(amount <= free[card]["VGPU"] for card, amount in taken.items())
 
-    found = packed([{"VGPU": size} for size in sizes], eligible, free)
+    found = pack_providers([{"VGPU": size} for size in sizes], eligible, free)
     assert (found is not None) == any(fits(choice) for choice in product(*eligible))
     if found is not None:
         assert fits(found)
@@ -124,4 +124,4 @@ def test_packing_succeeds_exactly_when_brute_force_does(
 def test_packing_gives_up_at_its_search_limit() -> None:
     sizes = [2 * prime for prime in (7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47, 53, 59, 61, 67)]
     free = {f"card-{number}": {"VGPU": sum(sizes) // 8 + 1 - 2 * (number % 2)} for number in range(8)}
-    assert packed([{"VGPU": size} for size in sizes], [list(free)] * len(sizes), free) is None
+    assert pack_providers([{"VGPU": size} for size in sizes], [list(free)] * len(sizes), free) is None

@@ -7,7 +7,7 @@ import pytest
 from jetbridge.errors import PlacementConflict, PlacementUnknownName
 from jetbridge.model.host_state import DeviceInventory
 from jetbridge.model.request_group import RequestGroup
-from jetbridge.scheduler.placement_reasons import CardUsage, conflict, described, none_free, too_few, unknown
+from jetbridge.scheduler.placement_reasons import CardUsage, conflict, describe_group, none_free, too_few, unknown
 
 
 @pytest.mark.parametrize(
@@ -28,7 +28,7 @@ from jetbridge.scheduler.placement_reasons import CardUsage, conflict, described
     ],
 )
 def test_a_request_group_is_described_in_words(group: RequestGroup, words: str) -> None:
-    assert described(group) == words
+    assert describe_group(group) == words
 
 
 def test_the_hint_is_the_equivalent_allocation_candidate_command() -> None:

@@ -23,8 +23,8 @@ from jetbridge.pci.fit import Choice, fit
 from jetbridge.pci.pool import Group, Level
 from jetbridge.placement.groups import pci_groups
 from jetbridge.scheduler.cache import FilterPass
-from jetbridge.scheduler.consume import consumed, without
-from jetbridge.scheduler.explain import Explainer, failure
+from jetbridge.scheduler.consume import consumed, pools_after
+from jetbridge.scheduler.explain import Explainer, refusal_message
 from jetbridge.scheduler.filters.load import load_filters
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.select import (
@@ -97,7 +97,7 @@ def test_no_server_gets_a_host_if_there_are_more_servers_than_devices() -> None:
     asked = [spec(request()) for _ in range(4)]
     outcome = choose(states, asked)
     assert outcome.selections is None
-    assert failure(outcome, asked).startswith(
+    assert refusal_message(outcome, asked).startswith(
         "For server 4 of 4 in the request: 2 hosts considered: 2 refused by PciPassthroughFilter"
     )
     assert list(outcome.verdicts) == [one.instance_uuid for one in asked]
@@ -122,7 +122,7 @@ def test_the_per_host_maximum_is_omitted_when_earlier_servers_are_counted() -> N
     """
     asked = [spec(request(3)) for _ in range(3)]
     outcome = choose([state("one", 1, pools=gpus(4)), state("two", 2, pools=gpus(4))], asked)
-    message = failure(outcome, asked, lambda: [Existing("10de", "1eb8", DeviceType.PCI, 8, 8)])
+    message = refusal_message(outcome, asked, lambda: [Existing("10de", "1eb8", DeviceType.PCI, 8, 8)])
     assert "8 devices of GPU in all, 8 of them free. 2 servers earlier in the request" in message
 
 
@@ -171,8 +171,8 @@ def test_a_pf_and_vf_conflict_refuses_all_hosts_with_one_reason() -> None:
     )
     outcome = choose([state(f"h{number}", number, pools=card) for number in range(5)], [asked])
     assert outcome.selections is None
-    assert "5 hosts considered: 5 refused by PciPassthroughFilter (" in failure(outcome, [asked])
-    assert "exclude each other" in failure(outcome, [asked])
+    assert "5 hosts considered: 5 refused by PciPassthroughFilter (" in refusal_message(outcome, [asked])
+    assert "exclude each other" in refusal_message(outcome, [asked])
 
 
 def test_two_aliases_for_one_device_find_no_host() -> None:
@@ -198,7 +198,7 @@ def test_hosts_that_failed_before_are_not_tried_again() -> None:
     ]
     failed = choose(states, [asked], exclude=["h1", "h2"])
     assert (
-        failure(failed, [asked])
+        refusal_message(failed, [asked])
         == "2 hosts considered: 2 refused by RetryFilter (the build already failed there). Hint: `jetbridge journey SERVER` tells why"
     )
 
@@ -208,9 +208,9 @@ def test_only_the_forced_host_is_checked() -> None:
     assert hosts(choose(states, [spec(force_host="h2")])) == ["h2"]
     asked = [spec(force_host="h2")]
     refused = choose([state("h1", 1), state("h2", 2, enabled=False)], asked)
-    assert failure(refused, asked).startswith("1 host considered: 1 refused by ComputeFilter (disabled")
+    assert refusal_message(refused, asked).startswith("1 host considered: 1 refused by ComputeFilter (disabled")
     asked = [spec(force_host="h3")]
-    assert failure(choose(states, asked), asked) == "The host h3, which the server was sent to, is not known."
+    assert refusal_message(choose(states, asked), asked) == "The host h3, which the server was sent to, is not known."
 
 
 def test_fleet_device_totals_are_read_only_for_alias_requests() -> None:
@@ -218,10 +218,10 @@ def test_fleet_device_totals_are_read_only_for_alias_requests() -> None:
         raise AssertionError("asked without an alias")
 
     port = [spec(replace(request(), alias_name=None, requester_id="p1"))]
-    assert "in all" not in failure(choose([state()], port), port, must_not_be_called)
+    assert "in all" not in refusal_message(choose([state()], port), port, must_not_be_called)
     aliased = [spec(request(name="GPU"))]
     existing = [Existing("10de", "1eb8", DeviceType.PCI, 3, 1)]
-    message = failure(choose([state()], aliased), aliased, lambda: existing)
+    message = refusal_message(choose([state()], aliased), aliased, lambda: existing)
     assert ". 3 devices of GPU in all, 1 of them free" in message
 
 
@@ -424,7 +424,7 @@ def test_taking_a_vf_or_pf_affects_only_its_own_card() -> None:
     pools = (*card(1), *card(2), pool(address="0000:03:00.0"))
     vf = fit(pools, [request(product_id="154c", dev_type="type-VF")])
     assert isinstance(vf, Choice)
-    left = [(one.address[5:7], one.dev_type, one.count) for one in without(pools, vf)]
+    left = [(one.address[5:7], one.dev_type, one.count) for one in pools_after(pools, vf)]
     assert left == [
         ("01", "type-VF", 1),
         ("01", "vdpa", 1),
@@ -432,4 +432,4 @@ def test_taking_a_vf_or_pf_affects_only_its_own_card() -> None:
     ]
     pf = fit(pools, [request(product_id="1572", dev_type="type-PF")])
     assert isinstance(pf, Choice)
-    assert without(pools, pf) == pools[3:]
+    assert pools_after(pools, pf) == pools[3:]
