@@ -1,4 +1,4 @@
-"""Places a server in the database alone, with a claim but no devices."""
+"""Assigns a server to a host by writing only to the database. Its claim has no devices."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Puts a server or an operation into any state, in the database alone."""
+"""Puts a server or an operation into any state, by writing only to the database."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def set_states(conn: Connection, uuid: str, *, now: datetime | None = None, **ch
 
 
 def running_operation(conn: Connection, uuid: str, owner: str, kind: str = "build", **fields: Any) -> Operation:
-    """Store an operation whose step the process ``owner`` has taken."""
+    """Store an operation that the process ``owner`` is running."""
     return operations.save(conn, replace(operations.new(uuid, kind), state="running", owner=owner, **fields))
 
 

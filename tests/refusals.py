@@ -31,5 +31,6 @@ def _hostdev(address: str, managed: str) -> str:
 
 
 def says(case: Case, output: str) -> bool:
+    """Return whether ``output`` contains the case's error message, in which ``...`` matches any text."""
     pattern = ".*".join(re.escape(part) for part in case["text"].split("..."))
     return re.search(pattern, output) is not None

@@ -50,7 +50,7 @@ def demo():
 
 
 @contextmanager
-def with_users(folder, content, **options):
+def cloud_with_users(folder, content, **options):
     """Run a cloud with USERS. Its client acts as the admin."""
     hashed = bcrypt.hashpw(PASSWORD.encode(), bcrypt.gensalt(4)).decode()
     (folder / "users").write_text("".join(f"{user}:{hashed}:{rest}\n" for user, rest in USERS.items()))
@@ -62,22 +62,22 @@ def with_users(folder, content, **options):
 
 
 @pytest.fixture(scope="session")
-def secured(tmp_path_factory):
+def cloud_with_passwords(tmp_path_factory):
     hosts = host("secret-[1-2]", [gpu(0x3B), gpu(0x5E)], simulate={"delay": {"start_domain": 1}})
-    with with_users(tmp_path_factory.mktemp("secured"), fleet(hosts)) as cloud:
+    with cloud_with_users(tmp_path_factory.mktemp("secured"), fleet(hosts)) as cloud:
         for count in (1, 2, 3):
             cloud.flavor(f"t4.x{count}", {"pci_passthrough:alias": f"GPU:{count}"}, id=f"t4.x{count}")
         yield cloud
 
 
 @pytest.fixture
-def cloud(secured):
+def cloud(cloud_with_passwords):
     """A cloud with passwords, two hosts and no servers."""
-    yield secured
-    secured.client.auth = ("admin", PASSWORD)
-    for server in secured.client.get("/servers", params={"all_tenants": 1}).json()["servers"]:
-        secured.client.delete(f"/servers/{server['id']}")
-        secured.wait_gone(server["id"])
+    yield cloud_with_passwords
+    cloud_with_passwords.client.auth = ("admin", PASSWORD)
+    for server in cloud_with_passwords.client.get("/servers", params={"all_tenants": 1}).json()["servers"]:
+        cloud_with_passwords.client.delete(f"/servers/{server['id']}")
+        cloud_with_passwords.wait_gone(server["id"])
 
 
 @pytest.fixture(scope="session")

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from tests.console.conftest import PASSWORD
 
 AXE = Path(__file__).with_name("node_modules") / "axe-core" / "axe.min.js"
-BROKEN_WORDS = """() => {
+FIND_SPLIT_WORDS = """() => {
     const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), range = new Range(), broken = [];
     while (texts.nextNode()) {
         const node = texts.currentNode;
@@ -23,7 +23,7 @@ BROKEN_WORDS = """() => {
 }"""
 
 
-def loaded(page):
+def wait_until_loaded(page):
     page.evaluate("new Promise(requestAnimationFrame)")
     expect(page.locator("header")).to_be_visible()
     expect(page.locator("[aria-busy=true]")).to_have_count(0)
@@ -31,7 +31,7 @@ def loaded(page):
 
 def visit(page, cloud, path):
     page.goto(f"{cloud.url}/ui/#/{path}")
-    loaded(page)
+    wait_until_loaded(page)
 
 
 def button(scope, name):
@@ -51,7 +51,7 @@ def submit_password(page, user, password=PASSWORD):
 def sign_in(page, cloud, user, path=""):
     page.goto(f"{cloud.url}/ui/#/{path}")
     submit_password(page, user)
-    loaded(page)
+    wait_until_loaded(page)
 
 
 def boot_as(cloud, user, name, flavor="t4.x1", status="ACTIVE", **more):
@@ -91,7 +91,7 @@ def act(page, label, status=None):
         expect(page.locator(".heading .badge")).to_have_text(status)
 
 
-def journey_of(page, cloud, title):
+def open_journey(page, cloud, title):
     """Open the latest journey with this title as an admin, and return its timeline."""
     visit(page, cloud, "journeys")
     link(page, title).first.click()
@@ -105,7 +105,7 @@ def layout_problems(page, name):
     width = page.viewport_size["width"]
     if folder := os.environ.get("JETBRIDGE_SCREENSHOTS"):
         page.screenshot(path=Path(folder, f"{name}-{width}.png"), full_page=not page.locator("dialog").count())
-    problems = serious_violations(page) + [(name, width, "breaks", word) for word in page.evaluate(BROKEN_WORDS)]
+    problems = serious_violations(page) + [(name, width, "breaks", word) for word in page.evaluate(FIND_SPLIT_WORDS)]
     if page.evaluate(
         "[document.documentElement, ...document.querySelectorAll('dialog')].some(e => e.scrollWidth > e.clientWidth)"
     ):

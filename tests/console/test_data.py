@@ -3,15 +3,15 @@
 import httpx
 from playwright.sync_api import expect
 
-from tests.console.conftest import with_users
+from tests.console.conftest import cloud_with_users
 from tests.console.steps import (
     act,
     boot_as,
     button,
     check_layout,
     confirm,
-    journey_of,
     link,
+    open_journey,
     row,
     sign_in,
     submit,
@@ -47,14 +47,14 @@ def test_a_volume_is_created_attached_extended_copied_detached_and_deleted(page,
         confirm(page, "Delete", f"Delete: {name}")
         expect(link(page, name).or_(page.get_by_text(name, exact=True))).to_have_count(0)
     expect(page.locator(".empty")).to_contain_text("No volumes yet")
-    expect(journey_of(page, cloud, "Attach volume trainer")).to_contain_text("Attach the volume on the host")
-    expect(journey_of(page, cloud, "Detach volume trainer")).to_contain_text("Detach the volume on the host")
+    expect(open_journey(page, cloud, "Attach volume trainer")).to_contain_text("Attach the volume on the host")
+    expect(open_journey(page, cloud, "Detach volume trainer")).to_contain_text("Detach the volume on the host")
 
 
 def test_a_server_boots_from_a_volume_with_a_share_and_its_volumes_outlive_it(page, tmp_path):
     share = {"path": "/data/imagenet", "projects": "vision", "description": "ILSVRC 2012"}
     content = fleet(host("h1", []), share_imagenet=share)
-    with with_users(tmp_path, content) as cloud:
+    with cloud_with_users(tmp_path, content) as cloud:
         cloud.flavor("small", {})
         sign_in(page, cloud, "member", "volumes")
         confirm(page, "Create", "Create volume", **{"Volume name": "scratch", "Size (GiB)": "1"})

@@ -8,7 +8,17 @@ import yaml
 from playwright.sync_api import expect
 
 from tests.console.conftest import PASSWORD
-from tests.console.steps import button, check_layout, confirm, link, loaded, row, submit, submit_password, visit
+from tests.console.steps import (
+    button,
+    check_layout,
+    confirm,
+    link,
+    row,
+    submit,
+    submit_password,
+    visit,
+    wait_until_loaded,
+)
 from tests.system.test_machine_pages import Machine
 
 
@@ -25,7 +35,7 @@ def machine(tmp_path):
         machine.close()
 
 
-def step(page, title):
+def setup_step(page, title):
     return page.locator(".steps li", has_text=title)
 
 
@@ -33,7 +43,7 @@ def set_up_as_admin(page, machine, folder):
     """Follow the first steps, and return an invitation."""
     page.goto(machine.url)
     submit_password(page, "admin", machine.password)
-    expect(step(page, "Offer a GPU")).to_contain_text("Done")
+    expect(setup_step(page, "Offer a GPU")).to_contain_text("Done")
     check_layout(page, "first-steps")
 
     subprocess.run(["qemu-img", "create", "-qf", "qcow2", folder / "debian.qcow2", "1M"], check=True)
@@ -77,19 +87,19 @@ def set_up_as_admin(page, machine, folder):
     return invitation
 
 
-def accept(page, invitation):
+def accept_invitation(page, invitation):
     page.goto(invitation)
     page.get_by_label("New password").fill(PASSWORD)
     page.get_by_label("Repeat the password").fill(PASSWORD)
     button(page, "Accept invitation").click()
 
 
-def test_an_admin_sets_up_and_invites_and_the_member_gets_to_work(page, machine, tmp_path):
+def test_an_admin_sets_up_and_invites_and_the_member_launches_a_server(page, machine, tmp_path):
     invitation = set_up_as_admin(page, machine, tmp_path)
     page.goto(invitation)
     expect(button(page, "Accept invitation")).to_be_visible()
     check_layout(page, "accept-invitation")
-    accept(page, invitation)
+    accept_invitation(page, invitation)
     expect(page.locator(".steps strong")).to_have_text(["Add your SSH key", "Launch a server"])
     assert "invitation" not in page.url
     expect(link(page, "Admin")).to_have_count(0)
@@ -129,8 +139,8 @@ def test_an_admin_sets_up_and_invites_and_the_member_gets_to_work(page, machine,
     visit(page, machine, "servers")
     expect(row(page, "notebook")).to_contain_text("2 × Tesla T4")
 
-    accept(page, invitation)
+    accept_invitation(page, invitation)
     expect(page.get_by_role("alert")).to_contain_text("Accept invitation failed")
     link(page, "Sign in").click()
     submit_password(page, "ada", "a longer passphrase")
-    loaded(page)
+    wait_until_loaded(page)

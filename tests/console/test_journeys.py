@@ -25,7 +25,7 @@ JOURNEYS = {
 }
 
 
-def run(demo, command):
+def run_in_shell(demo, command):
     environment = {
         "PATH": f"{folder_with_commands()}:{os.environ['PATH']}",
         "OS_CLIENT_CONFIG_FILE": str(demo.state / "clouds.yaml"),
@@ -51,14 +51,14 @@ def test_each_step_shows_its_data_and_a_command_that_confirms_it(page, demo, nam
         for check in checks:
             command = check.locator("pre").inner_text()
             if command not in outputs:
-                outputs[command] = run(demo, command)
-            for promised in check.locator("code").all_inner_texts():
-                assert promised in outputs[command], command
+                outputs[command] = run_in_shell(demo, command)
+            for expected in check.locator("code").all_inner_texts():
+                assert expected in outputs[command], command
         page.keyboard.press("ArrowRight")
-    held = [each["address"] for each in server["devices"]] + [each["uuid"] for each in server["vgpus"]]
-    for text in (*shown, *held):
+    assigned = [each["address"] for each in server["devices"]] + [each["uuid"] for each in server["vgpus"]]
+    for text in (*shown, *assigned):
         assert text in "\n".join(texts)
-    for text in (*printed, *held):
+    for text in (*printed, *assigned):
         assert text in "\n".join(outputs.values())
 
 

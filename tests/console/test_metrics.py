@@ -19,7 +19,7 @@ def promtool(*arguments, text=None):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-def value(text, name, **labels):
+def metric_sum(text, name, **labels):
     samples = (sample for family in text_string_to_metric_families(text) for sample in family.samples)
     return sum(s.value for s in samples if s.name == f"jetbridge_{name}" and labels.items() <= s.labels.items())
 
@@ -40,11 +40,15 @@ def test_metrics_count_devices_boots_stages_and_audit_findings(tmp_path):
         record_audit(cloud.service.agents["one"].host)
         cloud.update_resources("one")  # frees the orphan
         text = scrape()
-    assert [value(text, "devices", model="Tesla T4", state=state) for state in ("used", "free")] == [2, 1]
-    assert [value(text, "boots_total", outcome=outcome) for outcome in ("failed", "active", "refused")] == [1, 1, 1]
-    assert value(text, "boots_total", rule="pci.count") == 1
-    assert value(text, "stage_seconds_count", service="libvirt", stage="define_domain") == 2
-    assert value(text, "audit_findings", host="one", kind="devices") == 1
+    assert [metric_sum(text, "devices", model="Tesla T4", state=state) for state in ("used", "free")] == [2, 1]
+    assert [metric_sum(text, "boots_total", outcome=outcome) for outcome in ("failed", "active", "refused")] == [
+        1,
+        1,
+        1,
+    ]
+    assert metric_sum(text, "boots_total", rule="pci.count") == 1
+    assert metric_sum(text, "stage_seconds_count", service="libvirt", stage="define_domain") == 2
+    assert metric_sum(text, "audit_findings", host="one", kind="devices") == 1
     assert not re.search(r"[0-9a-f]{8}-[0-9a-f]{4}", text), "ids would make the number of series unbounded"
     assert set(re.findall(r"jetbridge_\w+", RULES.read_text())) <= set(re.findall(r"jetbridge_\w+", text))
     promtool("check", "metrics", text=text)

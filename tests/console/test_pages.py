@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from jetbridge.config.settings import Settings
-from tests.console.steps import button, layout_problems, link, loaded, serious_violations, visit
+from tests.console.steps import button, layout_problems, link, serious_violations, visit, wait_until_loaded
 from tests.system.cloud import fleet, gpu, host, running
 
 
@@ -99,5 +99,5 @@ def test_every_page_passes_axe_and_fits_the_screen(page, demo, scheme, width):
         expect(page.locator("[role=alert] .notice")).to_have_text([])
         problems += layout_problems(page, re.sub(r"[\w-]{36}|\W", "-", path))
     button(page, "Stop").click()
-    loaded(page)
+    wait_until_loaded(page)
     assert problems + serious_violations(page) == []

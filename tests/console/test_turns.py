@@ -3,15 +3,15 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.console.conftest import with_users
+from tests.console.conftest import cloud_with_users
 from tests.console.steps import (
     act,
     boot_as,
     button,
     check_layout,
     confirm,
-    journey_of,
     link,
+    open_journey,
     sign_in,
     submit,
 )
@@ -22,7 +22,7 @@ GPU = {"pci_passthrough:alias": "GPU:1"}
 
 @pytest.fixture
 def cloud(tmp_path, page):
-    with with_users(tmp_path, fleet(host("secret", [gpu(1)])), reservations_enabled=True) as cloud:
+    with cloud_with_users(tmp_path, fleet(host("secret", [gpu(1)])), reservations_enabled=True) as cloud:
         cloud.flavor("t4.x1", GPU, id="t4.x1")
         cloud.flavor("patient", GPU | {"jetbridge:release_on_stop": "true", "jetbridge:wait": "1d"}, id="patient")
         yield cloud
@@ -43,8 +43,8 @@ def test_a_stopped_server_is_released_and_starts_without_its_gpu_while_that_is_b
     page.keyboard.press("Escape")
     act(page, "Start without GPUs", "Active without GPUs")
     assert (cloud.owned_addresses(server), len(cloud.owned_addresses(other))) == ([], 1)
-    expect(journey_of(page, cloud, "Release mine")).to_contain_text("Stop the server and release it")
-    expect(journey_of(page, cloud, "Start mine")).to_contain_text("Claim devices again")
+    expect(open_journey(page, cloud, "Release mine")).to_contain_text("Stop the server and release it")
+    expect(open_journey(page, cloud, "Start mine")).to_contain_text("Claim devices again")
 
 
 def test_a_member_waits_in_the_queue_cancels_one_request_and_the_other_starts(page, cloud):
@@ -76,7 +76,7 @@ def test_a_journey_shows_the_wait_and_continues_when_the_gpu_is_free(page, cloud
     check_layout(page, "journey-waiting")
     cloud.act(holder, "os-stop")
     expect(page.locator(".heading .badge")).to_have_text("Succeeded")
-    steps = journey_of(page, cloud, "Create next").locator(".title")
+    steps = open_journey(page, cloud, "Create next").locator(".title")
     expect(steps).to_contain_text(["Refused", "Serve the queue", "Leave the queue", "Start the guest"])
     check_layout(page, "journey-waited")
 

@@ -48,7 +48,7 @@ class RpcHarness:
             self.bus = RabbitBus(url, self.pool, hops, **arguments)
             self.bus.start()
 
-    def note(self, context: RequestContext, payload: Payload) -> Payload | None:
+    def receive(self, context: RequestContext, payload: Payload) -> Payload | None:
         self.arrived.put((context, payload))
         return {"seen": True}
 
@@ -85,13 +85,13 @@ def call(
 
 
 def test_a_cast_arrives_with_its_context(rpc: RpcHarness) -> None:
-    rpc.bus.serve("conductor", {"build": rpc.note})
+    rpc.bus.serve("conductor", {"build": rpc.receive})
     cast(rpc, "build", {"server_uuid": "s1"})
     assert rpc.next() == (CONTEXT, {"server_uuid": "s1"})
 
 
 def test_a_call_returns_the_handlers_result(rpc: RpcHarness) -> None:
-    rpc.bus.serve("conductor", {"build": rpc.note, "nothing": lambda context, payload: None})
+    rpc.bus.serve("conductor", {"build": rpc.receive, "nothing": lambda context, payload: None})
     assert call(rpc, "build") == {"seen": True}
     assert call(rpc, "nothing") == {}
 
@@ -102,7 +102,7 @@ def test_casts_to_one_host_arrive_in_order(rpc: RpcHarness) -> None:
     def take(context: RequestContext, payload: Payload) -> None:
         if payload["number"] == 0:
             assert first.wait(WAIT)
-        rpc.note(context, payload)
+        rpc.receive(context, payload)
 
     rpc.bus.serve("compute", {"take": take}, server="gpu001")
     for number in range(3):
@@ -136,8 +136,8 @@ def test_serving_a_topic_again_replaces_its_handlers(rpc: RpcHarness) -> None:
 
 
 def test_every_message_is_an_event(rpc: RpcHarness) -> None:
-    rpc.bus.serve("compute", {"build": rpc.note}, server="gpu001")
-    rpc.bus.serve("scheduler", {"select": rpc.note})
+    rpc.bus.serve("compute", {"build": rpc.receive}, server="gpu001")
+    rpc.bus.serve("scheduler", {"select": rpc.receive})
     cast(rpc, "build", {"server_uuid": "s1"}, topic="compute", server="gpu001")
     rpc.bus.call(CONTEXT, "scheduler", "select", {"server_uuids": ["s1", "s2"]}, source="conductor")
     sent, called = rpc.events
@@ -179,10 +179,10 @@ def test_a_failed_cast_kills_no_worker_and_is_not_redelivered(
     rpc: RpcHarness, caplog: pytest.LogCaptureFixture
 ) -> None:
     def fail(context: RequestContext, payload: Payload) -> None:
-        rpc.note(context, payload)
+        rpc.receive(context, payload)
         raise ComputeResourcesUnavailable(reason="no memory")
 
-    rpc.bus.serve("conductor", {"fail": fail, "build": rpc.note})
+    rpc.bus.serve("conductor", {"fail": fail, "build": rpc.receive})
     for _ in range(4):
         cast(rpc, "fail", {"server_uuid": "s1"})
     for _ in range(4):
@@ -217,7 +217,7 @@ def test_a_slow_call_times_out(rpc: RpcHarness) -> None:
     ],
 )
 def test_a_payload_that_is_not_json_is_refused(rpc: RpcHarness, payload: dict[str, Any], place: str) -> None:
-    rpc.bus.serve("conductor", {"build": rpc.note})
+    rpc.bus.serve("conductor", {"build": rpc.receive})
     for send in (cast, call):
         with pytest.raises(Invalid, match=place):
             send(rpc, "build", payload)
@@ -231,7 +231,7 @@ def test_a_reply_that_is_not_json_is_refused(rpc: RpcHarness) -> None:
 
 
 def test_a_handler_receives_a_copy_with_plain_values(rpc: RpcHarness) -> None:
-    rpc.bus.serve("conductor", {"take": rpc.note})
+    rpc.bus.serve("conductor", {"take": rpc.receive})
     sent = {"state": TaskState.SPAWNING, "list": [1, 2.5, None, True], "deep": {"k": ["ü"]}}
     call(rpc, "take", sent)
     received = rpc.next()[1]
@@ -251,13 +251,13 @@ def test_a_stop_waits_for_a_running_handler_which_may_still_send(rpc: RpcHarness
         cast(rpc, "note", {"from": "build"})
         ended.append("sent")
 
-    rpc.bus.serve("conductor", {"build": build, "note": rpc.note})
+    rpc.bus.serve("conductor", {"build": build, "note": rpc.receive})
     cast(rpc, "build")
     assert started.wait(WAIT)
     stopper = threading.Thread(target=rpc.bus.stop)
     stopper.start()
     end = time.monotonic() + WAIT
-    while not stopping(rpc):
+    while not is_stopping(rpc):
         assert time.monotonic() < end
         time.sleep(0.01)
     assert ended == []
@@ -267,7 +267,7 @@ def test_a_stop_waits_for_a_running_handler_which_may_still_send(rpc: RpcHarness
     assert ended == ["sent"]
 
 
-def stopping(rpc: RpcHarness) -> bool:
+def is_stopping(rpc: RpcHarness) -> bool:
     try:
         cast(rpc, "note")
     except ServiceUnavailable as error:

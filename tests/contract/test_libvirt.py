@@ -64,7 +64,7 @@ def test_the_connection_reports_its_host_version_and_capabilities(connection: Li
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_libvirt_holds_every_golden_guest_as_it_was_written(connection: LibvirtConnection, name: str) -> None:
+def test_libvirt_stores_every_golden_guest_as_it_was_written(connection: LibvirtConnection, name: str) -> None:
     guest = for_test_driver(CASES[name].guest)
     connection.define_domain(build_domain(guest))
     try:

@@ -35,7 +35,7 @@ VF = {"pci_slot": "0000:a1:00.2", "pci_vendor_info": "15b3:101e", "physical_netw
 
 
 @dataclass(frozen=True)
-class Bench:
+class Backend:
     ports: Ports
     network_id: str
     service: Neutron | EmbeddedPorts
@@ -51,7 +51,7 @@ class Bench:
 
 
 @pytest.fixture(params=["embedded", "neutron"])
-def bench(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Bench]:
+def backend(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Backend]:
     if request.param == "neutron":
         with neutron() as (service, url):
             provider = {
@@ -60,68 +60,72 @@ def bench(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Bench]:
                 "provider:segmentation_id": 42,
             }
             network = service.network("data", **provider)
-            yield Bench(NeutronPorts(Settings(neutron_endpoint_override=url)), network, service)
+            yield Backend(NeutronPorts(Settings(neutron_endpoint_override=url)), network, service)
         return
     database = new_database(tmp_path / "jetbridge.sqlite3")
     embedded = EmbeddedPorts(database)
     created = embedded.create_network(Network("", "data", "p1", True, "vlan", "n1", 42))
-    yield Bench(embedded, created.id, embedded)
+    yield Backend(embedded, created.id, embedded)
     database.close()
 
 
-def test_networks_are_found_by_id_and_name(bench: Bench) -> None:
-    (network,) = bench.ports.networks()
-    assert bench.ports.network(bench.network_id) == bench.ports.network("data") == network
+def test_networks_are_found_by_id_and_name(backend: Backend) -> None:
+    (network,) = backend.ports.networks()
+    assert backend.ports.network(backend.network_id) == backend.ports.network("data") == network
     assert (network.physical_network, network.vlan, network.shared) == ("n1", 42, True)
     with pytest.raises(NotFound):
-        bench.ports.network("other")
+        backend.ports.network("other")
 
 
-def test_a_port_is_bound_once_and_a_release_removes_only_the_binding_keys(bench: Bench) -> None:
-    port_id = bench.port(profile={"trusted": "true"})
-    before = bench.ports.port(port_id)
-    bound = bench.ports.bind(port_id, Binding("s1", "h1", VF))
-    assert bench.ports.bind(port_id, Binding("s1", "h1", VF)) == bound == bench.ports.port(port_id)
+def test_a_port_is_bound_once_and_a_release_removes_only_the_binding_keys(backend: Backend) -> None:
+    port_id = backend.port(profile={"trusted": "true"})
+    before = backend.ports.port(port_id)
+    bound = backend.ports.bind(port_id, Binding("s1", "h1", VF))
+    assert backend.ports.bind(port_id, Binding("s1", "h1", VF)) == bound == backend.ports.port(port_id)
     assert bound.profile == {"trusted": "true", **VF}
     assert (bound.host, bound.device_id, bound.device_owner) == ("h1", "s1", "compute:nova")
     assert (bound.vif_type, bound.vif_details["vlan"]) == ("hw_veb", "42")
-    assert [port.id for port in bench.ports.ports_of("s1")] == [port_id]
+    assert [port.id for port in backend.ports.ports_of("s1")] == [port_id]
     with pytest.raises(PortInUse, match="s1"):
-        bench.ports.bind(port_id, Binding("s2", "h1", VF))
-    bench.ports.release(port_id, "s2", delete=True)  # a stale release by another server
-    assert bench.ports.port(port_id) == bound
+        backend.ports.bind(port_id, Binding("s2", "h1", VF))
+    backend.ports.release(port_id, "s2", delete=True)  # a stale release by another server
+    assert backend.ports.port(port_id) == bound
     for _ in range(2):
-        bench.ports.release(port_id, "s1", delete=False)
-    assert bench.ports.port(port_id) == replace(before, profile={"trusted": "true", "capabilities": ["rx"]})
+        backend.ports.release(port_id, "s1", delete=False)
+    assert backend.ports.port(port_id) == replace(before, profile={"trusted": "true", "capabilities": ["rx"]})
 
 
-def test_rebinding_a_port_drops_the_previous_devices_profile(bench: Bench) -> None:
+def test_rebinding_a_port_drops_the_previous_devices_profile(backend: Backend) -> None:
     """This happens when a build is rescheduled while its first host is unreachable."""
-    port_id = bench.port(profile={"trusted": "true"})
-    bench.ports.bind(port_id, Binding("s1", "h1", {**VF, "vf_num": 1, "pf_mac_address": "0c:42:a1:6e:20:10"}))
+    port_id = backend.port(profile={"trusted": "true"})
+    backend.ports.bind(port_id, Binding("s1", "h1", {**VF, "vf_num": 1, "pf_mac_address": "0c:42:a1:6e:20:10"}))
     fewer = {"pci_slot": "0000:c1:00.2", "pci_vendor_info": "15b3:101e", "physical_network": "n1"}
-    bound = bench.ports.bind(port_id, Binding("s1", "h2", fewer))
+    bound = backend.ports.bind(port_id, Binding("s1", "h2", fewer))
     assert bound.profile == {"trusted": "true", "capabilities": ["rx"], **fewer}
     assert bound.host == "h2"
 
 
-def test_a_port_has_its_own_numa_policy(bench: Bench) -> None:
-    word = NumaPolicy.REQUIRED
-    named = {"numa_policy": word} if isinstance(bench.service, EmbeddedPorts) else {"numa_affinity_policy": word.value}
-    assert bench.ports.port(bench.port(**named)).numa_policy is NumaPolicy.REQUIRED
-    assert bench.ports.port(bench.port()).numa_policy is None
+def test_a_port_has_its_own_numa_policy(backend: Backend) -> None:
+    policy = NumaPolicy.REQUIRED
+    named = (
+        {"numa_policy": policy}
+        if isinstance(backend.service, EmbeddedPorts)
+        else {"numa_affinity_policy": policy.value}
+    )
+    assert backend.ports.port(backend.port(**named)).numa_policy is NumaPolicy.REQUIRED
+    assert backend.ports.port(backend.port()).numa_policy is None
 
 
-def test_a_port_takes_over_the_mac_address_of_a_whole_card(bench: Bench) -> None:
-    port_id = bench.port(VnicType.DIRECT_PHYSICAL)
-    bound = bench.ports.bind(port_id, Binding("s1", "h1", VF, mac="0c:42:a1:00:00:01"))
-    assert bench.ports.port(port_id).mac == bound.mac == "0c:42:a1:00:00:01"
+def test_a_port_takes_over_the_mac_address_of_a_whole_card(backend: Backend) -> None:
+    port_id = backend.port(VnicType.DIRECT_PHYSICAL)
+    bound = backend.ports.bind(port_id, Binding("s1", "h1", VF, mac="0c:42:a1:00:00:01"))
+    assert backend.ports.port(port_id).mac == bound.mac == "0c:42:a1:00:00:01"
 
 
-def test_creating_a_servers_port_is_idempotent(bench: Bench) -> None:
-    new = NewPort(bench.network_id, "p1", "fa:16:3e:00:01:01", ("10.0.0.9",))
-    created = bench.ports.make(new, Binding("s1", "h1"))
-    assert bench.ports.make(new, Binding("s1", "h1")) == created
+def test_creating_a_servers_port_is_idempotent(backend: Backend) -> None:
+    new = NewPort(backend.network_id, "p1", "fa:16:3e:00:01:01", ("10.0.0.9",))
+    created = backend.ports.make(new, Binding("s1", "h1"))
+    assert backend.ports.make(new, Binding("s1", "h1")) == created
     assert (created.mac, created.fixed_ips, created.project_id, created.vnic_type) == (
         new.mac,
         new.fixed_ips,
@@ -129,23 +133,23 @@ def test_creating_a_servers_port_is_idempotent(bench: Bench) -> None:
         VnicType.NORMAL,
     )
     for _ in range(2):
-        bench.ports.release(created.id, "s1", delete=True)
-    assert list(bench.ports.ports_of("s1")) == []
+        backend.ports.release(created.id, "s1", delete=True)
+    assert list(backend.ports.ports_of("s1")) == []
     with pytest.raises(NotFound):
-        bench.ports.port(created.id)
+        backend.ports.port(created.id)
     with pytest.raises(NotFound):
-        bench.ports.bind(created.id, Binding("s1", "h1"))
+        backend.ports.bind(created.id, Binding("s1", "h1"))
 
 
-def test_an_accelerator_port_keeps_its_device_profile_and_drops_its_request_on_release(bench: Bench) -> None:
-    port_id = bench.port(VnicType.ACCELERATOR_DIRECT, device_profile="nic")
-    before = bench.ports.port(port_id)
+def test_an_accelerator_port_keeps_its_device_profile_and_drops_its_request_on_release(backend: Backend) -> None:
+    port_id = backend.port(VnicType.ACCELERATOR_DIRECT, device_profile="nic")
+    before = backend.ports.port(port_id)
     assert (before.vnic_type, before.device_profile) == (VnicType.ACCELERATOR_DIRECT, "nic")
     given = {"physical_network": "n1", "pci_slot": "0000:3b:0.1", "arq_uuid": "a1"}
-    bound = bench.ports.bind(port_id, Binding("s1", "h1", given))
+    bound = backend.ports.bind(port_id, Binding("s1", "h1", given))
     assert (bound.profile, bound.vif_details["vlan"]) == (given, "42")
-    bench.ports.release(port_id, "s1", delete=False)
-    assert bench.ports.port(port_id) == before
+    backend.ports.release(port_id, "s1", delete=False)
+    assert backend.ports.port(port_id) == before
 
 
 # --- external Neutron only ---
@@ -192,7 +196,7 @@ def test_an_auth_error_is_a_service_failure_and_a_conflict_is_a_binding_failure(
     port = service.port(service.network("n"), **{"binding:vnic_type": "direct"})
     ports.port(port["id"])
     service.refusing = status
-    with pytest.raises(error, match="so not"):
+    with pytest.raises(error, match="injected refusal"):
         ports.bind(port["id"], Binding("s1", "h1", VF))
 
 

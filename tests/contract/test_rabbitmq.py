@@ -42,6 +42,7 @@ class Process:
         self.arrived: queue.Queue[Payload] = queue.Queue()
 
     def note(self, context: RequestContext, payload: Payload) -> Payload:
+        """Handle a message by putting its payload into ``arrived``."""
         self.arrived.put(payload)
         return {}
 
@@ -145,7 +146,7 @@ def test_a_nested_call_inherits_the_outer_deadline(processes: Any) -> None:
     seen: list[str] = []
     go = threading.Event()
 
-    def ask_on(context: RequestContext, payload: Payload) -> Payload:
+    def forward_call(context: RequestContext, payload: Payload) -> Payload:
         try:
             return middle.call("slow", topic="scheduler", timeout=WAIT)
         except MessageTimeout as error:
@@ -155,7 +156,7 @@ def test_a_nested_call_inherits_the_outer_deadline(processes: Any) -> None:
     def slow(context: RequestContext, payload: Payload) -> None:
         go.wait(WAIT)
 
-    middle.bus.serve("conductor", {"ask": ask_on})
+    middle.bus.serve("conductor", {"ask": forward_call})
     back.bus.serve("scheduler", {"slow": slow})
     with pytest.raises(MessageTimeout, match="No answer from"):
         front.call("ask", timeout=5)

@@ -25,7 +25,7 @@ from typing import Any
 from wsgiref.simple_server import WSGIRequestHandler, WSGIServer, make_server
 
 HOST = "gpu1"
-SERVICES = str(uuid.UUID(int=1))
+SERVICE_PROJECT = str(uuid.UUID(int=1))
 """The project of requests that have no X-Test-Project header."""
 
 
@@ -86,7 +86,7 @@ def fake_devices() -> list[str]:
     from cyborg.accelerator.drivers.fake import FakeDriver
     from cyborg.context import RequestContext
 
-    context = RequestContext(user_id="agent", project_id=SERVICES, is_admin=True, roles=["admin"])
+    context = RequestContext(user_id="agent", project_id=SERVICE_PROJECT, is_admin=True, roles=["admin"])
     for device in FakeDriver().discover():
         device.create(context, HOST)
     providers = []
@@ -102,10 +102,10 @@ def application() -> Any:
 
     inner = setup_app()
 
-    def outer(environ: dict[str, Any], start_response: Any) -> Any:
+    def add_keystone_headers(environ: dict[str, Any], start_response: Any) -> Any:
         roles = environ.get("HTTP_X_TEST_ROLES", "admin,member,reader,service")
         environ["HTTP_X_ROLES"] = roles
-        environ["HTTP_X_PROJECT_ID"] = environ.get("HTTP_X_TEST_PROJECT", SERVICES)
+        environ["HTTP_X_PROJECT_ID"] = environ.get("HTTP_X_TEST_PROJECT", SERVICE_PROJECT)
         environ["HTTP_X_USER_ID"] = "user"
         environ["HTTP_X_IDENTITY_STATUS"] = "Confirmed"
         if "service" in roles.split(","):
@@ -113,14 +113,14 @@ def application() -> Any:
             environ["HTTP_X_SERVICE_IDENTITY_STATUS"] = "Confirmed"
         return inner(environ, start_response)
 
-    return outer
+    return add_keystone_headers
 
 
 class Server(ThreadingMixIn, WSGIServer):
     daemon_threads = True
 
 
-class Quiet(WSGIRequestHandler):
+class QuietHandler(WSGIRequestHandler):
     def log_message(self, format: str, *args: Any) -> None:
         pass
 
@@ -142,7 +142,7 @@ class Router:
 def main() -> None:
     folder, database_url, compute_url = Path(sys.argv[1]), *sys.argv[2:]
     router = Router()
-    server = make_server("127.0.0.1", 0, router, server_class=Server, handler_class=Quiet)
+    server = make_server("127.0.0.1", 0, router, server_class=Server, handler_class=QuietHandler)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     configure(folder, database_url, compute_url, f"http://127.0.0.1:{server.server_port}/placement")
     make_tables()

@@ -40,7 +40,10 @@ def build_wheel(folder):
 
 
 class Machine:
-    """The host has no route to a package index, so the wheel uses the dependencies of the test environment."""
+    """A private host with Jetbridge installed.
+
+    The host has no route to a package index, so the wheel uses the dependencies of the test environment.
+    """
 
     def __init__(self, host, wheel=None):
         self.host = host

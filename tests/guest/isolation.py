@@ -1,4 +1,4 @@
-"""What a guest's root tries against its shares and its network, and what the host must see. tests/stock uses it too."""
+"""Checks that root in a guest cannot bypass share permissions or spoof addresses. tests/stock uses it too."""
 
 import re
 
@@ -38,12 +38,12 @@ def declare_shares(machine, folder):
 
 
 def attempts(log):
-    """Return the last result of each attempt."""
+    """Return whether each ``try`` command of ``USER_DATA`` succeeded, by name."""
     return {name: result == "done" for name, result in re.findall(r"try ([\w-]+): (done|refused)", log)}
 
 
 class Isolation:
-    """Needs the fixtures ``machine``, ``folder``, ``guest`` and ``tried``."""
+    """Shared tests. They need the fixtures ``machine``, ``folder``, ``guest`` and ``tried`` (from ``attempts``)."""
 
     def test_a_read_only_share_is_read_only_on_the_host(self, machine, folder, tried):
         assert (tried["read"], tried["remount-and-write"], tried["write-below"]) == (True, False, False)

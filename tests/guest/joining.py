@@ -61,7 +61,7 @@ def link_state(host):
 
 
 def emulate(host):
-    """Keep the host's guests off this machine's KVM and GPUs."""
+    """Switch the host to QEMU emulation without PCI devices, so that it uses neither KVM nor real GPUs."""
     host.shell(f"{EMULATED}; systemctl restart jetbridge-compute")
     until(lambda: link_state(host).startswith("connected"), 180)
 

@@ -83,7 +83,7 @@ def test_the_volume_modules_work_and_the_inventory_shows_the_volume(cloud):
     [volume] = found["openstack"]["volumes"]
     assert (volume["name"], volume["attachments"][0]["device"]) == ("data", "/dev/sda")
 
-    doomed = [("server_volume", attachment), ("volume_snapshot", snapshot)]
-    doomed += [("volume", {"name": name}) for name in ("data", "copy")]
-    assert play(cloud, *((module, {**arguments, "state": "absent"}) for module, arguments in doomed)) == 4
+    to_delete = [("server_volume", attachment), ("volume_snapshot", snapshot)]
+    to_delete += [("volume", {"name": name}) for name in ("data", "copy")]
+    assert play(cloud, *((module, {**arguments, "state": "absent"}) for module, arguments in to_delete)) == 4
     assert BlockStorage(cloud).leftovers() == []

@@ -12,7 +12,7 @@ from tests.guest.joining import STATE, act, assert_reachable, follow, host_of, j
 pytestmark = pytest.mark.timeout(2400)
 
 # The agent's first periodic pass adds .in-service, whether or not the host joins.
-UNCHANGED = f"""cat /run/libvirt/qemu/*.pid; virsh dumpxml $(virsh list --name)
+PRINT_GUEST_STATE = f"""cat /run/libvirt/qemu/*.pid; virsh dumpxml $(virsh list --name)
 find {STATE}/instances/instance-* ! -name .in-service -printf '%p %i\\n' | sort"""
 
 
@@ -34,7 +34,7 @@ def test_the_guest_runs_on_and_can_then_move_to_another_host(machines):
     controller, old, other = machines
     old.shell(f"jetbridge init --yes; {joining.EMULATED}; systemctl enable --now jetbridge")
     guest = joining.boot_linux(old)
-    before = guest.show(), old.shell(UNCHANGED)
+    before = guest.show(), old.shell(PRINT_GUEST_STATE)
     with pytest.raises(LabError, match="an installation of its own"):
         join(controller, old, "gpubox")
 
@@ -46,7 +46,7 @@ def test_the_guest_runs_on_and_can_then_move_to_another_host(machines):
     join(controller, old, "gpubox")
     guest.machine = controller
     assert guest.show() == before[0]
-    assert old.shell(UNCHANGED) == before[1]
+    assert old.shell(PRINT_GUEST_STATE) == before[1]
     assert_reachable(controller, guest)
 
     listed = old_credentials(old)

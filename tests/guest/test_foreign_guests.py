@@ -67,7 +67,7 @@ def define_foreign(host, name):
     )
 
 
-def snapshot(host, *names):
+def state_of_guests(host, *names):
     """Return the state, XML and file checksums of these guests."""
     return host.run(
         f"for name in {' '.join(names)}; do virsh domstate $name; virsh dumpxml $name; virsh dumpxml --inactive $name;"
@@ -87,7 +87,7 @@ def test_boots_failures_and_deletes_leave_guests_with_our_names_unchanged(host, 
         f"virsh dumpxml {FIRST} | sed \"s/ firmware='efi'//; /<nvram/d; /<loader/d; /<firmware>/,/<.firmware>/d\" >foreign.xml;"
         f" virsh define foreign.xml; virsh start {FIRST}"
     )
-    before = snapshot(host, FIRST, SECOND)
+    before = state_of_guests(host, FIRST, SECOND)
     assert all(text in before for text in ("running", "shut off", f"{SECOND}_VARS.fd\n", f"{FIRST}.raw\n"))
     for _ in (FIRST, SECOND):
         cloud.steps.clear()
@@ -100,14 +100,14 @@ def test_boots_failures_and_deletes_leave_guests_with_our_names_unchanged(host, 
 
     for cloud.fail_at in steps:
         define_foreign(host, name := next_name(cloud))
-        namesake = snapshot(host, name)
+        foreign_before = state_of_guests(host, name)
         server = cloud.create()
         assert "injected failure" in str(server["fault"]), cloud.fail_at
         cloud.fail_at = None
         cloud.remove(server)
-        assert snapshot(host, name) == namesake
+        assert state_of_guests(host, name) == foreign_before
         assert server["id"] not in host.run("virsh list --all --uuid")
-    assert snapshot(host, FIRST, SECOND) == before
+    assert state_of_guests(host, FIRST, SECOND) == before
     assert not list(cloud.state.glob("instances/*/owner"))
 
 
@@ -128,14 +128,14 @@ def test_a_guest_that_took_the_name_of_a_lost_domain_is_not_rebooted_or_deleted(
 def test_a_server_that_a_restored_database_forgot_is_kept_and_listed(host, cloud, tmp_path):
     copy_databases(cloud, cloud.state, tmp_path)
     name = cloud.create()["OS-EXT-SRV-ATTR:instance_name"]
-    before = snapshot(host, name)
+    before = state_of_guests(host, name)
     assert "root.qcow2\n" in before
     copy_databases(cloud, tmp_path, cloud.state)
     assert next_name(cloud) == name
     server = cloud.create()
     assert server["status"] == "ACTIVE", server
     cloud.remove(server)
-    assert snapshot(host, name) == before
+    assert state_of_guests(host, name) == before
 
     finding = cloud.audit()[name]
     assert not finding["notice"]

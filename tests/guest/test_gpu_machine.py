@@ -21,8 +21,10 @@ pytestmark = pytest.mark.timeout(2400)
 TUTORIAL = commands_of(PROJECT / "docs/tutorials/gpu-machine.md", "console machine")
 CLOUD_INIT_DONE = "finished at"
 COUNT_BOOTS = "modprobe -a crc32c_generic ext4; mount /dev/vdb /mnt; echo >>/mnt/boots; echo boots: $(wc -l </mnt/boots); umount /mnt; ip -4 a"
-SHOWS_TEXT = "c => c.getContext('2d').getImageData(0, 0, c.width, c.height).data.some((v, at) => at % 4 < 3 && v)"
-FIXED = [{"uuid": "default", "fixed_ip": "192.168.122.50"}]
+CANVAS_IS_NOT_BLANK = (
+    "c => c.getContext('2d').getImageData(0, 0, c.width, c.height).data.some((v, at) => at % 4 < 3 && v)"
+)
+FIXED_IP_NETWORKS = [{"uuid": "default", "fixed_ip": "192.168.122.50"}]
 
 
 def follow(machine, first, end=None):
@@ -143,7 +145,7 @@ def test_a_second_init_changes_nothing(machine):
 
 def test_a_fixed_ip_reaches_the_guest_and_is_free_after_a_delete(machine, ami):
     for name in ("first", "second"):
-        guest = machine.boot(name, "small", ami, "ip -4 a", networks=FIXED)
+        guest = machine.boot(name, "small", ami, "ip -4 a", networks=FIXED_IP_NETWORKS)
         assert guest.address == "192.168.122.50"
         assert "inet 192.168.122.50/24" in guest.log(READY)
         guest.delete()
@@ -171,7 +173,7 @@ def test_novnc_connects_in_a_browser(machine, guest):
             submit_password(page, "admin", password)
             expect(page.locator(".heading .badge")).to_have_text("Connected", timeout=120_000)
             canvas = page.frame_locator("iframe").locator("canvas")
-            until(lambda: canvas.evaluate(SHOWS_TEXT), 120)
+            until(lambda: canvas.evaluate(CANVAS_IS_NOT_BLANK), 120)
 
     machine.inside(visit)
 

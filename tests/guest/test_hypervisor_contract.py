@@ -31,7 +31,7 @@ class Simulated:
 
 
 class Real:
-    """A file of ones covers the function's configuration space, inside the private host only."""
+    """Real libvirt. A dead device is simulated by mounting 0xff bytes over its config space in the private host."""
 
     def __init__(self, host):
         self.host, self.files = host, LocalHostFiles(host.path("/"))

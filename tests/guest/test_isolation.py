@@ -63,13 +63,13 @@ def tried(guest):
     return attempts(guest.log(READY))
 
 
-def refusal(machine, guest, port=80):
+def tunnel_error(machine, guest, port=80):
     with pytest.raises(LabError) as error:
         machine.shell(f"jetbridge forward --stdio {guest.id} {port}")
     return str(error.value)
 
 
-def network(machine, method, path, body=None):
+def network_request(machine, method, path, body=None):
     response = machine.request(method, f"/network/v2.0{path}", json=body)
     assert response.is_success, response.text
     return response.json()
@@ -77,12 +77,12 @@ def network(machine, method, path, body=None):
 
 class TestIsolation(Isolation):
     def test_a_closed_port_is_named(self, machine, guest, tried):
-        assert f"Nothing listens on port 81 at {guest.address}" in refusal(machine, guest, 81)
+        assert f"Nothing listens on port 81 at {guest.address}" in tunnel_error(machine, guest, 81)
 
     def test_no_tunnel_leads_to_another_machine_at_the_guests_address(self, machine, guest, tried):
         machine.shell(f"ip neigh replace {guest.address} lladdr 52:54:00:00:00:99 dev virbr0")
         try:
-            assert "Another machine than the server's port" in refusal(machine, guest)
+            assert "Another machine than the server's port" in tunnel_error(machine, guest)
         finally:
             machine.shell(f"ip neigh del {guest.address} dev virbr0")
 
@@ -90,7 +90,7 @@ class TestIsolation(Isolation):
         nic = "<interface type='network'><mac address='52:54:00:00:00:42'/><source network='default'/></interface>"
         xml = f"<domain type='qemu'><name>other</name><memory>65536</memory><os><type>hvm</type></os><devices>{nic}</devices></domain>"
         machine.shell(f'echo "{xml}" >other.xml; virsh define other.xml')
-        port = network(
+        port = network_request(
             machine, "POST", "/ports", {"port": {"network_id": "default", "mac_address": "52:54:00:00:00:42"}}
         )
         body = {"name": "copy", "flavorRef": "tiny", "imageRef": image, "networks": [{"port": port["port"]["id"]}]}
@@ -113,7 +113,7 @@ class TestIsolation(Isolation):
             machine.shell(f"mv {folder}/away {folder}/results")
 
     def test_an_admin_lifts_the_filter_of_one_port(self, machine, guest):
-        (port,) = network(machine, "GET", f"/ports?device_id={guest.id}")["ports"]
+        (port,) = network_request(machine, "GET", f"/ports?device_id={guest.id}")["ports"]
         machine.shell(f"openstack port set --disable-port-security {port['id']}")
         guest.act("reboot", {"type": "HARD"})
         assert attempts(guest.wait("ACTIVE").log(READY))["other-address"]
@@ -146,6 +146,6 @@ class TestBridge:
         )
 
     def test_no_tunnel_leads_to_a_machine_on_the_lan_with_the_ports_mac(self, machine, bridged):
-        (port,) = network(machine, "GET", f"/ports?device_id={bridged.id}")["ports"]
+        (port,) = network_request(machine, "GET", f"/ports?device_id={bridged.id}")["ports"]
         machine.shell(f"bridge fdb replace {port['mac_address']} dev uplink master static sticky")
-        assert "Another machine uses the MAC address" in refusal(machine, bridged)
+        assert "Another machine uses the MAC address" in tunnel_error(machine, bridged)

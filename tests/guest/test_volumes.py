@@ -24,8 +24,8 @@ from tests.unit.virt.guests import SERVER, translate
 pytestmark = pytest.mark.timeout(1800)
 
 # Prints serial=sectors=text for each SCSI disk whenever that changes. An empty disk gets a text, and a qcow2 header that
-# QEMU must not believe.
-WATCH = rb"""
+# QEMU must treat as plain data.
+REPORT_DISKS = rb"""
 text() { dd if=/dev/$1 bs=512 skip=1 count=1 iflag=direct 2>/dev/null | tr -d '\0\n'; }
 report() {
     for disk in $(ls /sys/block | grep ^sd); do
@@ -72,7 +72,7 @@ def boot(cloud, name, image, script=b"", **fields):
     user_data = {"user_data": base64.b64encode(script).decode()} if script else {}
     guest = Guest(cloud, cloud.boot(cloud.flavor(name, {}, ram=256), imageRef=image, **user_data, **fields))
     assert guest.wait_stable() == "ACTIVE", cloud.show(guest.id)
-    printed(guest, READY)
+    wait_for_output(guest, READY)
     return guest
 
 
@@ -80,11 +80,11 @@ def console(guest):
     return post(guest.cloud, f"/compute/v2.1/servers/{guest.id}/action", {"os-getConsoleOutput": {}})["output"]
 
 
-def printed(guest, text):
+def wait_for_output(guest, text):
     guest.cloud.until(lambda: text in console(guest), text, lambda: console(guest), back_off=True)
 
 
-def seen(guest, sizes):
+def wait_for_volumes(guest, sizes):
     """Wait until the guest sees exactly these volumes with these sizes in GiB, and return the text on each."""
 
     def report():
@@ -102,11 +102,11 @@ def remove(guest):
 
 
 def test_hot_plugged_volumes_keep_their_data_through_every_operation(cloud, image):
-    guest, volumes = boot(cloud, "first", image, WATCH), [Volume.create(cloud) for _ in range(10)]
+    guest, volumes = boot(cloud, "first", image, REPORT_DISKS), [Volume.create(cloud) for _ in range(10)]
     for volume in volumes:
         assert (response := volume.attach(guest)).status_code == 200, response.text
     sizes = {volume.id: 1 for volume in volumes}
-    texts = seen(guest, sizes)
+    texts = wait_for_volumes(guest, sizes)
     assert len(set(texts.values())) == len(volumes)
 
     grown, moved = volumes[:2]
@@ -116,29 +116,29 @@ def test_hot_plugged_volumes_keep_their_data_through_every_operation(cloud, imag
     assert moved.detach(guest).status_code == 202
     del sizes[moved.id]
     moved_text = texts.pop(moved.id)
-    assert seen(guest, sizes) == texts
+    assert wait_for_volumes(guest, sizes) == texts
     check_audit(cloud)
 
     guest.do("rebuild", {"imageRef": image})
-    assert seen(guest, sizes) == texts
+    assert wait_for_volumes(guest, sizes) == texts
     guest.resize({}, ram=320)
-    assert seen(guest, sizes) == texts
+    assert wait_for_volumes(guest, sizes) == texts
     for action in ("confirmResize", "shelve", "unshelve"):
         guest.do(action)
-    assert seen(guest, sizes) == texts
+    assert wait_for_volumes(guest, sizes) == texts
 
     guest.do("os-stop")
     assert (grown.detach(guest).status_code, moved.attach(guest).status_code) == (202, 200)
     grown_text = texts.pop(grown.id)
     guest.do("os-start")
     texts[moved.id] = moved_text
-    assert seen(guest, dict.fromkeys(texts, 1)) == texts
+    assert wait_for_volumes(guest, dict.fromkeys(texts, 1)) == texts
     check_audit(cloud)
     remove(guest)
 
-    heir = boot(cloud, "second", image, WATCH, block_device_mapping_v2=[grown.mapping()])
-    assert seen(heir, {grown.id: 2}) == {grown.id: grown_text}
-    remove(heir)
+    second = boot(cloud, "second", image, REPORT_DISKS, block_device_mapping_v2=[grown.mapping()])
+    assert wait_for_volumes(second, {grown.id: 2}) == {grown.id: grown_text}
+    remove(second)
 
 
 def test_a_guest_without_a_scsi_controller_gets_one_with_its_first_volume(cloud, image):
@@ -146,21 +146,21 @@ def test_a_guest_without_a_scsi_controller_gets_one_with_its_first_volume(cloud,
     assert "virtio-scsi" not in guest.xml
     for name in "abc":
         assert (response := Volume.create(cloud).attach(guest)).status_code == 200, response.text
-        printed(guest, f"[sd{name}] {SECTORS} 512-byte logical blocks")
+        wait_for_output(guest, f"[sd{name}] {SECTORS} 512-byte logical blocks")
     check_audit(cloud)
     assert guest.do("reboot", {"type": "HARD"}) == "ACTIVE"
     assert guest.message == ""
     remove(guest)
 
 
-def test_a_guest_boots_from_a_volume_that_goes_with_it(cloud, image):
+def test_a_guest_boots_from_a_volume_that_is_deleted_with_it(cloud, image):
     script = b"echo root: $(head -c 6 /dev/vda) $(cat /sys/block/vda/serial)"
     mapping = new("image", uuid=image, boot_index=0, delete_on_termination=True)
     guest = boot(cloud, "rooted", "", script, block_device_mapping_v2=[mapping])
     (root,) = Volume.of(guest)
     for action in ("shelve", "unshelve"):
         guest.do(action)
-    printed(guest, f"root: system {root.id[:20]}")
+    wait_for_output(guest, f"root: system {root.id[:20]}")
     remove(guest)
     root.wait("gone")
 

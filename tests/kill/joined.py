@@ -35,7 +35,7 @@ class Fault(enum.StrEnum):
 
 
 def cut(link):
-    """Drop the connections without a word to either end."""
+    """Abort the link's connections, without a closing handshake."""
     for connection in (link._websocket, *link.streams):
         link._loop.call_soon_threadsafe(connection.transport.abort)
 
@@ -46,34 +46,34 @@ def reconnect_at_once(assign=setattr):
     assign(hosts, "SESSION_SECONDS", 0.0)
 
 
-def own_host():
-    """Return the host for whose session this thread works."""
+def host_of_this_thread():
+    """Return the name of the host whose session runs this thread, or None."""
     name = threading.current_thread().name
     return name.removeprefix("host-") if name.startswith("host-") else None
 
 
 @dataclass(frozen=True)
 class Outage(Death):
-    """Hits the host that runs the step, or with ``of_peer`` the others. A step of the control plane hits all hosts.
+    """A fault of the host that runs the step, or with ``of_peer`` of the others. A control-plane step affects all.
 
     The thread waits at the kill point until the test has set the next one. After a step's work or a call, it then gets
-    ``LinkLost``, as if the last reply had been lost. Before a step it carries on, and meets the fault by itself.
+    ``LinkLost``, as if the last reply had been lost. Before a step it continues, and its next host call fails.
     """
 
     fault: Fault
-    alarm: Connection
+    fault_pipe: Connection
     of_peer: bool
 
     def strike(self, service, moment):
         reconnect_at_once()
-        own = own_host()
+        own = host_of_this_thread()
         sessions = list(service.joined.sessions.items())
         links = {host: each.link for host, each in sessions if own is None or (host == own) != self.of_peer}
         for link in links.values() if self.fault is Fault.LINK else ():
             cut(link)
-        self.alarm.send(list(links))
+        self.fault_pipe.send(list(links))
         assert all(link.ended.wait(DEADLINE) for link in links.values())
-        self.alarm.recv()
+        self.fault_pipe.recv()
         if own in links and moment not in (Moment.BEFORE_RECORD, Moment.RECORDED):
             raise LinkLost
 
@@ -83,10 +83,10 @@ class KillableJoinedCloud(KillableCloud):
 
     def __init__(self, folder, fault, *, of_peer=False):
         super().__init__(folder, Settings(hosts_listen="127.0.0.1", hosts_port=free_port()))
-        self.fault, self.hosts, self._struck = fault, {}, False
-        self._alarm, self._theirs = FORKS.Pipe()
+        self.fault, self.hosts, self._fault_active = fault, {}, False
+        self._fault_pipe, self._service_pipe = FORKS.Pipe()
         if fault is not Fault.CONTROLLER:
-            self.death = Outage(fault, self._theirs, of_peer)
+            self.death = Outage(fault, self._service_pipe, of_peer)
 
     def own_fleet(self):
         return replace(load_fleet(self.fleet_file), hosts=())
@@ -94,60 +94,63 @@ class KillableJoinedCloud(KillableCloud):
     def start(self, observe=no_observer, kill_point=None):
         if self.process is None:
             super().start(observe, kill_point)
-            transport = _UntilFault(lambda: self._struck or self._alarm.poll())
+            transport = _FailDuringFault(lambda: self._fault_active or self._fault_pipe.poll())
             self.client = httpx.Client(
                 base_url=self.client.base_url, headers=self.client.headers, timeout=DEADLINE, transport=transport
             )
         elif kill_point is not None:
             self.arm(kill_point)
-        self._release()
+        self._resume_service()
         self._start_hosts()
 
     def reload(self, content):
         self.write_fleet(content)
         self._kill_hosts(list(self.hosts))
-        self.until(lambda: not self.ask(_connected), "the sessions have ended")
+        self.until(lambda: not self.ask(_connected_hosts), "the sessions have ended")
         self._start_hosts()
 
     def kill(self):
         if self.fault is Fault.CONTROLLER:
             super().kill()
-        elif not self._struck:
-            self.ask(partial(_strike_now, self.death))
+        elif not self._fault_active:
+            self.ask(partial(_start_outage, self.death))
             self.wait_killed()
 
     def wait_killed(self):
         if self.fault is Fault.CONTROLLER:
             super().wait_killed()
             return
-        assert self._alarm.poll(DEADLINE), f"the kill point was not reached:\n{self.log()[-3000:]}"
-        self._struck, names = True, self._alarm.recv()
+        assert self._fault_pipe.poll(DEADLINE), f"the kill point was not reached:\n{self.log()[-3000:]}"
+        self._fault_active, names = True, self._fault_pipe.recv()
         if self.fault is Fault.AGENT:
             self._kill_hosts(names)
 
     def stop(self):
         try:
-            self._release()
+            self._resume_service()
             super().stop()
         finally:
             self._kill_hosts(list(self.hosts))
 
-    def _release(self):
-        if self._struck:
-            self._struck = False
-            self._alarm.send(None)
+    def _resume_service(self):
+        if self._fault_active:
+            self._fault_active = False
+            self._fault_pipe.send(None)
 
     def _start_hosts(self):
         fleet = load_fleet(self.fleet_file)
         for name in (host.name for host in fleet.hosts if host.name not in self.hosts):
-            arguments = (fleet_settings(Settings(), fleet), self._joined(name), self.fleet_file)
+            arguments = (fleet_settings(Settings(), fleet), self._join_host(name), self.fleet_file)
             self.hosts[name] = FORKS.Process(target=_serve_host, args=arguments, daemon=True)
             self.hosts[name].start()
         with suppress(EOFError, ConnectionError):  # the controller has reached its kill point
-            self.until(lambda: self._alarm.poll() or self.ask(_connected) == set(self.hosts), "the hosts are connected")
+            self.until(
+                lambda: self._fault_pipe.poll() or self.ask(_connected_hosts) == set(self.hosts),
+                "the hosts are connected",
+            )
             self.wait_hosts_reported()
 
-    def _joined(self, name):
+    def _join_host(self, name):
         """Return the host's state folder, with its credential."""
         folder = self.folder / name
         if not folder.exists():
@@ -164,27 +167,27 @@ class KillableJoinedCloud(KillableCloud):
             process.join()
 
 
-class _UntilFault(httpx.HTTPTransport):
+class _FailDuringFault(httpx.HTTPTransport):
     """Fails the test's requests during a fault, as a killed service would, so that the test goes on to ``wait_killed``."""
 
-    def __init__(self, struck):
+    def __init__(self, fault_active):
         super().__init__()
-        self._struck, self._threads = struck, ThreadPoolExecutor(4)
+        self._fault_active, self._threads = fault_active, ThreadPoolExecutor(4)
 
     def handle_request(self, request):
         reply = None
-        while not self._struck():
+        while not self._fault_active():
             reply = reply or self._threads.submit(super().handle_request, request)
             if wait([reply], 0.02).done:
                 return reply.result()
         raise httpx.ReadError("the fault has struck")
 
 
-def _connected(service):
+def _connected_hosts(service):
     return {host for host, each in list(service.joined.sessions.items()) if each.agent and not each.link.ended.is_set()}
 
 
-def _strike_now(outage, service):
+def _start_outage(outage, service):
     threading.Thread(target=outage.strike, args=(service, Moment.CHANGED), daemon=True).start()
 
 

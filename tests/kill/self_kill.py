@@ -15,22 +15,22 @@ from tests.system.child import SENT, sent_name
 
 def arm(step: str, moment: str, skip: str) -> None:
     """Make this process kill itself at the given step and moment, after passing it ``skip`` times."""
-    created = Process.__init__
-    left = [int(skip)]
+    original_init = Process.__init__
+    skips_left = [int(skip)]
 
     def observe(name: str, when: str) -> None:
         if (name, when) == (step, moment):
-            if left[0] > 0:
-                left[0] -= 1
+            if skips_left[0] > 0:
+                skips_left[0] -= 1
                 return
             os.kill(os.getpid(), signal.SIGKILL)
 
-    def make(self: Process, *arguments: Any, **options: Any) -> None:
-        created(self, *arguments, **options)
+    def observing_init(self: Process, *arguments: Any, **options: Any) -> None:
+        original_init(self, *arguments, **options)
         self._observe = observe
         self._events = lambda event: observe(sent_name(event), SENT)
 
-    Process.__init__ = make  # type: ignore[method-assign]
+    Process.__init__ = observing_init  # type: ignore[method-assign]
     if moment in points.MOMENTS:
         points.watch(observe)
 

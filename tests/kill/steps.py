@@ -13,9 +13,9 @@ PARTS = {
 }
 """For a server with a GPU and a config drive. ``test_vgpus`` and ``test_accelerators`` cover the other devices."""
 
-AROUND = (Moment.RECORDED, Moment.CHANGED)
+PART_MOMENTS = (Moment.RECORDED, Moment.CHANGED)
 """The moments of a part. A step also has ``BEFORE_RECORD``."""
 
 
 def kill_points(kind: str) -> list[KillPoint]:
-    return [KillPoint(name, moment) for name in PARTS[kind] for moment in AROUND]
+    return [KillPoint(name, moment) for name in PARTS[kind] for moment in PART_MOMENTS]

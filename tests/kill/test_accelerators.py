@@ -9,19 +9,19 @@ import pytest
 
 from jetbridge.network.embedded import network_id
 from jetbridge.steps.observer import Moment
-from tests.kill.steps import AROUND
+from tests.kill.steps import PART_MOMENTS
 from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
 from tests.system.invariants import check_at_rest
 from tests.system.test_accelerators import HOSTS, Accelerators
 
-STEPS = [KillPoint(step, moment) for step in ("create-arqs", "bind-arqs") for moment in AROUND]
+STEPS = [KillPoint(step, moment) for step in ("create-arqs", "bind-arqs") for moment in PART_MOMENTS]
 CALLS = [KillPoint(f"{method} /accelerator_requests", SENT) for method in ("POST", "PATCH", "GET", "DELETE")]
 ON_THE_HOST = [
     # The second step with this name belongs to the delete.
     KillPoint(step, moment, skip)
     for skip in (0, 1)
     for step in ("accelerators", "ports")
-    for moment in AROUND
+    for moment in PART_MOMENTS
 ]
 
 
@@ -47,11 +47,11 @@ def make_port(cloud: KillableCloud) -> str:
     return str(response.json()["port"]["id"])
 
 
-def name(kill_point: KillPoint) -> str:
+def kill_point_id(kill_point: KillPoint) -> str:
     return f"{kill_point.step}-{kill_point.moment}-{kill_point.skip}".replace(" /", "-")
 
 
-@pytest.mark.parametrize("kill_point", [*STEPS, *CALLS, *ON_THE_HOST], ids=name)
+@pytest.mark.parametrize("kill_point", [*STEPS, *CALLS, *ON_THE_HOST], ids=kill_point_id)
 def test_a_killed_build_or_delete_releases_its_accelerators(cloud: KillableCloud, kill_point: KillPoint) -> None:
     cloud.stop()
     with killed_at(cloud, kill_point):
@@ -78,7 +78,7 @@ def test_a_killed_build_or_delete_releases_its_accelerators(cloud: KillableCloud
     accelerators.check_nothing_left()
 
 
-@pytest.mark.parametrize("moment", AROUND)
+@pytest.mark.parametrize("moment", PART_MOMENTS)
 def test_a_card_can_be_shared_again_after_its_servers_delete_was_killed(cloud: KillableCloud, moment: Moment) -> None:
     """The card is freed in a separate step, because the accelerator service also assigns parts of it."""
     cloud.stop()

@@ -1,4 +1,4 @@
-"""SIGKILL while a device is cleaned. The device is withheld until a cleaner has run to its end, and alone."""
+"""SIGKILL while a device is cleaned. The device is withheld until a cleaner finishes. Cleaners never overlap."""
 
 from tests.system.cloud import fleet, gpu, host
 from tests.system.moves import KINDS, Guest, check_agreement

@@ -11,7 +11,7 @@ import httpx
 import pytest
 
 from jetbridge.model.workflow import CLAIM_AND_START, POWER, STOP_AND_RELEASE, VOLUME_CHANGES, WORKFLOWS
-from tests.kill.steps import AROUND, PARTS, kill_points
+from tests.kill.steps import PART_MOMENTS, PARTS, kill_points
 from tests.system import points
 from tests.system.allocations import check_allocations
 from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
@@ -66,7 +66,7 @@ def test_a_flow_killed_at_a_message_or_commit_ends_and_leaks_nothing(
     check_allocations(cloud, ())
 
 
-def name(kill_point: KillPoint) -> str:
+def kill_point_id(kill_point: KillPoint) -> str:
     return f"{kill_point.step}-{kill_point.moment}"
 
 
@@ -78,7 +78,7 @@ def test_every_flow_has_a_kill_test() -> None:
     assert set(ACTIONS) == set(POWER)
 
 
-@pytest.mark.parametrize("kill_point", kill_points("build"), ids=name)
+@pytest.mark.parametrize("kill_point", kill_points("build"), ids=kill_point_id)
 def test_a_killed_build_resumes(cloud: KillableCloud, kill_point: KillPoint) -> None:
     journals = Journals(cloud)
     with killed_at(cloud, kill_point):
@@ -125,7 +125,7 @@ def test_a_delete_whose_process_dies_between_services_is_finished(cloud: Killabl
     assert cloud.statuses() == ["available", "available"]
 
 
-@pytest.mark.parametrize("kill_point", kill_points("delete"), ids=name)
+@pytest.mark.parametrize("kill_point", kill_points("delete"), ids=kill_point_id)
 def test_a_killed_delete_completes_after_a_restart(cloud: KillableCloud, kill_point: KillPoint) -> None:
     journals = Journals(cloud)
     with killed_at(cloud, kill_point):
@@ -143,7 +143,7 @@ def test_a_killed_delete_completes_after_a_restart(cloud: KillableCloud, kill_po
     check_allocations(cloud, ())
 
 
-@pytest.mark.parametrize("moment", AROUND)
+@pytest.mark.parametrize("moment", PART_MOMENTS)
 @pytest.mark.parametrize("kind", ACTIONS)
 def test_a_killed_power_action_completes_after_a_restart(cloud: KillableCloud, kind: str, moment: str) -> None:
     before, action, argument, status = ACTIONS[kind]

@@ -12,7 +12,7 @@ from jetbridge.hostlink.link import Link, LinkLost
 from jetbridge.steps.observer import Moment
 from jetbridge.steps.runner import Runner
 from tests.kill.joined import Fault, KillableJoinedCloud, cut, reconnect_at_once
-from tests.kill.test_moves import argument
+from tests.kill.test_moves import action_body
 from tests.system.child import SENT, KillPoint
 from tests.system.invariants import Journals
 from tests.system.joined import JoinedCloud
@@ -20,7 +20,7 @@ from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, e
 from tests.system.volumes import Volume, check_attachments
 
 # name: the flavor's further extra specs, and the actions with the status after each
-STORIES = {
+SCENARIOS = {
     "power": ({}, {"os-stop": "SHUTOFF", "os-start": "ACTIVE", "pause": "PAUSED", "unpause": "ACTIVE"}),
     "release": ({"jetbridge:release_on_stop": "true"}, {"os-stop": "SHUTOFF", "os-start": "ACTIVE"}),
     "migrate": ({}, {"migrate": "VERIFY_RESIZE", "confirmResize": "ACTIVE"}),
@@ -29,33 +29,33 @@ STORIES = {
     "shelve": ({}, {"shelve": "SHELVED_OFFLOADED", "unshelve": "ACTIVE"}),
     "volume": ({}, {}),
 }
-LOST = set()
-"""The pairs of step and call whose reply has been lost. The stories share many steps, so each pair is tried once."""
+LOST_REPLIES = set()
+"""The pairs of step and call whose reply has been lost. The scenarios share many steps, so each pair is tried once."""
 
 
 @pytest.fixture
-def lossy(tmp_path, monkeypatch):
+def lossy_cloud(tmp_path, monkeypatch):
     """Yield a cloud that cuts the link after the host has run a step's call, and before the step gets the reply."""
-    run_step, call, here = Runner._run_step, Link.call, threading.local()
+    run_step, call, this_thread = Runner._run_step, Link.call, threading.local()
 
-    def naming_step(runner, job):
-        here.step = job.operation.step
+    def run_and_record_step(runner, job):
+        this_thread.step = job.operation.step
         try:
             return run_step(runner, job)
         finally:
-            here.step = None
+            this_thread.step = None
 
-    def losing_reply(link, declared, *positional, **named):
-        result, pair = call(link, declared, *positional, **named), (getattr(here, "step", None), declared.name)
-        if pair[0] is None or pair in LOST:
+    def call_and_lose_reply(link, declared, *positional, **named):
+        result, pair = call(link, declared, *positional, **named), (getattr(this_thread, "step", None), declared.name)
+        if pair[0] is None or pair in LOST_REPLIES:
             return result
-        LOST.add(pair)
+        LOST_REPLIES.add(pair)
         cut(link)
         link.ended.wait()
         raise LinkLost
 
-    monkeypatch.setattr(Runner, "_run_step", naming_step)
-    monkeypatch.setattr(Link, "call", losing_reply)
+    monkeypatch.setattr(Runner, "_run_step", run_and_record_step)
+    monkeypatch.setattr(Link, "call", call_and_lose_reply)
     reconnect_at_once(monkeypatch.setattr)
     cloud = JoinedCloud(tmp_path)
     cloud.write_fleet(every_kind())
@@ -66,23 +66,23 @@ def lossy(tmp_path, monkeypatch):
 
 
 @pytest.mark.timeout(900)
-@pytest.mark.parametrize("story", STORIES)
-def test_operations_complete_although_the_reply_to_each_call_of_each_step_is_lost(lossy, story):
-    (specs, actions), journals, before = STORIES[story], Journals(lossy), len(LOST)
-    guest = Guest.boot(lossy, EVERYTHING | specs, "port")
+@pytest.mark.parametrize("scenario", SCENARIOS)
+def test_operations_complete_although_the_reply_to_each_call_of_each_step_is_lost(lossy_cloud, scenario):
+    (specs, actions), journals, before = SCENARIOS[scenario], Journals(lossy_cloud), len(LOST_REPLIES)
+    guest = Guest.boot(lossy_cloud, EVERYTHING | specs, "port")
     for action, status in actions.items():
-        assert guest.do(action, argument(lossy, action, ())) == status
-    if story == "volume":
+        assert guest.do(action, action_body(lossy_cloud, action, ())) == status
+    if scenario == "volume":
         volume = Volume.attached_with_marker(guest)
         assert volume.read_in(guest) == volume.id
         volume.detach(guest)
-        check_attachments(lossy)
-    check_agreement(lossy)
+        check_attachments(lossy_cloud)
+    check_agreement(lossy_cloud)
     assert (guest.read(), len(guest.devices), guest.running_on) == (guest.id, 4, [guest.host])
-    delete_all(lossy)
+    delete_all(lossy_cloud)
     journals.check()
-    assert lossy.sql("SELECT kind, reason FROM builds WHERE state != 'done' OR attempts > 0") == []
-    assert len(LOST) > before
+    assert lossy_cloud.sql("SELECT kind, reason FROM builds WHERE state != 'done' OR attempts > 0") == []
+    assert len(LOST_REPLIES) > before
 
 
 @pytest.fixture

@@ -9,7 +9,7 @@ import pytest
 
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data
-from tests.kill.test_services import QUICK, KillableServices
+from tests.kill.test_services import SHORT_INTERVALS, KillableServices
 from tests.system.child import KillPoint
 from tests.system.cloud import DEADLINE, fleet, gpu, host
 from tests.system.invariants import Journals
@@ -22,7 +22,7 @@ SOURCE, TARGET = "compute", "compute-2"
 
 @pytest.fixture(scope="module")
 def cloud(tmp_path_factory, rabbit, database_server):
-    settings = replace(QUICK, database_connection=database_server("postgresql").new_database())
+    settings = replace(SHORT_INTERVALS, database_connection=database_server("postgresql").new_database())
     cloud = KillableServices(tmp_path_factory.mktemp("moves"), rabbit, settings)
     cloud.write_fleet(fleet(*(host(name, [gpu(1)]) for name in HOSTS)))
     cloud.make_schema()
@@ -75,7 +75,7 @@ def test_a_destination_that_may_run_the_guest_must_be_forced_down_first(cloud, g
     cloud.arm(TARGET, KillPoint("spawn", Moment.RECORDED))
     cloud.act(guest.id, "migrate")
     cloud.processes[TARGET].wait(DEADLINE)
-    time.sleep(QUICK.service_down_time + 2 * QUICK.update_resources_interval)
+    time.sleep(SHORT_INTERVALS.service_down_time + 2 * SHORT_INTERVALS.update_resources_interval)
     assert (cloud.show(guest.id)["status"], guest.running_on) == ("RESIZE", [])
     force_down(cloud, "h2")
     assert (guest.wait_stable(), guest.running_on, guest.read()) == ("ACTIVE", ["h1"], guest.id)

@@ -65,7 +65,7 @@ def cloud(killable):
     return killable
 
 
-def argument(cloud, action, volumes):
+def action_body(cloud, action, volumes):
     """Return the request body of the action. For an evacuation, first force the source host down."""
     if action == "unshelve" and volumes:
         return None
@@ -86,7 +86,7 @@ def test_a_workflow_that_is_killed_in_each_step_completes(cloud, case):
     volumes = [Volume.attached_with_marker(guest)] if case in WITH_VOLUME else []
     old_folder = guest.disk.parent.name
     for each in earlier:
-        guest.do(each, argument(cloud, each, volumes))
+        guest.do(each, action_body(cloud, each, volumes))
     if action == "recover":
         force_down(cloud, "h1", False)
         cloud.until(lambda: cloud.sql("SELECT id FROM claims WHERE role = 'retained'"), "the old disk is retained")
@@ -101,7 +101,7 @@ def test_a_workflow_that_is_killed_in_each_step_completes(cloud, case):
         elif action == "export":
             cloud.client.post(f"{cloud.url}/jetbridge/v1/servers/{guest.id}/exports", json={})
         else:
-            cloud.act(guest.id, action, argument(cloud, action, volumes))
+            cloud.act(guest.id, action, action_body(cloud, action, volumes))
     for kill_point in (KillPoint(rest[0].step, Moment.BEFORE_RECORD), *rest, None):
         cloud.wait_killed()
         journals.killed()

@@ -11,7 +11,7 @@ import pytest
 from jetbridge.network.embedded import network_id
 from jetbridge.steps.observer import Moment
 from tests.kill.joined import Outage
-from tests.kill.steps import AROUND, kill_points
+from tests.kill.steps import PART_MOMENTS, kill_points
 from tests.system.child import SENT, KillableCloud, KillPoint
 from tests.system.cloud import VF_CARD, VF_SPEC, host
 from tests.system.invariants import Journals, check_at_rest
@@ -25,7 +25,7 @@ def cloud(killable: KillableCloud) -> KillableCloud:
     return killable
 
 
-def name(kill_point: KillPoint) -> str:
+def kill_point_id(kill_point: KillPoint) -> str:
     return f"{kill_point.step}-{kill_point.moment}"
 
 
@@ -43,22 +43,22 @@ def port_of(cloud: KillableCloud, port_id: str) -> dict[str, Any]:
     return shown
 
 
-def check(cloud: KillableCloud, server_id: str, port_id: str, *, there: bool) -> None:
+def check_port(cloud: KillableCloud, server_id: str, port_id: str, *, attached: bool) -> None:
     check_at_rest(cloud)
     assert cloud.show(server_id)["status"] == "ACTIVE"
-    assert (port_of(cloud, port_id)["device_id"] == server_id) is there
-    assert len(cloud.owned_addresses(server_id)) == (1 if there else 0)
+    assert (port_of(cloud, port_id)["device_id"] == server_id) is attached
+    assert len(cloud.owned_addresses(server_id)) == (1 if attached else 0)
     [domain] = cloud.domains("h1").values()
-    assert ("<interface" in domain["live_xml"]) is there
-    assert ("<interface" in domain["xml"]) is there
-    assert len(domain["held"]) == (1 if there else 0)
+    assert ("<interface" in domain["live_xml"]) is attached
+    assert ("<interface" in domain["xml"]) is attached
+    assert len(domain["held"]) == (1 if attached else 0)
     nics = cloud.client.get(f"/servers/{server_id}/os-interface").json()["interfaceAttachments"]
-    assert len(nics) == (1 if there else 0)
+    assert len(nics) == (1 if attached else 0)
     assert cloud.sql("SELECT count(*) FROM builds WHERE state IN ('running', 'queued')") == [(0,)]
 
 
-@pytest.mark.parametrize("kill_point", kill_points("attach"), ids=name)
-def test_a_killed_attach_is_undone_or_done(cloud: KillableCloud, kill_point: KillPoint) -> None:
+@pytest.mark.parametrize("kill_point", kill_points("attach"), ids=kill_point_id)
+def test_a_killed_attach_is_rolled_back_or_completed(cloud: KillableCloud, kill_point: KillPoint) -> None:
     journals = Journals(cloud)
     cloud.start()
     server_id, port_id = cloud.boot(cloud.flavor("f", {})), make_port(cloud)
@@ -71,8 +71,8 @@ def test_a_killed_attach_is_undone_or_done(cloud: KillableCloud, kill_point: Kil
     cloud.start()
     # Its caller got no response, so the attach is undone unless it was complete.
     # The last part needs only the database, so a controller that survives completes it.
-    there = kill_point.step == "keep" and (kill_point.moment is Moment.CHANGED or isinstance(cloud.death, Outage))
-    check(cloud, server_id, port_id, there=there)
+    attached = kill_point.step == "keep" and (kill_point.moment is Moment.CHANGED or isinstance(cloud.death, Outage))
+    check_port(cloud, server_id, port_id, attached=attached)
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
     check_at_rest(cloud)
@@ -80,7 +80,7 @@ def test_a_killed_attach_is_undone_or_done(cloud: KillableCloud, kill_point: Kil
     journals.check()
 
 
-@pytest.mark.parametrize("kill_point", [KillPoint("unplug", SENT), *kill_points("detach")], ids=name)
+@pytest.mark.parametrize("kill_point", [KillPoint("unplug", SENT), *kill_points("detach")], ids=kill_point_id)
 def test_a_killed_detach_is_finished(cloud: KillableCloud, kill_point: KillPoint) -> None:
     journals = Journals(cloud)
     cloud.start()
@@ -93,12 +93,12 @@ def test_a_killed_detach_is_finished(cloud: KillableCloud, kill_point: KillPoint
     cloud.wait_killed()
     journals.killed()
     cloud.start()
-    check(cloud, server_id, port_id, there=False)
+    check_port(cloud, server_id, port_id, attached=False)
     journals.check()
 
 
 @pytest.mark.parametrize(
-    "kill_point", [*(KillPoint("ports", each) for each in AROUND), KillPoint("bind", SENT, 1)], ids=name
+    "kill_point", [*(KillPoint("ports", each) for each in PART_MOMENTS), KillPoint("bind", SENT, 1)], ids=kill_point_id
 )
 def test_a_build_that_is_killed_while_it_binds_ports_resumes_with_each_port_once(
     cloud: KillableCloud, kill_point: KillPoint

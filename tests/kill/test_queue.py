@@ -44,7 +44,7 @@ def cloud(killable):
     return killable
 
 
-def killed(cloud, journals, point, action):
+def run_with_kill(cloud, journals, point, action):
     """Run the action, and restart the service if there is a kill point."""
     if point is None:
         action()
@@ -58,7 +58,7 @@ def killed(cloud, journals, point, action):
     cloud.start()
 
 
-def parked(cloud):
+def waiting_servers(cloud):
     return [uuid for (uuid,) in cloud.sql("SELECT instance_uuid FROM builds WHERE step = 'wait' AND state = 'waiting'")]
 
 
@@ -67,12 +67,12 @@ def test_two_servers_take_their_turns_despite_a_kill(cloud, point):
     journals, flavor = Journals(cloud), cloud.flavor("regular", gpus(1) | WAIT)
     spot = cloud.wait(cloud.boot(cloud.flavor("spot", gpus(1) | PREEMPTIBLE)), "ACTIVE")["id"]
 
-    killed(cloud, journals, PREEMPTING.get(point), lambda: cloud.boot(flavor, "regular"))
+    run_with_kill(cloud, journals, PREEMPTING.get(point), lambda: cloud.boot(flavor, "regular"))
     [(regular,)] = cloud.sql("SELECT uuid FROM instances WHERE display_name = 'regular'")
     cloud.wait(regular, "ACTIVE")
-    cloud.until(lambda: parked(cloud) == [spot], "the preempted server waits")
+    cloud.until(lambda: waiting_servers(cloud) == [spot], "the preempted server waits")
 
-    killed(cloud, journals, RETURNING.get(point), lambda: cloud.delete(regular))
+    run_with_kill(cloud, journals, RETURNING.get(point), lambda: cloud.delete(regular))
     cloud.wait(spot, "ACTIVE")
     check_agreement(cloud)
     journals.check()
@@ -85,7 +85,7 @@ def test_two_servers_take_their_turns_despite_a_kill(cloud, point):
 def test_a_wait_that_times_out_fails_despite_a_kill(cloud, moment):
     cloud.wait(cloud.boot(cloud.flavor("holder", gpus(1))), "ACTIVE")
     brief = cloud.flavor("brief", gpus(1) | {"jetbridge:wait": "1s"})
-    killed(cloud, Journals(cloud), KillPoint("fail", moment), lambda: cloud.boot(brief, "brief"))
+    run_with_kill(cloud, Journals(cloud), KillPoint("fail", moment), lambda: cloud.boot(brief, "brief"))
     [(server,)] = cloud.sql("SELECT uuid FROM instances WHERE display_name = 'brief'")
     assert "none became available" in cloud.wait(server, "ERROR")["fault"]["message"]
     check_agreement(cloud)

@@ -26,7 +26,7 @@ from tests.system.cloud import DEADLINE
 from tests.system.invariants import Journals, check_always, check_at_rest
 from tests.system.separate import SeparateCloud
 
-QUICK = Settings(service_down_time=6, report_interval=1, update_resources_interval=2)
+SHORT_INTERVALS = Settings(service_down_time=6, report_interval=1, update_resources_interval=2)
 
 pytestmark = pytest.mark.xdist_group("services")
 
@@ -94,7 +94,9 @@ def cloud(
 ) -> Iterator[KillableServices]:
     """Start one cloud for the module. Each test begins and ends with no servers."""
     url = database_server("postgresql").new_database()
-    cloud = KillableServices(tmp_path_factory.mktemp("services"), rabbit, replace(QUICK, database_connection=url))
+    cloud = KillableServices(
+        tmp_path_factory.mktemp("services"), rabbit, replace(SHORT_INTERVALS, database_connection=url)
+    )
     cloud.write_fleet(points.FLEET)
     cloud.make_schema()
     try:
@@ -118,7 +120,7 @@ def journals(cloud: KillableServices) -> Iterator[Journals]:
         delete_all_servers(cloud)
 
 
-def name(kill_point: KillPoint) -> str:
+def kill_point_id(kill_point: KillPoint) -> str:
     return f"{kill_point.step}-{kill_point.moment}"
 
 
@@ -140,7 +142,7 @@ DELETES += [("api", KillPoint("stop", SENT))]
 
 
 @pytest.mark.parametrize(
-    ("role", "kill_point"), BUILDS, ids=lambda value: value if isinstance(value, str) else name(value)
+    ("role", "kill_point"), BUILDS, ids=lambda value: value if isinstance(value, str) else kill_point_id(value)
 )
 def test_a_build_resumes_after_a_service_is_killed(
     cloud: KillableServices, journals: Journals, role: str, kill_point: KillPoint
@@ -160,7 +162,7 @@ def test_a_build_resumes_after_a_service_is_killed(
 
 
 @pytest.mark.parametrize(
-    ("role", "kill_point"), DELETES, ids=lambda value: value if isinstance(value, str) else name(value)
+    ("role", "kill_point"), DELETES, ids=lambda value: value if isinstance(value, str) else kill_point_id(value)
 )
 def test_a_delete_ends_after_a_service_is_killed(
     cloud: KillableServices, journals: Journals, role: str, kill_point: KillPoint

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from jetbridge.steps.observer import Moment
-from tests.kill.steps import AROUND
+from tests.kill.steps import PART_MOMENTS
 from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
 from tests.system.cloud import host, simulated
 from tests.system.invariants import check_at_rest
@@ -25,11 +25,11 @@ HOST = host(
         "mdev_nvidia-558": {"device_addresses": ["0000:65:00.0"], "mdev_class": "CUSTOM_VENDOR"},
     },
 )
-BOTH = {"resources1:VGPU": "1", "resources2:CUSTOM_VENDOR": "1", "group_policy": "none"}
-BUILD = [KillPoint("claim", Moment.CHANGED), *(KillPoint("vgpus", moment) for moment in AROUND)] + [
+MDEV_AND_VENDOR_VGPU = {"resources1:VGPU": "1", "resources2:CUSTOM_VENDOR": "1", "group_policy": "none"}
+BUILD = [KillPoint("claim", Moment.CHANGED), *(KillPoint("vgpus", moment) for moment in PART_MOMENTS)] + [
     KillPoint(call, SENT) for call in ("create_mdev", "set_vgpu_type", "define_domain")
 ]
-DELETE = [*(KillPoint("vgpus", moment, skip=1) for moment in AROUND), KillPoint("clear_vgpu_type", SENT)]
+DELETE = [*(KillPoint("vgpus", moment, skip=1) for moment in PART_MOMENTS), KillPoint("clear_vgpu_type", SENT)]
 """``skip=1`` skips the build's step of the same name."""
 
 
@@ -39,7 +39,7 @@ def cloud(killable: KillableCloud) -> KillableCloud:
     return killable
 
 
-def name(kill_point: KillPoint) -> str:
+def kill_point_id(kill_point: KillPoint) -> str:
     return f"{kill_point.step}-{kill_point.moment}"
 
 
@@ -55,14 +55,14 @@ def check_no_vgpu_is_owned(cloud: KillableCloud) -> None:
 
 def boot(cloud: KillableCloud) -> str:
     """Boot a server once both cards are in Placement."""
-    flavor_id = cloud.flavor("g", BOTH)
+    flavor_id = cloud.flavor("g", MDEV_AND_VENDOR_VGPU)
     cloud.until(
         lambda: len(cloud.sql("SELECT uuid FROM placement_providers WHERE kind = 'mdev'")) == 2, "cards reported"
     )
     return cloud.boot(flavor_id)
 
 
-@pytest.mark.parametrize("kill_point", BUILD, ids=name)
+@pytest.mark.parametrize("kill_point", BUILD, ids=kill_point_id)
 def test_a_killed_build_resumes_and_leaks_no_vgpu(cloud: KillableCloud, kill_point: KillPoint) -> None:
     with killed_at(cloud, kill_point):
         boot(cloud)
@@ -79,7 +79,7 @@ def test_a_killed_build_resumes_and_leaks_no_vgpu(cloud: KillableCloud, kill_poi
     assert cloud.wait(again, "ACTIVE", "ERROR")["status"] == "ACTIVE"
 
 
-@pytest.mark.parametrize("kill_point", DELETE, ids=name)
+@pytest.mark.parametrize("kill_point", DELETE, ids=kill_point_id)
 def test_a_killed_delete_is_finished(cloud: KillableCloud, kill_point: KillPoint) -> None:
     with killed_at(cloud, kill_point):
         server_id = boot(cloud)

@@ -7,7 +7,7 @@ import pytest
 
 from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.virt.simulated.disks import read_data, write_data
-from tests.kill.steps import AROUND
+from tests.kill.steps import PART_MOMENTS
 from tests.system.block_storage import BlockStorage
 from tests.system.child import KillPoint
 from tests.system.cloud import fleet, host
@@ -26,7 +26,7 @@ def test_every_step_has_a_case():
     assert steps == set(CASES.values())
 
 
-@pytest.mark.parametrize("moment", AROUND)
+@pytest.mark.parametrize("moment", PART_MOMENTS)
 @pytest.mark.parametrize("case", CASES)
 def test_the_change_ends_after_a_restart_and_the_data_is_kept(killable, tmp_path, case, moment):
     cloud = killable
@@ -48,7 +48,7 @@ def test_the_change_ends_after_a_restart_and_the_data_is_kept(killable, tmp_path
     with suppress(httpx.TransportError):
         storage.ok(*request)
     cloud.wait_killed()
-    if case == "snapshot" and moment == AROUND[0]:  # as if the copy had been cut short
+    if case == "snapshot" and moment == PART_MOMENTS[0]:  # as if the copy had been cut short
         [(copy,)] = cloud.sql("SELECT id FROM volumes WHERE status = 'creating'")
         file.with_name(f".staging-{copy}").mkdir()
         file.with_name(f".staging-{copy}").joinpath("volume").write_text("partial")

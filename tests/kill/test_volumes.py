@@ -22,7 +22,7 @@ STEPS = {
 FAILING = {"error": "injected", "times": 9}
 
 
-def at(*steps):
+def for_each_kill_point(*steps):
     """The service is killed before each step's work, after it, and after each call that is named with SENT."""
     moments = (Moment.RECORDED, Moment.CHANGED)
     points = [KillPoint(*step) for step in steps if not isinstance(step, str)]
@@ -45,7 +45,7 @@ def guest(cloud):
 
 
 @pytest.fixture
-def spare(guest):
+def free_volume(guest):
     """An available volume with a marker."""
     volume = Volume.attached_with_marker(guest)
     volume.detach(guest)
@@ -53,7 +53,7 @@ def spare(guest):
 
 
 @contextmanager
-def killed(cloud, kill_point):
+def killed_and_restarted(cloud, kill_point):
     cloud.arm(kill_point)
     with suppress(httpx.TransportError):
         yield
@@ -68,63 +68,67 @@ def test_every_step_is_listed():
     assert {kind: tuple(workflow.steps) for kind, workflow in VOLUME_CHANGES.items()} == STEPS
 
 
-@at("connect-volumes", "plug-volume", "settle-volumes", ("attach_device", SENT), ("plug-volume", SENT))
-def test_a_killed_attach_completes(cloud, guest, spare, kill_point):
-    with killed(cloud, kill_point):
-        spare.attach(guest)
-    assert (spare.status, spare.read_in(guest)) == ("in-use", spare.id)
+@for_each_kill_point("connect-volumes", "plug-volume", "settle-volumes", ("attach_device", SENT), ("plug-volume", SENT))
+def test_a_killed_attach_completes(cloud, guest, free_volume, kill_point):
+    with killed_and_restarted(cloud, kill_point):
+        free_volume.attach(guest)
+    assert (free_volume.status, free_volume.read_in(guest)) == ("in-use", free_volume.id)
 
 
-@at("unplug-volume", "settle-volumes")
-def test_a_killed_rollback_of_an_attach_frees_the_volume(cloud, guest, spare, kill_point):
+@for_each_kill_point("unplug-volume", "settle-volumes")
+def test_a_killed_rollback_of_an_attach_frees_the_volume(cloud, guest, free_volume, kill_point):
     cloud.reload(hosts(fail={"attach_device": FAILING}))
-    with killed(cloud, kill_point):
-        spare.attach(guest, delete_on_termination=True)
-    assert (spare.status, read_data(spare.file)) == ("available", spare.id)
+    with killed_and_restarted(cloud, kill_point):
+        free_volume.attach(guest, delete_on_termination=True)
+    assert (free_volume.status, read_data(free_volume.file)) == ("available", free_volume.id)
 
 
-@at("unplug-volume", "release-volume", "settle-volumes", ("detach_device", SENT))
+@for_each_kill_point("unplug-volume", "release-volume", "settle-volumes", ("detach_device", SENT))
 def test_a_killed_detach_completes(cloud, guest, kill_point):
     volume = Volume.attached_with_marker(guest, delete_on_termination=True)
     if kill_point.step == "release-volume":
         guest.do("shelve")
-    with killed(cloud, kill_point):
+    with killed_and_restarted(cloud, kill_point):
         volume.detach(guest)
     assert (volume.status, read_data(volume.file)) == ("available", volume.id)
 
 
-@at("grow-volume")
+@for_each_kill_point("grow-volume")
 def test_a_killed_extension_reaches_the_guest(cloud, guest, kill_point):
     volume = Volume.attached_with_marker(guest)
-    with killed(cloud, kill_point):
+    with killed_and_restarted(cloud, kill_point):
         event = {"name": "volume-extended", "server_uuid": guest.id, "tag": volume.id}
         cloud.client.post("/os-server-external-events", json={"events": [event]})
     assert '"call":"resize_volume"' in (cloud.state / "sim/h1/journal.jsonl").read_text()
     assert volume.read_in(guest) == volume.id
 
 
-@at("reserve-volumes", "create-volumes", "connect-volumes", "define", "start")
-def test_a_killed_build_gets_each_volume_once(cloud, spare, kill_point):
-    with killed(cloud, kill_point):
-        create(cloud, new("image", uuid=cloud.image(), boot_index=0), spare.mapping(), image=False)
-    [(uuid,)] = cloud.sql("SELECT instance_uuid FROM block_devices WHERE volume_id = :id", id=spare.id)
+@for_each_kill_point("reserve-volumes", "create-volumes", "connect-volumes", "define", "start")
+def test_a_killed_build_gets_each_volume_once(cloud, free_volume, kill_point):
+    with killed_and_restarted(cloud, kill_point):
+        create(cloud, new("image", uuid=cloud.image(), boot_index=0), free_volume.mapping(), image=False)
+    [(uuid,)] = cloud.sql("SELECT instance_uuid FROM block_devices WHERE volume_id = :id", id=free_volume.id)
     built = Guest(cloud, uuid)
-    assert (built.wait_stable(), spare.read_in(built)) == ("ACTIVE", spare.id)
+    assert (built.wait_stable(), free_volume.read_in(built)) == ("ACTIVE", free_volume.id)
     assert volume_files(cloud).keys() == {each.id for each in Volume.of(built)}
     assert len(Volume.of(built)) == 2
 
 
-@at("roll-back", "settle-volumes")
-def test_a_killed_rollback_of_a_build_leaves_only_the_volume_that_existed(cloud, spare, kill_point):
+@for_each_kill_point("roll-back", "settle-volumes")
+def test_a_killed_rollback_of_a_build_leaves_only_the_volume_that_existed(cloud, free_volume, kill_point):
     cloud.reload(hosts(fail={"start_domain": FAILING}))
-    with killed(cloud, kill_point):
-        create(cloud, spare.mapping(delete_on_termination=True), new("blank", delete_on_termination=True))
-    assert (spare.status, read_data(spare.file), volume_files(cloud).keys()) == ("available", spare.id, {spare.id})
+    with killed_and_restarted(cloud, kill_point):
+        create(cloud, free_volume.mapping(delete_on_termination=True), new("blank", delete_on_termination=True))
+    assert (free_volume.status, read_data(free_volume.file), volume_files(cloud).keys()) == (
+        "available",
+        free_volume.id,
+        {free_volume.id},
+    )
 
 
-@at("remove-guest", "free-volumes", "stop")
-def test_a_killed_delete_erases_only_the_volume_that_was_to_go(cloud, guest, kill_point):
-    kept, doomed = Volume.attached_with_marker(guest), Volume.attached_with_marker(guest, delete_on_termination=True)
-    with killed(cloud, kill_point):
+@for_each_kill_point("remove-guest", "free-volumes", "stop")
+def test_a_killed_delete_erases_only_the_volume_with_delete_on_termination(cloud, guest, kill_point):
+    kept, deleted = Volume.attached_with_marker(guest), Volume.attached_with_marker(guest, delete_on_termination=True)
+    with killed_and_restarted(cloud, kill_point):
         cloud.delete(guest.id)
-    assert (kept.status, read_data(kept.file), doomed.status) == ("available", kept.id, "gone")
+    assert (kept.status, read_data(kept.file), deleted.status) == ("available", kept.id, "gone")

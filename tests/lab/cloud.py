@@ -122,10 +122,10 @@ class Cloud:
                 f"cd {PROJECT}; setsid nohup {program} >{OUTPUT} 2>&1 </dev/null & echo $! >{self._pid_file}"
             )
         else:
-            order = {"words": words, "output": OUTPUT, "pid_file": self._pid_file, "kill_point": kill_point}
+            request = {"words": words, "output": OUTPUT, "pid_file": self._pid_file, "kill_point": kill_point}
             self.machine.run(
                 f"until [ -p {REQUEST_FIFO} ]; do pgrep -f '[-]m {FORK_SERVER}' >/dev/null || {{ cat /run/early.out; exit 1; }}; sleep 2; done;"
-                f" echo {shlex.quote(json.dumps(order))} >{REQUEST_FIFO};"
+                f" echo {shlex.quote(json.dumps(request))} >{REQUEST_FIFO};"
                 f" until [ -s {self._pid_file} ]; do sleep 0.2; done",
                 timeout=SECONDS,
             )

@@ -45,12 +45,12 @@ def pytest_configure(config: pytest.Config) -> None:
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Set a timeout that covers starting L1, and group scenarios by setup, because a switch takes half a minute."""
-    mine = [item for item in items if item.path.is_relative_to(Path(__file__).parent)]
-    for item in mine:
+    lab_items = [item for item in items if item.path.is_relative_to(Path(__file__).parent)]
+    for item in lab_items:
         item.add_marker(pytest.mark.timeout(3600))
-    setups = list(dict.fromkeys((COMMON.name, *(_setup_name(item) for item in mine))))
-    mine.sort(key=lambda item: setups.index(_setup_name(item)))
-    items[:] = [item for item in items if item not in mine] + mine
+    setups = list(dict.fromkeys((COMMON.name, *(_setup_name(item) for item in lab_items))))
+    lab_items.sort(key=lambda item: setups.index(_setup_name(item)))
+    items[:] = [item for item in items if item not in lab_items] + lab_items
 
 
 def _setup_name(item: pytest.Item) -> str:
@@ -82,7 +82,7 @@ def _keep_logs(machine: Machine) -> None:
 
 @pytest.fixture(scope="session")
 def serving() -> list[Cloud]:
-    """Track the started services. The last entry is the one running in L1."""
+    """List the started services. The last entry is the one running in L1."""
     return []
 
 

@@ -12,7 +12,7 @@ _DEVICE = re.compile(r"^device (\S+) (\w+) (.*)$", re.MULTILINE)
 
 
 @dataclass(frozen=True)
-class Proof:
+class DeviceTestResult:
     """The result of the guest's test of one device.
 
     ``facts`` are the values read from the device. ``dma`` is whether a DMA write reached the guest's memory, or None
@@ -35,9 +35,9 @@ class Report:
     """A guest's report. ``functions`` maps guest PCI addresses to vendor and product ids."""
 
     functions: Mapping[str, str]
-    proofs: tuple[Proof, ...]
+    proofs: tuple[DeviceTestResult, ...]
 
-    def of(self, kind: str) -> tuple[Proof, ...]:
+    def of(self, kind: str) -> tuple[DeviceTestResult, ...]:
         return tuple(proof for proof in self.proofs if proof.kind == kind)
 
 
@@ -50,5 +50,5 @@ def read_report(console: str) -> Report:
         fields = words.split()
         facts = dict(zip(fields[::2], fields[1::2], strict=True))
         dma = facts.pop("dma", None)
-        proofs.append(Proof(kind, functions[address], facts, None if dma is None else dma == "ok"))
+        proofs.append(DeviceTestResult(kind, functions[address], facts, None if dma is None else dma == "ok"))
     return Report(functions, tuple(proofs))

@@ -35,7 +35,7 @@ MODULES = (
 
 def main(words: list[str]) -> None:
     if words == ["placement"]:
-        become_placements()
+        serve_placement_forks()
     subprocess.Popen([sys.executable, "-m", "tests.lab.fork_server", "placement"])
     import_all(*MODULES)
     from jetbridge.service.allinone import AllInOne
@@ -47,7 +47,7 @@ def main(words: list[str]) -> None:
         with open(REQUEST_FIFO, encoding="utf-8") as fifo:
             for line in fifo:
                 if os.fork() == 0:
-                    become_service(json.loads(line))
+                    run_service(json.loads(line))
 
 
 def import_all(*modules: str) -> None:
@@ -59,17 +59,17 @@ def import_all(*modules: str) -> None:
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)
 
 
-def become_service(order: dict[str, Any]) -> None:
-    """Run the CLI with ``order["words"]``. ``order["kill_point"]`` is the step and moment at which it kills itself."""
-    take_over(os.open(order["output"], os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o644))
-    Path(order["pid_file"]).write_text(f"{os.getpid()}\n", encoding="ascii")
-    sys.argv = ["jetbridge", *order["words"]]
+def run_service(request: dict[str, Any]) -> None:
+    """Run the CLI with ``request["words"]``. ``request["kill_point"]`` is the step and moment at which it kills itself."""
+    detach_child(os.open(request["output"], os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o644))
+    Path(request["pid_file"]).write_text(f"{os.getpid()}\n", encoding="ascii")
+    sys.argv = ["jetbridge", *request["words"]]
     code = 1
     try:
-        if order["kill_point"]:
+        if request["kill_point"]:
             from tests.kill.self_kill import arm
 
-            step, moment = order["kill_point"]
+            step, moment = request["kill_point"]
             arm(step, moment, "0")
         from jetbridge.cli.main import main as command
 
@@ -81,7 +81,7 @@ def become_service(order: dict[str, Any]) -> None:
         os._exit(code)
 
 
-def take_over(output: int) -> None:
+def detach_child(output: int) -> None:
     """Detach a forked child: reset SIGCHLD, start a session, and redirect its output."""
     signal.signal(signal.SIGCHLD, signal.SIG_DFL)
     os.setsid()
@@ -130,7 +130,7 @@ class Placement:
             os.kill(self._pid, signal.SIGKILL)
 
 
-def become_placements() -> None:
+def serve_placement_forks() -> None:
     import_all("jetbridge.service.placement_child", "sqlalchemy.dialects.sqlite")
     with socket.socket(socket.AF_UNIX) as listener:
         listener.bind(PLACEMENT_SOCKET)
@@ -141,18 +141,18 @@ def become_placements() -> None:
                 text, fds, *_ = socket.recv_fds(caller, 65536, 3)
                 pid = os.fork()
                 if pid == 0:
-                    become_placement(text.decode(), *fds)
+                    run_placement(text.decode(), *fds)
                 caller.sendall(str(pid).encode())
                 for fd in fds:
                     os.close(fd)
 
 
-def become_placement(config: str, listener: int, lifeline: int, output: int) -> None:
+def run_placement(config: str, listener: int, lifeline: int, output: int) -> None:
     from jetbridge.service.placement_child import serve
     from jetbridge.service.placement_config import ChildConfig
 
     try:
-        take_over(output)
+        detach_child(output)
         serve(ChildConfig.from_json(config), socket.socket(fileno=listener), lifeline)
     except Exception:
         logging.exception("Placement ended")

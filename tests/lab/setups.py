@@ -11,7 +11,7 @@ from lab.hardware import ACCELERATOR, CARD, GROUP, VGPUS
 USERS = "/etc/jetbridge/users"
 Section = tuple[str, ...]
 
-EVERYWHERE: Mapping[str, Section] = {
+BASE_OPTIONS: Mapping[str, Section] = {
     "DEFAULT": (
         "reserved_host_memory_mb = 256",
         "update_resources_interval = 30",
@@ -32,7 +32,7 @@ which take seconds each in L1. On a busy machine a heartbeat can be over a minut
 class Setup:
     """A service configuration.
 
-    ``sections`` has the lines to add to ``EVERYWHERE``, by section. ``flavors`` has extra specs by flavor name.
+    ``sections`` has the lines to add to ``BASE_OPTIONS``, by section. ``flavors`` has extra specs by flavor name.
     ``name`` is part of the state folder's path, so setups share no state.
     """
 
@@ -42,8 +42,8 @@ class Setup:
 
     def configuration(self) -> str:
         lines = []
-        for section in dict.fromkeys((*EVERYWHERE, *self.sections)):
-            lines += [f"[{section}]", *EVERYWHERE.get(section, ()), *self.sections.get(section, ())]
+        for section in dict.fromkeys((*BASE_OPTIONS, *self.sections)):
+            lines += [f"[{section}]", *BASE_OPTIONS.get(section, ()), *self.sections.get(section, ())]
         return "\n".join([*lines, ""])
 
 

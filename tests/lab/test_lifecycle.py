@@ -17,7 +17,7 @@ from tests.lab.conftest import Scenario
 
 Boot = Callable[[str], Guest]
 Arm = Callable[[str], None]
-UNANSWERED = (SDKException, ClientException)
+NO_RESPONSE_ERRORS = (SDKException, ClientException)
 """The service may die before it responds to the request that kills it."""
 
 
@@ -104,7 +104,7 @@ def test_service_killed_during_a_build(
 ) -> None:
     """kill -9 during a build: the restart resumes it, and the device can be used again after its delete"""
     arm(step)
-    with suppress(*UNANSWERED):
+    with suppress(*NO_RESPONSE_ERRORS):
         cloud.create(flavor, "killed")
     cloud.wait_killed()
     assert len(cloud.machine.run("virsh -q list --name").split()) == domains
@@ -129,7 +129,7 @@ def test_service_killed_during_a_delete(cloud: Cloud, boot: Boot, arm: Arm, scen
     guest = boot("near-nic")
     domain = guest.domain
     (assigned,) = hostdevs_of(guest.xml())
-    with suppress(*UNANSWERED):
+    with suppress(*NO_RESPONSE_ERRORS):
         cloud.sdk.compute.delete_server(guest.id)
     cloud.wait_killed()
     assert cloud.machine.run(f"virsh domstate {domain}").strip() == "shut off"

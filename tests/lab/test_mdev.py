@@ -13,7 +13,7 @@ from tests.lab.cloud import Cloud, wait_for
 from tests.lab.conftest import Scenario
 from tests.lab.console import READY, read_report
 
-PARTS = {
+MDEVS = {
     "4b20d080-1b54-4048-85b3-a6a62d165c01": (VGPUS[1].address, "labvgpu-2", 2),
     "4b20d080-1b54-4048-85b3-a6a62d165c02": ("mtty", "mtty-1", 1),
 }
@@ -40,18 +40,18 @@ def test_mdev_types(machine: Machine, scenario: Scenario) -> None:
 def test_a_foreign_guest_is_left_alone_and_its_device_is_not_assigned(cloud: Cloud, scenario: Scenario) -> None:
     """foreign guest with mdevs and a configured PCI device: left alone, and the device is not assigned"""
     machine = cloud.machine
-    scenario.device = f"{EDU.name}, " + ", ".join(kind for _, kind, _ in PARTS.values())
+    scenario.device = f"{EDU.name}, " + ", ".join(kind for _, kind, _ in MDEVS.values())
     with mediated_devices(machine), foreign_guest(machine):
         console = wait_for("the foreign guest reports", lambda: _console(machine))
         report = read_report(console)
-        parts = {int(proof.facts["ports"]): (proof.ids, proof.facts["echo"]) for proof in report.of("serial")}
-        assert parts == dict.fromkeys((1, 2), ("4348:3253", "56"))  # 0x56, the echoed "V"
+        mdevs = {int(proof.facts["ports"]): (proof.ids, proof.facts["echo"]) for proof in report.of("serial")}
+        assert mdevs == dict.fromkeys((1, 2), ("4348:3253", "56"))  # 0x56, the echoed "V"
         scenario.evidence += map(str, report.proofs)
         cloud.device_is(EDU.address, "available", condition="held")
         scenario.evidence.append("meanwhile: " + cloud.refused("edu"))
         assert "running" in machine.run("virsh domstate foreign")
         left = machine.run("mdevctl list")
-        assert all(uuid in left for uuid in PARTS)
+        assert all(uuid in left for uuid in MDEVS)
     cloud.device_is(EDU.address, "available")
 
 
@@ -72,21 +72,21 @@ def types_by_mdevctl(machine: Machine) -> Mapping[str, Mapping[str, int]]:
 
 @contextmanager
 def mediated_devices(machine: Machine) -> Iterator[None]:
-    for uuid, (parent, kind, _) in PARTS.items():
+    for uuid, (parent, kind, _) in MDEVS.items():
         machine.run(f"mdevctl start -u {uuid} -p {parent} --type {kind}")
     machine.run("udevadm settle")
     try:
         yield
     finally:
-        machine.run("; ".join(f"mdevctl stop -u {uuid}" for uuid in PARTS) + "; udevadm settle")
+        machine.run("; ".join(f"mdevctl stop -u {uuid}" for uuid in MDEVS) + "; udevadm settle")
 
 
 @contextmanager
 def foreign_guest(machine: Machine) -> Iterator[None]:
     """Run a guest created directly with libvirt, without Jetbridge."""
-    parts = "".join(
+    mdevs = "".join(
         f"<hostdev mode='subsystem' type='mdev' model='vfio-pci'><source><address uuid='{uuid}'/></source></hostdev>"
-        for uuid in PARTS
+        for uuid in MDEVS
     )
     bus, slot = EDU.address.split(":")[1:]
     edu = f"<address domain='0' bus='0x{bus}' slot='0x{slot.split('.')[0]}' function='0x{slot[-1]}'/>"
@@ -96,7 +96,7 @@ def foreign_guest(machine: Machine) -> Iterator[None]:
           <name>foreign</name> <memory unit='MiB'>64</memory> <vcpu>1</vcpu>
           <os><type machine='q35'>hvm</type><kernel>{guest_kernel()}</kernel></os> <features><acpi/></features>
           <devices>
-            <serial type='file'><source path='/tmp/foreign.console'/></serial> <memballoon model='none'/> {parts}
+            <serial type='file'><source path='/tmp/foreign.console'/></serial> <memballoon model='none'/> {mdevs}
             <hostdev mode='subsystem' type='pci' managed='yes'><source>{edu}</source></hostdev>
           </devices>
         </domain>""",

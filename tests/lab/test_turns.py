@@ -62,50 +62,50 @@ def disks(cloud: Cloud) -> set[str]:
 def test_two_servers_take_turns_by_stop_and_start(cloud: Cloud, scenario: Scenario) -> None:
     """release on stop: two servers take turns on one device, and each finds its own disk"""
     scenario.device = EDU.name
-    mine = Guest(cloud, cloud.create("edu-turns", "mine", "counting-guest"))
-    check_guest_uses_device(mine, 1)
-    stop(mine)
-    yours = Guest(cloud, cloud.create("edu-turns", "yours", "counting-guest"))
-    check_guest_uses_device(yours, 1)
+    first = Guest(cloud, cloud.create("edu-turns", "mine", "counting-guest"))
+    check_guest_uses_device(first, 1)
+    stop(first)
+    second = Guest(cloud, cloud.create("edu-turns", "yours", "counting-guest"))
+    check_guest_uses_device(second, 1)
     before = disks(cloud)
     assert len(before) == 2
-    with pytest.raises(ConflictException, match=f"openstack server stop {yours.id}"):
-        cloud.sdk.compute.start_server(mine.id)
+    with pytest.raises(ConflictException, match=f"openstack server stop {second.id}"):
+        cloud.sdk.compute.start_server(first.id)
 
-    stop(yours)
-    cloud.sdk.compute.start_server(mine.id)
-    scenario.evidence.append(check_guest_uses_device(mine, 2))
-    cloud.machine.run(f"virsh shutdown {mine.domain}")  # the guest powers off without a request to Jetbridge
+    stop(second)
+    cloud.sdk.compute.start_server(first.id)
+    scenario.evidence.append(check_guest_uses_device(first, 2))
+    cloud.machine.run(f"virsh shutdown {first.domain}")  # the guest powers off without a request to Jetbridge
     wait_for("the device is free", lambda: cloud.devices()[EDU.address]["status"] == "available" or None)
-    cloud.state_is(mine.id, "SHUTOFF")
-    cloud.sdk.compute.start_server(yours.id)
-    scenario.evidence.append(check_guest_uses_device(yours, 2))
+    cloud.state_is(first.id, "SHUTOFF")
+    cloud.sdk.compute.start_server(second.id)
+    scenario.evidence.append(check_guest_uses_device(second, 2))
 
-    cloud.machine.run(f"kill -9 $(cat /run/libvirt/qemu/{yours.domain}.pid)")
-    cloud.state_is(yours.id, "SHUTOFF")
-    assert cloud.devices()[EDU.address]["instance_uuid"] == yours.id, "a crash releases nothing"
+    cloud.machine.run(f"kill -9 $(cat /run/libvirt/qemu/{second.domain}.pid)")
+    cloud.state_is(second.id, "SHUTOFF")
+    assert cloud.devices()[EDU.address]["instance_uuid"] == second.id, "a crash releases nothing"
     assert disks(cloud) == before
 
 
 def test_two_servers_take_turns_by_preemption(cloud: Cloud, scenario: Scenario) -> None:
     """preemption: the guest gets the power button, and runs again on its disk when the device is free"""
     scenario.device = EDU.name
-    spare = Guest(cloud, cloud.create("edu-preemptible", "spare", "counting-guest"))
-    check_guest_uses_device(spare, 1)
+    preemptible = Guest(cloud, cloud.create("edu-preemptible", "spare", "counting-guest"))
+    check_guest_uses_device(preemptible, 1)
     urgent = Guest(cloud, cloud.create("edu-turns", "urgent", "counting-guest"))
     scenario.evidence.append(check_guest_uses_device(urgent, 1))
-    assert "guest: power button" in spare.console()
-    assert hostdevs_of(spare.xml()) == ()
+    assert "guest: power button" in preemptible.console()
+    assert hostdevs_of(preemptible.xml()) == ()
     before = disks(cloud)
 
     stop(urgent)
-    scenario.evidence.append(check_guest_uses_device(spare, 2))
+    scenario.evidence.append(check_guest_uses_device(preemptible, 2))
     cloud.sdk.compute.start_server(urgent.id)
     scenario.evidence.append(check_guest_uses_device(urgent, 2))
     assert disks(cloud) == before
 
 
-def test_a_device_returns_to_its_place_in_the_guest(cloud: Cloud, scenario: Scenario) -> None:
+def test_a_device_returns_to_its_guest_pci_address(cloud: Cloud, scenario: Scenario) -> None:
     """released, run without its NIC, started again: the NIC is on the same guest address behind its expander bus"""
     guest = cloud.boot("near-nic")
     before = re.findall(r"pci \S+ \S+", guest.console())

@@ -30,7 +30,7 @@ def mdev_uuids(machine: Machine) -> set[str]:
     return set(machine.run("ls /sys/bus/mdev/devices").split())
 
 
-def defined(machine: Machine) -> set[str]:
+def defined_mdevs(machine: Machine) -> set[str]:
     return set(re.findall(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}", machine.run("mdevctl list -d")))
 
 
@@ -44,7 +44,7 @@ def test_a_vgpu_is_created_and_assigned(cloud: Cloud, boot: Boot, scenario: Scen
     assert proof.facts["echo"] == "56"
     scenario.evidence += map(str, report.proofs)
     (uuid,) = mdevs_of(guest.xml())
-    assert uuid in mdev_uuids(cloud.machine) & defined(cloud.machine)
+    assert uuid in mdev_uuids(cloud.machine) & defined_mdevs(cloud.machine)
     name = f"mdev_{uuid.replace('-', '_')}_0000_42_00_0"
     assert "Autostart:      yes" in cloud.machine.run(f"virsh nodedev-info {name}")
     assert name in cloud.machine.run("virsh nodedev-list --cap mdev").split()
@@ -110,7 +110,7 @@ def test_a_lost_mdev_is_recreated_after_libvirtd_restarts(cloud: Cloud, boot: Bo
     machine.run(f"mdevctl stop -u {uuid}; udevadm settle")
     machine.run("pkill -x libvirtd; while pgrep -x libvirtd; do sleep 0.2; done; libvirtd -d")
     wait_for("the device is there again", lambda: uuid in mdev_uuids(machine) or None)
-    assert uuid in defined(machine)
+    assert uuid in defined_mdevs(machine)
     scenario.evidence.append("started again under its UUID")
     machine.run(f"mdevctl stop -u {uuid}; mdevctl undefine -u {uuid}; udevadm settle")
     cloud.openstack("server", "start", guest.id)

@@ -42,7 +42,7 @@ from tests.system.markers import Markers
 from tests.system.moves import Guest, force_down
 from tests.system.volumes import check_exclusive
 
-QUICK = replace(Settings(), service_down_time=10, report_interval=1, update_resources_interval=2)
+SHORT_INTERVALS = replace(Settings(), service_down_time=10, report_interval=1, update_resources_interval=2)
 REST_SECONDS = 90.0
 
 
@@ -50,7 +50,7 @@ class Driver:
     """Runs one cloud. ``counts`` tallies the operations and the resulting server statuses."""
 
     def __init__(self, folder: Path) -> None:
-        self.cloud = KillableCloud(folder, QUICK)
+        self.cloud = KillableCloud(folder, SHORT_INTERVALS)
         self.hardware = dict.fromkeys(HOSTS, "whole")
         self.counts: Counter[str] = Counter()
         self._journals = Journals(self.cloud, cleaner=True)
@@ -78,7 +78,7 @@ class Driver:
         try:
             self._do(operation)
         except (httpx.TransportError, PlacementUnavailable):
-            self._restart_killed()  # a kill point was reached; _revive raises if the process is still running
+            self._restart_killed()  # a kill point was reached; this raises if the process is still running
         self._journals.check()
         check_always(self.cloud)
         self.counts["markers read"], self.counts["cleaned"] = self._markers.found, self._journals.cleaned
@@ -164,8 +164,10 @@ class Driver:
         if marker and not response.is_success:
             self._markers.written[found[0]["id"]] = marker
         self.counts[f"accepted {what}"] += response.is_success
-        pointless = any(text in response.text for text in ("must change flavor", "is still in use", "from a volume"))
-        assert response.status_code in (200, 202, 204, 404, 409) or pointless, response.text
+        expected_refusal = any(
+            text in response.text for text in ("must change flavor", "is still in use", "from a volume")
+        )
+        assert response.status_code in (200, 202, 204, 404, 409) or expected_refusal, response.text
 
     def _reload(self) -> None:
         self.cloud.write_fleet(self._fleet())

@@ -36,7 +36,7 @@ from jetbridge.virt.nodedev import host_report, parse_node_device
 from jetbridge.virt.scan import scan
 from jetbridge.virt.simulated import check_fleet_host, open_fleet_host
 
-WORDS = (
+TOKENS = (
     *(
         '"',
         "'",
@@ -73,7 +73,7 @@ VALUES: tuple[Any, ...] = (
     *([], {}, ["10de"], {"bus": "3b"}, {"bus": 3}, [[]], "\x00", "é", "a" * 70000, "0000:3b:00.0", "1:2", {"": ""}),
 )
 
-LINES = (
+DEVICE_SPECS = (
     {"vendor_id": "10de", "product_id": "1eb8"},
     {"address": "0000:3b:00.*", "physical_network": "physnet0", "trusted": "true"},
     {"address": {"domain": ".*", "bus": "3[a-f]", "slot": "00", "function": "[0-7]"}},
@@ -167,7 +167,7 @@ class Fuzzer:
 # --- mutations ---
 
 
-def mangled(rng: random.Random, text: str) -> str:
+def mutate_text(rng: random.Random, text: str) -> str:
     for _ in range(rng.choice((1, 1, 2, 3, 8))):
         at = rng.randrange(len(text) + 1)
         end = min(len(text), at + rng.choice((0, 1, 1, 2, 5, 20)))
@@ -179,11 +179,11 @@ def mangled(rng: random.Random, text: str) -> str:
             case 2:
                 text = text[:at]
             case _:
-                text = text[:at] + rng.choice(WORDS) + text[end:]
+                text = text[:at] + rng.choice(TOKENS) + text[end:]
     return text
 
 
-def changed(rng: random.Random, value: Any) -> Any:
+def mutate_value(rng: random.Random, value: Any) -> Any:
     """Return the value with one random mutation, at any depth."""
     if isinstance(value, Mapping) and value and rng.random() < 0.85:
         fields = dict(value)
@@ -192,37 +192,37 @@ def changed(rng: random.Random, value: Any) -> Any:
             case 0:
                 del fields[key]
             case 1:
-                fields[mangled(rng, str(key))] = fields.pop(key)
+                fields[mutate_text(rng, str(key))] = fields.pop(key)
             case _:
-                fields[key] = changed(rng, fields[key])
+                fields[key] = mutate_value(rng, fields[key])
         return fields
     if isinstance(value, list) and value and rng.random() < 0.85:
         items = list(value)
         at = rng.randrange(len(items))
-        items[at] = changed(rng, items[at])
+        items[at] = mutate_value(rng, items[at])
         return items if rng.random() < 0.8 else items * 2
     if isinstance(value, str) and rng.random() < 0.6:
-        return mangled(rng, value)
+        return mutate_text(rng, value)
     return rng.choice(VALUES)
 
 
 def _json(rng: random.Random, examples: Iterable[Any]) -> str:
     value = rng.choice(list(examples))
     for _ in range(rng.choice((0, 1, 1, 2, 3))):
-        value = changed(rng, value)
+        value = mutate_value(rng, value)
     text = json.dumps(value, ensure_ascii=rng.random() < 0.5)
-    return mangled(rng, text) if rng.random() < 0.4 else text
+    return mutate_text(rng, text) if rng.random() < 0.4 else text
 
 
 # --- targets ---
 
 
 def _device_spec(rng: random.Random) -> list[str]:
-    return [_json(rng, LINES) for _ in range(rng.choice((1, 1, 2, 3)))]
+    return [_json(rng, DEVICE_SPECS) for _ in range(rng.choice((1, 1, 2, 3)))]
 
 
 def _use_device_spec(values: list[str], folder: Path) -> None:
-    documents, files = machine()
+    documents, files = sample_host()
     specs = parse_device_specs(values, SysfsFacts(files), report_in_placement=len(values) == 2)
     reports = host_report(documents, files)
     suspicious_keys(specs)
@@ -253,9 +253,9 @@ def _flavor(rng: random.Random) -> tuple[dict[str, str], dict[str, str]]:
     for fields in (specs, properties):
         for key in sorted(fields):
             if rng.random() < 0.4:
-                fields[key] = mangled(rng, fields[key])
+                fields[key] = mutate_text(rng, fields[key])
             if rng.random() < 0.05:
-                fields[mangled(rng, key)] = fields.pop(key)
+                fields[mutate_text(rng, key)] = fields.pop(key)
     return specs, properties
 
 
@@ -279,9 +279,9 @@ def _groups(rng: random.Random) -> dict[str, str]:
         specs |= rng.choice(GROUPS)
     for key in sorted(specs):
         if rng.random() < 0.3:
-            specs[key] = mangled(rng, specs[key])
+            specs[key] = mutate_text(rng, specs[key])
         if rng.random() < 0.3:
-            specs[mangled(rng, key)] = specs.pop(key)
+            specs[mutate_text(rng, key)] = specs.pop(key)
     return specs
 
 
@@ -299,19 +299,19 @@ def _use_groups(specs: dict[str, str], folder: Path) -> None:
 
 
 def _node_devices(rng: random.Random) -> list[str]:
-    documents, _ = machine()
+    documents, _ = sample_host()
     found = list(documents)
     for _ in range(rng.choice((1, 1, 2))):
         at = rng.randrange(len(found))
-        found[at] = _other_xml(rng, found[at])
+        found[at] = _mutate_xml(rng, found[at])
     if rng.random() < 0.1:
         found.append(rng.choice(found))
     return found
 
 
-def _other_xml(rng: random.Random, text: str) -> str:
+def _mutate_xml(rng: random.Random, text: str) -> str:
     if rng.random() < 0.5:
-        return mangled(rng, text)
+        return mutate_text(rng, text)
     lines = text.splitlines() or [""]
     at = rng.randrange(len(lines))
     match rng.randrange(4):
@@ -320,14 +320,14 @@ def _other_xml(rng: random.Random, text: str) -> str:
         case 1:
             lines.insert(at, rng.choice(lines))
         case 2:
-            lines[at] = mangled(rng, lines[at])
+            lines[at] = mutate_text(rng, lines[at])
         case _:  # change the numbers
             lines[at] = lines[at].replace("0", rng.choice(("", "-1", "0x", "ffffffff", "9" * 30, "٣")))
     return "\n".join(lines)
 
 
 def _use_node_devices(documents: list[str], folder: Path) -> None:
-    _, files = machine()
+    _, files = sample_host()
     reports = host_report(documents, files)
     for text in documents:
         parse_node_device(text)
@@ -340,10 +340,10 @@ def _use_node_devices(documents: list[str], folder: Path) -> None:
 
 def _fleet(rng: random.Random) -> str:
     if rng.random() < 0.5:
-        return mangled(rng, FLEET)
+        return mutate_text(rng, FLEET)
     value = yaml.safe_load(FLEET)
     for _ in range(rng.choice((1, 1, 2, 3))):
-        value = changed(rng, value)
+        value = mutate_value(rng, value)
     return yaml.safe_dump(value, allow_unicode=True)
 
 
@@ -364,7 +364,7 @@ def _use_fleet(text: str, folder: Path) -> None:
 
 
 @cache
-def machine() -> tuple[tuple[str, ...], Any]:
+def sample_host() -> tuple[tuple[str, ...], Any]:
     """Return the node devices and sysfs files of a host with a GPU and an SR-IOV NIC."""
     folder = Path(tempfile.mkdtemp(prefix="jetbridge-fuzz-"))
     path = folder / "fleet.yaml"

@@ -27,7 +27,7 @@ ALIASES = [
     {"name": "PF", "vendor_id": "15b3", "product_id": "1017", "device_type": "type-PF"},
     {"name": "VF", "vendor_id": "15b3", "product_id": "1018", "device_type": "type-VF"},
 ]
-LINES = [{"vendor_id": "10de", "product_id": "1eb8"}, {"vendor_id": "15b3"}]
+DEVICE_SPECS = [{"vendor_id": "10de", "product_id": "1eb8"}, {"vendor_id": "15b3"}]
 MESSAGES = ("select-host", "select_destinations", "claim", "stop", "define_domain", "destroy_domain")
 MOVES = ("resize", "resize", "migrate", "shelve", "createImage", "rebuild", "evacuate", "pause")
 _DECISIONS = ("confirmResize", "revertResize")
@@ -75,7 +75,7 @@ TEMPORARY_FAULTS = (*DISCOVERY_FAULTS, "full disk")
 class Boot:
     name: str
     flavor: str
-    volume: str | None = None  # the source of a new volume; the server boots from one of an image
+    volume: str | None = None  # a new volume: "blank", or "image" for one that the server boots from
 
 
 @dataclass(frozen=True)
@@ -157,27 +157,27 @@ Operation = UseVolume | Boot | Act | Change | Kill | Restart | Settle | Image | 
 def operations(seed: int, count: int) -> Iterator[Operation]:
     """Yield ``count`` operations and a final ``Settle``. The middle one is a ``Kill``, so that short runs have one."""
     rng = random.Random(seed)
-    living: list[str] = []
+    existing: list[str] = []
     follow_ups: list[Act] = []
     backed_up = False
     for number in range(count):
-        match "kill" if number == count // 2 else _kind(rng, len(living), backed_up):
+        match "kill" if number == count // 2 else _kind(rng, len(existing), backed_up):
             case "boot":
                 name = f"s{number:05}"
-                living.append(name)
+                existing.append(name)
                 yield Boot(name, rng.choice(sorted(FLAVORS)), rng.choice(("blank", "image", *[None] * 8)))
             case "delete":
-                yield Act(living.pop(rng.randrange(len(living))), "delete")
+                yield Act(existing.pop(rng.randrange(len(existing))), "delete")
             case "power":
-                yield Act(rng.choice(living), rng.choice(POWER))
+                yield Act(rng.choice(existing), rng.choice(POWER))
             case "move":
-                name, what = rng.choice(living), rng.choice(MOVES)
+                name, what = rng.choice(existing), rng.choice(MOVES)
                 if what in FOLLOW_UPS:
                     follow_ups.append(Act(name, rng.choice(FOLLOW_UPS[what])))
                 yield Act(name, what, rng.choice(sorted(FLAVORS)))
             case "volume":
                 what = rng.choice(("create", "attach", "attach", "attach", "detach", "extend", "delete"))
-                yield UseVolume(what, rng.randrange(1000), rng.choice(living))
+                yield UseVolume(what, rng.randrange(1000), rng.choice(existing))
             case "follow-up":
                 yield follow_ups.pop(0) if follow_ups else Settle()
             case "change":
@@ -206,7 +206,7 @@ def operations(seed: int, count: int) -> Iterator[Operation]:
 
 
 def turns(seed: int, count: int) -> Iterator[Operation]:
-    """Yield operations on a few servers that release on stop. In ``operations``, most stops meet a busy server."""
+    """Yield operations on a few servers that release on stop. In ``operations``, most stops are refused as busy."""
     rng, names = random.Random(seed), [f"s{number}" for number in range(4)]
     yield from (Boot(name, rng.choice(RELEASING)) for name in names)
     for _ in range(count // 5):
@@ -225,15 +225,15 @@ def content(hardware: dict[str, str], cleaner: Path | None = None) -> dict[str, 
     hosts = [host(name, **HARDWARE[hardware[name]]) for name in HOSTS]
     if cleaner:
         hosts = [{**each, "config": {"pci": {"cleaner": f"{cleaner} {each['name']}"}}} for each in hosts]
-    return {"hosts": hosts, "config": {"pci": {"device_spec": LINES, "alias": ALIASES}}}
+    return {"hosts": hosts, "config": {"pci": {"device_spec": DEVICE_SPECS, "alias": ALIASES}}}
 
 
-def _kind(rng: random.Random, living: int, backed_up: bool) -> str:
+def _kind(rng: random.Random, existing: int, backed_up: bool) -> str:
     weights = {"boot": 30, "change": 6, "kill": 0.7, "arm": 0.7, "restart": 0.3, "settle": 3}
     weights |= {"image": 10, "cleaner": 1, "rename": 0.2, **({"restore": 3} if backed_up else {"backup": 0.8})}
-    if living:
+    if existing:
         weights |= {
-            "delete": 30 if living > TARGET_SERVERS else 15,
+            "delete": 30 if existing > TARGET_SERVERS else 15,
             "power": 25,
             "move": 40,
             "follow-up": 22,

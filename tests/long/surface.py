@@ -19,7 +19,7 @@ from schemathesis.schemas import APIOperation
 from tests.system.cloud import Cloud, fleet, gpu, host
 
 VERSIONS = ("compute 2.1", "compute 2.53", "compute 2.79", "compute 2.96", "compute latest")
-TERM = {"pci_passthrough:alias": "GPU:1"}
+GPU_SPECS = {"pci_passthrough:alias": "GPU:1"}
 
 
 @dataclass
@@ -41,7 +41,7 @@ class Surface:
     def _explore(
         self, operation: APIOperation[Any, Any, Any], mode: GenerationMode, examples: int, start_seed: int
     ) -> None:
-        known = self._known()
+        known = self._existing_ids()
 
         @seed(start_seed)
         @settings(
@@ -67,12 +67,12 @@ class Surface:
 
         ask()
 
-    def _known(self) -> dict[str, list[str]]:
+    def _existing_ids(self) -> dict[str, list[str]]:
         """Return the ids of existing objects by path parameter prefix. Earlier requests may have deleted some."""
         ask = self.cloud.client.get
         servers = [each["id"] for each in ask("/servers?all_tenants=1").json()["servers"][:5]]
         if len(servers) < 2:
-            servers.append(self.cloud.boot(self.cloud.flavor(f"f{self.answers.total()}", TERM)))
+            servers.append(self.cloud.boot(self.cloud.flavor(f"f{self.answers.total()}", GPU_SPECS)))
         lists = {
             "flavor": ask("/flavors").json()["flavors"],
             "service": ask("/os-services").json()["services"],
@@ -80,7 +80,12 @@ class Surface:
             "image": ask(f"{self.cloud.url}/image/v2/images").json()["images"],
         }
         known = {name: [str(each["id"]) for each in listed[:5]] for name, listed in lists.items()}
-        return {"server": servers, "key": [*TERM], "host": ["h1"], **{name: ids for name, ids in known.items() if ids}}
+        return {
+            "server": servers,
+            "key": [*GPU_SPECS],
+            "host": ["h1"],
+            **{name: ids for name, ids in known.items() if ids},
+        }
 
 
 def _operations(schema: Any) -> Iterator[APIOperation[Any, Any, Any]]:

@@ -16,8 +16,8 @@ from tests.system.cloud import fleet, gpu, host
 from tests.system.conftest import ALL_IN_ONE, SEPARATE, SQLITE, Launch
 from tests.system.invariants import Journals, check_always, check_at_rest, usage_snapshot
 
-WANTED, HOSTS, DEVICES_PER_HOST = 200, 20, 5
-GIVEN = HOSTS * DEVICES_PER_HOST
+BOOTS, HOSTS, DEVICES_PER_HOST = 200, 20, 5
+DEVICES = HOSTS * DEVICES_PER_HOST
 CLIENTS = 50
 
 DEPLOYMENTS = [(ALL_IN_ONE, kind) for kind in (SQLITE, *SERVERS)] + [(SEPARATE, kind) for kind in SERVERS]
@@ -27,8 +27,8 @@ RESTARTS = [(SEPARATE, kind, what) for kind in SERVERS for what in ("rabbitmq", 
 @pytest.mark.timeout(1800)
 @pytest.mark.parametrize(("deployment", "database"), DEPLOYMENTS, indirect=True)
 def test_200_concurrent_boots_on_100_devices_give_100_active_and_100_no_valid_host(launch: Launch) -> None:
-    ended = load(launch, lambda: None)
-    assert sorted(server["status"] for server in ended) == ["ACTIVE"] * GIVEN + ["ERROR"] * (WANTED - GIVEN)
+    ended = boot_and_delete_all(launch, lambda: None)
+    assert sorted(server["status"] for server in ended) == ["ACTIVE"] * DEVICES + ["ERROR"] * (BOOTS - DEVICES)
     for server in ended:
         if server["status"] == "ERROR":
             assert "No valid host" in server["fault"]["message"], server["fault"]
@@ -44,13 +44,13 @@ def test_a_restart_during_200_boots_still_assigns_all_100_devices(
     def restart() -> None:
         rabbit.restart() if what == "rabbitmq" else database_server(kind).restart()
 
-    ended = load(launch, restart)
-    assert [server["status"] for server in ended].count("ACTIVE") == GIVEN
+    ended = boot_and_delete_all(launch, restart)
+    assert [server["status"] for server in ended].count("ACTIVE") == DEVICES
     for server in ended:
         assert server["status"] == "ACTIVE" or server["fault"]["message"], server
 
 
-def load(launch: Launch, in_the_middle: Callable[[], None]) -> list[dict[str, Any]]:
+def boot_and_delete_all(launch: Launch, in_the_middle: Callable[[], None]) -> list[dict[str, Any]]:
     """Boot and delete all servers, and return them as they were after their builds.
 
     ``in_the_middle`` is called once builds are in progress. The hypervisors' journals show that no device was ever
@@ -64,7 +64,7 @@ def load(launch: Launch, in_the_middle: Callable[[], None]) -> list[dict[str, An
     flavor = cloud.flavor("gpu1", {"pci_passthrough:alias": "GPU:1"})
     before, providers_before = usage_snapshot(cloud), providers(cloud)
     with ThreadPoolExecutor(CLIENTS) as pool:
-        booting = [pool.submit(cloud.boot, flavor, f"s{number}") for number in range(WANTED)]
+        booting = [pool.submit(cloud.boot, flavor, f"s{number}") for number in range(BOOTS)]
         cloud.until(lambda: set(cloud.statuses()) & {"claimed", "allocated"}, "builds are under way")
         in_the_middle()
         ids = [each.result() for each in booting]
@@ -74,11 +74,11 @@ def load(launch: Launch, in_the_middle: Callable[[], None]) -> list[dict[str, An
         ended = list(pool.map(lambda server_id: cloud.wait(server_id, "ACTIVE", "ERROR"), ids))
         for server in ended:
             assert len(cloud.owned_addresses(server["id"])) == (server["status"] == "ACTIVE")
-        assert cloud.statuses() == ["allocated"] * GIVEN
+        assert cloud.statuses() == ["allocated"] * DEVICES
         check_at_rest(cloud)
         journals.check()
-        assert journals.given == GIVEN, "no guest was started twice"
-        assert sum(len(journals.holders(f"h{number:02}")) for number in range(HOSTS)) == GIVEN
+        assert journals.given == DEVICES, "no guest was started twice"
+        assert sum(len(journals.holders(f"h{number:02}")) for number in range(HOSTS)) == DEVICES
         check_allocations(cloud, [server["id"] for server in ended if server["status"] == "ACTIVE"])
         list(pool.map(cloud.delete, ids))
         check_always(cloud)

@@ -23,7 +23,7 @@ def cluster():
 
 
 @pytest.fixture
-def start(cluster):
+def start_process(cluster):
     with ExitStack() as stack:
         stack.callback(cluster.forget, "conductor")
 
@@ -36,7 +36,7 @@ def start(cluster):
 
 
 @contextmanager
-def lost(node, how):
+def node_down(node, how):
     if how == signal.SIGSTOP:
         node.send_signal(how)
     else:
@@ -59,8 +59,8 @@ def lost(node, how):
     ],
     ids=["quorum-stop", "quorum-crash", "quorum-hang", "classic-stop", "classic-crash"],
 )
-def test_a_running_call_and_new_requests_survive_the_loss_of_a_node(cluster, start, options, how, victims):
-    server, client = start(options), start(options)
+def test_a_running_call_and_new_requests_survive_the_loss_of_a_node(cluster, start_process, options, how, victims):
+    server, client = start_process(options), start_process(options)
     running, go = threading.Semaphore(0), threading.Semaphore(0)
 
     def slow(context, payload):
@@ -73,7 +73,7 @@ def test_a_running_call_and_new_requests_survive_the_loss_of_a_node(cluster, sta
         for number, node in enumerate(cluster.nodes[:victims]):
             calling = pool.submit(client.call, "slow", timeout=120, number=number)
             assert running.acquire(timeout=WAIT)
-            with lost(node, how):
+            with node_down(node, how):
                 go.release()
                 client.cast("note", number=number)
                 assert calling.result() == {"number": number}
@@ -84,26 +84,26 @@ def test_a_running_call_and_new_requests_survive_the_loss_of_a_node(cluster, sta
     assert server.arrived.empty()
 
 
-def test_queued_messages_survive_the_loss_of_the_node_that_accepted_them(cluster, start):
-    first, client = start(QUORUM), start(QUORUM)
+def test_queued_messages_survive_the_loss_of_the_node_that_accepted_them(cluster, start_process):
+    first, client = start_process(QUORUM), start_process(QUORUM)
     first.bus.serve("conductor", {})
     first.close()
     for number in range(10):
         client.cast("note", number=number)
-    with lost(cluster.nodes[0], signal.SIGKILL):
-        second = start(QUORUM)
+    with node_down(cluster.nodes[0], signal.SIGKILL):
+        second = start_process(QUORUM)
         second.bus.serve("conductor", {"note": second.note})
         assert sorted(numbers(second, 10)) == list(range(10))
 
 
 @pytest.mark.parametrize("options", [QUORUM, QueueOptions()], ids=["upgrade", "standby"])
-def test_the_messages_of_a_classic_queue_arrive_when_its_node_returns(cluster, start, options):
-    first, client = start(QueueOptions()), start(QUORUM)
+def test_the_messages_of_a_classic_queue_arrive_when_its_node_returns(cluster, start_process, options):
+    first, client = start_process(QueueOptions()), start_process(QUORUM)
     first.bus.serve("conductor", {})
     first.close()
     client.cast("note", number=1)
-    with lost(cluster.nodes[0], signal.SIGTERM):
-        second = start(options)
+    with node_down(cluster.nodes[0], signal.SIGTERM):
+        second = start_process(options)
         second.bus.serve("conductor", {"note": second.note})
         client.cast("note", number=2)
         assert numbers(second, 1) == [2]

@@ -6,17 +6,17 @@ from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.system.volumes import Volume, check_attachments, held_volumes, new, volume_files
 
 REFUSED = (400, 404, 409)
-LIVE = {"OpenStack-API-Version": "volume 3.42"}
+ONLINE_EXTEND_HEADERS = {"OpenStack-API-Version": "volume 3.42"}
 
 
 class VolumeUser:
-    """Checks that a volume keeps its marker until a user deletes it, or deletes a server that takes it along."""
+    """Checks that a volume keeps its marker until a user deletes it, or its server with delete_on_termination."""
 
     def __init__(self, cloud, counts):
         self._cloud, self._counts = cloud, counts
         self._numbers = count()
         self._written = {}
-        self._forgotten = set()  # what guests have, and a restored database does not know
+        self._forgotten = set()  # volumes that are attached to guests but missing from a restored database
 
     def _pick(self, number, condition=""):
         ids = self._cloud.sql(f"SELECT id FROM volumes {condition} ORDER BY created_at, id")
@@ -44,7 +44,11 @@ class VolumeUser:
         elif what == "extend" and (volume := self._pick(number)):
             self._count(
                 what,
-                client.post(f"{volume.url}/action", json={"os-extend": {"new_size": 2 + number % 3}}, headers=LIVE),
+                client.post(
+                    f"{volume.url}/action",
+                    json={"os-extend": {"new_size": 2 + number % 3}},
+                    headers=ONLINE_EXTEND_HEADERS,
+                ),
             )
         elif what == "delete" and (volume := self._pick(number)):
             marker = self._written.pop(volume.id, None)
@@ -59,7 +63,7 @@ class VolumeUser:
             self._count("detach", self._cloud.client.delete(f"/servers/{server}/os-volume_attachments/{volume}"))
 
     def deleting(self, server):
-        """Call before a server is deleted."""
+        """Stop tracking the volumes that are deleted with this server. Call it before the delete."""
         query = "SELECT volume_id FROM block_devices WHERE instance_uuid = :server AND delete_on_termination"
         for (volume,) in self._cloud.sql(query, server=server):
             self._written.pop(volume, None)
@@ -73,7 +77,7 @@ class VolumeUser:
         check_attachments(self._cloud, self._forgotten)
 
     def renew_markers(self):
-        """Check every marker, and write new ones. Use it at rest."""
+        """Check every marker, and write new ones. No operation may be in progress."""
         files = volume_files(self._cloud)
         for volume, marker in self._written.items():
             assert volume in files, f"volume {volume} is gone"

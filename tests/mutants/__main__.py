@@ -30,7 +30,7 @@ from tests.mutants.changes import Change, changes
 ROOT = Path(__file__).parents[2]
 PACKAGES = ("pci", "numa", "mdev")
 EQUIVALENT = Path(__file__).with_name("equivalent.yaml")
-NEEDED = ("jetbridge", "tests/__init__.py", "tests/unit/__init__.py", "tests/cases")
+COPIED_PATHS = ("jetbridge", "tests/__init__.py", "tests/unit/__init__.py", "tests/cases")
 TESTED_WITH = {
     **{f"jetbridge/pci/{module}.py": "fit" for module in ("eligible", "explain", "pool")},
     **{f"jetbridge/numa/{module}.py": "usage_and_serial" for module in ("serial", "topology", "usage")},
@@ -61,11 +61,13 @@ def main(arguments: Sequence[str] | None = None) -> int:
     parser = _parser()
     options = parser.parse_args(arguments)
     seed = random.SystemRandom().randrange(10**6) if options.seed is None else options.seed
-    every = [change for change in _all_changes(options.packages) if not options.files or change.file in options.files]
-    if unknown := sorted(set(options.files or ()) - {change.file for change in every}):
+    mutations = [
+        change for change in _all_changes(options.packages) if not options.files or change.file in options.files
+    ]
+    if unknown := sorted(set(options.files or ()) - {change.file for change in mutations}):
         parser.error(f"--files: nothing to change in {', '.join(unknown)}: give paths such as jetbridge/numa/fit.py")
-    excluded = _equivalent(every)
-    candidates = [change for change in every if _name(change) not in excluded]
+    excluded = _equivalent(mutations)
+    candidates = [change for change in mutations if _identity(change) not in excluded]
     amount = len(candidates) if options.all else min(options.count, len(candidates))
     picked = candidates if options.all else random.Random(seed).sample(candidates, amount)
     console = Console(highlight=False, width=160)
@@ -112,23 +114,23 @@ def _all_changes(packages: Sequence[str]) -> list[Change]:
     ]
 
 
-def _name(change: Change) -> tuple[str, str, str]:
+def _identity(change: Change) -> tuple[str, str, str]:
     return change.file, change.line, change.what
 
 
-def _equivalent(every: Sequence[Change]) -> set[tuple[str, str, str]]:
+def _equivalent(mutations: Sequence[Change]) -> set[tuple[str, str, str]]:
     """Return the equivalent mutants, and warn about entries that no longer match the source."""
     entries = yaml.safe_load(EQUIVALENT.read_text(encoding="utf-8")) or []
     listed = {(entry["file"], entry["line"], change) for entry in entries for change in entry["changes"]}
-    files = {change.file for change in every}
-    for file, line, what in sorted(listed - {_name(change) for change in every}):
+    files = {change.file for change in mutations}
+    for file, line, what in sorted(listed - {_identity(change) for change in mutations}):
         if file in files or not (ROOT / file).exists():
             print(f"equivalent.yaml lists what isn't there any more: {file}: {line!r}: {what}", file=sys.stderr)
-    return listed & {_name(change) for change in every}
+    return listed & {_identity(change) for change in mutations}
 
 
 def _copy(folder: Path) -> Path:
-    for name in (*NEEDED, *(f"tests/unit/{package}" for package in PACKAGES)):
+    for name in (*COPIED_PATHS, *(f"tests/unit/{package}" for package in PACKAGES)):
         source, target = ROOT / name, folder / name
         target.parent.mkdir(parents=True, exist_ok=True)
         if source.is_dir():

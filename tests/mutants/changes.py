@@ -124,33 +124,33 @@ def _assigns_types_or_names(node: ast.Assign) -> bool:
 def _variants(node: ast.AST) -> Iterator[tuple[str, ast.AST]]:
     if isinstance(node, ast.Compare) and len(node.ops) == 1:
         for other in COMPARISONS[type(node.ops[0])]:
-            yield f"{_word(node.ops[0])} -> {_word(other())}", _with(node, ops=[other()])
+            yield f"{_type_name(node.ops[0])} -> {_type_name(other())}", _copy_with(node, ops=[other()])
     elif isinstance(node, ast.BoolOp):
         swapped = ast.Or() if isinstance(node.op, ast.And) else ast.And()
-        yield f"{_word(node.op)} -> {_word(swapped)}", _with(node, op=swapped)
+        yield f"{_type_name(node.op)} -> {_type_name(swapped)}", _copy_with(node, op=swapped)
     elif isinstance(node, ast.UnaryOp) and isinstance(node.op, ast.Not):
         yield "not removed", node.operand
     elif isinstance(node, ast.BinOp) and type(node.op) in ARITHMETIC:
         other_op = ARITHMETIC[type(node.op)]()
-        yield f"{_word(node.op)} -> {_word(other_op)}", _with(node, op=other_op)
+        yield f"{_type_name(node.op)} -> {_type_name(other_op)}", _copy_with(node, op=other_op)
     elif isinstance(node, ast.AugAssign) and type(node.op) in ARITHMETIC:
         other_op = ARITHMETIC[type(node.op)]()
-        yield f"{_word(node.op)}= -> {_word(other_op)}=", _with(node, op=other_op)
+        yield f"{_type_name(node.op)}= -> {_type_name(other_op)}=", _copy_with(node, op=other_op)
     elif isinstance(node, ast.Constant):
         yield from _constants(node)
     elif isinstance(node, ast.Return) and node.value is not None:
         if not (isinstance(node.value, ast.Constant) and node.value.value is None):
-            yield "returns None", _with(node, value=ast.Constant(None))
+            yield "returns None", _copy_with(node, value=ast.Constant(None))
     elif isinstance(node, ast.If | ast.IfExp | ast.While):
         if not isinstance(node.test, ast.Compare | ast.UnaryOp):
-            yield "condition negated", _with(node, test=ast.UnaryOp(ast.Not(), node.test))
+            yield "condition negated", _copy_with(node, test=ast.UnaryOp(ast.Not(), node.test))
     elif isinstance(node, ast.comprehension):
         for index, condition in enumerate(node.ifs):
             kept = [*node.ifs[:index], *node.ifs[index + 1 :]]
-            yield f"filter {ast.unparse(condition)} dropped", _with(node, ifs=kept)
+            yield f"filter {ast.unparse(condition)} dropped", _copy_with(node, ifs=kept)
     elif isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id in CALLS:
         other_call = CALLS[node.func.id]
-        yield f"{node.func.id} -> {other_call}", _with(node, func=ast.Name(other_call, ast.Load()))
+        yield f"{node.func.id} -> {other_call}", _copy_with(node, func=ast.Name(other_call, ast.Load()))
     elif isinstance(node, ast.Continue):
         yield "continue -> break", ast.Break()
     elif isinstance(node, ast.Break):
@@ -167,7 +167,7 @@ def _constants(node: ast.Constant) -> Iterator[tuple[str, ast.AST]]:
         yield f"{value!r} -> {value + 'x'!r}", ast.Constant(value + "x")
 
 
-def _with(node: ast.AST, **fields: object) -> ast.AST:
+def _copy_with(node: ast.AST, **fields: object) -> ast.AST:
     changed = copy.copy(node)
     for name, value in fields.items():
         setattr(changed, name, value)
@@ -195,5 +195,5 @@ def _line_of(tree: ast.AST, path: Path) -> int:
     return line
 
 
-def _word(node: ast.AST) -> str:
+def _type_name(node: ast.AST) -> str:
     return type(node).__name__

@@ -75,7 +75,7 @@ class Cinder:
 
 @contextmanager
 def running_cinder(openstack, folder):
-    """Cinder is in Keystone's catalog only meanwhile, so the other tests see a cloud without it."""
+    """Run Cinder. It leaves Keystone's catalog afterwards, so the other tests see a cloud without it."""
     with ExitStack() as stack:
         cinder = Cinder(openstack, stack.enter_context(running_ceph(folder)))
         name = f"cinder_{uuid.uuid4().hex[:8]}"

@@ -216,8 +216,8 @@ def test_nothing_leaks_when_cinder_stops_midway(alice, hooks, image, action, ste
     guest = None if action == "boot" else alice.boot(image=image)
     if action not in ("attach", "boot"):
         assert alice.attach(guest, volume).status_code == 200
-    idle = "SELECT id FROM builds WHERE state IN ('running', 'queued')"
-    alice.cloud.until(lambda: not alice.cloud.sql(idle), "all operations have ended")
+    unfinished = "SELECT id FROM builds WHERE state IN ('running', 'queued')"
+    alice.cloud.until(lambda: not alice.cloud.sql(unfinished), "all operations have ended")
 
     def stop():
         """Unlike RabbitMQ, this Cinder's in-memory bus would lose the message that creates a volume."""
@@ -234,7 +234,9 @@ def test_nothing_leaks_when_cinder_stops_midway(alice, hooks, image, action, ste
             alice.cloud.delete(guest.id)
         else:
             getattr(alice, action)(guest, volume)
-        alice.cloud.until(lambda: not hooks and not alice.cloud.sql(idle), "the operation has ended without Cinder")
+        alice.cloud.until(
+            lambda: not hooks and not alice.cloud.sql(unfinished), "the operation has ended without Cinder"
+        )
     finally:
         hooks.clear()
         cinder.stop()
@@ -247,7 +249,7 @@ def test_nothing_leaks_when_cinder_stops_midway(alice, hooks, image, action, ste
 
 
 @contextmanager
-def reaching(machine, ceph):
+def forwarding_ceph_ports(machine, ceph):
     """Forward the loopback ports of Ceph's monitor and OSD from the private host's network, which has no route out."""
     [monitor], [osd] = (json.loads(ceph.run(f"ceph {kind} dump -f json"))[f"{kind}s"] for kind in ("mon", "osd"))
     with ExitStack() as stack:
@@ -261,7 +263,7 @@ def reaching(machine, ceph):
         yield
 
 
-GUEST = b"""
+GUEST_SCRIPT = b"""
 echo root: $(head -c 6 /dev/vda)
 until [ -e /dev/sda ]; do sleep 1; done
 echo results | dd of=/dev/sda conv=fsync && echo data: written
@@ -269,7 +271,7 @@ echo results | dd of=/dev/sda conv=fsync && echo data: written
 
 
 def test_a_real_guest_boots_from_ceph_and_writes_to_a_hot_plugged_volume(openstack, cinder):
-    with private_host() as machine, reaching(machine, cinder.ceph), ExitStack() as stack:
+    with private_host() as machine, forwarding_ceph_ports(machine, cinder.ceph), ExitStack() as stack:
         (machine.folder / "key").write_text(cinder.ceph.key)
         (machine.folder / "secret.xml").write_text(
             f"<secret><uuid>{SECRET}</uuid><usage type='ceph'><name>cinder</name></usage></secret>"
@@ -290,7 +292,7 @@ def test_a_real_guest_boots_from_ceph_and_writes_to_a_hot_plugged_volume(opensta
         }
         image = upload(openstack, "alice", b"system".ljust(4096, b"\0"), os_command_line=COMMAND_LINE, **files)
         root = new_volume("image", image, delete_on_termination=True)
-        guest = alice.boot(root, flavorRef=flavor, user_data=base64.b64encode(GUEST).decode())
+        guest = alice.boot(root, flavorRef=flavor, user_data=base64.b64encode(GUEST_SCRIPT).decode())
         [log] = cloud.state.glob("instances/*/console.log")
         wait_for(lambda: "root: system" in log.read_text(), log, 240)
         volume = alice.create(size=1)

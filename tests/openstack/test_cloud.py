@@ -101,7 +101,7 @@ def boot(cloud, openstack, image):
     assert (set(cloud.statuses()), cloud.domains(HOST)) == ({"available"}, {})
 
 
-def active(cloud, server):
+def wait_active(cloud, server):
     shown = cloud.wait(server, "ACTIVE", "ERROR")
     assert shown["status"] == "ACTIVE", shown["fault"]
     return shown
@@ -113,7 +113,7 @@ def snapshots(openstack, user, server):
 
 def test_a_member_boots_shelves_and_unshelves_with_a_gpu_and_a_direct_port(cloud, openstack, boot, direct_port):
     server, alice = boot(networks=[{"port": direct_port}]), openstack.session("alice")
-    shown = active(cloud, server)
+    shown = wait_active(cloud, server)
     assert (shown["user_id"], shown["tenant_id"]) == (alice.get_user_id(), alice.get_project_id())
     assert cloud.client.get(f"/servers/{server}", headers=token(openstack, "bob")).status_code == 404
     assert cloud.client.get("/servers", headers=token(openstack, "bob")).json()["servers"] == []
@@ -126,7 +126,7 @@ def test_a_member_boots_shelves_and_unshelves_with_a_gpu_and_a_direct_port(cloud
     assert (cloud.owned_addresses(server), allocations(openstack, server)) == ([], {})
 
     cloud.act(server, "unshelve")
-    assert active(cloud, server)["addresses"] == shown["addresses"]
+    assert wait_active(cloud, server)["addresses"] == shown["addresses"]
     _, function = cloud.owned_addresses(server)
     assert [port["binding:profile"]["pci_slot"] for port in ports_of(openstack, server)] == [function]
     cloud.delete(server)
@@ -134,9 +134,9 @@ def test_a_member_boots_shelves_and_unshelves_with_a_gpu_and_a_direct_port(cloud
 
 
 def test_deleting_a_shelved_server_removes_its_image_and_port_but_keeps_a_snapshot(cloud, openstack, boot, vlan):
-    server = active(cloud, boot(networks=[{"uuid": vlan}]))["id"]
+    server = wait_active(cloud, boot(networks=[{"uuid": vlan}]))["id"]
     cloud.act(server, "createImage", {"name": "kept"})
-    active(cloud, server)
+    wait_active(cloud, server)
     cloud.act(server, "shelve")
     cloud.wait(server, "SHELVED_OFFLOADED")
     cloud.delete(server)
@@ -144,7 +144,7 @@ def test_deleting_a_shelved_server_removes_its_image_and_port_but_keeps_a_snapsh
         lambda: [each["name"] for each in snapshots(openstack, "alice", server)] == ["kept"],
         "only the snapshot is left",
     )
-    active(cloud, boot(imageRef=snapshots(openstack, "alice", server)[0]["id"]))
+    wait_active(cloud, boot(imageRef=snapshots(openstack, "alice", server)[0]["id"]))
 
 
 def test_another_project_cannot_use_a_members_image_network_port_or_group(openstack, boot, image, vlan, direct_port):
@@ -164,7 +164,7 @@ def test_another_project_cannot_use_a_members_image_network_port_or_group(openst
 def test_an_image_shared_in_glance_boots(cloud, openstack, boot):
     shared, member = upload(openstack, "bob"), {"member": openstack.session("alice").get_project_id()}
     openstack.api("bob", "glance").post(f"/images/{shared}/members", json=member)
-    active(cloud, boot(imageRef=shared))
+    wait_active(cloud, boot(imageRef=shared))
 
 
 def test_image_data_that_does_not_match_its_checksum_is_refused(cloud, openstack, boot):
@@ -176,7 +176,7 @@ def test_image_data_that_does_not_match_its_checksum_is_refused(cloud, openstack
 def test_a_server_shows_the_address_port_state_mtu_and_security_groups_from_neutron(cloud, openstack, boot):
     group = openstack.create("alice", "neutron", "security_group", name=unique("web"))
     server = boot(networks=[{"uuid": network(openstack, "alice")}], security_groups=[{"name": group["name"]}])
-    assert active(cloud, server)["security_groups"] == [{"name": group["name"]}]
+    assert wait_active(cloud, server)["security_groups"] == [{"name": group["name"]}]
     (port,) = ports_of(openstack, server)
     (nic,) = cloud.client.get(f"/servers/{server}/os-interface").json()["interfaceAttachments"]
     assert (nic["port_state"], nic["fixed_ips"], port["security_groups"]) == ("DOWN", port["fixed_ips"], [group["id"]])
@@ -195,7 +195,7 @@ def test_a_server_shows_the_address_port_state_mtu_and_security_groups_from_neut
 
 
 def test_a_port_deleted_in_neutron_is_detached_and_its_function_freed(cloud, openstack, boot, direct_port):
-    server = active(cloud, boot(networks=[{"port": direct_port}]))["id"]
+    server = wait_active(cloud, boot(networks=[{"port": direct_port}]))["id"]
     openstack.api("admin", "neutron").delete(f"/ports/{direct_port}")
     cloud.until(lambda: len(cloud.owned_addresses(server)) == 1, "only the GPU is left")
     (domain,) = cloud.domains(HOST).values()
@@ -284,7 +284,7 @@ def test_a_boot_during_a_service_outage_names_the_service_and_leaks_nothing(
     try:
         server = boot(networks=[{"uuid": vlan}])
         alice.invalidate()
-        unseen = token(openstack, "alice")
+        uncached_token = token(openstack, "alice")
         with openstack.stopped(service):
             conductor.send_signal(signal.SIGCONT)
             ended = "SELECT id FROM instances WHERE uuid = :uuid AND vm_state IN ('active', 'error')"
@@ -293,6 +293,6 @@ def test_a_boot_during_a_service_outage_names_the_service_and_leaks_nothing(
                 assert named in boot(refused=503, networks=[{"uuid": vlan}])
     finally:
         conductor.send_signal(signal.SIGCONT)
-    shown = cloud.client.get(f"/servers/{server}", headers=unseen).json()["server"]
+    shown = cloud.client.get(f"/servers/{server}", headers=uncached_token).json()["server"]
     # An accepted build needs Keystone only if another service's token cache has expired.
     assert (service, shown["status"]) == ("keystone", "ACTIVE") or named in shown["fault"]["message"]

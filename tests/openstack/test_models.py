@@ -47,7 +47,7 @@ def boot(openstack, cloud, specs, image=None):
     return cloud.wait(response.json()["server"]["id"], "ACTIVE", "ERROR")
 
 
-def classes(openstack, server):
+def allocated_classes(openstack, server):
     held = openstack.api("admin", "placement").get(f"/allocations/{server}").json()["allocations"]
     return {name for each in held.values() for name in each["resources"]} - {"VCPU", "MEMORY_MB", "DISK_GB"}
 
@@ -59,10 +59,10 @@ def check_boot_and_delete(openstack, cloud, name, specs, allocated, element):
         assert server.get("fault") is None, cloud.log()[-3000:]
         (domain,) = cloud.domains(name).values()
         assert element in domain["xml"].replace("'", '"')
-        assert classes(openstack, server["id"]) == allocated
+        assert allocated_classes(openstack, server["id"]) == allocated
         cloud.delete(server["id"])
         cloud.wait_gone(server["id"])
-        cloud.until(lambda server=server: not classes(openstack, server["id"]), "the device is released")
+        cloud.until(lambda server=server: not allocated_classes(openstack, server["id"]), "the device is released")
 
 
 @pytest.mark.parametrize(

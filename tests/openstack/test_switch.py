@@ -15,14 +15,14 @@ from tests.openstack.users import declare_switch, network, ports_of, settings_fo
 from tests.system.cloud import Cloud
 
 HOST = unique("real")
-SWITCH = """
+START_SWITCH = """
 mkdir -p /run/openvswitch
 ovsdb-tool create switch.db
 ovsdb-server switch.db --remote=punix:/run/openvswitch/db.sock --detach --no-chdir
 ovs-vsctl --no-wait init
 ovs-vswitchd --disable-system --detach --pidfile
 """
-GUEST = r"""
+GUEST_SCRIPT = r"""
 ip address add $(sed 's/.*"ip_address": "\([^"]*\)".*/\1/' /config/openstack/latest/network_data.json)/24 dev eth0
 until ping -c 1 -W 2 {peer} >/dev/null; do :; done
 echo "reached {peer} with MTU $(cat /sys/class/net/eth0/mtu)"
@@ -32,7 +32,7 @@ echo "reached {peer} with MTU $(cat /sys/class/net/eth0/mtu)"
 @pytest.fixture
 def host(openstack, monkeypatch):
     with private_host() as host:
-        host.run(SWITCH)
+        host.run(START_SWITCH)
         socket, log = host.folder / "helper.sock", host.folder / "helper.log"
         (host.folder / "jetbridge.conf").write_text(f"[neutron]\nendpoint_override = {openstack.url('neutron')}\n")
         helper = f"{sys.executable} -m jetbridge.cli.main helper --config-file jetbridge.conf --state-dir state"
@@ -64,7 +64,7 @@ def test_guests_on_a_plain_and_a_hybrid_port_exchange_packets(openstack, host, c
     for hybrid, address, peer in ((False, "192.0.2.11", "192.0.2.12"), (True, "192.0.2.12", "192.0.2.11")):
         # The user-space datapath needs no kernel module.
         declare_switch(openstack, HOST, datapath_type="netdev", ovs_hybrid_plug=hybrid)
-        script = base64.b64encode(GUEST.format(peer=peer).encode()).decode()
+        script = base64.b64encode(GUEST_SCRIPT.format(peer=peer).encode()).decode()
         body = {
             "name": "ping",
             "flavorRef": flavor,

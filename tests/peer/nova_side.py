@@ -119,7 +119,7 @@ def device_of(row):
     )
 
 
-def host_of(rows, specs, topology):
+def pci_stats_of(rows, specs, topology):
     """Build pools from the free devices, with PFs and VFs linked, as Nova's PCI tracker does."""
     summary = stats.PciDeviceStats(topology, dev_filter=whitelist.Whitelist(specs))
     devices = [device_of(row) for row in rows]
@@ -170,11 +170,11 @@ def ask_fit(specs, devices, requests, cells, topology):
         chosen = [objects.InstanceNUMACell(id=cell, cpuset=set(), pcpuset=set(), memory=1) for cell in cells]
     alone = []
     for request in requests_of(requests):
-        summary = host_of(devices, specs, numa)
+        summary = pci_stats_of(devices, specs, numa)
         pools = summary._filter_pools(summary.pools, request, chosen, [])
         alone.append(None if pools is None else sorted(device.address for pool in pools for device in pool["devices"]))
     try:
-        taken = host_of(devices, specs, numa).consume_requests(requests_of(requests), chosen)
+        taken = pci_stats_of(devices, specs, numa).consume_requests(requests_of(requests), chosen)
     except nova.exception.PciDeviceRequestFailed:
         taken = None
     return {"fits": taken is not None, "alone": alone}
@@ -183,7 +183,7 @@ def ask_fit(specs, devices, requests, cells, topology):
 def ask_numa(host, guest, specs, devices, requests, limits):
     """Return whether a guest and its devices fit on the host's NUMA nodes."""
     topology = host_topology(host)
-    summary = host_of(devices, specs, topology)
+    summary = pci_stats_of(devices, specs, topology)
     bounds = None
     if limits:
         bounds = objects.NUMATopologyLimits(
@@ -248,7 +248,7 @@ def time_pools(specs, devices):
 
 def time_numa(host, guest, specs, devices, requests, repeat):
     topology = host_topology(host)
-    summary = host_of(devices, specs, topology)
+    summary = pci_stats_of(devices, specs, topology)
     wanted, requested, fitted = guest_topology(guest), requests_of(requests), []
 
     def once():
@@ -263,7 +263,7 @@ def time_numa(host, guest, specs, devices, requests, repeat):
 
 def time_claim(specs, devices, requests, repeat):
     """Time claiming devices from the pools and releasing them."""
-    summary = host_of(devices, specs, objects.NUMATopology(cells=[]))
+    summary = pci_stats_of(devices, specs, objects.NUMATopology(cells=[]))
     requested = requests_of(requests)
 
     def once():

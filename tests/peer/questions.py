@@ -12,6 +12,8 @@ Data = dict[str, Any]
 
 
 class Draw:
+    """A seeded generator of random inputs."""
+
     def __init__(self, seed: int) -> None:
         self.random = random.Random(seed)
 

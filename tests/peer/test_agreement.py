@@ -25,7 +25,7 @@ from tests.peer.process import Peer, PeerRaised
 from tests.peer.questions import Draw
 from tests.unit.pci.build import Facts
 
-QUESTIONS = 2000
+CASE_COUNT = 2000
 
 
 def devices_of(rows: list[dict[str, Any]], lines: list[str]) -> list[PciDevice]:
@@ -45,13 +45,13 @@ def requests_of(wanted: list[dict[str, Any]]) -> tuple[PciRequest, ...]:
     return requests_from_json({"requests": wanted})
 
 
-def as_json(question: object) -> str:
-    return json.dumps(question, indent=1)
+def as_json(case: object) -> str:
+    return json.dumps(case, indent=1)
 
 
 def test_device_specs_match_the_same_devices_with_the_same_tags(nova: Peer) -> None:
     outcomes: Counter[str] = Counter()
-    for seed in range(QUESTIONS):
+    for seed in range(CASE_COUNT):
         draw = Draw(seed)
         lines, devices = draw.lines(), [draw.device() for _ in range(6)]
         theirs: Any
@@ -68,7 +68,7 @@ def test_device_specs_match_the_same_devices_with_the_same_tags(nova: Peer) -> N
             ours = "refused"
         assert ours == theirs, as_json({"seed": seed, "lines": lines, "devices": devices, "ours": ours, "nova": theirs})
         outcomes.update(["refused"] if ours == "refused" else ["no" if tags is None else "yes" for tags in ours])
-    assert min(outcomes["yes"], outcomes["no"]) > QUESTIONS // 4, outcomes
+    assert min(outcomes["yes"], outcomes["no"]) > CASE_COUNT // 4, outcomes
 
 
 def repeats_without_type(aliases: list[str]) -> bool:
@@ -80,7 +80,7 @@ def repeats_without_type(aliases: list[str]) -> bool:
 
 def test_aliases_produce_the_same_requests(nova: Peer) -> None:
     outcomes: Counter[str] = Counter()
-    for seed in range(QUESTIONS // 2):
+    for seed in range(CASE_COUNT // 2):
         draw = Draw(seed)
         aliases = []
         for _ in range(draw.one(1, 2, 3)):
@@ -114,7 +114,7 @@ def test_aliases_produce_the_same_requests(nova: Peer) -> None:
             ours = "refused"
         assert ours == theirs, as_json({"seed": seed, "aliases": aliases, "term": term, "ours": ours, "nova": theirs})
         outcomes["refused" if ours == "refused" else "taken"] += 1
-    assert min(outcomes["refused"], outcomes["taken"]) > QUESTIONS // 20, outcomes
+    assert min(outcomes["refused"], outcomes["taken"]) > CASE_COUNT // 20, outcomes
 
 
 def applies_numa_too_early(devices: list[PciDevice], request: PciRequest) -> bool:
@@ -137,7 +137,7 @@ def _has_properties(device: PciDevice, request: PciRequest) -> bool:
     )
 
 
-def mixes_a_card(devices: list[PciDevice], requests: tuple[PciRequest, ...]) -> bool:
+def mixes_pf_and_its_vfs(devices: list[PciDevice], requests: tuple[PciRequest, ...]) -> bool:
     """Detect an intended difference: a PF and its own VFs are candidates for the same server."""
     cards: dict[str, set[bool]] = {}
     for one in devices:
@@ -148,7 +148,7 @@ def mixes_a_card(devices: list[PciDevice], requests: tuple[PciRequest, ...]) -> 
 
 def test_requests_fit_and_accept_the_same_devices(nova: Peer) -> None:
     outcomes: Counter[str] = Counter()
-    for seed in range(2 * QUESTIONS):
+    for seed in range(2 * CASE_COUNT):
         draw = Draw(seed)
         rows, lines, wanted = draw.host(), draw.host_lines(), draw.requests()
         cells = draw.one(None, [0], [1], [0, 1], [2])
@@ -162,7 +162,9 @@ def test_requests_fit_and_accept_the_same_devices(nova: Peer) -> None:
             if cells is None
             else AffinityCells(frozenset(cells), {cell["id"]: cell["socket"] for cell in topology})
         )
-        if mixes_a_card(devices, requests) or (near and any(applies_numa_too_early(devices, one) for one in requests)):
+        if mixes_pf_and_its_vfs(devices, requests) or (
+            near and any(applies_numa_too_early(devices, one) for one in requests)
+        ):
             outcomes["may differ"] += 1
             continue
         theirs = nova.ask("ask_fit", specs=lines, devices=rows, requests=wanted, cells=cells, topology=topology)
@@ -174,7 +176,7 @@ def test_requests_fit_and_accept_the_same_devices(nova: Peer) -> None:
             keys = {pool_key(pool) for pool in could or ()}
             free = [one.address for one in devices if one.status is Status.AVAILABLE and pool_key(one) in keys]
             alone.append(None if could is None else sorted(free))
-        question = {
+        case = {
             "seed": seed,
             "lines": lines,
             "devices": rows,
@@ -184,28 +186,28 @@ def test_requests_fit_and_accept_the_same_devices(nova: Peer) -> None:
             "nova": theirs,
         }
         # For an unsatisfiable request, Nova returns None or an empty list.
-        assert [each or None for each in alone] == [each or None for each in theirs["alone"]], as_json(question)
+        assert [each or None for each in alone] == [each or None for each in theirs["alone"]], as_json(case)
         ours = isinstance(result, Choice)
         if ours and not theirs["fits"]:
             # An intended difference: Nova assigns devices greedily, ignoring later requests.
-            assert len(requests) > 1, as_json(question)
+            assert len(requests) > 1, as_json(case)
             assigned = [one.address for each in pick_devices(devices, result).values() for one in each]
-            assert len(assigned) == len(set(assigned)) == sum(request.count for request in requests), as_json(question)
+            assert len(assigned) == len(set(assigned)) == sum(request.count for request in requests), as_json(case)
             outcomes["only ours"] += 1
             continue
-        assert ours == theirs["fits"], as_json(question)
+        assert ours == theirs["fits"], as_json(case)
         outcomes["yes" if ours else "no"] += 1
-    assert min(outcomes["yes"], outcomes["no"]) > QUESTIONS // 10, outcomes
-    assert outcomes["only ours"] < QUESTIONS // 20, outcomes
+    assert min(outcomes["yes"], outcomes["no"]) > CASE_COUNT // 10, outcomes
+    assert outcomes["only ours"] < CASE_COUNT // 20, outcomes
 
 
-def differ(guest: dict[str, Any]) -> bool:
+def has_unequal_numa_nodes(guest: dict[str, Any]) -> bool:
     """Detect an intended difference: Nova reuses a cached result between unequal guest NUMA nodes."""
     wants = {(len(cell["cpus"]), len(cell["pinned_cpus"]), cell["memory_mb"]) for cell in guest["cells"]}
     return len(wants) > 1 or (guest["emulator_isolate"] and len(guest["cells"]) > 1)
 
 
-def keeps_a_page_size(host: list[dict[str, Any]], guest: dict[str, Any]) -> bool:
+def page_size_varies(host: list[dict[str, Any]], guest: dict[str, Any]) -> bool:
     """Detect an intended difference: a request for any page size resolves differently on two host NUMA nodes."""
     return any(
         len({size for cell in host if (size := largest_page(cell, one["memory_mb"] * 1024)) is not None}) > 1
@@ -223,10 +225,10 @@ def largest_page(cell: dict[str, Any], memory_kb: int) -> int | None:
 
 def test_guest_numa_topologies_fit_the_same_hosts(nova: Peer) -> None:
     outcomes: Counter[str] = Counter()
-    for seed in range(QUESTIONS):
+    for seed in range(CASE_COUNT):
         draw = Draw(seed)
         host, guest = draw.host_cells(), draw.guest()
-        if differ(guest) or keeps_a_page_size(host, guest):
+        if has_unequal_numa_nodes(guest) or page_size_varies(host, guest):
             outcomes["may differ"] += 1
             continue
         rows, wanted = [], []
@@ -254,10 +256,10 @@ def test_guest_numa_topologies_fit_the_same_hosts(nova: Peer) -> None:
             "ask_numa", host=host, guest=guest, specs=["{}"], devices=rows, requests=wanted, limits=limits
         )
         ours = isinstance(result, ServerFit)
-        question = {"seed": seed, "host": host, "guest": guest, "devices": rows, "requests": wanted, "limits": limits}
-        assert ours == theirs, as_json({**question, "ours": str(result), "nova": theirs})
+        case = {"seed": seed, "host": host, "guest": guest, "devices": rows, "requests": wanted, "limits": limits}
+        assert ours == theirs, as_json({**case, "ours": str(result), "nova": theirs})
         outcomes["yes" if ours else "no"] += 1
-    assert min(outcomes["yes"], outcomes["no"]) > QUESTIONS // 10, outcomes
+    assert min(outcomes["yes"], outcomes["no"]) > CASE_COUNT // 10, outcomes
 
 
 def _pages(cell: dict[str, Any]) -> list[dict[str, int]]:

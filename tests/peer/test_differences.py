@@ -22,13 +22,13 @@ IDS = {"vendor_id": "10de", "product_id": "1eb8"}
 CELLS = [{"id": at, "cpus": [at], "pinnable": [], "memory_mb": 1, "siblings": [[at]], "socket": at} for at in range(2)]
 
 
-def row(
+def device_row(
     address: str, kind: str = "type-PCI", node: int | None = None, parent: str | None = None, **facts: Any
 ) -> dict[str, Any]:
     return {**IDS, "address": address, "dev_type": kind, "numa_node": node, "parent_addr": parent, **facts}
 
 
-def wanted(number: int = 1, count: int = 1, policy: str | None = None, **properties: str) -> dict[str, Any]:
+def pci_request(number: int = 1, count: int = 1, policy: str | None = None, **properties: str) -> dict[str, Any]:
     return {
         "request_id": f"r{number}",
         "alias_name": f"a{number}",
@@ -39,7 +39,7 @@ def wanted(number: int = 1, count: int = 1, policy: str | None = None, **propert
     }
 
 
-def both(
+def fit_in_both(
     nova: Peer,
     rows: list[dict[str, Any]],
     requests: list[dict[str, Any]],
@@ -55,15 +55,15 @@ def both(
 
 def test_the_numa_policy_is_applied_last(nova: Peer) -> None:
     """In Nova, a PF on the guest's node satisfies the policy and is then dropped. The VF with no node would fit."""
-    rows = [row("0000:10:00.0", "type-PF", 0), row("0000:20:00.1", "type-VF", None, "0000:20:00.0")]
-    ours, theirs, _ = both(nova, rows, [wanted()], [0])
+    rows = [device_row("0000:10:00.0", "type-PF", 0), device_row("0000:20:00.1", "type-VF", None, "0000:20:00.0")]
+    ours, theirs, _ = fit_in_both(nova, rows, [pci_request()], [0])
     assert (isinstance(ours, Choice), theirs) == (True, False)
 
 
 def test_a_pf_and_its_vfs_are_never_counted_together(nova: Peer) -> None:
     """Nova's scheduler counts both as free, and its claim fails later. Jetbridge refuses at once."""
-    rows = [row("0000:10:00.0", "type-PF"), row("0000:10:00.1", "type-VF", None, "0000:10:00.0")]
-    ours, theirs, _ = both(nova, rows, [wanted(1, dev_type="type-PF"), wanted(2, dev_type="type-VF")])
+    rows = [device_row("0000:10:00.0", "type-PF"), device_row("0000:10:00.1", "type-VF", None, "0000:10:00.0")]
+    ours, theirs, _ = fit_in_both(nova, rows, [pci_request(1, dev_type="type-PF"), pci_request(2, dev_type="type-VF")])
     assert (isinstance(ours, Choice), theirs) == (False, False)
     assert isinstance(ours, Refusal)
     assert ours.reasons[0].rule == "pci.dependency"
@@ -76,21 +76,21 @@ def test_a_pf_and_its_vfs_are_never_counted_together(nova: Peer) -> None:
             [],
         ]
     ]
-    requests = [wanted(1, dev_type="type-PF"), wanted(2, dev_type="type-VF")]
+    requests = [pci_request(1, dev_type="type-PF"), pci_request(2, dev_type="type-VF")]
     assert nova.ask("time_filter_pass", states=states, requests=requests, repeat=1)["passed"] == 1
 
 
 def test_a_request_leaves_the_devices_that_a_later_one_needs(nova: Peer) -> None:
     """Nova gives the first request the only device that the second request could use."""
-    rows = [row("0000:10:00.0"), row("0000:20:00.0", product_id="1eb9")]
-    either = {**wanted(1), "spec": [IDS, {**IDS, "product_id": "1eb9"}]}
-    ours, theirs, _ = both(nova, rows, [either, wanted(2)])
+    rows = [device_row("0000:10:00.0"), device_row("0000:20:00.0", product_id="1eb9")]
+    either = {**pci_request(1), "spec": [IDS, {**IDS, "product_id": "1eb9"}]}
+    ours, theirs, _ = fit_in_both(nova, rows, [either, pci_request(2)])
     assert (isinstance(ours, Choice), theirs) == (True, False)
     assert isinstance(ours, Choice)
     assert [one.address for one in pick_devices(devices_of(rows, ["{}"]), ours)["r2"]] == ["0000:10:00.0"]
 
 
-def guests(
+def numa_fit_in_both(
     nova: Peer, host: list[dict[str, Any]], guest: dict[str, Any], limits: list[float] | None = None
 ) -> tuple[bool, bool]:
     cells = [
@@ -125,7 +125,7 @@ def test_each_guest_numa_node_is_checked_separately(nova: Peer) -> None:
         {"id": at, "cpus": [2 * at, 2 * at + 1], "pinned_cpus": [], "memory_mb": memory, "page_request": "large"}
         for at, memory in enumerate((2048, 1024, 3000))
     ]
-    ours, theirs = guests(nova, host, {"cells": cells, "cpu_policy": None, "thread_policy": None})
+    ours, theirs = numa_fit_in_both(nova, host, {"cells": cells, "cpu_policy": None, "thread_policy": None})
     assert (ours, theirs) == (False, True)
 
 
@@ -139,9 +139,9 @@ def test_capability_type_in_an_alias_is_not_a_device_property(nova: Peer) -> Non
 
 def test_vfs_come_from_the_smallest_card_that_has_enough(nova: Peer) -> None:
     """Nova takes pools in order, across as many cards as it needs."""
-    rows = [row(f"0000:10:00.{at}", "type-VF", None, "0000:10:00.0") for at in (1, 2)]
-    rows += [row(f"0000:20:00.{at}", "type-VF", None, "0000:20:00.0") for at in (1, 2, 3)]
-    ours, theirs, _ = both(nova, rows, [wanted(count=3)])
+    rows = [device_row(f"0000:10:00.{at}", "type-VF", None, "0000:10:00.0") for at in (1, 2)]
+    rows += [device_row(f"0000:20:00.{at}", "type-VF", None, "0000:20:00.0") for at in (1, 2, 3)]
+    ours, theirs, _ = fit_in_both(nova, rows, [pci_request(count=3)])
     assert (isinstance(ours, Choice), theirs) == (True, True)
     assert isinstance(ours, Choice)
     assert {one.parent_addr for one in pick_devices(devices_of(rows, ["{}"]), ours)["r1"]} == {"0000:20:00.0"}
@@ -159,5 +159,5 @@ def test_a_page_size_tried_on_one_host_cell_is_not_kept_for_the_next(nova: Peer)
     ]  # fmt: skip
     cell = {"id": 0, "cpus": [0], "pinned_cpus": [], "memory_mb": 2048, "page_request": "any"}
     guest = {"cells": [cell], "cpu_policy": None, "thread_policy": None}
-    assert guests(nova, host[:1], guest, [1.0, 1.0]) == (True, True)
-    assert guests(nova, host, guest, [1.0, 1.0]) == (True, False)
+    assert numa_fit_in_both(nova, host[:1], guest, [1.0, 1.0]) == (True, True)
+    assert numa_fit_in_both(nova, host, guest, [1.0, 1.0]) == (True, False)

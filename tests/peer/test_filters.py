@@ -36,7 +36,7 @@ def cases(count):
         yield rng, Fleet(states), spec, {"hosts": hosts, "aggregates": aggregates, "request": request_for_nova(spec)}
 
 
-def passing(filters, fleet, spec):
+def passing_hosts(filters, fleet, spec):
     results = FilterPass(filters, spec).run(fleet).items()
     return sorted(state.host for result, mask in results if result.filter is None for state in fleet.states(mask))
 
@@ -46,7 +46,7 @@ def test_each_filter_passes_the_same_hosts(nova):
     for rng, fleet, spec, case in cases(1000):
         options = {"max_instances_per_host": rng.randint(1, 5), "max_io_ops_per_host": rng.randint(0, 4)}
         settings = Settings(**options)
-        ours = {name: passing([IMPLEMENTED[name](settings)], fleet, spec) for name in NAMES}
+        ours = {name: passing_hosts([IMPLEMENTED[name](settings)], fleet, spec) for name in NAMES}
         assert ours == nova.ask("ask_passing", names=NAMES, options=options, **case), case
         selective.update(name for name in NAMES if 0 < len(ours[name]) < len(fleet))
     assert min(selective[name] for name in NAMES) >= 30, selective
@@ -61,7 +61,7 @@ def test_the_prefilters_pass_the_same_hosts(nova):
     sizes = set()
     for rng, fleet, spec, case in cases(300):
         options = {name: rng.random() < 0.6 for name in names}
-        ours = passing(prefilters(Settings(**options)), fleet, spec)
+        ours = passing_hosts(prefilters(Settings(**options)), fleet, spec)
         assert ours == nova.ask("ask_prefiltered", options=options, **case), case
         sizes.add(len(ours))
     assert sizes == set(range(9))

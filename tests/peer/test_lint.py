@@ -1,4 +1,4 @@
-"""Lint's judgement of a nova.conf, compared with Nova's own options, filters and weighers."""
+"""The lint rules for nova.conf, compared with Nova's own options, filters and weighers."""
 
 import json
 import subprocess
@@ -40,7 +40,7 @@ def test_the_rules_have_the_names_and_types_of_nova():
     assert ours == set(nova_rules.OWN_OPTIONS)
 
 
-def test_the_defaults_of_nova_raise_no_alarm(tmp_path):
+def test_the_defaults_of_nova_cause_no_warning(tmp_path):
     text = subprocess.run([PYTHON, "-c", WRITE_DEFAULTS], capture_output=True, text=True, check=True).stdout
     assert text.count("\n") > 500
     (tmp_path / "nova.conf").write_text(text)

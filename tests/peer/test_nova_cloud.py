@@ -24,7 +24,7 @@ CLOUD = yaml.safe_load(Path(__file__).with_name("nova_cloud.yaml").read_text())
 
 
 @pytest.fixture(scope="module")
-def filled(tmp_path_factory):
+def nova_cloud(tmp_path_factory):
     folder = tmp_path_factory.mktemp("nova")
     with ExitStack() as stack:
         server = MariaDb()
@@ -40,16 +40,16 @@ def filled(tmp_path_factory):
 
 
 @pytest.fixture
-def nova_command(filled, tmp_path, capsys):
+def nova_command(nova_cloud, tmp_path, capsys):
     def command(*words, options=None):
         lines = [
             "[DEFAULT]\nservice_down_time = 86400",
-            f"[placement]\nendpoint_override = {filled.placement}",
+            f"[placement]\nendpoint_override = {nova_cloud.placement}",
             f"[filter_scheduler]\nenabled_filters = {','.join(CLOUD['filters'])}",
             *(f"[{group}]\n{name} = {value}" for group in options or {} for name, value in options[group].items()),
         ]
         (tmp_path / "nova.conf").write_text("\n".join(lines))
-        reader = sa.make_url(filled.api).set(username="reader", password="secret").render_as_string(False)
+        reader = sa.make_url(nova_cloud.api).set(username="reader", password="secret").render_as_string(False)
         code = run(["nova", *words, "--api-db", reader, "--config-file", str(tmp_path / "nova.conf"), "--json"])
         printed = capsys.readouterr()
         assert not printed.err
@@ -60,10 +60,10 @@ def nova_command(filled, tmp_path, capsys):
 
 
 @pytest.mark.parametrize("name", CLOUD["refused"])
-def test_explain_names_the_filter_that_the_log_of_nova_names(filled, nova_command, name):
+def test_explain_names_the_filter_that_the_log_of_nova_names(nova_cloud, nova_command, name):
     case = CLOUD["refused"][name]
     code, result = nova_command("explain", name, options=case.get("options"))
-    assert (code, result["refused_by"]) == (1, filled.logged[name])
+    assert (code, result["refused_by"]) == (1, nova_cloud.logged[name])
     assert {each["host"] for each in result["hosts"] if each["reason"]} == CLOUD["hosts"].keys()
     assert case.get("expected_text", "") in str([each for each in result["findings"] if each["severity"] == "error"])
     assert "nova.changed" not in str(result)
@@ -93,9 +93,9 @@ def test_audit_finds_nothing_in_a_healthy_cloud(nova_command):
         ("instances", "deleted", 0, 1, {"owner-deleted", "allocation"}),
     ],
 )
-def test_audit_finds_damaged_records(filled, nova_command, table, column, original, wrong, codes):
+def test_audit_finds_damaged_records(nova_cloud, nova_command, table, column, original, wrong, codes):
     change = sa.text(f"UPDATE {table} SET {column} = :new WHERE {column} = :old")
-    with sa.create_engine(filled.cell, isolation_level="AUTOCOMMIT", poolclass=sa.NullPool).connect() as conn:
+    with sa.create_engine(nova_cloud.cell, isolation_level="AUTOCOMMIT", poolclass=sa.NullPool).connect() as conn:
         conn.execute(change, {"old": original, "new": wrong})
         try:
             code, result = nova_command("audit")

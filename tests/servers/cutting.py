@@ -48,7 +48,7 @@ class CuttingProxy:
                 threading.Thread(target=side, args=(source, sink, committed), daemon=True).start()
 
     def _to_server(self, client: socket.socket, server: socket.socket, committed: threading.Event) -> None:
-        while data := _received(client):
+        while data := _receive(client):
             if b"COMMIT" in data and self._cut_next_commit.is_set():
                 self._cut_next_commit.clear()
                 committed.set()
@@ -56,7 +56,7 @@ class CuttingProxy:
         _close(server)
 
     def _to_client(self, server: socket.socket, client: socket.socket, committed: threading.Event) -> None:
-        while data := _received(server):
+        while data := _receive(server):
             if committed.is_set():
                 self.cuts += 1
                 break
@@ -64,7 +64,7 @@ class CuttingProxy:
         _close(client)
 
 
-def _received(source: socket.socket) -> bytes:
+def _receive(source: socket.socket) -> bytes:
     try:
         return source.recv(65536)
     except OSError:

@@ -26,7 +26,7 @@ import pymysql
 START_SECONDS = 60.0
 PASSWORD = "not:a@se/cret"
 QUOTED_PASSWORD = "not%3Aa%40se%2Fcret"
-INSTALL = "scripts/setup test installs it"
+INSTALL_HINT = "scripts/setup test installs it"
 
 
 class DatabaseServer(ABC):
@@ -41,7 +41,7 @@ class DatabaseServer(ABC):
             tempfile.mkdtemp(prefix="jb-", dir="/tmp")
         )  # short, because a socket path is limited to 107 bytes
         self.data = self.folder / "data"
-        self._user = _unprivileged(self.users)
+        self._user = _unprivileged_user(self.users)
         self._process: subprocess.Popen[bytes] | None = None
         self._databases = 0
         self.data.mkdir(mode=0o700)
@@ -157,7 +157,7 @@ class Postgres(DatabaseServer):
 
     def initialise(self) -> None:
         # Production clusters use a language's collation, so test with one if it is installed.
-        options = ("--username=admin", "--auth=trust", "--encoding=UTF8", f"--locale={_some_language()}", "--no-sync")
+        options = ("--username=admin", "--auth=trust", "--encoding=UTF8", f"--locale={_language_locale()}", "--no-sync")
         self.run(_postgres_program("initdb"), f"--pgdata={self.data}", *options)
 
     def command(self) -> Sequence[str]:
@@ -323,7 +323,7 @@ class PgBouncer:
 SERVERS: dict[str, type[DatabaseServer]] = {server.kind: server for server in (Postgres, MariaDb)}
 
 
-def _unprivileged(users: Sequence[str]) -> pwd.struct_passwd | None:
+def _unprivileged_user(users: Sequence[str]) -> pwd.struct_passwd | None:
     """Return the user to run the server as, or None if we are not root. Both servers refuse to run as root."""
     if os.geteuid() != 0:
         return None
@@ -333,7 +333,7 @@ def _unprivileged(users: Sequence[str]) -> pwd.struct_passwd | None:
 
 def _program(name: str) -> str:
     found = shutil.which(name, path=f"{os.environ['PATH']}:/usr/sbin:/usr/local/sbin")
-    assert found is not None, f"{name} is missing: {INSTALL}"
+    assert found is not None, f"{name} is missing: {INSTALL_HINT}"
     return found
 
 
@@ -341,11 +341,11 @@ def _postgres_program(name: str) -> str:
     # Debian keeps the programs of each release in a folder of their own.
     folders = sorted(Path("/usr/lib/postgresql").glob("*/bin"), key=lambda path: int(path.parent.name))
     found = shutil.which(name, path=str(folders[-1])) if folders else shutil.which(name)
-    assert found is not None, f"PostgreSQL's {name} is missing: {INSTALL}"
+    assert found is not None, f"PostgreSQL's {name} is missing: {INSTALL_HINT}"
     return found
 
 
-def _some_language() -> str:
+def _language_locale() -> str:
     installed = subprocess.run(["locale", "-a"], capture_output=True, text=True, check=False).stdout.split()
     return next((name for name in installed if name.lower() in ("en_us.utf8", "de_de.utf8")), "C.UTF-8")
 

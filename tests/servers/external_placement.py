@@ -20,7 +20,7 @@ import httpx
 from tests.servers.databases import SERVERS, DatabaseServer
 from tests.servers.ports import free_port
 
-CHOSEN = "JETBRIDGE_TEST_PLACEMENT"
+DATABASE_VARIABLE = "JETBRIDGE_TEST_PLACEMENT"
 """Set this variable to postgresql or mariadb to run system tests with this Placement instead of the embedded one."""
 THREADS = 4
 START_SECONDS = 120.0
@@ -33,7 +33,7 @@ class ExternalPlacement:
     """
 
     def __init__(self, database_url: str, log: Path) -> None:
-        self._database_url = _for_oslo(database_url)
+        self._database_url = _with_driver_name(database_url)
         self._log = log
         self._process: subprocess.Popen[bytes] | None = None
         self._port = free_port()
@@ -62,8 +62,8 @@ class ExternalPlacement:
 
 
 def chosen_placement(log: Path) -> ExternalPlacement | None:
-    """Start a Placement on an empty database if ``CHOSEN`` is set in the environment."""
-    kind = os.environ.get(CHOSEN)
+    """Start a Placement on an empty database if ``DATABASE_VARIABLE`` is set in the environment."""
+    kind = os.environ.get(DATABASE_VARIABLE)
     return None if kind is None else ExternalPlacement(_database_server(kind).new_database(), log)
 
 
@@ -74,7 +74,7 @@ def _database_server(kind: str) -> DatabaseServer:
     return server
 
 
-def _for_oslo(url: str) -> str:
+def _with_driver_name(url: str) -> str:
     """Add the SQLAlchemy driver name, which Jetbridge's URLs omit."""
     scheme, rest = url.split("://", 1)
     return {"postgresql": "postgresql+psycopg", "mariadb": "mysql+pymysql"}[scheme.split("+")[0]] + f"://{rest}"
@@ -99,11 +99,11 @@ def _serve(fd: int, url: str) -> None:
     db_api.configure(config)
     application = deploy.loadapp(config)
 
-    def admitted(environ: dict[str, Any], start_response: Any) -> Any:
+    def with_admin_token(environ: dict[str, Any], start_response: Any) -> Any:
         environ["HTTP_X_AUTH_TOKEN"] = "admin"  # clients without a password send no usable token
         return application(environ, start_response)
 
-    waitress.server.create_server(admitted, sockets=[socket.socket(fileno=fd)], threads=THREADS).run()
+    waitress.server.create_server(with_admin_token, sockets=[socket.socket(fileno=fd)], threads=THREADS).run()
 
 
 def _end_with_parent() -> None:

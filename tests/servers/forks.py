@@ -23,10 +23,10 @@ from typing import NoReturn
 LENGTH = struct.Struct("!I")
 """The request header: the length of the text. The three file descriptors are sent with it."""
 
-WHERE = signal.SIGUSR2
+DUMP_STACKS_SIGNAL = signal.SIGUSR2
 """The signal that makes a child dump the stacks of its threads."""
 
-Run = Callable[[socket.socket, str, list[int]], None]
+ChildMain = Callable[[socket.socket, str, list[int]], None]
 """A child's main function. It takes the client's connection, the request text and the three file descriptors."""
 
 
@@ -42,12 +42,12 @@ def start(module: str, *options: str) -> Path:
     atexit.register(process.communicate)
     # The server listens before it imports, so early clients wait in the backlog.
     while not path.exists():
-        assert process.poll() is None, f"the process of {module} that others are forked from ended"
+        assert process.poll() is None, f"the fork server {module} exited"
         time.sleep(0.01)
     return path
 
 
-def ask(path: str, text: str, files: Sequence[int]) -> socket.socket:
+def request_child(path: str, text: str, files: Sequence[int]) -> socket.socket:
     """Fork a child, pass it ``text`` and the three ``files``, and return the connection to it."""
     connection = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
     connection.connect(path)
@@ -57,7 +57,7 @@ def ask(path: str, text: str, files: Sequence[int]) -> socket.socket:
     return connection
 
 
-def be_command(
+def run_as_command(
     connection: socket.socket,
     files: Sequence[int],
     environment: Mapping[str, str],
@@ -78,7 +78,7 @@ def be_command(
 
     os._exit = report_exit
     signal.signal(signal.SIGCHLD, signal.SIG_DFL)
-    faulthandler.register(WHERE, file=2)  # fd 2 is redirected below
+    faulthandler.register(DUMP_STACKS_SIGNAL, file=2)  # fd 2 is redirected below
     try:
         for number, file in enumerate(files):
             os.dup2(file, number)
@@ -97,7 +97,7 @@ def be_command(
         connection.sendall(LENGTH.pack(code))
 
 
-def serve(path: str, prepare: Callable[[], Run]) -> None:
+def serve(path: str, prepare: Callable[[], ChildMain]) -> None:
     """Fork a child for each connection to ``path``.
 
     ``prepare`` does the imports and returns the child's main function.
@@ -116,13 +116,13 @@ def serve(path: str, prepare: Callable[[], Run]) -> None:
         header, files, _, _ = socket.recv_fds(connection, LENGTH.size, 3)
         if os.fork() == 0:
             server.close()
-            _be_child(connection, LENGTH.unpack(header)[0], files, run)
+            _run_child(connection, LENGTH.unpack(header)[0], files, run)
         connection.close()
         for file in files:
             os.close(file)
 
 
-def _be_child(connection: socket.socket, length: int, files: list[int], run: Run) -> None:
+def _run_child(connection: socket.socket, length: int, files: list[int], run: ChildMain) -> None:
     try:
         text = b""
         while len(text) < length:

@@ -19,7 +19,7 @@ class Neutron:
     """A fake Neutron that stores ``networks`` and ``ports``.
 
     Binding fails on hosts in ``dead``. ``taken_after_read`` maps a port to the server that takes it right after the
-    next GET. If ``refusing`` is set, every response has that status.
+    next GET. If ``refusing`` is set, every response has that status. ``asked`` lists the requests.
     """
 
     def __init__(self) -> None:
@@ -52,10 +52,10 @@ class Neutron:
             **more,
         }
         self.ports[created["id"]] = created
-        self._wire(created)
+        self._set_binding(created)
         return created
 
-    def _wire(self, port: dict[str, Any]) -> None:
+    def _set_binding(self, port: dict[str, Any]) -> None:
         host, network = port["binding:host_id"], self.networks[port["network_id"]]
         if not host:
             port["binding:vif_type"], port["binding:vif_details"] = "unbound", {}
@@ -70,7 +70,7 @@ class Neutron:
     def app(self) -> FastAPI:
         app = FastAPI()
 
-        def of(table: dict[str, dict[str, Any]], key: str) -> dict[str, Any]:
+        def get_or_404(table: dict[str, dict[str, Any]], key: str) -> dict[str, Any]:
             if key not in table:
                 raise HTTPException(404, f"{key} could not be found")
             return table[key]
@@ -80,11 +80,11 @@ class Neutron:
             return [row for row in table.values() if all(str(row.get(name)) == value for name, value in wanted.items())]
 
         @app.middleware("http")
-        async def note(request: Request, go_on: Any) -> Any:
+        async def record_and_inject_faults(request: Request, call_next: Any) -> Any:
             self.asked.append(f"{request.method} {request.url.path}")
             if self.refusing is not None:
-                return refusal(self.refusing, "so not")
-            response = await go_on(request)
+                return refusal(self.refusing, "injected refusal")
+            response = await call_next(request)
             if request.method in self.lost_responses:
                 self.lost_responses.remove(request.method)
                 return refusal(502, "bad gateway")
@@ -101,7 +101,7 @@ class Neutron:
 
         @app.get("/v2.0/networks/{key}")
         def network(key: str) -> Any:
-            return {"network": of(self.networks, key)}
+            return {"network": get_or_404(self.networks, key)}
 
         @app.get("/v2.0/ports")
         def ports(request: Request) -> Any:
@@ -109,7 +109,7 @@ class Neutron:
 
         @app.get("/v2.0/ports/{key}")
         def port(key: str) -> Any:
-            found = of(self.ports, key)
+            found = get_or_404(self.ports, key)
             visible = dict(found)
             if key in self.taken_after_read:
                 found["device_id"] = self.taken_after_read.pop(key)
@@ -119,23 +119,23 @@ class Neutron:
         @app.post("/v2.0/ports", status_code=201)
         async def create(request: Request) -> Any:
             body = (await request.json())["port"]
-            of(self.networks, body["network_id"])
+            get_or_404(self.networks, body["network_id"])
             return {"port": self.port(**{"network_id": body.pop("network_id"), **body})}
 
         @app.put("/v2.0/ports/{key}")
         async def update(key: str, request: Request) -> Any:
-            found = of(self.ports, key)
+            found = get_or_404(self.ports, key)
             wanted = request.headers.get("If-Match")
             if wanted is not None and wanted != f"revision_number={found['revision_number']}":
                 return refusal(412, f"Port {key} has another revision")
             found.update((await request.json())["port"])
             found["revision_number"] += 1
-            self._wire(found)
+            self._set_binding(found)
             return {"port": found}
 
         @app.delete("/v2.0/ports/{key}", status_code=204)
         def delete(key: str) -> Response:
-            of(self.ports, key)
+            get_or_404(self.ports, key)
             del self.ports[key]
             return Response(status_code=204)
 

@@ -16,7 +16,7 @@ from pathlib import Path
 
 from jetbridge.service.placement import Child
 from jetbridge.service.placement_config import ChildConfig
-from tests.servers.forks import Run, ask, serve, start
+from tests.servers.forks import ChildMain, request_child, serve, start
 
 
 @dataclass(frozen=True)
@@ -28,7 +28,9 @@ class Fork:
     def __call__(self, config: ChildConfig, listener: socket.socket, log: Path) -> Child:
         lifeline_of_child, lifeline = os.pipe()
         with log.open("ab") as stream:
-            connection = ask(self.path, config.to_json(), [listener.fileno(), lifeline_of_child, stream.fileno()])
+            connection = request_child(
+                self.path, config.to_json(), [listener.fileno(), lifeline_of_child, stream.fileno()]
+            )
         os.close(lifeline_of_child)
         pid = int(connection.recv(32))
         return ForkedChild(pid, connection, lifeline)
@@ -74,7 +76,7 @@ def forks() -> Fork:
     return Fork(str(start("tests.servers.placement")))
 
 
-def _prepare() -> Run:
+def _prepare() -> ChildMain:
     import sqlalchemy.dialects.sqlite
     import sqlalchemy.orm
 

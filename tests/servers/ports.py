@@ -7,12 +7,12 @@ import socket
 from pathlib import Path
 
 LOWEST = 10_000
-_GIVEN_BY_THE_KERNEL = Path("/proc/sys/net/ipv4/ip_local_port_range")
+_EPHEMERAL_RANGE = Path("/proc/sys/net/ipv4/ip_local_port_range")
 
 
 def free_port() -> int:
     """Return a free port below the ephemeral range, so that the kernel cannot give it to another test's server."""
-    highest = int(_GIVEN_BY_THE_KERNEL.read_text().split()[0]) - 1
+    highest = int(_EPHEMERAL_RANGE.read_text().split()[0]) - 1
     while True:
         port = random.SystemRandom().randint(LOWEST, highest)
         with socket.socket() as probe:

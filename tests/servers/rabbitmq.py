@@ -45,8 +45,8 @@ class RabbitNode:
         self.port = free_port()
         self.tls_port = free_port()
         self.certificates = Certificates(self.folder)
-        self._name_port: int = free_port() if seed is None else seed._name_port
-        self._names: subprocess.Popen[bytes] | None = None
+        self._epmd_port: int = free_port() if seed is None else seed._epmd_port
+        self._epmd: subprocess.Popen[bytes] | None = None
         self._node: subprocess.Popen[bytes] | None = None
         if os.geteuid() == 0:
             nobody = pwd.getpwnam("nobody")
@@ -67,11 +67,11 @@ class RabbitNode:
             f"ssl_options.certfile = {certificates.cert_file}\nssl_options.keyfile = {certificates.key_file}\n"
             "ssl_options.verify = verify_peer\nssl_options.fail_if_no_peer_cert = false\n" + self._settings
         )
-        if self._names is None and self._seed is None:
+        if self._epmd is None and self._seed is None:
             # Start epmd here. Otherwise Erlang starts it as a daemon that outlives the tests.
-            names = shutil.which("epmd")
-            assert names is not None, "epmd is missing: scripts/setup test installs rabbitmq-server with it"
-            self._names = self._spawn([names, "-port", str(self._name_port), "-address", "127.0.0.1"])
+            epmd = shutil.which("epmd")
+            assert epmd is not None, "epmd is missing: scripts/setup test installs rabbitmq-server with it"
+            self._epmd = self._spawn([epmd, "-port", str(self._epmd_port), "-address", "127.0.0.1"])
         self._node = self._spawn([str(SERVER)])
         end = time.monotonic() + START_SECONDS
         while not self._is_responding():
@@ -94,8 +94,8 @@ class RabbitNode:
 
     def close(self) -> None:
         self.stop(signal.SIGKILL)
-        _end(self._names, signal.SIGTERM)
-        self._names = None
+        _end(self._epmd, signal.SIGTERM)
+        self._epmd = None
         shutil.rmtree(self.folder, ignore_errors=True)
 
     def waiting(self, queue: str) -> int | None:
@@ -138,7 +138,7 @@ class RabbitNode:
             "RABBITMQ_ERLANG_COOKIE": (self._seed or self).folder.name,
             "HOME": folder,  # holds the Erlang cookie
             "LANG": "C.UTF-8",
-            "ERL_EPMD_PORT": str(self._name_port),
+            "ERL_EPMD_PORT": str(self._epmd_port),
             "ERL_EPMD_ADDRESS": "127.0.0.1",
             "RABBITMQ_NODENAME": self.name,
             "RABBITMQ_NODE_IP_ADDRESS": "127.0.0.1",

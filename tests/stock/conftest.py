@@ -6,7 +6,7 @@ from lab.stock_host import RELEASES, install, stock_host
 from tests.guest.installed import build_wheel
 from tests.stock.server import Server, tutorial
 
-FOR_SHARES = {"debian12": [], "debian13": ["virtiofsd"]}
+SHARE_PACKAGES = {"debian12": [], "debian13": ["virtiofsd"]}
 """The packages that docs/how-to/shares.md adds."""
 
 
@@ -17,7 +17,7 @@ def installed(request, tmp_path_factory):
     wheel = build_wheel(folder)
     lines = [command.text for command in tutorial("install")]
     packages = [word for line in lines if line.startswith("apt ") for word in line.split()[3:]]
-    packages += FOR_SHARES[request.param]
+    packages += SHARE_PACKAGES[request.param]
     commands = "\n".join(line for line in lines if not line.startswith("apt "))
     install(request.param, packages, wheel, commands.replace("'.[", f"'{wheel.name}["), folder)
     yield folder

@@ -51,20 +51,20 @@ class TestLifetime:
         )
 
     def test_the_guest_starts_with_its_gpu_after_an_uninstall(self, server, guest):
-        as_in_the_guide = [follow(server, UNINSTALL)]
+        matches_guide = [follow(server, UNINSTALL)]
         assert server.shell("find /proc -maxdepth 1 -user jetbridge 2>/dev/null || true") == ""
         assert "jetbridge" not in server.shell("systemctl list-unit-files; ls -R /etc/systemd/system")
         guest.virsh("destroy")
-        as_in_the_guide += [follow(server, START), follow(server, AUTOSTART)]
+        matches_guide += [follow(server, START), follow(server, AUTOSTART)]
         server.assert_confined(guest)
         assert server.host.driver("0000:00:02.0") == "vfio-pci"
         running = guest.virsh("dumpxml")
         assert [part for part in ("/volumes/", "virtiofs", "<filterref") if part not in running] == []
         assert server.denials() == []
-        assert all(as_in_the_guide)
+        assert all(matches_guide)
 
     def test_a_purge_leaves_nothing(self, server, guest):
-        as_in_the_guide = follow(server, PURGE)
+        matches_guide = follow(server, PURGE)
         left = server.shell(
             f"""virsh list --all --name; find /etc/jetbridge /var/lib/jetbridge /etc/libvirt/hooks/* 2>/dev/null || true
             getent passwd jetbridge || true; grep -s jetbridge {RULES} || true"""
@@ -73,4 +73,4 @@ class TestLifetime:
         assert server.shell("cat /data/shares/set/file").strip() == "sample"
         assert "<host " not in server.shell("virsh net-dumpxml default")
         assert server.host.driver("0000:00:02.0") != "vfio-pci"
-        assert as_in_the_guide
+        assert matches_guide

@@ -14,14 +14,14 @@ def show(server, key, noun="volume"):
     return server.request("GET", f"/volume/v3/{noun}s/{key}").json()[noun]
 
 
-def settled(server, key, noun="volume"):
+def wait_until_stable(server, key, noun="volume"):
     server.until(lambda: not show(server, key, noun)["status"].endswith("ing"))
     return show(server, key, noun)
 
 
 def create(server, noun="volume", **fields):
     response = server.request("POST", f"/volume/v3/{noun}s", json={noun: fields})
-    return settled(server, response.raise_for_status().json()[noun]["id"], noun)
+    return wait_until_stable(server, response.raise_for_status().json()[noun]["id"], noun)
 
 
 class TestVolumeFolder:
@@ -48,7 +48,7 @@ class TestVolumeFolder:
             assert snapshot["status"] == "available", snapshot
             server.shell(f"cmp -n 1M {FOLDER}/{volume}.raw {FOLDER}/{snapshot['id']}.raw")
             server.request("POST", f"/volume/v3/volumes/{volume}/action", json={"os-extend": {"new_size": size}})
-            assert settled(server, volume).get("fault") is None
+            assert wait_until_stable(server, volume).get("fault") is None
             assert int(server.shell(f"stat -c %s {FOLDER}/{volume}.raw")) == size << 30
             if size == 2:
                 act(guest, "os-stop", status="SHUTOFF")

@@ -38,8 +38,8 @@ def attach(server, guest, volume):
     server.compute(f"{guest.path}/os-volume_attachments", {"volumeAttachment": {"volumeId": volume}})
 
 
-def check(server, guest):
-    """Each of these operations gives the guest a new folder, and so an empty console log."""
+def check_gpu_share_and_volume(server, guest):
+    """Check the latest boot. It is the only one in the console log, because each operation creates a new folder."""
     assert GPU_IDS in (log := boot_log(guest))
     assert "share: sample" in log
     assert SURVIVED in guest.log("unmounted")
@@ -99,18 +99,18 @@ class TestVolumes:
             server.until(lambda other=other: other not in guest.virsh("dumpxml"))
 
     def test_the_volume_survives_a_rebuild(self, server, guest, image):
-        check(server, act(guest, "rebuild", {"imageRef": image}))
+        check_gpu_share_and_volume(server, act(guest, "rebuild", {"imageRef": image}))
 
     def test_the_volume_survives_a_resize(self, server, guest):
         act(guest, "resize", {"flavorRef": server.flavor("two", server.gpu, disk=2)}, "VERIFY_RESIZE")
-        check(server, act(guest, "confirmResize"))
+        check_gpu_share_and_volume(server, act(guest, "confirmResize"))
 
     def test_the_volume_survives_a_shelve(self, server, guest):
         act(guest, "shelve", status="SHELVED_OFFLOADED")
-        check(server, act(guest, "unshelve"))
+        check_gpu_share_and_volume(server, act(guest, "unshelve"))
 
     def test_another_server_finds_the_file_after_the_first_is_deleted(self, server, guest, image, volume):
         guest.delete()
-        heir = server.boot("second", "one", image, USER_DATA, hints={"share": "set"})
-        attach(server, heir, volume)
-        check(server, heir)
+        second = server.boot("second", "one", image, USER_DATA, hints={"share": "set"})
+        attach(server, second, volume)
+        check_gpu_share_and_volume(server, second)

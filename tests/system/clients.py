@@ -62,7 +62,10 @@ def openstack_client(cloud: Cloud, clouds: Path | None = None) -> Iterator[OpenS
     """Yield a client for the cloud. ``clouds`` replaces the state folder's clouds.yaml."""
     kept = {name: value for name, value in os.environ.items() if not name.startswith("OS_")}
     environment = {**kept, "OS_CLIENT_CONFIG_FILE": str(clouds or cloud.state / "clouds.yaml"), "OS_CLOUD": "jetbridge"}
-    with forks.ask(_parent(), json.dumps(environment), [2]) as connection, connection.makefile("rw") as stream:
+    with (
+        forks.request_child(_parent(), json.dumps(environment), [2]) as connection,
+        connection.makefile("rw") as stream,
+    ):
         yield OpenStack(cloud, stream)
 
 
@@ -91,7 +94,7 @@ def _serve_commands(connection: socket.socket, environment: str, files: list[int
         connection.sendall(f"{json.dumps(_run(json.loads(line)))}\n".encode())
 
 
-def _prepare() -> forks.Run:
+def _prepare() -> forks.ChildMain:
     _run(["help", "server", "list"])  # loads the plugins without contacting a cloud
     return _serve_commands
 

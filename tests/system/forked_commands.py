@@ -14,7 +14,7 @@ from importlib import import_module
 from importlib.metadata import entry_points
 from pathlib import Path
 
-from tests.servers.forks import Run, be_command, serve, start
+from tests.servers.forks import ChildMain, run_as_command, serve, start
 
 _COMMANDS = ("openstack.compute.v2", "openstack.network.v2", "openstack.placement.v1", "openstack.accelerator.v2")
 
@@ -52,7 +52,7 @@ def folder_with_commands() -> Path:
     return folder
 
 
-def _prepare() -> Run:
+def _prepare() -> ChildMain:
     import openstackclient.shell
 
     import jetbridge.cli.main
@@ -66,7 +66,7 @@ def _prepare() -> Run:
 
     def run(connection: socket.socket, text: str, files: list[int]) -> None:
         name, words, environment, folder = json.loads(text)
-        be_command(connection, files, environment, folder, lambda: programs[name](words))
+        run_as_command(connection, files, environment, folder, lambda: programs[name](words))
 
     return run
 

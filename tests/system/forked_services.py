@@ -17,7 +17,7 @@ from functools import cache
 from pathlib import Path
 from typing import TextIO
 
-from tests.servers.forks import LENGTH, WHERE, Run, ask, be_command, serve, start
+from tests.servers.forks import DUMP_STACKS_SIGNAL, LENGTH, ChildMain, request_child, run_as_command, serve, start
 
 
 class ForkedService:
@@ -30,7 +30,7 @@ class ForkedService:
         output, ours = os.pipe()[::-1]
         text = json.dumps([list(words), dict(environment), str(folder)])
         with stderr.open("w") as errors, open(os.devnull) as nothing:
-            self._connection = ask(_path(), text, [nothing.fileno(), output, errors.fileno()])
+            self._connection = request_child(_path(), text, [nothing.fileno(), output, errors.fileno()])
         os.close(output)
         self.stdout: TextIO = os.fdopen(ours)
         (self.pid,) = LENGTH.unpack(self._connection.recv(LENGTH.size, socket.MSG_WAITALL))
@@ -42,7 +42,7 @@ class ForkedService:
             try:
                 reply = self._connection.recv(LENGTH.size, socket.MSG_WAITALL)
             except TimeoutError:
-                self.send_signal(WHERE)
+                self.send_signal(DUMP_STACKS_SIGNAL)
                 time.sleep(1)
                 raise TimeoutError(f"jetbridge {' '.join(self.words)}: {self._stderr.read_text()}") from None
             self._connection.close()
@@ -64,7 +64,7 @@ def _path() -> str:
     return str(start("tests.system.forked_services"))
 
 
-def _prepare() -> Run:
+def _prepare() -> ChildMain:
     import jetbridge.cli.demo.accelerator
     import jetbridge.cli.demo.passthrough
     import jetbridge.cli.demo.placement
@@ -86,7 +86,7 @@ def _prepare() -> Run:
             connection.sendall(LENGTH.pack(os.getpid()))
             return jetbridge(words)
 
-        be_command(connection, files, environment, folder, command)
+        run_as_command(connection, files, environment, folder, command)
 
     return run
 

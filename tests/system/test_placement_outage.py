@@ -15,7 +15,7 @@ import pytest
 from jetbridge.config.settings import Settings
 from jetbridge.model.events import HopEvent, HopKind
 from tests.conftest import DatabaseServers
-from tests.servers.external_placement import CHOSEN, ExternalPlacement
+from tests.servers.external_placement import DATABASE_VARIABLE, ExternalPlacement
 from tests.system.allocations import consumers
 from tests.system.cloud import Cloud, gpu, host, new_cloud
 from tests.system.invariants import check_at_rest
@@ -96,7 +96,7 @@ def check_healed(cloud: Cloud, *living: str) -> None:
     check_at_rest(cloud)
 
 
-@pytest.mark.skipif(CHOSEN in os.environ, reason="needs the embedded Placement")
+@pytest.mark.skipif(DATABASE_VARIABLE in os.environ, reason="needs the embedded Placement")
 def test_an_embedded_placement_killed_before_the_allocation_only_delays_the_build(tmp_path: Path) -> None:
     with cloud_with_trigger(tmp_path, Settings()) as (cloud, events, flavor):
         assert cloud.service is not None

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from jetbridge.errors import JetbridgeError
-from tests.servers.external_placement import CHOSEN
+from tests.servers.external_placement import DATABASE_VARIABLE
 from tests.system.allocations import consumers
 from tests.system.cloud import Cloud, fleet, gpu, host
 
@@ -28,7 +28,7 @@ def test_a_folder_at_a_state_files_path_is_named_in_the_error(tmp_path: Path, na
     cloud.stop()
 
 
-@pytest.mark.skipif(CHOSEN in os.environ, reason="needs the embedded Placement")
+@pytest.mark.skipif(DATABASE_VARIABLE in os.environ, reason="needs the embedded Placement")
 def test_a_corrupt_placement_database_is_named_and_can_be_moved_away(tmp_path: Path) -> None:
     cloud = Cloud(tmp_path)
     cloud.write_fleet(fleet(host("h1", [gpu(1)])))

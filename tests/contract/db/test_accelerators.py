@@ -25,21 +25,21 @@ from jetbridge.model.accelerator import (
 from tests.contract.db.rows import node
 
 
-def new() -> str:
+def new_id() -> str:
     return str(uuid.uuid4())
 
 
 def handle(function: int, **values: object) -> AttachHandle:
     info = {"domain": "0000", "bus": "3b", "device": "00", "function": str(function)}
-    return AttachHandle(new(), AttachType.PCI, f"0000:3b:00.{function}", info, **values)  # type: ignore[arg-type]
+    return AttachHandle(new_id(), AttachType.PCI, f"0000:3b:00.{function}", info, **values)  # type: ignore[arg-type]
 
 
-def stored(database: Database, handles: int = 2) -> Accelerator:
+def store_accelerator(database: Database, handles: int = 2) -> Accelerator:
     def write(conn: sa.Connection) -> Accelerator:
         host = compute_nodes.upsert(conn, node("gpu1"))
         card = Accelerator(
-            uuid=new(),
-            device_uuid=new(),
+            uuid=new_id(),
+            device_uuid=new_id(),
             compute_node_id=host.id,
             hostname="gpu1",
             name="gpu1_accel_0000:3b:00.0",
@@ -58,11 +58,11 @@ def stored(database: Database, handles: int = 2) -> Accelerator:
 
 
 def arq(project: str = "p", group: Mapping[str, str] | None = None) -> Arq:
-    return Arq(new(), ArqState.INITIAL, project, "infer", 0, group or {"resources:PGPU": "1"})
+    return Arq(new_id(), ArqState.INITIAL, project, "infer", 0, group or {"resources:PGPU": "1"})
 
 
 def test_an_accelerator_is_read_as_it_was_stored(database: Database) -> None:
-    card = stored(database)
+    card = store_accelerator(database)
     assert (card.traits, card.enabled, [each.address for each in card.handles]) == (
         {"CUSTOM_A", "CUSTOM_B"},
         True,
@@ -75,8 +75,8 @@ def test_an_accelerator_is_read_as_it_was_stored(database: Database) -> None:
 
 
 def test_a_handle_has_one_owner(database: Database) -> None:
-    first, second = stored(database).handles
-    one, other = new(), new()
+    first, second = store_accelerator(database).handles
+    one, other = new_id(), new_id()
     assert database.write(lambda conn: accelerators.take(conn, first.id, one))
     assert not database.write(lambda conn: accelerators.take(conn, first.id, other))
     with pytest.raises(sa.exc.IntegrityError):  # a request cannot have two handles either
@@ -86,7 +86,7 @@ def test_a_handle_has_one_owner(database: Database) -> None:
 
 
 def test_saving_again_leaves_owner_and_provider_alone(database: Database) -> None:
-    card = stored(database)
+    card = store_accelerator(database)
     database.write(lambda conn: accelerators.take(conn, card.handles[0].id, "a"))
     database.write(lambda conn: accelerators.set_provider(conn, card.id, "rp"))
     database.write(lambda conn: accelerators.save(conn, [card]))
@@ -97,7 +97,7 @@ def test_saving_again_leaves_owner_and_provider_alone(database: Database) -> Non
 
 
 def test_a_lost_handle_is_deleted_when_it_is_released(database: Database) -> None:
-    card = stored(database, handles=1)
+    card = store_accelerator(database, handles=1)
     database.write(lambda conn: accelerators.take(conn, card.handles[0].id, "a"))
 
     database.write(lambda conn: conn.execute(attach_handles.update().values(condition=AcceleratorCondition.LOST.value)))
@@ -135,11 +135,11 @@ def test_a_request_changes_state_only_along_allowed_transitions(database: Databa
 
 
 def test_profiles_are_found_by_name_and_uuid(database: Database) -> None:
-    profile = DeviceProfile(new(), "infer", ({"resources:PGPU": "1"},), "for inference")
+    profile = DeviceProfile(new_id(), "infer", ({"resources:PGPU": "1"},), "for inference")
     created = database.write(lambda conn: device_profiles.create(conn, profile))
     assert (created.groups, created.description) == (profile.groups, profile.description)
     with pytest.raises(Conflict):
-        database.write(lambda conn: device_profiles.create(conn, DeviceProfile(new(), "infer", ())))
+        database.write(lambda conn: device_profiles.create(conn, DeviceProfile(new_id(), "infer", ())))
     with database.read() as conn:
         assert device_profiles.get(conn, "infer") == device_profiles.get(conn, profile.uuid) == created
         assert device_profiles.listing(conn, ["other"]) == ()
@@ -149,9 +149,9 @@ def test_profiles_are_found_by_name_and_uuid(database: Database) -> None:
 
 
 def test_a_servers_accelerator_requests_are_recorded_before_they_are_created(database: Database) -> None:
-    intent = ServerArq("server", 7, "infer", "p")
-    database.write(lambda conn: server_arqs.insert(conn, [intent, intent]))
-    known = ServerArq("server", 7, "infer", "p", requester_id="device_profile_0", arq_uuid=new())
+    pending = ServerArq("server", 7, "infer", "p")
+    database.write(lambda conn: server_arqs.insert(conn, [pending, pending]))
+    known = ServerArq("server", 7, "infer", "p", requester_id="device_profile_0", arq_uuid=new_id())
     database.write(lambda conn: server_arqs.insert(conn, [known]))
     uuid = known.arq_uuid
     assert uuid is not None

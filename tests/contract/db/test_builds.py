@@ -27,7 +27,7 @@ from tests.contract.db import rows
 CONTEXT = RequestContext("u", "p", frozenset(), "req-1")
 
 
-def stored(database: Database, server: str = "s1", kind: str = "build", **fields: Any) -> Operation:
+def store_operation(database: Database, server: str = "s1", kind: str = "build", **fields: Any) -> Operation:
     return database.write(lambda conn: operations.save(conn, replace(operations.new(server, kind), **fields)))
 
 
@@ -39,7 +39,7 @@ def load(database: Database, operation_id: int) -> Operation:
 def test_an_operation_is_read_as_it_was_saved(database: Database) -> None:
     first = {"host": "gpu001", "step": "claim", "state": "running", "owner": "process-1", "details": {"a": [1]}}
     second = {"host": None, "step": "fail", "state": "failed", "attempts": 1, "tried_hosts": ("gpu001",), "reason": "x"}
-    build = stored(database, **first)
+    build = store_operation(database, **first)
     assert {name: getattr(load(database, build.id), name) for name in first} == first
     database.write(lambda conn: operations.save(conn, replace(build, **second)))
     assert {name: getattr(load(database, build.id), name) for name in second} == second
@@ -51,8 +51,8 @@ def test_an_operation_is_read_as_it_was_saved(database: Database) -> None:
 
 def test_operations_are_listed_by_state_and_site(database: Database) -> None:
     for state in ("queued", "running", "waiting", "done", "failed"):
-        stored(database, state, state=state, host="gpu001")
-    stored(database, "conductor's")
+        store_operation(database, state, state=state, host="gpu001")
+    store_operation(database, "conductor's")
 
     def names(found: tuple[Operation, ...]) -> list[str]:
         return [each.instance_uuid for each in found]
@@ -68,9 +68,9 @@ def test_operations_are_listed_by_state_and_site(database: Database) -> None:
 
 
 def test_a_heartbeat_reaches_only_the_running_operations_of_its_process(database: Database) -> None:
-    mine = stored(database, state="running", owner="process-1")
-    stored(database, state="running", owner="process-2")
-    stored(database, state="done", owner="process-1")
+    mine = store_operation(database, state="running", owner="process-1")
+    store_operation(database, state="running", owner="process-2")
+    store_operation(database, state="done", owner="process-1")
     assert database.write(lambda conn: operations.heartbeat(conn, "process-1", now=rows.NOW)) == 1
     assert load(database, mine.id).heartbeat == rows.NOW
 
@@ -78,12 +78,12 @@ def test_a_heartbeat_reaches_only_the_running_operations_of_its_process(database
 def test_of_two_processes_that_get_the_same_message_one_runs_the_step(database: Database) -> None:
     server = database.write(lambda conn: servers.create(conn, rows.server(vm_state=VmState.ERROR, task_state=None)))
     delete = database.write(lambda conn: workflows.begin(conn, CONTEXT, server, "delete"))
-    together, runs = threading.Barrier(2), []
+    barrier, runs = threading.Barrier(2), []
 
     def run(owner: str) -> None:
         steps = {"forget": lambda job: runs.append(owner)}
         runner = Runner(database, InProcessBus(pool), None, owner, steps, ServerLocks(), 60, no_observer)
-        together.wait(10)
+        barrier.wait(10)
         runner.run(CONTEXT, server.uuid, delete.id)
 
     with ThreadPoolExecutor(2) as pool:
@@ -94,8 +94,8 @@ def test_of_two_processes_that_get_the_same_message_one_runs_the_step(database: 
 
 def test_old_operations_are_purged_unless_they_are_unfinished_or_migrations(database: Database) -> None:
     for state in ("queued", "running", "waiting", "done", "failed"):
-        stored(database, state=state)
-    stored(database, kind="resize", state="done")
+        store_operation(database, state=state)
+    store_operation(database, kind="resize", state="done")
     assert database.write(lambda conn: operations.purge(conn, utcnow() - timedelta(hours=1))) == 0
     assert database.write(lambda conn: operations.purge(conn, utcnow() + timedelta(hours=1))) == 2
     with database.read() as conn:

@@ -23,7 +23,7 @@ pytestmark = pytest.mark.parametrize("kind", list(SERVERS), indirect=True)
 
 Outage = Callable[[DatabaseServer, Database], object]
 OUTAGES: dict[str, Outage] = {
-    "connections killed": lambda server, database: server.kill_connections(name_of(database)),
+    "connections killed": lambda server, database: server.kill_connections(database_name(database)),
     "restarted": lambda server, database: server.restart(),
     "crashed": lambda server, database: server.restart(crash=True),
 }
@@ -34,24 +34,24 @@ def outage(request: pytest.FixtureRequest, server: DatabaseServer, database: Dat
     return lambda: OUTAGES[request.param](server, database)
 
 
-def name_of(database: Database) -> str:
+def database_name(database: Database) -> str:
     assert database.url.database is not None
     return database.url.database
 
 
-def names(database: Database) -> list[str]:
+def flavor_names(database: Database) -> list[str]:
     with database.read() as conn:
         return [each.name for each in flavors.find(conn)]
 
 
 def test_a_connection_lost_between_transactions_is_reopened(database: Database, outage: Callable[[], object]) -> None:
     database.write(lambda conn: flavors.create(conn, flavor("before")))
-    assert names(database) == ["before"]
+    assert flavor_names(database) == ["before"]
     outage()
-    assert names(database) == ["before"]
+    assert flavor_names(database) == ["before"]
     outage()
     database.write(lambda conn: flavors.create(conn, flavor("later")))
-    assert names(database) == ["before", "later"]
+    assert flavor_names(database) == ["before", "later"]
 
 
 def test_a_transaction_that_loses_its_connection_is_run_again(database: Database, outage: Callable[[], object]) -> None:
@@ -66,7 +66,7 @@ def test_a_transaction_that_loses_its_connection_is_run_again(database: Database
         return len(runs)
 
     assert database.write(fill) == 2
-    assert names(database) == ["first", "second"]
+    assert flavor_names(database) == ["first", "second"]
 
 
 def test_a_reader_that_loses_its_connection_continues(database: Database, outage: Callable[[], object]) -> None:
@@ -79,16 +79,18 @@ def test_a_reader_that_loses_its_connection_continues(database: Database, outage
 
 
 @pytest.fixture
-def cut(server: DatabaseServer, database: Database) -> Iterator[tuple[CuttingProxy, Database]]:
+def proxied(server: DatabaseServer, database: Database) -> Iterator[tuple[CuttingProxy, Database]]:
     """Open the same database through a proxy that can drop the connection."""
     with CuttingProxy(server.socket) as proxy:
-        opened = Database(server.url(name_of(database), proxy.folder))
+        opened = Database(server.url(database_name(database), proxy.folder))
         yield proxy, opened
         opened.close()
 
 
-def test_a_commit_whose_reply_is_lost_takes_effect_once(database: Database, cut: tuple[CuttingProxy, Database]) -> None:
-    proxy, behind = cut
+def test_a_commit_whose_reply_is_lost_takes_effect_once(
+    database: Database, proxied: tuple[CuttingProxy, Database]
+) -> None:
+    proxy, via_proxy = proxied
     host = database.write(lambda conn: compute_nodes.upsert(conn, node())).id
     runs: list[int] = []
 
@@ -98,10 +100,10 @@ def test_a_commit_whose_reply_is_lost_takes_effect_once(database: Database, cut:
 
     for number in range(3):
         proxy.cut_next_commit()
-        assert behind.write(lock) == 2 + number
+        assert via_proxy.write(lock) == 2 + number
     assert proxy.cuts == 3
     assert len(runs) == 3  # each retry found the commit and did not call lock again
-    assert behind.write(lock) == 5
+    assert via_proxy.write(lock) == 5
     with database.read() as conn:
         assert compute_nodes.get(conn, host).generation == 5
 
@@ -138,39 +140,39 @@ def test_writers_and_readers_outlive_a_restart_and_count_everything_once(
 
 
 def test_a_long_outage_raises_an_error_without_the_password(server: DatabaseServer, database: Database) -> None:
-    impatient = Database(database.url.render_as_string(hide_password=False), retry_seconds=0.2)
-    impatient.write(lambda conn: flavors.create(conn, flavor("a")))
+    short_retry = Database(database.url.render_as_string(hide_password=False), retry_seconds=0.2)
+    short_retry.write(lambda conn: flavors.create(conn, flavor("a")))
     server.stop()
     try:
         with pytest.raises(DatabaseAway, match=r"has not answered for 0\.2 s") as writing:
-            impatient.write(lambda conn: flavors.create(conn, flavor("b")))
-        with pytest.raises(DatabaseAway) as reading, impatient.read() as conn:
+            short_retry.write(lambda conn: flavors.create(conn, flavor("b")))
+        with pytest.raises(DatabaseAway) as reading, short_retry.read() as conn:
             flavors.find(conn)
     finally:
         server.start()
     for caught in (writing, reading):
         assert "secret" not in str(caught.value)
         assert "jetbridge:***@" in str(caught.value)
-    assert names(impatient) == ["a"]
-    impatient.close()
+    assert flavor_names(short_retry) == ["a"]
+    short_retry.close()
 
 
 def test_a_shutdown_deadline_also_ends_retries_in_progress(server: DatabaseServer, database: Database) -> None:
-    patient = Database(database.url.render_as_string(hide_password=False), retry_seconds=600)
-    patient.write(lambda conn: flavors.create(conn, flavor("a")))
+    long_retry = Database(database.url.render_as_string(hide_password=False), retry_seconds=600)
+    long_retry.write(lambda conn: flavors.create(conn, flavor("a")))
     server.stop()
     try:
         with ThreadPoolExecutor(1) as pool:
-            waits = pool.submit(patient.write, lambda conn: flavors.create(conn, flavor("b")))
+            waits = pool.submit(long_retry.write, lambda conn: flavors.create(conn, flavor("b")))
             time.sleep(0.5)
             assert not waits.done()
-            patient.set_shutdown_deadline(0.2)
-            patient.set_shutdown_deadline(600)
+            long_retry.set_shutdown_deadline(0.2)
+            long_retry.set_shutdown_deadline(600)
             with pytest.raises(DatabaseAway):
                 waits.result(60)
-            with pytest.raises(DatabaseAway), patient.read() as conn:
+            with pytest.raises(DatabaseAway), long_retry.read() as conn:
                 flavors.find(conn)
     finally:
         server.start()
-    assert names(patient) == ["a"]
-    patient.close()
+    assert flavor_names(long_retry) == ["a"]
+    long_retry.close()

@@ -20,7 +20,7 @@ def host(database: Database) -> int:
     return database.write(lambda conn: compute_nodes.upsert(conn, node())).id
 
 
-def stored(database: Database, *devices: PciDevice) -> list[PciDevice]:
+def save_devices(database: Database, *devices: PciDevice) -> list[PciDevice]:
     return database.write(lambda conn: pci_devices.save(conn, devices))
 
 
@@ -56,14 +56,14 @@ def test_a_device_is_read_as_it_was_saved(database: Database, host: int) -> None
         serial="X9",
         stale_update={"numa_node": 1, "address": "0000:3b:00.4"},
     )
-    (saved,) = stored(database, full)
+    (saved,) = save_devices(database, full)
     assert saved.id is not None
     assert of_host(database, host) == [replace(full, id=saved.id)]
 
 
 def test_saving_again_updates_by_id(database: Database, host: int) -> None:
-    first, second = stored(database, device(host, "0000:3b:00.0"), device(host, "0000:5e:00.0"))
-    stored(database, replace(second, status=Status.CLAIMED, instance_uuid="s", request_id="r"))
+    first, second = save_devices(database, device(host, "0000:3b:00.0"), device(host, "0000:5e:00.0"))
+    save_devices(database, replace(second, status=Status.CLAIMED, instance_uuid="s", request_id="r"))
     assert [found.status for found in of_host(database, host)] == [Status.AVAILABLE, Status.CLAIMED]
     with database.read() as conn:
         assert pci_devices.of_instance(conn, "s") == [
@@ -73,7 +73,7 @@ def test_saving_again_updates_by_id(database: Database, host: int) -> None:
 
 
 def test_only_changed_columns_are_written(database: Database, host: int) -> None:
-    first, second, third = stored(database, *(device(host, f"0000:0{bus}:00.0") for bus in (1, 2, 3)))
+    first, second, third = save_devices(database, *(device(host, f"0000:0{bus}:00.0") for bus in (1, 2, 3)))
     owner = new_id()
     changed = [
         replace(first, status=Status.CLAIMED, instance_uuid=owner),
@@ -87,23 +87,23 @@ def test_only_changed_columns_are_written(database: Database, host: int) -> None
     with database.statement_hook(statements.append):
         database.write(lambda conn: pci_devices.save(conn, changed, before=before))
     assert len([text for text in statements if text.startswith("UPDATE pci_devices")]) == 2, (
-        "one for all that change in the same columns"
+        "one UPDATE for each set of changed columns"
     )
     assert of_host(database, host) == [replace(each, label="by hand") for each in changed]
 
 
 def test_several_devices_are_removed_in_one_save(database: Database, host: int) -> None:
-    four = stored(database, *(device(host, f"0000:3b:00.{function}") for function in range(4)))
-    gone = stored(database, *(replace(each, status=Status.REMOVED) for each in four))
+    four = save_devices(database, *(device(host, f"0000:3b:00.{function}") for function in range(4)))
+    gone = save_devices(database, *(replace(each, status=Status.REMOVED) for each in four))
     assert of_host(database, host) == []
     assert {each.status for each in gone} == {Status.DELETED}
 
 
 def test_a_removed_row_stays_for_history_and_leaves_its_address_free(database: Database, host: int) -> None:
-    (old,) = stored(database, device(host))
+    (old,) = save_devices(database, device(host))
     new = device(host, product_id="1eb9")
     # One save, with the new device first, as an inventory sync may order them.
-    results = stored(database, new, replace(old, status=Status.REMOVED))
+    results = save_devices(database, new, replace(old, status=Status.REMOVED))
     assert [found.product_id for found in of_host(database, host)] == ["1eb9"]
     assert {each.id for each in results} >= {old.id}
     with database.read() as conn:
@@ -116,7 +116,7 @@ def test_a_servers_devices_are_read_with_the_other_functions_of_their_cards(data
     mine, other_server = new_id(), new_id()
     card, sibling = "0000:3b:00.0", "0000:3b:00.5"
     virtual: dict[str, Any] = {"dev_type": DeviceType.VF, "parent_addr": card}
-    stored(
+    save_devices(
         database,
         device(host, card, dev_type=DeviceType.PF),
         device(host, "0000:3b:00.4", instance_uuid=mine, **virtual),
@@ -133,19 +133,19 @@ def test_a_servers_devices_are_read_with_the_other_functions_of_their_cards(data
 
 
 def test_a_device_that_was_never_stored_can_be_removed(database: Database, host: int) -> None:
-    assert stored(database, device(host, status=Status.REMOVED)) == []
+    assert save_devices(database, device(host, status=Status.REMOVED)) == []
     assert of_host(database, host) == []
 
 
 def test_two_devices_at_one_address_of_a_host_are_refused(database: Database, host: int) -> None:
-    stored(database, device(host))
+    save_devices(database, device(host))
     with pytest.raises(Exception, match=r"(?i)unique|duplicate"):
-        stored(database, device(host))
+        save_devices(database, device(host))
 
 
 def test_the_listing_names_host_and_server(database: Database, host: int) -> None:
     guest = database.write(lambda conn: servers.create(conn, server("train")))
-    stored(
+    save_devices(
         database,
         device(host, "0000:3b:00.0", status=Status.ALLOCATED, instance_uuid=guest.uuid),
         device(host, "0000:5e:00.0"),
@@ -160,11 +160,11 @@ def test_the_listing_names_host_and_server(database: Database, host: int) -> Non
 
 
 def test_eight_claims_at_once_take_eight_different_devices(database: Database, host: int) -> None:
-    stored(database, *(device(host, f"0000:3b:00.{function}") for function in range(8)))
-    together = threading.Barrier(8)
+    save_devices(database, *(device(host, f"0000:3b:00.{function}") for function in range(8)))
+    barrier = threading.Barrier(8)
 
     def claim(number: int) -> str:
-        together.wait(10)
+        barrier.wait(10)
 
         def take(conn: Any) -> str:
             compute_nodes.lock(conn, host)
@@ -184,6 +184,6 @@ def test_eight_claims_at_once_take_eight_different_devices(database: Database, h
 
 def test_thousands_of_devices_are_saved_in_one_transaction(database: Database, host: int) -> None:
     many = [device(host, f"{number:04x}:00:00.0") for number in range(4000)]
-    assert len(stored(database, *many)) == 4000
+    assert len(save_devices(database, *many)) == 4000
     with database.read() as conn:
         assert len(pools.by_node(conn)[host]) == 4000

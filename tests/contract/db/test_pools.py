@@ -21,13 +21,13 @@ def host(database: Database) -> int:
     return database.write(lambda conn: compute_nodes.upsert(conn, node())).id
 
 
-def stored(database: Database, *devices: PciDevice) -> list[PciDevice]:
+def save_devices(database: Database, *devices: PciDevice) -> list[PciDevice]:
     return database.write(lambda conn: pci_devices.save(conn, devices))
 
 
 def test_pools_are_made_by_one_statement_for_all_hosts(database: Database, host: int) -> None:
     other = database.write(lambda conn: compute_nodes.upsert(conn, node("gpu002"))).id
-    stored(
+    save_devices(
         database,
         device(host, "0000:3b:00.1", dev_type=DeviceType.VF, parent_addr="0000:3b:00.0", pool_tags={"net": "n1"}),
         device(host, "0000:3b:00.2", dev_type=DeviceType.VF, parent_addr="0000:3b:00.0", pool_tags={"net": "n1"}),
@@ -92,7 +92,7 @@ def test_pools_from_sql_equal_those_of_the_pure_function(
             conn, [replace(each, status=Status.REMOVED) for each in pci_devices.of_host(conn, host)]
         )
     )
-    stored(database, *(device(host, **values) for values in drawn))
+    save_devices(database, *(device(host, **values) for values in drawn))
     with database.read() as conn:
         grouped, pure = pools.by_node(conn).get(host, ()), pools_of(pci_devices.of_host(conn, host))
     assert grouped == pure

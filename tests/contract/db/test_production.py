@@ -12,7 +12,7 @@ from jetbridge.db import compute_nodes, flavors, idle, sql
 from jetbridge.db.engine import Database
 from jetbridge.errors import DatabaseAway, DatabaseUnusable, InvalidQuery
 from tests.contract.db.rows import flavor, node
-from tests.contract.db.test_outages import names
+from tests.contract.db.test_outages import flavor_names
 from tests.servers.databases import SERVERS, MariaDb, PgBouncer
 
 on_servers = pytest.mark.parametrize("kind", list(SERVERS), indirect=True)
@@ -29,11 +29,11 @@ def until(condition):
 
 def burst(database, threads=8):
     """Hold a reader and a writer in each thread at the same time."""
-    together = threading.Barrier(threads)
+    barrier = threading.Barrier(threads)
 
     def work(_):
         with database.read():
-            database.write(lambda conn: together.wait(WAIT))
+            database.write(lambda conn: barrier.wait(WAIT))
 
     with ThreadPoolExecutor(threads) as pool:
         list(pool.map(work, range(threads)))
@@ -44,7 +44,7 @@ def test_two_connections_remain_after_each_burst(database, server, monkeypatch):
     monkeypatch.setattr(idle, "IDLE_SECONDS", 0.2)
     for _ in range(2):
         burst(database)
-        until(lambda: names(database) == [] and server.connections(database.url.database) == 2)
+        until(lambda: flavor_names(database) == [] and server.connections(database.url.database) == 2)
 
 
 @on_servers
@@ -66,19 +66,19 @@ def test_a_write_waits_until_a_read_only_server_is_promoted(database, server, ca
         try:
             url = database.url.render_as_string(hide_password=False)
             with (
-                closing(Database(url, retry_seconds=0.2)) as impatient,
+                closing(Database(url, retry_seconds=0.2)) as short_retry,
                 pytest.raises(DatabaseAway, match="read-only"),
             ):
-                impatient.write(lambda conn: flavors.create(conn, flavor("never")))
+                short_retry.write(lambda conn: flavors.create(conn, flavor("never")))
             caplog.clear()
             writing = pool.submit(database.write, lambda conn: flavors.create(conn, flavor("during")))
             until(lambda: "retrying" in caplog.text)
-            assert names(database) == ["before"]
+            assert flavor_names(database) == ["before"]
             assert not writing.done()
         finally:
             server.set_read_only(False)
         writing.result(WAIT)
-    assert names(database) == ["before", "during"]
+    assert flavor_names(database) == ["before", "during"]
 
 
 @pytest.mark.parametrize("kind", ["mariadb"], indirect=True)
@@ -111,7 +111,7 @@ def test_a_url_with_several_hosts_skips_the_standby(database, server, migrated_u
         url = migrated_url("postgresql").replace("?host=", f"?host={standby.folder}:5432&host=") + ":5432"
         with closing(Database(url)) as both:
             both.write(lambda conn: flavors.create(conn, flavor("a")))
-            assert names(both) == ["a"]
+            assert flavor_names(both) == ["a"]
 
 
 @on_servers

@@ -54,10 +54,10 @@ def test_providers_of_a_removed_host_are_listed_as_orphans(database: Database) -
 def test_a_hosts_report_status_is_saved_and_deleted(database: Database) -> None:
     with database.read() as conn:
         assert providers.report(conn, 7) == Report()
-    for stands in (Report("d1", waiting=True), Report("d2", error="Placement is away")):
-        database.write(lambda conn, stands=stands: providers.save_report(conn, 7, stands, now=NOW))
+    for status in (Report("d1", waiting=True), Report("d2", error="Placement is away")):
+        database.write(lambda conn, status=status: providers.save_report(conn, 7, status, now=NOW))
         with database.read() as conn:
-            assert providers.report(conn, 7) == stands
+            assert providers.report(conn, 7) == status
     with database.read() as conn:
         assert providers.errors(conn) == {7: "Placement is away"}
     database.write(lambda conn: providers.forget_report(conn, 7))
@@ -94,7 +94,7 @@ def test_the_latest_cleaning_of_each_device_is_returned(database: Database) -> N
             )
 
         assert database.write(end)
-        assert not database.write(end), "it was over already"
+        assert not database.write(end), "the cleaning had already finished"
         return key
 
     run("0000:17:00.0", "exit code 3")

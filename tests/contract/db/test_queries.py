@@ -68,7 +68,7 @@ def test_the_documented_queries_list_the_devices_and_count_the_free_ones(url: st
     ]
 
 
-CHANGES = {
+WRITING_QUERIES = {
     "sqlite": ["WITH x AS (SELECT 1) DELETE FROM flavors"],
     "postgresql": [
         "WITH x AS (DELETE FROM flavors RETURNING 1) SELECT * FROM x",
@@ -88,7 +88,7 @@ CHANGES = {
 
 
 @pytest.mark.parametrize(
-    ("kind", "query"), [(kind, query) for kind in CHANGES for query in CHANGES[kind]], indirect=["kind"]
+    ("kind", "query"), [(kind, query) for kind in WRITING_QUERIES for query in WRITING_QUERIES[kind]], indirect=["kind"]
 )
 def test_a_query_that_would_write_is_refused(url: str, query: str) -> None:
     with pytest.raises(InvalidQuery):

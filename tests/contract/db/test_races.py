@@ -24,10 +24,10 @@ SECONDS = 30
 
 def test_writers_that_lock_two_hosts_in_opposite_order_both_succeed(database: Database) -> None:
     hosts = [database.write(lambda conn, name=name: compute_nodes.upsert(conn, node(name))).id for name in "ab"]
-    one_each = threading.Barrier(2)
+    first_locks_held = threading.Barrier(2)
     runs: list[int] = []
 
-    def both(order: list[int]) -> None:
+    def lock_both(order: list[int]) -> None:
         first_run = True
 
         def fn(conn: Any) -> None:
@@ -36,13 +36,13 @@ def test_writers_that_lock_two_hosts_in_opposite_order_both_succeed(database: Da
             compute_nodes.lock(conn, order[0])
             if first_run and not database.is_sqlite:  # SQLite has one writer, so the barrier would block
                 first_run = False
-                one_each.wait(SECONDS)
+                first_locks_held.wait(SECONDS)
             compute_nodes.lock(conn, order[1])
 
         database.write(fn)
 
     with ThreadPoolExecutor(2) as pool:
-        for done in [pool.submit(both, hosts), pool.submit(both, hosts[::-1])]:
+        for done in [pool.submit(lock_both, hosts), pool.submit(lock_both, hosts[::-1])]:
             done.result(SECONDS)
     with database.read() as conn:
         assert [each.generation for each in compute_nodes.listing(conn)] == [3, 3]
@@ -99,7 +99,7 @@ def test_a_reader_sees_one_state_throughout(database: Database) -> None:
 
 
 def test_one_of_two_concurrent_creates_of_a_name_gets_a_conflict(database: Database) -> None:
-    together = threading.Barrier(2)
+    barrier = threading.Barrier(2)
 
     def make(number: int) -> str:
         first_run = True
@@ -109,7 +109,7 @@ def test_one_of_two_concurrent_creates_of_a_name_gets_a_conflict(database: Datab
             flavors.find(conn)
             if first_run and not database.is_sqlite:
                 first_run = False
-                together.wait(SECONDS)
+                barrier.wait(SECONDS)
             return flavors.create(conn, flavor("same", memory_mb=number)).name
 
         try:
@@ -126,7 +126,7 @@ def test_a_concurrent_claim_and_delete_are_serialised(database: Database) -> Non
     host = database.write(lambda conn: compute_nodes.upsert(conn, node())).id
     for _ in range(20):
         uuid = database.write(lambda conn: servers.create(conn, server())).uuid
-        together = threading.Barrier(2)
+        barrier = threading.Barrier(2)
 
         def claim(conn: Any, uuid: str = uuid) -> bool:
             compute_nodes.lock(conn, host)
@@ -139,8 +139,8 @@ def test_a_concurrent_claim_and_delete_are_serialised(database: Database) -> Non
             set_states(conn, uuid, task_state=TaskState.DELETING)
             return found.compute_node_id is None
 
-        def run(fn: Any, together: threading.Barrier = together) -> bool:
-            together.wait(SECONDS)
+        def run(fn: Any, barrier: threading.Barrier = barrier) -> bool:
+            barrier.wait(SECONDS)
             return bool(database.write(fn))
 
         with ThreadPoolExecutor(2) as pool:

@@ -15,7 +15,7 @@ from tests.contract.db.rows import NOW, flavor, new_id, node
 END = NOW + timedelta(hours=1)
 
 
-def stored(database: Database) -> Reservation:
+def store_reservation(database: Database) -> Reservation:
     spec = RequestSpec(new_id(), "project", flavor(), None, force_host="old")
     reservation = Reservation(new_id(), "name", "user", spec, {"cores": 1}, NOW, END, ("old",), NOW)
     database.write(lambda conn: compute_nodes.upsert(conn, node("old")))
@@ -24,7 +24,7 @@ def stored(database: Database) -> Reservation:
 
 
 def test_a_reservation_follows_the_rename_and_the_removal_of_its_host(database: Database) -> None:
-    reservation = stored(database)
+    reservation = store_reservation(database)
     database.write(lambda conn: conn.execute(tables.compute_nodes.update().values(host="new")))
     with database.read() as conn:
         renamed = replace(reservation, hosts=("new",), spec=replace(reservation.spec, force_host="new"))
@@ -35,7 +35,7 @@ def test_a_reservation_follows_the_rename_and_the_removal_of_its_host(database: 
 
 
 def test_a_purge_keeps_a_reservation_until_its_servers_are_released(database: Database) -> None:
-    reservation, server, later = stored(database), new_id(), END + timedelta(days=1)
+    reservation, server, later = store_reservation(database), new_id(), END + timedelta(days=1)
     assert purge(database, NOW, dry_run=False).rows["reservations"] == 0
     database.write(lambda conn: reservations.enter(conn, server, reservation.id))
     assert purge(database, later, dry_run=False).rows["reservations"] == 0

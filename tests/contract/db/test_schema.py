@@ -24,7 +24,7 @@ from tests.contract.db.rows import flavor
 
 
 @pytest.fixture
-def empty(empty_url: str) -> Iterator[Database]:
+def empty_database(empty_url: str) -> Iterator[Database]:
     """A database without any table."""
     opened = Database(empty_url)
     yield opened
@@ -50,7 +50,7 @@ def test_the_migrations_produce_the_declared_tables(database: Database) -> None:
 
 
 def test_an_upgraded_database_needs_nothing_more(database: Database) -> None:
-    assert is_at_head(database), "it is asked without Alembic"
+    assert is_at_head(database), "this check does not use Alembic"
     assert database.upgrade() is False
     database.check_schema()
 
@@ -70,17 +70,17 @@ def test_an_error_rolls_back_the_transaction(database: Database) -> None:
         assert flavors.find(conn) == ()
 
 
-def test_an_empty_database_fails_the_check_with_the_upgrade_command(empty: Database) -> None:
+def test_an_empty_database_fails_the_check_with_the_upgrade_command(empty_database: Database) -> None:
     with pytest.raises(DatabaseUnusable, match="no tables yet; run: jetbridge db upgrade"):
-        empty.check_schema()
+        empty_database.check_schema()
 
 
 def test_concurrent_upgrades_create_the_schema_once(empty_url: str) -> None:
-    together = threading.Barrier(3)
+    barrier = threading.Barrier(3)
 
     def upgrade(_: int) -> bool:
         database = Database(empty_url)
-        together.wait(30)
+        barrier.wait(30)
         try:
             return database.upgrade()
         finally:
@@ -91,12 +91,12 @@ def test_concurrent_upgrades_create_the_schema_once(empty_url: str) -> None:
 
 
 @pytest.mark.parametrize("kind", ["mariadb"], indirect=True)
-def test_a_read_during_a_schema_change_fails_as_retryable(empty: Database) -> None:
+def test_a_read_during_a_schema_change_fails_as_retryable(empty_database: Database) -> None:
     """Concurrent upgrades can fail with "Table definition has changed, please retry transaction"."""
-    execute(empty, "CREATE TABLE old (id INTEGER)")
-    with empty.read_once() as conn:
+    execute(empty_database, "CREATE TABLE old (id INTEGER)")
+    with empty_database.read_once() as conn:
         conn.exec_driver_sql("SELECT * FROM old")
-        execute(empty, "CREATE TABLE fresh (id INTEGER)")
+        execute(empty_database, "CREATE TABLE fresh (id INTEGER)")
         with pytest.raises(DBAPIError) as raised:
             conn.exec_driver_sql("SELECT * FROM fresh")
     assert failure_of(raised.value) is Failure.BUSY
@@ -125,13 +125,15 @@ FOREIGN = {
 
 
 @pytest.mark.parametrize(("statements", "message"), FOREIGN.values(), ids=FOREIGN)
-def test_the_tables_of_another_program_are_left_alone(empty: Database, statements: Sequence[str], message: str) -> None:
-    execute(empty, *statements)
-    before = contents(empty)
-    for act in (empty.upgrade, empty.check_schema):
+def test_the_tables_of_another_program_are_left_alone(
+    empty_database: Database, statements: Sequence[str], message: str
+) -> None:
+    execute(empty_database, *statements)
+    before = contents(empty_database)
+    for act in (empty_database.upgrade, empty_database.check_schema):
         with pytest.raises(DatabaseUnusable, match=message):
             act()
-    assert contents(empty) == before
+    assert contents(empty_database) == before
 
 
 def test_a_database_at_two_revisions_is_left_alone(database: Database) -> None:
@@ -145,10 +147,10 @@ def test_a_database_at_two_revisions_is_left_alone(database: Database) -> None:
         execute(database, "DELETE FROM alembic_version WHERE version_num = '0009'")
 
 
-def test_an_interrupted_first_upgrade_is_not_mistaken_for_another_programs_tables(empty: Database) -> None:
-    execute(empty, VERSION, "CREATE TABLE builds (id INTEGER)")
+def test_an_interrupted_first_upgrade_is_not_mistaken_for_another_programs_tables(empty_database: Database) -> None:
+    execute(empty_database, VERSION, "CREATE TABLE builds (id INTEGER)")
     with pytest.raises(DatabaseUnusable, match=r"first upgrade was interrupted.*drop and create"):
-        empty.upgrade()
+        empty_database.upgrade()
 
 
 def test_a_database_with_data_but_no_revision_is_not_taken_for_an_interrupted_upgrade(database: Database) -> None:
@@ -160,25 +162,25 @@ def test_a_database_with_data_but_no_revision_is_not_taken_for_an_interrupted_up
 
 
 @pytest.mark.parametrize("kind", ["postgresql", "mariadb"], indirect=True)
-def test_an_upgrade_without_privileges_reports_the_denial(empty: Database, server: Any) -> None:
-    name = empty.url.database
-    if empty.kind == "postgresql":
+def test_an_upgrade_without_privileges_reports_the_denial(empty_database: Database, server: Any) -> None:
+    name = empty_database.url.database
+    if empty_database.kind == "postgresql":
         server.admin(f"ALTER DATABASE {name} OWNER TO admin")
     else:
         server.admin(
             f"REVOKE ALL ON {name}.* FROM jetbridge@localhost", f"GRANT SELECT ON {name}.* TO jetbridge@localhost"
         )
     with pytest.raises(DatabaseUnusable, match=r"could not change its tables: .*denied") as caught:
-        empty.upgrade()
+        empty_database.upgrade()
     assert "secret" not in str(caught.value)
-    assert contents(empty) == {}
+    assert contents(empty_database) == {}
 
 
 @pytest.mark.parametrize("kind", ["postgresql", "mariadb"], indirect=True)
-def test_a_stopped_server_fails_the_upgrade_and_check_without_retries(empty: Database, server: Any) -> None:
+def test_a_stopped_server_fails_the_upgrade_and_check_without_retries(empty_database: Database, server: Any) -> None:
     server.stop()
     try:
-        for act in (empty.upgrade, empty.check_schema):
+        for act in (empty_database.upgrade, empty_database.check_schema):
             with pytest.raises(DatabaseUnusable, match=r"jetbridge:\*\*\*@.*(No such file|refused|failed)"):
                 act()
     finally:

@@ -25,7 +25,7 @@ TOPOLOGY = GuestTopology((GuestCell(0, frozenset(), frozenset({0, 1}), 2048),), 
 REQUEST = PciRequest("r1", 2, ({"vendor_id": "10de", "dev_type": "type-PCI"},), "GPU", numa_policy=NumaPolicy.REQUIRED)
 
 
-def created(database: Database, value: Server, **arguments: Any) -> Server:
+def create_server(database: Database, value: Server, **arguments: Any) -> Server:
     return database.write(lambda conn: servers.create(conn, value, **arguments))
 
 
@@ -34,7 +34,7 @@ def load(database: Database, uuid: str, **arguments: Any) -> Server:
         return servers.get(conn, uuid, **arguments)
 
 
-def found(database: Database, page: Page | None = None, **wanted: Any) -> list[str]:
+def find_names(database: Database, page: Page | None = None, **wanted: Any) -> list[str]:
     with database.read() as conn:
         listed = servers.find(conn, ServerFilter(**wanted), page or Page())
         assert servers.find_uuids(conn, ServerFilter(**wanted), page or Page()) == tuple(each.uuid for each in listed)
@@ -59,7 +59,7 @@ def test_a_server_is_read_as_it_was_created(database: Database) -> None:
         request_id="req-1",
     )
     keypair = {"name": "mine", "public_key": "ssh-ed25519 AAAA"}
-    stored = created(database, full, pci_requests=[REQUEST], numa_topology=TOPOLOGY, keypair=keypair)
+    stored = create_server(database, full, pci_requests=[REQUEST], numa_topology=TOPOLOGY, keypair=keypair)
     assert stored.domain_name == f"instance-{stored.id:08x}"
     assert load(database, full.uuid) == replace(full, id=stored.id, tags=("a", "b"))
     with database.read() as conn:
@@ -70,18 +70,18 @@ def test_a_server_is_read_as_it_was_created(database: Database) -> None:
 
 
 def test_pci_requests_are_stored_in_instance_extra(database: Database) -> None:
-    guest = created(database, server(), pci_requests=[REQUEST])
+    guest = create_server(database, server(), pci_requests=[REQUEST])
     with database.read() as conn:
         query = f"SELECT pci_requests FROM instance_extra WHERE instance_uuid = '{guest.uuid}'"
         assert '"alias_name":"GPU"' in conn.exec_driver_sql(query).scalar_one()
 
 
 def test_one_of_two_concurrent_task_state_changes_wins(database: Database) -> None:
-    guest = created(database, server(vm_state=VmState.ACTIVE, task_state=None))
-    together = threading.Barrier(2)
+    guest = create_server(database, server(vm_state=VmState.ACTIVE, task_state=None))
+    barrier = threading.Barrier(2)
 
     def stop(_: int) -> bool:
-        together.wait(10)
+        barrier.wait(10)
         return database.write(lambda conn: servers.transition(conn, guest.uuid, states.STOP))
 
     with ThreadPoolExecutor(2) as pool:
@@ -90,7 +90,7 @@ def test_one_of_two_concurrent_task_state_changes_wins(database: Database) -> No
 
 
 def test_a_transition_applies_only_in_its_states(database: Database) -> None:
-    guest = created(database, server(task_state=TaskState.SPAWNING))
+    guest = create_server(database, server(task_state=TaskState.SPAWNING))
 
     def change(event: states.Transition) -> bool:
         return database.write(lambda conn: servers.transition(conn, guest.uuid, event, launched_at=NOW, now=NOW))
@@ -106,7 +106,7 @@ def test_a_transition_applies_only_in_its_states(database: Database) -> None:
 
 
 def test_place_sets_the_host_and_unplace_clears_it(database: Database) -> None:
-    guest = created(database, server())
+    guest = create_server(database, server())
     database.write(lambda conn: servers.place(conn, guest.uuid, "gpu001", "gpu001.lab", 7))
     with database.read() as conn:
         (placed,) = servers.of_node(conn, 7)
@@ -130,7 +130,7 @@ def test_place_sets_the_host_and_unplace_clears_it(database: Database) -> None:
 def test_only_a_server_that_awaits_a_host_is_placed_for_its_build(
     database: Database, changes: dict[str, Any], waits: bool
 ) -> None:
-    guest = created(database, server(**changes))
+    guest = create_server(database, server(**changes))
     assert (
         database.write(lambda conn: servers.place_for_build(conn, guest.uuid, "gpu001", "gpu001.lab", 7, now=NOW))
         == waits
@@ -144,7 +144,7 @@ def test_only_a_server_that_awaits_a_host_is_placed_for_its_build(
 
 
 def test_a_deleted_server_is_returned_only_on_request(database: Database) -> None:
-    guest = created(database, server(tags=("t",), metadata={"k": "v"}))
+    guest = create_server(database, server(tags=("t",), metadata={"k": "v"}))
     assert database.write(lambda conn: servers.soft_delete(conn, guest.uuid, now=NOW))
     assert not database.write(lambda conn: servers.soft_delete(conn, guest.uuid))
     with pytest.raises(ServerNotFound, match=guest.uuid):
@@ -152,16 +152,16 @@ def test_a_deleted_server_is_returned_only_on_request(database: Database) -> Non
     gone = load(database, guest.uuid, deleted_too=True)
     assert (gone.deleted, gone.vm_state, gone.task_state) == (guest.id, VmState.DELETED, None)
     assert (gone.terminated_at, gone.tags, gone.metadata) == (NOW, (), {"k": "v"})
-    assert found(database) == []
-    assert found(database, deleted=True) == ["s1"]
-    assert found(database, deleted=None) == ["s1"]
+    assert find_names(database) == []
+    assert find_names(database, deleted=True) == ["s1"]
+    assert find_names(database, deleted=None) == ["s1"]
     assert not database.write(lambda conn: servers.transition(conn, guest.uuid, states.to_state(VmState.ACTIVE)))
 
 
 def test_a_project_sees_only_its_own_servers(database: Database) -> None:
-    mine = created(database, server("mine", project_id="p1"))
-    created(database, server("theirs", project_id="p2"))
-    assert found(database, project_id="p1") == ["mine"]
+    mine = create_server(database, server("mine", project_id="p1"))
+    create_server(database, server("theirs", project_id="p2"))
+    assert find_names(database, project_id="p1") == ["mine"]
     assert load(database, mine.uuid, project_id="p1").display_name == "mine"
     with pytest.raises(ServerNotFound):
         load(database, mine.uuid, project_id="p2")
@@ -171,7 +171,7 @@ def test_a_project_sees_only_its_own_servers(database: Database) -> None:
 
 
 def test_each_filter_selects_the_matching_servers(database: Database) -> None:
-    created(
+    create_server(
         database,
         server(
             "Web_1",
@@ -189,7 +189,7 @@ def test_each_filter_selects_the_matching_servers(database: Database) -> None:
             created_at=NOW + timedelta(hours=1),
         ),
     )
-    created(
+    create_server(
         database,
         server(
             "db-1", flavor=flavor("1", flavorid="1", extra_specs={"a": "1", "flavorid": "10", "z": "1"}), tags=("b",)
@@ -224,14 +224,14 @@ def test_each_filter_selects_the_matching_servers(database: Database) -> None:
         ({"user_id": "nobody"}, []),
         ({"uuids": frozenset()}, []),
     ):
-        assert found(database, **wanted) == names, wanted
+        assert find_names(database, **wanted) == names, wanted
 
 
 def test_pages_show_every_server_once(database: Database) -> None:
     for number in range(7):
         # Equal and missing sort keys test that ties are broken consistently across pages.
-        created(database, server(f"s{number}", hostname=None if number % 3 else "h", created_at=NOW))
-    uuid_of = {each.display_name: each.uuid for each in _all(database)}
+        create_server(database, server(f"s{number}", hostname=None if number % 3 else "h", created_at=NOW))
+    uuid_of = {each.display_name: each.uuid for each in _all_servers(database)}
     for sort in (
         (),
         (("hostname", "asc"),),
@@ -239,31 +239,31 @@ def test_pages_show_every_server_once(database: Database) -> None:
         (("launched_at", "asc"),),
     ):
         seen: list[str] = []
-        while page := found(database, Page(limit=2, marker=uuid_of[seen[-1]] if seen else None, sort=sort)):
+        while page := find_names(database, Page(limit=2, marker=uuid_of[seen[-1]] if seen else None, sort=sort)):
             seen += page
         assert sorted(seen) == sorted(uuid_of), sort
-        assert seen == found(database, Page(sort=sort))
+        assert seen == find_names(database, Page(sort=sort))
     with pytest.raises(Invalid, match="marker 'nobody'"):
-        found(database, Page(marker="nobody"))
+        find_names(database, Page(marker="nobody"))
     with pytest.raises(Invalid, match="sort key 'user_data'"):
-        found(database, Page(sort=(("user_data", "asc"),)))
+        find_names(database, Page(sort=(("user_data", "asc"),)))
 
 
-def _all(database: Database) -> tuple[Server, ...]:
+def _all_servers(database: Database) -> tuple[Server, ...]:
     with database.read() as conn:
         return servers.find(conn, ServerFilter())
 
 
 def test_counts_by_state(database: Database) -> None:
-    created(database, server())
-    created(database, server())
-    created(database, server(vm_state=VmState.ERROR))
+    create_server(database, server())
+    create_server(database, server())
+    create_server(database, server(vm_state=VmState.ERROR))
     with database.read() as conn:
         assert servers.counts_by_state(conn) == {VmState.BUILDING: 2, VmState.ERROR: 1}
 
 
 def test_metadata_is_set_key_by_key_or_as_a_whole(database: Database) -> None:
-    uuid = created(database, server(metadata={"a": "1", "b": "2"})).uuid
+    uuid = create_server(database, server(metadata={"a": "1", "b": "2"})).uuid
     database.write(lambda conn: server_labels.set_metadata(conn, uuid, {"b": "3", "c": "4"}))
     assert load(database, uuid).metadata == {"a": "1", "b": "3", "c": "4"}
     assert database.write(lambda conn: server_labels.delete_metadata(conn, uuid, "a"))
@@ -310,7 +310,7 @@ PATTERNS = [
 
 @pytest.mark.filterwarnings("ignore:Possible nested set:FutureWarning")
 def test_every_database_accepts_the_same_name_patterns(database: Database) -> None:
-    created(database, server("web-1"))
+    create_server(database, server("web-1"))
     refused: dict[str, list[str]] = {}
     for pattern in PATTERNS:
         for query in (servers.find, servers.find_uuids):

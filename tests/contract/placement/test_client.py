@@ -32,7 +32,9 @@ def new_id() -> str:
     return str(uuid.uuid4())
 
 
-def host(client: PlacementClient, name: str = "gpu1", devices: int = 2) -> tuple[ProviderRecord, list[ProviderRecord]]:
+def create_host(
+    client: PlacementClient, name: str = "gpu1", devices: int = 2
+) -> tuple[ProviderRecord, list[ProviderRecord]]:
     """Create a root provider with CPUs, and children with one GPU each. The first child has CUSTOM_FAST."""
     client.ensure_class(GPU)
     client.ensure_trait("CUSTOM_FAST")
@@ -48,12 +50,12 @@ def host(client: PlacementClient, name: str = "gpu1", devices: int = 2) -> tuple
     return root, children
 
 
-def take(client: PlacementClient, consumer: str, *providers: str, **more: int | None) -> None:
+def allocate_gpus(client: PlacementClient, consumer: str, *providers: str, **more: int | None) -> None:
     client.put_allocations(consumer, {uuid: {GPU: 1} for uuid in providers}, "project", "user", **more)
 
 
 def test_providers_are_found_by_name_and_in_their_tree(placement: RunningPlacement) -> None:
-    root, children = host(placement.client)
+    root, children = create_host(placement.client)
     found = placement.client.provider_named("gpu1_1")
     assert found is not None
     assert (found.uuid, found.parent_uuid, found.root_uuid) == (children[1].uuid, root.uuid, root.uuid)
@@ -71,7 +73,7 @@ def test_a_provider_is_made_once_and_another_one_of_its_name_is_refused(placemen
 
 
 def test_a_stale_generation_is_a_conflict(placement: RunningPlacement) -> None:
-    root, _ = host(placement.client)
+    root, _ = create_host(placement.client)
     generation, inventories = placement.client.inventories(root.uuid)
     assert inventories["VCPU"]["total"] == 8
     assert placement.client.set_inventories(root.uuid, generation, {"VCPU": {"total": 16}}) == generation + 1
@@ -84,9 +86,9 @@ def test_a_stale_generation_is_a_conflict(placement: RunningPlacement) -> None:
 
 
 def test_an_inventory_or_provider_in_use_cannot_be_deleted(placement: RunningPlacement) -> None:
-    _, (child, _) = host(placement.client)
+    _, (child, _) = create_host(placement.client)
     consumer = new_id()
-    take(placement.client, consumer, child.uuid)
+    allocate_gpus(placement.client, consumer, child.uuid)
     generation, _ = placement.client.inventories(child.uuid)
     with pytest.raises(PlacementInventoryInUse):
         placement.client.set_inventories(child.uuid, generation, {})
@@ -98,8 +100,8 @@ def test_an_inventory_or_provider_in_use_cannot_be_deleted(placement: RunningPla
 
 
 def test_eligible_providers_are_free_and_have_the_required_traits(placement: RunningPlacement) -> None:
-    root, (fast, slow) = host(placement.client)
-    other, _ = host(placement.client, "gpu2")
+    root, (fast, slow) = create_host(placement.client)
+    other, _ = create_host(placement.client, "gpu2")
     client = placement.client
 
     def eligible(root: ProviderRecord | None = root, **group: object) -> set[str]:
@@ -113,7 +115,7 @@ def test_eligible_providers_are_free_and_have_the_required_traits(placement: Run
     assert len(eligible(None)) == 4
     found = client.eligible_providers(RequestGroup("g", {GPU: 1}), None)
     assert {provider.root_uuid for provider in found} == {root.uuid, other.uuid}
-    take(client, new_id(), fast.uuid)
+    allocate_gpus(client, new_id(), fast.uuid)
     assert eligible() == {slow.uuid}
     generation, _ = client.inventories(slow.uuid)
     client.set_inventories(slow.uuid, generation, {GPU: {"total": 1, "reserved": 1}})
@@ -121,7 +123,7 @@ def test_eligible_providers_are_free_and_have_the_required_traits(placement: Run
 
 
 def test_an_unknown_class_or_trait_is_named_in_the_error(placement: RunningPlacement) -> None:
-    root, _ = host(placement.client)
+    root, _ = create_host(placement.client)
     with pytest.raises(PlacementUnknownName, match="CUSTOM_NOTHING"):
         placement.client.eligible(RequestGroup("g", {"CUSTOM_NOTHING": 1}), root.uuid)
     with pytest.raises(PlacementUnknownName, match="CUSTOM_ODD"):
@@ -129,11 +131,11 @@ def test_an_unknown_class_or_trait_is_named_in_the_error(placement: RunningPlace
 
 
 def test_an_allocation_is_all_or_nothing(placement: RunningPlacement) -> None:
-    _, (first, second) = host(placement.client)
+    _, (first, second) = create_host(placement.client)
     winner, loser = new_id(), new_id()
-    take(placement.client, winner, first.uuid)
+    allocate_gpus(placement.client, winner, first.uuid)
     with pytest.raises(PlacementConflict):
-        take(placement.client, loser, first.uuid, second.uuid)
+        allocate_gpus(placement.client, loser, first.uuid, second.uuid)
     assert placement.client.allocations(loser) == ConsumerAllocations()
     assert placement.client.provider_allocations(first.uuid) == {winner: {GPU: 1}}
     assert placement.client.provider_allocations(second.uuid) == {}
@@ -141,7 +143,7 @@ def test_an_allocation_is_all_or_nothing(placement: RunningPlacement) -> None:
 
 
 def test_an_allocation_that_is_refused_leaves_no_allocation_and_no_consumer(placement: RunningPlacement) -> None:
-    _, (first, second) = host(placement.client)
+    _, (first, second) = create_host(placement.client)
     placement.client.put_allocations(new_id(), {first.uuid: {GPU: 1}}, "project", "user")
     with pytest.raises(PlacementConflict):
         placement.client.put_allocations(new_id(), {second.uuid: {GPU: 1}, first.uuid: {GPU: 1}}, "another", "user")
@@ -151,15 +153,15 @@ def test_an_allocation_that_is_refused_leaves_no_allocation_and_no_consumer(plac
 
 
 def test_replacing_an_allocation_needs_its_generation(placement: RunningPlacement) -> None:
-    _, (first, second) = host(placement.client)
+    _, (first, second) = create_host(placement.client)
     consumer = new_id()
-    take(placement.client, consumer, first.uuid)
-    take(placement.client, consumer, first.uuid)  # a retry after a lost response
+    allocate_gpus(placement.client, consumer, first.uuid)
+    allocate_gpus(placement.client, consumer, first.uuid)  # a retry after a lost response
     with pytest.raises(PlacementConflict):
-        take(placement.client, consumer, second.uuid)
+        allocate_gpus(placement.client, consumer, second.uuid)
     held = placement.client.allocations(consumer)
     assert (held.by_provider, held.project, held.user) == ({first.uuid: {GPU: 1}}, "project", "user")
-    take(placement.client, consumer, second.uuid, generation=held.generation)
+    allocate_gpus(placement.client, consumer, second.uuid, generation=held.generation)
     assert placement.client.allocations(consumer).by_provider == {second.uuid: {GPU: 1}}
     placement.client.delete_allocations(consumer)
     placement.client.delete_allocations(consumer)
@@ -167,24 +169,24 @@ def test_replacing_an_allocation_needs_its_generation(placement: RunningPlacemen
 
 
 def test_allocating_from_an_unknown_provider_is_a_conflict(placement: RunningPlacement) -> None:
-    host(placement.client)
+    create_host(placement.client)
     with pytest.raises(PlacementConflict):
-        take(placement.client, new_id(), new_id())
+        allocate_gpus(placement.client, new_id(), new_id())
 
 
 def test_eight_concurrent_allocations_of_different_devices_succeed(placement: RunningPlacement) -> None:
-    _, children = host(placement.client, devices=8)
+    _, children = create_host(placement.client, devices=8)
     with ThreadPoolExecutor(8) as pool:
-        list(pool.map(lambda child: take(placement.client, new_id(), child.uuid), children))
+        list(pool.map(lambda child: allocate_gpus(placement.client, new_id(), child.uuid), children))
     assert all(placement.client.usages(child.uuid) == {GPU: 1} for child in children)
 
 
 def test_one_of_eight_concurrent_allocations_of_a_device_succeeds(placement: RunningPlacement) -> None:
-    _, (child,) = host(placement.client, devices=1)
+    _, (child,) = create_host(placement.client, devices=1)
 
     def won(_: int) -> bool:
         try:
-            take(placement.client, new_id(), child.uuid)
+            allocate_gpus(placement.client, new_id(), child.uuid)
         except PlacementConflict:
             return False
         return True
@@ -195,9 +197,9 @@ def test_one_of_eight_concurrent_allocations_of_a_device_succeeds(placement: Run
 
 
 def test_inventories_and_allocations_move_in_one_step(placement: RunningPlacement) -> None:
-    _, (first, second) = host(placement.client)
+    _, (first, second) = create_host(placement.client)
     consumer = new_id()
-    take(placement.client, consumer, first.uuid)
+    allocate_gpus(placement.client, consumer, first.uuid)
     generations = {uuid: placement.client.inventories(uuid)[0] for uuid in (first.uuid, second.uuid)}
     held = placement.client.allocations(consumer)
     placement.client.reshape(
@@ -212,7 +214,7 @@ def insert_empty_consumer(placement: RunningPlacement, consumer: str, generation
     """Insert a consumer without allocations, as Placement leaves it if it crashes between the two writes."""
     with sa.create_engine(f"sqlite:///{placement.database}").begin() as conn:
         for table in ("projects", "users"):
-            conn.execute(sa.text(f"INSERT OR IGNORE INTO {table} (external_id) VALUES ('of the dead')"))
+            conn.execute(sa.text(f"INSERT OR IGNORE INTO {table} (external_id) VALUES ('crashed')"))
         conn.execute(
             sa.text(
                 "INSERT INTO consumers (uuid, project_id, user_id, generation)"
@@ -224,23 +226,23 @@ def insert_empty_consumer(placement: RunningPlacement, consumer: str, generation
 
 @pytest.mark.parametrize("generation", [0, 7])
 def test_an_allocation_reuses_an_empty_consumer_left_by_a_crash(placement: RunningPlacement, generation: int) -> None:
-    _, (first, second) = host(placement.client)
+    _, (first, second) = create_host(placement.client)
     consumer = new_id()
     insert_empty_consumer(placement, consumer, generation)
     assert placement.client.allocations(consumer) == ConsumerAllocations()
     placement.client.delete_allocations(consumer)
-    take(placement.client, consumer, first.uuid)
+    allocate_gpus(placement.client, consumer, first.uuid)
     held = placement.client.allocations(consumer)
     assert (held.by_provider, held.project, held.user) == ({first.uuid: {GPU: 1}}, "project", "user")
-    take(placement.client, consumer, second.uuid, generation=held.generation)
+    allocate_gpus(placement.client, consumer, second.uuid, generation=held.generation)
     placement.client.delete_allocations(consumer)
-    take(placement.client, consumer, first.uuid)
+    allocate_gpus(placement.client, consumer, first.uuid)
 
 
 def test_a_reshape_reuses_empty_consumers_left_by_a_crash(placement: RunningPlacement) -> None:
-    _, children = host(placement.client, devices=4)
+    _, children = create_host(placement.client, devices=4)
     known, *new = (new_id() for _ in children)
-    take(placement.client, known, children[0].uuid)
+    allocate_gpus(placement.client, known, children[0].uuid)
     for generation, consumer in enumerate(new[1:]):
         insert_empty_consumer(placement, consumer, generation)
     wanted = {
@@ -261,9 +263,7 @@ def test_a_reshape_reuses_empty_consumers_left_by_a_crash(placement: RunningPlac
         )
 
 
-def after_nth_read(
-    placement: RunningPlacement, consumer: str, count: int, write: Callable[[], None]
-) -> PlacementClient:
+def racing_client(placement: RunningPlacement, consumer: str, count: int, write: Callable[[], None]) -> PlacementClient:
     """Return a client that loses a race: ``write`` runs after its ``count``-th read of the consumer's allocations."""
     reads = 0
 
@@ -279,17 +279,17 @@ def after_nth_read(
 
 @pytest.mark.parametrize("count", [1, 2])
 def test_losing_the_race_for_an_empty_consumer_is_a_conflict(placement: RunningPlacement, count: int) -> None:
-    _, (first, second) = host(placement.client)
+    _, (first, second) = create_host(placement.client)
     consumer = new_id()
     insert_empty_consumer(placement, consumer)
-    slow = after_nth_read(placement, consumer, count, lambda: take(placement.client, consumer, first.uuid))
+    slow = racing_client(placement, consumer, count, lambda: allocate_gpus(placement.client, consumer, first.uuid))
     with pytest.raises(PlacementConflict):
-        take(slow, consumer, second.uuid)
+        allocate_gpus(slow, consumer, second.uuid)
     assert placement.client.allocations(consumer).by_provider == {first.uuid: {GPU: 1}}
 
 
 def test_a_request_succeeds_after_placement_is_killed_and_restarted(placement: RunningPlacement) -> None:
-    root, _ = host(placement.client)
+    root, _ = create_host(placement.client)
     child = placement.server._child
     assert child is not None
     child.kill()

@@ -30,11 +30,11 @@ from jetbridge.placement.transport import RETRY_SECONDS, Transport
 from jetbridge.scheduler.manager import SchedulerManager
 from jetbridge.scheduler.snapshot import SnapshotCache
 from tests.contract.placement.conftest import RunningPlacement
-from tests.contract.placement.test_allocation import child
+from tests.contract.placement.test_allocation import create_provider
 from tests.records import running_operation
 from tests.unit.scheduler.build import CONTEXT, Cloud, request, spec
 
-TOGETHER_SECONDS = 30.0
+BARRIER_SECONDS = 30.0
 """The timeout of the thread barriers. It expires only if the threads cannot meet."""
 
 
@@ -95,29 +95,29 @@ def test_two_concurrent_requests_allocate_in_parallel_on_different_hosts(
     """Each host has one device, and neither server has claimed one yet."""
     for name in ("h1", "h2"):
         add_host(cloud, placement, name, gpus=1)
-    meeting = threading.Barrier(2)
+    barrier = threading.Barrier(2)
 
     def on_event(event: HopEvent) -> None:
         if event.what.startswith("PUT /allocations"):
-            meeting.wait(TOGETHER_SECONDS)
+            barrier.wait(BARRIER_SECONDS)
 
     scheduler = scheduler_of(cloud, transport_of(placement, on_event))
     uuids = [cloud.server(spec(request())) for _ in range(2)]
     with ThreadPoolExecutor(2) as pool:
         chosen = list(pool.map(lambda uuid: scheduler.select(CONTEXT, [uuid])[0].host, uuids))
-    assert not meeting.broken
+    assert not barrier.broken
     assert sorted(chosen) == ["h1", "h2"]
 
 
 def test_two_concurrent_requests_for_one_server_both_get_a_host(cloud: Cloud, placement: RunningPlacement) -> None:
     """The message bus can redeliver a request while the first delivery is being handled."""
     add_host(cloud, placement, "h1", gpus=2)
-    meeting = threading.Barrier(2)
+    barrier = threading.Barrier(2)
 
     def on_event(event: HopEvent) -> None:
-        if event.what.startswith("PUT /allocations") and not meeting.broken:
+        if event.what.startswith("PUT /allocations") and not barrier.broken:
             with suppress(threading.BrokenBarrierError):
-                meeting.wait(TOGETHER_SECONDS)
+                barrier.wait(BARRIER_SECONDS)
 
     scheduler = scheduler_of(cloud, transport_of(placement, on_event))
     server_uuid = cloud.server(spec(request()))
@@ -201,7 +201,7 @@ def test_a_multi_server_request_reserves_all_its_hosts_before_the_first_allocati
         if event.what.startswith("PUT /allocations") and not others:
             others.append("")
             with ThreadPoolExecutor(1) as pool:
-                others[0] = pool.submit(lambda: scheduler.select(CONTEXT, [alone])[0].host).result(TOGETHER_SECONDS)
+                others[0] = pool.submit(lambda: scheduler.select(CONTEXT, [alone])[0].host).result(BARRIER_SECONDS)
 
     scheduler = scheduler_of(cloud, transport_of(placement, on_event))
     alone = building_server(cloud, gpus=1)
@@ -230,7 +230,7 @@ def test_a_device_is_assignable_if_a_pending_server_got_another_one(cloud: Cloud
             others.append([])
             placement.client.delete_allocations(holder)
             with ThreadPoolExecutor(1) as pool:
-                chosen = pool.submit(lambda: scheduler.select(CONTEXT, two)).result(TOGETHER_SECONDS)
+                chosen = pool.submit(lambda: scheduler.select(CONTEXT, two)).result(BARRIER_SECONDS)
             others[0] = [selection.host for selection in chosen]
 
     scheduler = scheduler_of(cloud, transport_of(placement, on_event), pci_in_placement=True)
@@ -258,7 +258,7 @@ def test_a_request_blocked_by_pending_servers_is_retried_when_they_fail(
         single = building_server(cloud, gpus=1)
         with pytest.raises(NoValidHost):
             scheduler.select(CONTEXT, [building_server(cloud, 1, index) for index in range(2)])
-        assert alone[0].result(TOGETHER_SECONDS) == "h1"
+        assert alone[0].result(BARRIER_SECONDS) == "h1"
 
 
 def test_an_external_cyborgs_accelerators_are_packed_from_a_cached_view(
@@ -270,7 +270,7 @@ def test_an_external_cyborgs_accelerators_are_packed_from_a_cached_view(
     def report(name: str, cards: int) -> None:
         add_host(cloud, placement, name, gpus=0)
         for number in range(cards):
-            card = child(client, f"{name}_card{number}", {"PGPU": 1}, client.provider_named(name))
+            card = create_provider(client, f"{name}_card{number}", {"PGPU": 1}, client.provider_named(name))
             client.set_traits(card.uuid, client.traits(card.uuid)[0], frozenset({"OWNER_CYBORG"}))
 
     def boot(cards: int) -> tuple[str, str]:

@@ -21,7 +21,7 @@ from jetbridge.service.placement import EmbeddedPlacement, spawn_process
 from jetbridge.service.placement_process import PlacementProcess
 from jetbridge.service.process import Process
 
-Make = Callable[[Settings, Path], Process]
+ProcessFactory = Callable[[Settings, Path], Process]
 
 
 @pytest.mark.parametrize(
@@ -32,7 +32,7 @@ Make = Callable[[Settings, Path], Process]
         pytest.param(lambda settings, state: ApiProcess(settings, None, state, port=0), id="api"),
     ],
 )
-def test_a_bad_line_in_the_password_file_fails_before_anything_starts(tmp_path: Path, make: Make) -> None:
+def test_a_bad_line_in_the_password_file_fails_before_anything_starts(tmp_path: Path, make: ProcessFactory) -> None:
     users = tmp_path / "users"
     users.write_text("# people\nbob:secret:research:member\n")
     settings = replace(Settings(), auth_strategy="http_basic", http_basic_auth_user_file=users)
