@@ -36,9 +36,9 @@ _OF_HOST = _queries(_t.compute_node_id == sa.bindparam("node"))
 _BY_UUID = _queries(sa.or_(_t.uuid == sa.bindparam("key"), _t.device_uuid == sa.bindparam("key")))
 _BY_PROVIDER = _queries(_t.rp_uuid == sa.bindparam("key"))
 _HANDLE = sa.select(attach_handles).where(_h.uuid == sa.bindparam("key"))
-_HANDLE_OF = sa.select(attach_handles).where(_h.arq_uuid == sa.bindparam("key"))
-_NODE_OF = sa.select(_t.compute_node_id).where(_t.id == sa.bindparam("key"))
-_IN_USE = sa.select(_h.address, _t.address.label("card")).where(
+_HANDLE_OF_ARQ = sa.select(attach_handles).where(_h.arq_uuid == sa.bindparam("key"))
+_NODE_OF_ACCELERATOR = sa.select(_t.compute_node_id).where(_t.id == sa.bindparam("key"))
+_ASSIGNED_HANDLES = sa.select(_h.address, _t.address.label("card")).where(
     _t.id == _h.accelerator_id, _t.compute_node_id == sa.bindparam("node"), _h.arq_uuid.is_not(None)
 )
 
@@ -71,11 +71,13 @@ def by_provider(conn: Connection, rp_uuid: str) -> Accelerator | None:
 
 
 def node_of(conn: Connection, accelerator_id: int) -> int | None:
-    return conn.execute(_NODE_OF, {"key": accelerator_id}).scalar()
+    """Return the compute node id of the accelerator's host."""
+    return conn.execute(_NODE_OF_ACCELERATOR, {"key": accelerator_id}).scalar()
 
 
 def handle_of(conn: Connection, arq_uuid: str) -> AttachHandle | None:
-    row = conn.execute(_HANDLE_OF, {"key": arq_uuid}).first()
+    """Return the handle that is assigned to an accelerator request."""
+    row = conn.execute(_HANDLE_OF_ARQ, {"key": arq_uuid}).first()
     return None if row is None else _handle(row)
 
 
@@ -188,10 +190,10 @@ def mark_relatives(conn: Connection, compute_node_id: int) -> None:
     first (``compute_nodes.lock``).
     """
     devices = pci_devices.of_host(conn, compute_node_id)
-    in_use = conn.execute(_IN_USE, {"node": compute_node_id}).all() if devices else ()
+    in_use = conn.execute(_ASSIGNED_HANDLES, {"node": compute_node_id}).all() if devices else ()
     changed = []
     for device in devices:
-        blocked = any(_related(device, address, card) for address, card in in_use)
+        blocked = any(_conflicts_with(device, address, card) for address, card in in_use)
         if blocked and device.condition in (Condition.OK, Condition.HELD, Condition.CLEANING):
             changed.append(replace(device, condition=Condition.ACCELERATOR))
         elif not blocked and device.condition is Condition.ACCELERATOR:
@@ -206,10 +208,13 @@ def owned_relative(devices: Iterable[PciDevice], accelerator: Accelerator, addre
 
     That is the function itself, its card, or one of its virtual functions.
     """
-    return next((device for device in devices if device.owned and _related(device, address, accelerator.address)), None)
+    return next(
+        (device for device in devices if device.owned and _conflicts_with(device, address, accelerator.address)), None
+    )
 
 
-def _related(device: PciDevice, address: str, card: str) -> bool:
+def _conflicts_with(device: PciDevice, address: str, card: str) -> bool:
+    """Return whether the device is the function at ``address``, its card, or one of its virtual functions."""
     return device.address in (address, card) or device.parent_addr == address
 
 

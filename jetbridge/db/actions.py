@@ -46,7 +46,7 @@ _LAST_EVENT_TIME = (
     .where(_e.action_id == _a.id)
     .scalar_subquery()
 )
-_ACTIONS = sa.select(instance_actions, _LAST_EVENT_TIME.label("news")).order_by(_a.id.desc())
+_ACTIONS = sa.select(instance_actions, _LAST_EVENT_TIME.label("last_event_at")).order_by(_a.id.desc())
 
 
 @dataclass(frozen=True)
@@ -191,7 +191,7 @@ def events_of(conn: Connection, action_ids: Sequence[int]) -> dict[int, tuple[Ac
 
 def _action(row: Row[Any]) -> Action:
     return from_row(
-        Action, row, updated_at=max((at for at in (row.updated_at, row.news) if at is not None), default=None)
+        Action, row, updated_at=max((at for at in (row.updated_at, row.last_event_at) if at is not None), default=None)
     )
 
 

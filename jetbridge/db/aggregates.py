@@ -27,7 +27,7 @@ _ZONES = sa.select(_h.host, _m.value, _h.aggregate_id).select_from(_WITH_METADAT
 _ZONES_OF = Rows(_ZONES, _h.host)
 _KEYS_WITH_VALUE = sa.select(_m.key).where(_m.value == sa.bindparam("value"))
 
-_shared = lru_cache(maxsize=4096)(Membership)
+_cached_membership = lru_cache(maxsize=4096)(Membership)
 
 
 def lock(conn: Connection) -> None:
@@ -95,7 +95,7 @@ def memberships(conn: Connection, compute_node_ids: Collection[int] | None = Non
     pairs = defaultdict(list)
     for node, key, value in _MEMBERSHIPS.rows(conn, compute_node_ids):
         pairs[node].append((key, value))
-    return {node: _shared(frozenset(found)) for node, found in pairs.items()}
+    return {node: _cached_membership(frozenset(found)) for node, found in pairs.items()}
 
 
 def zones(conn: Connection, hosts: Collection[str] | None = None, *, without: int | None = None) -> dict[str, str]:

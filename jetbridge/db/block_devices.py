@@ -1,4 +1,4 @@
-"""Stores the volumes that servers have. Lock the server before changing its rows."""
+"""Stores the volumes that are attached to servers. Lock the server before changing its rows."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ _HOSTS = (
 
 
 def add(conn: Connection, server_uuid: str, devices: Iterable[BlockDevice]) -> None:
-    """Raises ``Invalid`` if a server has one of the volumes."""
+    """Raises ``Invalid`` if one of the volumes is already attached to a server."""
     for device in devices:
         taken = f"Invalid volume: volume {device.volume_id} is attached to a server, or is still being detached."
         if device.volume_id and conn.execute(sa.select(_t.id).where(_t.volume_id == device.volume_id)).first():

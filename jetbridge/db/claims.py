@@ -1,5 +1,6 @@
-"""Stores claims. Lock the host (``compute_nodes.lock``) before changing its usage.
+"""Stores claims: the resources that a server holds on one host.
 
+Lock the host (``compute_nodes.lock``) before changing its usage.
 The current claim has no request spec or folder of its own: it uses the server's.
 """
 
@@ -135,6 +136,7 @@ def forget_node(conn: Connection, compute_node_id: int) -> None:
 
 
 def _sizes(claim: Claim) -> dict[str, int]:
+    """Return the vCPUs, memory and disk of the claim's flavor, by column name."""
     flavor = claim.spec.flavor
     return {"vcpus": flavor.vcpus, "memory_mb": flavor.memory_mb, "disk_gb": disk_gb(flavor)}
 

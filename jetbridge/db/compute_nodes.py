@@ -24,12 +24,12 @@ from jetbridge.numa.topology import GuestTopology, HostTopology
 
 _t = compute_nodes.c
 _c = claims.c
-_LIVE = one_of(_c.role, LIVE_ROLES)
+_IS_LIVE_CLAIM = one_of(_c.role, LIVE_ROLES)
 
-_THIS = _t.id == sa.bindparam("node")
-_NEXT_GENERATION = compute_nodes.update().where(_THIS, _t.deleted == 0).values(generation=_t.generation + 1)
-_GENERATION = sa.select(_t.generation).where(_THIS)
-_ONE = sa.select(compute_nodes).where(_THIS, _t.deleted == 0)
+_MATCHES_NODE = _t.id == sa.bindparam("node")
+_NEXT_GENERATION = compute_nodes.update().where(_MATCHES_NODE, _t.deleted == 0).values(generation=_t.generation + 1)
+_GENERATION = sa.select(_t.generation).where(_MATCHES_NODE)
+_ONE = sa.select(compute_nodes).where(_MATCHES_NODE, _t.deleted == 0)
 _OF_HOST = sa.select(compute_nodes).where(_t.host == sa.bindparam("host"), _t.deleted == 0).order_by(_t.id)
 _LISTED = FilterableQuery(sa.select(compute_nodes).where(_t.deleted == 0).order_by(_t.id), _t.id)
 _USAGE = FilterableQuery(
@@ -43,17 +43,21 @@ _USAGE = FilterableQuery(
         sa.func.max(_t.ram_allocation_ratio).label("ram_ratio"),
     )
     .join_from(claims, compute_nodes, _t.id == _c.compute_node_id)
-    .where(_LIVE)
+    .where(_IS_LIVE_CLAIM)
     .group_by(_c.compute_node_id),
     _c.compute_node_id,
 )
 _HAS_DEVICES = sa.or_(*(sa.exists().where(kind.owner == _c.instance_uuid) for kind in KINDS if kind.owner is not None))
-_PINNED = FilterableQuery(
-    sa.select(_c.compute_node_id, sa.func.sum(_c.memory_mb)).where(_LIVE, _HAS_DEVICES).group_by(_c.compute_node_id),
+_PINNED_MEMORY = FilterableQuery(
+    sa.select(_c.compute_node_id, sa.func.sum(_c.memory_mb))
+    .where(_IS_LIVE_CLAIM, _HAS_DEVICES)
+    .group_by(_c.compute_node_id),
     _c.compute_node_id,
 )
-_GUESTS = FilterableQuery(
-    sa.select(_c.compute_node_id, _c.numa_topology).where(_LIVE, _c.numa_topology.is_not(None)).order_by(_c.id),
+_GUEST_TOPOLOGIES = FilterableQuery(
+    sa.select(_c.compute_node_id, _c.numa_topology)
+    .where(_IS_LIVE_CLAIM, _c.numa_topology.is_not(None))
+    .order_by(_c.id),
     _c.compute_node_id,
 )
 
@@ -124,7 +128,7 @@ def next_generation(conn: Connection, compute_node_id: int) -> int:
 
 def _name(conn: Connection, compute_node_id: int) -> str:
     """Return the host's name for an error message, even if the host was removed."""
-    name = conn.execute(sa.select(_t.host).where(_THIS), {"node": compute_node_id}).scalar()
+    name = conn.execute(sa.select(_t.host).where(_MATCHES_NODE), {"node": compute_node_id}).scalar()
     return f"with number {compute_node_id}" if name is None else str(name)
 
 
@@ -212,7 +216,7 @@ def usage(conn: Connection, compute_node_ids: Collection[int] | None = None) -> 
     rows = list(_USAGE.rows(conn, compute_node_ids))
     overcommitting = {row.compute_node_id for row in rows if row.ram_ratio > 1}
     pinned = (
-        {node: int(size) for node, size in _PINNED.rows(conn, overcommitting) if node in overcommitting}
+        {node: int(size) for node, size in _PINNED_MEMORY.rows(conn, overcommitting) if node in overcommitting}
         if overcommitting
         else {}
     )
@@ -235,7 +239,7 @@ def guest_topologies(
 ) -> dict[int, tuple[GuestTopology, ...]]:
     """Return the fitted topologies of each host's claims. Hosts without any are omitted."""
     found: dict[int, list[GuestTopology]] = {}
-    for row in _GUESTS.rows(conn, compute_node_ids):
+    for row in _GUEST_TOPOLOGIES.rows(conn, compute_node_ids):
         if compute_node_ids is None or row.compute_node_id in compute_node_ids:
             topology = guest_topology_from_text(row.numa_topology)
             assert topology is not None

@@ -21,27 +21,27 @@ _c = placement_consumers.c
 
 def note(conn: Connection, instance_uuid: str, *, now: datetime | None = None) -> None:
     """Record that the server may have an allocation. Idempotent."""
-    conn.execute(_NOTE, {"server": instance_uuid, "at": now or utcnow()})
+    conn.execute(_INSERT_IF_MISSING, {"server": instance_uuid, "at": now or utcnow()})
 
 
 def forget(conn: Connection, instance_uuid: str) -> None:
-    conn.execute(_FORGET, {"server": instance_uuid})
+    conn.execute(_DELETE, {"server": instance_uuid})
 
 
 def among(conn: Connection, uuids: Collection[str]) -> frozenset[str]:
-    """Return those of the consumers that are noted."""
+    """Return those of the consumers that are recorded."""
     query = sa.select(_c.instance_uuid).where(_c.instance_uuid.in_(list(uuids)))
     return frozenset(conn.execute(query).scalars() if uuids else ())
 
 
 def forget_unless_building(conn: Connection, instance_uuid: str) -> None:
     """Delete the consumer's record unless the server is being built: a scheduler may still write its allocation."""
-    conn.execute(_FORGET_UNLESS_BUILDING, {"server": instance_uuid})
+    conn.execute(_DELETE_UNLESS_BUILDING, {"server": instance_uuid})
 
 
 def may_keep_allocation(conn: Connection, instance_uuids: Collection[str]) -> frozenset[str]:
     """Return those of the servers that may keep an allocation: not deleted, and on a host or being built."""
-    return frozenset(row.uuid for row in _ENTITLED.among(conn, list(instance_uuids)))
+    return frozenset(row.uuid for row in _MAY_KEEP_ALLOCATION.among(conn, list(instance_uuids)))
 
 
 def abandoned(conn: Connection) -> tuple[str, ...]:
@@ -58,12 +58,12 @@ def abandoned(conn: Connection) -> tuple[str, ...]:
 
 def being_deleted(conn: Connection, since: datetime) -> dict[str, int]:
     """Return the compute node id of each server whose deletion began after ``since`` and is still running."""
-    return {row.uuid: row.compute_node_id for row in conn.execute(_LEAVING, {"since": since})}
+    return {row.uuid: row.compute_node_id for row in conn.execute(_BEING_DELETED, {"since": since})}
 
 
 def deleted_since(conn: Connection, since: datetime) -> dict[str, int]:
     """Return the former compute node id of each server that was deleted after ``since``."""
-    return {row.uuid: row.compute_node_id for row in conn.execute(_LEFT, {"since": since})}
+    return {row.uuid: row.compute_node_id for row in conn.execute(_RECENTLY_DELETED, {"since": since})}
 
 
 def _placed_or_building() -> sa.Select[Any]:
@@ -77,23 +77,23 @@ def _building() -> sa.Select[Any]:
 
 _known = placement_consumers.alias("known").c
 _SERVER: sa.BindParameter[str] = sa.bindparam("server", type_=_c.instance_uuid.type)
-_NOTE = placement_consumers.insert().from_select(
+_INSERT_IF_MISSING = placement_consumers.insert().from_select(
     ["instance_uuid", "created_at"],
     sa.select(_SERVER, sa.bindparam("at", type_=_c.created_at.type)).where(
         ~sa.exists().where(_known.instance_uuid == _SERVER)
     ),
 )
-_FORGET = placement_consumers.delete().where(_c.instance_uuid == sa.bindparam("server"))
-_FORGET_UNLESS_BUILDING = _FORGET.where(_c.instance_uuid.not_in(_building()))
+_DELETE = placement_consumers.delete().where(_c.instance_uuid == sa.bindparam("server"))
+_DELETE_UNLESS_BUILDING = _DELETE.where(_c.instance_uuid.not_in(_building()))
 _SINCE = sa.bindparam("since", type_=instances.c.updated_at.type)
-_LEAVING = sa.select(instances.c.uuid, instances.c.compute_node_id).where(
+_BEING_DELETED = sa.select(instances.c.uuid, instances.c.compute_node_id).where(
     NOT_DELETED,
     instances.c.compute_node_id.is_not(None),
     instances.c.task_state == TaskState.DELETING.value,
     instances.c.updated_at >= _SINCE,
 )
-_LEFT = sa.select(instances.c.uuid, instances.c.compute_node_id).where(
+_RECENTLY_DELETED = sa.select(instances.c.uuid, instances.c.compute_node_id).where(
     instances.c.deleted_at >= _SINCE, instances.c.compute_node_id.is_not(None)
 )
 _MOVING_CLAIMS = sa.select(claims.c.uuid).where(claims.c.role.in_((Role.INCOMING, Role.OUTGOING)))
-_ENTITLED = Rows(_placed_or_building(), instances.c.uuid)
+_MAY_KEEP_ALLOCATION = Rows(_placed_or_building(), instances.c.uuid)

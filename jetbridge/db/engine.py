@@ -71,7 +71,7 @@ class FairLock:
 
 
 @dataclass
-class _Work(Generic[T]):
+class _WriteCall(Generic[T]):
     """One call of ``write``. If ``has_result``, ``result`` comes from an attempt whose commit may have succeeded."""
 
     fn: Callable[[Connection], T]
@@ -93,9 +93,9 @@ class Database:
     def __init__(self, url: str, *, retry_seconds: float = RETRY_SECONDS) -> None:
         self.url = parse(url)
         self._retry_seconds = retry_seconds
-        self._latest: float | None = None
+        self._shutdown_deadline: float | None = None
         self.engine, self._reader = _engines(self.url)
-        self._writer = FairLock() if self.is_sqlite else None
+        self._write_lock = FairLock() if self.is_sqlite else None
         self._writing = threading.local()
 
     @cached_property
@@ -117,8 +117,8 @@ class Database:
 
         At shutdown, many reads and writes would otherwise each wait their full time. Only the first call has an effect.
         """
-        if self._latest is None:
-            self._latest = time.monotonic() + seconds
+        if self._shutdown_deadline is None:
+            self._shutdown_deadline = time.monotonic() + seconds
 
     def close(self) -> None:
         self.engine.dispose()
@@ -159,14 +159,14 @@ class Database:
         if getattr(self._writing, "active", False):
             raise RuntimeError("Database.write was called inside Database.write: pass the connection on instead")
         self._writing.active = True
-        work = _Work(fn)
+        work = _WriteCall(fn)
         try:
             return with_retries(lambda: self._write_once(work), self._retry_budget())
         finally:
             self._writing.active = False
 
-    def _write_once(self, work: _Work[T]) -> T:
-        if self._writer is None:
+    def _write_once(self, work: _WriteCall[T]) -> T:
+        if self._write_lock is None:
             try:
                 with self.engine.connect() as connection:
                     return self._write_on_server(connection, work)
@@ -174,11 +174,11 @@ class Database:
                 if error.connection_invalidated:
                     self._reader.dispose()  # after a failover, its connections would keep reading from the old primary
                 raise
-        with self._writer, self.engine.begin() as connection:
+        with self._write_lock, self.engine.begin() as connection:
             begin_sqlite(connection, writes=True)
             return work.fn(connection)
 
-    def _write_on_server(self, connection: Connection, work: _Work[T]) -> T:
+    def _write_on_server(self, connection: Connection, work: _WriteCall[T]) -> T:
         try:
             commits.insert(connection, work.token)
         except IntegrityError:
@@ -197,18 +197,18 @@ class Database:
 
         On a database server it is not retried. MariaDB cannot roll back schema changes.
         """
-        if self._writer is not None:
+        if self._write_lock is not None:
             return self.write(fn)
         with self.engine.connect() as connection:
             try:
-                self._wait_for_other_changes(connection)
+                self._acquire_schema_lock(connection)
                 result = fn(connection)
                 connection.commit()
                 return result
             finally:
                 connection.invalidate()  # closing the session releases MariaDB's lock, even after an error
 
-    def _wait_for_other_changes(self, connection: Connection) -> None:
+    def _acquire_schema_lock(self, connection: Connection) -> None:
         if self.kind == "postgresql":
             connection.exec_driver_sql("SELECT pg_advisory_xact_lock(hashtext('jetbridge schema'))")
             return
@@ -218,7 +218,7 @@ class Database:
             raise DatabaseUnusable(url=self.shown_url, reason="another upgrade is running; try again later")
 
     def _retry_budget(self) -> RetryBudget:
-        return RetryBudget(self.shown_url, self._retry_seconds, lambda: self._latest)
+        return RetryBudget(self.shown_url, self._retry_seconds, lambda: self._shutdown_deadline)
 
     def use_wal(self) -> None:
         """Switch an SQLite file to WAL mode, permanently. Not done on opening: the file may be another program's."""

@@ -18,7 +18,7 @@ _t = compute_nodes.c
 
 _BY_ID = sa.select(_t.id, _t.generation).where(_t.deleted == 0).order_by(_t.id)
 _ordered = _BY_ID.subquery().c
-_TEXTS = {
+_CONCATENATED = {
     "sqlite": sa.select(sa.func.group_concat(_t.id), sa.func.group_concat(_t.generation)).where(_t.deleted == 0),
     "postgresql": sa.select(
         *(sa.func.string_agg(sa.cast(column, sa.Text), ",") for column in (_ordered.id, _ordered.generation))
@@ -29,7 +29,7 @@ _TEXTS = {
 SQLite uses an index ordered by id. MariaDB is left out because it truncates such strings (group_concat_max_len).
 """
 
-_TALLY = sa.select(sa.func.count(), sa.func.sum(_t.id), sa.func.max(_t.id), sa.func.sum(_t.generation)).where(
+_CHECKSUM = sa.select(sa.func.count(), sa.func.sum(_t.id), sa.func.max(_t.id), sa.func.sum(_t.generation)).where(
     _t.deleted == 0
 )
 """A one-row checksum. Generations only grow, so it changes whenever a host is changed, added or removed."""
@@ -39,13 +39,13 @@ _TALLY = sa.select(sa.func.count(), sa.func.sum(_t.id), sa.func.max(_t.id), sa.f
 class Generations:
     """The generation of every host.
 
-    ``numbers`` is in the order of ``ids``, and holds strings if the database returned strings. ``sign`` is a checksum:
-    if two are equal, no host changed in between.
+    ``numbers`` is in the order of ``ids``, and holds strings if the database returned strings. If two readings have
+    the same ``checksum``, no host changed in between.
     """
 
     ids: tuple[int, ...] = ()
     numbers: Sequence[str] | Sequence[int] = ()
-    sign: tuple[Any, ...] = ()
+    checksum: tuple[Any, ...] = ()
 
     def moved(self, since: Generations) -> frozenset[int]:
         """Return the ids of the hosts that changed or were added after ``since`` was read."""
@@ -58,16 +58,16 @@ class Generations:
 def read(conn: Connection, since: Generations = Generations()) -> Generations:
     """Return the current generations, or ``since`` itself if nothing changed."""
     if conn.dialect.name == "sqlite":  # on SQLite the checksum costs as much as reading all generations
-        ids, numbers = sign = tuple(conn.execute(_TEXTS["sqlite"]).one())
-        return since if sign == since.sign else Generations(_ids(ids), _split(numbers), sign)
-    sign = tuple(conn.execute(_TALLY).one())
-    if sign == since.sign:
+        ids, numbers = checksum = tuple(conn.execute(_CONCATENATED["sqlite"]).one())
+        return since if checksum == since.checksum else Generations(_ids(ids), _split(numbers), checksum)
+    checksum = tuple(conn.execute(_CHECKSUM).one())
+    if checksum == since.checksum:
         return since
-    if conn.dialect.name in _TEXTS:
-        ids, numbers = conn.execute(_TEXTS[conn.dialect.name]).one()
-        return Generations(_ids(ids), _split(numbers), sign)
+    if conn.dialect.name in _CONCATENATED:
+        ids, numbers = conn.execute(_CONCATENATED[conn.dialect.name]).one()
+        return Generations(_ids(ids), _split(numbers), checksum)
     rows = conn.execute(_BY_ID).all()
-    return Generations(tuple(row.id for row in rows), [row.generation for row in rows], sign)
+    return Generations(tuple(row.id for row in rows), [row.generation for row in rows], checksum)
 
 
 @lru_cache(maxsize=4)

@@ -38,6 +38,8 @@ class Holding:
 
 
 class Device(NamedTuple):
+    """The columns of a holding that describe its device."""
+
     kind: str
     address: str
     model: str
@@ -46,6 +48,7 @@ class Device(NamedTuple):
 
 _h = device_holdings.c
 NODE: Any = sa.bindparam("node")
+"""The query parameter for a compute node id. ``HOST`` selects the name of that host."""
 HOST = sa.select(compute_nodes.c.host).where(compute_nodes.c.id == NODE).scalar_subquery()
 _OPEN = sa.select(_h.id, _h.instance_uuid, _h.host, _h.device_key).where(_h.ended_at.is_(None))
 _START = device_holdings.insert()

@@ -16,7 +16,7 @@ from jetbridge.db.tables import host_credentials, link_certificates
 from jetbridge.errors import Forbidden
 
 _t = host_credentials.c
-_NEW_TOKEN = "Run `jetbridge hosts token NAME` on the controller, and join with the new token."
+_NEW_TOKEN_ADVICE = "Run `jetbridge hosts token NAME` on the controller, and join with the new token."
 
 
 @dataclass(frozen=True)
@@ -51,14 +51,14 @@ def redeem(conn: Connection, token: str, credential: str, now: datetime) -> None
     if not conn.execute(
         update.values(token=None, token_expires_at=None, credential=credential, joined_at=now)
     ).rowcount:
-        raise Forbidden(f"The token has expired, was used or was revoked. {_NEW_TOKEN}")
+        raise Forbidden(f"The token has expired, was used or was revoked. {_NEW_TOKEN_ADVICE}")
 
 
 def host_of(conn: Connection, credential: str) -> str:
     """Raises ``Forbidden``."""
     host: str | None = conn.scalar(sa.select(_t.host).where(_t.credential == credential))
     if host is None:
-        raise Forbidden(f"This host's credential was revoked or replaced. {_NEW_TOKEN}")
+        raise Forbidden(f"This host's credential was revoked or replaced. {_NEW_TOKEN_ADVICE}")
     return host
 
 
@@ -74,6 +74,7 @@ def revoke(conn: Connection, host: str) -> bool:
 
 
 def note_session(conn: Connection, host: str, version: str, problem: str | None) -> None:
+    """Record the agent's version, and why its session was refused, if it was."""
     conn.execute(host_credentials.update().where(_t.host == host).values(agent_version=version, problem=problem))
 
 

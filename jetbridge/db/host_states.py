@@ -89,7 +89,8 @@ def holdings_without(
 ) -> tuple[Usage, list[GuestTopology], tuple[PciDevice, ...]]:
     """Return the host's usage, guest topologies and PCI devices as if ``claim`` were released.
 
-    If ``wanted`` repeats a request that a released server kept, only the server's own devices can serve it.
+    A released server may have kept some of its devices. If ``wanted`` requests them again, the other matching devices
+    are returned as unavailable, so that the server gets the same ones.
     """
     usage = compute_nodes.usage(conn, [node_id]).get(node_id, Usage())
     guests = list(compute_nodes.guest_topologies(conn, [node_id]).get(node_id, ()) if usage.fitted else ())

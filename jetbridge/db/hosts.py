@@ -47,7 +47,7 @@ def holds_nothing(conn: Connection, node: ComputeNode) -> bool:
 
 
 def all_in_one(conn: Connection) -> list[str]:
-    """Return the hosts that have also run a conductor. If some of them hold anything, return only those."""
+    """Return the all-in-one hosts: those that have also run a conductor. If any are in use, return only those."""
     names = services.hosts_of(conn, "nova-conductor")
     nodes = [node for node in compute_nodes.listing(conn) if node.host in names]
     return [node.host for node in [node for node in nodes if not holds_nothing(conn, node)] or nodes]

@@ -19,7 +19,7 @@ _EXISTING_SERVERS = sa.select(_i.uuid, _i.display_name, _i.project_id).where(_i.
 
 
 def find(conn: Connection, image_id: str) -> list[ImageUser]:
-    return [*disk_owners(conn, image_id), *_readers(conn, image_id), *_lost_folders(conn, image_id)]
+    return [*disk_owners(conn, image_id), *_base_image_users(conn, image_id), *_lost_folders(conn, image_id)]
 
 
 def disk_owners(conn: Connection, image_id: str) -> list[ImageUser]:
@@ -27,11 +27,11 @@ def disk_owners(conn: Connection, image_id: str) -> list[ImageUser]:
 
     A server that is back on a host no longer counts. The conductor may then delete its image through the Image API.
     """
-    undecided = [each for each in operations.unfinished(conn) if each.step != "finish"]
-    off_host = sa.or_(_i.host.is_(None), _i.uuid.in_([each.instance_uuid for each in undecided]))
+    in_progress = [each for each in operations.unfinished(conn) if each.step != "finish"]
+    off_host = sa.or_(_i.host.is_(None), _i.uuid.in_([each.instance_uuid for each in in_progress]))
     users = [
         _user(row, Use.SNAPSHOT if each.kind == "snapshot" else Use.DISK, each.details.get("source"))
-        for each in undecided
+        for each in in_progress
         if each.details.get("image_id") == image_id
         for row in conn.execute(_EXISTING_SERVERS.where(_i.uuid == each.instance_uuid))
     ]
@@ -40,7 +40,7 @@ def disk_owners(conn: Connection, image_id: str) -> list[ImageUser]:
     ]
 
 
-def _readers(conn: Connection, image_id: str) -> Iterator[ImageUser]:
+def _base_image_users(conn: Connection, image_id: str) -> Iterator[ImageUser]:
     for row in conn.execute(_EXISTING_SERVERS.where(_i.image_ref == image_id)):
         yield _user(row, Use.BASE)
     kept = sa.or_(_c.role != Role.RELEASED.value, _c.keep_disk)
@@ -49,10 +49,10 @@ def _readers(conn: Connection, image_id: str) -> Iterator[ImageUser]:
         (_EXISTING_SERVERS.join(claims, _c.instance_uuid == _i.uuid).where(kept), _c.request_spec),
     ):
         for row in conn.execute(query.add_columns(spec.label("spec")).where(spec.contains(image_id, autoescape=True))):
-            if _needs(decoded(row.spec), image_id):
+            if _spec_uses_image(decoded(row.spec), image_id):
                 yield _user(row, Use.BASE)
     for each in operations.unfinished(conn):
-        if _needs(each.details.get("spec") or {}, image_id):
+        if _spec_uses_image(each.details.get("spec") or {}, image_id):
             yield from (
                 _user(row, Use.BASE) for row in conn.execute(_EXISTING_SERVERS.where(_i.uuid == each.instance_uuid))
             )
@@ -65,7 +65,7 @@ def _lost_folders(conn: Connection, image_id: str) -> Iterator[ImageUser]:
             yield ImageUser(str(disk.server), name, project, Use.LOST_BASE)
 
 
-def _needs(spec: Mapping[str, Any], image_id: str) -> bool:
+def _spec_uses_image(spec: Mapping[str, Any], image_id: str) -> bool:
     image = spec.get("image") or {}
     return image_id in images_of(image.get("id"), image.get("properties") or {})
 

@@ -25,8 +25,8 @@ UNBOUND = ""
 
 _OF_SERVERS = Rows(sa.select(virtual_interfaces).order_by(_t.id), _t.instance_uuid)
 _OF_HOST = sa.select(virtual_interfaces).where(_t.host == sa.bindparam("at")).order_by(_t.id)
-_FORGET = virtual_interfaces.delete().where(_t.instance_uuid == sa.bindparam("server"), _t.host.is_(None))
-_UNSETTLED = sa.select(_t.instance_uuid).where(_t.task.in_(("attach", "detach")))
+_DELETE_RELEASED = virtual_interfaces.delete().where(_t.instance_uuid == sa.bindparam("server"), _t.host.is_(None))
+_WITH_PENDING_TASK = sa.select(_t.instance_uuid).where(_t.task.in_(("attach", "detach")))
 
 
 class Changes(TypedDict, total=False):
@@ -101,7 +101,7 @@ def of_host(conn: Connection, host: str) -> Mapping[str, tuple[NetworkRequest, .
 
 def unsettled(conn: Connection) -> frozenset[str]:
     """Return the servers that have a NIC being attached or detached."""
-    return frozenset(conn.execute(_UNSETTLED).scalars())
+    return frozenset(conn.execute(_WITH_PENDING_TASK).scalars())
 
 
 def holder(conn: Connection, port_id: str) -> str | None:
@@ -132,7 +132,7 @@ def delete(conn: Connection, nic_id: int) -> bool:
 
 def forget(conn: Connection, server_uuid: str) -> None:
     """Delete a deleted server's NICs, except those that a host has yet to release."""
-    conn.execute(_FORGET, {"server": server_uuid})
+    conn.execute(_DELETE_RELEASED, {"server": server_uuid})
 
 
 def _nic(row: Row[Any]) -> NetworkRequest:

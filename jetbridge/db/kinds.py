@@ -51,7 +51,7 @@ class DeviceModel(NamedTuple):
 
 
 class DeviceKind:
-    """The stored side of a device kind. A kind overrides the queries that apply to it."""
+    """The database queries of one device kind. A kind overrides the queries that apply to it."""
 
     field: ClassVar[str | None] = None
     """The field of the API's server view that lists ``of_servers``."""
@@ -84,7 +84,7 @@ class DeviceKind:
         """Delete the rows of a removed host."""
 
 
-_HELD_BACK = sa.case((_health.problem.contains(f'"{DISABLED}"'), OFFLINE), else_=FAULTY)
+_STATE_FROM_PROBLEM = sa.case((_health.problem.contains(f'"{DISABLED}"'), OFFLINE), else_=FAULTY)
 
 
 def _problem_of(node: sa.Column[int], address: sa.Column[str]) -> sa.ColumnElement[bool]:
@@ -93,12 +93,12 @@ def _problem_of(node: sa.Column[int], address: sa.Column[str]) -> sa.ColumnEleme
 
 def _count(conn: Connection, kind: str, rows: sa.Subquery, only: int | None) -> Iterator[tuple[int, DeviceGroup, int]]:
     """Implement ``counts`` for rows that are PCI functions."""
-    named, columns = cache(product_name), (rows.c.compute_node_id, rows.c.vendor_id, rows.c.product_id, rows.c.state)
+    name_of, columns = cache(product_name), (rows.c.compute_node_id, rows.c.vendor_id, rows.c.product_id, rows.c.state)
     query = sa.select(sa.func.count(), *columns).group_by(*columns)
     if only is not None:
         query = query.add_columns(rows.c.address).group_by(rows.c.address).where(rows.c.compute_node_id == only)
     for count, node, vendor, product, *rest in conn.execute(query):
-        yield node, DeviceGroup(kind, named(vendor, product), *rest), count
+        yield node, DeviceGroup(kind, name_of(vendor, product), *rest), count
 
 
 class _Pci(DeviceKind):
@@ -113,11 +113,13 @@ class _Pci(DeviceKind):
         else_=FREE,
     ).label("state")
     _STATES = sa.select(_d.compute_node_id, _d.address, _d.vendor_id, _d.product_id, _STATE).where(_d.deleted == 0)
-    _HELD = _d.condition == Condition.HELD.value
+    _HELD_BY_OTHER_GUEST = _d.condition == Condition.HELD.value
 
     field, owner = "devices", _d.instance_uuid
     in_use = sa.exists().where(
-        _d.compute_node_id == _n.id, _d.deleted == 0, _d.status.in_(sorted(each.value for each in OWNED)) | _HELD
+        _d.compute_node_id == _n.id,
+        _d.deleted == 0,
+        _d.status.in_(sorted(each.value for each in OWNED)) | _HELD_BY_OTHER_GUEST,
     )
 
     def of_servers(self, conn: Connection, uuids: Collection[str]) -> Iterator[tuple[str, dict[str, Any]]]:
@@ -135,7 +137,7 @@ class _Pci(DeviceKind):
         return _count(conn, PCI, self._STATES.subquery(), only)
 
     def held(self, conn: Connection) -> Iterable[tuple[int, str]]:
-        return conn.execute(sa.select(_d.compute_node_id, _d.address).where(self._HELD, _d.deleted == 0))
+        return conn.execute(sa.select(_d.compute_node_id, _d.address).where(self._HELD_BY_OTHER_GUEST, _d.deleted == 0))
 
     def forget(self, conn: Connection, node_id: int, now: datetime) -> None:
         nvlink.forget(conn, node_id)
@@ -144,7 +146,7 @@ class _Pci(DeviceKind):
 
 class _Vgpu(DeviceKind):
     _CARDS = FilterableQuery(
-        sa.select(tables.vgpu_cards, _p.uuid, _health.ids, _health.problem, _HELD_BACK.label("state"))
+        sa.select(tables.vgpu_cards, _p.uuid, _health.ids, _health.problem, _STATE_FROM_PROBLEM.label("state"))
         .join_from(tables.vgpu_cards, tables.compute_nodes, _n.id == _c.compute_node_id)
         .outerjoin(
             tables.placement_providers,
@@ -217,7 +219,7 @@ class _Accelerator(DeviceKind):
     _STATE = sa.case(
         (_h.arq_uuid.is_not(None), USED),
         (_h.condition == "cleaning", CLEANING),
-        (_h.condition != "ok", _HELD_BACK),
+        (_h.condition != "ok", _STATE_FROM_PROBLEM),
         (sa.not_(_a.enabled), OFFLINE),
         else_=FREE,
     ).label("state")

@@ -1,4 +1,4 @@
-"""Stores the guest folders that hosts have found and no claim names. Writers hold the host's lock."""
+"""Stores orphaned guest folders: those on a host that belong to no claim. Writers hold the host's lock."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from jetbridge.db.tables import compute_nodes, lost_disks
 from jetbridge.model.disk import UnusedDisk
 
 _t, _nodes = lost_disks.c, compute_nodes.c
-_FACTS = TypeAdapter(UnusedDisk)
+_DISK_JSON = TypeAdapter(UnusedDisk)
 _ALL = (
     sa.select(_nodes.host, _t.facts)
     .join_from(lost_disks, compute_nodes, _nodes.id == _t.compute_node_id)
@@ -25,11 +25,11 @@ _OF_HOST = _ALL.where(_nodes.host == sa.bindparam("host"))
 
 def listing(conn: Connection, host: str | None = None) -> list[UnusedDisk]:
     rows = conn.execute(_ALL) if host is None else conn.execute(_OF_HOST, {"host": host})
-    return [with_fields(_FACTS.validate_json(row.facts), host=row.host) for row in rows]
+    return [with_fields(_DISK_JSON.validate_json(row.facts), host=row.host) for row in rows]
 
 
 def replace(conn: Connection, node_id: int, disks: Sequence[UnusedDisk]) -> None:
     conn.execute(lost_disks.delete().where(_t.compute_node_id == node_id))
     for disk in disks:
-        facts = _FACTS.dump_json(disk).decode()
+        facts = _DISK_JSON.dump_json(disk).decode()
         conn.execute(lost_disks.insert().values(compute_node_id=node_id, folder=disk.id, facts=facts))

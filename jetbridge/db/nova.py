@@ -41,7 +41,7 @@ _DEVICES = _table(
     "pci_devices",
     "compute_node_id address vendor_id product_id dev_type status numa_node parent_addr instance_uuid updated_at deleted",
 )
-_ENDED = ("confirmed", "reverted", "error", "failed", "completed", "cancelled", "done")
+_FINISHED_MIGRATION_STATES = ("confirmed", "reverted", "error", "failed", "completed", "cancelled", "done")
 
 
 class NovaDatabase:
@@ -94,21 +94,21 @@ class NovaDatabase:
         return next((row["message"] for row in self._rows(query)), None)
 
     def servers(self) -> Sequence[Row]:
-        return self._live(_INSTANCES)
+        return self._undeleted_rows(_INSTANCES)
 
     def running_migrations(self) -> Sequence[Row]:
-        return self._live(_MIGRATIONS, _MIGRATIONS.c.status.not_in(_ENDED))
+        return self._undeleted_rows(_MIGRATIONS, _MIGRATIONS.c.status.not_in(_FINISHED_MIGRATION_STATES))
 
     def compute_services(self) -> Sequence[Row]:
-        return self._live(_SERVICES, _SERVICES.c.binary == "nova-compute")
+        return self._undeleted_rows(_SERVICES, _SERVICES.c.binary == "nova-compute")
 
     def compute_nodes(self) -> Sequence[Row]:
-        return self._live(_NODES)
+        return self._undeleted_rows(_NODES)
 
     def pci_devices(self) -> Sequence[Row]:
-        return self._live(_DEVICES)
+        return self._undeleted_rows(_DEVICES)
 
-    def _live(self, table: sa.TableClause, *conditions: sa.ColumnElement[bool]) -> Sequence[Row]:
+    def _undeleted_rows(self, table: sa.TableClause, *conditions: sa.ColumnElement[bool]) -> Sequence[Row]:
         return self._rows(table.select().where(table.c.deleted == 0, *conditions))
 
     def _connect(self) -> sa.Connection:

@@ -75,7 +75,7 @@ def of_server(conn: Connection, instance_uuid: str) -> tuple[Operation, ...]:
 
 
 def running(conn: Connection) -> tuple[Operation, ...]:
-    """Return the operations whose step a process has taken."""
+    """Return the operations whose current step a process is running."""
     return _load(conn, _ALL.where(_t.state == "running"))
 
 

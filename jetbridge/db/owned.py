@@ -12,8 +12,11 @@ from jetbridge.errors import DatabaseUnusable
 
 @dataclass(frozen=True)
 class Owned:
-    """IDs. ``shelved`` holds the names of servers whose only disk is an image, ``busy`` of those with a task,
-    ``elsewhere`` of those on joined hosts, and ``released`` of those whose domain lacks its GPUs."""
+    """The IDs of an installation's images and volumes, and the names of servers that an uninstall must consider.
+
+    ``shelved`` servers have an image as their only disk. ``busy`` ones have a running task. Those in ``elsewhere`` are
+    on joined hosts. The domain of a ``released`` one lacks its GPUs.
+    """
 
     images: tuple[str, ...] = ()
     volumes: tuple[str, ...] = ()

@@ -36,7 +36,7 @@ _OF_INSTANCE = (
     .order_by(_t.compute_node_id, _t.address)
 )
 
-_CHANGE = pci_devices.update().where(_t.id == sa.bindparam("row_id"))
+_UPDATE = pci_devices.update().where(_t.id == sa.bindparam("row_id"))
 CARD: Any = sa.func.coalesce(_t.parent_addr, _t.address)
 """The address of a device's card: the PF's for a VF, otherwise its own."""
 
@@ -74,21 +74,21 @@ _WITHHELD = FilterableQuery(
     .order_by(_t.id),
     _t.compute_node_id,
 )
-_KIND = _t.compute_node_id, _t.vendor_id, _t.product_id, _t.dev_type, _t.resource_class
+_KIND_COLUMNS = _t.compute_node_id, _t.vendor_id, _t.product_id, _t.dev_type, _t.resource_class
 _COUNTS = FilterableQuery(
     sa.select(
-        *_KIND,
+        *_KIND_COLUMNS,
         sa.func.count(),
         sa.func.sum(IS_FREE),
         sa.func.sum(sa.case((_t.condition == Condition.CLEANING.value, 1), else_=0)),
         sa.func.sum(sa.case((RESERVED_UNTIL_CLEANED, 1), else_=0)),
     )
     .where(_t.deleted == 0)
-    .group_by(*_KIND),
+    .group_by(*_KIND_COLUMNS),
     _t.compute_node_id,
 )
 
-_GONE = (instances.c.deleted != 0).label("server_deleted")
+_SERVER_DELETED = (instances.c.deleted != 0).label("server_deleted")
 
 
 @dataclass(frozen=True)
@@ -162,14 +162,14 @@ def save(
     removed = [device for device in devices if device.id is not None and device.status is Status.REMOVED]
     # Deleting first: the same save may replace a row by a new one at the same address.
     if removed:
-        conn.execute(_CHANGE.values(_deleted_values(at)), [{"row_id": device.id} for device in removed])
+        conn.execute(_UPDATE.values(_deleted_values(at)), [{"row_id": device.id} for device in removed])
     rows = [{"row_id": device.id, "updated_at": at, **_changes(device, before.get(device.address))} for device in kept]
     for _, alike in groupby(rows, key=tuple):  # rows that change in the same columns
-        conn.execute(_CHANGE, list(alike))
+        conn.execute(_UPDATE, list(alike))
     stored = kept + [replace(device, status=Status.DELETED, instance_uuid=None, request_id=None) for device in removed]
     if fresh:
         conn.execute(pci_devices.insert(), [{"created_at": at, "deleted": 0, **_columns(device)} for device in fresh])
-        stored += _read_back(conn, fresh)
+        stored += _with_stored_ids(conn, fresh)
     for node in {device.compute_node_id for device in devices if _may_change_owner(device, before.get(device.address))}:
         _HISTORY.sync(conn, at, node=node)
     return stored
@@ -184,7 +184,7 @@ def _may_change_owner(device: PciDevice, before: PciDevice | None) -> bool:
 def save_renumbered(conn: Connection, devices: Sequence[PciDevice], *, now: datetime) -> None:
     """Save devices whose addresses changed. Two may have traded places, and addresses are unique."""
     if devices:
-        conn.execute(_CHANGE, [{"row_id": device.id, "address": f"#{device.id}"} for device in devices])
+        conn.execute(_UPDATE, [{"row_id": device.id, "address": f"#{device.id}"} for device in devices])
         save(conn, devices, now=now)
 
 
@@ -209,7 +209,7 @@ def _deleted_values(at: datetime) -> dict[str, Any]:
     }
 
 
-def _read_back(conn: Connection, fresh: Sequence[PciDevice]) -> list[PciDevice]:
+def _with_stored_ids(conn: Connection, fresh: Sequence[PciDevice]) -> list[PciDevice]:
     nodes = {device.compute_node_id for device in fresh}
     query = sa.select(_t.id, _t.compute_node_id, _t.address).where(_t.compute_node_id.in_(nodes), _t.deleted == 0)
     ids = {(row.compute_node_id, row.address): row.id for row in conn.execute(query)}
@@ -233,7 +233,7 @@ def listing(
 ) -> list[ListedDevice]:
     """Return the matching devices for display, by host and address."""
     query = (
-        sa.select(pci_devices, compute_nodes.c.host, instances.c.display_name, _GONE)
+        sa.select(pci_devices, compute_nodes.c.host, instances.c.display_name, _SERVER_DELETED)
         .join(compute_nodes, compute_nodes.c.id == _t.compute_node_id)
         .outerjoin(instances, instances.c.uuid == _t.instance_uuid)
         .where(_t.deleted == 0, compute_nodes.c.deleted == 0)

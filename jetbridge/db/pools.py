@@ -84,20 +84,20 @@ def with_installed(conn: Connection, compute_node_ids: Collection[int] | None = 
     by_devices: dict[Hashable, HostPools] = {}  # hosts with equal devices share their pools
     found: dict[int, HostPools] = {}
     is_sqlite = conn.dialect.name == "sqlite"  # SQLite's rows are grouped in Python, the others in SQL
-    groups: Callable[[Any], Iterable[tuple[Any, ...]]] = _groups if is_sqlite else iter
-    for node, devices in (_AS_JSON.rows if is_sqlite else _grouped)(conn, compute_node_ids):
+    groups: Callable[[Any], Iterable[tuple[Any, ...]]] = _groups_from_json if is_sqlite else iter
+    for node, devices in (_AS_JSON.rows if is_sqlite else _groups_from_sql)(conn, compute_node_ids):
         if wanted is not None and node not in wanted:
             continue
         if devices not in by_devices:
-            rows = list(groups(devices))  # each has the parameters of ``_part``, in order
-            free = assembled(_part(*row) for row in rows)
-            by_devices[devices] = HostPools(free, tuple(_installed(*row[:7], row[9], row[12]) for row in rows))
+            rows = list(groups(devices))  # each has the parameters of ``_pool_part``, in order
+            free = assembled(_pool_part(*row) for row in rows)
+            by_devices[devices] = HostPools(free, tuple(_installed_pool(*row[:7], row[9], row[12]) for row in rows))
         found[node] = by_devices[devices]
     return found
 
 
 @lru_cache(maxsize=4096)
-def _installed(
+def _installed_pool(
     vendor_id: str,
     product_id: str,
     numa_node: int | None,
@@ -113,13 +113,15 @@ def _installed(
     return Pool(*facts, resource_class=resource_class)
 
 
-def _grouped(conn: Connection, compute_node_ids: Collection[int] | None) -> Iterator[tuple[int, tuple[Any, ...]]]:
+def _groups_from_sql(
+    conn: Connection, compute_node_ids: Collection[int] | None
+) -> Iterator[tuple[int, tuple[Any, ...]]]:
     """Group the devices in SQL, which moves that work to the database server."""
     for node, rows in groupby(_GROUPED.rows(conn, compute_node_ids), key=itemgetter(0)):
         yield node, tuple(tuple(row[1:]) for row in rows)
 
 
-def _groups(devices: str) -> Iterator[tuple[Any, ...]]:
+def _groups_from_json(devices: str) -> Iterator[tuple[Any, ...]]:
     """Group one host's devices from their JSON string, with the same result as ``_GROUPED``."""
     members: dict[tuple[Any, ...], list[Sequence[Any]]] = {}
     for device in decoded(devices):
@@ -130,7 +132,7 @@ def _groups(devices: str) -> Iterator[tuple[Any, ...]]:
         yield *key, sum(free), len(group), *minimums
 
 
-def _part(
+def _pool_part(
     vendor_id: str,
     product_id: str,
     numa_node: int | None,

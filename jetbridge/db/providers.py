@@ -26,7 +26,7 @@ ROOT = "root"
 VGPU_CARD = "mdev"
 """The kind of a vGPU card's provider."""
 
-PCI, ACCELERATOR = _DEVICES = ("pci", "accelerator")
+PCI, ACCELERATOR = _SINGLE_CLASS_KINDS = ("pci", "accelerator")
 """Kinds of the providers that have one resource class each."""
 
 _KINDS_OF_CLASS = sa.select(_p.kind).where(_p.device_class == sa.bindparam("name")).distinct()
@@ -96,7 +96,7 @@ def save(conn: Connection, records: Iterable[ProviderRecord], *, now: datetime |
             "generation": record.generation,
             "inventories": canonical({name: dict(each) for name, each in record.inventories.items()}),
             "traits": canonical(sorted(record.traits)),
-            "device_class": min(record.inventories, default=None) if record.kind in _DEVICES else None,
+            "device_class": min(record.inventories, default=None) if record.kind in _SINGLE_CLASS_KINDS else None,
             "updated_at": at,
         }
         changed = conn.execute(placement_providers.update().where(_p.uuid == record.uuid).values(**values))

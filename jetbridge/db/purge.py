@@ -34,7 +34,7 @@ from jetbridge.db.tables import (
 from jetbridge.model.operation import UNFINISHED
 
 _i = instances.c
-_HISTORY = (
+_PURGED_TABLES = (
     instance_actions,
     tables.instance_faults,
     tables.instance_metadata,
@@ -48,7 +48,7 @@ _HISTORY = (
     server_group_members,
     time_limits,
 )
-_KEPT = (instance_extra, device_holdings, device_cleanings)
+_KEPT_TABLES = (instance_extra, device_holdings, device_cleanings)
 
 
 @dataclass
@@ -91,7 +91,7 @@ def _purge(batch: Sequence[str], conn: Connection, *, dry_run: bool) -> tuple[in
     rows: Counter[str] = Counter()
     for table, condition in (
         (instance_actions_events, instance_actions_events.c.action_id.in_(actions)),
-        *((table, table.c.instance_uuid.in_(uuids)) for table in _HISTORY),
+        *((table, table.c.instance_uuid.in_(uuids)) for table in _PURGED_TABLES),
         (instance_extra, instance_extra.c.instance_uuid.in_(never_ran)),
         (instances, _i.uuid.in_(never_ran)),
     ):
@@ -111,7 +111,9 @@ def _in_cleanup(conn: Connection, uuids: Sequence[str]) -> set[str]:
     A host that was down deletes a guest only if it finds the deleted server's row. A table that is not listed above counts too.
     """
     holders = (
-        each for each in metadata.tables.values() if "instance_uuid" in each.c and each not in (*_HISTORY, *_KEPT)
+        each
+        for each in metadata.tables.values()
+        if "instance_uuid" in each.c and each not in (*_PURGED_TABLES, *_KEPT_TABLES)
     )
     queries = [sa.select(each.c.instance_uuid).where(each.c.instance_uuid.in_(uuids)) for each in holders]
     queries += [

@@ -42,6 +42,8 @@ class Entry(NamedTuple):
 
 
 class Listed(NamedTuple):
+    """A queued request with its server's name and user, for display."""
+
     spec: RequestSpec
     name: str
     user_id: str
@@ -52,30 +54,30 @@ class Listed(NamedTuple):
 
 
 _t, _b, _c = queue_entries.c, builds.c, claims.c
-_STORED = [name for name in Entry._fields if name != "parked"]
+_STORED_FIELDS = [name for name in Entry._fields if name != "parked"]
 _CLAIMED = sa.exists().where(
     _c.instance_uuid == _t.instance_uuid,
     one_of(_c.role, LIVE_ROLES),
     (_b.kind == "build") | (_c.uuid == _t.claim_uuid),
 )
 _UNFINISHED = sa.and_(_b.id == _t.operation_id, one_of(_b.state, UNFINISHED))
-_IN_FORCE = sa.and_(_UNFINISHED, one_of(_b.step, BEFORE_CLAIM), _t.compute_node_id.is_(None) | ~_CLAIMED)
-_ALL = sa.select(*(_t[name] for name in _STORED), _b.state == "waiting").where(_IN_FORCE)
-_ONE = sa.select(*(_t[name] for name in _STORED), _b.state == "waiting").where(
+_IS_ACTIVE = sa.and_(_UNFINISHED, one_of(_b.step, BEFORE_CLAIM), _t.compute_node_id.is_(None) | ~_CLAIMED)
+_ALL = sa.select(*(_t[name] for name in _STORED_FIELDS), _b.state == "waiting").where(_IS_ACTIVE)
+_ONE = sa.select(*(_t[name] for name in _STORED_FIELDS), _b.state == "waiting").where(
     _UNFINISHED, _t.instance_uuid == sa.bindparam("server")
 )
-_ANY = sa.select(_t.operation_id).where(_IN_FORCE, _t.since.is_not(None)).limit(1)
-_PROMISES = sa.select(_ANY.exists() | sa.exists().where(reservations.c.end_at > sa.bindparam("now")))
+_ANY_QUEUED = sa.select(_t.operation_id).where(_IS_ACTIVE, _t.since.is_not(None)).limit(1)
+_HAS_PROMISES = sa.select(_ANY_QUEUED.exists() | sa.exists().where(reservations.c.end_at > sa.bindparam("now")))
 _CHECKSUM = sa.select(
     sa.func.count(),
     sa.func.sum(_t.operation_id),
     sa.func.max(_t.granted_at),
     sa.func.count(_t.compute_node_id),
     sa.func.sum(sa.case((_b.state == "waiting", 1), else_=0)),
-).where(_IN_FORCE)
+).where(_IS_ACTIVE)
 _REQUEST = sa.select(_t.request).where(_t.instance_uuid == sa.bindparam("server"))
 _DELETE = queue_entries.delete().where(_t.instance_uuid == sa.bindparam("server"))
-_CHANGE = queue_entries.update().where(_t.instance_uuid == sa.bindparam("server"))
+_UPDATE = queue_entries.update().where(_t.instance_uuid == sa.bindparam("server"))
 
 
 def lock(conn: Connection) -> None:
@@ -85,12 +87,12 @@ def lock(conn: Connection) -> None:
 
 def is_in_use(conn: Connection) -> bool:
     """Return whether a request waits, or has waited and has yet to claim."""
-    return conn.execute(_ANY).first() is not None
+    return conn.execute(_ANY_QUEUED).first() is not None
 
 
 def has_promises(conn: Connection, now: datetime) -> bool:
-    """Return whether the queue is in use or a reservation has yet to end. Every boot asks, so this is one query."""
-    return bool(conn.execute(_PROMISES, {"now": now}).scalar())
+    """Return whether the queue is in use or a reservation has yet to end. One query, because every boot runs it."""
+    return bool(conn.execute(_HAS_PROMISES, {"now": now}).scalar())
 
 
 def checksum(conn: Connection) -> tuple[Any, ...]:
@@ -119,20 +121,21 @@ def save(conn: Connection, entry: Entry, spec: RequestSpec, excluded: Collection
     """Store the entry in place of the server's earlier one."""
     stored = canonical({"spec": request_specs.to_json(spec), "excluded": sorted(excluded)})
     conn.execute(_DELETE, {"server": entry.instance_uuid})
-    conn.execute(queue_entries.insert(), {**{name: getattr(entry, name) for name in _STORED}, "request": stored})
+    conn.execute(queue_entries.insert(), {**{name: getattr(entry, name) for name in _STORED_FIELDS}, "request": stored})
 
 
 def grant(conn: Connection, server_uuid: str, compute_node_id: int | None, now: datetime | None) -> None:
     """Promise a host to a waiting request, or with None withdraw the promise."""
-    conn.execute(_CHANGE, {"server": server_uuid, "compute_node_id": compute_node_id, "granted_at": now})
+    conn.execute(_UPDATE, {"server": server_uuid, "compute_node_id": compute_node_id, "granted_at": now})
 
 
 def set_claim(conn: Connection, server_uuid: str, claim_uuid: str) -> None:
-    conn.execute(_CHANGE, {"server": server_uuid, "claim_uuid": claim_uuid})
+    conn.execute(_UPDATE, {"server": server_uuid, "claim_uuid": claim_uuid})
 
 
 def protect(conn: Connection, server_uuid: str, now: datetime) -> None:
-    conn.execute(_CHANGE, {"server": server_uuid, "protected_at": now})
+    """Record when a smaller request first overtook this one."""
+    conn.execute(_UPDATE, {"server": server_uuid, "protected_at": now})
 
 
 def purge(conn: Connection) -> None:
@@ -146,7 +149,7 @@ def listing(conn: Connection, project_id: str | None = None) -> list[Listed]:
     _i = instances.c
     query = (
         sa.select(_t.request, _t.since, _t.expires_at, _i.display_name, _i.user_id, _b.details)
-        .where(_IN_FORCE, _t.since.is_not(None), _i.uuid == _t.instance_uuid)
+        .where(_IS_ACTIVE, _t.since.is_not(None), _i.uuid == _t.instance_uuid)
         .order_by(_t.since, _t.operation_id)
     )
     found = []
@@ -159,6 +162,6 @@ def listing(conn: Connection, project_id: str | None = None) -> list[Listed]:
 
 def length(conn: Connection) -> tuple[int, datetime | None]:
     """Return the number of requests that wait for a host, and when the oldest was made."""
-    query = sa.select(sa.func.count(), sa.func.min(_t.since)).where(_IN_FORCE, _t.compute_node_id.is_(None))
+    query = sa.select(sa.func.count(), sa.func.min(_t.since)).where(_IS_ACTIVE, _t.compute_node_id.is_(None))
     count, oldest = conn.execute(query).one()
     return count, oldest

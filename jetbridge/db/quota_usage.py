@@ -40,7 +40,7 @@ _SPECS = (
     .join(instances, _i.uuid == request_specs.c.instance_uuid)
     .where(_OF_PROJECT)
 )
-_UNSETTLED = sa.union_all(
+_IN_FLIGHT_SPECS = sa.union_all(
     _SPECS.where(_i.vm_state == VmState.BUILDING.value),
     sa.select(_c.request_spec, _c.compute_node_id)
     .join(instances, _i.uuid == _c.instance_uuid)
@@ -60,7 +60,7 @@ _CLAIMS = (
     .join(request_specs, request_specs.c.instance_uuid == _i.uuid)
     .where(_OF_PROJECT, _c.role.in_([role.value for role in LIVE_ROLES]))
 )
-_HELD = (
+_HELD_PCI_DEVICES = (
     sa.select(_i.uuid, _d.claim_uuid, _d.resource_class, _d.vendor_id, _d.product_id)
     .join_from(instances, pci_devices, _d.instance_uuid == _i.uuid)
     .where(_OF_PROJECT, _d.deleted == 0)
@@ -70,10 +70,10 @@ _KINDS = (
     .where(_d.deleted == 0)
     .distinct()
 )
-_ACTION_RUNS = sa.exists().where(
+_ACTION_IS_RUNNING = sa.exists().where(
     _a.instance_uuid == _r.instance_uuid, _a.request_id == _r.request_id, _a.finish_time.is_(None)
 )
-_RESERVED = sa.select(_r.instance_uuid, _r.amounts).where(_r.project_id == sa.bindparam("project"), _ACTION_RUNS)
+_RESERVED = sa.select(_r.instance_uuid, _r.amounts).where(_r.project_id == sa.bindparam("project"), _ACTION_IS_RUNNING)
 
 
 def sizes(conn: Connection, project_id: str) -> Sequence[Any]:
@@ -87,7 +87,7 @@ def unsettled(conn: Connection, project_id: str) -> list[tuple[RequestSpec, int 
     In a resize on one host the two claims share devices, and a device's row names only one claim.
     Each request comes with its compute node, if it has one.
     """
-    return [(from_json(decoded(text)), node) for text, node in conn.execute(_UNSETTLED, {"project": project_id})]
+    return [(from_json(decoded(text)), node) for text, node in conn.execute(_IN_FLIGHT_SPECS, {"project": project_id})]
 
 
 def claimed(conn: Connection, project_id: str) -> list[tuple[str, str, int, int, int, RequestSpec | None]]:
@@ -100,7 +100,7 @@ def claimed(conn: Connection, project_id: str) -> list[tuple[str, str, int, int,
 
 def held_pci_devices(conn: Connection, project_id: str) -> Sequence[Any]:
     """Return rows of server UUID, claim UUID, configured resource class, vendor id and product id."""
-    return conn.execute(_HELD, {"project": project_id}).all()
+    return conn.execute(_HELD_PCI_DEVICES, {"project": project_id}).all()
 
 
 def device_kinds(conn: Connection) -> list[Pool]:
@@ -118,7 +118,7 @@ def reservations(conn: Connection, project_id: str) -> list[tuple[str, Counter[s
 
 def reserve(conn: Connection, server: Server, request_id: str, amounts: Mapping[str, int]) -> None:
     """Store a reservation, and delete the project's lapsed ones."""
-    conn.execute(quota_reservations.delete().where(_r.project_id == server.project_id, ~_ACTION_RUNS))
+    conn.execute(quota_reservations.delete().where(_r.project_id == server.project_id, ~_ACTION_IS_RUNNING))
     conn.execute(
         quota_reservations.insert().values(
             instance_uuid=server.uuid, request_id=request_id, project_id=server.project_id, amounts=canonical(amounts)

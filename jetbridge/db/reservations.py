@@ -19,7 +19,7 @@ from jetbridge.model.reservation import Reservation
 _t, _m, _n = reservations.c, reservation_servers.c, compute_nodes.c
 _CHECKSUM = sa.select(sa.func.count(), sa.func.max(_t.updated_at)).where(_t.end_at > sa.bindparam("now"))
 _MEMBERS = sa.select(_m.instance_uuid, _m.reservation_uuid)
-_LEAVE = reservation_servers.delete().where(_m.instance_uuid == sa.bindparam("server"))
+_DELETE_MEMBERSHIP = reservation_servers.delete().where(_m.instance_uuid == sa.bindparam("server"))
 
 
 def create(conn: Connection, reservation: Reservation) -> None:
@@ -30,7 +30,7 @@ def create(conn: Connection, reservation: Reservation) -> None:
         "user_id": reservation.user,
         "spec": canonical(request_specs.to_json(replace(reservation.spec, force_host=None))),
         "amounts": canonical(dict(reservation.amounts)),
-        "nodes": _nodes(conn, reservation.hosts),
+        "nodes": _node_ids_json(conn, reservation.hosts),
         "pinned": reservation.spec.force_host is not None,
         "missing": reservation.missing,
         "cancelled": reservation.cancelled,
@@ -64,8 +64,11 @@ def checksum(conn: Connection) -> tuple[Any, ...]:
 
 
 def place(conn: Connection, uuid: str, hosts: Sequence[str], missing: int, now: datetime) -> None:
+    """Store the reservation's hosts, and the number of its servers for which no host has capacity."""
     conn.execute(
-        reservations.update().where(_t.uuid == uuid).values(nodes=_nodes(conn, hosts), missing=missing, updated_at=now)
+        reservations.update()
+        .where(_t.uuid == uuid)
+        .values(nodes=_node_ids_json(conn, hosts), missing=missing, updated_at=now)
     )
 
 
@@ -78,7 +81,7 @@ def cancel(conn: Connection, uuid: str, now: datetime) -> None:
 
 def enter(conn: Connection, server_uuid: str, reservation_uuid: str | None) -> None:
     """Record the reservation in which a server is about to start, or with None that it is in none."""
-    conn.execute(_LEAVE, {"server": server_uuid})
+    conn.execute(_DELETE_MEMBERSHIP, {"server": server_uuid})
     if reservation_uuid is not None:
         conn.execute(reservation_servers.insert(), {"instance_uuid": server_uuid, "reservation_uuid": reservation_uuid})
 
@@ -103,7 +106,7 @@ def purge(conn: Connection, before: datetime, *, dry_run: bool) -> int:
     return conn.execute(reservations.delete().where(*old)).rowcount
 
 
-def _nodes(conn: Connection, hosts: Iterable[str]) -> str:
+def _node_ids_json(conn: Connection, hosts: Iterable[str]) -> str:
     """Return the compute node IDs of the hosts. IDs are stored because they survive a rename."""
     rows = conn.execute(sa.select(_n.host, _n.id).where(_n.host.in_(set(hosts)), _n.deleted == 0))
     ids = {row.host: row.id for row in rows}

@@ -20,7 +20,7 @@ logger = logging.getLogger(__name__)
 T = TypeVar("T")
 
 WRITE_ATTEMPTS = 12
-TAKEN_ATTEMPTS = 3
+DUPLICATE_KEY_ATTEMPTS = 3
 FIRST_PAUSE_SECONDS = 0.01
 MAX_PAUSE_SECONDS = 1.0
 
@@ -30,8 +30,8 @@ MAX_PAUSE_SECONDS = 1.0
 BUSY_SQLSTATES = frozenset({"40001", "40P01", "55P03"})
 BUSY_MARIADB = frozenset({1020, 1205, 1213, 1412})
 # A unique key was taken by a transaction that ran at the same time.
-TAKEN_SQLSTATES = frozenset({"23505"})
-TAKEN_MARIADB = frozenset({1062})
+DUPLICATE_KEY_SQLSTATES = frozenset({"23505"})
+DUPLICATE_KEY_MARIADB = frozenset({1062})
 # The server stops, starts, is full, or ended the connection.
 # https://www.postgresql.org/docs/current/errcodes-appendix.html: classes 08 and 57P, too_many_connections
 LOST_SQLSTATES = frozenset({"57P01", "57P02", "57P03", "57P05", "53300", "25P03"})
@@ -40,9 +40,11 @@ LOST_MARIADB = frozenset({1040, 1053, 1152, 1158, 1159, 1160, 1161, 1203, 1927, 
 DEMOTED_SQLSTATES = frozenset({"25006"})
 DEMOTED_MARIADB = frozenset({1290, 1836})
 # The disk is full, read-only or failing. https://www.sqlite.org/rescode.html
-FULL_SQLITE = frozenset({sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_READONLY, sqlite3.SQLITE_CANTOPEN})
-FULL_SQLSTATES = frozenset({"53100"})
-FULL_MARIADB = frozenset({1021, 1114})
+STORAGE_ERROR_SQLITE = frozenset(
+    {sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_READONLY, sqlite3.SQLITE_CANTOPEN}
+)
+STORAGE_ERROR_SQLSTATES = frozenset({"53100"})
+STORAGE_ERROR_MARIADB = frozenset({1021, 1114})
 
 
 class Failure(Enum):
@@ -65,22 +67,22 @@ def failure_of(error: BaseException) -> Failure:
         code: int = getattr(original, "sqlite_errorcode", 0) & 0xFF
         if code in (sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED):
             return Failure.BUSY
-        return Failure.FULL if code in FULL_SQLITE else Failure.FINAL
+        return Failure.FULL if code in STORAGE_ERROR_SQLITE else Failure.FINAL
     if isinstance(error, DBAPIError) and error.connection_invalidated:
         return Failure.LOST
     sqlstate: str | None = getattr(original, "sqlstate", None)
     arguments: tuple[object, ...] = getattr(original, "args", ())
-    code_of = arguments[0] if arguments and isinstance(arguments[0], int) else None
-    if sqlstate in BUSY_SQLSTATES or code_of in BUSY_MARIADB:
+    mariadb_code = arguments[0] if arguments and isinstance(arguments[0], int) else None
+    if sqlstate in BUSY_SQLSTATES or mariadb_code in BUSY_MARIADB:
         return Failure.BUSY
-    if sqlstate in TAKEN_SQLSTATES or code_of in TAKEN_MARIADB:
+    if sqlstate in DUPLICATE_KEY_SQLSTATES or mariadb_code in DUPLICATE_KEY_MARIADB:
         return Failure.TAKEN
-    if sqlstate in FULL_SQLSTATES or code_of in FULL_MARIADB:
+    if sqlstate in STORAGE_ERROR_SQLSTATES or mariadb_code in STORAGE_ERROR_MARIADB:
         return Failure.FULL
-    if sqlstate in LOST_SQLSTATES or (sqlstate or "").startswith("08") or code_of in LOST_MARIADB:
+    if sqlstate in LOST_SQLSTATES or (sqlstate or "").startswith("08") or mariadb_code in LOST_MARIADB:
         return Failure.LOST
     # libpq reports no SQLSTATE when it cannot connect or the connection breaks.
-    if isinstance(error, OperationalError | InterfaceError) and sqlstate is None and code_of is None:
+    if isinstance(error, OperationalError | InterfaceError) and sqlstate is None and mariadb_code is None:
         return Failure.LOST
     return Failure.FINAL
 
@@ -102,16 +104,18 @@ def mark_lost(context: ExceptionContext, *, writes: bool) -> None:
 class RetryBudget:
     """The retry budget of one read or write.
 
-    ``retry_seconds`` limits the wait for an unreachable server. ``latest`` returns an additional deadline in
+    ``retry_seconds`` limits the wait for an unreachable server. ``shutdown_deadline`` returns an additional deadline in
     ``time.monotonic`` seconds, or None. It is called on each retry, because the deadline may be set during the wait.
     """
 
-    def __init__(self, shown_url: str, retry_seconds: float, latest: Callable[[], float | None] = lambda: None) -> None:
+    def __init__(
+        self, shown_url: str, retry_seconds: float, shutdown_deadline: Callable[[], float | None] = lambda: None
+    ) -> None:
         self._shown_url = shown_url
         self._retry_seconds = retry_seconds
-        self._latest = latest
+        self._shutdown_deadline = shutdown_deadline
         self._failures = 0
-        self._taken = 0
+        self._duplicate_keys = 0
         self._lost_at: float | None = None
 
     def wait(self, error: BaseException) -> None:
@@ -127,10 +131,10 @@ class RetryBudget:
             return
         self._lost_at = None
         if kind is Failure.TAKEN:
-            self._taken += 1
+            self._duplicate_keys += 1
         if kind is Failure.FULL or (kind is Failure.BUSY and self._failures >= WRITE_ATTEMPTS):
             raise DatabaseOutOfOrder(url=self._shown_url, reason=first_line(error)) from error
-        if kind is Failure.FINAL or self._taken >= TAKEN_ATTEMPTS or self._failures >= WRITE_ATTEMPTS:
+        if kind is Failure.FINAL or self._duplicate_keys >= DUPLICATE_KEY_ATTEMPTS or self._failures >= WRITE_ATTEMPTS:
             raise error
         logger.info(
             "Database %s, transaction is run again (attempt %d): %s", kind.value, self._failures, first_line(error)
@@ -143,8 +147,12 @@ class RetryBudget:
             self._lost_at = now
             self._failures = 1
             logger.warning("Database %s is unreachable; retrying: %s", self._shown_url, first_line(error))
-        latest = self._latest()
-        limit = self._retry_seconds if latest is None else max(min(self._retry_seconds, latest - self._lost_at), 0)
+        shutdown_deadline = self._shutdown_deadline()
+        limit = (
+            self._retry_seconds
+            if shutdown_deadline is None
+            else max(min(self._retry_seconds, shutdown_deadline - self._lost_at), 0)
+        )
         if now - self._lost_at >= limit:
             raise DatabaseAway(url=self._shown_url, seconds=f"{limit:.3g}", reason=first_line(error)) from error
         _pause(self._failures)

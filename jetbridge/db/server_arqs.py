@@ -1,4 +1,4 @@
-"""Records servers' accelerator requests before each change, so that recovery can find them after a crash."""
+"""Records servers' accelerator requests (ARQs) before each change, so that recovery can find them after a crash."""
 
 from __future__ import annotations
 

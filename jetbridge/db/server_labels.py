@@ -15,7 +15,7 @@ _m = instance_metadata.c
 
 _METADATA = Rows(sa.select(_m.instance_uuid, _m.key, _m.value).order_by(_m.key), _m.instance_uuid)
 _TAGS = Rows(sa.select(tags.c.resource_id, tags.c.tag).order_by(tags.c.tag), tags.c.resource_id)
-_NO_TAGS = tags.delete().where(tags.c.resource_id == sa.bindparam("server"))
+_DELETE_TAGS = tags.delete().where(tags.c.resource_id == sa.bindparam("server"))
 
 
 def has_metadata(uuid: sa.Column[Any]) -> sa.ColumnElement[bool]:
@@ -60,7 +60,7 @@ def tags_of(conn: Connection, uuids: Sequence[str]) -> dict[str, tuple[str, ...]
 
 
 def replace_tags(conn: Connection, uuid: str, values: Iterable[str]) -> None:
-    conn.execute(_NO_TAGS, {"server": uuid})
+    conn.execute(_DELETE_TAGS, {"server": uuid})
     rows = [{"resource_id": uuid, "tag": tag} for tag in dict.fromkeys(values)]
     if rows:
         conn.execute(tags.insert(), rows)

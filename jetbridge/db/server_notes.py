@@ -1,4 +1,4 @@
-"""Builds and parses the note that is stored next to a server's disk."""
+"""Builds and parses a server's note: the description stored next to its disk, for recovery without the database."""
 
 from __future__ import annotations
 

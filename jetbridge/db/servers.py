@@ -148,7 +148,7 @@ def get(conn: Connection, uuid: str, *, project_id: str | None = None, deleted_t
 
     A writer holds the server's row lock until the transaction ends.
     """
-    query = _one(for_update=is_writer(conn), of_project=project_id is not None, deleted_too=deleted_too)
+    query = _select_by_uuid(for_update=is_writer(conn), of_project=project_id is not None, deleted_too=deleted_too)
     servers = _load(conn, query, {"uuid": uuid} if project_id is None else {"uuid": uuid, "project_id": project_id})
     if not servers:
         raise ServerNotFound(server=uuid)
@@ -159,7 +159,7 @@ def get_many(conn: Connection, uuids: Iterable[str]) -> dict[str, Server]:
     """Return the servers that exist and are not deleted. A writer holds their row locks until the transaction ends."""
     found: dict[str, Server] = {}
     wanted = list(dict.fromkeys(uuids))
-    query = _many(for_update=is_writer(conn))
+    query = _select_by_uuids(for_update=is_writer(conn))
     for batch in batches(wanted):
         found.update((server.uuid, server) for server in _load(conn, query, {"uuids": list(batch)}))
     return {uuid: found[uuid] for uuid in wanted if uuid in found}
@@ -167,7 +167,7 @@ def get_many(conn: Connection, uuids: Iterable[str]) -> dict[str, Server]:
 
 def waiting(conn: Connection, uuids: Iterable[str]) -> frozenset[str]:
     """Return those of the servers that still await their first claim: not deleted, on no host and being built."""
-    return frozenset(row.uuid for row in _WAITING.among(conn, list(uuids)))
+    return frozenset(row.uuid for row in _AWAITING_CLAIM.among(conn, list(uuids)))
 
 
 def by_name(conn: Connection, name: str, *, project_id: str | None = None) -> tuple[Server, ...]:
@@ -231,7 +231,7 @@ def counts_by_state(conn: Connection) -> dict[VmState, int]:
 
 def update(conn: Connection, uuid: str, *, now: datetime | None = None, **changes: Unpack[Changes]) -> bool:
     """Update a server's fields other than its states. Return False if it is deleted or missing."""
-    return conn.execute(_CHANGE, {"of": uuid, "updated_at": now or utcnow(), **changes}).rowcount == 1
+    return conn.execute(_UPDATE, {"of": uuid, "updated_at": now or utcnow(), **changes}).rowcount == 1
 
 
 def transition(
@@ -246,7 +246,7 @@ def transition(
         values |= {"vm_state": event.vm_state, "admin_password": None}  # the build has written the config drive
     if event.power_state is not None:
         values["power_state"] = event.power_state
-    return conn.execute(_in_states(tuple(event.vm_states), tuple(event.task_states)), values).rowcount == 1
+    return conn.execute(_update_in_states(tuple(event.vm_states), tuple(event.task_states)), values).rowcount == 1
 
 
 def place(
@@ -293,7 +293,7 @@ def pci_requests(conn: Connection, uuid: str) -> tuple[PciRequest, ...]:
 
 
 def set_pci_requests(conn: Connection, uuid: str, requests: Sequence[PciRequest]) -> None:
-    conn.execute(_CHANGE_EXTRA, {"of": uuid, "pci_requests": requests_to_text(requests)})
+    conn.execute(_UPDATE_EXTRA, {"of": uuid, "pci_requests": requests_to_text(requests)})
 
 
 def numa_topology(conn: Connection, uuid: str) -> GuestTopology | None:
@@ -302,7 +302,7 @@ def numa_topology(conn: Connection, uuid: str) -> GuestTopology | None:
 
 
 def set_numa_topology(conn: Connection, uuid: str, topology: GuestTopology | None) -> None:
-    conn.execute(_CHANGE_EXTRA, {"of": uuid, "numa_topology": topology_to_text(topology)})
+    conn.execute(_UPDATE_EXTRA, {"of": uuid, "numa_topology": topology_to_text(topology)})
 
 
 def keypair(conn: Connection, uuid: str) -> dict[str, str] | None:
@@ -312,12 +312,12 @@ def keypair(conn: Connection, uuid: str) -> dict[str, str] | None:
 
 
 def set_keypair(conn: Connection, uuid: str, key: Mapping[str, str] | None) -> None:
-    conn.execute(_CHANGE_EXTRA, {"of": uuid, "keypair": None if key is None else canonical(dict(key))})
+    conn.execute(_UPDATE_EXTRA, {"of": uuid, "keypair": None if key is None else canonical(dict(key))})
     update(conn, uuid, key_name=None if key is None else key["name"])
 
 
 def set_flavor(conn: Connection, uuid: str, flavor: Flavor) -> None:
-    conn.execute(_CHANGE_EXTRA, {"of": uuid, "flavor": canonical(flavor_to_json(flavor))})
+    conn.execute(_UPDATE_EXTRA, {"of": uuid, "flavor": canonical(flavor_to_json(flavor))})
     conn.execute(instances.update().where(_t.uuid == uuid).values(_flavor_columns(flavor)))
 
 
@@ -368,12 +368,12 @@ def _select(*, for_update: bool = False) -> Select[Any]:
 # These inserts and updates take their columns from the parameters that they are executed with.
 _INSERT = instances.insert()
 _INSERT_EXTRA = instance_extra.insert()
-_CHANGE_EXTRA = instance_extra.update().where(_x.instance_uuid == sa.bindparam("of"))
+_UPDATE_EXTRA = instance_extra.update().where(_x.instance_uuid == sa.bindparam("of"))
 _EXTRA = sa.select(instance_extra).where(_x.instance_uuid == sa.bindparam("uuid"))
-_CHANGE = instances.update().where(_t.uuid == sa.bindparam("of"), _t.deleted == 0)
+_UPDATE = instances.update().where(_t.uuid == sa.bindparam("of"), _t.deleted == 0)
 _OF_NODE = _select().where(_t.compute_node_id == sa.bindparam("on"), _t.deleted == 0).order_by(_t.id)
 _OF_HOST = _select().where(_t.host == sa.bindparam("on"), NOT_DELETED).order_by(_t.id)
-_WAITING = Rows(
+_AWAITING_CLAIM = Rows(
     sa.select(_t.uuid).where(_t.deleted == 0, _t.compute_node_id.is_(None), _t.vm_state == VmState.BUILDING.value),
     _t.uuid,
 )
@@ -397,17 +397,17 @@ _SOFT_DELETE = (
 
 
 @cache
-def _many(*, for_update: bool) -> Select[Any]:
+def _select_by_uuids(*, for_update: bool) -> Select[Any]:
     return _select(for_update=for_update).where(_t.uuid.in_(sa.bindparam("uuids", expanding=True)), _t.deleted == 0)
 
 
 @cache
-def _in_states(vm_states: tuple[VmState, ...], task_states: tuple[TaskState | None, ...]) -> sa.Update:
-    return _CHANGE.where(one_of(_t.vm_state, vm_states), in_task_states(task_states))
+def _update_in_states(vm_states: tuple[VmState, ...], task_states: tuple[TaskState | None, ...]) -> sa.Update:
+    return _UPDATE.where(one_of(_t.vm_state, vm_states), in_task_states(task_states))
 
 
 @cache
-def _one(*, for_update: bool, of_project: bool, deleted_too: bool) -> Select[Any]:
+def _select_by_uuid(*, for_update: bool, of_project: bool, deleted_too: bool) -> Select[Any]:
     query = _select(for_update=for_update).where(_t.uuid == sa.bindparam("uuid"))
     if of_project:
         query = query.where(_t.project_id == sa.bindparam("project_id"))

@@ -62,13 +62,13 @@ def register(
     at = now or utcnow()
     stored = Rows(sa.select(_t.host).where(_t.binary == binary, _t.deleted == 0), _t.host)
     known = {row.host for row in stored.among(conn, hosts)}
-    returning = [{"its_host": host} for host in hosts if host in known]
-    if returning:
+    existing = [{"its_host": host} for host in hosts if host in known]
+    if existing:
         conn.execute(
             services.update()
             .where(_t.binary == binary, _t.deleted == 0, _t.host == sa.bindparam("its_host"))
             .values(owner=owner, topic=topic, last_seen_up=at, version=__version__),
-            returning,
+            existing,
         )
     fresh = [host for host in dict.fromkeys(hosts) if host not in known]
     if fresh:
@@ -85,14 +85,14 @@ def heartbeat(conn: Connection, *owners: str, now: datetime | None = None) -> in
 
 
 def excuse_silence(conn: Connection, hosts: Sequence[str], now: datetime) -> None:
-    """Give these hosts' agents another ``service_down_time``."""
+    """Set the last heartbeat of these hosts' agents to ``now``, so that they stay up for another ``service_down_time``."""
     for batch in batches(hosts):
         query = services.update().where(_t.binary == COMPUTE, _t.host.in_(batch), _t.deleted == 0)
         conn.execute(query.values(last_seen_up=now))
 
 
 def disown(conn: Connection, owner: str) -> None:
-    """Let another process take the services at once. Their last heartbeat stays."""
+    """Clear the services' owner, so that another process can take them over at once. Their last heartbeat stays."""
     conn.execute(services.update().where(_t.owner == owner, _t.deleted == 0).values(owner=None))
 
 
@@ -170,8 +170,8 @@ class ServiceCounts:
 
 
 def counts(conn: Connection, binary: str, heartbeat_cutoff: datetime) -> ServiceCounts:
-    count, newest, sick = conn.execute(_COUNTS, {"kind": binary, "since": heartbeat_cutoff}).one()
-    return ServiceCounts(count, newest or 0, int(sick or 0))
+    count, newest, unavailable_count = conn.execute(_COUNTS, {"kind": binary, "since": heartbeat_cutoff}).one()
+    return ServiceCounts(count, newest or 0, int(unavailable_count or 0))
 
 
 def hosts_of(conn: Connection, binary: str) -> frozenset[str]:

@@ -1,4 +1,4 @@
-"""Copies an SQLite database while it is in use, and keeps such a copy from restoring access that has ended."""
+"""Backs up an SQLite database while it is in use. Restoring the copy must not revive revoked tokens or credentials."""
 
 from __future__ import annotations
 

@@ -24,10 +24,10 @@ from jetbridge.db.tables import metadata
 from jetbridge.db.url import parse
 from jetbridge.errors import DatabaseUnusable, InvalidQuery
 
-READING_WORDS = ("SELECT", "WITH", "EXPLAIN")
+READ_ONLY_KEYWORDS = ("SELECT", "WITH", "EXPLAIN")
 
 # Literals, quoted identifiers and comments are single tokens, so their contents are not interpreted.
-_PIECES = re.compile(
+_TOKEN = re.compile(
     r"""
       (?P<literal> '(?:[^']|'')*' )
     | (?P<quoted>  "(?:[^"]|"")*" | `(?:[^`]|``)*` )
@@ -49,7 +49,7 @@ class QueryResult:
 
 
 @dataclass(frozen=True)
-class _Piece:
+class _Token:
     kind: Literal["literal", "quoted", "comment", "end", "code"]
     text: str
 
@@ -69,47 +69,47 @@ def run_query(url: str, query: str) -> QueryResult:
 
 def prepared(query: str) -> str:
     """Validate a query, and strip its final semicolon and table prefixes. Raises ``InvalidQuery``."""
-    pieces = list(_pieces(query))
-    code = [piece for piece in pieces if piece.kind != "comment" and piece.text.strip()]
+    tokens = list(_tokenize(query))
+    code = [token for token in tokens if token.kind != "comment" and token.text.strip()]
     while code and code[-1].kind == "end":
         code.pop()
     if not code:
         raise InvalidQuery(reason="it is empty; write for example SELECT address, status FROM pci_devices")
-    if any(piece.kind == "end" for piece in code):
+    if any(token.kind == "end" for token in code):
         raise InvalidQuery(reason="it holds more than one statement; run them one by one")
     word = re.match(r"[\s(]*(\w*)", code[0].text)
     first = word[1].upper() if word else ""
-    if code[0].kind != "code" or first not in READING_WORDS:
+    if code[0].kind != "code" or first not in READ_ONLY_KEYWORDS:
         raise InvalidQuery(
-            reason=f"it begins with {first or code[0].text.strip()!r}; only {', '.join(READING_WORDS)} are run, since jetbridge sql "
+            reason=f"it begins with {first or code[0].text.strip()!r}; only {', '.join(READ_ONLY_KEYWORDS)} are run, since jetbridge sql "
             "never changes anything"
         )
-    if any(piece.kind == "code" and re.search(r"\binto\s+(outfile|dumpfile)\b", piece.text, re.I) for piece in code):
+    if any(token.kind == "code" and re.search(r"\binto\s+(outfile|dumpfile)\b", token.text, re.I) for token in code):
         raise InvalidQuery(reason="INTO OUTFILE writes a file; let the shell redirect the output instead")
-    if any(piece.kind == "comment" and re.match(r"/\*M?!", piece.text) for piece in pieces):
+    if any(token.kind == "comment" and re.match(r"/\*M?!", token.text) for token in tokens):
         raise InvalidQuery(reason="MariaDB executes comments like /*! */; remove them")
-    return _without_prefixes([piece for piece in pieces if piece.kind != "end"])
+    return _without_prefixes([token for token in tokens if token.kind != "end"])
 
 
-def _pieces(query: str) -> Iterator[_Piece]:
-    for match in _PIECES.finditer(query):
+def _tokenize(query: str) -> Iterator[_Token]:
+    for match in _TOKEN.finditer(query):
         kind = match.lastgroup
         if kind == "open":
             raise InvalidQuery(reason=f"{match[0]} at character {match.start() + 1} is never closed")
-        yield _Piece(kind, match[0])  # type: ignore[arg-type]
+        yield _Token(kind, match[0])  # type: ignore[arg-type]
 
 
-def _without_prefixes(pieces: Sequence[_Piece]) -> str:
-    # A prefix and its table can be quoted separately, and so be in different pieces. Replace literals and comments with
+def _without_prefixes(tokens: Sequence[_Token]) -> str:
+    # A prefix and its table can be quoted separately, and so be in different tokens. Replace literals and comments with
     # placeholders, rewrite the whole text, then restore them.
     kept: list[str] = []
     text = ""
-    for piece in pieces:
-        if piece.kind in ("literal", "comment"):
+    for token in tokens:
+        if token.kind in ("literal", "comment"):
             text += f"\0{len(kept)}\0"
-            kept.append(piece.text)
+            kept.append(token.text)
         else:
-            text += piece.text.replace("\0", "")
+            text += token.text.replace("\0", "")
     text = _QUOTED_PREFIX.sub("", _PREFIX.sub("", text))
     return re.sub("\0(\\d+)\0", lambda match: kept[int(match[1])], text).strip()
 
@@ -124,7 +124,7 @@ def _run_on_sqlite(url: URL, query: str) -> QueryResult:
         try:
             return _result(connection.execute(query))
         except (sqlite3.Error, sqlite3.Warning) as error:
-            raise InvalidQuery(reason=_explained(str(error), query)) from error
+            raise InvalidQuery(reason=_with_hint(str(error), query)) from error
 
 
 def _opened_for_reading(url: URL, path: Path) -> sqlite3.Connection:
@@ -152,7 +152,7 @@ def _run_on_server(url: str, query: str) -> QueryResult:
                     driver.execute(query)
                 return _result(driver)
             except connection.dialect.loaded_dbapi.Error as error:
-                raise InvalidQuery(reason=_explained(_error_message(error), query)) from error
+                raise InvalidQuery(reason=_with_hint(_error_message(error), query)) from error
             finally:
                 driver.close()
     except DBAPIError as error:
@@ -181,19 +181,19 @@ _NO_COLUMN = re.compile(
 )
 
 
-def _explained(message: str, query: str) -> str:
+def _with_hint(message: str, query: str) -> str:
     if _READ_ONLY.search(message):
         return "it would change the database, and jetbridge sql never changes anything"
     table = _NO_TABLE.search(message)
     if table:
-        return f"{message}; {_nearest(table[table.lastindex or 0], metadata.tables, 'the tables are')}"
+        return f"{message}; {_suggestion(table[table.lastindex or 0], metadata.tables, 'the tables are')}"
     column = _NO_COLUMN.search(message)
     if column:
-        return message + _columns(column[column.lastindex or 0], query)
+        return message + _column_hint(column[column.lastindex or 0], query)
     return message
 
 
-def _columns(word: str, query: str) -> str:
+def _column_hint(word: str, query: str) -> str:
     """Suggest a similar column name, and list the columns of the tables that the query names."""
     words = set(re.findall(r"\w+", query.lower()))
     named_tables = {name: table.columns.keys() for name, table in metadata.tables.items() if name in words}
@@ -205,6 +205,6 @@ def _columns(word: str, query: str) -> str:
     )
 
 
-def _nearest(word: str, known: Any, otherwise: str) -> str:
+def _suggestion(word: str, known: Any, otherwise: str) -> str:
     near = difflib.get_close_matches(word, sorted(known), n=1)
     return f"did you mean {near[0]}?" if near else f"{otherwise} {', '.join(sorted(known))}"

@@ -36,9 +36,9 @@ def parse(text: str) -> URL:
             url=without_password(text), reason=f"unknown kind of database {kind!r}; {EXAMPLES}"
         ) from error
     except (ArgumentError, ValueError) as error:
-        raise DatabaseUnusable(url=without_password(text), reason=f"not a database URL; {EXAMPLES}") from _without_text(
-            error
-        )
+        raise DatabaseUnusable(
+            url=without_password(text), reason=f"not a database URL; {EXAMPLES}"
+        ) from _loggable_cause(error)
     kind = url.get_backend_name()
     if kind == "sqlite":
         return _checked_file(url)
@@ -75,8 +75,8 @@ def without_password(text: str) -> str:
     Everything between the first colon after the scheme and the last @ is hidden, because a password can contain any URL
     delimiter.
     """
-    shortened = re.sub(r"^(\s*[\w+.-]+://)?([^:@]*):.*@", r"\1\2:***@", text, flags=re.DOTALL)
-    return re.sub(r"([?&][^=&]*(?:pass|secret|token)[^=&]*=)[^&]*", r"\1***", shortened, flags=re.IGNORECASE)
+    masked = re.sub(r"^(\s*[\w+.-]+://)?([^:@]*):.*@", r"\1\2:***@", text, flags=re.DOTALL)
+    return re.sub(r"([?&][^=&]*(?:pass|secret|token)[^=&]*=)[^&]*", r"\1***", masked, flags=re.IGNORECASE)
 
 
 def without_passwords(sentence: str) -> str:
@@ -93,6 +93,6 @@ def _checked_file(url: URL) -> URL:
     return url
 
 
-def _without_text(error: Exception) -> Exception | None:
+def _loggable_cause(error: Exception) -> Exception | None:
     # SQLAlchemy's own message repeats the text, password and all, and would be logged as the cause.
     return None if isinstance(error, ArgumentError) else error

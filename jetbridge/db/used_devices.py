@@ -69,6 +69,7 @@ def withhold(conn: Connection, node_id: int) -> None:
 
 
 def _apply(conn: Connection, node_id: int, uses: Mapping[str, Use]) -> None:
+    """Set or clear the condition ``cleaning`` on the host's PCI devices and free attach handles."""
     devices = {device.address: device for device in pci_devices.of_host(conn, node_id)}
     pci_devices.save(conn, with_conditions(devices, uses.values()), before=devices)
     handles = (
@@ -102,6 +103,7 @@ def was_ever_restored(conn: Connection) -> bool:
 
 
 def is_restored(conn: Connection, node_id: int) -> bool:
+    """Return whether the database was restored, and the host's agent has yet to call ``end_restore``."""
     return conn.execute(restored_hosts.select().where(restored_hosts.c.compute_node_id == node_id)).first() is not None
 
 

@@ -18,7 +18,7 @@ from jetbridge.db.tables import volume_folders, volumes
 
 _v, _f, _n = volumes.c, volume_folders.c, tables.compute_nodes.c
 _SIZE = sa.func.sum(_v.size_gb + _v.growth_gb)
-_SHARED = sa.select(_SIZE).where(
+_GB_ON_GUEST_FILE_SYSTEM = sa.select(_SIZE).where(
     _v.host == sa.bindparam("host"), ~sa.exists().where(_f.host == _v.host, _f.separate_gb.is_not(None))
 )
 _FOLDER = sa.select(volume_folders).where(_f.host == sa.bindparam("host"))
@@ -53,7 +53,7 @@ def save_folder(conn: Connection, host: str, reported: VolumeFolder) -> None:
 
 def reserved_gb(conn: Connection, node: ComputeNode) -> int:
     """Return what the host's volumes add to its reserved disk, which is not multiplied by the allocation ratio."""
-    shared = int(conn.scalar(_SHARED, {"host": node.host}) or 0)
+    shared = int(conn.scalar(_GB_ON_GUEST_FILE_SYSTEM, {"host": node.host}) or 0)
     return math.ceil(shared / node.disk_allocation_ratio) if shared else 0
 
 

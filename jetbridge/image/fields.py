@@ -37,6 +37,7 @@ READ_ONLY = frozenset(
         "last",
     ]
 )
+# The standard attributes that a client may set. Any other name is a custom property.
 BASE = frozenset(
     [
         "id",

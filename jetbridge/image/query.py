@@ -22,11 +22,11 @@ SORT_KEYS: Mapping[str, Callable[[Image], Any]] = {
     "created_at": lambda image: image.created_at,
     "updated_at": lambda image: image.updated_at or image.created_at,
 }
-_TEXTS = ("id", "name", "owner", "status", "container_format", "disk_format", "checksum", "os_hash_value")
-_LISTS = ("id", "name", "status", "container_format", "disk_format")  # these accept in:a,b,c
-_NUMBERS = ("min_disk", "min_ram")
-_BOUNDS = ("size_min", "size_max")
-_IGNORED = ("member_status", "os_hidden")
+_TEXT_FILTERS = ("id", "name", "owner", "status", "container_format", "disk_format", "checksum", "os_hash_value")
+_LIST_FILTERS = ("id", "name", "status", "container_format", "disk_format")  # these accept in:a,b,c
+_NUMBER_FILTERS = ("min_disk", "min_ram")
+_SIZE_FILTERS = ("size_min", "size_max")
+_IGNORED_FILTERS = ("member_status", "os_hidden")
 
 
 @dataclass(frozen=True)
@@ -46,7 +46,7 @@ class Listing:
 
 
 @dataclass(frozen=True)
-class _Test:
+class _Filter:
     """A parsed filter."""
 
     passes: Callable[[Image], bool] = field(repr=False)
@@ -54,9 +54,9 @@ class _Test:
 
 def select(images: Iterable[Image], context: RequestContext, query: ImageQuery) -> Listing:
     """Return the requested page of the images that the caller may see. Raises ``Invalid``."""
-    tests = [_test(name, value) for name, value in query.filters if name not in _IGNORED]
-    visible = [image for image in images if may_use(context, image) and _belongs(context, image, query.filters)]
-    found = [image for image in visible if all(test.passes(image) for test in tests)]
+    parsed = [_parse_filter(name, value) for name, value in query.filters if name not in _IGNORED_FILTERS]
+    visible = [image for image in images if may_use(context, image) and _is_listed(context, image, query.filters)]
+    found = [image for image in visible if all(each.passes(image) for each in parsed)]
     for key, ascending in reversed(query.sort):
         found.sort(key=SORT_KEYS[key], reverse=not ascending)
     return _page(found, query.marker, query.limit)
@@ -73,43 +73,43 @@ def _page(found: Sequence[Image], marker: str | None, limit: int) -> Listing:
     return Listing(tuple(page), more=start + limit < len(found))
 
 
-def _belongs(context: RequestContext, image: Image, filters: Sequence[tuple[str, str]]) -> bool:
+def _is_listed(context: RequestContext, image: Image, filters: Sequence[tuple[str, str]]) -> bool:
     """Hide other projects' community images, unless the query filters by id or asks for that visibility."""
     if image.visibility is not Visibility.COMMUNITY or context.project == image.owner:
         return True
     return any(name == "id" or (name == "visibility" and value in ("community", "all")) for name, value in filters)
 
 
-def _test(name: str, value: str) -> _Test:
-    if name in _TEXTS:
+def _parse_filter(name: str, value: str) -> _Filter:
+    if name in _TEXT_FILTERS:
         wanted = _values(name, value)
-        return _Test(lambda image: str(getattr(image, name) or "") in wanted)
+        return _Filter(lambda image: str(getattr(image, name) or "") in wanted)
     if name == "visibility":
         if value == "all":
-            return _Test(lambda image: True)
+            return _Filter(lambda image: True)
         if value not in set(Visibility):
             raise Invalid(reason=f"visibility={value!r}: use {', '.join(Visibility)} or all")
-        return _Test(lambda image: image.visibility == value)
+        return _Filter(lambda image: image.visibility == value)
     if name == "protected":
         if value.lower() not in ("true", "false"):
             raise Invalid(reason=f"protected={value!r}: use true or false")
-        return _Test(lambda image: image.protected is (value.lower() == "true"))
+        return _Filter(lambda image: image.protected is (value.lower() == "true"))
     if name == "tag":
-        return _Test(lambda image: value in image.tags)
-    if name in _NUMBERS:
+        return _Filter(lambda image: value in image.tags)
+    if name in _NUMBER_FILTERS:
         number = _number(name, value)
-        return _Test(lambda image: bool(getattr(image, name) == number))
-    if name in _BOUNDS:
+        return _Filter(lambda image: bool(getattr(image, name) == number))
+    if name in _SIZE_FILTERS:
         number = _number(name, value)
         at_least = name == "size_min"
-        return _Test(lambda image: (image.size or 0) >= number if at_least else (image.size or 0) <= number)
+        return _Filter(lambda image: (image.size or 0) >= number if at_least else (image.size or 0) <= number)
     if name in ("created_at", "updated_at"):
         raise Invalid(reason=f"images can't be filtered by {name}: sort by it instead")
-    return _Test(lambda image: image.properties.get(name) == value)
+    return _Filter(lambda image: image.properties.get(name) == value)
 
 
 def _values(name: str, value: str) -> frozenset[str]:
-    if name in _LISTS and value.startswith("in:"):
+    if name in _LIST_FILTERS and value.startswith("in:"):
         rows = list(csv.reader([value.removeprefix("in:")]))
         return frozenset(rows[0] if rows else ())
     return frozenset([value])

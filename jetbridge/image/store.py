@@ -49,7 +49,7 @@ TINY_ID = str(uuid.uuid5(uuid.NAMESPACE_DNS, "tiny.images.jetbridge"))
 """The built-in image has the same id everywhere."""
 
 _CHUNK_BYTES = 1024 * 1024
-_UPLOADING = ".uploading"
+_UPLOAD_SUFFIX = ".uploading"
 BUILTIN_MARKER = ".builtin-installed"
 
 
@@ -118,7 +118,7 @@ class ImageDirectory:
         return measure(self.folder, self.min_free_mb)
 
     def unrecorded_files(self) -> Sequence[Path]:
-        """Return the image files that the database knows nothing of, as after a restore."""
+        """Return the image files that have no database record, as after a restore."""
         files = [path for path in sorted(self.folder.iterdir()) if _is_uuid(path.name)]
         with self.database.read() as conn:
             known = rows.properties(conn, [path.name for path in files])
@@ -127,7 +127,9 @@ class ImageDirectory:
     # --- metadata ---
     def create(self, image: Image) -> Image:
         """Create a queued image, which gets its data later. Raises ``Conflict`` if its id is taken."""
-        if image.id != TINY_ID and (self.folder / image.id).exists():  # it may back a guest that a restore forgot
+        if (
+            image.id != TINY_ID and (self.folder / image.id).exists()
+        ):  # it may back a guest that a restored database lacks
             raise Conflict(f"Image ID {image.id} already exists!")
         image = replace(image, status=ImageStatus.QUEUED, created_at=self.clock(), updated_at=self.clock())
 
@@ -309,7 +311,7 @@ class ImageDirectory:
     def _recover(self) -> None:
         """Remove what interrupted uploads and deletes left. A file that the database does not know is kept."""
         for path in self.folder.iterdir():
-            if path.name.endswith(_UPLOADING):
+            if path.name.endswith(_UPLOAD_SUFFIX):
                 _remove_if_abandoned(path)
             elif _is_uuid(path.name):
                 self._recover_file(path)
@@ -334,7 +336,7 @@ class ImageDirectory:
 
         def write(conn: Connection, published: Image | None) -> None:
             image = rows.get(conn, image_id, lock=True)
-            if image.status is ImageStatus.ACTIVE or any(self.folder.glob(f"{image_id}.*{_UPLOADING}")):
+            if image.status is ImageStatus.ACTIVE or any(self.folder.glob(f"{image_id}.*{_UPLOAD_SUFFIX}")):
                 return
             if published is None and image.status is ImageStatus.SAVING:
                 logger.warning("The upload of image %s did not finish. The image is queued again", image_id)
@@ -370,6 +372,7 @@ class _Digest:
         self._sha512.update(chunk)
 
     def facts(self, virtual_size: int) -> Mapping[str, Any]:
+        """Return the fields of an active image that has this data."""
         return {
             "status": ImageStatus.ACTIVE,
             "size": self.size,
@@ -422,7 +425,7 @@ class Upload:
         self._note = note
         self._allowance = allowance
         self._directory = directory
-        descriptor, name = tempfile.mkstemp(_UPLOADING, f"{image_id}.", directory.folder)
+        descriptor, name = tempfile.mkstemp(_UPLOAD_SUFFIX, f"{image_id}.", directory.folder)
         self._path = Path(name)
         self._file = os.fdopen(descriptor, "wb")
         try:

@@ -64,13 +64,13 @@ class HopSpan:
         self._ended = False
 
     def __enter__(self) -> HopSpan:
-        self._at = self._hops.clock()
+        self._start_time = self._hops.clock()
         self._started = time.monotonic()
         span_kind = _span_kind(self._kind, self._source)
         self.span = self._hops.tracer.start_span(
-            self.what, kind=span_kind, start_time=span_attributes.nanoseconds(self._at)
+            self.what, kind=span_kind, start_time=span_attributes.nanoseconds(self._start_time)
         )
-        self._named = self.what
+        self._initial_name = self.what
         self._token = otel_context.attach(trace.set_span_in_context(self.span))
         return self
 
@@ -104,14 +104,14 @@ class HopSpan:
         seconds = time.monotonic() - self._started
         span = self.span
         if span.is_recording():
-            if self.what != self._named:
+            if self.what != self._initial_name:
                 span.update_name(self.what)
             span.set_attributes(
                 span_attributes.of(
                     self._kind, self._source, self._target, self._request_id, self.server, self.attributes
                 )
             )
-            span.end(span_attributes.nanoseconds(self._at + seconds))
+            span.end(span_attributes.nanoseconds(self._start_time + seconds))
         if self._hops.events is not no_events:
             self._hops.emit(self._event(seconds))
 
@@ -123,7 +123,7 @@ class HopSpan:
             what=self.what,
             request_id=self._request_id,
             server=self.server,
-            at=self._at,
+            at=self._start_time,
             seconds=None if self._kind is HopKind.CAST else seconds,
             essentials=self.attributes if self._error is None else {**self.attributes, "error": self._error},
         )

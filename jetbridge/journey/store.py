@@ -20,8 +20,8 @@ from jetbridge.model.span import Span
 
 logger = logging.getLogger(__name__)
 
-QUEUE = 8192
-BATCH = 512
+MAX_QUEUED_SPANS = 8192
+BATCH_SIZE = 512
 PAUSE_SECONDS = 1.0
 
 Write = Callable[[Sequence[Span]], None]
@@ -36,13 +36,18 @@ class SpanStore(SpanProcessor):
     """
 
     def __init__(
-        self, write: Write, *, queue: int = QUEUE, batch: int = BATCH, pause_seconds: float = PAUSE_SECONDS
+        self,
+        write: Write,
+        *,
+        queue: int = MAX_QUEUED_SPANS,
+        batch: int = BATCH_SIZE,
+        pause_seconds: float = PAUSE_SECONDS,
     ) -> None:
-        self._queue = queue
+        self._max_pending = queue
         self._guard = threading.Lock()
-        self._waiting = 0
+        self._pending = 0
         self._dropped = 0
-        self._unlogged = 0
+        self._dropped_since_log = 0
         self._parents: set[int] = set()
         self._batches = BatchSpanProcessor(
             _Exporter(write, self._written),
@@ -65,16 +70,16 @@ class SpanStore(SpanProcessor):
     def on_end(self, span: ReadableSpan) -> None:
         assert span.context is not None
         with self._guard:
-            led_on = span.context.span_id in self._parents
+            has_children = span.context.span_id in self._parents
             self._parents.discard(span.context.span_id)
-            only_looked = span.parent is None and not led_on and attributes.only_reads(span)
-            if attributes.request_of(span) is None or only_looked:
+            is_plain_read = span.parent is None and not has_children and attributes.only_reads(span)
+            if attributes.request_of(span) is None or is_plain_read:
                 return
-            if self._waiting >= self._queue:
+            if self._pending >= self._max_pending:
                 self._dropped += 1
-                self._unlogged += 1
+                self._dropped_since_log += 1
                 return
-            self._waiting += 1
+            self._pending += 1
         self._batches.on_end(span)
 
     def force_flush(self, timeout_millis: int = 30_000) -> bool:
@@ -84,22 +89,24 @@ class SpanStore(SpanProcessor):
     def shutdown(self) -> None:
         """Store the pending spans. Those not stored within 30 seconds are lost."""
         self._batches.shutdown()  # type: ignore[no-untyped-call]
-        if self._waiting:
-            logger.warning("%d spans of journeys were lost: the database took too long", self._waiting)
+        if self._pending:
+            logger.warning("%d spans of journeys were lost: the database took too long", self._pending)
 
     def _written(self, count: int, *, lost: bool) -> None:
         with self._guard:
-            self._waiting -= count
+            self._pending -= count
             if lost:
                 self._dropped += count
-                self._unlogged += count
-            unlogged, self._unlogged = self._unlogged, 0
+                self._dropped_since_log += count
+            unlogged, self._dropped_since_log = self._dropped_since_log, 0
         if unlogged:
             logger.warning(
                 "%d spans of journeys were lost (%d since the start): %s",
                 unlogged,
                 self._dropped,
-                "they could not be stored" if lost else f"the database did not keep up, and {self._queue} wait at most",
+                "they could not be stored"
+                if lost
+                else f"the database did not keep up, and {self._max_pending} wait at most",
             )
 
 
@@ -113,7 +120,7 @@ class _Exporter(SpanExporter):
         try:
             self._write([attributes.span_of(span) for span in spans])
             lost = False
-        except Exception as error:  # noqa: BLE001 - whatever it is: the next batch may go through
+        except Exception as error:  # noqa: BLE001 - the next batch may succeed
             logger.warning("%d spans of journeys could not be stored: %s", len(spans), error)
         finally:
             self._written(len(spans), lost=lost)

@@ -19,7 +19,7 @@ PROFILE_WRITER_FILE = "usr.lib.libvirt.virt-aa-helper"
 _PROFILE_WRITER = "virt-aa-helper"
 _GUEST_PROFILE = re.compile(r"libvirt-[0-9a-f-]{36}")
 _FIELD = re.compile(r'(\w+)=(?:"([^"]*)"|(\S+))')
-_PROBED = ("/proc/", "/sys/", "/etc/", "/usr/share/")
+_OPTIONAL_READ_PREFIXES = ("/proc/", "/sys/", "/etc/", "/usr/share/")
 """QEMU's libraries try to read optional files here, and work without them."""
 
 
@@ -38,7 +38,7 @@ class Denial:
 
     @property
     def fix(self) -> str:
-        """Advise a rule for this one file."""
+        """The advice to add an AppArmor rule for this one file."""
         path = quoted(self.path)
         if self.in_profile_writer:
             return f"add `{path} r,` to /etc/apparmor.d/local/{PROFILE_WRITER_FILE} and run `systemctl reload apparmor`"
@@ -71,7 +71,7 @@ def parse_denials(lines: Iterable[str]) -> list[Denial]:
         if (
             of_libvirt
             and denial.path.startswith("/")
-            and not (denial.access == "r" and denial.path.startswith(_PROBED))
+            and not (denial.access == "r" and denial.path.startswith(_OPTIONAL_READ_PREFIXES))
         ):
             found.pop(denial, None)
             found[denial] = None

@@ -20,7 +20,7 @@ from jetbridge.virt.guest_link import NET, GuestLink, on_bridge
 from jetbridge.virt.neighbours import subnets
 
 MAX_ADDRESSES = 65536
-ANSWER_SECONDS = 0.3
+REPLY_SECONDS = 0.3
 _BATCH, _BATCH_SECONDS = 256, 0.005  # a tap device queues 1,000 frames
 _ETH_P_ARP = 0x0806
 _REQUEST = struct.pack("!HHHBBH", _ETH_P_ARP, 1, 0x0800, 6, 4, 1)
@@ -38,14 +38,14 @@ def find_address(link: GuestLink, last: str) -> str | None:
         with on_bridge(link.bridge, socket.SOCK_DGRAM) as unused:
             unused.connect((str(subnet[1]), 1))  # sends nothing, and selects the host's own address
             own = IPv4Address(unused.getsockname()[0])
-        known = last and IPv4Address(last) in subnet and _ask(link, own, [IPv4Address(last)])
-        found = known or _ask(link, own, (each for each in subnet.hosts() if each != own))
+        known = last and IPv4Address(last) in subnet and _probe(link, own, [IPv4Address(last)])
+        found = known or _probe(link, own, (each for each in subnet.hosts() if each != own))
         if found and found in subnet and found != own:
             return str(found)
     return None
 
 
-def _ask(link: GuestLink, own: IPv4Address, candidates: Iterable[IPv4Address]) -> IPv4Address | None:
+def _probe(link: GuestLink, own: IPv4Address, candidates: Iterable[IPv4Address]) -> IPv4Address | None:
     host_mac = bytes.fromhex((NET / link.bridge / "address").read_text().replace(":", ""))
     start = link.mac_bytes + host_mac + _REQUEST + host_mac + own.packed + bytes(6)
     with (
@@ -59,12 +59,12 @@ def _ask(link: GuestLink, own: IPv4Address, candidates: Iterable[IPv4Address]) -
             for candidate in batch:
                 with suppress(OSError):  # the queue of a guest that does not read is full
                     tap.send(start + candidate.packed, socket.MSG_DONTWAIT)
-            if found := _answer(link, bridge, _BATCH_SECONDS):
+            if found := _await_reply(link, bridge, _BATCH_SECONDS):
                 return found
-        return _answer(link, bridge, ANSWER_SECONDS)
+        return _await_reply(link, bridge, REPLY_SECONDS)
 
 
-def _answer(link: GuestLink, bridge: socket.socket, seconds: float) -> IPv4Address | None:
+def _await_reply(link: GuestLink, bridge: socket.socket, seconds: float) -> IPv4Address | None:
     deadline = time.monotonic() + seconds
     with suppress(TimeoutError):
         while (remaining := deadline - time.monotonic()) > 0:

@@ -83,7 +83,7 @@ def host_resources(capabilities_xml: str, dedicated_set: str | None, shared_set:
     are kept, but if no node has CPUs there is no topology. Raises ``InvalidConfiguration`` for invalid sets, and
     ``HypervisorError`` for an unreadable document.
     """
-    host = _read(_UUID.sub("", capabilities_xml, count=1))
+    host = _parse_capabilities(_UUID.sub("", capabilities_xml, count=1))
     dedicated, shared = parse_cpu_sets(dedicated_set, shared_set)
     for option, chosen in (("cpu_dedicated_set", dedicated), ("cpu_shared_set", shared)):
         if chosen and (absent := chosen - host.cpus):
@@ -93,7 +93,7 @@ def host_resources(capabilities_xml: str, dedicated_set: str | None, shared_set:
     if dedicated is None and shared is None:
         dedicated = shared = host.cpus
     dedicated, shared = dedicated or frozenset(), shared or frozenset()
-    cells = tuple(_usable(cell, dedicated, shared) for cell in host.cells)
+    cells = tuple(_restricted_to_cpu_sets(cell, dedicated, shared) for cell in host.cells)
     return HostResources(
         vcpus=len(dedicated | shared),
         memory_mb=sum(cell.memory_mb for cell in host.cells),
@@ -111,7 +111,7 @@ def max_vcpus(domain_capabilities: str | None) -> int | None:
 
 def nearest_cpu_nodes(capabilities_xml: str) -> Mapping[int, int | None]:
     """Map each NUMA node without CPUs to the nearest node with CPUs, or to None if the distances are unknown."""
-    return _read(_UUID.sub("", capabilities_xml, count=1)).cpu_nodes
+    return _parse_capabilities(_UUID.sub("", capabilities_xml, count=1)).cpu_nodes
 
 
 def _nearest_cpu_nodes(root: Element, cells: tuple[HostCell, ...]) -> dict[int, int | None]:
@@ -125,7 +125,7 @@ def _nearest_cpu_nodes(root: Element, cells: tuple[HostCell, ...]) -> dict[int, 
     return {cell.id: nearest(cell.id) for cell in cells if with_cpus and not cell.cpus}
 
 
-def _usable(cell: HostCell, dedicated: frozenset[int], shared: frozenset[int]) -> HostCell:
+def _restricted_to_cpu_sets(cell: HostCell, dedicated: frozenset[int], shared: frozenset[int]) -> HostCell:
     return HostCell(
         id=cell.id,
         cpus=cell.cpus & shared,
@@ -147,14 +147,14 @@ class _Host:
 
 
 @lru_cache(maxsize=512)
-def _read(xml: str) -> _Host:
+def _parse_capabilities(xml: str) -> _Host:
     try:
         root = parse_xml(xml)
         # libvirt lists an offline CPU with its id alone. A host without topology data lists every CPU that way.
         detailed = root.find("host/topology/cells/cell/cpus/cpu[@socket_id]") is not None
         _require_at_most(len(nodes := root.findall("host/topology/cells/cell")), HOST_NUMA_NODES)
         _require_at_most(len(root.findall("host/topology/cells/cell/cpus/cpu")), HOST_CPUS)
-        cells = tuple(_cell(cell, skip_bare=detailed) for cell in nodes)
+        cells = tuple(_cell(cell, skip_offline=detailed) for cell in nodes)
         topology = root.find("host/cpu/topology")
         sizes = {} if topology is None else {str(key): _number(topology, str(key)) for key in topology.keys()}  # noqa: SIM118
         cpus = frozenset().union(*(cell.cpus for cell in cells))
@@ -180,12 +180,12 @@ def _require_at_most(count: int, limit: Limit) -> None:
         raise ValueError(f"it has more than {limit.maximum} {limit.subject}")
 
 
-def _cell(cell: Element, *, skip_bare: bool) -> HostCell:
+def _cell(cell: Element, *, skip_offline: bool) -> HostCell:
     cpus: set[int] = set()
     groups: set[frozenset[int]] = set()
     sockets: set[int | None] = set()
     for cpu in cell.findall("cpus/cpu"):
-        if skip_bare and cpu.keys() == ["id"]:
+        if skip_offline and cpu.keys() == ["id"]:
             continue
         number = _number(cpu, "id")
         cpus.add(number)

@@ -29,7 +29,7 @@ def vdpa_devices(devices: Sequence[NodeDevice], files: HostFiles) -> Mapping[str
     """
     by_name = {device.name: device for device in devices}
     found: dict[str, str] = {}
-    lost: dict[str, str] = {}
+    unmatched: dict[str, str] = {}
     for device in devices:
         if device.vdpa is None:
             continue
@@ -40,13 +40,13 @@ def vdpa_devices(devices: Sequence[NodeDevice], files: HostFiles) -> Mapping[str
         elif on_path:
             found[on_path[-1]] = device.vdpa
         else:
-            lost[(device.path or device.name).rpartition("/")[2].removeprefix("vdpa_")] = device.vdpa
-    if lost:
+            unmatched[(device.path or device.name).rpartition("/")[2].removeprefix("vdpa_")] = device.vdpa
+    if unmatched:
         functions = [device.pci.address for device in devices if device.pci and device.pci.parent_addr]
         for address in functions:
             for name in files.list_dir(f"{PCI_DEVICES}/{address}"):
-                if name in lost:
-                    found.setdefault(address, lost[name])
+                if name in unmatched:
+                    found.setdefault(address, unmatched[name])
     return found
 
 

@@ -18,18 +18,18 @@ from jetbridge.virt.helper import Helper
 
 MARK = "JETBRIDGE_CLEANING"
 """The environment variable that marks a cleaner and its child processes, so that they can be found and killed."""
-LAST_LINES = 20
+OUTPUT_TAIL_LINES = 20
 POLL_SECONDS = 0.5
 MAX_OUTPUT_LENGTH = 4096
-READ_BACK = 4 * MAX_OUTPUT_LENGTH  # bytes: a UTF-8 character has at most four
+OUTPUT_TAIL_BYTES = 4 * MAX_OUTPUT_LENGTH  # bytes: a UTF-8 character has at most four
 
 
 @dataclass(frozen=True)
 class Outcome:
     """The result of a cleaner run.
 
-    ``reason`` is None on success. ``cut`` means that the service stopped and killed the cleaner, which is not a failure
-    of the device.
+    ``reason`` is None on success. ``cut`` means that the run was interrupted by a service shutdown, which is not a
+    failure of the device.
     """
 
     exit_code: int | None
@@ -116,9 +116,9 @@ def _describe_exit(returncode: int) -> str:
 
 
 def _tail(output: BinaryIO) -> str:
-    output.seek(max(0, output.seek(0, os.SEEK_END) - READ_BACK))
+    output.seek(max(0, output.seek(0, os.SEEK_END) - OUTPUT_TAIL_BYTES))
     # Wiping tools print NULs, which PostgreSQL rejects in text. The result could then not be stored, and the device
     # would be cleaned endlessly.
     text = output.read().decode(errors="replace").replace("\x00", "\N{REPLACEMENT CHARACTER}")
     lines = text.splitlines()
-    return "\n".join(lines[-LAST_LINES:])[-MAX_OUTPUT_LENGTH:]
+    return "\n".join(lines[-OUTPUT_TAIL_LINES:])[-MAX_OUTPUT_LENGTH:]

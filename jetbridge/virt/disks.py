@@ -34,7 +34,7 @@ _BASE_LINK = ".base"
 _ISO = "cdrom.iso"
 _SCRATCH_DISKS = {"ephemeral": EPHEMERAL_DISK, "swap": "swap.qcow2"}
 _STAGING = ".staging-"
-_NOT_MOVED = (".", OWNER_FILE, "console", "config-drive", "disk.config")
+_UNMOVED_PREFIXES = (".", OWNER_FILE, "console", "config-drive", "disk.config")
 
 
 class Disks(ABC):
@@ -114,12 +114,18 @@ class Disks(ABC):
     def export(self, folder: str) -> list[DiskExport]:
         """Describe the files that move with a stopped guest: its disks and firmware variables."""
         with self.folders.errors(f"reading {self.root / folder}"):
-            return [self._export(file) for file in sorted(self.folders.path(folder).iterdir()) if _moves(file)]
+            return [
+                self._export(file) for file in sorted(self.folders.path(folder).iterdir()) if _moves_with_guest(file)
+            ]
 
     def measure(self, folder: str) -> dict[str, int]:
         """Return the bytes that a copy of the folder takes, by file name. The guest may be running."""
         with self.folders.errors(f"reading {self.root / folder}"):
-            return {file.name: _allocated(file) for file in self.folders.path(folder).glob("*") if _moves(file)}
+            return {
+                file.name: _allocated_bytes(file)
+                for file in self.folders.path(folder).glob("*")
+                if _moves_with_guest(file)
+            }
 
     def measure_base(self, folder: str) -> dict[str, int]:
         """Return the name and size of the image file under the root disk, if any. The guest may be running."""
@@ -155,7 +161,7 @@ class Disks(ABC):
         return DiskExport(
             storage_id=self.storage_id(),
             path=str(file),
-            size=_allocated(file),
+            size=_allocated_bytes(file),
             base=str(base) if base else None,
             base_size=base.stat().st_size if base else None,
         )
@@ -276,11 +282,11 @@ def publish(staged: Path, target: Path, *, replace: bool = False) -> None:
     sync(target.parent.parent)
 
 
-def _moves(file: Path) -> bool:
-    return file.is_file() and not file.name.startswith(_NOT_MOVED)
+def _moves_with_guest(file: Path) -> bool:
+    return file.is_file() and not file.name.startswith(_UNMOVED_PREFIXES)
 
 
-def _allocated(file: Path) -> int:
+def _allocated_bytes(file: Path) -> int:
     status = file.stat()
     return min(status.st_size, status.st_blocks * 512)
 

@@ -67,7 +67,7 @@ class DiskFile:
 
 
 @dataclass
-class _Offer:
+class _PreparedExport:
     """An archive that waits for its download, or is being sent. Its files are open, and may already be unlinked."""
 
     folder: str
@@ -97,7 +97,7 @@ class Exports(ABC):
 
     def __init__(self, disks: Disks, firmware: Firmware) -> None:
         self._disks, self._firmware = disks, firmware
-        self._offers: dict[str, _Offer] = {}
+        self._offers: dict[str, _PreparedExport] = {}
         self._lock = threading.Lock()
 
     def staged_bytes(self, request: ExportRequest) -> int:
@@ -126,9 +126,9 @@ class Exports(ABC):
         with ExitStack() as opened, self._disks.staging(root, "exporting the disks") as staging:
             sources = self._sources(request)
             if request.domain is None:
-                disks = [file for each in sources for file in self._of_stopped(each, staging)]
+                disks = [file for each in sources for file in self._files_of_stopped_guest(each, staging)]
             else:
-                disks = self._of_running(request.domain, sources, staging, require_same_firmware, progress)
+                disks = self._files_of_running_guest(request.domain, sources, staging, require_same_firmware, progress)
             files: dict[Member, BinaryIO] = {
                 _member(each): opened.enter_context(each.path.open("rb")) for each in disks
             }
@@ -139,7 +139,7 @@ class Exports(ABC):
                     )
             manifest = request.manifest.model_copy(update={"files": tuple(files)})
             named = {member.name: file for member, file in files.items()}
-            self._offers[key] = _Offer(request.folder, manifest, named, opened.pop_all())
+            self._offers[key] = _PreparedExport(request.folder, manifest, named, opened.pop_all())
         timer = threading.Timer(IDLE_SECONDS, self._expire, [key])
         timer.daemon = True
         timer.start()
@@ -174,7 +174,7 @@ class Exports(ABC):
         """Fill a new guest's disk of ``size_gb`` from an inspected image. A root disk keeps the base that it has."""
         disk = self._disks.root_disk(folder) if role == "root" else self._disks.folders.path(folder) / EPHEMERAL_DISK
         with self._disks.staging(disk, f"importing the {role} disk") as staging:
-            publish(self._restored(image, disk, staging / "disk", size_gb), disk, replace=True)
+            publish(self._write_imported_disk(image, disk, staging / "disk", size_gb), disk, replace=True)
         if role == "root":
             self._disks.grow(folder, size_gb)
 
@@ -192,17 +192,17 @@ class Exports(ABC):
         ]
 
     @abstractmethod
-    def _of_stopped(self, source: Source, staging: Path) -> list[DiskFile]:
+    def _files_of_stopped_guest(self, source: Source, staging: Path) -> list[DiskFile]:
         """Return the files that hold a stopped guest's disk, its base first."""
 
     @abstractmethod
-    def _of_running(
-        self, domain: str, sources: Sequence[Source], staging: Path, begun: Callable[[], None], progress: Progress
+    def _files_of_running_guest(
+        self, domain: str, sources: Sequence[Source], staging: Path, on_started: Callable[[], None], progress: Progress
     ) -> list[DiskFile]:
-        """Copy all disks as of one instant, and call ``begun`` right after that instant."""
+        """Copy all disks as of one instant, and call ``on_started`` right after that instant."""
 
     @abstractmethod
-    def _restored(self, image: ImageFile, disk: Path, target: Path, size_gb: int) -> Path:
+    def _write_imported_disk(self, image: ImageFile, disk: Path, target: Path, size_gb: int) -> Path:
         """Write the new content of ``disk`` to ``target``, and return that."""
 
 

@@ -2,7 +2,7 @@
 
 The variables are a file in the guest folder. TPM state must be in libvirt's own folder while the domain is defined, because
 libvirt before 10.10 and its AppArmor profiles allow no other place. The guest folder then holds ``tpm.copy``, which is used
-only if libvirt's state is missing. ``tpm.saved`` instead means that the folder's state counts, whatever libvirt has.
+only if libvirt's state is missing. If it holds ``tpm.saved`` instead, that file takes precedence over libvirt's state.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Connects to a guest's TCP port through its own bridge, and to nothing else.
 
-An address proves little: a guest can claim any, and a user can choose a port's MAC. So the address must resolve to the
+A guest can spoof any IP address, and a user can choose a port's MAC. So the address must resolve to the
 port's MAC, and the bridge must have learned that MAC on the guest's tap device.
 """
 
@@ -47,10 +47,10 @@ def connect(link: GuestLink, address: str, port: int) -> socket.socket:
     if parsed.is_loopback or parsed.is_link_local or parsed.is_multicast or parsed.is_unspecified:
         raise Conflict(f"{address} cannot be the address of a guest.")
     try:
-        with ExitStack() as unless_verified:
+        with ExitStack() as close_on_error:
             _resolve(link, address)
             _verify(link, address, has_answered=False)
-            guest = unless_verified.enter_context(on_bridge(link.bridge, socket.SOCK_STREAM))
+            guest = close_on_error.enter_context(on_bridge(link.bridge, socket.SOCK_STREAM))
             _accept_only(guest, link.mac_bytes)
             guest.settimeout(CONNECT_SECONDS)
             try:
@@ -58,7 +58,7 @@ def connect(link: GuestLink, address: str, port: int) -> socket.socket:
             finally:  # even a refusal is reported only if it came from the guest
                 _verify(link, address, has_answered=True)
             guest.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-            unless_verified.pop_all()
+            close_on_error.pop_all()
             return guest
     except ConnectionRefusedError:
         raise Conflict(
@@ -79,14 +79,14 @@ def on_bridge(bridge: str, kind: socket.SocketKind) -> socket.socket:
         return bound
 
 
-def _holder(link: GuestLink, address: str) -> str | None:
+def _mac_at(link: GuestLink, address: str) -> str | None:
     return neighbours(Path("/proc/net/arp").read_text(), link.bridge).get(address)
 
 
 def _resolve(link: GuestLink, address: str) -> None:
     """Wait until the ARP table has the address. An empty datagram makes the kernel ask for it."""
     deadline = time.monotonic() + RESOLVE_SECONDS
-    while _holder(link, address) is None and time.monotonic() < deadline:
+    while _mac_at(link, address) is None and time.monotonic() < deadline:
         with on_bridge(link.bridge, socket.SOCK_DGRAM) as sender:
             sender.sendto(b"", (address, _DISCARD_PORT))
         time.sleep(0.05)
@@ -97,7 +97,7 @@ def _verify(link: GuestLink, address: str, *, has_answered: bool) -> None:
 
     The bridge forgets a quiet guest after five minutes, so it must know the MAC only once the guest has responded.
     """
-    holder = _holder(link, address)
+    holder = _mac_at(link, address)
     if holder is not None and holder != link.mac:
         raise Conflict(f"Another machine than the server's port {link.mac} answers at {address}. Ask an admin.")
     ports = _ports_of_mac(link)

@@ -28,7 +28,7 @@ class Interfaces:
         return [name for name, ancestors in self._ancestors.items() if address in ancestors]
 
     def use(self, name: str, *, is_vf: bool) -> Use | None:
-        for each in self._stack(name):
+        for each in self._with_upper_interfaces(name):
             label = name if each == name else f"{each} on {name}"
             if master := self._files.read_link(f"{_NET}/{each}/master"):
                 return Use(UseKind.NETWORK, f"{label} is a port of {master.rpartition('/')[2]}")
@@ -37,12 +37,12 @@ class Interfaces:
                 return Use(UseKind.NETWORK, f"{label} has an IP address or route of the host")
         return None
 
-    def _stack(self, name: str) -> Iterator[str]:
+    def _with_upper_interfaces(self, name: str) -> Iterator[str]:
         """Yield the interface, and the VLANs and similar interfaces on top of it. A macvtap belongs to a guest."""
         yield name
         for entry in self._files.list_dir(f"{_NET}/{name}"):
             if entry.startswith("upper_") and not entry.startswith("upper_macvtap"):
-                yield from self._stack(entry.removeprefix("upper_"))
+                yield from self._with_upper_interfaces(entry.removeprefix("upper_"))
 
     @cached_property
     def _ancestors(self) -> Mapping[str, Sequence[str]]:

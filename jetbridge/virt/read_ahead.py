@@ -23,7 +23,7 @@ def read_ahead(files: HostFiles, purpose: str) -> HostFiles:
 
 
 class BatchReader:
-    """The host's side."""
+    """Performs a batch of reads on the joined host."""
 
     def __init__(self, files: HostFiles) -> None:
         self._files = files

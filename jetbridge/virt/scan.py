@@ -19,7 +19,7 @@ from jetbridge.virt.nodedev import host_report, parse_node_device
 from jetbridge.virt.usage import read_facts
 
 # The classes that are commonly passed through: GPUs, accelerators, co-processors, NICs and NVMe.
-_PASSED_CLASSES = ("0x03", "0x12", "0x0b40", "0x02", "0x0108")
+_PASSTHROUGH_CLASSES = ("0x03", "0x12", "0x0b40", "0x02", "0x0108")
 
 
 @dataclass(frozen=True)
@@ -96,17 +96,17 @@ def scan(documents: Sequence[str], files: HostFiles, *, host: str = "this host")
         pci = parse_node_device(document).pci
         if pci:
             names[pci.address] = _name(pci.vendor_id, pci.product_id, pci.vendor, pci.product)
-    passed = [address for address, row in rows.items() if row["class"].startswith(_PASSED_CLASSES)]
+    passed = [address for address, row in rows.items() if row["class"].startswith(_PASSTHROUGH_CLASSES)]
     cards = {address: (address, *companions_of(address, rows)) for address in passed}
     facts = read_facts({each for card in cards.values() for each in card}, rows, files)
     (untagged,) = parse_device_specs(['{"vendor_id": "*"}'], SysfsFacts(files))
     return tuple(
         _scanned(address, names[address], facts, dict.fromkeys(cards.get(address, ()), untagged))
-        for address in sorted(rows, key=_order)
+        for address in sorted(rows, key=_address_sort_key)
     )
 
 
-def _order(address: str) -> tuple[int, str]:
+def _address_sort_key(address: str) -> tuple[int, str]:
     return (len(address), address)
 
 
@@ -116,7 +116,7 @@ def _scanned(address: str, name: str, facts: Facts, proposed: Mapping[str, Devic
     members = tuple(_member(rows[each]) for each in row["iommu_members"] if each != address and each in rows)
     concerns = assess(facts, proposed)[address] if proposed else ()
     # A GPU that the host uses keeps its lines as comments: a process is easily stopped. A disk or a NIC gets none.
-    has_lines = (
+    has_suggestion = (
         proposed
         and not (is_behind_vmd(address) or row["dev_type"] == DeviceType.VDPA)
         and (is_for_compute(row) or not facts.usage[address].uses)
@@ -135,7 +135,7 @@ def _scanned(address: str, name: str, facts: Facts, proposed: Mapping[str, Devic
         iommu_group=row["iommu_group"] or None,
         group_members=members,
         concerns=concerns,
-        suggestion=_suggestion(row, name, caution, rows) if has_lines else None,
+        suggestion=_suggestion(row, name, caution, rows) if has_suggestion else None,
         for_compute=is_for_compute(row),
     )
 
@@ -167,8 +167,8 @@ def _device_spec(row: Mapping[str, Any]) -> str:
 
 def _alias_name(row: Mapping[str, Any], name: str) -> str:
     """Derive an alias name from the product name in brackets, as in ``TU104GL [Tesla T4]``."""
-    called = re.search(r"\[([^\]]+)\]\s*$", name)
-    words = re.sub(r"[^a-z0-9]+", "-", called[1].lower()).strip("-") if called else ""
+    bracketed = re.search(r"\[([^\]]+)\]\s*$", name)
+    words = re.sub(r"[^a-z0-9]+", "-", bracketed[1].lower()).strip("-") if bracketed else ""
     base = words or f"{row['vendor_id']}-{row['product_id']}"
     # An alias has only one device type, and the same card can appear with and without SR-IOV.
     return base + {DeviceType.VF: "-vf", DeviceType.PF: "-pf"}.get(row["dev_type"], "")

@@ -17,7 +17,7 @@ from jetbridge.model.network import Plug
 from jetbridge.virt.helper import Helper
 
 TIMEOUT_SECONDS = 180
-_FORMS = {
+_FIELD_PATTERNS = {
     "port_id": r"[0-9a-f-]{36}",
     "server_uuid": r"[0-9a-f-]{36}",
     "mac": r"[0-9a-f:]{17}",
@@ -41,7 +41,7 @@ class Switch:
         """Plug or unplug a port. Both can be repeated. Raises ``HypervisorError``."""
         failed = f"Could not {operation} port {plug.port_id} on Open vSwitch bridge {plug.bridge}"
         for name, value in asdict(plug).items():
-            if not re.fullmatch(_FORMS[name], str(value), re.ASCII):
+            if not re.fullmatch(_FIELD_PATTERNS[name], str(value), re.ASCII):
                 raise HypervisorError(f"{failed}: {name}={value!r} is invalid")
         described = json.dumps(asdict(plug))
         if self.helper is not None:

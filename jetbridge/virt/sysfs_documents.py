@@ -43,29 +43,29 @@ def host_documents(files: HostFiles) -> list[str]:
         interface, mac = netdev_of(files, address)
         if interface:
             others.append(root := etree.Element("device"))
-            _text(root, "name", f"net_{interface}")
-            _text(root, "parent", _name(address))
+            _add_text(root, "name", f"net_{interface}")
+            _add_text(root, "parent", _node_name(address))
             capability = etree.SubElement(root, "capability", type="net")
-            _text(capability, "interface", interface)
-            _text(capability, "address", mac or "")
+            _add_text(capability, "interface", interface)
+            _add_text(capability, "address", mac or "")
     for entry in files.list_dir(MDEV_BUS):
         if path := (files.read_link(f"{MDEV_BUS}/{entry}") or "").partition("/virtual/")[2]:
             others.append(root := etree.Element("device"))
-            _text(root, "name", path.replace("/", "_"))
-            _text(root, "path", f"/sys/devices/virtual/{path}")
-            _mdev_types(files, entry, etree.SubElement(root, "capability", type="mdev_types"))
+            _add_text(root, "name", path.replace("/", "_"))
+            _add_text(root, "path", f"/sys/devices/virtual/{path}")
+            _add_mdev_types(files, entry, etree.SubElement(root, "capability", type="mdev_types"))
     return [*pci_documents(files), *(etree.tostring(root, encoding="unicode", pretty_print=True) for root in others)]
 
 
-def _mdev_types(files: HostFiles, entry: str, parent: etree._Element) -> None:
+def _add_mdev_types(files: HostFiles, entry: str, parent: etree._Element) -> None:
     folder = f"{MDEV_BUS}/{entry}/mdev_supported_types"
     if kinds := files.list_dir(folder):
         capability = etree.SubElement(parent, "capability", type="mdev_types")
         for kind in kinds:
             element = etree.SubElement(capability, "type", id=kind)
-            _text(element, "name", (files.read_text(f"{folder}/{kind}/name") or "").strip())
-            _text(element, "deviceAPI", (files.read_text(f"{folder}/{kind}/device_api") or "").strip())
-            _text(
+            _add_text(element, "name", (files.read_text(f"{folder}/{kind}/name") or "").strip())
+            _add_text(element, "deviceAPI", (files.read_text(f"{folder}/{kind}/device_api") or "").strip())
+            _add_text(
                 element, "availableInstances", (files.read_text(f"{folder}/{kind}/available_instances") or "0").strip()
             )
 
@@ -95,46 +95,46 @@ def read_names(files: HostFiles, wanted: Collection[tuple[str, str]]) -> PciName
 def _document(files: HostFiles, address: str, names: PciNames) -> str:
     folder = f"{DEVICES}/{address}"
     root = etree.Element("device")
-    _text(root, "name", _name(address))
+    _add_text(root, "name", _node_name(address))
     path = (files.read_link(folder) or "").lstrip("./")
     if path:
-        _text(root, "path", f"/sys/{path}")
+        _add_text(root, "path", f"/sys/{path}")
     above = [part for part in path.split("/")[:-1] if _ADDRESS.fullmatch(part)]
     # In libvirt, the parent of a function on a root bus is "computer". That document is not generated, so omit it.
     if above:
-        _text(root, "parent", _name(above[-1]))
-    if driver := _last(files.read_link(f"{folder}/driver")):
-        _text(etree.SubElement(root, "driver"), "name", driver)
+        _add_text(root, "parent", _node_name(above[-1]))
+    if driver := _link_name(files.read_link(f"{folder}/driver")):
+        _add_text(etree.SubElement(root, "driver"), "name", driver)
     capability = etree.SubElement(root, "capability", type="pci")
-    _text(capability, "class", (files.read_text(f"{folder}/class") or "0x000000").strip())
-    for name, part in zip(("domain", "bus", "slot", "function"), _numbers(address), strict=True):
-        _text(capability, name, str(part))
+    _add_text(capability, "class", (files.read_text(f"{folder}/class") or "0x000000").strip())
+    for name, part in zip(("domain", "bus", "slot", "function"), _address_parts(address), strict=True):
+        _add_text(capability, name, str(part))
     vendor, product = _id(files, address, "vendor"), _id(files, address, "device")
     etree.SubElement(capability, "product", id=f"0x{product}").text = names.products.get((vendor, product))
     etree.SubElement(capability, "vendor", id=f"0x{vendor}").text = names.vendors.get(vendor)
-    _sriov(files, folder, capability)
-    _mdev_types(files, address, capability)
-    group = _last(files.read_link(f"{folder}/iommu_group"))
+    _add_sriov(files, folder, capability)
+    _add_mdev_types(files, address, capability)
+    group = _link_name(files.read_link(f"{folder}/iommu_group"))
     if group:
         element = etree.SubElement(capability, "iommuGroup", number=group)
         for member in files.list_dir(f"/sys/kernel/iommu_groups/{group}/devices"):
-            _address(element, member)
+            _add_address(element, member)
     node = (files.read_text(f"{folder}/numa_node") or "-1").strip()
     if not node.startswith("-"):
         etree.SubElement(capability, "numa", node=node)
     return etree.tostring(root, encoding="unicode", pretty_print=True)
 
 
-def _sriov(files: HostFiles, folder: str, capability: etree._Element) -> None:
-    if physical := _last(files.read_link(f"{folder}/physfn")):
-        _address(etree.SubElement(capability, "capability", type="phys_function"), physical)
+def _add_sriov(files: HostFiles, folder: str, capability: etree._Element) -> None:
+    if physical := _link_name(files.read_link(f"{folder}/physfn")):
+        _add_address(etree.SubElement(capability, "capability", type="phys_function"), physical)
     total = (files.read_text(f"{folder}/sriov_totalvfs") or "0").strip()
     if total.isdecimal() and int(total) > 0:
         functions = etree.SubElement(capability, "capability", type="virt_functions", maxCount=total)
         links = [entry for entry in files.list_dir(folder) if re.fullmatch(r"virtfn[0-9]+", entry)]
         for link in sorted(links, key=lambda entry: int(entry.removeprefix("virtfn"))):
-            if virtual := _last(files.read_link(f"{folder}/{link}")):
-                _address(functions, virtual)
+            if virtual := _link_name(files.read_link(f"{folder}/{link}")):
+                _add_address(functions, virtual)
 
 
 def _id(files: HostFiles, address: str, which: str) -> str:
@@ -142,24 +142,24 @@ def _id(files: HostFiles, address: str, which: str) -> str:
     return text if re.fullmatch(r"[0-9a-f]{4}", text) else "0000"
 
 
-def _numbers(address: str) -> tuple[int, ...]:
+def _address_parts(address: str) -> tuple[int, ...]:
     match = _ADDRESS.fullmatch(address)
     assert match is not None
     return tuple(int(part, 16) for part in match.groups())
 
 
-def _name(address: str) -> str:
+def _node_name(address: str) -> str:
     return "pci_" + re.sub(r"[:.]", "_", address)
 
 
-def _last(link: str | None) -> str:
+def _link_name(link: str | None) -> str:
     return (link or "").rpartition("/")[2]
 
 
-def _address(parent: etree._Element, address: str) -> None:
+def _add_address(parent: etree._Element, address: str) -> None:
     if _ADDRESS.fullmatch(address) is None:
         return
-    domain, bus, slot, function = _numbers(address)
+    domain, bus, slot, function = _address_parts(address)
     etree.SubElement(
         parent,
         "address",
@@ -170,5 +170,5 @@ def _address(parent: etree._Element, address: str) -> None:
     )
 
 
-def _text(parent: etree._Element, tag: str, text: str) -> None:
+def _add_text(parent: etree._Element, tag: str, text: str) -> None:
     etree.SubElement(parent, tag).text = text

@@ -12,14 +12,14 @@ from jetbridge.virt.connection import HostFiles
 _IOMMU = "/sys/class/iommu"
 
 # The errors of QEMU and libvirt when VFIO refuses a device or its group.
-_HELD = re.compile(
+_GROUP_BUSY = re.compile(
     r"getting device from group|group \d+ is not viable|/dev/vfio/\d+'?: Device or resource busy", re.IGNORECASE
 )
 
 
 def still_held(refusal: str) -> bool:
     """Return whether a start failed on an unavailable IOMMU group. A retry may succeed once its last user releases it."""
-    return _HELD.search(refusal) is not None
+    return _GROUP_BUSY.search(refusal) is not None
 
 
 def physical_functions_with_vfs(addresses: Iterable[str], files: HostFiles) -> list[str]:

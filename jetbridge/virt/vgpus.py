@@ -23,7 +23,7 @@ NO_TYPE = "0"
 _VENDOR_PREFIX = "nvidia-"
 _VENDOR_TYPE = re.compile(r"\s*([0-9]+)\s*:\s*(\S.*?)\s*")
 _LIMIT = re.compile(r"\bmax_instance=([0-9]+)\b")
-_MAY_CARRY = ("0x03", "0x12")  # display controllers and accelerators; VFs of other classes are skipped
+_VGPU_CLASSES = ("0x03", "0x12")  # display controllers and accelerators; VFs of other classes are skipped
 
 
 class VgpuFacts:
@@ -78,8 +78,8 @@ class _Reader:
         for device in self._devices:
             if device.mdev_types:
                 parents.append(self._mdev_parent(device))
-            elif device.pci and (carrier := self._vendor_parent(device, device.pci)):
-                parents.append(carrier)
+            elif device.pci and (vendor_parent := self._vendor_parent(device, device.pci)):
+                parents.append(vendor_parent)
                 if kind := current_type(device.pci.address, self._files):
                     instances.append(Instance(device.name, kind, node_name=device.name))
             if device.mdev:
@@ -101,7 +101,7 @@ class _Reader:
         return Parent(device.name, address, card, card_address, Kind.MDEV, offers)
 
     def _vendor_parent(self, device: NodeDevice, pci: PciFunction) -> Parent | None:
-        if pci.dev_type is not DeviceType.VF or not (pci.class_code or "").startswith(_MAY_CARRY):
+        if pci.dev_type is not DeviceType.VF or not (pci.class_code or "").startswith(_VGPU_CLASSES):
             return None
         text = self._files.read_text(f"{PCI_DEVICES}/{pci.address}/nvidia/creatable_vgpu_types")
         if text is None:

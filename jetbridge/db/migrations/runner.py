@@ -113,7 +113,7 @@ def _revision(database: MigrationTarget, connection: Connection, scripts: Script
         raise DatabaseUnusable(
             url=database.shown_url,
             reason=(
-                f"it holds tables of another program ({_some(tables)}) and was not changed; give Jetbridge an empty"
+                f"it holds tables of another program ({_table_names(tables)}) and was not changed; give Jetbridge an empty"
                 " database of its own"
             ),
         )
@@ -154,7 +154,7 @@ def _revision(database: MigrationTarget, connection: Connection, scripts: Script
             url=database.shown_url,
             reason=(
                 f"its revision {revision} is not known to this version of Jetbridge: a newer release wrote it, or"
-                f" another program ({_some(tables)}). It was not changed; install the newer release, or use another"
+                f" another program ({_table_names(tables)}). It was not changed; install the newer release, or use another"
                 " database"
             ),
         )
@@ -165,5 +165,5 @@ def _has_rows(connection: Connection, table: str) -> bool:
     return connection.execute(sa.select(sa.literal(1)).select_from(sa.table(table)).limit(1)).first() is not None
 
 
-def _some(tables: set[str]) -> str:
+def _table_names(tables: set[str]) -> str:
     return some(tables - {VERSION_TABLE})

@@ -1,4 +1,4 @@
-"""The table of the volumes that servers have."""
+"""The table of the volumes that are attached to servers."""
 
 from sqlalchemy import Boolean, Column, Integer, Table
 

@@ -1,4 +1,4 @@
-"""Tables for operations and their history, and for the locks and receipts of transactions."""
+"""Tables for operations and their history, and for named locks and commit tokens."""
 
 from sqlalchemy import BigInteger, Column, Double, Index, Integer, Table
 

@@ -18,5 +18,5 @@ queue_entries = Table(
     Column("compute_node_id", Integer),  # the host that is promised to it
     Column("granted_at", moment()),
     Column("claim_uuid", short_text(36)),  # the claim that a move or start will create there
-    Column("protected_at", moment()),  # when a smaller request first passed it
+    Column("protected_at", moment()),  # when a smaller request first overtook it
 )

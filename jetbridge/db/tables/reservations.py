@@ -16,7 +16,7 @@ reservations = Table(
     Column("amounts", long_text(), nullable=False),  # JSON: what one server counts in quotas
     Column("nodes", long_text(), nullable=False),  # JSON: the compute node ID for each server
     Column("pinned", Boolean, nullable=False),  # made for an existing server, so it cannot change hosts
-    Column("missing", Integer, nullable=False),  # the servers for which no host has room
+    Column("missing", Integer, nullable=False),  # the servers for which no host has capacity
     Column("cancelled", Boolean, nullable=False),
     Column("start_at", moment(), nullable=False),
     Column("end_at", moment(), nullable=False, index=True),

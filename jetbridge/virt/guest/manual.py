@@ -21,15 +21,16 @@ _OUR_DISKS = (*_ROOT_DISKS, "config-drive.iso", "disk.config", "ephemeral.qcow2"
 _NEVER_GENERATED = ("sound", "redirdev", "smartcard", "shmem", "vsock", "parallel", "hub")
 _AGENT_CHANNEL = "target[@name='org.qemu.guest_agent.0']"
 # libvirt fills these in by itself, some only at the first start or after an upgrade.
-_AUTOMATIC = ("address", "alias", "backingStore", "loader", "nvram", "firmware", "profile", "active_pcr_banks")
-_AUTOMATIC_DEVICES = ("controller", "audio", "emulator", "console")
+_ADDED_BY_LIBVIRT = ("address", "alias", "backingStore", "loader", "nvram", "firmware", "profile", "active_pcr_banks")
+_DEVICES_ADDED_BY_LIBVIRT = ("controller", "audio", "emulator", "console")
 
 
 @dataclass(frozen=True)
 class Edit:
-    """One element that Jetbridge did not write. ``kept``: it stays in a new definition on the same host.
+    """One element that Jetbridge did not write.
 
-    ``blocks``: it holds data that would be lost together with the guest folder.
+    ``kept`` means that it stays in a new definition on the same host. ``blocks`` means that it holds data that would be
+    lost together with the guest folder.
     """
 
     text: str
@@ -56,7 +57,7 @@ def manual_edits(xml: str, generated: str | None, assigned: Collection[str]) -> 
             replaces_root = not has_root and element in disks[:1]
             inside = folder is not None and HostPath(_source(element)).is_relative_to(folder)
             edits.append(Edit(_describe(element), element, True, inside or replaces_root, replaces_root))
-        elif (key := _key(element)) is not None:
+        elif (key := _assigned_device_id(element)) is not None:
             if key not in ours:
                 edits.append(Edit(f"{element.tag} {key}", element))
         elif known is not None and _canonical(element) not in known:
@@ -75,13 +76,14 @@ def keep_devices(regenerated: str, previous: str) -> str:
         device = deepcopy(edit.element)
         _remove(device, "address", "boot")
         if device.tag == "disk":
-            _free_target(devices, device, replaces_root=edit.replaces_root)
+            _resolve_target_conflict(devices, device, replaces_root=edit.replaces_root)
         devices.append(device)
     _keep_prerequisites(new, old, [edit.element for edit in edits])
     return mapping.to_text(new)
 
 
-def _free_target(devices: Element, disk: Element, *, replaces_root: bool) -> None:
+def _resolve_target_conflict(devices: Element, disk: Element, *, replaces_root: bool) -> None:
+    """If the disk's target name is taken, rename it, or remove the generated root disk that it replaces."""
     taken = {target.get("dev", ""): target for target in devices.findall("disk/target")}
     for target in disk.findall("target"):
         if (name := target.get("dev", "")) in taken and replaces_root:
@@ -109,13 +111,16 @@ def _keep_prerequisites(new: Element, old: Element, added: Sequence[Element]) ->
 
 def _elements(root: Element) -> Iterator[Element]:
     for element in (*root.findall("*"), *root.findall("devices/*")):
-        implied = element.tag in _AUTOMATIC_DEVICES or (element.tag, element.get("model")) == ("watchdog", "itco")
+        implied = element.tag in _DEVICES_ADDED_BY_LIBVIRT or (element.tag, element.get("model")) == (
+            "watchdog",
+            "itco",
+        )
         if element.tag != "devices" and not implied and volume_of(element) is None:
             yield element
 
 
 def _is_portable(element: Element, folder: HostPath | None) -> bool:
-    """Return whether it is an added device that no driver accounts for, so that keeping it takes nothing from a server."""
+    """Return whether it is a manually added device of a kind that Jetbridge does not assign, and so is safe to keep."""
     match element.tag:
         case "disk":
             return _source(element) not in {f"{folder}/{name}" for name in _OUR_DISKS}
@@ -130,7 +135,7 @@ def _is_portable(element: Element, folder: HostPath | None) -> bool:
     return element.tag in _NEVER_GENERATED and element.get("type") != "spicevmc"
 
 
-def _key(element: Element) -> str | None:
+def _assigned_device_id(element: Element) -> str | None:
     """Return the MAC address, PCI address or UUID of a device of a kind that Jetbridge assigns."""
     if element.tag == "interface":
         return next((mac.get("address", "").lower() for mac in element.findall("mac")), "")
@@ -152,7 +157,7 @@ def _describe(element: Element) -> str:
 
 
 def _canonical(element: Element) -> tuple[object, ...]:
-    children = tuple(_canonical(each) for each in element.findall("*") if each.tag not in _AUTOMATIC)
+    children = tuple(_canonical(each) for each in element.findall("*") if each.tag not in _ADDED_BY_LIBVIRT)
     attributes = sorted(pair for pair in element.items() if (element.tag, pair[0]) != ("os", "firmware"))
     return element.tag, tuple(attributes), (element.text or "").strip(), children
 

@@ -34,7 +34,7 @@ class Codec:
     parse: Callable[[str], Any]
 
 
-def _choice(yes: str, no: str) -> Codec:
+def _boolean_codec(yes: str, no: str) -> Codec:
     def parse(text: str) -> bool:
         if text not in (yes, no):
             raise ValueError(f"{text!r} is neither {yes} nor {no}")
@@ -61,8 +61,8 @@ def parse_cpu_set(text: str) -> frozenset[int]:
 
 TEXT = Codec(str, str)
 INTEGER = Codec(str, int)
-YES_NO = _choice("yes", "no")
-ON_OFF = _choice("on", "off")
+YES_NO = _boolean_codec("yes", "no")
+ON_OFF = _boolean_codec("on", "off")
 CPU_SET = Codec(format_cpu_list, parse_cpu_set)
 
 
@@ -162,9 +162,9 @@ def _fill(root: etree._Element, declared: Any) -> None:
             continue
         if place.many:
             for item in content:
-                _fill(_append(_reach(root, place.steps[:-1]), place.steps[-1]), item)
+                _fill(_append(_find_or_create(root, place.steps[:-1]), place.steps[-1]), item)
             continue
-        target = _reach(root, place.steps)
+        target = _find_or_create(root, place.steps)
         if place.element is not None:
             _fill(target, content)
         elif place.attribute is not None:
@@ -173,7 +173,7 @@ def _fill(root: etree._Element, declared: Any) -> None:
             target.text = place.codec.write(content)
 
 
-def _reach(root: etree._Element, steps: tuple[_Step, ...]) -> etree._Element:
+def _find_or_create(root: etree._Element, steps: tuple[_Step, ...]) -> etree._Element:
     for step in steps:
         found = next(_matching(root, step), None)
         root = _append(root, step) if found is None else found

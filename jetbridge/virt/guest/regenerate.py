@@ -22,16 +22,16 @@ def keep_layout(regenerated: str, previous: str) -> str:
     _keep_machine(new.findall("os")[0], old.findall("os")[0])
     devices, old_devices = new.findall("devices")[0], old.findall("devices")[0]
     _keep_disk_buses(devices, old_devices)
-    returning = _returning(devices, old_devices)
-    if not returning or _has_vacancies(devices, old_devices, list(returning.values())):
+    restored = _restored_hostdevs(devices, old_devices)
+    if not restored or _has_free_slots(devices, old_devices, list(restored.values())):
         _keep_addresses(devices, old_devices)
         _keep_controllers(devices, old_devices)
-        for device, address in returning.items():
+        for device, address in restored.items():
             _replace(device, _PCI_ADDRESS, [address])
     return mapping.to_text(new)
 
 
-def _returning(new: Element, old: Element) -> dict[Element, Element]:
+def _restored_hostdevs(new: Element, old: Element) -> dict[Element, Element]:
     """Return the devices that a released server gets back and that need a fixed place, with their generated addresses."""
     present = [_identity(each) for each in old.findall("hostdev")]
     added = [each for each in new.findall("hostdev") if _identity(each) not in present]
@@ -40,7 +40,7 @@ def _returning(new: Element, old: Element) -> dict[Element, Element]:
     return {device: address for device in added for address in device.findall(_PCI_ADDRESS)}
 
 
-def _has_vacancies(new: Element, old: Element, addresses: list[Element]) -> bool:
+def _has_free_slots(new: Element, old: Element, addresses: list[Element]) -> bool:
     """Return whether the old buses include the generated ones, with these slots free.
 
     If not, the GPUs are now on other NUMA nodes or switches, and the guest needs the generated layout.

@@ -1,4 +1,4 @@
-"""Removes from a domain's XML what a released server has given back."""
+"""Removes the devices and host bindings that a released server no longer holds from its domain XML."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ _HOST_BINDINGS = ("cputune/vcpupin", "cputune/emulatorpin", "cputune/vcpusched",
 def vacated(xml: str, kept: Collection[str]) -> str:
     """Return the XML without pinned CPUs, huge pages, mdevs and the PCI functions that are not in ``kept``."""
     root = mapping.read(xml)
-    given_back = [each for each in root.findall("devices/hostdev") if any(key not in kept for key in _keys(each))]
-    for element in (*given_back, *(each for path in _HOST_BINDINGS for each in root.findall(path))):
+    released = [each for each in root.findall("devices/hostdev") if any(key not in kept for key in _device_ids(each))]
+    for element in (*released, *(each for path in _HOST_BINDINGS for each in root.findall(path))):
         next(element.iterancestors()).remove(element)
     return mapping.to_text(root)
 
 
-def _keys(hostdev: Element) -> tuple[str, ...]:
+def _device_ids(hostdev: Element) -> tuple[str, ...]:
     xml = f"<domain><devices>{mapping.to_text(deepcopy(hostdev))}</devices></domain>"
     return (*hostdevs_of(xml), *mdevs_of(xml))

@@ -71,7 +71,7 @@ class LibvirtConnection:
         self._state_dir = Path(state_dir)
         self.folders = GuestFolders(PosixPath(state_dir, "instances").absolute(), host)
         self._files = files if files is not None else LocalHostFiles(host=host)
-        self._dead = DeadFunctions(self._files)
+        self._dead_functions = DeadFunctions(self._files)
         self._session = Session(uri, host, deadlines=deadlines, threads=threads)
         self.disks = QcowDisks(self.folders, self._session, helper)
         self.volumes = RawVolumes(self.disks, volume_dir)
@@ -131,7 +131,7 @@ class LibvirtConnection:
             raise ProbeFailed(
                 host=self._host, reason=f"libvirt listed {listed} node devices and described none of them"
             )
-        return self._dead.added_to(tuple(documents))
+        return self._dead_functions.added_to(tuple(documents))
 
     def networks(self) -> Sequence[NetworkInfo]:
         """Return libvirt's networks, and the host bridges that belong to none of them."""

@@ -136,13 +136,13 @@ class QcowDisks(Disks):
         self,
         domain: str,
         targets: Mapping[str, Path],
-        begun: Callable[[], None] = lambda: None,
+        on_started: Callable[[], None] = lambda: None,
         progress: Progress = lambda percent: None,
     ) -> None:
         """Copy a running guest's disks as of one instant: https://libvirt.org/kbase/live_full_disk_backup.html
 
         ``targets`` has the qcow2 file to write for each disk, by the disk's path or serial. Their names must be random.
-        ``begun`` runs right after that instant.
+        ``on_started`` runs right after that instant.
         """
         libvirt = self._session.libvirt
         document = parse_xml(self._on_domain(domain, lambda guest: guest.XMLDesc()))
@@ -161,7 +161,7 @@ class QcowDisks(Disks):
         xml = etree.tostring(job, encoding="unicode")
         self._on_domain(domain, methodcaller("backupBegin", xml, None, libvirt.VIR_DOMAIN_BACKUP_BEGIN_REUSE_EXTERNAL))
         try:
-            begun()
+            on_started()
             while (stats := self._on_domain(domain, methodcaller("jobStats")))["type"] != libvirt.VIR_DOMAIN_JOB_NONE:
                 progress(100 * stats.get("disk_processed", 0) // (stats.get("disk_total") or 1))
                 time.sleep(_POLL_SECONDS)

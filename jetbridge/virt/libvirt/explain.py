@@ -13,18 +13,18 @@ from jetbridge.virt.libvirt import anti_spoofing
 def explain_start_failure(text: str, state_dir: Path, denials: Sequence[Denial] = (), uuid: str = "") -> str:
     """Put the likely cause and its fix before ``text``, because a fault's message is truncated."""
     if "firmware" in text and "efi" in text:
-        return _joined(text, ["The image asks for UEFI (hw_firmware_type=uefi): install ovmf on the host"])
+        return _with_advice(text, ["The image asks for UEFI (hw_firmware_type=uefi): install ovmf on the host"])
     if "Permission denied" in text and (folder := closed_folder(state_dir / "x")) is not None:
         fix = f"{folder} is not accessible to QEMU's user: `chmod o+x {folder}`, or use another --state-dir"
-        return _joined(text, [fix])
+        return _with_advice(text, [fix])
     if any(word in text for word in ("nwfilter", "ebtables", "NWFilter")):
-        return _joined(text, [anti_spoofing.FIX])
+        return _with_advice(text, [anti_spoofing.FIX])
     # A file that virt-aa-helper could not read is the cause of the guest's own denial, so it comes first.
     named = [each for each in denials if each.path in text and (each.in_profile_writer or each.concerns(uuid))]
     if denial := min(named, key=lambda each: not each.in_profile_writer, default=None):
-        return _joined(text, [f"{denial.cause}: {denial.fix}"])
+        return _with_advice(text, [f"{denial.cause}: {denial.fix}"])
     return text
 
 
-def _joined(text: str, additions: list[str]) -> str:
+def _with_advice(text: str, additions: list[str]) -> str:
     return ". ".join([*additions, text.strip()])

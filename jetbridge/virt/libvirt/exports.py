@@ -21,7 +21,7 @@ class QcowExports(Exports):
         super().__init__(disks, firmware)
         self._qcow = disks
 
-    def _of_stopped(self, source: Source, staging: Path) -> list[DiskFile]:
+    def _files_of_stopped_guest(self, source: Source, staging: Path) -> list[DiskFile]:
         """Send a guest's own disks as they are. Convert a volume first, because it is a sparse raw file."""
         assert source.path is not None
         if source.volume is not None:
@@ -31,29 +31,29 @@ class QcowExports(Exports):
         self._qcow.qemu_img("info", source.path)  # without --force-share, this fails while a guest has the disk open
         if (base := self._qcow.backing_of(source.path)) is None:
             return [self._file(source, source.path)]
-        under = Source("base", "base", base.image)
+        base_source = Source("base", "base", base.image)
         if base.disk_format == "qcow2":
-            return [self._file(under, base.image), self._file(source, source.path)]
-        return [DiskFile(under, base.image, "raw", base.image.stat().st_size), self._file(source, source.path)]
+            return [self._file(base_source, base.image), self._file(source, source.path)]
+        return [DiskFile(base_source, base.image, "raw", base.image.stat().st_size), self._file(source, source.path)]
 
-    def _of_running(
-        self, domain: str, sources: Sequence[Source], staging: Path, begun: Callable[[], None], progress: Progress
+    def _files_of_running_guest(
+        self, domain: str, sources: Sequence[Source], staging: Path, on_started: Callable[[], None], progress: Progress
     ) -> list[DiskFile]:
         copies = {each: staging / uuid4().hex for each in sources}
         targets = {each.volume.id if each.volume else str(each.path): copy for each, copy in copies.items()}
-        self._qcow.back_up(domain, targets, begun, progress)
+        self._qcow.back_up(domain, targets, on_started, progress)
         return [self._file(each, copy) for each, copy in copies.items()]
 
-    def _restored(self, image: ImageFile, disk: Path, target: Path, size_gb: int) -> Path:
+    def _write_imported_disk(self, image: ImageFile, disk: Path, target: Path, size_gb: int) -> Path:
         """Rewrite the image, so that no qcow2 metadata from outside reaches a running guest."""
         if image.disk_format != "qcow2":  # only then has its header been inspected
             raise BuildAborted(f"An imported disk has the format {image.disk_format}, but an export's are qcow2")
-        source = {**_node("qcow2", image.path), "backing": None}
+        source = {**_block_node("qcow2", image.path), "backing": None}
         options: tuple[str, ...] = ()
         if (size := self._qcow.virtual_size(Path(image.path))) > size_gb * GIB:
             raise BuildAborted(f"An imported disk has {size / GIB:g} GiB, but the flavor only {size_gb} GiB for it")
         if disk.exists() and (base := self._qcow.backing_of(disk)):
-            source["backing"] = _node(base.disk_format, base.image)
+            source["backing"] = _block_node(base.disk_format, base.image)
             options = ("-B", str(base.image), "-F", base.disk_format)
         self._qcow.qemu_img("convert", "-O", "qcow2", *options, f"json:{json.dumps(source)}", target)
         return target
@@ -62,5 +62,5 @@ class QcowExports(Exports):
         return DiskFile(source, path, "qcow2", self._qcow.virtual_size(path))
 
 
-def _node(disk_format: str, path: PurePath) -> dict[str, Any]:
+def _block_node(disk_format: str, path: PurePath) -> dict[str, Any]:
     return {"driver": disk_format, "file": {"driver": "file", "filename": str(path)}}

@@ -95,50 +95,50 @@ class ForeignGuest:
         )
         if refusal := measure(folder, None).refusal(needed):
             raise Conflict(f"The copy does not fit: {refusal}. Name a larger file system in TMPDIR.")
-        modified, firmware = self._modified(), self._firmware()
+        modified, firmware = self._modification_times(), self._firmware()
         with ExitStack() as closing:
             files: dict[Member, BinaryIO] = {}
             for disk, member in zip(self.disks, self.manifest.files, strict=True):
                 disk.qemu_img("convert", "-O", "qcow2", target=(copy := folder / member.name))
                 files[member.model_copy(update={"size": copy.stat().st_size})] = closing.enter_context(copy.open("rb"))
             _require_stopped(self.name)
-            if self._modified() != modified:
+            if self._modification_times() != modified:
                 raise Conflict(f"The guest {self.name} ran during the copy. Keep it shut off, and try again.")
             for role, content in firmware.items():
                 files[Member(name=FIRMWARE_FILES[role], role=role, size=len(content))] = BytesIO(content)
             manifest = self.manifest.model_copy(update={"files": tuple(files)})
             yield manifest, {member.name: file for member, file in files.items()}
 
-    def _modified(self) -> list[int]:
+    def _modification_times(self) -> list[int]:
         return [os.stat(each.path).st_mtime_ns for each in self.disks]
 
     def _firmware(self) -> dict[Role, bytes]:
         state: dict[Role, bytes] = {}
         try:
-            if (nvram := _nvram(self.xml)) and not _is_outdated(nvram):
+            if (nvram := _nvram(self.xml)) and not _is_outdated_nvram(nvram):
                 state["nvram"] = nvram.read_bytes()
-            if has_tpm(self.xml) and (tpm := _stored().read_tpm(_text(parse_xml(self.xml), "uuid"))) != BLANK:
+            if has_tpm(self.xml) and (tpm := _libvirt_firmware().read_tpm(_text(parse_xml(self.xml), "uuid"))) != BLANK:
                 state["tpm"] = tpm
         except (OSError, ValueError) as error:
             raise Invalid(f"Cannot read the firmware state of {self.name}: {error}. Run the command as root.") from None
         return state
 
 
-def _stored() -> LibvirtFirmware:
+def _libvirt_firmware() -> LibvirtFirmware:
     return LibvirtFirmware.session() if "/session" in _uri() else LibvirtFirmware.system()
 
 
 def _nvram(xml: str) -> Path | None:
     """Return the file of the UEFI variables, once the guest has run. libvirt before 9.2 does not store its default name."""
     domain = parse_xml(xml)
-    path = Path(nvram_of(xml) or _stored().nvram / f"{_text(domain, 'name')}_VARS.fd")
+    path = Path(nvram_of(xml) or _libvirt_firmware().nvram / f"{_text(domain, 'name')}_VARS.fd")
     try:
         return path if domain.xpath(_IS_UEFI) and path.exists() else None
     except OSError as error:
         raise Invalid(f"Cannot read {path}: {error.strerror}. Run the command as root.") from None
 
 
-def _is_outdated(nvram: Path) -> bool:
+def _is_outdated_nvram(nvram: Path) -> bool:
     """Return whether the UEFI variables are from OVMF's 2 MiB build, on which the installed 4 MiB build hangs."""
     return nvram.stat().st_size == 128 * 1024 and Path("/usr/share/OVMF/OVMF_VARS_4M.fd").exists()
 
@@ -203,7 +203,7 @@ def _left_out(name: str, xml: str) -> tuple[str, ...]:
     found = [text for text, path in parts.items() if domain.xpath(path)]
     if _virsh("snapshot-list", "--name", "--domain", name).strip():
         found.append("libvirt's snapshots")
-    if (nvram := _nvram(xml)) and _is_outdated(nvram):
+    if (nvram := _nvram(xml)) and _is_outdated_nvram(nvram):
         found.append(
             "the UEFI variables, which are from an older firmware. Add the boot entry again in the VNC console"
         )

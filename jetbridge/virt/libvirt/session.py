@@ -47,9 +47,9 @@ class Session:
         self._deadlines = deadlines
         self.libvirt = load_binding(uri)
         self._listeners: list[Callable[[HypervisorEvent], None]] = []
-        self._lock = threading.Lock()  # guards _virt and _undoes
+        self._lock = threading.Lock()  # guards _virt and _deregistrations
         self._virt: Any = None
-        self._undoes: list[Callable[[], Any]] = []  # these deregister the event callbacks
+        self._deregistrations: list[Callable[[], Any]] = []  # these deregister the event callbacks
         self._closed = False
         acquire_loop(self.libvirt)
         self._pool = CallPool(host, threads)
@@ -87,9 +87,9 @@ class Session:
             try:
                 return function(virt)
             except self.libvirt.libvirtError as error:
-                if not self._broken(virt, error):
+                if not self._is_connection_failure(virt, error):
                     raise
-                self._drop(virt)
+                self._discard_broken(virt)
                 if not repeatable:
                     raise
             return function(self._connected())
@@ -102,7 +102,7 @@ class Session:
             raise self._translated(error, operation, subject) from error
 
     def unless_gone(self, query: Callable[[int], T], noun: str) -> T | None:
-        """Return ``ask(0)``, or None if the object (DOMAIN, NETWORK, NODE_DEVICE) vanished since it was listed."""
+        """Return ``query(0)``, or None if the object (DOMAIN, NETWORK, NODE_DEVICE) vanished since it was listed."""
         try:
             return query(0)
         except self.libvirt.libvirtError as error:
@@ -151,7 +151,7 @@ class Session:
                 return self._virt
             if self._virt is not None:
                 logger.warning("host %s: the connection to %s broke: connecting again", self._host, self._uri)
-                self._forget()
+                self._close_connection()
             # libvirt reads SASL credentials of these kinds from its auth.conf. The callback declines to prompt.
             kinds = [self.libvirt.VIR_CRED_AUTHNAME, self.libvirt.VIR_CRED_PASSPHRASE, self.libvirt.VIR_CRED_REALM]
             virt = self.libvirt.openAuth(self._uri, [kinds, lambda _credentials, _data: -1, None], 0)
@@ -165,24 +165,24 @@ class Session:
         if self._closed:
             raise HypervisorUnavailable(uri=self._uri, reason="the connection was closed")
 
-    def _broken(self, virt: Any, error: Any) -> bool:
+    def _is_connection_failure(self, virt: Any, error: Any) -> bool:
         """Return whether the connection failed, rather than the operation."""
         return error.get_error_domain() == self.libvirt.VIR_FROM_RPC or not virt.isAlive()
 
-    def _drop(self, virt: Any) -> None:
+    def _discard_broken(self, virt: Any) -> None:
         with self._lock:
             if self._virt is virt:
                 logger.warning("host %s: the connection to %s broke", self._host, self._uri)
-                self._forget()
+                self._close_connection()
 
     def _disconnect(self) -> None:
         with self._lock:
-            self._forget()
+            self._close_connection()
 
-    def _forget(self) -> None:
+    def _close_connection(self) -> None:
         virt, self._virt = self._virt, None
-        undoes, self._undoes = self._undoes, []
-        for undo in (*undoes, *((virt.close,) if virt is not None else ())):
+        deregistrations, self._deregistrations = self._deregistrations, []
+        for undo in (*deregistrations, *((virt.close,) if virt is not None else ())):
             with contextlib.suppress(self.libvirt.libvirtError):
                 undo()
 
@@ -224,10 +224,10 @@ class Session:
 
         with contextlib.suppress(lib.libvirtError):  # the network driver is optional
             networks = virt.networkEventRegisterAny(None, lib.VIR_NETWORK_EVENT_ID_LIFECYCLE, on_network, None)
-            self._undoes.append(lambda: virt.networkEventDeregisterAny(networks))
+            self._deregistrations.append(lambda: virt.networkEventDeregisterAny(networks))
         with self.optional():
             domains = virt.domainEventRegisterAny(None, lib.VIR_DOMAIN_EVENT_ID_LIFECYCLE, on_domain, None)
-            self._undoes.append(lambda: virt.domainEventDeregisterAny(domains))
+            self._deregistrations.append(lambda: virt.domainEventDeregisterAny(domains))
         with self.optional():
             devices = virt.nodeDeviceEventRegisterAny(None, lib.VIR_NODE_DEVICE_EVENT_ID_LIFECYCLE, on_device, None)
-            self._undoes.append(lambda: virt.nodeDeviceEventDeregisterAny(devices))
+            self._deregistrations.append(lambda: virt.nodeDeviceEventDeregisterAny(devices))

@@ -19,7 +19,7 @@ _SYSTEM_PYTHON = "/usr/bin/python3"
 
 
 class LibvirtShares:
-    """``private`` has the folders with the data of all projects, by what an error calls them. No share may overlap one."""
+    """``private`` maps a label for error messages to each folder that holds all projects' data. No share may overlap one."""
 
     def __init__(self, private: Mapping[str, Path | None], helper: Helper | None) -> None:
         self._private = {label: folder for label, folder in private.items() if folder}

@@ -88,7 +88,7 @@ class SimulatedConnection:
 
     def __init__(self, machine: SimulatedMachine) -> None:
         self._machine = machine
-        self._dead = DeadFunctions(SimulatedHostFiles(machine))
+        self._dead_functions = DeadFunctions(SimulatedHostFiles(machine))
         self.dhcp = SimulatedDhcp(machine)
         self.shares = SimulatedShares()
         self.tunnels = SimulatedTunnels()
@@ -134,7 +134,7 @@ class SimulatedConnection:
     def node_devices(self) -> Sequence[str]:
         """List node devices, with the fleet's ``discovery`` faults. Callers must use ``nodedev.check_complete``."""
         with self._call("node_devices"):
-            return self._dead.added_to(self._machine.probe())
+            return self._dead_functions.added_to(self._machine.probe())
 
     def networks(self) -> Sequence[NetworkInfo]:
         with self._call("networks"):
@@ -351,12 +351,14 @@ class SimulatedConnection:
                 "format": disk.base_format,
                 "size_gb": disk.size_gb,
             }
-            return self._write_marker(disk.domain, self.disks.disk_name, fields)
+            return self._write_placeholder(disk.domain, self.disks.disk_name, fields)
 
     def create_config_drive(self, domain: str, files: Mapping[str, bytes]) -> PosixPath:
         with self._call("create_config_drive", domain=domain):
             content = {path: base64.b64encode(data).decode() for path, data in files.items()}
-            return self._write_marker(domain, self.disks.config_drive_name, {"label": "config-2", "files": content})
+            return self._write_placeholder(
+                domain, self.disks.config_drive_name, {"label": "config-2", "files": content}
+            )
 
     def delete_guest_files(self, domain: str) -> None:
         with self._call("delete_guest_files", domain=domain):
@@ -436,7 +438,7 @@ class SimulatedConnection:
                 self._write_console(name, console_text)
         return True
 
-    def _write_marker(self, domain: str, name: str, fields: Mapping[str, object]) -> PosixPath:
+    def _write_placeholder(self, domain: str, name: str, fields: Mapping[str, object]) -> PosixPath:
         """Write a small JSON file in place of a real disk."""
         path = self.folders.path(domain) / name
         write(path, os.O_TRUNC, json.dumps({"simulated": name, **fields}, indent=1) + "\n")

@@ -11,17 +11,17 @@ from jetbridge.virt.storage import ImageFile, Progress
 
 
 class SimulatedExports(Exports):
-    def _of_stopped(self, source: Source, staging: Path) -> list[DiskFile]:
+    def _files_of_stopped_guest(self, source: Source, staging: Path) -> list[DiskFile]:
         assert source.path is not None
         write_image(source.path, staging / source.stem)
         return [DiskFile(source, staging / source.stem, "raw", self._disks.virtual_size(source.path))]
 
-    def _of_running(
-        self, domain: str, sources: Sequence[Source], staging: Path, begun: Callable[[], None], progress: Progress
+    def _files_of_running_guest(
+        self, domain: str, sources: Sequence[Source], staging: Path, on_started: Callable[[], None], progress: Progress
     ) -> list[DiskFile]:
-        files = [file for each in sources for file in self._of_stopped(each, staging)]
-        begun()
+        files = [file for each in sources for file in self._files_of_stopped_guest(each, staging)]
+        on_started()
         return files
 
-    def _restored(self, image: ImageFile, disk: Path, target: Path, size_gb: int) -> Path:
+    def _write_imported_disk(self, image: ImageFile, disk: Path, target: Path, size_gb: int) -> Path:
         return disk_from_image(Path(image.path), target, size_gb)

@@ -86,21 +86,21 @@ class Hardware:
         holds the changed (type, count) pairs of mdev parents, by node device name.
         """
         left = available or {}
-        found = [self._left(document, parse_node_device(document).name, left) for document in self.others]
+        found = [self._with_availability(document, parse_node_device(document).name, left) for document in self.others]
         for address, part in self.parts.items():
             driver = drivers.get(address, part.node.driver)
-            found.append(self._left(self.document_of(address, driver), part.node.name, left))
+            found.append(self._with_availability(self.document_of(address, driver), part.node.name, left))
             if driver == part.node.driver:
                 found += part.children
         return [*found, *mdevs]
 
     @staticmethod
-    def _left(document: str, name: str, left: Mapping[str, tuple[tuple[str, int], ...]]) -> str:
+    def _with_availability(document: str, name: str, left: Mapping[str, tuple[tuple[str, int], ...]]) -> str:
         return with_available(document, left[name]) if name in left else document
 
 
 @dataclass(frozen=True)
-class _Dump:
+class _Recording:
     """The contents of a folder of documents recorded on a real host."""
 
     documents: tuple[tuple[str, str], ...] = ()  # file name, text
@@ -111,38 +111,40 @@ class _Dump:
 
 def hardware_of(host: FleetHost) -> Hardware:
     """Build the host's hardware. Raises ``InvalidFleet`` if the documents in ``nodedevs`` are unusable."""
-    dump = _read_dump(host.nodedevs) if host.nodedevs else _Dump()
+    recording = _read_recording(host.nodedevs) if host.nodedevs else _Recording()
     # Generated MAC addresses differ between hosts, so hosts that need them cannot share cached parts.
     makes_macs = any((d.interface and not d.mac) or (d.pf and d.pf.vf_interface and d.pf.vfs) for d in host.devices)
-    return _hardware(host.devices, dump, host.nodedevs or "", host.name, host.name if makes_macs else "")
+    return _hardware(host.devices, recording, host.nodedevs or "", host.name, host.name if makes_macs else "")
 
 
-def _hardware(devices: tuple[FleetDevice, ...], dump: _Dump, folder: str, host: str, seed: str) -> Hardware:
-    shared = _parts(devices, dump, folder, seed)
+def _hardware(devices: tuple[FleetDevice, ...], recording: _Recording, folder: str, host: str, seed: str) -> Hardware:
+    shared = _parts(devices, recording, folder, seed)
     own = () if shared.has_computer else (computer_document(host, str(uuid.uuid5(uuid.NAMESPACE_DNS, host))),)
-    return Hardware(shared.parts, (*own, *shared.others), dump.capabilities, dump.domain_capabilities)
+    return Hardware(shared.parts, (*own, *shared.others), recording.capabilities, recording.domain_capabilities)
 
 
 @dataclass(frozen=True)
-class _Shared:
+class _SharedHardware:
+    """The part of ``Hardware`` that is cached for all hosts with the same devices."""
+
     parts: Mapping[str, Part]
     others: tuple[str, ...]
     has_computer: bool
 
 
 @lru_cache(maxsize=256)
-def _parts(devices: tuple[FleetDevice, ...], dump: _Dump, folder: str, seed: str) -> _Shared:
-    parts, others, has_computer = _real_parts(dump, folder)
+def _parts(devices: tuple[FleetDevice, ...], recording: _Recording, folder: str, seed: str) -> _SharedHardware:
+    parts, others, has_computer = _recorded_parts(recording, folder)
     vdpas = sum(1 for text in others if parse_node_device(text).vdpa is not None)
-    for part in _written_parts(devices, {p.pci.iommu_group for p in parts.values()}, seed, vdpas):
+    for part in _fleet_file_parts(devices, {p.pci.iommu_group for p in parts.values()}, seed, vdpas):
         if part.pci.address in parts:
             reason = f"{part.pci.address} is in devices and in the documents of nodedevs {folder}; take it out of one"
             raise InvalidFleet(path=folder, reason=reason)
         parts[part.pci.address] = part
-    return _Shared({address: parts[address] for address in sorted(parts)}, tuple(others), has_computer)
+    return _SharedHardware({address: parts[address] for address in sorted(parts)}, tuple(others), has_computer)
 
 
-def _read_dump(folder: str) -> _Dump:
+def _read_recording(folder: str) -> _Recording:
     try:
         paths = sorted(path for path in Path(folder).iterdir() if path.suffix.lower() == ".xml" and path.is_file())
         return _read_files(tuple((path, path.stat().st_mtime_ns, path.stat().st_size) for path in paths))
@@ -151,7 +153,7 @@ def _read_dump(folder: str) -> _Dump:
 
 
 @lru_cache(maxsize=32)
-def _read_files(files: tuple[tuple[Path, int, int], ...]) -> _Dump:
+def _read_files(files: tuple[tuple[Path, int, int], ...]) -> _Recording:
     """Read the files. The result is cached by their times and sizes, because many hosts may use one folder."""
     texts, documents = {}, []
     for path, _, _ in files:
@@ -164,14 +166,14 @@ def _read_files(files: tuple[tuple[Path, int, int], ...]) -> _Dump:
                 documents.append((path.name, text))
         except ValueError as error:
             raise InvalidFleet(path=path, reason=f"{error}; save the document again, or remove it") from error
-    return _Dump(
+    return _Recording(
         tuple(documents), texts.get("capabilities.xml"), texts.get("domcapabilities.xml"), texts.get(SYSFS_DOCUMENT)
     )
 
 
-def _real_parts(dump: _Dump, folder: str) -> tuple[dict[str, Part], list[str], bool]:
+def _recorded_parts(recording: _Recording, folder: str) -> tuple[dict[str, Part], list[str], bool]:
     nodes: dict[str, tuple[NodeDevice, str]] = {}
-    for file_name, text in dump.documents:
+    for file_name, text in recording.documents:
         try:
             node = parse_node_device(text)
         except InvalidNodeDevice as error:
@@ -180,7 +182,7 @@ def _real_parts(dump: _Dump, folder: str) -> tuple[dict[str, Part], list[str], b
             raise InvalidFleet(path=f"{folder}/{file_name}", reason=f"{node.name} is in two documents; remove one")
         nodes[node.name] = (node, text)
     try:
-        recorded = read_sysfs(dump.sysfs) if dump.sysfs else {}
+        recorded = read_sysfs(recording.sysfs) if recording.sysfs else {}
     except ValueError as error:
         raise InvalidFleet(path=f"{folder}/{SYSFS_DOCUMENT}", reason=f"{error}; record the host again") from error
     parts: dict[str, Part] = {}
@@ -206,7 +208,7 @@ def _real_parts(dump: _Dump, folder: str) -> tuple[dict[str, Part], list[str], b
 
 
 @dataclass(frozen=True)
-class _Draft:
+class _FunctionDraft:
     """A function of the fleet file before groups and parents are known."""
 
     address: str
@@ -220,11 +222,11 @@ class _Draft:
     product_id: str = field(default="")
 
 
-def _written_parts(
+def _fleet_file_parts(
     devices: Sequence[FleetDevice], taken_groups: set[int | None], seed: str, first_vdpa: int
 ) -> list[Part]:
     drafts = {draft.address: draft for draft in _drafts(devices)}
-    groups = _groups(drafts, taken_groups)
+    groups = _assign_iommu_groups(drafts, taken_groups)
     members: dict[int, tuple[str, ...]] = {}
     for address in sorted(drafts):
         members[groups[address]] = (*members.get(groups[address], ()), address)
@@ -251,8 +253,8 @@ def _written_parts(
                 mac=mac,
                 vf_product_id=draft.device.pf.vf_product_id if draft.device.pf and draft.vf is None else None,
                 bar_mb=None if draft.bridge else draft.device.bar_mb,
-                mdev_types=draft.device.mdev_types if _carries_types(draft) else (),
-                vgpu_types=draft.device.vgpu_types if _carries_types(draft) else (),
+                mdev_types=draft.device.mdev_types if _offers_vgpu_types(draft) else (),
+                vgpu_types=draft.device.vgpu_types if _offers_vgpu_types(draft) else (),
                 off_bus=draft.device.off_bus and not draft.bridge,
                 aer_fatal=0 if draft.bridge else draft.device.aer_fatal,
                 open_by=None if draft.bridge or draft.vf is not None else draft.device.open_by,
@@ -262,32 +264,32 @@ def _written_parts(
     return parts
 
 
-def _drafts(devices: Sequence[FleetDevice]) -> list[_Draft]:
+def _drafts(devices: Sequence[FleetDevice]) -> list[_FunctionDraft]:
     taken = {device.address for device in devices}
-    found: dict[str, _Draft] = {}
+    found: dict[str, _FunctionDraft] = {}
     for device in devices:
         pf = device.pf
         vfs = [vf_address(device.address, number, pf.vf_offset) for number in range(pf.vfs)] if pf else []
         known = tuple(address for address in vfs if address)
         network = bool(device.interface or (pf and pf.vf_interface))
         kind = device.class_code or default_class(device.vendor_id, device.product_id, network=network)
-        found[device.address] = _Draft(
+        found[device.address] = _FunctionDraft(
             device.address, device, kind, parent=device.switch, vfs=known if pf else None,
             vendor_id=device.vendor_id, product_id=device.product_id,
         )  # fmt: skip
         for number, address in enumerate(known):
             assert pf is not None
-            found[address] = _Draft(
+            found[address] = _FunctionDraft(
                 address, device, kind, parent=device.switch, vf=number,
                 vendor_id=device.vendor_id, product_id=pf.vf_product_id,
             )  # fmt: skip
         if device.switch and device.switch not in found:
             root = _root_port(device.switch, taken | found.keys())
-            found[device.switch] = _Draft(
+            found[device.switch] = _FunctionDraft(
                 device.switch, device, BRIDGE, bridge=True, parent=root, vendor_id="1000", product_id="c030"
             )
             if root:
-                found[root] = _Draft(root, device, BRIDGE, bridge=True, vendor_id="8086", product_id="352a")
+                found[root] = _FunctionDraft(root, device, BRIDGE, bridge=True, vendor_id="8086", product_id="352a")
     return list(found.values())
 
 
@@ -300,7 +302,7 @@ def _root_port(switch: str, taken: set[str]) -> str | None:
     return next((address for address in candidates if address not in taken), None)
 
 
-def _groups(drafts: Mapping[str, _Draft], taken: set[int | None]) -> dict[str, int]:
+def _assign_iommu_groups(drafts: Mapping[str, _FunctionDraft], taken: set[int | None]) -> dict[str, int]:
     given = {
         address: draft.device.iommu_group for address, draft in drafts.items() if draft.vf is None and not draft.bridge
     }
@@ -318,7 +320,9 @@ def _groups(drafts: Mapping[str, _Draft], taken: set[int | None]) -> dict[str, i
     return groups
 
 
-def _function(draft: _Draft, drafts: Mapping[str, _Draft], group: int, members: tuple[str, ...]) -> Function:
+def _function(
+    draft: _FunctionDraft, drafts: Mapping[str, _FunctionDraft], group: int, members: tuple[str, ...]
+) -> Function:
     device = draft.device
     above: list[str] = []
     bridge = draft.parent
@@ -347,24 +351,24 @@ def _function(draft: _Draft, drafts: Mapping[str, _Draft], group: int, members: 
         vfs=draft.vfs,
         max_vfs=device.pf.max_vfs if device.pf and draft.vf is None else 0,
         card_serial_number=device.card_serial_number if draft.vf is None and not draft.bridge else None,
-        mdev_types=device.mdev_types if _carries_types(draft) else (),
+        mdev_types=device.mdev_types if _offers_vgpu_types(draft) else (),
         bridge=draft.bridge,
     )
 
 
-def _carries_types(draft: _Draft) -> bool:
+def _offers_vgpu_types(draft: _FunctionDraft) -> bool:
     """With SR-IOV the VFs offer the vGPU types, not the PF."""
     return not draft.bridge and (draft.vf is not None) == bool(draft.device.pf and draft.device.pf.vfs)
 
 
-def _has_vdpa(draft: _Draft) -> bool:
+def _has_vdpa(draft: _FunctionDraft) -> bool:
     device = draft.device
     if draft.bridge:
         return False
     return (device.vdpa or device.pf.vdpa) if device.pf and draft.vf is not None else device.vdpa and not device.pf
 
 
-def _interface(draft: _Draft, seed: str) -> tuple[str | None, str | None]:
+def _interface(draft: _FunctionDraft, seed: str) -> tuple[str | None, str | None]:
     device = draft.device
     if draft.bridge:
         return None, None

@@ -119,13 +119,13 @@ class SimulatedMachine:
         """Switch to new hardware, networks and faults. Running domains keep their devices."""
         new = hardware_of(spec)
         with self.lock:
-            old, before = self.hardware, self._names()
+            old, before = self.hardware, self._node_device_names()
             held = {address for domain in self.memory.domains.values() if domain.running for address in domain.held}
             # Another card at the address starts on its own driver.
             stale = [
                 address
                 for address in self.memory.drivers.keys() - held
-                if address not in new.parts or not _same(old.parts.get(address), new.parts[address])
+                if address not in new.parts or not _is_same_card(old.parts.get(address), new.parts[address])
             ]
             if stale:
                 with self.changing() as memory:
@@ -135,7 +135,7 @@ class SimulatedMachine:
                 self.store.journal({"call": "apply_hardware", "devices": sorted(new.parts)})
             self.spec, self._hardware = spec, new
             self._stop_orphaned_mdevs()
-            after = self._names()
+            after = self._node_device_names()
         self.emit(*(HypervisorEvent("device-removed", name) for name in sorted(before - after)))
         self.emit(*(HypervisorEvent("device-added", name) for name in sorted(after - before)))
 
@@ -147,12 +147,13 @@ class SimulatedMachine:
             if address is not None and (part is None or all(each.id != mdev.type for each in part.pci.mdev_types)):
                 mdev.active = False
 
-    def _names(self) -> set[str]:
+    def _node_device_names(self) -> set[str]:
         return {parse_node_device(text).name for text in self.documents()}
 
     # --- sysfs that was written ---
 
     def written(self, path: str) -> str | None:
+        """Return the text that was written to a sysfs attribute since boot, if any."""
         return self.memory.files.get(path)
 
     def vendor_type(self, address: str) -> str:
@@ -230,13 +231,13 @@ class SimulatedMachine:
             return
         if failure.times is not None:
             with self.changing() as memory:
-                played = memory.failures.get(name)
+                progress = memory.failures.get(name)
                 # Restart the count if the configured failure has changed.
-                if played is None or played[:2] != [failure.error, failure.times]:
-                    played = [failure.error, failure.times, 0]
-                if played[2] >= failure.times:
+                if progress is None or progress[:2] != [failure.error, failure.times]:
+                    progress = [failure.error, failure.times, 0]
+                if progress[2] >= failure.times:
                     return
-                memory.failures[name] = [failure.error, failure.times, played[2] + 1]
+                memory.failures[name] = [failure.error, failure.times, progress[2] + 1]
         raise HypervisorError(operation=name, host=self.host, reason=failure.error)
 
     def subscribe(self, listener: Callable[[HypervisorEvent], None]) -> None:
@@ -253,7 +254,7 @@ class SimulatedMachine:
                     logger.exception("A listener failed on %s of host %s", event, self.host)
 
 
-def _same(old: Part | None, new: Part) -> bool:
+def _is_same_card(old: Part | None, new: Part) -> bool:
     if old is None:
         return False
     return (old.pci.vendor_id, old.pci.product_id, old.pci.card_serial_number) == (

@@ -69,14 +69,14 @@ def _check_unused(memory: Memory, record: MdevRecord) -> None:
 
 
 def active_uuids(machine: SimulatedMachine, memory: Memory) -> list[str]:
-    return [*_real_uuids(machine), *(mdev.uuid for mdev in memory.mdevs.values() if mdev.active)]
+    return [*_recorded_uuids(machine), *(mdev.uuid for mdev in memory.mdevs.values() if mdev.active)]
 
 
 def _uuids(machine: SimulatedMachine, memory: Memory) -> list[str]:
-    return [*_real_uuids(machine), *(mdev.uuid for mdev in memory.mdevs.values())]
+    return [*_recorded_uuids(machine), *(mdev.uuid for mdev in memory.mdevs.values())]
 
 
-def _real_uuids(machine: SimulatedMachine) -> list[str]:
+def _recorded_uuids(machine: SimulatedMachine) -> list[str]:
     return [node.mdev.uuid for text in machine.hardware.others if (node := parse_node_device(text)).mdev]
 
 

@@ -22,7 +22,7 @@ from jetbridge.virt.xml import Element, child_text, parse_xml
 
 DOMAIN_TYPES = ("qemu", "kvm")
 
-LEAVES_VFS = frozenset({"nvme"})
+DRIVERS_THAT_KEEP_VFS = frozenset({"nvme"})
 """Drivers that keep the VFs when unbound from a PF, so that vfio-pci refuses it. Others remove unused VFs."""
 
 
@@ -115,8 +115,8 @@ def read_domain(xml: str) -> DomainDocument:
         bridges=tuple(str(source.get("bridge")) for source in sources if source.get("bridge")),
         files=tuple(str(file) for file in files if file),
         boot_files=tuple(file for file in boot_files if file),
-        host_cpus=_sets(root, "cpuset", "vcpu", "cputune/vcpupin", "cputune/emulatorpin"),
-        host_nodes=_sets(root, "nodeset", "numatune/memory", "numatune/memnode"),
+        host_cpus=_union_of_sets(root, "cpuset", "vcpu", "cputune/vcpupin", "cputune/emulatorpin"),
+        host_nodes=_union_of_sets(root, "nodeset", "numatune/memory", "numatune/memnode"),
         host_backed=tuple(path for device in root.findall("devices/interface") if (path := backing_path(device))),
     )
 
@@ -130,7 +130,8 @@ def _uuid(text: str | None) -> str:
         raise Refused("XML error: malformed uuid element") from error
 
 
-def _sets(root: Element, attribute: str, *paths: str) -> frozenset[int]:
+def _union_of_sets(root: Element, attribute: str, *paths: str) -> frozenset[int]:
+    """Merge the CPU or node lists in this attribute of the elements at ``paths``."""
     found: set[int] = set()
     for element in (element for path in paths for element in root.findall(path)):
         try:
@@ -280,7 +281,7 @@ def check_devices(uses: Iterable[PciUse], name: str, domains: Mapping[str, Domai
     for use in wanted.values():
         part = parts.get(use.address)
         if part is None:
-            raise _absent(use.address)
+            raise _device_not_found(use.address)
         _check_endpoint(part, use)
         _check_free(use.address, part, holders)
         if not use.managed and not use.host_backed and not is_vfio(machine.driver_of(use.address)):
@@ -322,10 +323,10 @@ def _check_free(address: str, part: Part, holders: Mapping[str, str]) -> None:
         if member in holders:
             raise in_use(member)
     if part.pci.parent_addr in holders:  # unbinding the PF's driver removed its VFs
-        raise _absent(address)
+        raise _device_not_found(address)
 
 
-def _absent(address: str) -> Refused:
+def _device_not_found(address: str) -> Refused:
     path = f"/sys/bus/pci/devices/{address}/config"
     return Refused(f"Device {address} not found: could not access {path}: No such file or directory")
 
@@ -333,7 +334,7 @@ def _absent(address: str) -> Refused:
 def _check_without_vfs(part: Part, holders: Mapping[str, str], machine: Machine) -> None:
     """Refuse a PF that keeps its VFs. libvirt reports vfio-pci's refusal only as a missing file in /dev/vfio."""
     vfs = part.pci.virt_functions or ()
-    stay = machine.driver_of(part.pci.address) in LEAVES_VFS or any(vf in holders for vf in vfs)
+    stay = machine.driver_of(part.pci.address) in DRIVERS_THAT_KEEP_VFS or any(vf in holders for vf in vfs)
     if vfs and stay:
         raise Refused(f"Path '/dev/vfio/{part.pci.iommu_group}' is not accessible: No such file or directory")
 

@@ -70,18 +70,25 @@ class Memory:
 MAX_BYTES = 65536
 """The size at which the state file is replaced. Replacing forces a disk write, ten times slower than an append."""
 
-_LINE = json.JSONEncoder(separators=(",", ":"))
-_SHAPE = {"domains": dict, "mdevs": dict, "drivers": dict, "failures": dict, "files": dict, "last_id": int}
+_COMPACT_JSON = json.JSONEncoder(separators=(",", ":"))
+_REQUIRED_FIELD_TYPES = {
+    "domains": dict,
+    "mdevs": dict,
+    "drivers": dict,
+    "failures": dict,
+    "files": dict,
+    "last_id": int,
+}
 
 
-def write(path: Path, how: int, text: str) -> None:
-    """Write a file, creating its folder if needed. ``how`` is ``os.O_TRUNC`` or ``os.O_APPEND``. Raises ``OSError``."""
-    how |= os.O_WRONLY | os.O_CREAT
+def write(path: Path, flags: int, text: str) -> None:
+    """Write a file, creating its folder if needed. ``flags`` is ``os.O_TRUNC`` or ``os.O_APPEND``. Raises ``OSError``."""
+    flags |= os.O_WRONLY | os.O_CREAT
     try:
-        descriptor = os.open(path, how, 0o644)
+        descriptor = os.open(path, flags, 0o644)
     except FileNotFoundError:
         path.parent.mkdir(parents=True, exist_ok=True)
-        descriptor = os.open(path, how, 0o644)
+        descriptor = os.open(path, flags, 0o644)
     try:
         left = text.encode()
         while left:  # on a full disk, a partial write comes before the error
@@ -98,7 +105,7 @@ class Store:
         self.journal_path = folder / "journal.jsonl"
         self._state = folder / "state.json"
         # A fixed name, so that the next process overwrites what a killed one left.
-        self._unfinished = folder / ".state.json.new"
+        self._temporary_file = folder / ".state.json.new"
         self._host = host
         self._bytes = MAX_BYTES  # the first save replaces what another process may have left half-written
 
@@ -106,7 +113,7 @@ class Store:
         try:
             whole_lines, newline, unfinished = self._state.read_text().rpartition("\n")
             values = json.loads(whole_lines.rpartition("\n")[2] if newline else unfinished)
-            for name, kind in _SHAPE.items():
+            for name, kind in _REQUIRED_FIELD_TYPES.items():
                 if not isinstance(values[name], kind):
                     raise TypeError(f"{name} is {values[name]!r}")
             return Memory(
@@ -136,15 +143,15 @@ class Store:
                 write(self._state, os.O_APPEND, line)
             else:
                 before = 0
-                write(self._unfinished, os.O_TRUNC, line)
-                os.replace(self._unfinished, self._state)
+                write(self._temporary_file, os.O_TRUNC, line)
+                os.replace(self._temporary_file, self._state)
         except OSError as error:
             raise HypervisorError(operation="save", host=self._host, reason=str(error)) from error
         self._bytes = before + len(line)
 
     def journal(self, entry: Mapping[str, Any]) -> None:
         """Append one entry, with the Unix time."""
-        line = _LINE.encode({"at": round(time.time(), 6), **entry}) + "\n"
+        line = _COMPACT_JSON.encode({"at": round(time.time(), 6), **entry}) + "\n"
         try:
             # a single write, so that lines of different threads do not interleave
             write(self.journal_path, os.O_APPEND, line)

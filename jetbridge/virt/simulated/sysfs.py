@@ -97,7 +97,7 @@ class SimulatedHostFiles:
                             {
                                 "net": _Folder(lambda: list(self._interfaces()), self._interface),
                                 "iommu": _Folder(lambda: list(self._iommus()), lambda name: self._iommus().get(name)),
-                                "mdev_bus": _Folder(lambda: list(self._carriers()), self._carrier),
+                                "mdev_bus": _Folder(lambda: list(self._mdev_parents()), self._mdev_parent),
                             }
                         ),
                         "devices": _folder({"virtual": _Folder(self._virtual_drivers, self._virtual_driver)}),
@@ -115,7 +115,7 @@ class SimulatedHostFiles:
         node = self._find(path)
         if not isinstance(node, str):
             return None
-        return self._source.written(self._real(path)) or node
+        return self._source.written(self._real_path(path)) or node
 
     def read_bytes(self, path: str, size: int) -> bytes | None:
         node = self._find(path)
@@ -151,17 +151,17 @@ class SimulatedHostFiles:
         if name in {"bind", "unbind"}:
             self._bind(path, name, text.strip())
         elif name == "current_vgpu_type" and isinstance(self._find(path), str):
-            real = self._real(path)
+            real = self._real_path(path)
             self._source.set_vendor_type(real.split("/")[-3], real, text.strip())
         elif name == "driver_override" and isinstance(self._find(path), str):
-            self._source.write(self._real(path), text if text.endswith("\n") else text + "\n")
+            self._source.write(self._real_path(path), text if text.endswith("\n") else text + "\n")
         else:
             raise self._error(
                 path, "Permission denied" if isinstance(self._find(path), str) else "No such file or directory"
             )
 
     def _bind(self, path: str, verb: str, address: str) -> None:
-        found = self._real(path).split("/")  # ... drivers NAME bind
+        found = self._real_path(path).split("/")  # ... drivers NAME bind
         if address not in self._source.parts() or found[:-2] != ["", "sys", "bus", "pci", "drivers"]:
             raise self._error(path, "No such device")
         driver, present = found[-2], self._source.driver_of(address)
@@ -172,7 +172,7 @@ class SimulatedHostFiles:
     def _error(self, path: str, reason: str) -> HypervisorError:
         return HypervisorError(operation=f"write {path}", host=self._source.host, reason=reason)
 
-    def _real(self, path: str) -> str:
+    def _real_path(self, path: str) -> str:
         """Return the path with its links resolved."""
         return self._resolve(path, follow_last=True)[0]
 
@@ -274,13 +274,13 @@ class SimulatedHostFiles:
         link = _Link(f"{_DEVICES}/{address}", f"../../../{address}")
         return _folder({"address": f"{self._source.parts()[address].mac}\n", "device": link})
 
-    def _carriers(self) -> dict[str, NodeDevice]:
+    def _mdev_parents(self) -> dict[str, NodeDevice]:
         """Parents of mediated devices, by the name of their folder."""
         nodes = map(parse_node_device, self._source.documents())
         return {(node.path or node.name).rpartition("/")[2]: node for node in nodes if node.mdev_types}
 
-    def _carrier(self, name: str) -> _Node | None:
-        node = self._carriers().get(name)
+    def _mdev_parent(self, name: str) -> _Node | None:
+        node = self._mdev_parents().get(name)
         if node is None:
             return None
         part = self._source.parts().get(name)
@@ -289,14 +289,14 @@ class SimulatedHostFiles:
         return _folder({"mdev_supported_types": _folder(kinds)})
 
     def _virtual_drivers(self) -> list[str]:
-        paths = [node.path or "" for node in self._carriers().values()]
+        paths = [node.path or "" for node in self._mdev_parents().values()]
         return [path.split("/")[4] for path in paths if path.startswith("/sys/devices/virtual/")]
 
     def _virtual_driver(self, name: str) -> _Node | None:
         if name not in self._virtual_drivers():
             return None
         above = f"/sys/devices/virtual/{name}/"
-        paths = [node.path or "" for node in self._carriers().values()]
+        paths = [node.path or "" for node in self._mdev_parents().values()]
         return _folder({path.removeprefix(above): _folder({}) for path in paths if path.startswith(above)})
 
     def _groups(self) -> dict[str, list[str]]:

@@ -28,7 +28,9 @@ def available_types(hardware: Hardware, memory: Memory) -> Mapping[str, tuple[tu
             on_cards.setdefault(card_of(part), Counter()).update(in_use[part.node.name])
     for part in hardware.parts.values():
         if part.mdev_types and card_of(part) in on_cards:
-            found[part.node.name] = _left(part, in_use.get(part.node.name, Counter()), on_cards[card_of(part)])
+            found[part.node.name] = _available_counts(
+                part, in_use.get(part.node.name, Counter()), on_cards[card_of(part)]
+            )
     for name, types in in_use.items():
         if name not in found:
             found[name] = _available_of_recorded(hardware, name, types)
@@ -50,7 +52,7 @@ def creatable(hardware: Hardware, memory: Memory, part: Part) -> tuple[VgpuTypeS
     if part.pci.dev_type is not DeviceType.VF or vendor_type(hardware, memory, part.pci.address) != NO_TYPE:
         return ()
     card = card_of(part)
-    carried = Counter(
+    types_in_use = Counter(
         vendor_type(hardware, memory, address)
         for address, other in hardware.parts.items()
         if other.vgpu_types and card_of(other) == card
@@ -58,12 +60,12 @@ def creatable(hardware: Hardware, memory: Memory, part: Part) -> tuple[VgpuTypeS
     return tuple(
         kind
         for kind in part.vgpu_types
-        if (kind.max_instance is None or carried[kind.number] < kind.max_instance)
-        and not (part.equal_size and carried.keys() - {NO_TYPE, kind.number})
+        if (kind.max_instance is None or types_in_use[kind.number] < kind.max_instance)
+        and not (part.equal_size and types_in_use.keys() - {NO_TYPE, kind.number})
     )
 
 
-def _left(part: Part, here: Counter[str], on_card: Counter[str]) -> tuple[tuple[str, int], ...]:
+def _available_counts(part: Part, here: Counter[str], on_card: Counter[str]) -> tuple[tuple[str, int], ...]:
     left = []
     for kind in part.mdev_types:
         exclusive = on_card if part.equal_size else here
