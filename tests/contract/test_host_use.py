@@ -11,7 +11,7 @@ from jetbridge.errors import HypervisorError
 from jetbridge.virt.block_devices import BlockDevices
 from jetbridge.virt.guest import MdevHostdev, build_domain
 from jetbridge.virt.libvirt import LibvirtConnection, LocalHostFiles
-from tests.unit.virt.fleets import opened
+from tests.unit.virt.fleets import open_simulated_host
 from tests.unit.virt.guests import MDEVS, translate
 
 
@@ -43,7 +43,7 @@ def test_two_vgpus_share_one_ramfb(tmp_path, hypervisor):
         connection = LibvirtConnection("test:///default", "node1", tmp_path)
         guest = replace(guest, virt_type="test", cpu=replace(guest.cpu, mode=None))
     else:
-        connection, _ = opened(tmp_path, "vcpus: 4")
+        connection, _ = open_simulated_host(tmp_path, "vcpus: 4")
     xml = build_domain(guest)
     assert (xml.count('display="on"'), xml.count('ramfb="on"')) == (2, 1)
     with closing(connection):

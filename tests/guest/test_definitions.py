@@ -16,8 +16,8 @@ from jetbridge.virt.guest.regenerate import keep_layout
 from jetbridge.virt.guest.spec import CpuTopology, Iommu, Tpm
 from jetbridge.virt.host_traits import host_traits
 from jetbridge.virt.libvirt.connection import LibvirtConnection
-from tests.unit.extra_specs.samples import ALL_FILES, guest_of, random_keys, split
-from tests.unit.virt.fleets import opened
+from tests.unit.extra_specs.samples import ALL_FILES, flavor_and_image_properties, guest_of, random_keys
+from tests.unit.virt.fleets import open_simulated_host
 from tests.unit.virt.guests import FILES, FOLDER, MDEVS, NICS, device, port_nics, request
 
 pytestmark = pytest.mark.timeout(900)
@@ -63,7 +63,7 @@ def pci_addresses(libvirt, name):
 
 
 def test_every_accepted_combination_is_defined_and_regenerated_in_place(libvirt, traits, tmp_path):
-    simulator, _ = opened(tmp_path, "vcpus: 4")
+    simulator, _ = open_simulated_host(tmp_path, "vcpus: 4")
     rng, defined, refusals = random.Random(27), 0, {}
     while defined < 60:
         written, parts = random_keys(rng, 12), random_parts(rng)
@@ -71,7 +71,7 @@ def test_every_accepted_combination_is_defined_and_regenerated_in_place(libvirt,
             guest = guest_of(written, **parts)
         except NotSupported:
             continue
-        if not required_traits(guest_settings(*split(written))) <= traits:
+        if not required_traits(guest_settings(*flavor_and_image_properties(written))) <= traits:
             continue
         defined += 1
         simulator.define_domain(build_domain(guest))
@@ -117,6 +117,6 @@ PLAIN = guest_of({}, options=EMULATED)
     ids="-".join,
 )
 def test_the_simulator_refuses_what_libvirt_refuses(libvirt, tmp_path, changes):
-    for connection in (libvirt, opened(tmp_path, "vcpus: 4")[0]):
+    for connection in (libvirt, open_simulated_host(tmp_path, "vcpus: 4")[0]):
         with pytest.raises(HypervisorError, match=r"^define_domain failed"):
             connection.define_domain(build_domain(replace(PLAIN, **changes)))

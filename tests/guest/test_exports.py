@@ -14,7 +14,7 @@ from tests.guest.test_foreign_guests import RealCloud
 from tests.guest.test_moves import upload
 from tests.system.moves import Guest
 from tests.system.volumes import Volume
-from tests.unit.test_archive import packed
+from tests.unit.test_archive import export_bytes
 
 JETBRIDGE = Path(sys.executable).with_name("jetbridge")
 SIZE = {"ram": 128, "disk": 1, "OS-FLV-EXT-DATA:ephemeral": 1}
@@ -106,7 +106,7 @@ def test_a_disk_that_names_a_file_of_the_host_is_refused(fresh, tmp_path, option
         "qemu-img", "create", "-f", "qcow2", *(each.format(secret=secret) for each in options), tmp_path / "disk", "1M"
     )
     root = {"name": "root.qcow2", "role": "root", "disk_format": "qcow2"}
-    (tmp_path / "vm.tar").write_bytes(packed((root, (tmp_path / "disk").read_bytes())))
+    (tmp_path / "vm.tar").write_bytes(export_bytes((root, (tmp_path / "disk").read_bytes())))
     assert reason in jetbridge(fresh, ["import", tmp_path / "vm.tar"], fails=True)
     assert fresh.sql("SELECT * FROM imported_images") == []
 
@@ -114,7 +114,7 @@ def test_a_disk_that_names_a_file_of_the_host_is_refused(fresh, tmp_path, option
 def test_a_disk_that_is_larger_than_its_manifest_says_is_refused(fresh, tmp_path):
     qemu("qemu-img", "create", "-f", "qcow2", tmp_path / "disk", "50G")
     root = {"name": "root.qcow2", "role": "root", "disk_format": "qcow2"}
-    data = packed(({"name": "base.raw", "role": "base"}, tiny_disk()), (root, (tmp_path / "disk").read_bytes()))
+    data = export_bytes(({"name": "base.raw", "role": "base"}, tiny_disk()), (root, (tmp_path / "disk").read_bytes()))
     (tmp_path / "vm.tar").write_bytes(data)
     assert "has 50 GiB" in jetbridge(fresh, ["import", tmp_path / "vm.tar"], fails=True)
     assert fresh.sql("SELECT uuid FROM instances WHERE deleted = 0") == []

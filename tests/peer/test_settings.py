@@ -6,7 +6,7 @@ import re
 from jetbridge.errors import NotSupported
 from jetbridge.extra_specs.table import flavor_key, image_key
 from tests.peer.process import PeerRaised
-from tests.unit.extra_specs.samples import GUEST_KEYS, guest_of, random_keys, split
+from tests.unit.extra_specs.samples import GUEST_KEYS, flavor_and_image_properties, guest_of, random_keys
 
 # Nova's objects hold these as lists, which images write as one property for each item.
 LISTS = {"hw_numa_cpus": "hw_numa_cpus.0", "hw_numa_mem": "hw_numa_mem.0", "traits_required": "trait:CUSTOM_A"}
@@ -29,7 +29,7 @@ def test_guests_get_the_values_that_nova_derives(nova):
     keys = [key for key in GUEST_KEYS if COMPARED.match(key.name)]
     while compared < 500:
         written, vcpus = random_keys(rng, 4, keys), rng.choice([4, 8, 12, 16])
-        flavor, image = split(written)
+        flavor, image = flavor_and_image_properties(written)
         try:
             guest = guest_of(written, vcpus)
         except NotSupported:

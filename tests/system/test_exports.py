@@ -19,7 +19,7 @@ from tests.system.moves import Guest, flavor
 from tests.system.teams import Teams, with_users
 from tests.system.test_guest_state import EPHEMERAL, TPM, boot_uefi, state
 from tests.system.volumes import Volume, boot, new
-from tests.unit.test_archive import ROOT, packed
+from tests.unit.test_archive import ROOT, export_bytes
 
 pytestmark = pytest.mark.all_in_one
 GPU = {"pci_passthrough:alias": "GPU:1"}
@@ -158,19 +158,23 @@ def test_an_import_is_refused_before_the_upload_if_it_cannot_succeed(cloud, team
     ],
 )
 def test_the_manifest_is_checked_like_a_request(cloud, teams, fields, reason):
-    response = teams.send("POST", f"{IMPORTS}?flavor={flavor(cloud, {})}", content=packed(ROOT, **fields), user="ana")
+    response = teams.send(
+        "POST", f"{IMPORTS}?flavor={flavor(cloud, {})}", content=export_bytes(ROOT, **fields), user="ana"
+    )
     assert (response.status_code, reason in response.text) == (400, True), response.text
 
 
 def test_the_manifest_cannot_name_other_images_or_publish_its_own(cloud, teams):
-    data = packed(ROOT, properties={"kernel_id": teams.image, "visibility": "public", "owner": "x", "os_type": "linux"})
+    data = export_bytes(
+        ROOT, properties={"kernel_id": teams.image, "visibility": "public", "owner": "x", "os_type": "linux"}
+    )
     server = teams.ok("POST", f"{IMPORTS}?flavor={flavor(cloud, {})}", content=data, user="ana")["import"]["id"]
     image = teams.ok("GET", f"/image/v2/images/{cloud.wait(server, 'ACTIVE')['image']['id']}", user="ana")
     assert (image["visibility"], image["os_type"], "kernel_id" in image) == ("private", "linux", False)
 
 
 def test_an_upload_that_goes_silent_is_cleaned_up_by_the_conductor(cloud):
-    data = packed(({"name": "root.raw", "role": "root"}, bytes(16 << 20)))
+    data = export_bytes(({"name": "root.raw", "role": "root"}, bytes(16 << 20)))
     head = f"POST {IMPORTS}?flavor={flavor(cloud, {})} HTTP/1.1\r\nHost: localhost\r\nContent-Length: {len(data)}\r\n"
     with socket.create_connection(("127.0.0.1", cloud.client.base_url.port)) as client:
         client.sendall(f"{head}Authorization: Basic YW5hOnNlY3JldA==\r\n\r\n".encode() + data[: 8 << 20])

@@ -5,7 +5,7 @@ import pytest
 from jetbridge.cli.main import run as jetbridge
 from tests.system.moves import Guest, flavor
 from tests.system.volumes import Volume, hosts
-from tests.unit.test_archive import FLAVOR, ROOT, packed
+from tests.unit.test_archive import FLAVOR, ROOT, export_bytes
 
 pytestmark = pytest.mark.all_in_one
 CLEAR_SCREEN = "\x1b[2J"
@@ -44,7 +44,7 @@ def test_an_import_that_cannot_start_says_that_its_volumes_are_left(cloud, capsy
 
 def test_a_manifest_cannot_send_control_characters_to_the_terminal(cloud, tmp_path, capsys):
     unknown = FLAVOR.model_copy(update={"name": "unknown", "extra_specs": {"key": CLEAR_SCREEN}})
-    (tmp_path / "vm.tar").write_bytes(packed(ROOT, flavor=unknown, left_out=(CLEAR_SCREEN,)))
+    (tmp_path / "vm.tar").write_bytes(export_bytes(ROOT, flavor=unknown, left_out=(CLEAR_SCREEN,)))
     assert run(cloud, "import", "vm.tar") == 1
     assert run(cloud, "import", "vm.tar", "--flavor", flavor(cloud, {})) == 0
     shown = capsys.readouterr().err

@@ -14,7 +14,7 @@ from jetbridge.archive import BadExport, ExportedFlavor, ExportedVolume, Manifes
 FLAVOR = ExportedFlavor(name="small", vcpus=1, memory_mb=512, root_gb=1)
 
 
-def packed(*files, **fields):
+def export_bytes(*files, **fields):
     """``files`` are pairs of a member's fields and its content."""
     members = tuple(Member(size=len(content), **described) for described, content in files)
     manifest = Manifest(
@@ -27,39 +27,39 @@ def packed(*files, **fields):
 
 ROOT = ({"name": "root.raw", "role": "root"}, random.Random(1).randbytes(700))
 NVRAM = ({"name": "nvram.fd", "role": "nvram"}, b"variables")
-SMALL = packed(ROOT, NVRAM, description="Größe ✓")
+SMALL_EXPORT = export_bytes(ROOT, NVRAM, description="Größe ✓")
 
 
 @pytest.mark.parametrize("size", [1, 511, 513, 1 << 20])
 def test_the_reader_returns_the_files_however_the_stream_is_cut(size):
-    reader = Reader(SMALL[start : start + size] for start in range(0, len(SMALL), size))
+    reader = Reader(SMALL_EXPORT[start : start + size] for start in range(0, len(SMALL_EXPORT), size))
     assert reader.manifest.description == "Größe ✓"
     assert [b"".join(data) for _, data in reader.members()] == [ROOT[1], NVRAM[1]]
 
 
 def test_tar_reads_it():
-    with tarfile.open(fileobj=io.BytesIO(SMALL)) as tar:
+    with tarfile.open(fileobj=io.BytesIO(SMALL_EXPORT)) as tar:
         assert tar.getnames() == ["manifest.json", "root.raw", "nvram.fd", "XXH128SUMS"]
         assert json.load(tar.extractfile("manifest.json"))["flavor"]["vcpus"] == 1
 
 
 def test_every_truncation_is_refused():
-    for length in range(0, len(SMALL), 7):
+    for length in range(0, len(SMALL_EXPORT), 7):
         with pytest.raises(BadExport, match=r"truncated|not a server export"):
-            Reader([SMALL[:length]]).verify()
+            Reader([SMALL_EXPORT[:length]]).verify()
 
 
 def test_every_changed_byte_is_refused():
-    for place in range(len(SMALL)):
+    for place in range(len(SMALL_EXPORT)):
         if place % 512 in (154, 155):  # tar ignores what follows the digits of a header's checksum
             continue
         with pytest.raises(BadExport):
-            Reader([SMALL[:place], bytes([SMALL[place] ^ 1]), SMALL[place + 1 :]]).verify()
+            Reader([SMALL_EXPORT[:place], bytes([SMALL_EXPORT[place] ^ 1]), SMALL_EXPORT[place + 1 :]]).verify()
 
 
 def test_data_after_the_end_is_refused():
     with pytest.raises(BadExport, match="other data at its end"):
-        Reader([SMALL, b"\0"]).verify()
+        Reader([SMALL_EXPORT, b"\0"]).verify()
 
 
 @pytest.mark.parametrize(
@@ -77,12 +77,12 @@ def test_data_after_the_end_is_refused():
 )
 def test_an_inconsistent_manifest_is_refused(files, reason):
     with pytest.raises(BadExport, match=reason):
-        Reader([packed(*files)])
+        Reader([export_bytes(*files)])
 
 
 def test_a_later_format_asks_for_an_upgrade():
     with pytest.raises(BadExport, match=r"format 2.*Upgrade"):
-        Reader([packed(ROOT, format=2)])
+        Reader([export_bytes(ROOT, format=2)])
 
 
 def test_qemu_opens_the_unpacked_disk_and_an_import_follows_no_backing_name(tmp_path):
@@ -93,7 +93,7 @@ def test_qemu_opens_the_unpacked_disk_and_an_import_follows_no_backing_name(tmp_
     qemu("qemu-img", "create", "-f", "qcow2", "-b", base, "-F", "raw", "overlay")
     qemu("qemu-io", "-c", "write -P 0x67 0 64k", "overlay")
     overlay = ({"name": "root.qcow2", "role": "root", "disk_format": "qcow2"}, (tmp_path / "overlay").read_bytes())
-    data = packed(({"name": "base.raw", "role": "base"}, base.read_bytes()), overlay)
+    data = export_bytes(({"name": "base.raw", "role": "base"}, base.read_bytes()), overlay)
     assert b"the-hosts-image" not in data
     base.unlink()
     (tmp_path / "vm.tar").write_bytes(data)

@@ -1,4 +1,4 @@
-"""The calls that joined hosts serve only grow, so that the control plane can serve the agents of the previous release.
+"""Host calls may only be added to, so that the control plane still works with agents of the previous release.
 
 After adding a call, or a parameter or field with a default, run `python -m tests.unit.test_host_calls` to record it.
 """
@@ -30,39 +30,39 @@ def fields_of(kind):
     return {name: (hints[name], each.default is not each.empty) for name, each in parameters.items()}
 
 
-def described(hint, table):
+def type_name(hint, table):
     """Name a type, and add the records that it contains to the table."""
     if isinstance(hint, list):
-        return ", ".join(described(each, table) for each in hint)
+        return ", ".join(type_name(each, table) for each in hint)
     if arguments := typing.get_args(hint):
         origin = typing.get_origin(hint).__name__.removesuffix("Type")
-        return f"{origin}[{', '.join(described(each, table) for each in arguments)}]"
+        return f"{origin}[{', '.join(type_name(each, table) for each in arguments)}]"
     if isinstance(hint, type) and (dataclasses.is_dataclass(hint) or issubclass(hint, BaseModel)):
-        table[hint.__name__] = entry(fields_of(hint), table)
+        table[hint.__name__] = field_types(fields_of(hint), table)
     return hint.__name__ if isinstance(hint, type) else repr(hint)
 
 
-def entry(fields, table):
-    return {name: described(hint, table) + " = default" * optional for name, (hint, optional) in fields.items()}
+def field_types(fields, table):
+    return {name: type_name(hint, table) + " = default" * optional for name, (hint, optional) in fields.items()}
 
 
-def current():
+def current_call_table():
     table = {}
     for name, call in CALLS.items():
         defaults = {key for key, each in call.signature.parameters.items() if each.default is not each.empty}
-        table[name] = entry({key: (hint, key in defaults) for key, hint in call.hints.items()}, table)
+        table[name] = field_types({key: (hint, key in defaults) for key, hint in call.hints.items()}, table)
     return table
 
 
 def test_nothing_that_was_recorded_has_changed_and_every_addition_is_optional():
-    now = current()
+    now = current_call_table()
     for name, recorded in json.loads(GOLDEN.read_text()).items():
         assert recorded.items() <= now[name].items(), name
         assert all(now[name][key].endswith("= default") for key in now[name].keys() - recorded.keys()), name
 
 
 def test_every_call_is_recorded():
-    assert current() == json.loads(GOLDEN.read_text()), __doc__
+    assert current_call_table() == json.loads(GOLDEN.read_text()), __doc__
 
 
 def test_defaults_are_not_sent_and_an_unknown_field_is_refused():
@@ -74,7 +74,7 @@ def test_defaults_are_not_sent_and_an_unknown_field_is_refused():
         call.decode_arguments(sent.replace(b"address", b'newer\\":1,\\"address'))
 
 
-def test_every_option_of_an_agent_has_been_given_a_side():
+def test_every_option_of_an_agent_is_assigned_to_the_host_or_the_control_plane():
     kept = {each.label for each in SETTINGS if each.read_by_agent and sides.side_of(each) == "control plane"}
     assert kept == {
         "[DEFAULT]arq_binding_timeout",
@@ -101,5 +101,5 @@ def test_a_hosts_options_cross_the_link_and_the_controllers_own_are_not_inherite
 
 
 if __name__ == "__main__":
-    lines = (f" {json.dumps(name)}: {json.dumps(value)}" for name, value in sorted(current().items()))
+    lines = (f" {json.dumps(name)}: {json.dumps(value)}" for name, value in sorted(current_call_table().items()))
     GOLDEN.write_text("{\n" + ",\n".join(lines) + "\n}\n")

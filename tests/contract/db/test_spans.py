@@ -11,7 +11,7 @@ from jetbridge.journey.spans import CLIENT, HopTracer
 from jetbridge.journey.tracing import Tracing
 from jetbridge.model.events import HopKind
 from jetbridge.model.span import Span
-from tests.unit.journey.spans import BEGAN, span
+from tests.unit.journey.spans import START_TIME, span
 
 
 def stored(database: Database, *values: Span) -> None:
@@ -63,7 +63,7 @@ def test_a_servers_requests_are_listed_newest_first(database: Database) -> None:
 
 def test_old_spans_are_purged(database: Database) -> None:
     stored(database, span("a"), span("b", at=10))
-    assert database.write(lambda conn: spans.purge(conn, BEGAN + timedelta(seconds=10))) == 1
+    assert database.write(lambda conn: spans.purge(conn, START_TIME + timedelta(seconds=10))) == 1
     with database.read() as conn:
         assert [each.span_id for each in spans.of_requests(conn, ["req-1"])] == ["b"]
 

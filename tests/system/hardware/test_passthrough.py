@@ -4,7 +4,7 @@ import pytest
 
 from tests.system.cloud import gpu
 from tests.system.hardware.conftest import in_both_modes
-from tests.unit.virt.test_guest_topology import above
+from tests.unit.virt.test_guest_topology import parent_controllers
 
 pytestmark = in_both_modes
 TWO_NODES = {"cells": 2, "cpus_per_cell": 520, "memory_mb_per_cell": 500000}
@@ -138,7 +138,7 @@ def test_a_large_guest_gets_an_iommu_and_an_expander_per_node(rig):
     assert "supports 1024" in rig.refused("gpu:2", vcpus=1030)
     guest = rig.guest(rig.boot("gpu:2", {"hw:numa_nodes": "2"}, vcpus=256))
     assert (guest.iommu.extended_interrupts, guest.ioapic) == (True, "qemu")
-    assert [above(guest, each)[-1].node for each in guest.hostdevs] == [0, 1]
+    assert [parent_controllers(guest, each)[-1].node for each in guest.hostdevs] == [0, 1]
 
 
 @pytest.mark.parametrize("aliases", ["gpu:1,ib:1", "ib:1,gpu:1"])
@@ -150,7 +150,7 @@ def test_gpu_and_nic_share_a_switch_on_the_host_and_in_the_guest(rig, aliases):
     server = rig.boot(aliases)
     assert rig.attached(server) == ["21:00.0", "22:00.0"]
     guest = rig.guest(server)
-    (switch,) = {above(guest, each)[1] for each in guest.hostdevs}
+    (switch,) = {parent_controllers(guest, each)[1] for each in guest.hostdevs}
     assert switch.model == "pcie-switch-upstream-port"
 
 
@@ -218,4 +218,4 @@ def test_a_gpu_on_a_node_without_cpus_counts_for_the_nearest_node(rig, tmp_path)
     )
     rig.set(nodedevs=recorded_gpu(tmp_path, "<iommuGroup number='1'/><numa node='2'/>"))
     guest = rig.guest(rig.boot("gpu:1", {"hw:numa_nodes": "1", "hw:pci_numa_affinity_policy": "required"}))
-    assert (guest.memory_nodes, above(guest, guest.hostdevs[0])[-1].node) == ({1}, 0)
+    assert (guest.memory_nodes, parent_controllers(guest, guest.hostdevs[0])[-1].node) == ({1}, 0)

@@ -37,6 +37,6 @@ def report(address: str, parent: str | None = None, **ids: str) -> dict[str, Any
     return row if parent is None else {**row, "parent_addr": parent}
 
 
-def numbers() -> Callable[[], str]:
+def id_generator() -> Callable[[], str]:
     count = itertools.count(1)
     return lambda: f"id-{next(count)}"

@@ -10,7 +10,7 @@ from jetbridge.accelerator.profile import check_profile, devices_of, request_gro
 from jetbridge.errors import Invalid
 from jetbridge.model.request_group import RequestGroup
 
-OURS = frozenset({"OWNER_NOVA"})
+NOVA_OWNER_TRAITS = frozenset({"OWNER_NOVA"})
 
 
 def test_each_profile_group_becomes_a_request_group() -> None:
@@ -20,8 +20,8 @@ def test_each_profile_group_becomes_a_request_group() -> None:
     ]
     assert request_groups(profile) == (
         (
-            RequestGroup("device_profile_0", {"FPGA": 1}, frozenset({"CUSTOM_CARD_A"}), OURS),
-            RequestGroup("device_profile_1", {"PGPU": 1}, frozenset(), OURS | {"CUSTOM_OLD"}),
+            RequestGroup("device_profile_0", {"FPGA": 1}, frozenset({"CUSTOM_CARD_A"}), NOVA_OWNER_TRAITS),
+            RequestGroup("device_profile_1", {"PGPU": 1}, frozenset(), NOVA_OWNER_TRAITS | {"CUSTOM_OLD"}),
         ),
         (),
     )

@@ -170,7 +170,7 @@ def test_disabling_a_device_increments_the_host_generation(harness: Harness) -> 
 # --- one device, one owner ---
 
 
-def pci_row(harness: Harness, address: str, **values: object) -> None:
+def add_pci_device(harness: Harness, address: str, **values: object) -> None:
     def write(conn: Connection) -> None:
         compute_nodes.lock(conn, harness.node_id)
         pci_devices.save(conn, [device(harness.node_id, address, **values)])
@@ -179,7 +179,7 @@ def pci_row(harness: Harness, address: str, **values: object) -> None:
 
 
 def test_pf_is_withheld_while_its_vf_is_bound(harness: Harness) -> None:
-    pci_row(harness, PF, dev_type=device_states.DeviceType.PF)
+    add_pci_device(harness, PF, dev_type=device_states.DeviceType.PF)
     (card,) = harness.declare(report(VF, PF))
     (arq,) = harness.arqs()
     assert harness.bind([arq], [card.rp_uuid]) == ["Bound"]
@@ -192,7 +192,7 @@ def test_pf_is_withheld_while_its_vf_is_bound(harness: Harness) -> None:
 
 def test_vf_binding_fails_while_its_pf_is_allocated(harness: Harness) -> None:
     owner = new_id()
-    pci_row(
+    add_pci_device(
         harness, PF, dev_type=device_states.DeviceType.PF, status=Status.ALLOCATED, instance_uuid=owner, request_id="r"
     )
     (card,) = harness.declare(report(VF, PF))
@@ -201,8 +201,8 @@ def test_vf_binding_fails_while_its_pf_is_allocated(harness: Harness) -> None:
 
 
 def test_bound_pf_withholds_its_vfs_from_pci_passthrough(harness: Harness) -> None:
-    pci_row(harness, VF, dev_type=device_states.DeviceType.VF, parent_addr=PF)
-    pci_row(harness, "0000:5e:00.0")
+    add_pci_device(harness, VF, dev_type=device_states.DeviceType.VF, parent_addr=PF)
+    add_pci_device(harness, "0000:5e:00.0")
     (card,) = harness.declare(report(PF))
     harness.bind(harness.arqs(), [card.rp_uuid])
     assert harness.conditions() == [Condition.OK, Condition.ACCELERATOR]

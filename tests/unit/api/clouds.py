@@ -94,15 +94,15 @@ class Cloud:
             if method == "run_operation" and payload["kind"] == kind
         ]
 
-    def as_new(self) -> None:
+    def reset(self) -> None:
         """Reset to the state after ``open_cloud``. Building the routes again would take longer than most tests."""
         self.handled_messages().clear()
         self.client.cookies.clear()
         for path in self.services.images.folder.iterdir():
             path.unlink()
-        _serve(self.services.bus, self.inbox, self.hosts)
+        _register_handlers(self.services.bus, self.inbox, self.hosts)
         self.database.write(empty)
-        _fill(self.services, self.hosts)
+        _add_hosts_and_image(self.services, self.hosts)
 
     @property
     def database(self) -> Database:
@@ -134,6 +134,7 @@ class Cloud:
         return self.request("GET", path, **more)
 
     def flavor(self, name: str = "small", specs: Mapping[str, str] | None = None, **more: Any) -> str:
+        """Create a flavor, and return its id."""
         body = {"name": name, "ram": 512, "vcpus": 1, "disk": 1, "id": name, **more}
         response = self.request("POST", "/flavors", {"flavor": body})
         assert response.status_code == 200, response.text
@@ -147,6 +148,7 @@ class Cloud:
         return self.request("POST", "/servers", {"server": server}, version=version)
 
     def booted(self, flavor: str = "small", **more: Any) -> str:
+        """Create a server, check that the API accepted it, and return its id."""
         response = self.boot(flavor, **more)
         assert response.status_code == 202, response.text
         return str(response.json()["server"]["id"])
@@ -162,6 +164,7 @@ class Cloud:
         assert self.database.write(write)
 
     def active(self, server_id: str, host: str = "gpu001") -> None:
+        """Place the server on the host and mark it ACTIVE."""
         with self.database.read() as conn:
             node = compute_nodes.of_host(conn, host)
             placed = servers.get(conn, server_id).host
@@ -200,7 +203,7 @@ def open_cloud(
     inbox = Inbox()
     with ThreadPoolExecutor(WORKERS) as pool:
         bus = InProcessBus(pool)
-        _serve(bus, inbox, hosts)
+        _register_handlers(bus, inbox, hosts)
         services = ApiServices(
             database=database,
             bus=bus,
@@ -209,13 +212,13 @@ def open_cloud(
             images=ImageDirectory(database, folder / "images"),
             new_id=lambda: str(uuid.uuid4()),
         )
-        _fill(services, hosts)
+        _add_hosts_and_image(services, hosts)
         with TestClient(create_app(services), base_url=URL) as client:
             yield Cloud(client, services, inbox, pool, hosts)
     database.close()
 
 
-def _serve(bus: Bus, inbox: Inbox, hosts: Sequence[str]) -> None:
+def _register_handlers(bus: Bus, inbox: Inbox, hosts: Sequence[str]) -> None:
     methods = ("run_operation", "retire_hosts")
     bus.serve("conductor", {name: inbox.handler("conductor", name) for name in methods})
     agent = ("external_event", "run_operation", "console_output")
@@ -223,7 +226,7 @@ def _serve(bus: Bus, inbox: Inbox, hosts: Sequence[str]) -> None:
         bus.serve("compute", {name: inbox.handler(host, name) for name in agent}, server=host)
 
 
-def _fill(services: ApiServices, hosts: Sequence[str]) -> None:
+def _add_hosts_and_image(services: ApiServices, hosts: Sequence[str]) -> None:
     def write(conn: Any) -> None:
         service_rows.register(conn, list(hosts), "nova-compute", "compute", "test", services.new_id)
         service_rows.register(conn, ["controller"], "nova-conductor", "conductor", "test", services.new_id)

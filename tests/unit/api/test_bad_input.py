@@ -49,7 +49,7 @@ bodies = st.recursive(
     lambda inner: st.lists(inner, max_size=4) | st.dictionaries(KEYS | texts, inner, max_size=5),
     max_leaves=12,
 )
-wrapped = st.builds(
+bodies_with_top_key = st.builds(
     lambda outer, inner: {outer: inner},
     st.sampled_from(["server", "flavor", "keypair", "metadata", "meta", "tags", "extra_specs", "reboot", "lock"]),
     bodies,
@@ -57,14 +57,20 @@ wrapped = st.builds(
 versions = st.sampled_from(["2.1", "2.37", "2.47", "2.79", str(MAXIMUM), "latest"])
 
 
-@given(st.sampled_from(OPERATIONS), texts, bodies | wrapped, versions, st.lists(st.tuples(texts, texts), max_size=3))
+@given(
+    st.sampled_from(OPERATIONS),
+    texts,
+    bodies | bodies_with_top_key,
+    versions,
+    st.lists(st.tuples(texts, texts), max_size=3),
+)
 @settings(max_examples=400, deadline=None, suppress_health_check=[HealthCheck.too_slow])
 def test_no_input_makes_a_server_error(
-    shared: Cloud, operation: tuple[str, str], key: str, body: Any, version: str, query: list[tuple[str, str]]
+    shared_cloud: Cloud, operation: tuple[str, str], key: str, body: Any, version: str, query: list[tuple[str, str]]
 ) -> None:
     method, template = operation
     path = "/".join(_quoted(key) if part.startswith("{") else part for part in template.split("/"))
-    response = shared.client.request(
+    response = shared_cloud.client.request(
         method,
         f"/compute/v2.1{path}",
         content=None if method == "GET" else json.dumps(body).encode(),
@@ -87,9 +93,9 @@ hypervisor_hostname_pattern reservation_id""".split()  # noqa: SIM905
     versions,
 )
 @settings(max_examples=300, deadline=None, suppress_health_check=[HealthCheck.too_slow])
-def test_no_filter_makes_a_server_error(shared: Cloud, path: str, query: dict[str, str], version: str) -> None:
+def test_no_filter_makes_a_server_error(shared_cloud: Cloud, path: str, query: dict[str, str], version: str) -> None:
     params = {name: _encodable(value) for name, value in query.items()}
-    result = shared.get(path.replace("{", "").replace("}", ""), params=params, version=version)
+    result = shared_cloud.get(path.replace("{", "").replace("}", ""), params=params, version=version)
     assert result.status_code < 500, result.text
 
 
@@ -119,32 +125,38 @@ def _quoted(text: str) -> str:
     ],
 )
 def test_a_bad_body_is_refused_with_field_value_and_fix(
-    shared: Cloud, content: bytes, content_type: str, expected: str
+    shared_cloud: Cloud, content: bytes, content_type: str, expected: str
 ) -> None:
-    response = shared.client.post("/compute/v2.1/flavors", content=content, headers={"Content-Type": content_type})
+    response = shared_cloud.client.post(
+        "/compute/v2.1/flavors", content=content, headers={"Content-Type": content_type}
+    )
     assert response.status_code == 400
     assert expected in message(response)
 
 
 @pytest.mark.parametrize("field", ["name", "imageRef", "flavorRef", "key_name", "user_data", "availability_zone"])
-def test_a_lone_surrogate_in_a_server_field_is_refused(shared: Cloud, field: str) -> None:
+def test_a_lone_surrogate_in_a_server_field_is_refused(shared_cloud: Cloud, field: str) -> None:
     body = {"server": {"name": "web", "imageRef": IMAGE, "flavorRef": "small", field: "\ud800"}}
     content = json.dumps(body).encode()
-    response = shared.client.post(f"{PREFIX}/servers", content=content, headers={"Content-Type": "application/json"})
+    response = shared_cloud.client.post(
+        f"{PREFIX}/servers", content=content, headers={"Content-Type": "application/json"}
+    )
     assert response.status_code == 400
     assert f"server.{field}" in message(response)
 
 
-def test_a_fixed_ip_with_an_ipv6_zone_index_is_refused(shared: Cloud) -> None:
+def test_a_fixed_ip_with_an_ipv6_zone_index_is_refused(shared_cloud: Cloud) -> None:
     """A zone index is arbitrary text. A stored lone surrogate in it would break every server list."""
     nic = {"uuid": "data", "fixed_ip": "fe80::1%\ud800"}
     body = {"server": {"name": "web", "imageRef": IMAGE, "flavorRef": "small", "networks": [nic]}}
     content = json.dumps(body).encode()
-    response = shared.client.post(f"{PREFIX}/servers", content=content, headers={"Content-Type": "application/json"})
+    response = shared_cloud.client.post(
+        f"{PREFIX}/servers", content=content, headers={"Content-Type": "application/json"}
+    )
     assert response.status_code == 400
     assert "fixed_ip" in message(response)
     assert "remove the %" in message(response)
-    assert shared.client.get(f"{PREFIX}/servers/detail").status_code == 200
+    assert shared_cloud.client.get(f"{PREFIX}/servers/detail").status_code == 200
 
 
 @pytest.mark.parametrize(
@@ -158,35 +170,35 @@ def test_a_fixed_ip_with_an_ipv6_zone_index_is_refused(shared: Cloud) -> None:
         ),
     ],
 )
-def test_a_nul_in_a_stored_value_is_refused(shared: Cloud, path: str, body: dict[str, Any], named: str) -> None:
+def test_a_nul_in_a_stored_value_is_refused(shared_cloud: Cloud, path: str, body: dict[str, Any], named: str) -> None:
     """PostgreSQL cannot store NUL."""
-    response = shared.request("POST", path, body)
+    response = shared_cloud.request("POST", path, body)
     assert response.status_code == 400
     assert named in message(response)
     assert "NUL" in message(response)
 
 
-def test_a_huge_body_is_refused(shared: Cloud) -> None:
+def test_a_huge_body_is_refused(shared_cloud: Cloud) -> None:
     body = {"server": {"name": "a", "imageRef": IMAGE, "flavorRef": "1", "user_data": "A" * BODY_LIMIT}}
-    response = shared.request("POST", "/servers", body)
+    response = shared_cloud.request("POST", "/servers", body)
     assert response.status_code == 413
     assert str(BODY_LIMIT) in message(response)
 
 
-def test_a_huge_body_without_a_declared_length_is_refused(shared: Cloud) -> None:
-    response = shared.client.post("/compute/v2.1/servers", content=(b"x" * 65536 for _ in range(20)))
+def test_a_huge_body_without_a_declared_length_is_refused(shared_cloud: Cloud) -> None:
+    response = shared_cloud.client.post("/compute/v2.1/servers", content=(b"x" * 65536 for _ in range(20)))
     assert response.status_code == 413
 
 
 @pytest.mark.parametrize("path", ["/os-networks", "/os-volumes", "/servers/x/os-nothing", "/nothing"])
-def test_resources_that_do_not_exist_are_404_in_json(shared: Cloud, path: str) -> None:
-    response = shared.get(path)
+def test_resources_that_do_not_exist_are_404_in_json(shared_cloud: Cloud, path: str) -> None:
+    response = shared_cloud.get(path)
     assert response.status_code == 404
     assert "itemNotFound" in response.json()
 
 
-def test_a_wrong_method_names_the_right_ones(shared: Cloud) -> None:
-    response = shared.request("PUT", "/servers", {})
+def test_a_wrong_method_names_the_right_ones(shared_cloud: Cloud) -> None:
+    response = shared_cloud.request("PUT", "/servers", {})
     assert response.status_code == 405
     assert response.headers["allow"] == "GET, POST"
     assert "use GET, POST" in response.json()["badMethod"]["message"]
@@ -209,19 +221,19 @@ def test_a_wrong_method_names_the_right_ones(shared: Cloud) -> None:
         ({"metadata": "x"}, "server.metadata. Value: 'x'. Input should be an object."),
     ],
 )
-def test_errors_of_union_fields_use_json_type_names(shared: Cloud, body: dict[str, Any], words: str) -> None:
-    response = shared.boot(**body)
+def test_errors_of_union_fields_use_json_type_names(shared_cloud: Cloud, body: dict[str, Any], words: str) -> None:
+    response = shared_cloud.boot(**body)
     assert response.status_code == 400
     assert f"Invalid input for field/attribute {words}" in message(response)
 
 
-def test_a_list_that_is_too_long_is_refused_with_its_limit(shared: Cloud) -> None:
-    assert "Too many items: give at most 50." in message(shared.boot(tags=[str(n) for n in range(51)]))
+def test_a_list_that_is_too_long_is_refused_with_its_limit(shared_cloud: Cloud) -> None:
+    assert "Too many items: give at most 50." in message(shared_cloud.boot(tags=[str(n) for n in range(51)]))
 
 
-def test_a_hint_that_is_neither_text_nor_a_list_is_refused(shared: Cloud) -> None:
+def test_a_hint_that_is_neither_text_nor_a_list_is_refused(shared_cloud: Cloud) -> None:
     server = {"name": "web", "imageRef": IMAGE, "flavorRef": "small", "networks": "none"}
-    response = shared.request(
+    response = shared_cloud.request(
         "POST", "/servers", {"server": server, "OS-SCH-HNT:scheduler_hints": {"a": 5}}, version="2.96"
     )
     assert "scheduler_hints.a. Value: 5. Input should be a valid string or a list." in message(response)
@@ -241,7 +253,11 @@ def test_an_unexpected_error_gives_500_and_only_the_log_has_its_text(
     assert "secret detail" in caplog.text
 
 
-def test_every_response_has_a_request_id(shared: Cloud) -> None:
-    for response in (shared.get("/flavors"), shared.get("/nothing"), shared.get("/flavors", version="9.9")):
+def test_every_response_has_a_request_id(shared_cloud: Cloud) -> None:
+    for response in (
+        shared_cloud.get("/flavors"),
+        shared_cloud.get("/nothing"),
+        shared_cloud.get("/flavors", version="9.9"),
+    ):
         assert response.headers["x-openstack-request-id"].startswith("req-")
         assert response.headers["x-compute-request-id"] == response.headers["x-openstack-request-id"]

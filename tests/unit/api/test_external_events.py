@@ -16,7 +16,7 @@ def post_events(cloud: Cloud, *events: dict[str, Any], version: str = "2.82") ->
     return cloud.request("POST", "/os-server-external-events", {"events": list(events)}, version=version)
 
 
-def waiting(cloud: Cloud, server: str) -> str:
+def add_pending_arq(cloud: Cloud, server: str) -> str:
     """Record an accelerator request of the server that is being bound to gpu001, and return its UUID."""
     arq = str(uuid.uuid4())
     row = ServerArq(server, 1, "infer", "p", arq_uuid=arq, hostname="gpu001")
@@ -32,7 +32,7 @@ def recorded_events(cloud: Cloud, server: str) -> list[str | None]:
 def test_an_event_is_stored_with_its_request_and_sent_to_its_host(cloud: Cloud) -> None:
     cloud.flavor()
     server = cloud.booted()
-    arq = waiting(cloud, server)
+    arq = add_pending_arq(cloud, server)
     event = {"name": BOUND, "server_uuid": server, "tag": arq, "status": "completed"}
     for _ in range(2):  # it may be delivered twice
         response = post_events(cloud, event)
@@ -45,7 +45,7 @@ def test_an_event_is_stored_with_its_request_and_sent_to_its_host(cloud: Cloud) 
 def test_an_in_progress_event_records_no_result(cloud: Cloud) -> None:
     cloud.flavor()
     server = cloud.booted()
-    arq = waiting(cloud, server)
+    arq = add_pending_arq(cloud, server)
     event = {"name": BOUND, "server_uuid": server, "tag": arq, "status": "in-progress"}
     response = post_events(cloud, event)
     assert (response.status_code, response.json()) == (200, {"events": [{**event, "code": 200}]})

@@ -22,19 +22,19 @@ def clients(tmp_path, request):
         yield [TestClient(api.client.app, base_url=URL, client=(f"192.0.2.{n}", 1)) for n in (1, 2)]
 
 
-def by_header(client, user, password):
+def basic_auth_login(client, user, password):
     return client.get("/identity/v3/auth/projects", headers=basic(user, password))
 
 
-def by_body(client, user, password):
+def token_login(client, user, password):
     auth = {"identity": {"methods": ["password"], "password": {"user": {"name": user, "password": password}}}}
     return client.post("/identity/v3/auth/tokens", json={"auth": auth})
 
 
-@pytest.mark.parametrize("login", [by_header, by_body])
+@pytest.mark.parametrize("login", [basic_auth_login, token_login])
 def test_wrong_passwords_slow_only_their_own_address(clients, login):
     guesser, other = clients
-    token = by_body(other, "ann", "right").headers["x-subject-token"]
+    token = token_login(other, "ann", "right").headers["x-subject-token"]
     assert [login(guesser, user, "wrong").status_code for user in ("ann", "bob", "eve", "ann")] == [401, 401, 401, 429]
     unchecked = login(guesser, "ann", "right")  # a cached password must not answer either
     assert (unchecked.status_code, int(unchecked.headers["retry-after"]) > 0) == (429, True)
@@ -44,17 +44,17 @@ def test_wrong_passwords_slow_only_their_own_address(clients, login):
 
 def test_a_user_of_a_shared_address_is_not_slowed_by_another_users_failures(clients):
     shared = clients[0]
-    assert by_header(shared, "bob", "right").is_success
-    assert [by_header(shared, "ann", "wrong").status_code for _ in range(4)][-1] == 429
-    assert by_header(shared, "bob", "right").is_success
-    assert by_header(shared, "ann", "wrong").status_code == 429
-    assert [by_header(shared, "bob", "wrong").status_code for _ in range(4)] == [401, 401, 401, 429]
+    assert basic_auth_login(shared, "bob", "right").is_success
+    assert [basic_auth_login(shared, "ann", "wrong").status_code for _ in range(4)][-1] == 429
+    assert basic_auth_login(shared, "bob", "right").is_success
+    assert basic_auth_login(shared, "ann", "wrong").status_code == 429
+    assert [basic_auth_login(shared, "bob", "wrong").status_code for _ in range(4)] == [401, 401, 401, 429]
 
 
 @pytest.mark.parametrize("clients", [1], indirect=True)
 def test_the_right_password_works_after_a_short_wait(clients):
-    assert {by_body(clients[0], "ann", "wrong").status_code for _ in range(3)} == {401}
-    assert by_body(clients[0], "ann", "right").status_code == 201
+    assert {token_login(clients[0], "ann", "wrong").status_code for _ in range(3)} == {401}
+    assert token_login(clients[0], "ann", "right").status_code == 201
 
 
 def test_an_ipv6_network_counts_as_one_address_and_failures_expire():

@@ -16,13 +16,13 @@ CASES = yaml.safe_load((Path(__file__).parents[2] / "cases" / "flavor_extra_spec
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: f"{case['key']}={case['value']}@{case['version']}")
-def test_extra_specs_are_checked_when_set(shared: Cloud, case: dict[str, Any]) -> None:
-    flavor = shared.flavor(str(uuid.uuid4()))
+def test_extra_specs_are_checked_when_set(shared_cloud: Cloud, case: dict[str, Any]) -> None:
+    flavor = shared_cloud.flavor(str(uuid.uuid4()))
     key, value, version = case["key"], case["value"], case["version"]
-    response = shared.request(
+    response = shared_cloud.request(
         "POST", f"/flavors/{flavor}/os-extra_specs", {"extra_specs": {key: value}}, version=version
     )
-    kept = shared.get(f"/flavors/{flavor}/os-extra_specs").json()["extra_specs"]
+    kept = shared_cloud.get(f"/flavors/{flavor}/os-extra_specs").json()["extra_specs"]
     if case.get("accepted"):
         assert response.json() == {"extra_specs": {key: value}}
         assert kept == {key: value}
@@ -149,9 +149,9 @@ def test_name_and_id_are_unique(cloud: Cloud) -> None:
         ("os-flavor-access:is_public", "maybe"),
     ],
 )
-def test_wrong_values_are_refused_by_name(shared: Cloud, field: str, value: object) -> None:
+def test_wrong_values_are_refused_by_name(shared_cloud: Cloud, field: str, value: object) -> None:
     body = {"name": "f", "ram": 1, "vcpus": 1, "disk": 0, field: value}
-    response = shared.request("POST", "/flavors", {"flavor": body})
+    response = shared_cloud.request("POST", "/flavors", {"flavor": body})
     assert response.status_code == 400
     assert field in message(response)
 

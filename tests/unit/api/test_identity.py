@@ -25,7 +25,7 @@ def api(tmp_path: Path) -> Iterator[Api]:
         yield api
 
 
-def password(user: dict[str, Any], scope: Any = None) -> dict[str, Any]:
+def password_auth_body(user: dict[str, Any], scope: Any = None) -> dict[str, Any]:
     auth: dict[str, Any] = {"identity": {"methods": ["password"], "password": {"user": user}}}
     return {"auth": auth if scope is None else {**auth, "scope": scope}}
 
@@ -35,7 +35,7 @@ PHYSICS = {"project": {"name": "physics", "domain": {"id": "default"}}}
 
 
 def token_of(api: Api, user: dict[str, Any] = ANN) -> str:
-    response = api.post(TOKENS, json=password(user))
+    response = api.post(TOKENS, json=password_auth_body(user))
     assert response.status_code == 201, response.text
     return str(response.headers["x-subject-token"])
 
@@ -48,7 +48,7 @@ def test_discovery_needs_no_password(api: Api) -> None:
 
 
 def test_a_token_has_user_project_roles_and_catalog(api: Api) -> None:
-    response = api.post(TOKENS, json=password(ANN, PHYSICS))
+    response = api.post(TOKENS, json=password_auth_body(ANN, PHYSICS))
     assert response.status_code == 201
     token = response.json()["token"]
     assert (token["user"]["name"], token["project"]["name"]) == ("ann", "physics")
@@ -69,7 +69,7 @@ def test_a_token_has_user_project_roles_and_catalog(api: Api) -> None:
 def test_login_works_by_user_id_and_by_token(api: Api) -> None:
     token = token_of(api)
     user_id = api.get(TOKENS, headers={"X-Auth-Token": token, "X-Subject-Token": token}).json()["token"]["user"]["id"]
-    assert api.post(TOKENS, json=password({"id": user_id, "password": "pw2"})).status_code == 201
+    assert api.post(TOKENS, json=password_auth_body({"id": user_id, "password": "pw2"})).status_code == 201
     again = {"auth": {"identity": {"methods": ["token"], "token": {"id": token}}, "scope": PHYSICS}}
     assert api.post(TOKENS, json=again).json()["token"]["user"]["id"] == user_id
 
@@ -77,15 +77,15 @@ def test_login_works_by_user_id_and_by_token(api: Api) -> None:
 @pytest.mark.parametrize(
     ("body", "status"),
     [
-        pytest.param(password({**ANN, "password": "pw"}), 401, id="wrong password"),
-        pytest.param(password({"name": "eve", "password": "pw2"}), 401, id="unknown user"),
-        pytest.param(password({"id": "eve", "password": "pw2"}), 401, id="unknown id"),
-        pytest.param(password({"id": None, "password": "pw2"}), 400, id="no user"),
-        pytest.param(password({"name": "ann"}), 400, id="no password"),
-        pytest.param(password({"name": ["ann"], "password": "pw2"}), 400, id="a list as name"),
-        pytest.param(password(ANN, {"project": {"name": "admin"}}), 401, id="somebody else's project"),
-        pytest.param(password(ANN, {"system": {"all": True}}), 401, id="system scope"),
-        pytest.param(password(ANN, {"project": "physics"}), 401, id="scope of another shape"),
+        pytest.param(password_auth_body({**ANN, "password": "pw"}), 401, id="wrong password"),
+        pytest.param(password_auth_body({"name": "eve", "password": "pw2"}), 401, id="unknown user"),
+        pytest.param(password_auth_body({"id": "eve", "password": "pw2"}), 401, id="unknown id"),
+        pytest.param(password_auth_body({"id": None, "password": "pw2"}), 400, id="no user"),
+        pytest.param(password_auth_body({"name": "ann"}), 400, id="no password"),
+        pytest.param(password_auth_body({"name": ["ann"], "password": "pw2"}), 400, id="a list as name"),
+        pytest.param(password_auth_body(ANN, {"project": {"name": "admin"}}), 401, id="somebody else's project"),
+        pytest.param(password_auth_body(ANN, {"system": {"all": True}}), 401, id="system scope"),
+        pytest.param(password_auth_body(ANN, {"project": "physics"}), 401, id="scope of another shape"),
         pytest.param({"auth": {"identity": {"methods": ["totp"]}}}, 401, id="unknown method"),
         pytest.param({"auth": {"identity": {"methods": ["token"], "token": {"id": "x"}}}}, 401, id="made-up token"),
         pytest.param({"auth": {"identity": {"methods": ["token"], "token": {}}}}, 400, id="no token"),
@@ -150,7 +150,9 @@ def test_identity_lists_need_authentication(api: Api, path: str) -> None:
 
 def test_without_authentication_any_password_gives_an_admins_token(tmp_path: Path) -> None:
     with open_api(tmp_path, [identity.router]) as api:
-        response = api.post(TOKENS, json=password({"name": "who", "password": "ever"}, {"project": {"name": "any"}}))
+        response = api.post(
+            TOKENS, json=password_auth_body({"name": "who", "password": "ever"}, {"project": {"name": "any"}})
+        )
         assert response.status_code == 201
         assert response.json()["token"]["project"]["id"] == ADMIN_ID
         assert names(api, "projects", "projects", "whatever") == ["admin"]

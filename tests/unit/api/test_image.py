@@ -301,7 +301,7 @@ def test_an_upload_whose_client_goes_away_leaves_the_image_queued_and_no_traceba
         return next(messages)
 
     async def send(message: Any) -> None:
-        raise AssertionError(f"nobody is there to get {message}")
+        raise AssertionError(f"the client has disconnected, but was sent {message}")
 
     caplog.set_level("INFO")
     anyio.run(api.client.app, scope, receive, send)

@@ -23,7 +23,7 @@ from jetbridge.rpc.bus import Payload
 from tests.unit.api.app import Api, PasswordFile, open_api
 from tests.unit.api.clouds import open_cloud
 
-FOR_ADMINS = [
+ADMIN_ONLY_PATHS = [
     "/jetbridge/v1/hosts",
     "/jetbridge/v1/devices",
     "/jetbridge/v1/pools",
@@ -48,7 +48,7 @@ def api(tmp_path: Path) -> Iterator[Api]:
         yield api
 
 
-@pytest.mark.parametrize("path", FOR_ADMINS)
+@pytest.mark.parametrize("path", ADMIN_ONLY_PATHS)
 def test_routes_that_show_hosts_are_only_for_admins(tmp_path: Path, accounts: PasswordFile, path: str) -> None:
     ann = accounts.add("ann", "pw", "physics", "member")
     root = accounts.add("root", "pw", "admin", "admin")
@@ -106,12 +106,12 @@ def test_reload_without_a_fleet_names_the_fleet_option(api: Api) -> None:
     assert "--fleet" in response.json()["error"]["message"]
 
 
-class Computes:
+class FakeComputeProcesses:
     """Simulates compute processes that each serve part of a fleet, and records their reload calls."""
 
     def __init__(self, api: Api) -> None:
         self._api = api
-        self.asked: list[tuple[str, bool]] = []
+        self.calls: list[tuple[str, bool]] = []
 
     def add(self, owner: str, hosts: list[str], *, served: list[str], answer: dict[str, Any]) -> None:
         self._api.services.database.write(
@@ -119,7 +119,7 @@ class Computes:
         )
 
         def reload(context: RequestContext, payload: Payload) -> Payload:
-            self.asked.append((owner, payload["check_only"]))
+            self.calls.append((owner, payload["check_only"]))
             if "error" in answer:
                 raise Invalid(reason=answer["error"])
             return {"added": [], "removed": [], "changed": [], "left_out": [], "waiting": ["[pci]alias"], **answer}
@@ -129,7 +129,7 @@ class Computes:
 
 
 def test_reload_asks_every_process_once_after_all_have_checked_the_file(api: Api) -> None:
-    computes = Computes(api)
+    computes = FakeComputeProcesses(api)
     computes.add("p1", ["h1", "h2"], served=["h2"], answer={"changed": ["h1"], "left_out": ["h3", "h4"]})
     computes.add("p2", ["h3"], served=["h3"], answer={"changed": ["h3"], "left_out": ["h1", "h2", "h4"]})
     computes.add("real", ["metal"], served=[], answer={})
@@ -142,17 +142,17 @@ def test_reload_asks_every_process_once_after_all_have_checked_the_file(api: Api
         "kept": [],
         "waiting": ["[pci]alias"],
     }
-    assert computes.asked == [("p1", True), ("p2", True), ("p1", False), ("p2", False)]
+    assert computes.calls == [("p1", True), ("p2", True), ("p1", False), ("p2", False)]
 
 
 def test_reload_changes_nothing_when_one_process_refuses_the_file(api: Api) -> None:
-    computes = Computes(api)
+    computes = FakeComputeProcesses(api)
     computes.add("p1", ["h1"], served=["h1"], answer={})
     computes.add("p2", ["h2"], served=["h2"], answer={"error": "Host h2: nonsense"})
     response = api.post("/jetbridge/v1/fleet/reload")
     assert response.status_code == 400
     assert "Host h2: nonsense" in response.json()["error"]["message"]
-    assert computes.asked == [("p1", True), ("p2", True)]
+    assert computes.calls == [("p1", True), ("p2", True)]
 
 
 # --- /network -------------------------------------------------------------------------------------

@@ -16,23 +16,23 @@ ED25519 = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWF
 FINGERPRINT = "0f:a2:0a:d7:38:3e:65:45:08:6b:63:84:1c:ff:dc:ba"  # as `ssh-keygen -l -E md5` prints it
 
 
-def make(cloud: Cloud, *, version: str = "2.1", headers: Any = None, **pair: Any) -> Any:
+def create_keypair(cloud: Cloud, *, version: str = "2.1", headers: Any = None, **pair: Any) -> Any:
     return cloud.request("POST", "/os-keypairs", {"keypair": {"name": "k", **pair}}, version=version, headers=headers)
 
 
 def test_an_imported_key_is_stored(cloud: Cloud) -> None:
-    created = make(cloud, public_key=ED25519).json()["keypair"]
+    created = create_keypair(cloud, public_key=ED25519).json()["keypair"]
     assert created["public_key"] == ED25519
     assert created["fingerprint"] == FINGERPRINT
     assert "private_key" not in created
     shown = cloud.get("/os-keypairs/k").json()["keypair"]
     assert shown["fingerprint"] == created["fingerprint"]
     assert cloud.get("/os-keypairs").json()["keypairs"][0]["keypair"]["name"] == "k"
-    assert make(cloud, public_key=ED25519).status_code == 409
+    assert create_keypair(cloud, public_key=ED25519).status_code == 409
 
 
 def test_a_generated_public_key_matches_its_private_key(cloud: Cloud) -> None:
-    created = make(cloud).json()["keypair"]
+    created = create_keypair(cloud).json()["keypair"]
     private = serialization.load_ssh_private_key(created["private_key"].encode(), None)
     public = private.public_key().public_bytes(serialization.Encoding.OpenSSH, serialization.PublicFormat.OpenSSH)
     assert created["public_key"].startswith(public.decode())
@@ -49,26 +49,26 @@ def test_a_generated_public_key_matches_its_private_key(cloud: Cloud) -> None:
 )
 def test_ecdsa_and_rsa_keys_are_accepted(cloud: Cloud, key: Any) -> None:
     line = key.public_bytes(serialization.Encoding.OpenSSH, serialization.PublicFormat.OpenSSH).decode()
-    assert make(cloud, public_key=f"{line} me\n").status_code == 200
+    assert create_keypair(cloud, public_key=f"{line} me\n").status_code == 200
 
 
 @pytest.mark.parametrize("key", ["nonsense", "ssh-rsa", "ssh-rsa !!!", "ssh-ed25519 AAAA", "-----BEGIN RSA", " ", ""])
 def test_an_invalid_public_key_is_refused(cloud: Cloud, key: str) -> None:
-    response = make(cloud, public_key=key)
+    response = create_keypair(cloud, public_key=key)
     assert response.status_code == 400
     assert "public_key" in message(response)
 
 
 def test_names_and_types_are_validated_by_microversion(cloud: Cloud) -> None:
-    assert make(cloud, name="a/b", public_key=ED25519).status_code == 400
-    assert make(cloud, name="a@b.c", public_key=ED25519, version="2.91").status_code == 400
-    assert make(cloud, name="a@b.c", public_key=ED25519, version="2.92").status_code == 201
-    assert make(cloud, type="ssh", version="2.1").status_code == 400
-    assert make(cloud, type="ssh", version="2.2").json()["keypair"]["type"] == "ssh"
-    refused = make(cloud, name="x", type="x509", version="2.2")
+    assert create_keypair(cloud, name="a/b", public_key=ED25519).status_code == 400
+    assert create_keypair(cloud, name="a@b.c", public_key=ED25519, version="2.91").status_code == 400
+    assert create_keypair(cloud, name="a@b.c", public_key=ED25519, version="2.92").status_code == 201
+    assert create_keypair(cloud, type="ssh", version="2.1").status_code == 400
+    assert create_keypair(cloud, type="ssh", version="2.2").json()["keypair"]["type"] == "ssh"
+    refused = create_keypair(cloud, name="x", type="x509", version="2.2")
     assert refused.status_code == 400
     assert "'x509'" in message(refused)
-    missing = make(cloud, name="y", version="2.92")
+    missing = create_keypair(cloud, name="y", version="2.92")
     assert missing.status_code == 400
     assert "'public_key' is a required property" in message(missing)
     assert cloud.request("DELETE", "/os-keypairs/k").status_code == 202
@@ -78,7 +78,7 @@ def test_names_and_types_are_validated_by_microversion(cloud: Cloud) -> None:
 
 def test_the_list_is_paged(cloud: Cloud) -> None:
     for name in "abc":
-        assert make(cloud, name=name, public_key=ED25519).status_code == 200
+        assert create_keypair(cloud, name=name, public_key=ED25519).status_code == 200
     page = cloud.get("/os-keypairs?limit=2", version="2.35").json()
     assert [each["keypair"]["name"] for each in page["keypairs"]] == ["a", "b"]
     assert "marker=b" in page["keypairs_links"][0]["href"]
@@ -90,14 +90,14 @@ def test_keys_belong_to_users(tmp_path: Path) -> None:
     admin = users.add("admin", "a", "admin", "admin")
     alice, bob = users.add("alice", "a", "red", "member"), users.add("bob", "b", "red", "member")
     with open_cloud(tmp_path, settings=users.settings) as cloud:
-        created = make(cloud, public_key=ED25519, version="2.10", headers=alice).json()["keypair"]
+        created = create_keypair(cloud, public_key=ED25519, version="2.10", headers=alice).json()["keypair"]
         assert cloud.get("/os-keypairs/k", headers=bob).status_code == 404
-        assert make(cloud, public_key=ED25519, headers=bob).status_code == 200
+        assert create_keypair(cloud, public_key=ED25519, headers=bob).status_code == 200
         path = f"/os-keypairs/k?user_id={created['user_id']}"
         assert cloud.get(path, version="2.10", headers=bob).status_code == 403
         assert cloud.get(path, version="2.10", headers=admin).json()["keypair"]["user_id"] == created["user_id"]
         assert cloud.request("DELETE", path, version="2.10", headers=bob).status_code == 403
         assert cloud.request("DELETE", path, version="2.10", headers=admin).status_code == 204
         other = {"name": "n", "public_key": ED25519, "user_id": created["user_id"]}
-        assert make(cloud, **other, version="2.10", headers=bob).status_code == 403
-        assert make(cloud, **other, version="2.9", headers=admin).status_code == 400
+        assert create_keypair(cloud, **other, version="2.10", headers=bob).status_code == 403
+        assert create_keypair(cloud, **other, version="2.9", headers=admin).status_code == 400

@@ -27,22 +27,22 @@ from jetbridge.identity.authenticator import Authenticator
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from tests.unit.api.clouds import Cloud, message
 
-NEW, OLD = "openstack-api-version", "x-openstack-nova-api-version"
+VERSION_HEADER, LEGACY_VERSION_HEADER = "openstack-api-version", "x-openstack-nova-api-version"
 
 
 @pytest.mark.parametrize(
     ("headers", "version"),
     [
         ({}, MINIMUM),
-        ({NEW: "compute 2.47"}, Version(2, 47)),
-        ({NEW: "volume 3.1, compute 2.47"}, Version(2, 47)),
-        ({NEW: "volume 3.1"}, MINIMUM),
-        ({OLD: "2.79"}, Version(2, 79)),
-        ({NEW: "compute 2.47", OLD: "2.79"}, Version(2, 47)),
-        ({NEW: "volume 3.1", OLD: "2.79"}, Version(2, 79)),
-        ({NEW: "compute latest"}, MAXIMUM),
-        ({OLD: "latest"}, MAXIMUM),
-        ({NEW: "compute   2.9 "}, Version(2, 9)),
+        ({VERSION_HEADER: "compute 2.47"}, Version(2, 47)),
+        ({VERSION_HEADER: "volume 3.1, compute 2.47"}, Version(2, 47)),
+        ({VERSION_HEADER: "volume 3.1"}, MINIMUM),
+        ({LEGACY_VERSION_HEADER: "2.79"}, Version(2, 79)),
+        ({VERSION_HEADER: "compute 2.47", LEGACY_VERSION_HEADER: "2.79"}, Version(2, 47)),
+        ({VERSION_HEADER: "volume 3.1", LEGACY_VERSION_HEADER: "2.79"}, Version(2, 79)),
+        ({VERSION_HEADER: "compute latest"}, MAXIMUM),
+        ({LEGACY_VERSION_HEADER: "latest"}, MAXIMUM),
+        ({VERSION_HEADER: "compute   2.9 "}, Version(2, 9)),
     ],
 )
 def test_either_header_selects_the_version_and_the_newer_header_wins(headers: dict[str, str], version: Version) -> None:
@@ -66,37 +66,39 @@ def test_minor_versions_compare_numerically() -> None:
 
 
 @pytest.mark.parametrize("version", ["2.1", "2.37", "2.47", "2.79", "2.96"])
-def test_every_response_has_its_version_in_both_headers(shared: Cloud, version: str) -> None:
+def test_every_response_has_its_version_in_both_headers(shared_cloud: Cloud, version: str) -> None:
     for path in ("/flavors", "/nothing"):
-        response = shared.get(path, version=version)
-        assert response.headers[NEW] == f"compute {version}"
-        assert response.headers[OLD] == version
-        assert NEW in response.headers["vary"].lower()
-        assert OLD in response.headers["vary"].lower()
+        response = shared_cloud.get(path, version=version)
+        assert response.headers[VERSION_HEADER] == f"compute {version}"
+        assert response.headers[LEGACY_VERSION_HEADER] == version
+        assert VERSION_HEADER in response.headers["vary"].lower()
+        assert LEGACY_VERSION_HEADER in response.headers["vary"].lower()
 
 
-def test_the_older_header_alone_is_enough(shared: Cloud) -> None:
-    assert shared.get("/flavors", headers={OLD: "2.37"}).headers[NEW] == "compute 2.37"
+def test_the_older_header_alone_is_enough(shared_cloud: Cloud) -> None:
+    assert (
+        shared_cloud.get("/flavors", headers={LEGACY_VERSION_HEADER: "2.37"}).headers[VERSION_HEADER] == "compute 2.37"
+    )
 
 
-def test_latest_resolves_to_the_maximum_version(shared: Cloud) -> None:
-    assert shared.get("/flavors", version="latest").headers[OLD] == str(MAXIMUM)
+def test_latest_resolves_to_the_maximum_version(shared_cloud: Cloud) -> None:
+    assert shared_cloud.get("/flavors", version="latest").headers[LEGACY_VERSION_HEADER] == str(MAXIMUM)
 
 
-def test_a_version_out_of_range_is_406_and_a_malformed_one_400(shared: Cloud) -> None:
-    outside = shared.get("/flavors", version="2.97")
+def test_a_version_out_of_range_is_406_and_a_malformed_one_400(shared_cloud: Cloud) -> None:
+    outside = shared_cloud.get("/flavors", version="2.97")
     assert outside.status_code == 406
     assert outside.json()["computeFault"]["code"] == 406
     assert "maximum is 2.96" in message(outside)
-    assert shared.get("/flavors", version="two").status_code == 400
+    assert shared_cloud.get("/flavors", version="two").status_code == 400
 
 
-def test_the_version_document(shared: Cloud) -> None:
+def test_the_version_document(shared_cloud: Cloud) -> None:
     for path in ("/compute/v2.1", "/compute/v2.1/"):
-        document = shared.client.get(path).json()["version"]
+        document = shared_cloud.client.get(path).json()["version"]
         assert (document["id"], document["status"]) == ("v2.1", "CURRENT")
         assert (document["min_version"], document["version"]) == ("2.1", "2.96")
-    (only,) = shared.client.get("/compute").json()["versions"]
+    (only,) = shared_cloud.client.get("/compute").json()["versions"]
     assert only["id"] == "v2.1"
 
 
@@ -126,18 +128,18 @@ def test_shape_keeps_the_fields_that_the_version_and_the_caller_allow() -> None:
     assert newest == {"flavor": 2, "OS-EXT-SRV-ATTR:host": "h", "locked": True, "name": "n"}
 
 
-class EveryField(Call):
+class AllFieldsCall(Call):
     """A call whose views keep the fields of all microversions."""
 
     def shape(self, view: str, full: dict[str, Any]) -> dict[str, Any]:
         return full
 
 
-def test_the_table_names_only_fields_that_views_have(shared: Cloud) -> None:
-    server_id = shared.booted()
+def test_the_table_names_only_fields_that_views_have(shared_cloud: Cloud) -> None:
+    server_id = shared_cloud.booted()
     context = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), "req-test")
-    call = EveryField(context, shared.services, MAXIMUM, "http://host/compute/v2.1", Authenticator())
-    with shared.database.read() as conn:
+    call = AllFieldsCall(context, shared_cloud.services, MAXIMUM, "http://host/compute/v2.1", Authenticator())
+    with shared_cloud.database.read() as conn:
         server = servers.get(conn, server_id)
         (flavor,) = flavors.find(conn)
     assert set(VIEW_FIELDS["server"]) <= set(server_views.detailed(call, server, server_views.RelatedData()))

@@ -11,8 +11,8 @@ from tests.unit.api.clouds import Cloud
 
 
 @pytest.fixture(scope="module")
-def document(shared: Cloud) -> dict[str, Any]:
-    found: dict[str, Any] = shared.client.get("/openapi.json").json()
+def document(shared_cloud: Cloud) -> dict[str, Any]:
+    found: dict[str, Any] = shared_cloud.client.get("/openapi.json").json()
     return found
 
 

@@ -16,7 +16,7 @@ from tests.unit.api.app import PasswordFile
 from tests.unit.api.clouds import IMAGE, Cloud, message, open_cloud
 
 
-def act(cloud: Cloud, server_id: str, body: Any, **more: Any) -> Any:
+def post_action(cloud: Cloud, server_id: str, body: Any, **more: Any) -> Any:
     return cloud.request("POST", f"/servers/{server_id}/action", body, **more)
 
 
@@ -43,7 +43,7 @@ def test_an_action_sets_the_task_and_is_cast_to_the_host(
     cloud: Cloud, running: str, body: Any, before: VmState, kind: str, task: str, step: str
 ) -> None:
     cloud.update_server(running, vm_state=before)
-    response = act(cloud, running, body)
+    response = post_action(cloud, running, body)
     assert (response.status_code, response.content) == (202, b"")
     assert cloud.sent_steps(kind) == [("gpu001", running, step)]
     assert cloud.get(f"/servers/{running}").json()["server"]["OS-EXT-STS:task_state"] == task
@@ -75,15 +75,15 @@ def test_an_action_in_the_wrong_state_is_409(
     cloud: Cloud, running: str, body: Any, vm_state: VmState, task_state: TaskState | None, expected: str
 ) -> None:
     cloud.update_server(running, vm_state=vm_state, task_state=task_state)
-    response = act(cloud, running, body)
+    response = post_action(cloud, running, body)
     assert response.status_code == 409
     assert "conflictingRequest" in response.json()
     assert expected.replace("ID", running) in message(response)
 
 
 def test_a_hard_reboot_is_allowed_during_a_soft_reboot(cloud: Cloud, running: str) -> None:
-    assert act(cloud, running, {"reboot": {"type": "SOFT"}}).status_code == 202
-    assert act(cloud, running, {"reboot": {"type": "HARD"}}).status_code == 202
+    assert post_action(cloud, running, {"reboot": {"type": "SOFT"}}).status_code == 202
+    assert post_action(cloud, running, {"reboot": {"type": "HARD"}}).status_code == 202
     assert cloud.get(f"/servers/{running}").json()["server"]["status"] == "HARD_REBOOT"
     with cloud.database.read() as conn:
         assert [each.kind for each in operations.unfinished(conn)] == ["hard-reboot"]
@@ -94,8 +94,8 @@ def test_a_server_that_never_had_a_host_can_only_be_deleted(cloud: Cloud) -> Non
     server_id = cloud.booted()
     cloud.update_server(server_id, vm_state=VmState.ERROR, task_state=None)
     for body in ({"os-stop": None}, {"reboot": {"type": "HARD"}}):
-        assert act(cloud, server_id, body).status_code == 409
-    assert act(cloud, server_id, {"os-getConsoleOutput": {}}).status_code == 409
+        assert post_action(cloud, server_id, body).status_code == 409
+    assert post_action(cloud, server_id, {"os-getConsoleOutput": {}}).status_code == 409
     assert cloud.request("DELETE", f"/servers/{server_id}").status_code == 204
 
 
@@ -103,7 +103,7 @@ def test_an_action_on_an_unreachable_host_is_503_and_leaves_no_task(
     cloud: Cloud, running: str, caplog: pytest.LogCaptureFixture
 ) -> None:
     cloud.services.bus.withdraw("compute", server="gpu001")
-    response = act(cloud, running, {"os-stop": None})
+    response = post_action(cloud, running, {"os-stop": None})
     assert response.status_code == 503
     assert "openstack compute service list" in message(response)
     assert "Traceback" not in caplog.text
@@ -132,7 +132,7 @@ def test_an_action_on_an_unreachable_host_is_503_and_leaves_no_task(
 def test_an_unknown_or_malformed_action_is_400_with_the_cause(
     cloud: Cloud, running: str, body: Any, expected: str
 ) -> None:
-    response = act(cloud, running, body)
+    response = post_action(cloud, running, body)
     assert response.status_code == 400
     assert expected in message(response)
     assert len(cloud.handled_messages()) == 1  # only the message of the boot
@@ -145,7 +145,7 @@ def test_an_unknown_or_malformed_action_is_400_with_the_cause(
 def test_console_output_is_fetched_from_the_host(
     cloud: Cloud, running: str, requested: Any, length: int | None
 ) -> None:
-    response = act(cloud, running, {"os-getConsoleOutput": requested})
+    response = post_action(cloud, running, {"os-getConsoleOutput": requested})
     assert response.json() == {"output": "booted\n"}
     assert response.status_code == 200
     assert cloud.inbox.wait("console_output") == [{"server_uuid": running, "length": length}]
@@ -163,24 +163,24 @@ def test_a_locked_server_refuses_its_owners_actions(tmp_path: Path) -> None:
         cloud.active(server_id)
 
         reason = {"lock": {"locked_reason": "audit"}}
-        assert act(cloud, server_id, reason, version="2.72", headers=alice).status_code == 400
-        assert act(cloud, server_id, reason, version="2.73", headers=alice).status_code == 202
+        assert post_action(cloud, server_id, reason, version="2.72", headers=alice).status_code == 400
+        assert post_action(cloud, server_id, reason, version="2.73", headers=alice).status_code == 202
         shown = cloud.get(f"/servers/{server_id}", version="2.73", headers=alice).json()["server"]
         assert (shown["locked"], shown["locked_reason"]) == (True, "audit")
         for refused in (
-            act(cloud, server_id, {"os-stop": None}, headers=alice),
+            post_action(cloud, server_id, {"os-stop": None}, headers=alice),
             cloud.request("DELETE", f"/servers/{server_id}", headers=alice),
             cloud.request("POST", f"/servers/{server_id}/metadata", {"metadata": {}}, headers=alice),
         ):
             assert refused.status_code == 409
             assert "locked" in message(refused)
-        assert act(cloud, server_id, {"os-stop": None}, headers=admin).status_code == 202
-        assert act(cloud, server_id, {"unlock": None}, headers=alice).status_code == 202
+        assert post_action(cloud, server_id, {"os-stop": None}, headers=admin).status_code == 202
+        assert post_action(cloud, server_id, {"unlock": None}, headers=alice).status_code == 202
         assert cloud.request("DELETE", f"/servers/{server_id}", headers=alice).status_code == 204
 
 
 def test_action_history_fields_follow_the_microversion(cloud: Cloud, running: str) -> None:
-    request = act(cloud, running, {"os-stop": None}).headers["x-openstack-request-id"]
+    request = post_action(cloud, running, {"os-stop": None}).headers["x-openstack-request-id"]
     cloud.database.write(lambda conn: actions.finish_events(conn, running, request, failed=True, details="why"))
     path = f"/servers/{running}/os-instance-actions"
 

@@ -195,13 +195,13 @@ def test_the_networks_field_follows_the_microversion(cloud: Cloud) -> None:
     ],
 )
 def test_an_invalid_create_is_400_with_the_cause_and_stores_nothing(
-    shared: Cloud, more: dict[str, Any], expected: str
+    shared_cloud: Cloud, more: dict[str, Any], expected: str
 ) -> None:
-    response = shared.boot(**more)
+    response = shared_cloud.boot(**more)
     assert response.status_code == 400
     assert expected in message(response)
-    assert shared.handled_messages() == []
-    assert shared.get("/servers").json() == {"servers": []}
+    assert shared_cloud.handled_messages() == []
+    assert shared_cloud.get("/servers").json() == {"servers": []}
 
 
 @pytest.mark.parametrize(

@@ -211,8 +211,8 @@ def test_the_list_is_paged(cloud: Cloud) -> None:
         "?config_drive=True",
     ],
 )
-def test_invalid_filters_are_400(shared: Cloud, query: str) -> None:
-    response = shared.get(f"/servers{query}", version="2.37")
+def test_invalid_filters_are_400(shared_cloud: Cloud, query: str) -> None:
+    response = shared_cloud.get(f"/servers{query}", version="2.37")
     assert response.status_code == 400
     assert message(response)
 

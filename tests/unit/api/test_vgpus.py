@@ -24,18 +24,18 @@ CARD = Card(
     {"VGPU": 4},
     (Instance("pci_0000_65_00_5", "nvidia-712", "u-0"), Instance("pci_0000_65_00_6", "nvidia-558", "u-4", False)),
 )
-VENDOR = Card("pci_0000_66_00_0", "0000:66:00.0", Kind.VFIO, 4, foreign=(Instance("pci_0000_66_00_2", "nvidia-5"),))
-MINE = Vgpu("u-1", Kind.MDEV, CARD.name, "pci_0000_65_00_4", "nvidia-712", "VGPU", "s-1", State.READY)
+VFIO_CARD = Card("pci_0000_66_00_0", "0000:66:00.0", Kind.VFIO, 4, foreign=(Instance("pci_0000_66_00_2", "nvidia-5"),))
+ASSIGNED = Vgpu("u-1", Kind.MDEV, CARD.name, "pci_0000_65_00_4", "nvidia-712", "VGPU", "s-1", State.READY)
 FREE = Vgpu("u-2", Kind.MDEV, CARD.name, "pci_0000_65_00_7", "nvidia-712", "VGPU", None, State.READY)
-VF = Vgpu("u-3", Kind.VFIO, VENDOR.name, "pci_0000_66_00_1", "nvidia-5", "VGPU", "s-1", State.READY)
+VF = Vgpu("u-3", Kind.VFIO, VFIO_CARD.name, "pci_0000_66_00_1", "nvidia-5", "VGPU", "s-1", State.READY)
 
 
-def filled(app: Api) -> Api:
+def with_vgpu_rows(app: Api) -> Api:
     def fill(conn: Connection) -> None:
         host = compute_nodes.upsert(conn, node("gpu001"), now=NOW)
         compute_nodes.upsert(conn, node("gpu002"), now=NOW)
-        vgpus.save(conn, host.id, [MINE, FREE, VF], now=NOW)
-        vgpu_cards.replace(conn, host.id, [CARD, VENDOR])
+        vgpus.save(conn, host.id, [ASSIGNED, FREE, VF], now=NOW)
+        vgpu_cards.replace(conn, host.id, [CARD, VFIO_CARD])
 
     app.services.database.write(fill)
     return app
@@ -50,7 +50,7 @@ def listed(app: Api, path: str, collection: str) -> list[dict[str, Any]]:
 
 def test_types_show_their_class_total_and_usage(tmp_path: Path) -> None:
     with open_api(tmp_path, [api.router]) as app:
-        one, other = listed(filled(app), "/jetbridge/v1/vgpus/types", "types")
+        one, other = listed(with_vgpu_rows(app), "/jetbridge/v1/vgpus/types", "types")
         assert (one["type"], one["resource_class"], one["total"], one["used"], one["available"]) == (
             "nvidia-558",
             None,
@@ -77,7 +77,7 @@ def test_types_show_their_class_total_and_usage(tmp_path: Path) -> None:
 
 def test_own_and_foreign_vgpus_are_listed_together(tmp_path: Path) -> None:
     with open_api(tmp_path, [api.router]) as app:
-        found = listed(filled(app), "/jetbridge/v1/vgpus?host=gpu001", "vgpus")
+        found = listed(with_vgpu_rows(app), "/jetbridge/v1/vgpus?host=gpu001", "vgpus")
         shown = [(one["uuid"], one["parent"][-1], one["owner"], one["state"], one["instance_uuid"]) for one in found]
         assert shown == [
             ("u-1", "4", "jetbridge", "ready", "s-1"),

@@ -20,7 +20,7 @@ from jetbridge.pci.device import Condition, Status
 
 
 @contextmanager
-def service(status: int, body: bytes) -> Iterator[tuple[str, list[dict[str, str]]]]:
+def fixed_response_server(status: int, body: bytes) -> Iterator[tuple[str, list[dict[str, str]]]]:
     """Run a server that gives every GET this response. Yield its URL and the headers that it receives."""
     received: list[dict[str, str]] = []
 
@@ -72,7 +72,7 @@ def service(status: int, body: bytes) -> Iterator[tuple[str, list[dict[str, str]
     ],
 )
 def test_error_responses_become_messages_and_exit_codes(status: int, body: Any, code: int, words: str) -> None:
-    with service(status, body if isinstance(body, bytes) else json.dumps(body).encode()) as (url, _):
+    with fixed_response_server(status, body if isinstance(body, bytes) else json.dumps(body).encode()) as (url, _):
         with pytest.raises(CliError) as failure:
             Client(url).get("/jetbridge/v1/x")
         assert failure.value.code == code
@@ -80,7 +80,7 @@ def test_error_responses_become_messages_and_exit_codes(status: int, body: Any, 
 
 
 def test_a_refused_connection_names_the_service_to_start() -> None:
-    with service(200, b"{}") as (url, _):
+    with fixed_response_server(200, b"{}") as (url, _):
         pass
     with pytest.raises(CliError, match=r"nothing listens at .* `jetbridge up` \(.*: `jetbridge api`\)") as failure:
         Client(url).get("/")
@@ -112,7 +112,7 @@ def test_a_malformed_url_is_a_usage_or_connection_error(url: str) -> None:
 def test_user_and_password_are_sent_and_loopback_uses_no_proxy(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("HTTP_PROXY", "http://127.0.0.1:1")
     monkeypatch.setenv("ALL_PROXY", "http://127.0.0.1:1")
-    with service(200, b"{}") as (url, received):
+    with fixed_response_server(200, b"{}") as (url, received):
         assert Client(url, "ann", "pw").get("/x", host="a b", status=None) == {}
     assert received[0]["authorization"] == "Basic YW5uOnB3"
     assert received[0]["path"] in ("/x?host=a+b", "/x?host=a%20b")
@@ -122,12 +122,12 @@ def test_names_with_slashes_stay_one_part_of_the_path() -> None:
     assert segment("a/../b?c#d") == "a%2F..%2Fb%3Fc%23d"
 
 
-def clouds(folder: Path, **cloud: Any) -> None:
+def write_clouds_file(folder: Path, **cloud: Any) -> None:
     (folder / "clouds.yaml").write_text(json.dumps({"clouds": {"jetbridge": cloud}}))
 
 
 def test_service_is_found_by_the_clouds_file_of_the_state_folder(tmp_path: Path) -> None:
-    clouds(tmp_path, auth_type="none", compute_endpoint_override="http://127.0.0.1:9999/compute/v2.1")
+    write_clouds_file(tmp_path, auth_type="none", compute_endpoint_override="http://127.0.0.1:9999/compute/v2.1")
     assert connect(None, tmp_path).base == "http://127.0.0.1:9999"
     assert connect("http://other:1/", tmp_path).base == "http://other:1"
     assert connect("http://other:1/", tmp_path / "nowhere").base == "http://other:1"
@@ -169,9 +169,9 @@ def test_passwords_of_another_cloud_are_not_sent_to_a_service_that_asks_for_none
 ) -> None:
     monkeypatch.setenv("OS_USERNAME", "ann")
     monkeypatch.setenv("OS_PASSWORD", "secret")
-    clouds(tmp_path, auth_type="none", compute_endpoint_override="http://h:1/compute/v2.1")
+    write_clouds_file(tmp_path, auth_type="none", compute_endpoint_override="http://h:1/compute/v2.1")
     assert (connect(None, tmp_path).user, connect("http://h:1", tmp_path).password) == (None, None)
-    clouds(tmp_path, auth_type="http_basic", compute_endpoint_override="http://h:1/compute/v2.1")
+    write_clouds_file(tmp_path, auth_type="http_basic", compute_endpoint_override="http://h:1/compute/v2.1")
     assert (connect(None, tmp_path).user, connect(None, tmp_path).password) == ("ann", "secret")
     assert connect(None, tmp_path, "bob", "pw").user == "bob"
 
@@ -180,8 +180,8 @@ def test_completion_queries_the_service_of_the_state_folder(tmp_path: Path, monk
     monkeypatch.delenv("JETBRIDGE_URL", raising=False)
     monkeypatch.setenv("JETBRIDGE_STATE_DIR", str(tmp_path))
     assert completion.hosts("") == []
-    with service(200, json.dumps({"hosts": [{"host": "gpu1"}, {"host": "nic1"}]}).encode()) as (url, _):
-        clouds(tmp_path, auth_type="none", compute_endpoint_override=f"{url}/compute/v2.1")
+    with fixed_response_server(200, json.dumps({"hosts": [{"host": "gpu1"}, {"host": "nic1"}]}).encode()) as (url, _):
+        write_clouds_file(tmp_path, auth_type="none", compute_endpoint_override=f"{url}/compute/v2.1")
         assert completion.hosts("g") == ["gpu1"]
     assert completion.statuses("o") == ["ok"]
     assert completion.statuses("un") == ["unclaimable", "unavailable", "unknown", "unusable"]
@@ -202,7 +202,7 @@ def test_device_counts_are_shown_in_lifecycle_order(capsys: pytest.CaptureFixtur
         "report_error": "no answer",
         "devices": {"unavailable": 2, "strange": 1, "available": 34, "allocated": 6},
     }
-    with service(200, json.dumps({"hosts": [host]}).encode()) as (url, _):
+    with fixed_response_server(200, json.dumps({"hosts": [host]}).encode()) as (url, _):
         assert run(["hosts", "--url", url]) == 0
     shown = capsys.readouterr().out
     assert "available=34, allocated=6, unavailable=2, strange=1" in shown
@@ -222,7 +222,7 @@ def test_status_distinguishes_stopped_services_from_timed_out_ones(capsys: pytes
         "placement": {"reported": 0, "waiting": 0, "error": None, "url": None, "answers": None},
         "devices_of_down_hosts": 0,
     }
-    with service(200, json.dumps(response).encode()) as (url, _):
+    with fixed_response_server(200, json.dumps(response).encode()) as (url, _):
         assert run(["status", "--url", url]) == 0
     shown = " ".join(capsys.readouterr().out.split())
     assert "nova-conductor on cNone: down, stopped" in shown
@@ -232,7 +232,7 @@ def test_status_distinguishes_stopped_services_from_timed_out_ones(capsys: pytes
 def test_pools_show_configured_tags_but_not_the_default_one(capsys: pytest.CaptureFixture[str]) -> None:
     pool = dict.fromkeys(("host", "vendor_id", "product_id", "dev_type", "numa_node", "address", "count"))
     pool["tags"] = {"remote_managed": "false", "physical_network": "net1"}
-    with service(200, json.dumps({"pools": [pool]}).encode()) as (url, _):
+    with fixed_response_server(200, json.dumps({"pools": [pool]}).encode()) as (url, _):
         assert run(["pools", "--url", url]) == 0
     shown = capsys.readouterr().out
     assert "physical_network=net1" in shown

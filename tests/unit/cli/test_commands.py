@@ -160,7 +160,7 @@ def test_an_invalid_fleet_file_is_reported_without_a_traceback(
     assert expected_text in error
 
 
-def in_python(code: str) -> str:
+def run_python(code: str) -> str:
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
     return done.stdout
 
@@ -168,7 +168,7 @@ def in_python(code: str) -> str:
 def test_the_cli_imports_no_heavy_modules_at_start() -> None:
     """This keeps --help and shell completion fast on any machine."""
     code = "import sys, jetbridge.cli.main; print(*sys.modules)"
-    loaded = set(in_python(code).split())
+    loaded = set(run_python(code).split())
     assert loaded.isdisjoint(
         {"sqlalchemy", "fastapi", "httpx", "uvicorn", "oslo_config", "lxml.etree", "libvirt", "yaml"}
     )
@@ -179,12 +179,12 @@ def test_a_joined_hosts_agent_imports_no_library_of_the_control_plane() -> None:
     modules = "cli.main cli.configuration service.host_process hostlink.host virt.libvirt.connection virt.libvirt.files"
     code = f"import sys, {', '.join(f'jetbridge.{name}' for name in modules.split())}; print(*sys.modules)"
     heavy = {"sqlalchemy", "fastapi", "kombu", "keystoneauth1", "requests", "httpx", "cryptography", "yaml"}
-    assert not heavy.intersection(in_python(code).split())
+    assert not heavy.intersection(run_python(code).split())
 
 
 def test_the_embedded_placement_does_not_import_fastapi() -> None:
     """Its import time delays every start of the service."""
-    loaded = in_python("import sys, jetbridge.service.placement_child; print(*sys.modules)").split()
+    loaded = run_python("import sys, jetbridge.service.placement_child; print(*sys.modules)").split()
     assert "fastapi" not in loaded
 
 

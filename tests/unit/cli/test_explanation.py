@@ -108,7 +108,7 @@ def test_members_of_a_project_see_reasons_without_host_names() -> None:
     assert "h1" not in explain(verdict(passed=True, hosts=None))
 
 
-def function(address: str, kind: str | None, caution: str | None = None) -> dict[str, Any]:
+def scanned_function(address: str, kind: str | None, caution: str | None = None) -> dict[str, Any]:
     suggestion = None
     if kind:
         suggestion = {
@@ -123,7 +123,12 @@ def function(address: str, kind: str | None, caution: str | None = None) -> dict
 
 def test_each_device_gets_its_spec_and_each_kind_one_alias() -> None:
     lines = suggested_config_lines(
-        [function("a", "t4"), function("b", None), function("c", "t4"), function("d", "h100")]
+        [
+            scanned_function("a", "t4"),
+            scanned_function("b", None),
+            scanned_function("c", "t4"),
+            scanned_function("d", "h100"),
+        ]
     )
     assert [line for line in lines if line.startswith("device_spec")] == [
         'device_spec = {"address": "a"}',
@@ -135,16 +140,18 @@ def test_each_device_gets_its_spec_and_each_kind_one_alias() -> None:
         'alias = {"name": "h100"}',
     ]
     assert len([line for line in lines if line.startswith("openstack flavor set")]) == 2
-    assert suggested_config_lines([function("b", None)]) == []
+    assert suggested_config_lines([scanned_function("b", None)]) == []
 
 
 def test_a_device_with_a_caution_is_commented_out_with_the_reason() -> None:
-    lines = suggested_config_lines([function("a", "nic", "only if the host can do without eth0"), function("c", "t4")])
+    lines = suggested_config_lines(
+        [scanned_function("a", "nic", "only if the host can do without eth0"), scanned_function("c", "t4")]
+    )
     given = [line for line in lines if line and not line.startswith("#")]
     assert given[:3] == ["[pci]", 'device_spec = {"address": "c"}', 'alias = {"name": "t4"}']
     at = lines.index("# a card, only if the host can do without eth0:")
     assert lines[at + 1 : at + 3] == ['#device_spec = {"address": "a"}', '#alias = {"name": "nic"}']
-    alone = suggested_config_lines([function("a", "nic", "only if the host can do without eth0")])
+    alone = suggested_config_lines([scanned_function("a", "nic", "only if the host can do without eth0")])
     assert not [line for line in alone if line.startswith(("device_spec", "alias", "openstack"))]
 
 

@@ -7,7 +7,7 @@ import sys
 
 STEPS = 25
 
-AT_EVERY_STEP = f"""
+SIGNAL_AT_EVERY_STEP = f"""
 import os, signal, sys, threading
 from jetbridge.cli.stop_signal import StopSignal
 
@@ -33,7 +33,7 @@ for after in range({STEPS}):
     late.join()
 print("stopped each time")
 """
-TWICE = """
+SIGNAL_TWICE = """
 import os, signal
 from jetbridge.cli.stop_signal import StopSignal
 stop = StopSignal()
@@ -41,7 +41,7 @@ for _ in range(2):
     os.kill(os.getpid(), signal.SIGINT)
 """
 
-WITH_A_THREAD = """
+EXIT_WITH_BLOCKED_THREAD = """
 import sys, threading
 from concurrent.futures import ThreadPoolExecutor
 from jetbridge.cli.stop_signal import leave
@@ -56,13 +56,13 @@ def run_script(script: str) -> subprocess.CompletedProcess[str]:
 
 
 def test_a_signal_at_any_step_of_the_wait_ends_it() -> None:
-    assert run_script(AT_EVERY_STEP).stdout == "stopped each time\n"
+    assert run_script(SIGNAL_AT_EVERY_STEP).stdout == "stopped each time\n"
 
 
 def test_a_second_signal_raises_keyboard_interrupt() -> None:
-    assert "KeyboardInterrupt" in run_script(TWICE).stderr
+    assert "KeyboardInterrupt" in run_script(SIGNAL_TWICE).stderr
 
 
 def test_a_blocked_thread_does_not_prevent_the_exit() -> None:
-    done = run_script(WITH_A_THREAD)
+    done = run_script(EXIT_WITH_BLOCKED_THREAD)
     assert (done.returncode, done.stdout) == (0, "stopped\n")

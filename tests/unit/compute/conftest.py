@@ -92,14 +92,14 @@ class Bench:
         """Replace the simulated host's hardware with this fleet entry."""
         connection = self.host.connection
         assert isinstance(connection, SimulatedConnection)
-        connection.apply_hardware(_load(self.folder, entry))
+        connection.apply_hardware(_load_fleet_host(self.folder, entry))
 
 
 def request(count: int = 1, policy: NumaPolicy | None = None, **spec: str) -> PciRequest:
     return PciRequest(str(uuid.uuid4()), count, ({**T4, **spec},), alias_name="GPU", numa_policy=policy)
 
 
-def _load(folder: Path, entry: Mapping[str, Any]) -> Any:
+def _load_fleet_host(folder: Path, entry: Mapping[str, Any]) -> Any:
     path = folder / "fleet.yaml"
     path.write_text(yaml.safe_dump({"hosts": [{"name": "h1", "vcpus": 8, "memory_mb": 8192, **entry}]}))
     return load_fleet(path).hosts[0]
@@ -116,7 +116,7 @@ def bench(tmp_path: Path) -> Iterator[MakeBench]:
 
     def make(device_spec: list[dict[str, Any]] | None = None, settings: Settings | None = None, **entry: Any) -> Bench:
         options = {"pci": {"device_spec": [T4] if device_spec is None else device_spec}}
-        fleet_host = _load(tmp_path, entry)
+        fleet_host = _load_fleet_host(tmp_path, entry)
         connection, files = open_fleet_host(fleet_host, tmp_path / "sim")
         host = AgentHost(
             name="h1",
@@ -141,7 +141,7 @@ def bench(tmp_path: Path) -> Iterator[MakeBench]:
     database.close()
 
 
-def reopened(bench: Bench, device_spec: list[dict[str, Any]]) -> Bench:
+def with_device_spec(bench: Bench, device_spec: list[dict[str, Any]]) -> Bench:
     """Return the same host as if its agent had restarted with another device_spec."""
     options = {"pci": {"device_spec": device_spec}}
     settings = apply_overrides(bench.host.settings, options, "test")

@@ -30,7 +30,7 @@ def contribution(host: Bench, observed: dict[str, ObservedProvider] | None = Non
     return contribute(host.host, node, observed)
 
 
-def total(host: Bench) -> Inventory:
+def pgpu_inventory(host: Bench) -> Inventory:
     (child,) = contribution(host).children
     inventory: Inventory = child.inventories["PGPU"]
     return inventory
@@ -47,12 +47,12 @@ def test_each_accelerator_function_is_reported_as_a_provider(host: Bench) -> Non
 def test_a_disabled_or_unknown_accelerator_is_reserved(host: Bench) -> None:
     (card,) = stored_accelerators(host)
     host.host.database.write(lambda conn: accelerators.set_enabled(conn, card.id, False))
-    assert total(host).reserved == 1
+    assert pgpu_inventory(host).reserved == 1
     host.host.database.write(lambda conn: accelerators.set_enabled(conn, card.id, True))
-    assert total(host).reserved == 0
+    assert pgpu_inventory(host).reserved == 0
     host.change({"devices": GPUS[:1], "simulate": {"discovery": "raise"}})
     take_inventory(host.host)
-    assert total(host).reserved == 1
+    assert pgpu_inventory(host).reserved == 1
 
 
 def test_reporting_twice_stores_the_provider_uuid_once(host: Bench) -> None:

@@ -223,7 +223,7 @@ def test_an_unusable_attach_handle_fails_the_build(harness: Harness, change: dic
 # --- ARQs of ports ---
 
 PORT = NetworkRequest("data", "fa:16:3e:00:00:01", None, "n", "port-1", VnicType.ACCELERATOR_DIRECT, None, made=False)
-WIRED = {"domain": "0000", "bus": "2", "device": "0", "function": "0", "physical_network": "n1"}
+NIC_HANDLE_INFO = {"domain": "0000", "bus": "2", "device": "0", "function": "0", "physical_network": "n1"}
 
 
 def assign_to_port(harness: Harness, **handle: Any) -> None:
@@ -233,7 +233,7 @@ def assign_to_port(harness: Harness, **handle: Any) -> None:
     (_, second) = harness.rows()
     harness.host.database.write(lambda conn: server_arqs.forget(conn, [second.id]))
     harness.host.database.write(lambda conn: server_arqs.insert(conn, [replace(second, port_id="port-1")]))
-    harness.arqs[1] = {**harness.arqs[1], "attach_handle_info": WIRED, **handle}
+    harness.arqs[1] = {**harness.arqs[1], "attach_handle_info": NIC_HANDLE_INFO, **handle}
 
 
 def test_a_port_arq_is_verified_but_not_added_as_a_flavor_hostdev(harness: Harness) -> None:
@@ -249,7 +249,10 @@ def test_a_port_arq_is_verified_but_not_added_as_a_flavor_hostdev(harness: Harne
 @pytest.mark.parametrize(
     ("handle", "message"),
     [
-        ({"attach_handle_info": {**WIRED, "physical_network": None}}, "port port-1: .* has no physical_network"),
+        (
+            {"attach_handle_info": {**NIC_HANDLE_INFO, "physical_network": None}},
+            "port port-1: .* has no physical_network",
+        ),
         (
             {"attach_handle_type": "MDEV", "attach_handle_uuid": str(uuid.UUID(int=7))},
             "type MDEV, and a port needs PCI",

@@ -66,7 +66,7 @@ def with_released_device(make: MakeBench, command: str | None, timeout: int = 60
     server = bench.server(request())
     tracker.claim(bench.host, CONTEXT, server.uuid, bench.selection())
     tracker.allocate(bench.host, CONTEXT, server.uuid, bench.node_id)
-    tracker.leave(bench.host, CONTEXT, server.uuid, bench.node_id)
+    tracker.release_and_delete(bench.host, CONTEXT, server.uuid, bench.node_id)
     return bench
 
 

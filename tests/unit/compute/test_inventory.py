@@ -15,7 +15,7 @@ from jetbridge.errors import HostNotFound, InvalidConfiguration, PciConfigInvali
 from jetbridge.pci.device import Condition
 from jetbridge.virt.connection import HypervisorVersion
 from tests.unit.compute import tracker
-from tests.unit.compute.conftest import CONTEXT, T4, Bench, MakeBench, reopened, request
+from tests.unit.compute.conftest import CONTEXT, T4, Bench, MakeBench, request, with_device_spec
 from tests.unit.pci.build import specs
 
 GPUS = [{"address": f"0000:{bus:02x}:00.0", **T4} for bus in range(1, 5)]
@@ -173,7 +173,7 @@ def test_an_invalid_device_spec_raises_and_changes_nothing(bench: MakeBench) -> 
     host = bench(devices=GPUS)
     before = host.devices()
     with pytest.raises(PciConfigInvalidSpec, match="vendor_id"):
-        take_inventory(reopened(host, [{"vendor_id": "xyz"}]).host)
+        take_inventory(with_device_spec(host, [{"vendor_id": "xyz"}]).host)
     assert host.devices() == before
 
 

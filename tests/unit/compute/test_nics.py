@@ -37,7 +37,7 @@ def warnings_logged(caplog: pytest.LogCaptureFixture) -> list[str]:
     return [record.getMessage() for record in caplog.records if record.levelno >= logging.WARNING]
 
 
-def nic(host: AgentHost, server: Server, port: Port) -> NetworkRequest:
+def add_nic(host: AgentHost, server: Server, port: Port) -> NetworkRequest:
     """Add a NIC for the port to the server, and return it."""
     wanted = NetworkRequest(
         "data", port.mac, network_id=port.network_id, port_id=port.id, vnic_type=port.vnic_type, made=False
@@ -56,7 +56,7 @@ def test_a_pf_port_adopts_the_card_mac_address_if_it_is_readable(
     host, server, ports = harness.host, harness.server(), EmbeddedPorts(harness.host.database)
     network = ports.create_network(Network("", "data", network_type="flat", physical_network="n1"))
     port = ports.create_port(Port("p1", network.id, ADMIN_ID, MAC, vnic_type=VnicType.DIRECT_PHYSICAL))
-    wanted, device = nic(host, server, port), harness.devices()["0000:b1:00.0"]
+    wanted, device = add_nic(host, server, port), harness.devices()["0000:b1:00.0"]
     guest = bind_port(host, CONTEXT, server, wanted, function_of(host, wanted, device))
     assert (guest.address, guest.mac, ports.port("p1").mac) == ("0000:b1:00.0", mac, mac)
     assert ports.port("p1").profile.get("device_mac_address") == (None if warns else mac)
@@ -93,10 +93,10 @@ def service() -> Iterator[tuple[Neutron, str]]:
         yield started
 
 
-def bound(host: AgentHost, server: Server, service: Neutron, kind: str) -> dict[str, Any]:
+def add_bound_port(host: AgentHost, server: Server, service: Neutron, kind: str) -> dict[str, Any]:
     """Create a Neutron port and record it as bound to the server on this host."""
     created = service.port(service.network("data"), **{"binding:vnic_type": kind, "binding:host_id": host.name})
-    added = nic(host, server, host.ports.port(created["id"]))
+    added = add_nic(host, server, host.ports.port(created["id"]))
     host.database.write(lambda conn: interfaces.update(conn, added.id, host=host.name))
     return created
 
@@ -109,17 +109,17 @@ def test_a_changed_vnic_type_is_logged_with_its_port_and_server(
     log_changed_ports(host)
     assert service[0].asked == [], "a host without ports sends no request"
     first, second = harness.server(), harness.server()
-    bound(host, first, service[0], "direct")
-    changes = bound(host, first, service[0], "direct")
-    unserved = bound(host, second, service[0], "vdpa")
+    add_bound_port(host, first, service[0], "direct")
+    changes = add_bound_port(host, first, service[0], "direct")
+    unsupported = add_bound_port(host, second, service[0], "vdpa")
     log_changed_ports(host)
     assert warnings_logged(caplog) == []
-    changes["binding:vnic_type"], unserved["binding:vnic_type"] = "macvtap", "baremetal"
+    changes["binding:vnic_type"], unsupported["binding:vnic_type"] = "macvtap", "baremetal"
     log_changed_ports(host)
     (one, other) = sorted(warnings_logged(caplog), key=lambda text: changes["id"] not in text)
     assert f"Port {changes['id']} of server {first.uuid} on host h1 was of VNIC type direct" in one
     assert "is macvtap now" in one
-    assert f"Port {unserved['id']} of server {second.uuid} on host h1 was of VNIC type vdpa" in other
+    assert f"Port {unsupported['id']} of server {second.uuid} on host h1 was of VNIC type vdpa" in other
     assert "is baremetal now" in other
 
 
@@ -128,7 +128,7 @@ def test_a_neutron_error_during_the_port_check_is_only_a_warning(
 ) -> None:
     harness = bench(devices=[])
     host = replace(harness.host, neutron=NeutronPorts(Settings(neutron_endpoint_override=service[1])))
-    bound(host, harness.server(), service[0], "direct")
+    add_bound_port(host, harness.server(), service[0], "direct")
     service[0].refusing = 403
     log_changed_ports(host)
     (warns,) = warnings_logged(caplog)

@@ -11,8 +11,8 @@ from jetbridge.compute.devices.pci.one_time_use import after_claim, after_cleani
 from jetbridge.pci.device import Condition, PciDevice, Status
 from tests.unit.pci.build import device
 
-FRESH = device("0000:17:00.0", one_time_use=True)
-OWNED = replace(FRESH, status=Status.ALLOCATED, instance_uuid="a")
+FREE = device("0000:17:00.0", one_time_use=True)
+OWNED = replace(FREE, status=Status.ALLOCATED, instance_uuid="a")
 
 
 def marked(device: PciDevice, mark: str | None, condition: Condition = Condition.OK) -> PciDevice:
@@ -25,7 +25,7 @@ def test_a_claim_marks_only_one_time_use_devices_as_used() -> None:
     assert after_claim(plain) == plain
 
 
-WAITS = Condition.CLEANING
+CLEANING = Condition.CLEANING
 
 
 @pytest.mark.parametrize(
@@ -34,20 +34,20 @@ WAITS = Condition.CLEANING
         # The mark becomes "reserved" once Placement has the reservation.
         (marked(OWNED, "used"), 1, {}, marked(OWNED, "reserved")),
         (marked(OWNED, "used"), 0, {}, marked(OWNED, "used")),
-        (marked(FRESH, "used", WAITS), 1, {}, marked(FRESH, "reserved", WAITS)),
+        (marked(FREE, "used", CLEANING), 1, {}, marked(FREE, "reserved", CLEANING)),
         # device_spec gained one_time_use while the device was in use, so its row does not have the flag yet.
         (replace(OWNED, one_time_use=False), 1, {}, replace(marked(OWNED, "reserved"), one_time_use=False)),
         (replace(OWNED, one_time_use=False), 1, {"one_time_use": False}, replace(OWNED, one_time_use=False)),
         # An operator lowered the reservation.
-        (marked(FRESH, "reserved", WAITS), 0, {}, marked(FRESH, None, WAITS)),
-        (marked(FRESH, "reserved"), 0, {}, marked(FRESH, None)),
-        (marked(FRESH, "reserved", WAITS), 0, {"cleaner": True}, marked(FRESH, "reserved", WAITS)),
+        (marked(FREE, "reserved", CLEANING), 0, {}, marked(FREE, None, CLEANING)),
+        (marked(FREE, "reserved"), 0, {}, marked(FREE, None)),
+        (marked(FREE, "reserved", CLEANING), 0, {"cleaner": True}, marked(FREE, "reserved", CLEANING)),
         (marked(OWNED, "reserved"), 0, {}, marked(OWNED, "reserved")),
         # A cleaned device loses its mark once Placement has lifted the reservation.
-        (marked(FRESH, "cleaned"), 0, {}, marked(FRESH, None)),
-        (marked(FRESH, "cleaned"), 1, {}, marked(FRESH, "cleaned")),
+        (marked(FREE, "cleaned"), 0, {}, marked(FREE, None)),
+        (marked(FREE, "cleaned"), 1, {}, marked(FREE, "cleaned")),
         # An operator reserved an unused device.
-        (FRESH, 1, {}, FRESH),
+        (FREE, 1, {}, FREE),
     ],
 )
 def test_a_report_updates_the_mark_from_the_reserved_count(
@@ -58,5 +58,5 @@ def test_a_report_updates_the_mark_from_the_reserved_count(
 
 
 def test_cleaning_makes_the_next_report_lift_the_reservation() -> None:
-    assert after_cleaning(marked(FRESH, "reserved")) == marked(FRESH, "cleaned")
-    assert after_cleaning(FRESH) == FRESH
+    assert after_cleaning(marked(FREE, "reserved")) == marked(FREE, "cleaned")
+    assert after_cleaning(FREE) == FREE

@@ -13,7 +13,7 @@ from jetbridge.errors import ServiceUnavailable
 Work = Callable[[], None]
 
 
-class Pool:
+class ManualPool:
     """A pool that runs its tasks only when the test says so."""
 
     def __init__(self) -> None:
@@ -31,7 +31,7 @@ class Pool:
 
 
 def test_concurrent_reports_are_limited() -> None:
-    pool, done = Pool(), list[int]()
+    pool, done = ManualPool(), list[int]()
     queue = ReportQueue(pool, at_once=2)
     for number in range(5):
         queue.submit(f"host {number}", lambda number=number: done.append(number))
@@ -44,7 +44,7 @@ def test_concurrent_reports_are_limited() -> None:
 
 
 def test_a_waiting_key_is_replaced_and_a_running_key_runs_once_more() -> None:
-    pool, done = Pool(), list[str]()
+    pool, done = ManualPool(), list[str]()
     queue = ReportQueue(pool, at_once=1)
 
     def first() -> None:
@@ -60,7 +60,7 @@ def test_a_waiting_key_is_replaced_and_a_running_key_runs_once_more() -> None:
 
 
 def test_a_failed_report_does_not_block_later_ones(caplog: pytest.LogCaptureFixture) -> None:
-    pool, done = Pool(), list[str]()
+    pool, done = ManualPool(), list[str]()
     queue = ReportQueue(pool, at_once=1)
 
     def unavailable() -> None:
@@ -79,7 +79,7 @@ def test_a_failed_report_does_not_block_later_ones(caplog: pytest.LogCaptureFixt
 
 def test_progress_is_logged_for_many_reports(caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.INFO)
-    pool = Pool()
+    pool = ManualPool()
     queue = ReportQueue(pool)
     for number in range(40):
         queue.submit(f"host {number}", lambda: None)
@@ -90,7 +90,7 @@ def test_progress_is_logged_for_many_reports(caplog: pytest.LogCaptureFixture) -
 
 
 def test_no_report_starts_while_the_queue_is_held() -> None:
-    pool, done = Pool(), list[str]()
+    pool, done = ManualPool(), list[str]()
     queue = ReportQueue(pool, at_once=2)
     queue.submit("before", lambda: done.append("before"))
     with queue.held():

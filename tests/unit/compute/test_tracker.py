@@ -22,7 +22,7 @@ from jetbridge.pci.device import Status
 from jetbridge.pci.request import NumaPolicy
 from tests.records import set_states
 from tests.unit.compute import tracker
-from tests.unit.compute.conftest import CONTEXT, T4, Bench, MakeBench, reopened, request
+from tests.unit.compute.conftest import CONTEXT, T4, Bench, MakeBench, request, with_device_spec
 
 PIPELINE_PAGE = Path(__file__).parents[3] / "docs/concepts/pipeline.md"
 GPUS = [{"address": f"0000:{bus:02x}:00.0", **T4} for bus in (1, 2, 3)]
@@ -58,7 +58,7 @@ def test_claim_allocate_and_delete_free_all_resources(bench: MakeBench) -> None:
     tracker.allocate(host.host, CONTEXT, server.uuid, host.node_id)
     tracker.allocate(host.host, CONTEXT, server.uuid, host.node_id)  # idempotent
     assert statuses(host) == ["allocated", "available", "available"]
-    tracker.leave(host.host, CONTEXT, server.uuid, host.node_id)
+    tracker.release_and_delete(host.host, CONTEXT, server.uuid, host.node_id)
     assert statuses(host) == ["available"] * 3
     with host.host.database.read() as conn:
         assert servers.get_many(conn, [server.uuid]) == {}
@@ -76,7 +76,7 @@ def test_a_released_claim_leaves_everything_as_it_was(bench: MakeBench) -> None:
     assert host.get(server).compute_node_id is None
 
 
-def test_a_misfit_on_an_unchanged_host_is_not_a_lost_claim(bench: MakeBench) -> None:
+def test_a_failed_fit_on_an_unchanged_host_is_not_a_lost_claim(bench: MakeBench) -> None:
     host = bench(devices=GPUS[:1])
     server = host.server(request(), request())
     with pytest.raises(ComputeResourcesUnavailable) as refused:
@@ -86,7 +86,7 @@ def test_a_misfit_on_an_unchanged_host_is_not_a_lost_claim(bench: MakeBench) -> 
     assert host.get(server).compute_node_id is None
 
 
-def test_a_misfit_after_a_concurrent_claim_is_a_lost_claim(bench: MakeBench) -> None:
+def test_a_failed_fit_after_a_concurrent_claim_is_a_lost_claim(bench: MakeBench) -> None:
     host = bench(devices=GPUS[:1])
     first, second = host.server(request()), host.server(request())
     selection = host.selection()
@@ -259,13 +259,13 @@ def test_a_device_removed_from_device_spec_stays_until_freed_and_returns_as_new(
     server = host.server(request())
     claim(host, server)
     tracker.allocate(host.host, CONTEXT, server.uuid, host.node_id)
-    without = reopened(host, [])
+    without = with_device_spec(host, [])
     take_inventory(without.host, starting=True)
     [held] = without.devices().values()
     assert (held.status, held.instance_uuid) == (Status.ALLOCATED, server.uuid)
-    tracker.leave(without.host, CONTEXT, server.uuid, host.node_id)
+    tracker.release_and_delete(without.host, CONTEXT, server.uuid, host.node_id)
     assert without.devices() == {}
-    again = reopened(host, [T4])
+    again = with_device_spec(host, [T4])
     take_inventory(again.host, starting=True)
     [second] = again.devices().values()
     assert second.status is Status.AVAILABLE

@@ -38,7 +38,7 @@ from jetbridge.virt.simulated import open_fleet_host
 from tests.records import set_states
 from tests.schema import new_database
 from tests.unit.compute import tracker
-from tests.unit.compute.conftest import CONTEXT, T4, Bench, _load, request
+from tests.unit.compute.conftest import CONTEXT, T4, Bench, _load_fleet_host, request
 
 CARD = {
     "address": "0000:3b:00.0",
@@ -48,14 +48,14 @@ CARD = {
 }
 GPUS = [{"address": f"0000:{bus:02x}:00.0", **T4} for bus in (1, 2)]
 HARDWARE: dict[str, dict[str, Any]] = {
-    "whole": {"devices": [*GPUS, CARD]},
-    "a GPU less": {"devices": [GPUS[1], CARD]},
+    "complete": {"devices": [*GPUS, CARD]},
+    "one GPU missing": {"devices": [GPUS[1], CARD]},
     "no card": {"devices": GPUS},
     "another GPU": {"devices": [{**GPUS[0], "product_id": "1db6"}, GPUS[1], CARD]},
-    "blind": {"devices": [*GPUS, CARD], "simulate": {"discovery": "raise"}},
-    "half blind": {"devices": [*GPUS, CARD], "simulate": {"discovery": "half"}},
+    "failed discovery": {"devices": [*GPUS, CARD], "simulate": {"discovery": "raise"}},
+    "partial discovery": {"devices": [*GPUS, CARD], "simulate": {"discovery": "half"}},
 }
-FAILED_DISCOVERY = ("blind", "half blind")
+FAILED_DISCOVERY = ("failed discovery", "partial discovery")
 NIC = {"vendor_id": "15b3"}
 FAILURE_POINTS = st.sampled_from((None, None, None, None, 0, 1, 3))
 """The number of clock reads after which a transaction fails. None: it does not fail."""
@@ -79,35 +79,35 @@ class InjectedFailure(Exception):
     """The failure injected into a transaction."""
 
 
-class Clock:
-    """A clock that raises ``InjectedFailure`` after ``left`` more reads."""
+class FailingClock:
+    """A clock that raises ``InjectedFailure`` after ``reads_left`` more reads."""
 
-    left: int | None = None
+    reads_left: int | None = None
 
     def __call__(self) -> Any:
-        if self.left is not None:
-            self.left -= 1
-            if self.left < 0:
-                self.left = None
+        if self.reads_left is not None:
+            self.reads_left -= 1
+            if self.reads_left < 0:
+                self.reads_left = None
                 raise InjectedFailure
         return utcnow()
 
 
 class TrackerMachine(RuleBasedStateMachine):
-    """The model: ``owners`` maps each server to its expected device count, and ``settled`` has the running servers."""
+    """The model: ``owners`` maps each server to its expected device count, and ``running`` has the running servers."""
 
     def __init__(self) -> None:
         super().__init__()
         self.folder = Path(tempfile.mkdtemp(prefix="jetbridge-tracker-"))
         self.database = new_database(self.folder / "db.sqlite3")
         self.pool = ThreadPoolExecutor(1)
-        self.clock = Clock()
-        self.hardware = "whole"
+        self.clock = FailingClock()
+        self.hardware = "complete"
         self.waiting: list[Server] = []
         self.owners: dict[str, int] = {}
-        self.settled: set[str] = set()
+        self.running: set[str] = set()
         self.stale: Selection | None = None
-        self.bench = self._process()
+        self.bench = self._start_agent()
         take_inventory(self.bench.host, starting=True)
 
     def teardown(self) -> None:
@@ -115,9 +115,9 @@ class TrackerMachine(RuleBasedStateMachine):
         self.database.close()
         shutil.rmtree(self.folder)
 
-    def _process(self) -> Bench:
+    def _start_agent(self) -> Bench:
         lines = [T4, NIC]
-        connection, files = open_fleet_host(_load(self.folder, HARDWARE[self.hardware]), self.folder / "sim")
+        connection, files = open_fleet_host(_load_fleet_host(self.folder, HARDWARE[self.hardware]), self.folder / "sim")
         host = AgentHost(
             name="h1",
             connection=connection,
@@ -148,7 +148,7 @@ class TrackerMachine(RuleBasedStateMachine):
         selection = self.stale if stale and self.stale is not None else self.bench.selection()
         self.stale = self.bench.selection()
         before = self.dump()
-        self.clock.left = fail_after
+        self.clock.reads_left = fail_after
         try:
             tracker.claim(self.bench.host, CONTEXT, server.uuid, selection)
         except (JetbridgeError, InjectedFailure):
@@ -156,7 +156,7 @@ class TrackerMachine(RuleBasedStateMachine):
             self.waiting.append(server)
             return
         finally:
-            self.clock.left = None
+            self.clock.reads_left = None
         assert self.hardware not in FAILED_DISCOVERY, "no claim succeeds after a failed discovery"
         assert kind != "both", "never a PF and its VF"
         self.owners[server.uuid] = sum(one.count for one in requested)
@@ -188,32 +188,32 @@ class TrackerMachine(RuleBasedStateMachine):
         self.run(data.draw(st.sampled_from(list(self.owners))), fail_after)
 
     def run(self, uuid_: str, fail_after: int | None) -> None:
-        def settle() -> None:
+        def allocate() -> None:
             tracker.allocate(self.bench.host, CONTEXT, uuid_, self.bench.node_id)
 
-        if self.try_change(settle, fail_after):
+        if self.try_change(allocate, fail_after):
             self.database.write(
                 lambda conn: set_states(conn, uuid_, vm_state=VmState.ACTIVE, task_state=None, launched_at=utcnow())
             )
-            self.settled.add(uuid_)
+            self.running.add(uuid_)
 
     @precondition(lambda self: self.owners)
-    @rule(data=st.data(), fail_after=FAILURE_POINTS, leaves=st.booleans())
-    def release(self, data: st.DataObject, fail_after: int | None, leaves: bool) -> None:
+    @rule(data=st.data(), fail_after=FAILURE_POINTS, deletes=st.booleans())
+    def release(self, data: st.DataObject, fail_after: int | None, deletes: bool) -> None:
         uuid_ = data.draw(st.sampled_from(list(self.owners)))
-        release = tracker.leave if leaves else tracker.release
+        release = tracker.release_and_delete if deletes else tracker.release
 
-        def back() -> None:
+        def free() -> None:
             release(self.bench.host, CONTEXT, uuid_, self.bench.node_id)
 
-        if self.try_change(back, fail_after):
+        if self.try_change(free, fail_after):
             del self.owners[uuid_]
-            self.settled.discard(uuid_)
+            self.running.discard(uuid_)
 
-    @rule(hardware=st.sampled_from(sorted(HARDWARE)), back=st.booleans())
-    def change(self, hardware: str, back: bool) -> None:
+    @rule(hardware=st.sampled_from(sorted(HARDWARE)), restore=st.booleans())
+    def change(self, hardware: str, restore: bool) -> None:
         owned = self.owned()
-        for wanted in (hardware, "whole") if back else (hardware,):
+        for wanted in (hardware, "complete") if restore else (hardware,):
             self.hardware = wanted
             self.bench.change(HARDWARE[wanted])
             take_inventory(self.bench.host)
@@ -224,26 +224,26 @@ class TrackerMachine(RuleBasedStateMachine):
     def crash(self, hardware: str) -> None:
         """Restart the agent, possibly on other hardware. Unfinished claims are freed unless discovery fails."""
         self.hardware = hardware
-        self.bench = self._process()
+        self.bench = self._start_agent()
         owned = self.owned()
         take_inventory(self.bench.host, starting=True)
         reconcile(self.bench.host, starting=True)
         if self.hardware in FAILED_DISCOVERY:
             assert self.owned() == owned, "nothing is freed after a failed discovery"
             return
-        self.owners = {uuid_: count for uuid_, count in self.owners.items() if uuid_ in self.settled}
+        self.owners = {uuid_: count for uuid_, count in self.owners.items() if uuid_ in self.running}
 
     @rule()
     def forget(self) -> None:
         """Delete a server in the database only, then reconcile."""
-        if self.settled and self.hardware not in FAILED_DISCOVERY:
-            uuid_ = next(one for one in self.owners if one in self.settled)
+        if self.running and self.hardware not in FAILED_DISCOVERY:
+            uuid_ = next(one for one in self.owners if one in self.running)
             self.database.write(lambda conn: servers.soft_delete(conn, uuid_))
-            self.settled.discard(uuid_)
+            self.running.discard(uuid_)
             del self.owners[uuid_]
         if self.hardware not in FAILED_DISCOVERY:
             reconcile(self.bench.host, starting=True)
-            self.owners = {uuid_: count for uuid_, count in self.owners.items() if uuid_ in self.settled}
+            self.owners = {uuid_: count for uuid_, count in self.owners.items() if uuid_ in self.running}
 
     # --- invariants ---
 
@@ -279,14 +279,14 @@ class TrackerMachine(RuleBasedStateMachine):
     def try_change(self, change: Any, fail_after: int | None) -> bool:
         """Apply the change and return whether it succeeded. A failed change must leave the database as it was."""
         before = self.dump()
-        self.clock.left = fail_after
+        self.clock.reads_left = fail_after
         try:
             change()
         except InjectedFailure:
             assert self.dump() == before
             return False
         finally:
-            self.clock.left = None
+            self.clock.reads_left = None
         return True
 
     def owned(self) -> dict[str, str]:

@@ -31,5 +31,5 @@ def release(host, context, uuid, node_id, in_transaction=None):
         claims.release(host, context, held, in_transaction)
 
 
-def leave(host, context, uuid, node_id):
+def release_and_delete(host, context, uuid, node_id):
     release(host, context, uuid, node_id, lambda conn: servers.soft_delete(conn, uuid))

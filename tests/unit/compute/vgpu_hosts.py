@@ -26,15 +26,15 @@ from tests.records import set_states
 from tests.unit.compute import tracker
 from tests.unit.compute.conftest import CONTEXT, Bench
 
-CARD = "pci_0000_3b_00_0"
-WHOLE: dict[str, Any] = {
+CARD_NAME = "pci_0000_3b_00_0"
+MDEV_CARD: dict[str, Any] = {
     "address": "0000:3b:00.0",
     "vendor_id": "10de",
     "product_id": "1db6",
     "driver": "nvidia",
     "mdev_types": {"nvidia-222": {"available": "4"}, "nvidia-223": {"available": "2"}},
 }
-SLICED: dict[str, Any] = {
+SRIOV_MDEV_CARD: dict[str, Any] = {
     "address": "0000:65:00.0",
     "vendor_id": "10de",
     "product_id": "2235",
@@ -42,12 +42,12 @@ SLICED: dict[str, Any] = {
     "pf": {"vfs": "16"},
     "mdev_types": {"nvidia-712": {"available": "1", "max_instance": "4"}},
 }
-VENDOR: dict[str, Any] = {
-    **{name: value for name, value in SLICED.items() if name != "mdev_types"},
+VFIO_CARD: dict[str, Any] = {
+    **{name: value for name, value in SRIOV_MDEV_CARD.items() if name != "mdev_types"},
     "pf": {"vfs": "4"},
     "vgpu_types": {"558": {"name": "NVIDIA L40S-4Q", "max_instance": "2"}},
 }
-FOREIGN = "c0ffee00-0000-4000-8000-000000000001"
+FOREIGN_UUID = "c0ffee00-0000-4000-8000-000000000001"
 
 
 def settings(*types: str, **sections: TypeOptions) -> Settings:
@@ -86,13 +86,13 @@ def boot(bench: Bench, *wanted: VgpuRequest) -> tuple[Server, tuple[Vgpu, ...]]:
     return server, created
 
 
-def in_guest(bench: Bench, server: Server) -> GuestDevices:
+def guest_devices(bench: Bench, server: Server) -> GuestDevices:
     return VgpuDriver(bench.host).guest_devices(CONTEXT, store.current_claim(bench.host, server.uuid))
 
 
 def delete(bench: Bench, server: Server) -> None:
     vgpus.clear_vendor_types(bench.host, CONTEXT, store.current_claim(bench.host, server.uuid))
-    tracker.leave(bench.host, CONTEXT, server.uuid, bench.node_id)
+    tracker.release_and_delete(bench.host, CONTEXT, server.uuid, bench.node_id)
 
 
 def recorded_vgpus(bench: Bench) -> tuple[Vgpu, ...]:
@@ -100,12 +100,12 @@ def recorded_vgpus(bench: Bench) -> tuple[Vgpu, ...]:
         return rows.of_node(conn, bench.node_id)
 
 
-def totals(bench: Bench) -> dict[str, dict[str, int]]:
+def card_totals(bench: Bench) -> dict[str, dict[str, int]]:
     with bench.host.database.read() as conn:
         return {card.name: dict(card.totals) for card in vgpu_cards.of_node(conn, bench.node_id) if card.totals}
 
 
-def existing(bench: Bench) -> dict[str, str]:
+def active_mdevs(bench: Bench) -> dict[str, str]:
     """Return the parent of each active mdev, by UUID."""
     nodes = map(parse_node_device, simulated(bench).node_devices())
     return {node.mdev.uuid: node.parent or "" for node in nodes if node.mdev and node.path}
@@ -115,7 +115,9 @@ def vf_type(bench: Bench, number: int) -> str:
     return (bench.host.files.read_text(f"/sys/bus/pci/devices/0000:65:00.{number}/nvidia/current_vgpu_type") or "")[:-1]
 
 
-def make_foreign(bench: Bench, parent: str = CARD, kind: str = "nvidia-222", uuid: str = FOREIGN) -> None:
+def create_foreign_mdev(
+    bench: Bench, parent: str = CARD_NAME, kind: str = "nvidia-222", uuid: str = FOREIGN_UUID
+) -> None:
     simulated(bench).create_mdev(
         f"<device><parent>{parent}</parent><capability type='mdev'><type id='{kind}'/><uuid>{uuid}</uuid></capability></device>"
     )
@@ -139,4 +141,4 @@ def with_settings(bench: Bench, changed: Settings) -> Bench:
     return again
 
 
-ONE = VgpuRequest(CARD, "VGPU", 1)
+ONE_VGPU = VgpuRequest(CARD_NAME, "VGPU", 1)

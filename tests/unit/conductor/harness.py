@@ -70,14 +70,14 @@ class Queue(Executor):
 class Harness:
     """Each host has one GPU, and each server requests one. A process's name is that of its host, or ``CONDUCTOR``.
 
-    Only the conductor uses Placement. ``seen`` has the process and name of every step and part that began.
+    Only the conductor uses Placement. ``steps_begun`` has the process and name of every step and part that began.
     """
 
     def __init__(self, database: Database, placement: PlacementClient, folder: Path) -> None:
         self.database, self.placement, self.queue = database, placement, Queue()
         self.settings = apply_overrides(Settings(), {"pci": {"device_spec": [T4]}}, "test")
         self.bus = CheckedBus(InProcessBus(self.queue))
-        self.seen: list[tuple[str, str]] = []
+        self.steps_begun: list[tuple[str, str]] = []
         self._hooks: dict[tuple[str, Moment], deque[Any]] = {}
         images = ImageDirectory(database, folder / "images")
         self.conductor = Conductor(
@@ -125,7 +125,7 @@ class Harness:
 
     def _observe(self, process: str, name: str, moment: Moment) -> None:
         if moment is Moment.RECORDED:
-            self.seen.append((process, name))
+            self.steps_begun.append((process, name))
         if hooks := self._hooks.get((name, moment)):
             hook = hooks.popleft()
             if isinstance(hook, BaseException):
@@ -240,7 +240,7 @@ class Harness:
 
     def ran(self, name: str) -> list[str]:
         """Return the processes that began this step or part, in order."""
-        return [process for process, each in self.seen if each == name]
+        return [process for process, each in self.steps_begun if each == name]
 
     def guests(self) -> dict[str, str]:
         """Return the state of each host's domain."""

@@ -13,8 +13,8 @@ from jetbridge.steps.observer import Moment
 from tests.contract.db.rows import new_id
 from tests.unit.conductor.harness import HOSTS, Harness
 
-BROKEN = HypervisorError("the hypervisor is broken")
-LOST = ClaimLost("another claim came first")
+HYPERVISOR_ERROR = HypervisorError("the hypervisor is broken")
+CLAIM_LOST = ClaimLost("another claim came first")
 
 
 def test_a_server_is_built_on_one_host(harness: Harness) -> None:
@@ -27,7 +27,7 @@ def test_a_server_is_built_on_one_host(harness: Harness) -> None:
 
 @pytest.mark.parametrize("part", ["folder", "define", "activate"])
 def test_a_host_failure_is_rolled_back_counts_as_an_attempt_and_excludes_the_host(harness: Harness, part: str) -> None:
-    harness.at(part, BROKEN, BROKEN)
+    harness.at(part, HYPERVISOR_ERROR, HYPERVISOR_ERROR)
     server = harness.boot()
     harness.assert_runs(server)
     tried, (build,) = harness.ran("claim"), harness.operations(server)
@@ -36,7 +36,7 @@ def test_a_host_failure_is_rolled_back_counts_as_an_attempt_and_excludes_the_hos
 
 
 def test_exceeding_max_attempts_reports_the_last_failure(harness: Harness) -> None:
-    harness.at("define", BROKEN, BROKEN, HypervisorError("the third failure"))
+    harness.at("define", HYPERVISOR_ERROR, HYPERVISOR_ERROR, HypervisorError("the third failure"))
     server = harness.boot()
     assert (harness.status(server), len(harness.ran("claim"))) == (("error", None), 3)
     fault = harness.fault(server)
@@ -47,7 +47,7 @@ def test_exceeding_max_attempts_reports_the_last_failure(harness: Harness) -> No
 
 
 def test_a_lost_claim_is_scheduled_again_and_is_no_attempt(harness: Harness) -> None:
-    harness.at("define", *[LOST] * (len(HOSTS) + 1))
+    harness.at("define", *[CLAIM_LOST] * (len(HOSTS) + 1))
     server = harness.boot()
     harness.assert_runs(server)
     (build,) = harness.operations(server)
@@ -55,7 +55,7 @@ def test_a_lost_claim_is_scheduled_again_and_is_no_attempt(harness: Harness) -> 
 
 
 def test_too_many_lost_claims_count_as_a_host_failure(harness: Harness) -> None:
-    harness.at("folder", *[LOST] * MAX_LOST_CLAIMS)
+    harness.at("folder", *[CLAIM_LOST] * MAX_LOST_CLAIMS)
     server = harness.boot()
     harness.assert_runs(server)
     *_, excluded, last = harness.ran("claim")
@@ -119,10 +119,10 @@ def test_deleting_one_server_of_a_request_leaves_the_other_to_be_built(harness: 
 def test_a_reschedule_without_a_valid_host_reports_the_earlier_failure(harness: Harness) -> None:
     harness.create(len(HOSTS) - 1)
     harness.deliver()
-    harness.at("define", BROKEN)
+    harness.at("define", HYPERVISOR_ERROR)
     fault = harness.fault(harness.boot())
     assert "No valid host was found" in fault.message
-    assert BROKEN.message in fault.message
+    assert HYPERVISOR_ERROR.message in fault.message
 
 
 def test_a_failed_build_leaves_no_allocation(harness: Harness) -> None:
@@ -136,7 +136,7 @@ def test_a_failed_build_leaves_no_allocation(harness: Harness) -> None:
 
 
 def test_messages_that_arrive_twice_run_each_step_once(harness: Harness) -> None:
-    harness.at("define", LOST, BROKEN)
+    harness.at("define", CLAIM_LOST, HYPERVISOR_ERROR)
     (server,) = harness.create()
     harness.deliver(twice=True)
     harness.assert_runs(server)
@@ -218,7 +218,7 @@ def test_a_delete_during_a_build_leaves_nothing(harness: Harness, name: str, mom
 
 def test_a_server_that_is_deleted_during_a_rollback_is_not_sent_to_another_host(harness: Harness) -> None:
     (server,) = harness.create()
-    harness.at("define", BROKEN)
+    harness.at("define", HYPERVISOR_ERROR)
     harness.at("roll-back", partial(harness.delete, server))
     harness.deliver()
     assert (harness.status(server), len(harness.ran("claim"))) == (("deleted", None), 1)

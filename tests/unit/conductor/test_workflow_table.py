@@ -7,8 +7,8 @@ import pytest
 from jetbridge.model.workflow import DECISIONS, END, FOLLOW, WAIT, WORKFLOWS, Site, Workflow
 from tests.unit.conductor.harness import Harness
 
-PAUSES = Site.USER, Site.LEADER, Site.QUEUE
-KINDS = pytest.mark.parametrize("workflow", WORKFLOWS.values(), ids=WORKFLOWS)
+WAITING_SITES = Site.USER, Site.LEADER, Site.QUEUE
+every_workflow = pytest.mark.parametrize("workflow", WORKFLOWS.values(), ids=WORKFLOWS)
 
 
 def successors(workflow: Workflow, name: str) -> set[str]:
@@ -26,30 +26,32 @@ def reachable(workflow: Workflow, *names: str) -> set[str]:
     return found
 
 
-@KINDS
+@every_workflow
 def test_every_successor_is_a_step_or_the_end(workflow: Workflow) -> None:
     named = {workflow.on_delete}.union(*(successors(workflow, name) for name in workflow.steps))
     assert END not in workflow.steps
     assert named - {END, *workflow.steps} == set()
 
 
-@KINDS
+@every_workflow
 def test_every_step_can_be_reached_and_can_reach_the_end(workflow: Workflow) -> None:
     first = next(iter(workflow.steps))
     assert workflow.steps.keys() - {FOLLOW, WAIT} - reachable(workflow, first, workflow.on_delete) == set()
     assert [name for name in workflow.steps if END not in reachable(workflow, name)] == []
 
 
-@KINDS
+@every_workflow
 def test_no_step_on_a_host_waits_for_ever_if_the_host_is_down(workflow: Workflow) -> None:
-    on_hosts = {name: step for name, step in workflow.steps.items() if step.site not in (Site.CONDUCTOR, *PAUSES)}
+    on_hosts = {
+        name: step for name, step in workflow.steps.items() if step.site not in (Site.CONDUCTOR, *WAITING_SITES)
+    }
     # The server is in ERROR by then, and deleting it ends that wait.
     waiting = {name for name, step in on_hosts.items() if step.if_down is None} - {"roll-back-later"}
     # Only a volume's own host can change its file. A forced delete of the volume ends that wait.
     assert waiting <= {"create-volume-file", "extend-volume-file", "delete-volume-file", "fail-volume"}
 
 
-@KINDS
+@every_workflow
 def test_the_steps_after_a_delete_run_despite_it(workflow: Workflow) -> None:
     """Otherwise the delete would divert the operation again, without end."""
     assert workflow.on_delete == END or workflow.steps[workflow.on_delete].always
@@ -57,6 +59,6 @@ def test_the_steps_after_a_delete_run_despite_it(workflow: Workflow) -> None:
 
 def test_every_step_has_one_function_at_its_site_and_every_function_has_a_step(harness: Harness) -> None:
     steps = [(name, step.site) for workflow in WORKFLOWS.values() for name, step in workflow.steps.items()]
-    run = [(name, site) for name, site in steps if site not in PAUSES]
+    run = [(name, site) for name, site in steps if site not in WAITING_SITES]
     assert harness.conductor._runner.steps.keys() == {name for name, site in run if site is Site.CONDUCTOR}
     assert harness.agents["a"]._runner.steps.keys() == {name for name, site in run if site is not Site.CONDUCTOR}

@@ -40,7 +40,7 @@ def load(folder: Path, text: str) -> Fleet:
     return load_fleet(folder / "fleet.yaml")
 
 
-def one(folder: Path, text: str) -> FleetHost:
+def load_host(folder: Path, text: str) -> FleetHost:
     (host,) = load(folder, text).hosts
     return host
 
@@ -69,10 +69,10 @@ def test_changed_nodedev_documents_make_the_host_compare_unequal(tmp_path: Path)
     (tmp_path / "documents").mkdir()
     document = tmp_path / "documents" / "computer.xml"
     document.write_text("<device><name>computer</name></device>")
-    first, same = (one(tmp_path, "hosts: [{name: a, nodedevs: documents}]") for _ in range(2))
+    first, same = (load_host(tmp_path, "hosts: [{name: a, nodedevs: documents}]") for _ in range(2))
     assert first == same
     document.write_text("<device><name>Computer</name></device>")
-    assert one(tmp_path, "hosts: [{name: a, nodedevs: documents}]") != first
+    assert load_host(tmp_path, "hosts: [{name: a, nodedevs: documents}]") != first
 
 
 def test_hosts_of_a_range_share_their_hardware(tmp_path: Path) -> None:
@@ -82,7 +82,7 @@ def test_hosts_of_a_range_share_their_hardware(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("text", ["8086", "'8086'", "0x8086"])
 def test_ids_stay_text_however_they_are_written(tmp_path: Path, text: str) -> None:
-    host = one(
+    host = load_host(
         tmp_path, f"hosts: [{{name: a, devices: [{{address: 0000:3b:00.0, vendor_id: {text}, product_id: 0010}}]}}]"
     )
     assert (host.devices[0].vendor_id, host.devices[0].product_id) == ("8086", "0010")
@@ -96,23 +96,25 @@ def test_scalars_in_config_stay_text(tmp_path: Path) -> None:
 
 
 def test_a_host_without_numa(tmp_path: Path) -> None:
-    host = one(tmp_path, "hosts: [{name: a, vcpus: 8, memory_mb: 2048, hardware: [t4x4]}]")
+    host = load_host(tmp_path, "hosts: [{name: a, vcpus: 8, memory_mb: 2048, hardware: [t4x4]}]")
     assert (host.numa, host.vcpus, host.memory_mb) == (None, 8, 2048)
     assert {device.numa_node for device in host.devices} == {None}
 
 
 def test_a_machine_template_sets_numa_unless_vcpus_are_given(tmp_path: Path) -> None:
-    assert one(tmp_path, "hosts: [{name: a, hardware: [h100x8]}]").numa == templates()["h100x8"].numa
-    assert one(tmp_path, "hosts: [{name: a, hardware: [h100x8], vcpus: 8}]").numa is None
+    assert load_host(tmp_path, "hosts: [{name: a, hardware: [h100x8]}]").numa == templates()["h100x8"].numa
+    assert load_host(tmp_path, "hosts: [{name: a, hardware: [h100x8], vcpus: 8}]").numa is None
 
 
 def test_cards_for_two_nodes_fit_in_a_host_with_one(tmp_path: Path) -> None:
-    host = one(tmp_path, "hosts: [{name: a, numa: {cpus_per_cell: 4, memory_mb_per_cell: 4096}, hardware: [t4x4]}]")
+    host = load_host(
+        tmp_path, "hosts: [{name: a, numa: {cpus_per_cell: 4, memory_mb_per_cell: 4096}, hardware: [t4x4]}]"
+    )
     assert {device.numa_node for device in host.devices} == {0}
 
 
 def test_all_templates_fit_in_one_host(tmp_path: Path) -> None:
-    host = one(tmp_path, f"hosts: [{{name: a, hardware: [{', '.join(templates())}]}}]")
+    host = load_host(tmp_path, f"hosts: [{{name: a, hardware: [{', '.join(templates())}]}}]")
     assert len(host.devices) == sum(len(template.devices) for template in templates().values())
 
 
@@ -197,27 +199,27 @@ VALUES = st.recursive(
 @settings(max_examples=100, deadline=None)
 @given(st.one_of(st.fixed_dictionaries({"hosts": st.lists(st.dictionaries(KEYS, VALUES), max_size=2)}), VALUES))
 def test_any_yaml_is_parsed_or_refused(value: object) -> None:
-    check(yaml.safe_dump(value, allow_unicode=True).encode())
+    assert_parsed_or_refused(yaml.safe_dump(value, allow_unicode=True).encode())
 
 
 @settings(max_examples=200, deadline=None)
 @given(st.one_of(st.binary(max_size=60), st.text(alphabet="hosts: [{}]&*a-\n'\"|>?!<,#%", max_size=60).map(str.encode)))
 def test_any_bytes_are_parsed_or_refused(content: bytes) -> None:
-    check(content)
+    assert_parsed_or_refused(content)
 
 
 def test_deep_nesting_is_refused() -> None:
-    check(b"[" * 5000)
-    check(b"a: " + b"[" * 100 + b"]" * 100)
+    assert_parsed_or_refused(b"[" * 5000)
+    assert_parsed_or_refused(b"a: " + b"[" * 100 + b"]" * 100)
 
 
 def test_exponentially_expanding_yaml_aliases_are_refused() -> None:
     lines = ["a0: &a0 [x, x, x, x, x, x, x, x, x, x]"]
     lines += [f"a{n}: &a{n} [{', '.join([f'*a{n - 1}'] * 10)}]" for n in range(1, 9)]
-    check("\n".join(lines).encode())
+    assert_parsed_or_refused("\n".join(lines).encode())
 
 
-def check(content: bytes) -> None:
+def assert_parsed_or_refused(content: bytes) -> None:
     handle, name = tempfile.mkstemp(suffix=".yaml")
     try:
         os.write(handle, content)

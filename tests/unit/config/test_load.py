@@ -22,7 +22,7 @@ from jetbridge.numa.networks import PhysnetOptions
 CASES = yaml.safe_load((Path(__file__).parents[2] / "cases" / "config_load.yaml").read_text())
 
 
-def written(case: dict[str, Any], folder: Path) -> list[Path]:
+def write_files(case: dict[str, Any], folder: Path) -> list[Path]:
     paths = []
     for name, text in case["files"].items():
         (folder / name).write_text(text)
@@ -30,7 +30,7 @@ def written(case: dict[str, Any], folder: Path) -> list[Path]:
     return paths
 
 
-def differences(settings: Settings) -> dict[str, Any]:
+def non_default_settings(settings: Settings) -> dict[str, Any]:
     shown: dict[str, Any] = {}
     for field in dataclasses.fields(Settings):
         value = getattr(settings, field.name)
@@ -53,14 +53,14 @@ def _changed_fields(options: TypeOptions | PhysnetOptions) -> Iterator[tuple[str
 
 @pytest.mark.parametrize("case", CASES, ids=[case["name"] for case in CASES])
 def test_files_are_loaded_or_refused_as_the_case_file_says(case: dict[str, Any], tmp_path: Path) -> None:
-    paths = written(case, tmp_path)
+    paths = write_files(case, tmp_path)
     if "error" in case:
         with pytest.raises(InvalidConfiguration) as caught:
             load_settings(paths)
         assert re.search(case["error"], str(caught.value)), str(caught.value)
         return
     loaded = load_settings(paths)
-    assert differences(loaded.settings) == case["settings"]
+    assert non_default_settings(loaded.settings) == case["settings"]
     expected = case.get("warnings", [])
     assert len(loaded.warnings) == len(expected), loaded.warnings
     for pattern, warning in zip(expected, loaded.warnings, strict=True):
@@ -69,7 +69,7 @@ def test_files_are_loaded_or_refused_as_the_case_file_says(case: dict[str, Any],
 
 def test_warnings_do_not_show_secrets_from_nova_conf(tmp_path: Path) -> None:
     (case,) = (case for case in CASES if "hunter2" in str(case["files"]))
-    assert "hunter2" not in "".join(load_settings(written(case, tmp_path)).warnings)
+    assert "hunter2" not in "".join(load_settings(write_files(case, tmp_path)).warnings)
 
 
 def test_the_source_file_of_each_value_is_recorded(tmp_path: Path) -> None:

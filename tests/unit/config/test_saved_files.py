@@ -17,7 +17,9 @@ from jetbridge.scheduler.filters.unsupported import require_filters
 from jetbridge.virt.capabilities import host_resources
 from jetbridge.virt.simulated.hardware import hardware_of
 
-FORMS = pytest.mark.parametrize(("encoding", "end"), [("utf-8-sig", "\r\n"), ("utf-16", "\r\n"), ("utf-8", "\r")])
+every_encoding = pytest.mark.parametrize(
+    ("encoding", "end"), [("utf-8-sig", "\r\n"), ("utf-16", "\r\n"), ("utf-8", "\r")]
+)
 GPU = """<device><name>pci_0000_01_00_0</name>
 <capability type='pci'><domain>0</domain><bus>1</bus><slot>0</slot><function>0</function>
 <product id='0x1eb8'/><vendor id='0x10de'/></capability></device>"""
@@ -32,7 +34,7 @@ def save(tmp_path):
     return save
 
 
-@FORMS
+@every_encoding
 @pytest.mark.parametrize("name", ["nova.conf", "jetbridge.conf"])
 def test_encoding_line_ends_and_section_case_do_not_change_the_settings(save, name, encoding, end):
     text = (
@@ -101,7 +103,7 @@ def test_the_start_names_outside_services_and_can_ignore_them(save, capsys):
     assert (outside_services(isolated), isolated.neutron_physnets) == ([], ("a",))
 
 
-@FORMS
+@every_encoding
 def test_a_fleet_and_its_documents_load_in_any_form(save, encoding, end):
     save("gpu.xml", f"<?xml version='1.0' encoding='{encoding.removesuffix('-sig')}'?>\n{GPU}", encoding, end)
     computer = "<device><name>computer</name><capability type='system'><product>ÿÿ</product></capability></device>"

@@ -17,7 +17,7 @@ FIRST_RELEASE = Path(__file__).parents[2] / "data/first-release/jetbridge.sql"
 REBUILD = {"action": "rebuild", "context": {"request_id": "req-1"}, "changes": {"admin_password": "secret"}}
 
 
-def second_release(path):
+def create_second_release_database(path):
     with closing(sqlite3.connect(path)) as conn:
         conn.executescript(FIRST_RELEASE.read_text())
     scripts = ScriptDirectory(str(Path(migrations.__file__).parent))
@@ -29,18 +29,18 @@ def second_release(path):
 
 
 def test_the_upgrade_erases_only_secrets_that_nothing_needs(tmp_path):
-    second_release(path := tmp_path / "old.sqlite3")
+    create_second_release_database(path := tmp_path / "old.sqlite3")
     with closing(sqlite3.connect(path)) as old, old:
-        living, gone = (
+        existing, deleted = (
             uuid for (uuid,) in old.execute("SELECT uuid FROM instances WHERE deleted = 0 AND host > '' LIMIT 2")
         )
         old.execute("UPDATE instances SET user_data = 'c2VjcmV0'")
-        old.execute("UPDATE instances SET deleted = id, deleted_at = created_at WHERE uuid = ?", (gone,))
-        old.execute("INSERT INTO time_limits VALUES (?, '2026-01-01 00:00:00', 3600)", (living,))
+        old.execute("UPDATE instances SET deleted = id, deleted_at = created_at WHERE uuid = ?", (deleted,))
+        old.execute("INSERT INTO time_limits VALUES (?, '2026-01-01 00:00:00', 3600)", (existing,))
         old.executemany(
             "INSERT INTO builds (instance_uuid, kind, state, owner, heartbeat, attempts, tried_hosts, alternates, details)"
             " VALUES (?, 'rebuild', ?, '', CURRENT_TIMESTAMP, 0, '[]', '[]', ?)",
-            [(gone, "done", json.dumps(REBUILD)), (living, "queued", json.dumps(REBUILD))],
+            [(deleted, "done", json.dumps(REBUILD)), (existing, "queued", json.dumps(REBUILD))],
         )
     with closing(Database(f"sqlite:///{path}")) as database:
         database.upgrade()

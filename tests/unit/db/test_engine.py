@@ -48,12 +48,12 @@ def test_sqlite_is_set_up_for_many_readers_and_one_writer(database: Database) ->
 
 
 def test_an_error_rolls_back_the_transaction(database: Database) -> None:
-    def fill(conn: Any) -> None:
+    def transaction(conn: Any) -> None:
         add(conn, 1)
         raise LookupError("half-way")
 
     with pytest.raises(LookupError, match="half-way"):
-        database.write(fill)
+        database.write(transaction)
     assert numbers(database) == []
     database.write(lambda conn: add(conn, 2))  # and the lock is free again
     assert numbers(database) == [2]
@@ -145,14 +145,14 @@ def test_a_function_that_meets_a_deadlock_runs_again_from_the_start(
     monkeypatch.setattr(retry.time, "sleep", lambda seconds: None)
     runs: list[int] = []
 
-    def fill(conn: Any) -> int:
+    def transaction(conn: Any) -> int:
         add(conn, 1)
         runs.append(1)
         if len(runs) < 3:
             raise OperationalError("UPDATE", {}, _Deadlock())
         return len(runs)
 
-    assert database.write(fill) == 3
+    assert database.write(transaction) == 3
     assert numbers(database) == [1]
 
 
@@ -162,36 +162,36 @@ def test_a_database_that_stays_busy_raises_after_the_last_attempt(
     pauses: list[float] = []
     monkeypatch.setattr(retry.time, "sleep", pauses.append)
 
-    def fill(conn: Any) -> None:
+    def transaction(conn: Any) -> None:
         raise OperationalError("UPDATE", {}, _Deadlock())
 
     with pytest.raises(DatabaseOutOfOrder):
-        database.write(fill)
+        database.write(transaction)
     assert len(pauses) == retry.WRITE_ATTEMPTS - 1
     assert max(pauses) <= retry.MAX_PAUSE_SECONDS
 
 
 def test_a_full_disk_is_reported_and_changes_nothing(database: Database) -> None:
-    def fill(conn: Any) -> None:
+    def transaction(conn: Any) -> None:
         conn.exec_driver_sql("PRAGMA max_page_count = 4")
         for number in range(10_000):
             add(conn, number)
 
     with pytest.raises(DatabaseOutOfOrder, match=r"can't be written: database or disk is full. Check its free disk"):
-        database.write(fill)
+        database.write(transaction)
     assert numbers(database) == []
 
 
 def test_a_constraint_violation_is_not_retried(database: Database) -> None:
     runs: list[int] = []
 
-    def fill(conn: Any) -> None:
+    def transaction(conn: Any) -> None:
         runs.append(1)
         add(conn, 1)
         add(conn, 1)
 
     with pytest.raises(IntegrityError):
-        database.write(fill)
+        database.write(transaction)
     assert runs == [1]
 
 

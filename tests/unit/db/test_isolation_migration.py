@@ -13,7 +13,7 @@ from jetbridge.network.embedded import EmbeddedPorts, network_id
 from jetbridge.network.ports import visible_networks
 
 FIRST_RELEASE = Path(__file__).parents[2] / "data/first-release/jetbridge.sql"
-USERS = {"br-unused": (), "br-one": ("research",), "br-both": ("research", "sales")}
+PROJECTS_BY_NETWORK = {"br-unused": (), "br-one": ("research",), "br-both": ("research", "sales")}
 
 
 @pytest.fixture(scope="module")
@@ -28,7 +28,7 @@ def upgraded(tmp_path_factory):
             old.execute(
                 "UPDATE instance_actions SET action = 'lock', project_id = 'sales' WHERE instance_uuid = ?", (uuid,)
             )
-        for name, projects in USERS.items():
+        for name, projects in PROJECTS_BY_NETWORK.items():
             old.execute("INSERT INTO host_networks (compute_node_id, name, kind) VALUES (1, ?, 'bridge')", (name,))
             old.executemany(
                 "INSERT INTO virtual_interfaces (instance_uuid, address, network, network_id, vnic_type, made, fixed_ips, created_at)"
@@ -43,7 +43,9 @@ def upgraded(tmp_path_factory):
 @pytest.mark.parametrize(("project", "usable"), [("research", {"br-one", "br-both"}), ("sales", {"br-both"})])
 def test_projects_keep_the_host_networks_they_use(upgraded, project, usable):
     member = RequestContext("ann", project, frozenset({"member"}), "req-1")
-    assert {each.name for each in visible_networks(EmbeddedPorts(upgraded[0]), member)} & USERS.keys() == usable
+    assert {
+        each.name for each in visible_networks(EmbeddedPorts(upgraded[0]), member)
+    } & PROJECTS_BY_NETWORK.keys() == usable
 
 
 def test_a_lock_from_another_project_becomes_an_admin_lock(upgraded):

@@ -13,19 +13,19 @@ from jetbridge.db.engine import Database
 from jetbridge.errors import DatabaseUnusable
 
 
-def opened(path: Path) -> Database:
+def open_database(path: Path) -> Database:
     return Database(f"sqlite:///{path}/x.sqlite3")
 
 
-def foreign(path: Path, *statements: str) -> Database:
+def foreign_database(path: Path, *statements: str) -> Database:
     with sqlite3.connect(path / "x.sqlite3") as connection:
         for statement in statements:
             connection.execute(statement)
-    return opened(path)
+    return open_database(path)
 
 
 def test_an_upgrade_is_done_once(tmp_path: Path) -> None:
-    database = opened(tmp_path)
+    database = open_database(tmp_path)
     assert database.upgrade() is True
     assert database.upgrade() is False
     database.check_schema()
@@ -35,18 +35,18 @@ def test_concurrent_upgrades_create_the_schema_once(tmp_path: Path) -> None:
     together = threading.Barrier(4)
 
     def upgrade(_: int) -> bool:
-        database = opened(tmp_path)
+        database = open_database(tmp_path)
         together.wait(10)
         return database.upgrade()
 
     with ThreadPoolExecutor(4) as pool:
         assert sorted(pool.map(upgrade, range(4))) == [False, False, False, True]
-    opened(tmp_path).check_schema()
+    open_database(tmp_path).check_schema()
 
 
 def test_an_empty_database_fails_the_check_and_names_db_upgrade(tmp_path: Path) -> None:
     with pytest.raises(DatabaseUnusable, match="no tables yet; run: jetbridge db upgrade"):
-        opened(tmp_path).check_schema()
+        open_database(tmp_path).check_schema()
 
 
 @pytest.mark.parametrize(
@@ -74,7 +74,7 @@ def test_an_empty_database_fails_the_check_and_names_db_upgrade(tmp_path: Path) 
     ],
 )
 def test_the_tables_of_another_program_are_left_alone(tmp_path: Path, statements: list[str], message: str) -> None:
-    database = foreign(tmp_path, *statements)
+    database = foreign_database(tmp_path, *statements)
     before = (tmp_path / "x.sqlite3").read_bytes()
     for act in (database.upgrade, database.check_schema):
         with pytest.raises(DatabaseUnusable, match=message):
@@ -86,7 +86,7 @@ def test_the_tables_of_another_program_are_left_alone(tmp_path: Path, statements
 def test_a_file_that_is_no_database_is_refused(tmp_path: Path) -> None:
     (tmp_path / "x.sqlite3").write_text("just some text, long enough to be looked at " * 50)
     with pytest.raises(DatabaseUnusable, match="not a database"):
-        opened(tmp_path).upgrade()
+        open_database(tmp_path).upgrade()
 
 
 @pytest.mark.parametrize(

@@ -118,11 +118,11 @@ def test_an_invalid_query_is_explained_with_suggestions(url: str, query: str, me
 def test_queries_run_while_the_service_writes(url: str) -> None:
     database = Database(url)
 
-    def fill(conn: object) -> tuple[tuple[object, ...], ...]:
+    def transaction(conn: object) -> tuple[tuple[object, ...], ...]:
         flavors.create(conn, Flavor(0, "new", "new", 1, 512, 1))  # type: ignore[arg-type]
         return run_query(url, "SELECT count(*) FROM flavors").rows
 
-    assert database.write(fill) == ((2,),)
+    assert database.write(transaction) == ((2,),)
     assert run_query(url, "SELECT count(*) FROM flavors").rows == ((3,),)
     database.close()
 

@@ -22,7 +22,7 @@ IN_MEMORY = {"Server", "ServerFilter", "Transition", "from_row", "replace"}
 SQL = re.compile(rf"\bUPDATE\b.*\bSET\b.*\b({'|'.join(STATES)})\s*=", re.IGNORECASE | re.DOTALL)
 
 
-def called(node: ast.AST) -> str | None:
+def callee_name(node: ast.AST) -> str | None:
     return ast.unparse(node.func).rpartition(".")[2] if isinstance(node, ast.Call) else None
 
 
@@ -37,20 +37,21 @@ def names_a_state_key(node: ast.AST) -> bool:
     return isinstance(node, ast.Dict) and any(map(is_state, node.keys))
 
 
-def stores(node: ast.AST) -> bool:
+def writes_to_database(node: ast.AST) -> bool:
     """Return whether the node passes values to the database. JSON documents and filters have the same keys."""
-    if called(node) == "update":
+    if callee_name(node) == "update":
         return len(node.args) > 1  # not that of a dict
-    return called(node) in ("execute", "values", "transition") and bool(node.args or node.keywords)
+    return callee_name(node) in ("execute", "values", "transition") and bool(node.args or node.keywords)
 
 
-def writers(source: str) -> Iterator[str]:
+def state_writers(source: str) -> Iterator[str]:
     """Yield each top-level definition that could write a state."""
     for definition in ast.parse(source).body:
         nodes = list(ast.walk(definition))
-        keyed = any(map(stores, nodes)) and any(map(names_a_state_key, nodes))
+        keyed = any(map(writes_to_database, nodes)) and any(map(names_a_state_key, nodes))
         passed = any(
-            called(node) not in (None, *IN_MEMORY) and STATES & {each.arg for each in node.keywords} for node in nodes
+            callee_name(node) not in (None, *IN_MEMORY) and STATES & {each.arg for each in node.keywords}
+            for node in nodes
         )
         in_sql = any(isinstance(node, ast.Constant) and SQL.search(str(node.value)) for node in nodes)
         if keyed or passed or in_sql:
@@ -62,7 +63,7 @@ def test_only_the_transition_and_the_creation_of_a_row_write_a_state() -> None:
         f"{path.relative_to(PACKAGE)}: {name}"
         for path in PACKAGE.rglob("*.py")
         if "migrations" not in path.parts and any(state in path.read_text() for state in STATES)
-        for name in writers(path.read_text())
+        for name in state_writers(path.read_text())
     }
     assert found == {"db/servers.py: create", "db/servers.py: transition"}
 
@@ -84,4 +85,4 @@ def test_the_other_changes_of_a_server_include_no_state() -> None:
     ],
 )
 def test_the_check_finds_each_way_to_write_a_state(statement: str) -> None:
-    assert list(writers(f"def rogue():\n    {statement}")) == ["rogue"]
+    assert list(state_writers(f"def rogue():\n    {statement}")) == ["rogue"]

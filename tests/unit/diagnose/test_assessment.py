@@ -18,12 +18,12 @@ from jetbridge.virt.libvirt.files import LocalHostFiles
 from jetbridge.virt.scan import scan
 from jetbridge.virt.usage import read_usage
 from tests.unit.diagnose.test_doctor import ADDRESS, GPU, probe_of
-from tests.unit.virt.fleets import opened
+from tests.unit.virt.fleets import open_simulated_host
 
 DRIVE, NIC, AUDIO, BEHIND_VMD = "0000:02:00.0", "0000:03:00.0", "0000:01:00.1", "10002:01:00.0"
 
 
-def function(address, ids, kind, driver, group):
+def pci_function_files(address, ids, kind, driver, group):
     folder, (vendor, product) = f"sys/bus/pci/devices/{address}", ids.split(":")
     files = {"vendor": vendor, "device": product, "class": kind, "driver": f"->{driver}", "iommu_group": f"->{group}"}
     return {f"{folder}/{name}": text for name, text in files.items()} | {
@@ -31,8 +31,8 @@ def function(address, ids, kind, driver, group):
     }
 
 
-def block(*devices):
-    """The class folder links to each device."""
+def block_device_files(*devices):
+    """Return the sysfs files of these block devices, with their links in /sys/class/block."""
     files = {}
     for number, path in enumerate(devices):
         files[f"sys/devices/{path}/dev"] = f"259:{number}\n"
@@ -40,18 +40,22 @@ def block(*devices):
     return files
 
 
-DISK, SHARED = f"pci0000:00/{DRIVE}/nvme/nvme0/nvme0n1", "virtual/nvme-subsystem/nvme-subsys0/nvme0n1"
-PART = f"sys/devices/{DISK}/nvme0n1p1"
-NVME = function(DRIVE, "144d:a80a", "0x010802", "nvme", 8)
-PLAIN = NVME | block(DISK, f"{DISK}/nvme0n1p1")
-MULTIPATH = NVME | block(SHARED, f"{SHARED}/nvme0n1p1", f"pci0000:00/{DRIVE}/nvme/nvme3/nvme0c3n1")
+DISK, MULTIPATH_DISK = f"pci0000:00/{DRIVE}/nvme/nvme0/nvme0n1", "virtual/nvme-subsystem/nvme-subsys0/nvme0n1"
+PARTITION = f"sys/devices/{DISK}/nvme0n1p1"
+NVME = pci_function_files(DRIVE, "144d:a80a", "0x010802", "nvme", 8)
+SINGLE_PATH = NVME | block_device_files(DISK, f"{DISK}/nvme0n1p1")
+MULTIPATH = NVME | block_device_files(
+    MULTIPATH_DISK, f"{MULTIPATH_DISK}/nvme0n1p1", f"pci0000:00/{DRIVE}/nvme/nvme3/nvme0c3n1"
+)
 MOUNT = {"proc/1/mountinfo": "30 1 259:1 / /srv/my\\040data rw shared:1 - ext4 /dev/root rw\n"}
-ETHERNET = function(NIC, "8086:1572", "0x020000", "i40e", 9) | {f"sys/bus/pci/devices/{NIC}/net/eno1/address": ""}
-SOUND = function(AUDIO, "10de:22ba", "0x040300", "snd_hda_intel", 7)
-HELD = {"proc/9/fd/4": "->/dev/nvidia3", "proc/9/comm": "nvidia-persiste\n"}
+ETHERNET = pci_function_files(NIC, "8086:1572", "0x020000", "i40e", 9) | {
+    f"sys/bus/pci/devices/{NIC}/net/eno1/address": ""
+}
+SOUND = pci_function_files(AUDIO, "10de:22ba", "0x040300", "snd_hda_intel", 7)
+GPU_IN_USE = {"proc/9/fd/4": "->/dev/nvidia3", "proc/9/comm": "nvidia-persiste\n"}
 
 
-def views(probe, address):
+def scan_and_examine(probe, address):
     """Return the function as scanned, and doctor's result for the lines of its card."""
     functions = scan(probe.hardware.documents, probe.hardware.files)
     scanned = next(each for each in functions if each.address == address)
@@ -59,21 +63,29 @@ def views(probe, address):
     return scanned, examine(Machine("h", Settings(pci_device_spec=lines)), probe)
 
 
-def offered(scanned):
+def is_proposed_by_scan(scanned):
     return any(line.startswith("device_spec") for line in suggested_config_lines([scanned.to_json()]))
 
 
 @pytest.mark.parametrize(
     ("address", "changes", "cause"),
     [
-        (DRIVE, PLAIN | MOUNT, "/dev/nvme0n1p1 is mounted at /srv/my data"),
+        (DRIVE, SINGLE_PATH | MOUNT, "/dev/nvme0n1p1 is mounted at /srv/my data"),
         (DRIVE, MULTIPATH | MOUNT, "/dev/nvme0n1p1 is mounted at /srv/my data"),
-        (DRIVE, PLAIN | {"proc/self/mountinfo": "30 1 0:31 /@ / rw - btrfs /dev/nvme0n1p1 rw"}, "is mounted at /"),
-        (DRIVE, PLAIN | {"sys/fs/btrfs/a/devices/nvme0n1": ""}, "btrfs"),
-        (DRIVE, PLAIN | {"proc/swaps": "Filename Type\n/dev/nvme0n1p1  partition\t8 0 -2\n"}, "swap space"),
-        (DRIVE, PLAIN | {f"{PART}/holders/md127": ""}, "part of /dev/md127"),
-        (DRIVE, PLAIN | {f"{PART}/holders/dm-0": "", "sys/class/block/dm-0/dm/name": "vg-root"}, "/dev/mapper/vg-root"),
-        (DRIVE, PLAIN | {"proc/9/fd/4": "->/dev/nvme0n1", "proc/9/comm": "qemu-kvm"}, "qemu-kvm (pid 9)"),
+        (
+            DRIVE,
+            SINGLE_PATH | {"proc/self/mountinfo": "30 1 0:31 /@ / rw - btrfs /dev/nvme0n1p1 rw"},
+            "is mounted at /",
+        ),
+        (DRIVE, SINGLE_PATH | {"sys/fs/btrfs/a/devices/nvme0n1": ""}, "btrfs"),
+        (DRIVE, SINGLE_PATH | {"proc/swaps": "Filename Type\n/dev/nvme0n1p1  partition\t8 0 -2\n"}, "swap space"),
+        (DRIVE, SINGLE_PATH | {f"{PARTITION}/holders/md127": ""}, "part of /dev/md127"),
+        (
+            DRIVE,
+            SINGLE_PATH | {f"{PARTITION}/holders/dm-0": "", "sys/class/block/dm-0/dm/name": "vg-root"},
+            "/dev/mapper/vg-root",
+        ),
+        (DRIVE, SINGLE_PATH | {"proc/9/fd/4": "->/dev/nvme0n1", "proc/9/comm": "qemu-kvm"}, "qemu-kvm (pid 9)"),
         (NIC, ETHERNET | {"proc/net/route": "Iface\tDestination\neno1\t00000000\t010200C0\n"}, "eno1 has an IP"),
         (NIC, ETHERNET | {"sys/class/net/eno1/master": "->../bond0"}, "eno1 is a port of bond0"),
         (
@@ -81,7 +93,7 @@ def offered(scanned):
             ETHERNET | {"sys/class/net/eno1/upper_v7": "", "proc/net/if_inet6": f"fd{'0' * 30} 04 40 00 80       v7"},
             "v7 on eno1",
         ),
-        (ADDRESS, HELD, "nvidia-persiste (pid 9) has /dev/nvidia3 open"),
+        (ADDRESS, GPU_IN_USE, "nvidia-persiste (pid 9) has /dev/nvidia3 open"),
         (ADDRESS, {f"{GPU}/drm/card1/dev": "", "proc/9/fd/4": "->/dev/dri/card1", "proc/9/comm": "Xorg"}, "Xorg"),
         (ADDRESS, {f"{GPU}/drm/card1/card1-DP-1/status": ""}, "nvidia_drm"),
         (
@@ -91,13 +103,19 @@ def offered(scanned):
             | {"proc/9/fd/4": "->/dev/snd/controlC1", "proc/9/comm": "wireplumber"},
             "wireplumber",
         ),
-        (ADDRESS, function(DRIVE, "144d:a80a", "0x010802", "nvme", 7) | block(DISK, f"{DISK}/p") | MOUNT, "mounted"),
+        (
+            ADDRESS,
+            pci_function_files(DRIVE, "144d:a80a", "0x010802", "nvme", 7)
+            | block_device_files(DISK, f"{DISK}/p")
+            | MOUNT,
+            "mounted",
+        ),
     ],
 )
 def test_a_device_that_the_host_uses_is_refused_everywhere(tmp_path, address, changes, cause):
-    scanned, result = views(probe_of(tmp_path, changes), address)
+    scanned, result = scan_and_examine(probe_of(tmp_path, changes), address)
     assert cause in scanned.warnings[0]
-    assert not offered(scanned)
+    assert not is_proposed_by_scan(scanned)
     assert all(cause in gpu.objection for gpu in find_gpus([scanned]))
     (finding,) = [each for each in result["findings"] if each["severity"] == "error" and address in each["location"]]
     assert f"{finding['cause']}. {finding['fix']}" == scanned.warnings[0]
@@ -112,21 +130,23 @@ def test_a_device_that_the_host_uses_is_refused_everywhere(tmp_path, address, ch
         (ADDRESS, {f"{GPU}/vendor": "1a03", f"{GPU}/driver": "->ast"}, "console-display"),
         (ADDRESS, {f"{GPU}/mdev_supported_types/nvidia-7/name": ""}, "vgpu-card"),
         (ADDRESS, {f"{GPU}/driver": "->nvgrace_gpu_vfio_pci"}, "grace"),
-        (ADDRESS, function(NIC, "8086:1572", "0x020000", "vfio-pci", 7), "group-shared"),
-        (DRIVE, PLAIN | {f"{PART}/partition": "1"}, "partitions"),
+        (ADDRESS, pci_function_files(NIC, "8086:1572", "0x020000", "vfio-pci", 7), "group-shared"),
+        (DRIVE, SINGLE_PATH | {f"{PARTITION}/partition": "1"}, "partitions"),
         (NIC, ETHERNET | {"proc/net/if_inet6": f"fe80{'0' * 28} 04 40 20 80     eno1"}, "interface"),
     ],
 )
 def test_a_doubtful_device_is_not_proposed_but_its_line_is_honoured(tmp_path, address, changes, code):
-    scanned, result = views(probe_of(tmp_path, changes), address)
-    assert not offered(scanned)
+    scanned, result = scan_and_examine(probe_of(tmp_path, changes), address)
+    assert not is_proposed_by_scan(scanned)
     assert all(gpu.objection for gpu in find_gpus([scanned]))
     assert [each["code"] for each in result["findings"] if each["code"].startswith("device.")] == [f"device.{code}"]
     assert result["devices"][0]["deliverable"]
 
 
 def test_unbinding_an_idle_group_member_is_advised_only_if_the_host_never_needs_it(tmp_path):
-    scanned, result = views(probe_of(tmp_path, function(NIC, "8086:1572", "0x020000", "i40e", 7)), ADDRESS)
+    scanned, result = scan_and_examine(
+        probe_of(tmp_path, pci_function_files(NIC, "8086:1572", "0x020000", "i40e", 7)), ADDRESS
+    )
     (fix,) = [each["fix"] for each in result["findings"] if each["code"] == "device.group-not-viable"]
     assert fix.startswith("Move the card")
     assert f"if the host never needs {NIC} (Ethernet controller), bind it" in fix
@@ -135,13 +155,13 @@ def test_unbinding_an_idle_group_member_is_advised_only_if_the_host_never_needs_
 
 def test_an_idle_drive_is_proposed_while_another_is_mounted(tmp_path):
     changes = MULTIPATH | {"proc/1/mountinfo": "30 1 259:10 / / rw - ext4 /dev/nvme0n10 rw"}
-    assert offered(views(probe_of(tmp_path, changes), DRIVE)[0])
+    assert is_proposed_by_scan(scan_and_examine(probe_of(tmp_path, changes), DRIVE)[0])
 
 
 @pytest.mark.parametrize("line", [{"vendor_id": "144d", "product_id": "a80a"}, {"address": BEHIND_VMD}])
 def test_a_drive_behind_vmd_is_named_with_its_fix(tmp_path, line):
-    controller = function("0000:00:0e.0", "8086:28c0", "0x010400", "vmd", 8)
-    probe = probe_of(tmp_path, controller | function(BEHIND_VMD, "144d:a80a", "0x010802", "nvme", 8))
+    controller = pci_function_files("0000:00:0e.0", "8086:28c0", "0x010400", "vmd", 8)
+    probe = probe_of(tmp_path, controller | pci_function_files(BEHIND_VMD, "144d:a80a", "0x010802", "nvme", 8))
     (warning,) = scan(probe.hardware.documents, probe.hardware.files)[-1].warnings
     findings = examine(Machine("h", Settings(pci_device_spec=(json.dumps(line),))), probe)["findings"]
     for text in (warning, str(findings)):
@@ -152,21 +172,21 @@ def test_a_drive_behind_vmd_is_named_with_its_fix(tmp_path, line):
 
 
 def test_without_its_helper_the_agent_takes_no_device_from_a_host_driver(tmp_path):
-    probe_of(tmp_path, function(NIC, "8086:1572", "0x020000", "vfio-pci", 9))
+    probe_of(tmp_path, pci_function_files(NIC, "8086:1572", "0x020000", "vfio-pci", 9))
     usage = read_usage([ADDRESS, NIC], LocalHostFiles(tmp_path, helper=Helper(str(tmp_path / "absent"))))
     assert "systemctl start jetbridge-helper" in in_use(ADDRESS, usage[ADDRESS]).fix
     assert in_use(NIC, usage[NIC]) is None
 
 
 def test_init_adds_the_nvlink_advice_once_for_hgx_gpus(tmp_path):
-    connection, files = opened(tmp_path, "hardware: [h100x8]")
+    connection, files = open_simulated_host(tmp_path, "hardware: [h100x8]")
     gpus = find_gpus(scan(connection.node_devices(), files))
     text = plan_files(tmp_path, gpus, kvm=True, port=8774)[0].text
     assert (text.count("NVreg_NvLinkDisable=1"), text.count("\ndevice_spec")) == (1, 8)
 
 
 def findings_of(folder, device, written=(), **options):
-    connection, files = opened(folder, f"devices: [{{address: '3b:00.0', {device}}}]")
+    connection, files = open_simulated_host(folder, f"devices: [{{address: '3b:00.0', {device}}}]")
     for address, number in written:
         files.write_text(f"/sys/bus/pci/devices/{address}/nvidia/current_vgpu_type", number)
     result = examine(Machine("h", Settings(**options)), Probe(Hardware(connection.node_devices(), files)))
@@ -188,7 +208,7 @@ def test_an_enabled_type_without_instances_points_to_mig(tmp_path, types):
         found = findings_of(tmp_path, f"{CARD}, {types}", enabled_mdev_types=("nvidia-1",))
     else:  # such a VF lists no type at all
         vf = "sys/bus/pci/devices/0000:01:00.4"
-        changes = function("0000:01:00.4", "10de:20b5", "0x030200", "nvidia", 9)
+        changes = pci_function_files("0000:01:00.4", "10de:20b5", "0x030200", "nvidia", 9)
         changes |= {f"{vf}/physfn": f"->../{ADDRESS}", f"{vf}/nvidia/creatable_vgpu_types": "ID    : vGPU Name\n"}
         result = examine(Machine("h", Settings(enabled_mdev_types=("nvidia-1",))), probe_of(tmp_path, changes))
         found = {(each["code"], each["severity"]): each["fix"] for each in result["findings"] if "vgpu" in each["code"]}

@@ -14,14 +14,14 @@ SOURCES = (
 CODE = r"(?:config|spec|alias|placement|filter|vgpu|host|device|request|refused|nova)\.[a-z-]+"
 
 
-def in_files(pattern, *globs):
+def find_in_files(pattern, *globs):
     return {each for glob in globs for path in ROOT.glob(glob) for each in re.findall(pattern, path.read_text())}
 
 
 def test_every_code_is_documented():
-    codes = in_files(f'"({CODE})"', *(f"jetbridge/{glob}" for glob in SOURCES))
-    codes |= in_files(rf'Finding\(\s*"({CODE})"', "jetbridge/diagnose/nova/*.py")
-    problems = in_files(r'Problem\(\s*"(\w+)"', "jetbridge/pci/health.py", "jetbridge/pci/assessment.py")
+    codes = find_in_files(f'"({CODE})"', *(f"jetbridge/{glob}" for glob in SOURCES))
+    codes |= find_in_files(rf'Finding\(\s*"({CODE})"', "jetbridge/diagnose/nova/*.py")
+    problems = find_in_files(r'Problem\(\s*"(\w+)"', "jetbridge/pci/health.py", "jetbridge/pci/assessment.py")
     codes |= {f"device.{code.replace('_', '-')}" for code in problems}
     assert len(codes) > 50
-    assert codes <= in_files(f"`({CODE})`", "docs/troubleshooting.md")
+    assert codes <= find_in_files(f"`({CODE})`", "docs/troubleshooting.md")

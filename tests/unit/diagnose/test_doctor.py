@@ -45,6 +45,7 @@ UEFI = "<domainCapabilities><os><enum name='firmware'><value>efi</value></enum><
 
 
 def probe_of(root, changes):
+    """Write HEALTHY and ``changes`` below ``root``, and probe it. "->X" is a symlink to X; None omits the file."""
     for name, text in (HEALTHY | changes).items():
         if text is not None:
             (root / name).parent.mkdir(parents=True, exist_ok=True)

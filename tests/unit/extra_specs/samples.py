@@ -51,13 +51,13 @@ def random_keys(random, count, keys=GUEST_KEYS):
     return written
 
 
-def split(written, **sizes):
+def flavor_and_image_properties(written, **sizes):
     """Return a flavor with the flavor keys, and the image properties."""
     specs = {key: value for key, value in written.items() if flavor_key(key)}
     return replace(FLAVOR, extra_specs=specs, **sizes), {key: written[key] for key in written if key not in specs}
 
 
 def guest_of(written, vcpus=4, **parts):
-    flavor, image = split(written, vcpus=vcpus)
+    flavor, image = flavor_and_image_properties(written, vcpus=vcpus)
     parts = {"nics": NICS[:1], "files": ALL_FILES, **parts}
     return translate(server=replace(SERVER, flavor=flavor), image_properties=image, **parts).guest

@@ -13,7 +13,14 @@ from jetbridge.extra_specs.table import KEYS
 from jetbridge.numa.request import guest_topology
 from jetbridge.numa.topology import GuestCell, GuestTopology, HostTopology, PagePool
 from jetbridge.virt.guest import GuestDevices, GuestOptions, build_domain, guest_spec
-from tests.unit.extra_specs.samples import GUEST_KEYS, PREREQUISITES, guest_of, random_keys, split, values_of
+from tests.unit.extra_specs.samples import (
+    GUEST_KEYS,
+    PREREQUISITES,
+    flavor_and_image_properties,
+    guest_of,
+    random_keys,
+    values_of,
+)
 from tests.unit.virt.guests import FILES, HOST, SERVER
 
 OUTSIDE_XML = ("img_config_drive", "os_shutdown_timeout", "os_require_quiesce")
@@ -61,9 +68,9 @@ def test_an_unsupported_key_is_refused_by_name_unless_it_asks_for_the_default(ke
     value = next(text for text in (*key.syntax.choices, "7") if not key.supports(key.syntax.parse(text)))
     for spelling in key.flavor + key.image:
         with pytest.raises(NotSupported, match=f"{spelling}='{value}' is not supported"):
-            guest_settings(*split({spelling: value}))
+            guest_settings(*flavor_and_image_properties({spelling: value}))
         for default in key.defaults:
-            assert guest_settings(*split({spelling: str(default)})).entries == {}
+            assert guest_settings(*flavor_and_image_properties({spelling: str(default)})).entries == {}
 
 
 def test_an_images_cpu_count_above_the_flavors_limit_is_refused():
@@ -80,7 +87,10 @@ def test_stored_settings_drop_invalid_keys_with_a_warning():
     rng = random.Random(1)
     for _ in range(200):
         written = random_keys(rng, 25) | {"hw:mem_encryption": "true", rng.choice(GUEST_KEYS).name: "\x1b"}
-        assert any("hw:mem_encryption" in warning for warning in stored_settings(*split(written)).warnings)
+        assert any(
+            "hw:mem_encryption" in warning
+            for warning in stored_settings(*flavor_and_image_properties(written)).warnings
+        )
 
 
 def test_pcpu_resources_ask_for_dedicated_cpus():
@@ -110,4 +120,4 @@ def test_an_aarch64_guest_gets_uefi_and_its_64_kib_base_pages_are_not_huge_pages
 
 def test_a_tpm_is_refused_for_a_direct_kernel_boot_with_bios():
     with pytest.raises(NotSupported, match="hw_firmware_type=uefi"):
-        guest_settings(*split({"hw:tpm_version": "2.0", "ramdisk_id": "initrd"}))
+        guest_settings(*flavor_and_image_properties({"hw:tpm_version": "2.0", "ramdisk_id": "initrd"}))

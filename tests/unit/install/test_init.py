@@ -15,7 +15,7 @@ from jetbridge.install.machine import write_file
 from jetbridge.install.plan import CLOUDS, CONFIG, STATE, USERS, plan_files
 from jetbridge.pci.alias import parse_aliases
 from jetbridge.virt.scan import scan
-from tests.unit.virt.fleets import opened
+from tests.unit.virt.fleets import open_simulated_host
 
 SERVER = """
 hardware: [t4x4, rtx-audio]
@@ -28,7 +28,7 @@ devices:
 
 
 def test_gpus_are_offered_but_no_bmc_disk_nic_or_gpu_that_shares_their_group(tmp_path):
-    connection, sysfs = opened(tmp_path, SERVER)
+    connection, sysfs = open_simulated_host(tmp_path, SERVER)
     gpus = find_gpus(scan(connection.node_devices(), sysfs))
     write_file(plan_files(tmp_path, gpus, kvm=True, port=8774)[0], None)
     loaded = load_settings([tmp_path / CONFIG])

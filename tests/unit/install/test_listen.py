@@ -43,7 +43,7 @@ def cloud(root):
     return yaml.safe_load((root / CLOUDS).read_text())["clouds"]["jetbridge"]
 
 
-def problem(root, host):
+def tls_problem(root, host):
     settings = load_settings([root / CONFIG]).settings
     files = (settings.api_ssl_cert_file, settings.api_ssl_key_file, cloud(root)["cacert"])
     return certificates.handshake_problem(*map(Path, files), host)
@@ -72,8 +72,8 @@ def test_an_existing_installation_is_shown_its_changes_and_keeps_copies(root, in
     assert all((root / path).read_text().startswith("# mine\n") for path in (CONFIG, CLOUDS))
     assert "up --listen 0.0.0.0 --port 9000 " in (root / UNIT).read_text()
     assert cloud(root)["auth"]["auth_url"] == "https://127.0.0.1:9000/identity/v3"
-    assert (problem(root, "gpu.example.org"), problem(root, "127.0.0.1")) == (None, None)
-    assert "mismatch" in problem(root, "other.example.org")
+    assert (tls_problem(root, "gpu.example.org"), tls_problem(root, "127.0.0.1")) == (None, None)
+    assert "mismatch" in tls_problem(root, "other.example.org")
     assert [(root / TLS / name).stat().st_mode & 0o777 for name in ("ca.key", "server.key")] == [0o600, 0o640]
     assert "Nothing to do" in init("--listen", "0.0.0.0")
 
@@ -85,7 +85,7 @@ def test_a_new_address_keeps_the_authority_that_clients_trust(root, init):
     init("--listen", "::", "--name", "2001:DB8::1", "--port", "9000", "--yes")
     assert load_settings([root / CONFIG]).settings.api_public_endpoint == "https://[2001:db8::1]:9000"
     assert cloud(root)["compute_endpoint_override"] == "https://[::1]:9000/compute/v2.1"
-    assert [problem(root, host) for host in ("2001:db8::1", "::1", "127.0.0.2")] == [None] * 3
+    assert [tls_problem(root, host) for host in ("2001:db8::1", "::1", "127.0.0.2")] == [None] * 3
     assert (root / TLS / "ca.pem").read_bytes() == authority
     (root / TLS / "ca.key").unlink()
     assert "Restore it from a backup" in init("--listen", "127.0.0.3", "--yes", code=1)
@@ -99,7 +99,7 @@ def test_a_certificate_that_expires_soon_is_reported_and_renewed(root, init, mon
     served.warn_of_expiry()
     init("--listen", "127.0.0.2", "--yes")
     served.warn_of_expiry()
-    assert (caplog.text.count("is valid only until"), problem(root, "127.0.0.2")) == (1, None)
+    assert (caplog.text.count("is valid only until"), tls_problem(root, "127.0.0.2")) == (1, None)
 
 
 def test_the_operators_certificate_is_checked_copied_and_kept(root, init, tmp_path):
@@ -111,7 +111,7 @@ def test_the_operators_certificate_is_checked_copied_and_kept(root, init, tmp_pa
     assert "PEM format" in init("--listen", "0.0.0.0", "--cert", own.key_file, code=1)
     init("--listen", "0.0.0.0", *files, "--ca", own.ca_file, "--yes")
     Path(own.key_file).unlink()
-    assert (problem(root, "127.0.0.1"), (root / TLS / "ca.key").exists()) == (None, False)
+    assert (tls_problem(root, "127.0.0.1"), (root / TLS / "ca.key").exists()) == (None, False)
     assert "Nothing to do" in init("--listen", "0.0.0.0")
 
 

@@ -15,7 +15,7 @@ from jetbridge.journey.spans import HopTracer
 from jetbridge.model.events import HopEvent, HopKind
 from jetbridge.model.span import Span
 
-BEGAN = datetime(2026, 3, 1, 12, 0, 0)
+START_TIME = datetime(2026, 3, 1, 12, 0, 0)
 
 
 class Recorder:
@@ -46,4 +46,4 @@ def span(span_id: str, parent_id: str | None = None, at: float = 0.0, **more: An
         "seconds": 0.5,
         **more,
     }
-    return Span(span_id=span_id, parent_id=parent_id, started_at=BEGAN + timedelta(seconds=at), **fields)
+    return Span(span_id=span_id, parent_id=parent_id, started_at=START_TIME + timedelta(seconds=at), **fields)

@@ -17,18 +17,18 @@ from jetbridge.model.span import Span
 WAIT = 20
 
 
-class Database:
-    """Collects batches. Writes block while ``open`` is cleared."""
+class BatchCollector:
+    """Collects batches. Writes block while ``writable`` is cleared."""
 
     def __init__(self) -> None:
         self.batches: list[Sequence[Span]] = []
-        self.open = threading.Event()
-        self.open.set()
-        self.asked = threading.Event()
+        self.writable = threading.Event()
+        self.writable.set()
+        self.write_started = threading.Event()
 
     def write(self, spans: Sequence[Span]) -> None:
-        self.asked.set()
-        assert self.open.wait(WAIT)
+        self.write_started.set()
+        assert self.writable.wait(WAIT)
         self.batches.append(spans)
 
     @property
@@ -36,7 +36,7 @@ class Database:
         return [span.what for batch in self.batches for span in batch]
 
 
-class Traced:
+class TracedStore:
     def __init__(self, write: Write, **limits: float) -> None:
         self.store = SpanStore(write, **limits)  # type: ignore[arg-type]
         provider = TracerProvider(shutdown_on_exit=False)
@@ -49,8 +49,8 @@ class Traced:
 
 
 def test_spans_are_written_in_batches() -> None:
-    database = Database()
-    traced = Traced(database.write, pause_seconds=60)
+    database = BatchCollector()
+    traced = TracedStore(database.write, pause_seconds=60)
     for number in range(1200):
         traced.emit(str(number))
     traced.store.shutdown()
@@ -61,23 +61,23 @@ def test_spans_are_written_in_batches() -> None:
 
 
 def test_partial_batch_is_written_without_a_flush() -> None:
-    database = Database()
-    traced = Traced(database.write, pause_seconds=0.01)
+    database = BatchCollector()
+    traced = TracedStore(database.write, pause_seconds=0.01)
     traced.emit("one")
-    assert database.asked.wait(WAIT)
+    assert database.write_started.wait(WAIT)
     traced.store.shutdown()
 
 
 def test_hung_database_drops_spans_without_blocking(caplog: pytest.LogCaptureFixture) -> None:
-    database = Database()
-    database.open.clear()
-    traced = Traced(database.write, queue=10, batch=2, pause_seconds=0.01)
+    database = BatchCollector()
+    database.writable.clear()
+    traced = TracedStore(database.write, queue=10, batch=2, pause_seconds=0.01)
     for number in range(25):
         traced.emit(str(number))  # returns although no write completes
-    assert database.asked.wait(WAIT)
+    assert database.write_started.wait(WAIT)
     assert traced.store.dropped == 15
     with caplog.at_level(logging.WARNING):
-        database.open.set()
+        database.writable.set()
         traced.store.force_flush()
         traced.emit("after")
         traced.store.shutdown()
@@ -86,7 +86,7 @@ def test_hung_database_drops_spans_without_blocking(caplog: pytest.LogCaptureFix
 
 
 def test_a_batch_that_can_not_be_stored_is_counted_and_the_next_one_is_tried(caplog: pytest.LogCaptureFixture) -> None:
-    database = Database()
+    database = BatchCollector()
     broken = True
 
     def write(spans: Sequence[Span]) -> None:
@@ -94,7 +94,7 @@ def test_a_batch_that_can_not_be_stored_is_counted_and_the_next_one_is_tried(cap
             raise ConnectionError("nobody there")
         database.write(spans)
 
-    traced = Traced(write, pause_seconds=60)
+    traced = TracedStore(write, pause_seconds=60)
     traced.emit("lost")
     with caplog.at_level(logging.WARNING):
         traced.store.force_flush()
@@ -107,8 +107,8 @@ def test_a_batch_that_can_not_be_stored_is_counted_and_the_next_one_is_tried(cap
 
 
 def test_read_only_requests_without_children_are_not_stored() -> None:
-    database = Database()
-    traced = Traced(database.write, pause_seconds=60)
+    database = BatchCollector()
+    traced = TracedStore(database.write, pause_seconds=60)
     traced.emit("GET /servers/{server_id}", HopKind.REST)
     traced.emit("POST /servers", HopKind.REST)
     traced.emit("node_devices", HopKind.LIBRARY, request_id=None)

@@ -9,12 +9,12 @@ from jetbridge.journey.tree import steps
 from tests.unit.journey.spans import span
 
 
-def shown(*spans: object, server: str | None = None) -> list[tuple[int, str]]:
+def depths_and_ids(*spans: object, server: str | None = None) -> list[tuple[int, str]]:
     return [(step.depth, step.span.span_id) for step in steps(spans, server)]  # type: ignore[arg-type]
 
 
 def test_spans_are_nested_under_their_parents_by_start_time() -> None:
-    assert shown(
+    assert depths_and_ids(
         span("cast", "rest", at=1),
         span("late", "cast", at=9),
         span("early", "cast", at=2),
@@ -24,7 +24,10 @@ def test_spans_are_nested_under_their_parents_by_start_time() -> None:
 
 
 def test_span_with_a_lost_parent_becomes_a_root() -> None:
-    assert shown(span("child", "lost", at=1), span("grandchild", "child", at=2)) == [(0, "child"), (1, "grandchild")]
+    assert depths_and_ids(span("child", "lost", at=1), span("grandchild", "child", at=2)) == [
+        (0, "child"),
+        (1, "grandchild"),
+    ]
 
 
 def test_server_filter_omits_spans_of_other_servers() -> None:
@@ -36,13 +39,13 @@ def test_server_filter_omits_spans_of_other_servers() -> None:
         span("disk1", "build1", at=4, server="s1"),
         span("disk2", "build2", at=5, server="s2"),
     )
-    assert shown(*spans, server="s2") == [(0, "rest"), (1, "cast"), (2, "build2"), (3, "disk2")]
-    assert len(shown(*spans)) == 6
+    assert depths_and_ids(*spans, server="s2") == [(0, "rest"), (1, "cast"), (2, "build2"), (3, "disk2")]
+    assert len(depths_and_ids(*spans)) == 6
 
 
 def test_server_filter_keeps_ancestors_of_matching_spans() -> None:
     spans = (span("other", server="s1"), span("mine", "other", at=1, server="s2"), span("not", "other", server="s1"))
-    assert shown(*spans, server="s2") == [(0, "other"), (1, "mine")]
+    assert depths_and_ids(*spans, server="s2") == [(0, "other"), (1, "mine")]
 
 
 @given(st.lists(st.integers(-1, 20), max_size=20))

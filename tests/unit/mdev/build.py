@@ -35,6 +35,7 @@ def config_of(case: Mapping[str, Any]) -> VgpuConfig:
 
 
 def parent(text: str) -> Parent:
+    """Parse ``NAME[@CARD] [vfio] TYPE=AVAILABLE[/LIMIT] ...``."""
     place, *offers = text.split()
     kind = Kind.VFIO if "vfio" in offers else Kind.MDEV
     name, _, card = place.partition("@")
@@ -59,6 +60,7 @@ def parents_of(case: Mapping[str, Any]) -> tuple[Parent, ...]:
 
 
 def vgpu(text: str) -> Vgpu:
+    """Parse ``UUID PARENT[@CARD] TYPE [STATE] [SERVER] [class=CLASS] [vfio]``. Server names start with "s"."""
     uuid, place, type_id, *words = text.split()
     name, _, card = place.partition("@")
     states = [State(word) for word in words if word in list(State)]
@@ -76,7 +78,7 @@ def vgpu(text: str) -> Vgpu:
     )
 
 
-def ours_of(case: Mapping[str, Any]) -> tuple[Vgpu, ...]:
+def recorded_vgpus_of(case: Mapping[str, Any]) -> tuple[Vgpu, ...]:
     return tuple(vgpu(text) for text in case.get("ours", ()))
 
 
@@ -97,9 +99,11 @@ def host_of(case: Mapping[str, Any]) -> HostVgpus:
     return HostVgpus(parents, tuple(instances))
 
 
-def shares_of(case: Mapping[str, Any]) -> tuple[CardCapacity, ...]:
-    return capacities(config_of(case), host_of(case), ours_of(case), frozenset(case.get("given_elsewhere", ())))
+def capacities_of(case: Mapping[str, Any]) -> tuple[CardCapacity, ...]:
+    return capacities(
+        config_of(case), host_of(case), recorded_vgpus_of(case), frozenset(case.get("given_elsewhere", ()))
+    )
 
 
-def numbered(prefix: str) -> Sequence[str]:
+def numbered_ids(prefix: str) -> Sequence[str]:
     return [f"{prefix}-{number}" for number in range(1, 100)]

@@ -11,22 +11,22 @@ from hypothesis import strategies as st
 from jetbridge.mdev.capacity import capacities, inventories
 from jetbridge.mdev.config import TypeOptions, read_config
 from jetbridge.mdev.values import HostVgpus, Kind, Offer, Parent, Vgpu
-from tests.unit.mdev.build import Facts, ours_of, shares_of
+from tests.unit.mdev.build import Facts, capacities_of, recorded_vgpus_of
 from tests.unit.pci.build import cases
 
 
 @pytest.mark.parametrize("case", cases("mdev_capacity.yaml"))
 def test_the_capacity_is_as_the_case_file_says(case: dict[str, Any]) -> None:
-    found = shares_of(case)
-    assert inventories(found, ours_of(case)) == case["totals"]
+    found = capacities_of(case)
+    assert inventories(found, recorded_vgpus_of(case)) == case["totals"]
     for card, types in case.get("free", {}).items():
         assert {capacity.type.id: capacity.free for capacity in found if capacity.card == card} == types
     for capacity in found:
         assert capacity.total == capacity.used + capacity.idle + capacity.creatable
 
 
-def test_share_counts_used_idle_foreign_and_creatable_vgpus() -> None:
-    [capacity] = shares_of(
+def test_capacity_counts_used_idle_foreign_and_creatable_vgpus() -> None:
+    [capacity] = capacities_of(
         {
             "enabled": ["t"],
             "parents": ["pci_0000_3b_00_0 t=3"],

@@ -6,11 +6,11 @@ from typing import Any
 
 from jetbridge.mdev.cards import Card, CardType, cards_of
 from jetbridge.mdev.values import HostVgpus, Instance, Kind, Offer, Parent
-from tests.unit.mdev.build import host_of, ours_of, shares_of
+from tests.unit.mdev.build import capacities_of, host_of, recorded_vgpus_of
 
 
 def cards(case: dict[str, Any]) -> tuple[Card, ...]:
-    return cards_of(host_of(case), shares_of(case), ours_of(case))
+    return cards_of(host_of(case), capacities_of(case), recorded_vgpus_of(case))
 
 
 def test_card_lists_all_types_with_totals_for_enabled_ones() -> None:

@@ -11,7 +11,7 @@ import yaml
 from tests.mutants.changes import changes
 
 ROOT = Path(__file__).parents[3]
-LISTED = yaml.safe_load((ROOT / "tests/mutants/equivalent.yaml").read_text(encoding="utf-8"))
+EQUIVALENT_MUTANTS = yaml.safe_load((ROOT / "tests/mutants/equivalent.yaml").read_text(encoding="utf-8"))
 
 
 @pytest.mark.parametrize(
@@ -61,7 +61,7 @@ def test_applying_one_mutation_does_not_affect_the_others() -> None:
     assert (first.source, second.source, first.source) == ("f(2, 2)", "f(1, 3)", "f(2, 2)")
 
 
-@pytest.mark.parametrize("entry", LISTED, ids=lambda entry: f"{entry['file']}: {entry['line']}")
+@pytest.mark.parametrize("entry", EQUIVALENT_MUTANTS, ids=lambda entry: f"{entry['file']}: {entry['line']}")
 def test_every_listed_equivalent_mutant_still_exists(entry: dict[str, object]) -> None:
     file = ROOT / str(entry["file"])
     there = {(one.line, one.what) for one in changes(str(entry["file"]), file.read_text(encoding="utf-8"))}

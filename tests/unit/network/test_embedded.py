@@ -26,7 +26,7 @@ from jetbridge.network.ports import visible_networks
 from jetbridge.pci.port import VnicType
 
 
-def report(database: Database, host: str, *found: tuple[str, str]) -> None:
+def store_host_networks(database: Database, host: str, *found: tuple[str, str]) -> None:
     """Store the networks of ``host`` as its agent would, each as (name, kind)."""
 
     def write(conn: Connection) -> None:
@@ -54,8 +54,8 @@ MEMBER = RequestContext("u2", "p2", frozenset({"member"}), "req-2")
 
 
 def test_networks_of_all_hosts_appear_once_by_name(database: Database) -> None:
-    report(database, "h1", ("default", "network"), ("br0", "bridge"))
-    report(database, "h2", ("default", "network"), ("br0", "network"))
+    store_host_networks(database, "h1", ("default", "network"), ("br0", "bridge"))
+    store_host_networks(database, "h2", ("default", "network"), ("br0", "network"))
     assert [(network.name, network.kinds) for network in EmbeddedPorts(database).networks()] == [
         ("br0", ("bridge", "network")),
         ("default", ("network",)),
@@ -63,7 +63,7 @@ def test_networks_of_all_hosts_appear_once_by_name(database: Database) -> None:
 
 
 def test_network_is_found_by_id_and_by_name(database: Database) -> None:
-    report(database, "h1", ("default", "network"))
+    store_host_networks(database, "h1", ("default", "network"))
     ports = EmbeddedPorts(database)
     assert ports.network("default") == ports.network(network_id("default"))
     with pytest.raises(NotFound):
@@ -71,7 +71,7 @@ def test_network_is_found_by_id_and_by_name(database: Database) -> None:
 
 
 def test_created_network_merges_with_the_host_network_of_that_name(database: Database) -> None:
-    report(database, "h1", ("br-data", "bridge"))
+    store_host_networks(database, "h1", ("br-data", "bridge"))
     ports = EmbeddedPorts(database)
     data = Network("", "br-data", shared=False, network_type="vlan", physical_network="n1", segmentation_id=42)
     created = ports.create_network(data)
@@ -110,7 +110,7 @@ def nic_requests(*names: str) -> list[NicRequest]:
 def test_nic_requests_resolve_in_order(
     database: Database, names: Sequence[str], requested: Requested, resolved: Sequence[str]
 ) -> None:
-    report(database, "h1", *((name, "network") for name in names))
+    store_host_networks(database, "h1", *((name, "network") for name in names))
     assert [nic.network.name for nic in choose(EmbeddedPorts(database), ADMIN, requested)] == resolved
 
 
@@ -126,7 +126,7 @@ def test_nic_requests_resolve_in_order(
 def test_ambiguous_or_unknown_nic_requests_are_refused(
     database: Database, names: Sequence[str], requested: Requested, words: Sequence[str]
 ) -> None:
-    report(database, "h1", *((name, "network") for name in names))
+    store_host_networks(database, "h1", *((name, "network") for name in names))
     with pytest.raises((Invalid, NotFound)) as refusal:
         choose(EmbeddedPorts(database), ADMIN, requested)
     assert [word for word in words if word not in refusal.value.message] == []

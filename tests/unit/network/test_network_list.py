@@ -7,12 +7,12 @@ from pathlib import Path
 from jetbridge.api.network import routes as network
 from jetbridge.network.embedded import network_id
 from tests.unit.api.app import open_api
-from tests.unit.network.test_embedded import report
+from tests.unit.network.test_embedded import store_host_networks
 
 
 def test_networks_are_found_by_the_filters_that_clients_use(tmp_path: Path) -> None:
     with open_api(tmp_path, [network.router]) as api:
-        report(api.services.database, "h1", ("default", "network"), ("br0", "bridge"))
+        store_host_networks(api.services.database, "h1", ("default", "network"), ("br0", "bridge"))
 
         def names(query: str = "") -> list[str]:
             response = api.get(f"/network/v2.0/networks{query}")

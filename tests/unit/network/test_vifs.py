@@ -11,18 +11,18 @@ from jetbridge.network.vifs import SUPPORTED, check_binding
 from jetbridge.pci.port import VnicType
 
 
-def bound(vnic, vif, **details):
+def bound_port(vnic, vif, **details):
     return Port("p1", "n1", "project", "fa:16:3e:00:00:01", vnic_type=VnicType(vnic), vif_type=vif, vif_details=details)
 
 
 @pytest.mark.parametrize(
     ("port", "named"),
     [
-        (bound("normal", "vhostuser"), "vhostuser is not supported"),
-        (bound("normal", "tap"), "tap is not supported"),
-        (bound("vdpa", "ovs"), "ovs is not supported for a vdpa port"),
-        (bound("direct", "ovs"), "ovs is not supported for a direct port"),
-        (bound("direct", "binding_failed"), "binding_failed"),
+        (bound_port("normal", "vhostuser"), "vhostuser is not supported"),
+        (bound_port("normal", "tap"), "tap is not supported"),
+        (bound_port("vdpa", "ovs"), "ovs is not supported for a vdpa port"),
+        (bound_port("direct", "ovs"), "ovs is not supported for a direct port"),
+        (bound_port("direct", "binding_failed"), "binding_failed"),
     ],
 )
 def test_a_binding_that_would_be_plugged_wrongly_is_refused(port, named):

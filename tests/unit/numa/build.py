@@ -113,7 +113,7 @@ def nvlinked_gpus(fabrics: str, nodes: Sequence[int]) -> list[Pool]:
     ]
 
 
-def wants(count: int = 1, policy: str | None = None, product_id: str = "1eb8", name: str = "GPU") -> PciRequest:
+def gpu_request(count: int = 1, policy: str | None = None, product_id: str = "1eb8", name: str = "GPU") -> PciRequest:
     return PciRequest(
         request_id=f"id-of-{name}",
         count=count,
@@ -133,6 +133,6 @@ def host_cells(result: ServerFit | Refusal) -> list[int | None]:
     return [cell.host_cell for cell in result.guest.cells]
 
 
-def rules(result: ServerFit | Refusal) -> list[str]:
+def refusal_rules(result: ServerFit | Refusal) -> list[str]:
     assert isinstance(result, Refusal), result
     return [reason.rule for reason in result.reasons]

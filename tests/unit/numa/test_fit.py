@@ -15,7 +15,17 @@ from jetbridge.pci.fit import Refusal
 from jetbridge.pci.pool import Group, Level, Pool
 from jetbridge.pci.request import NumaPolicy, PciRequest, ProviderChoice
 from jetbridge.reasons import Reason
-from tests.unit.numa.build import cases, gpu, guest, host, host_cell, host_cells, nvlinked_gpus, rules, wants
+from tests.unit.numa.build import (
+    cases,
+    gpu,
+    gpu_request,
+    guest,
+    host,
+    host_cell,
+    host_cells,
+    nvlinked_gpus,
+    refusal_rules,
+)
 
 CASES = cases("numa_fit.yaml")
 
@@ -24,7 +34,7 @@ CASES = cases("numa_fit.yaml")
 def test_a_guest_is_fitted_or_refused_as_the_case_file_says(case: dict[str, Any]) -> None:
     cells = [host_cell(number, **facts) for number, facts in enumerate(case["cells"])]
     pools = [gpu(node, f"0000:{at + 1:02x}:00.0") for at, node in enumerate(case.get("devices", []))]
-    requests = [wants(**case["want"])] if "want" in case else []
+    requests = [gpu_request(**case["want"])] if "want" in case else []
     limits = NumaLimits(*case["limits"]) if "limits" in case else None
     result = fit_server(
         HostTopology(tuple(cells)),
@@ -35,14 +45,14 @@ def test_a_guest_is_fitted_or_refused_as_the_case_file_says(case: dict[str, Any]
         packing=case.get("packing", False),
     )
     if isinstance(case["expected"], str):
-        assert rules(result)[0] == case["expected"]
+        assert refusal_rules(result)[0] == case["expected"]
     else:
         assert host_cells(result) == case["expected"]
 
 
 def test_numa_policy_is_ignored_without_a_guest_topology() -> None:
     for topology in (None, host(host_cell(0, shared=1))):
-        result = fit_server(topology, None, [gpu(None)], [wants(policy="required")])
+        result = fit_server(topology, None, [gpu(None)], [gpu_request(policy="required")])
         assert isinstance(result, ServerFit)
         assert result.guest is None
         assert result.choice.takes["id-of-GPU"][0].pool == gpu(None)
@@ -106,7 +116,7 @@ def test_closest_excluded_host_node_gives_the_hint() -> None:
 
 def test_a_device_without_node_is_named_when_required_refuses_it() -> None:
     result = fit_server(
-        host(host_cell(0, shared=1)), guest(shared=1), [gpu(None, "0000:5e:00.0")], [wants(policy="required")]
+        host(host_cell(0, shared=1)), guest(shared=1), [gpu(None, "0000:5e:00.0")], [gpu_request(policy="required")]
     )
     assert isinstance(result, Refusal)
     assert result.reasons[0] == Reason(
@@ -123,7 +133,7 @@ def test_a_device_without_node_is_named_when_required_refuses_it() -> None:
 def test_reason_about_devices_without_a_node_comes_last_if_others_exist() -> None:
     cells = host(host_cell(0, shared=1), host_cell(1, shared=0))
     pools = [gpu(1, "0000:3b:00.0"), gpu(None, "0000:5e:00.0")]
-    result = fit_server(cells, guest(shared=1), pools, [wants(policy="required")])
+    result = fit_server(cells, guest(shared=1), pools, [gpu_request(policy="required")])
     assert isinstance(result, Refusal)
     assert "NUMA node 1, unknown" in result.reasons[0].text
     assert "without a NUMA node: 0000:5e:00.0" in result.reasons[-1].text
@@ -132,7 +142,7 @@ def test_reason_about_devices_without_a_node_comes_last_if_others_exist() -> Non
 def test_policy_refusal_includes_the_shortage_on_the_node_of_the_device() -> None:
     """A looser policy is a poor fix if the device's node lacks only a CPU or two."""
     cells = host(host_cell(0, dedicated=4), host_cell(1, dedicated=4, pinned=3), host_cell(2))
-    result = fit_server(cells, guest(dedicated=2), [gpu(1)], [wants(policy="required")])
+    result = fit_server(cells, guest(dedicated=2), [gpu(1)], [gpu_request(policy="required")])
     assert isinstance(result, Refusal)
     policy, lacking = result.reasons
     assert policy.rule == "pci.numa"
@@ -144,7 +154,7 @@ def test_policy_refusal_includes_the_shortage_on_the_node_of_the_device() -> Non
 
 
 def test_taken_devices_are_reported_before_devices_without_a_node() -> None:
-    requested = [wants(1, "required", name="A"), wants(1, "required", name="B")]
+    requested = [gpu_request(1, "required", name="A"), gpu_request(1, "required", name="B")]
     result = fit_server(host(host_cell(0, shared=1)), guest(shared=1), [gpu(None)], requested)
     assert isinstance(result, Refusal)
     assert result.reasons[0].rule == "pci.taken"
@@ -157,7 +167,7 @@ def test_devices_without_a_node_are_listed_sorted_and_only_for_policy_required()
         gpu(0, "0000:03:00.0"),
         gpu(None, "0000:04:00.0", "1eb9"),
     ]
-    requested = [wants(2, "required"), wants(2, "legacy", "1eb9", "OTHER")]
+    requested = [gpu_request(2, "required"), gpu_request(2, "legacy", "1eb9", "OTHER")]
     result = fit_server(
         host(host_cell(0, shared=1)), guest(shared=1), [*pools, gpu(None, "0000:05:00.0", "1eb9")], requested
     )
@@ -168,7 +178,7 @@ def test_devices_without_a_node_are_listed_sorted_and_only_for_policy_required()
 
 @pytest.mark.parametrize("policy", ["legacy", "preferred"])
 def test_legacy_and_preferred_accept_a_device_without_a_node(policy: str) -> None:
-    result = fit_server(host(host_cell(0, shared=1)), guest(shared=1), [gpu(None)], [wants(policy=policy)])
+    result = fit_server(host(host_cell(0, shared=1)), guest(shared=1), [gpu(None)], [gpu_request(policy=policy)])
     assert host_cells(result) == [0]
 
 
@@ -176,26 +186,26 @@ def test_guest_goes_to_the_node_of_the_requested_device_kind() -> None:
     """Within one host: many VFs of a NIC on node 0, the GPU on node 1."""
     nic = Pool("8086", "154c", 0, DeviceType.VF, "0000:81:00.0", 128)
     cells = host(host_cell(0, shared=2), host_cell(1, shared=2))
-    result = fit_server(cells, guest(shared=1), [nic, gpu(1)], [wants(policy="preferred")])
+    result = fit_server(cells, guest(shared=1), [nic, gpu(1)], [gpu_request(policy="preferred")])
     assert host_cells(result) == [1]
 
 
 def test_required_devices_on_two_nodes_need_a_guest_with_two_nodes() -> None:
     cells = host(host_cell(0, shared=2), host_cell(1, shared=2))
     pools = [gpu(0, "0000:01:00.0"), gpu(1, "0000:02:00.0", "1eb9")]
-    both = [wants(policy="required"), wants(policy="required", product_id="1eb9", name="OTHER")]
-    assert rules(fit_server(cells, guest(shared=1), pools, both))[0] == "pci.numa"
+    both = [gpu_request(policy="required"), gpu_request(policy="required", product_id="1eb9", name="OTHER")]
+    assert refusal_rules(fit_server(cells, guest(shared=1), pools, both))[0] == "pci.numa"
     assert sorted(map(str, host_cells(fit_server(cells, guest(2, shared=1), pools, both)))) == ["0", "1"]
 
 
 def test_socket_policy_works_on_a_host_that_already_has_a_guest() -> None:
     cells = host(host_cell(0, shared=2, socket=0), host_cell(1, shared=2, socket=0))
-    first = fit_server(cells, guest(shared=1), [gpu(0)], [wants(policy="socket")])
+    first = fit_server(cells, guest(shared=1), [gpu(0)], [gpu_request(policy="socket")])
     assert isinstance(first, ServerFit)
     assert first.guest is not None
     used = with_usage(cells, [first.guest])
     assert [cell.socket for cell in used.cells] == [0, 0]
-    assert isinstance(fit_server(used, guest(shared=1), [gpu(1)], [wants(policy="socket")]), ServerFit)
+    assert isinstance(fit_server(used, guest(shared=1), [gpu(1)], [gpu_request(policy="socket")]), ServerFit)
 
 
 def test_guest_without_devices_gets_the_same_node_in_scheduler_and_claim() -> None:
@@ -218,7 +228,7 @@ def test_fit_does_not_modify_the_requested_topology() -> None:
 def test_each_guest_cell_is_pinned_on_its_own_host_cell() -> None:
     """The device's node forces the search to backtrack. No pinning from an earlier attempt may remain."""
     cells = host(*(host_cell(number, dedicated=2) for number in range(3)))
-    result = fit_server(cells, guest(2, dedicated=2), [gpu(2)], [wants(policy="required")])
+    result = fit_server(cells, guest(2, dedicated=2), [gpu(2)], [gpu_request(policy="required")])
     assert isinstance(result, ServerFit)
     assert result.guest is not None
     for cell in result.guest.cells:
@@ -282,7 +292,7 @@ def product_pool(
     return Pool("10de", f"000{letter}", node, dev_type, f"0000:{bus:02x}:00.0", count)
 
 
-def wants_products(letters: str, policy: str, name: str, dev_type: str | None = None) -> PciRequest:
+def product_request(letters: str, policy: str, name: str, dev_type: str | None = None) -> PciRequest:
     requested = {} if dev_type is None else {"dev_type": dev_type}
     spec = tuple({"product_id": f"000{letter}", **requested} for letter in letters)
     return PciRequest(f"id-of-{name}", 1, spec, name, numa_policy=NumaPolicy(policy))
@@ -290,51 +300,51 @@ def wants_products(letters: str, policy: str, name: str, dev_type: str | None = 
 
 # Node 2 has the device that request FAR requires, but no CPU, so nothing fits. If the fit depends only on device
 # counts, the refusal names all usable nodes. Otherwise it names those of the first placement tried.
-FAR = wants_products("f", "required", "FAR")
+UNREACHABLE_REQUEST = product_request("f", "required", "FAR")
 ORDER_CASES: dict[str, tuple[list[Pool], list[PciRequest], str]] = {
     "one request": ([], [], "0, 1"),
     "requests that share all": (
         [product_pool("a", 0, 1), product_pool("a", 0, 2)],
-        [wants_products("a", "preferred", "A"), wants_products("a", "preferred", "B")],
+        [product_request("a", "preferred", "A"), product_request("a", "preferred", "B")],
         "0, 1",
     ),
     "requests that share none": (
         [product_pool("a", 0, 1), product_pool("b", 0, 2)],
-        [wants_products("a", "preferred", "A"), wants_products("b", "legacy", "B")],
+        [product_request("a", "preferred", "A"), product_request("b", "legacy", "B")],
         "0, 1",
     ),
     "requests that share some": (
         [product_pool("a", 0, 1), product_pool("b", 0, 2)],
-        [wants_products("ab", "preferred", "A"), wants_products("b", "preferred", "B")],
+        [product_request("ab", "preferred", "A"), product_request("b", "preferred", "B")],
         "0",
     ),
     "requests that share all under other policies": (
         [product_pool("a", 0, 1), product_pool("a", 0, 2)],
-        [wants_products("a", "preferred", "A"), wants_products("a", "legacy", "B")],
+        [product_request("a", "preferred", "A"), product_request("a", "legacy", "B")],
         "0",
     ),
     "VFs alone": (
         [product_pool("a", 0, 1, DeviceType.VF, 2)],
-        [wants_products("a", "preferred", "A")],
+        [product_request("a", "preferred", "A")],
         "0, 1",
     ),
     "PFs alone": (
         [product_pool("a", 0, 1, DeviceType.PF)],
-        [wants_products("a", "preferred", "A", "type-PF")],
+        [product_request("a", "preferred", "A", "type-PF")],
         "0, 1",
     ),
-    "a card whole and in parts": (
+    "the PF and a VF of one card": (
         [
             product_pool("a", 0, 1, DeviceType.VF),
             product_pool("a", 0, 2, DeviceType.VF),
             product_pool("b", 0, 2, DeviceType.PF),
         ],
-        [wants_products("a", "preferred", "A"), wants_products("b", "preferred", "B", "type-PF")],
+        [product_request("a", "preferred", "A"), product_request("b", "preferred", "B", "type-PF")],
         "0",
     ),
-    "a card whole, another in parts": (
+    "the PF of one card and VFs of another": (
         [product_pool("a", 0, 1, DeviceType.VF, 2), product_pool("b", 0, 2, DeviceType.PF)],
-        [wants_products("a", "preferred", "A"), wants_products("b", "preferred", "B", "type-PF")],
+        [product_request("a", "preferred", "A"), product_request("b", "preferred", "B", "type-PF")],
         "0, 1",
     ),
 }
@@ -344,7 +354,7 @@ ORDER_CASES: dict[str, tuple[list[Pool], list[PciRequest], str]] = {
 def test_refusal_names_all_usable_nodes_only_when_order_does_not_matter(name: str) -> None:
     pools, requests, nodes = ORDER_CASES[name]
     cells = host(host_cell(0, shared=1), host_cell(1, shared=1), host_cell(2))
-    result = fit_server(cells, guest(shared=1), [*pools, product_pool("f", 2, 9)], [*requests, FAR])
+    result = fit_server(cells, guest(shared=1), [*pools, product_pool("f", 2, 9)], [*requests, UNREACHABLE_REQUEST])
     assert isinstance(result, Refusal)
     text = "1 device matches, on NUMA node 2, but policy required allows only the guest's NUMA node"
     assert result.reasons[0].text == f"{text} {nodes}: 0 left"
@@ -356,7 +366,7 @@ def test_host_node_that_fits_only_one_guest_node_is_still_used() -> None:
     small, large = guest(2, shared=1).cells
     requested = GuestTopology((small, replace(large, cpus=frozenset({1, 2}))))
     pools = [product_pool("a", 1, 1), product_pool("a", 2, 2), *(product_pool("b", 0, bus) for bus in (3, 4, 5))]
-    requests = [wants_products("a", "required", "A"), wants_products("b", "required", "B")]
+    requests = [product_request("a", "required", "A"), product_request("b", "required", "B")]
     assert host_cells(fit_server(cells, requested, pools, requests)) == [0, 1]
 
 
@@ -368,7 +378,7 @@ def test_a_placement_is_found_though_all_cells_together_would_be_refused() -> No
         product_pool("b", 0, 1, DeviceType.PF),
         product_pool("a", 1, 2, DeviceType.VF),
     ]
-    requests = [wants_products("a", "required", "PART"), wants_products("b", "preferred", "WHOLE", "type-PF")]
+    requests = [product_request("a", "required", "PART"), product_request("b", "preferred", "WHOLE", "type-PF")]
     assert host_cells(fit_server(cells, guest(shared=1), pools, requests)) == [1]
 
 
@@ -382,7 +392,7 @@ def test_nodes_with_different_devices_are_not_treated_as_equivalent() -> None:
         product_pool("a", 1, 4),
         product_pool("b", 1, 5),
     ]
-    requests = [wants_products("a", "required", "A"), wants_products("b", "required", "B")]
+    requests = [product_request("a", "required", "A"), product_request("b", "required", "B")]
     assert host_cells(fit_server(cells, guest(shared=1), pools, requests)) == [1]
 
 
@@ -390,7 +400,7 @@ def test_one_socket_policy_request_makes_nodes_of_different_sockets_distinct() -
     """Nodes 0 and 1 have no devices and are otherwise equal, but only node 1 is on the devices' socket."""
     cells = host(host_cell(0, shared=1, socket=0), host_cell(1, shared=1, socket=1), host_cell(2, socket=1))
     pools = [product_pool("a", 2, 1), product_pool("b", 2, 2)]
-    requests = [wants_products("a", "socket", "A"), wants_products("b", "preferred", "B")]
+    requests = [product_request("a", "socket", "A"), product_request("b", "preferred", "B")]
     assert host_cells(fit_server(cells, guest(shared=1), pools, requests)) == [1]
 
 
@@ -398,7 +408,7 @@ def test_nodes_with_different_providers_are_not_treated_as_equivalent() -> None:
     cells = host(host_cell(0, shared=1), host_cell(1, shared=1))
     pools = [replace(product_pool("a", node, node + 1), rp_uuid=f"provider-{node}") for node in (0, 1)]
     chosen = ProviderChoice(by_request={"id-of-A": ("provider-1",)})
-    result = fit_server(cells, guest(shared=1), pools, [wants_products("a", "required", "A")], chosen)
+    result = fit_server(cells, guest(shared=1), pools, [product_request("a", "required", "A")], chosen)
     assert host_cells(result) == [1]
 
 
@@ -406,7 +416,7 @@ def test_scheduler_and_claim_pick_the_node_of_the_allocated_device() -> None:
     """The scheduler gets the allowed providers, and the claim gets the chosen one."""
     cells = host(host_cell(0, shared=4), host_cell(1, shared=4))
     pools = [replace(gpu(node, f"0000:{bus}:00.0"), rp_uuid=bus) for node, bus in ((0, "41"), (0, "42"), (1, "81"))]
-    request = wants(policy="preferred")
+    request = gpu_request(policy="preferred")
     mine = request.request_id
     for providers in (ProviderChoice(allowed={mine: frozenset({"81"})}), ProviderChoice(by_request={mine: ("81",)})):
         result = fit_server(cells, guest(shared=1), pools, [request], providers)
@@ -420,7 +430,7 @@ def test_node_choice_prefers_linked_devices_and_keeps_nvlink_pairs_whole() -> No
     free = [replace(gpu(node, f"0000:{0x11 + at:02x}:00.0"), groups=groups) for at, (node, groups) in enumerate(places)]
     cells = host(host_cell(0, shared=4), host_cell(1, shared=4))
     for count, cell in ((2, 0), (1, 1), (3, 1)):
-        assert host_cells(fit_server(cells, guest(shared=1), free, [wants(count=count)])) == [cell]
+        assert host_cells(fit_server(cells, guest(shared=1), free, [gpu_request(count=count)])) == [cell]
 
 
 def test_guest_goes_to_the_node_with_two_gpus_on_one_switch() -> None:
@@ -434,7 +444,7 @@ def test_guest_goes_to_the_node_with_two_gpus_on_one_switch() -> None:
         for at, (node, switch) in enumerate(places)
     ]
     cells = host(host_cell(0, shared=4), host_cell(1, shared=4))
-    assert host_cells(fit_server(cells, guest(shared=1), free, [wants(count=2)])) == [1]
+    assert host_cells(fit_server(cells, guest(shared=1), free, [gpu_request(count=2)])) == [1]
 
 
 @pytest.mark.parametrize(
@@ -450,7 +460,7 @@ def test_two_node_guest_gets_bridged_gpus_within_the_comparison_limit(
     free = nvlinked_gpus("abcdabcd", range(8))
     free += [gpu(None, "0000:81:00.0", "1017")] * nics
     cells = host(*(host_cell(cell, shared=4 if cell < usable else 0) for cell in range(12)))
-    requests = [wants(2), *[wants(product_id="1017", name="NIC")] * nics]
+    requests = [gpu_request(2), *[gpu_request(product_id="1017", name="NIC")] * nics]
     assert host_cells(fit_server(cells, guest(2, shared=1), free, requests)) == chosen
 
 
@@ -459,14 +469,14 @@ def test_bridged_node_pair_must_include_the_node_of_the_network() -> None:
     cells = [host_cell(cell, shared=4) for cell in range(4)]
     cells[1] = replace(cells[1], physnets=frozenset({"net"}))
     requested = replace(guest(2, shared=1), physnets=frozenset({"net"}))
-    assert host_cells(fit_server(host(*cells), requested, nvlinked_gpus("abab", range(4)), [wants(2)])) == [1, 3]
+    assert host_cells(fit_server(host(*cells), requested, nvlinked_gpus("abab", range(4)), [gpu_request(2)])) == [1, 3]
 
 
 def test_devices_that_two_requests_share_are_counted_once() -> None:
     """Node 0 has enough devices for both requests. Node 1 has one that either could use."""
     free = [gpu(node, f"0000:{0x11 + at:02x}:00.0") for at, node in enumerate((0, 0, 0, 1))]
     cells = host(host_cell(0, shared=4), host_cell(1, shared=4))
-    both = [replace(wants(policy="preferred"), request_id=name, alias_name=name) for name in ("a", "b")]
+    both = [replace(gpu_request(policy="preferred"), request_id=name, alias_name=name) for name in ("a", "b")]
     assert host_cells(fit_server(cells, guest(shared=1), free, both)) == [0]
 
 
@@ -475,7 +485,7 @@ def test_node_with_two_requested_devices_beats_one_with_a_device_that_suits_all(
 
     def request_for(name: str, *products: str) -> PciRequest:
         spec = tuple({"product_id": product} for product in products)
-        return replace(wants(policy="preferred"), request_id=name, alias_name=name, spec=spec)
+        return replace(gpu_request(policy="preferred"), request_id=name, alias_name=name, spec=spec)
 
     devices = [("000a", 0), ("000b", 0), ("000c", 1)]
     free = [

@@ -15,12 +15,12 @@ from jetbridge.pci.fit import Refusal
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import NumaPolicy, PciRequest
 from jetbridge.reasons import Reason
-from tests.unit.numa.build import gpu, guest, host, host_cell, host_cells, rules, wants
+from tests.unit.numa.build import gpu, gpu_request, guest, host, host_cell, host_cells, refusal_rules
 
 MAX_CALLS = 150_000
 
 
-def fit_cheaply(*arguments):
+def fit_within_call_limit(*arguments):
     """Bound the search by its function calls, which do not depend on the machine's speed."""
     with cProfile.Profile() as profile:
         result = fit_server(*arguments)
@@ -28,16 +28,16 @@ def fit_cheaply(*arguments):
     return result
 
 
-F8_CELLS = host(*(host_cell(number, dedicated=4, shared=4) for number in range(16)))
-F8_CASES = {
+SIXTEEN_NODE_HOST = host(*(host_cell(number, dedicated=4, shared=4) for number in range(16)))
+EIGHT_NODE_GUEST_CASES = {
     "fits": (guest(8, dedicated=4), [], []),
-    "no device anywhere near": (guest(8, dedicated=4), [gpu(None)], [wants(policy="required")]),
-    "device on a node that is no cell": (guest(8, dedicated=4), [gpu(99)], [wants(policy="required")]),
-    "device at the last cell": (guest(8, dedicated=4), [gpu(15)], [wants(policy="required")]),
+    "no device anywhere near": (guest(8, dedicated=4), [gpu(None)], [gpu_request(policy="required")]),
+    "device on a node that is no cell": (guest(8, dedicated=4), [gpu(99)], [gpu_request(policy="required")]),
+    "device at the last cell": (guest(8, dedicated=4), [gpu(15)], [gpu_request(policy="required")]),
     "two on one node, nine nodes wanted": (
         guest(8, dedicated=4),
         [gpu(node, f"0000:{node + 1:02x}:00.0") for node in range(16)],
-        [wants(9, policy="required")],
+        [gpu_request(9, policy="required")],
     ),
     "nine whole cards wanted": (
         guest(8, dedicated=4),
@@ -48,16 +48,16 @@ F8_CASES = {
     "requests whose order matters": (
         guest(8, dedicated=4),
         [gpu(node, f"0000:{node + 1:02x}:00.0") for node in range(3)],
-        [wants(2, policy="required"), wants(2, policy="preferred", name="B")],
+        [gpu_request(2, policy="required"), gpu_request(2, policy="preferred", name="B")],
     ),
 }
 
 
-@pytest.mark.parametrize("name", F8_CASES)
+@pytest.mark.parametrize("name", EIGHT_NODE_GUEST_CASES)
 def test_eight_cells_on_sixteen_with_bounded_work(name: str) -> None:
-    requested, pools, requests = F8_CASES[name]
-    result = fit_cheaply(F8_CELLS, requested, pools, requests)
-    assert isinstance(result, ServerFit) or "numa.search" not in rules(result)
+    requested, pools, requests = EIGHT_NODE_GUEST_CASES[name]
+    result = fit_within_call_limit(SIXTEEN_NODE_HOST, requested, pools, requests)
+    assert isinstance(result, ServerFit) or "numa.search" not in refusal_rules(result)
 
 
 CARDS = [
@@ -66,118 +66,118 @@ CARDS = [
     for product, dev_type, count in (("1017", DeviceType.PF, 1), ("1018", DeviceType.VF, 2))
 ]
 T4S = [gpu(node, f"0000:{node + 1:02x}:{slot:02x}.0") for node in range(12, 16) for slot in range(2)]
-OTHERS = [gpu(node, f"0000:{node + 1:02x}:{slot:02x}.0", "20b0") for node in range(12) for slot in range(node % 5 + 2)]
+A100S = [gpu(node, f"0000:{node + 1:02x}:{slot:02x}.0", "20b0") for node in range(12) for slot in range(node % 5 + 2)]
 
 
-def requires(count: int, name: str, **properties: str) -> PciRequest:
+def required_request(count: int, name: str, **properties: str) -> PciRequest:
     return PciRequest(f"id-of-{name}", count, (properties,), name, numa_policy=NumaPolicy.REQUIRED)
 
 
-F8_SHARED = {
+COMPETING_REQUEST_CASES = {
     "more whole cards and VFs than four cards have": (
         CARDS,
-        [requires(3, "PF", dev_type="type-PF"), requires(3, "VF", dev_type="type-VF")],
+        [required_request(3, "PF", dev_type="type-PF"), required_request(3, "VF", dev_type="type-VF")],
         None,
     ),
-    "as many as they have": (
+    "as many PFs and VFs as four cards have": (
         CARDS,
-        [requires(3, "PF", dev_type="type-PF"), requires(2, "VF", dev_type="type-VF")],
+        [required_request(3, "PF", dev_type="type-PF"), required_request(2, "VF", dev_type="type-VF")],
         [0, 1, 2, 3],
     ),
     "other devices on cells that have more": (
-        OTHERS + T4S,
-        [requires(1, "ANY", vendor_id="10de"), requires(7, "T4", product_id="1eb8")],
+        A100S + T4S,
+        [required_request(1, "ANY", vendor_id="10de"), required_request(7, "T4", product_id="1eb8")],
         [12, 13, 14, 15],
     ),
     "one too many": (
-        OTHERS + T4S,
-        [requires(2, "ANY", vendor_id="10de"), requires(7, "T4", product_id="1eb8")],
+        A100S + T4S,
+        [required_request(2, "ANY", vendor_id="10de"), required_request(7, "T4", product_id="1eb8")],
         None,
     ),
     "no two cells alike": (
         [Pool("10de", f"{node:04x}", node, DeviceType.PCI, f"0000:{node + 1:02x}:00.0", 1) for node in range(16)],
-        [requires(3, "ANY", vendor_id="10de"), requires(1, "ONE", product_id="000f")],
+        [required_request(3, "ANY", vendor_id="10de"), required_request(1, "ONE", product_id="000f")],
         [15, 0, 1, 2],
     ),
     "ports that each want a VF, one too many": (
         [Pool("15b3", "1018", node, DeviceType.VF, f"0000:{node + 1:02x}:00.0", 4) for node in range(16)],
-        [requires(1, f"port {number}", vendor_id="15b3") for number in range(17)],
+        [required_request(1, f"port {number}", vendor_id="15b3") for number in range(17)],
         None,
     ),
-    "requests for other numbers of devices each": (
+    "requests with different device counts": (
         [gpu(node, f"0000:{node + 1:02x}:{slot:02x}.0") for node in range(16) for slot in range(2)],
-        [requires(count, f"GPU {count}", vendor_id="10de") for count in range(1, 9)],
+        [required_request(count, f"GPU {count}", vendor_id="10de") for count in range(1, 9)],
         None,
     ),
-    "whole cards and functions of them, too many together": (
+    "PFs and their VFs, too many together": (
         CARDS,
-        [requires(count, f"PF {count}", dev_type="type-PF") for count in (1, 2, 3)]
-        + [requires(count, f"VF {count}", dev_type="type-VF") for count in (4, 5, 6, 7)],
+        [required_request(count, f"PF {count}", dev_type="type-PF") for count in (1, 2, 3)]
+        + [required_request(count, f"VF {count}", dev_type="type-VF") for count in (4, 5, 6, 7)],
         None,
     ),
     "requests for many devices each": (
         [gpu(node, f"0000:{node + 1:02x}:{slot:02x}.0") for node in range(16) for slot in range(8)],
-        [requires(20, f"GPU {number}", vendor_id="10de") for number in range(8)],
+        [required_request(20, f"GPU {number}", vendor_id="10de") for number in range(8)],
         None,
     ),
 }
 
 
-@pytest.mark.parametrize("name", F8_SHARED)
+@pytest.mark.parametrize("name", COMPETING_REQUEST_CASES)
 def test_competing_requests_are_decided_with_bounded_work(name: str) -> None:
-    pools, requests, expected = F8_SHARED[name]
-    result = fit_cheaply(F8_CELLS, guest(4, dedicated=4), pools, requests)
+    pools, requests, expected = COMPETING_REQUEST_CASES[name]
+    result = fit_within_call_limit(SIXTEEN_NODE_HOST, guest(4, dedicated=4), pools, requests)
     if expected is None:
-        assert rules(result)[0] in ("pci.numa", "pci.taken")
+        assert refusal_rules(result)[0] in ("pci.numa", "pci.taken")
     else:
         assert host_cells(result) == expected
 
 
-def near_sockets(count: int, name: str, **properties: str) -> PciRequest:
-    return replace(requires(count, name, **properties), numa_policy=NumaPolicy.SOCKET)
+def socket_request(count: int, name: str, **properties: str) -> PciRequest:
+    return replace(required_request(count, name, **properties), numa_policy=NumaPolicy.SOCKET)
 
 
-CARDS_OF_8 = [pool for pool in CARDS if (pool.numa_node or 0) < 8]
+CARDS_ON_8_NODES = [pool for pool in CARDS if (pool.numa_node or 0) < 8]
 TWO_GPUS_EACH = [gpu(node, f"0000:{node + 17:02x}:{slot:02x}.0") for node in range(8) for slot in range(2)]
 NICS = [
     Pool("15b3", product, node, dev_type, f"0000:{node + 128:02x}:00.0", count)
     for node in (3, 9)
     for product, dev_type, count in (("1017", DeviceType.PF, 1), ("1018", DeviceType.VF, 16))
 ]
-F8_SOCKETS: Mapping[str, tuple[int, int, Sequence[Pool], Sequence[PciRequest], list[int] | None]] = {
-    "whole cards, parts of them and GPUs, too many near three of eight sockets": (
+SOCKET_POLICY_CASES: Mapping[str, tuple[int, int, Sequence[Pool], Sequence[PciRequest], list[int] | None]] = {
+    "PFs, their VFs and GPUs, too many near three of eight sockets": (
         8,
         3,
-        CARDS_OF_8 + TWO_GPUS_EACH,
+        CARDS_ON_8_NODES + TWO_GPUS_EACH,
         [
-            near_sockets(2, "PF", dev_type="type-PF"),
-            near_sockets(3, "VF", dev_type="type-VF"),
-            near_sockets(7, "GPU", vendor_id="10de"),
+            socket_request(2, "PF", dev_type="type-PF"),
+            socket_request(3, "VF", dev_type="type-VF"),
+            socket_request(7, "GPU", vendor_id="10de"),
         ],
         None,
     ),
-    "six of eight GPUs near four of eight sockets, beside a NIC and a part of one": (
+    "six of eight GPUs near four of eight sockets, plus a PF and a VF": (
         16,
         4,
         [gpu(node, f"0000:{at + 1:02x}:00.0") for at, node in enumerate((10, 12, 6, 5, 1, 14, 6, 12))] + NICS,
         [
-            near_sockets(6, "GPU", vendor_id="10de"),
-            replace(requires(1, "PF", dev_type="type-PF"), numa_policy=NumaPolicy.PREFERRED),
-            replace(requires(1, "VF", dev_type="type-VF"), numa_policy=NumaPolicy.PREFERRED),
+            socket_request(6, "GPU", vendor_id="10de"),
+            replace(required_request(1, "PF", dev_type="type-PF"), numa_policy=NumaPolicy.PREFERRED),
+            replace(required_request(1, "VF", dev_type="type-VF"), numa_policy=NumaPolicy.PREFERRED),
         ],
         [6, 12, 1, 5],
     ),
 }
 
 
-@pytest.mark.parametrize("name", F8_SOCKETS)
+@pytest.mark.parametrize("name", SOCKET_POLICY_CASES)
 def test_devices_near_several_sockets_are_found_with_bounded_work(name: str) -> None:
     """If socket-local devices count as reachable from every node, the first case takes seconds and the second fails."""
-    cells, wanted, pools, requests, expected = F8_SOCKETS[name]
+    cells, wanted, pools, requests, expected = SOCKET_POLICY_CASES[name]
     topology = host(*(host_cell(number, dedicated=4, socket=number * 8 // cells) for number in range(cells)))
-    result = fit_cheaply(topology, guest(wanted, dedicated=4), pools, requests)
+    result = fit_within_call_limit(topology, guest(wanted, dedicated=4), pools, requests)
     if expected is None:
-        assert rules(result)[0] == "pci.numa"
+        assert refusal_rules(result)[0] == "pci.numa"
     else:
         assert host_cells(result) == expected
 
@@ -207,7 +207,7 @@ def test_search_that_reaches_its_bound_is_reported() -> None:
             ]
     requests = [
         PciRequest("id-of-PF", 2, ({"dev_type": "type-PF"},), "PF"),
-        near_sockets(3, "ANY", vendor_id="10de"),
+        socket_request(3, "ANY", vendor_id="10de"),
         PciRequest("id-of-A100", 3, ({"product_id": "20b0"},), "A100", numa_policy=NumaPolicy.PREFERRED),
         PciRequest("id-of-T4", 1, ({"product_id": "1eb8"}, {"product_id": "101e"}), "T4"),
     ]

@@ -15,13 +15,13 @@ from jetbridge.numa.topology import GuestTopology, HostTopology
 from jetbridge.numa.usage import with_usage
 from jetbridge.pci.fit import Refusal
 from jetbridge.reasons import Reason
-from tests.unit.numa.build import gpu, guest, host, host_cell, wants
+from tests.unit.numa.build import gpu, gpu_request, guest, host, host_cell
 
 NETS = {"net1": PhysnetOptions((1,)), "net2": PhysnetOptions((2,)), "net12": PhysnetOptions((1, 2))}
 CELLS = host(*(host_cell(number, shared=1) for number in range(4)))
 
 
-def wired(cells: HostTopology = CELLS, tunnel: tuple[int, ...] = ()) -> HostTopology:
+def host_with_networks(cells: HostTopology = CELLS, tunnel: tuple[int, ...] = ()) -> HostTopology:
     topology = with_networks(cells, tuple(NETS), NETS, tunnel)
     assert topology is not None
     return topology
@@ -50,18 +50,18 @@ def reasons(result: ServerFit | Refusal) -> tuple[Reason, ...]:
     ],
 )
 def test_each_network_has_a_guest_node_on_its_host_node(requested: GuestTopology, expected: list[int]) -> None:
-    result = fit_server(wired(tunnel=(3,)), requested, (), ())
+    result = fit_server(host_with_networks(tunnel=(3,)), requested, (), ())
     assert isinstance(result, ServerFit)
     assert result.guest is not None
     assert [cell.host_cell for cell in result.guest.cells] == expected
 
 
 def test_tunnelled_networks_fit_anywhere_without_tunnel_nodes() -> None:
-    assert isinstance(fit_server(wired(), guest_on_networks(1, tunnels=True), (), ()), ServerFit)
+    assert isinstance(fit_server(host_with_networks(), guest_on_networks(1, tunnels=True), (), ()), ServerFit)
 
 
 def test_the_refusal_names_network_cells_and_fix() -> None:
-    refusals = reasons(fit_server(wired(tunnel=(0,)), guest_on_networks(1, "net12", tunnels=True), (), ()))
+    refusals = reasons(fit_server(host_with_networks(tunnel=(0,)), guest_on_networks(1, "net12", tunnels=True), (), ()))
     assert refusals == (
         Reason(
             "numa.network",
@@ -77,23 +77,25 @@ def test_the_refusal_names_network_cells_and_fix() -> None:
 
 
 def test_network_refusal_includes_the_shortage_on_its_node() -> None:
-    cells = wired(host(host_cell(0, shared=1), host_cell(1), host_cell(2, shared=1)))
+    cells = host_with_networks(host(host_cell(0, shared=1), host_cell(1), host_cell(2, shared=1)))
     refusals = reasons(fit_server(cells, guest_on_networks(1, "net1"), (), ()))
     assert [reason.rule for reason in refusals] == ["numa.network", "numa.cpu"]
     assert refusals[1].text == "host node 1 left out: a guest NUMA node needs 1 shared CPU in one host node"
 
 
 def test_device_affinity_refusal_comes_before_the_network_refusal() -> None:
-    refusals = reasons(fit_server(wired(), guest_on_networks(1, "net1"), [gpu(0)], [wants(policy="required")]))
+    refusals = reasons(
+        fit_server(host_with_networks(), guest_on_networks(1, "net1"), [gpu(0)], [gpu_request(policy="required")])
+    )
     assert [reason.rule for reason in refusals] == ["pci.numa", "numa.network"]
-    near = fit_server(wired(), guest_on_networks(2, "net1"), [gpu(0)], [wants(policy="required")])
+    near = fit_server(host_with_networks(), guest_on_networks(2, "net1"), [gpu(0)], [gpu_request(policy="required")])
     assert isinstance(near, ServerFit)
 
 
 def test_networks_survive_serialisation_and_usage_accounting() -> None:
     requested = guest_on_networks(1, "net1", tunnels=True)
     assert topology_from_json(topology_to_json(requested)) == requested
-    topology = wired(tunnel=(1,))
+    topology = host_with_networks(tunnel=(1,))
     assert topology_from_json(topology_to_json(topology)) == topology
     placed = fit_server(topology, requested, (), ())
     assert isinstance(placed, ServerFit)

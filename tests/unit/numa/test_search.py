@@ -21,7 +21,7 @@ from jetbridge.pci.fit import AffinityCells, Choice, Refusal, effect, fit
 from jetbridge.pci.matcher import PoolMatcher
 from jetbridge.pci.pool import Pool, pool_order
 from jetbridge.pci.request import NumaPolicy, PciRequest
-from tests.unit.numa.build import gpu, guest, host_cell, nvlinked_gpus, wants
+from tests.unit.numa.build import gpu, gpu_request, guest, host_cell, nvlinked_gpus
 
 PRODUCTS = ("0001", "0002")
 POLICIES = st.sampled_from([None, *NumaPolicy])
@@ -200,7 +200,7 @@ def test_multi_node_guest_gets_the_placement_with_the_best_fabric(
             replace(cell, cpus=frozenset(range(cpus))) for cell, cpus in zip(requested.cells, sizes, strict=True)
         ),
     )
-    wanted = [wants(count)]
+    wanted = [gpu_request(count)]
 
     topology = HostTopology(tuple(cells))
     fit_on_nodes = device_fitter(free, wanted, topology)
@@ -279,13 +279,13 @@ def test_the_first_placement_in_order_is_taken(guests: int, classes: list[int], 
 
 
 def test_equivalent_host_nodes_are_tried_once() -> None:
-    looked_at: list[tuple[int, ...]] = []
+    tried: list[tuple[int, ...]] = []
 
     def accept(placed: Sequence[int]) -> None:
-        looked_at.append(tuple(placed))
+        tried.append(tuple(placed))
 
     assert find_placement([[True] * 16] * 8, ["alike"] * 16, accept) is None
-    assert looked_at == [(0, 1, 2, 3, 4, 5, 6, 7)]
+    assert tried == [(0, 1, 2, 3, 4, 5, 6, 7)]
 
 
 def test_search_bound_is_raised_only_beyond_max_placements() -> None:
@@ -323,25 +323,25 @@ def test_placement_must_meet_all_demands_together() -> None:
 def test_number_of_partial_placements_is_bounded() -> None:
     """All nodes differ. Each demand can be met alone, but no placement meets both."""
     hosts = 18
-    rich = tuple(2**number for number in range(hosts))
-    demands = (Demand(sum(rich) // 2, rich), Demand(sum(rich) // 2 + 1, rich[::-1]))
+    device_counts = tuple(2**number for number in range(hosts))
+    demands = (Demand(sum(device_counts) // 2, device_counts), Demand(sum(device_counts) // 2 + 1, device_counts[::-1]))
     with pytest.raises(SearchBound):
         find_placement([[True] * hosts] * 9, range(hosts), lambda placed: None, demands=demands)
 
 
 def test_equivalent_groups_are_tried_once() -> None:
-    looked_at: list[tuple[int, ...]] = []
+    tried: list[tuple[int, ...]] = []
 
     def accept(placed: Sequence[int]) -> None:
-        looked_at.append(tuple(placed))
+        tried.append(tuple(placed))
 
     sockets = [number // 2 for number in range(6)]
     assert find_placement([[True] * 6] * 2, ["alike"] * 6, accept, groups=sockets) is None
-    assert looked_at == [(0, 1), (0, 2)]
-    looked_at.clear()
+    assert tried == [(0, 1), (0, 2)]
+    tried.clear()
     classes = ["gpu", "bare", "bare", "gpu", "bare", "bare"]
     assert find_placement([[True] * 6], classes, accept, groups=sockets) is None
-    assert looked_at == [(0,), (1,), (4,)]
+    assert tried == [(0,), (1,), (4,)]
 
 
 @settings(max_examples=300, deadline=None)
@@ -369,7 +369,7 @@ def test_socket_policy_finds_the_only_placement_over_eight_sockets() -> None:
     """Sixteen devices are on eight sockets of two nodes. The guest reaches them all only with one node per socket."""
     topology = HostTopology(tuple(host_cell(number, dedicated=4, socket=number // 2) for number in range(16)))
     free = tuple(gpu(number, f"0000:{number + 1:02x}:00.0") for number in range(16))
-    result = fit_server(topology, guest(8, dedicated=1), free, [wants(16, "socket")])
+    result = fit_server(topology, guest(8, dedicated=1), free, [gpu_request(16, "socket")])
     assert isinstance(result, ServerFit)
     assert result.guest is not None
     assert [cell.host_cell for cell in result.guest.cells] == list(range(0, 16, 2))

@@ -19,7 +19,7 @@ from jetbridge.pci.pool import Group, Level, pools_of
 from jetbridge.pci.request import NumaPolicy, PciRequest
 from tests.unit.pci.build import device, pool, request
 
-TRIES = settings(derandomize=True, database=None, deadline=None, max_examples=300)
+PROPERTY_SETTINGS = settings(derandomize=True, database=None, deadline=None, max_examples=300)
 
 
 def gpu(
@@ -34,11 +34,13 @@ def gpu(
     )
 
 
-def wants(count: int, name: str = "gpu", **properties: str) -> PciRequest:
+def alias_request(count: int, name: str = "gpu", **properties: str) -> PciRequest:
     return request({"alias": name, "count": count, "want": [properties]})
 
 
-def taken(devices: Sequence[PciDevice], *requests: PciRequest, cells: AffinityCells | None = None) -> list[list[int]]:
+def chosen_buses(
+    devices: Sequence[PciDevice], *requests: PciRequest, cells: AffinityCells | None = None
+) -> list[list[int]]:
     """Return the bus numbers of the devices that each request gets."""
     choice = fit(pools_of(devices), requests, cells)
     assert isinstance(choice, Choice), choice
@@ -46,24 +48,24 @@ def taken(devices: Sequence[PciDevice], *requests: PciRequest, cells: AffinityCe
     return [[int(one.address[5:7], 16) for one in picked[each.request_id]] for each in requests]
 
 
-def pairs(*used: int) -> list[PciDevice]:
+def two_gpu_pairs(*used: int) -> list[PciDevice]:
     return [gpu(bus, f"switch {bus // 0x40}", used=bus in used) for bus in (0x41, 0x42, 0x81, 0x82)]
 
 
 def test_the_second_guest_gets_a_pair_of_one_switch() -> None:
     """Four GPUs on two switches: one is allocated, then two are requested."""
-    ((first,),) = taken(pairs(), wants(1))
-    ((*second,),) = taken(pairs(first), wants(2))
+    ((first,),) = chosen_buses(two_gpu_pairs(), alias_request(1))
+    ((*second,),) = chosen_buses(two_gpu_pairs(first), alias_request(2))
     assert sorted(second) == ([0x81, 0x82] if first < 0x80 else [0x41, 0x42])
 
 
 def test_a_single_device_comes_from_a_partly_used_pair() -> None:
-    assert taken(pairs(0x42), wants(1)) == [[0x41]]
-    assert taken(pairs(0x81), wants(1)) == [[0x82]]
+    assert chosen_buses(two_gpu_pairs(0x42), alias_request(1)) == [[0x41]]
+    assert chosen_buses(two_gpu_pairs(0x81), alias_request(1)) == [[0x82]]
 
 
 def test_two_requests_of_a_server_leave_the_other_pair_whole() -> None:
-    assert taken(pairs(), wants(1, "a"), wants(1, "b")) == [[0x41], [0x42]]
+    assert chosen_buses(two_gpu_pairs(), alias_request(1, "a"), alias_request(1, "b")) == [[0x41], [0x42]]
 
 
 def test_a_partly_used_group_is_preferred_to_a_whole_one_even_if_larger() -> None:
@@ -71,16 +73,16 @@ def test_a_partly_used_group_is_preferred_to_a_whole_one_even_if_larger() -> Non
     devices = [gpu(bus, "of two") for bus in (1, 2)] + [
         gpu(bus, "of eight", used=bus > 0x13) for bus in range(0x10, 0x18)
     ]
-    assert taken(devices, wants(1)) == [[0x10]]
-    assert taken(devices, wants(2)) == [[1, 2]]  # the pair is taken whole, not split
-    assert taken(devices, wants(3)) == [[0x10, 0x11, 0x12]]
+    assert chosen_buses(devices, alias_request(1)) == [[0x10]]
+    assert chosen_buses(devices, alias_request(2)) == [[1, 2]]  # the pair is taken whole, not split
+    assert chosen_buses(devices, alias_request(3)) == [[0x10, 0x11, 0x12]]
 
 
 def test_devices_of_another_kind_do_not_make_a_group_partly_used() -> None:
     """On node 1 one of two NICs is in use."""
     nics = [gpu(bus, numa_node=1, product_id="1017", used=bus == 5) for bus in (5, 6)]
     gpus = [gpu(bus, numa_node=bus // 3) for bus in (1, 2, 3, 4)]
-    assert taken([*gpus, *nics], wants(1, product_id="1eb8")) == [[1]]
+    assert chosen_buses([*gpus, *nics], alias_request(1, product_id="1eb8")) == [[1]]
 
 
 def test_devices_on_one_switch_are_closer_than_devices_on_one_fabric() -> None:
@@ -88,14 +90,14 @@ def test_devices_on_one_switch_are_closer_than_devices_on_one_fabric() -> None:
         *(gpu(bus, f"s{bus // 2}", "first", used=bus in (1, 3)) for bus in range(4)),
         *(gpu(bus, f"s{bus // 2}", "second") for bus in range(4, 8)),
     ]
-    assert taken(devices, wants(1)) == [[0]]  # from the fabric and pair that are already partly used
-    assert taken(devices, wants(2)) == [[4, 5]]
-    assert taken(devices, wants(4)) == [[4, 5, 6, 7]]
-    assert taken(devices, wants(5)) == [[0, 4, 5, 6, 7]]
+    assert chosen_buses(devices, alias_request(1)) == [[0]]  # from the fabric and pair that are already partly used
+    assert chosen_buses(devices, alias_request(2)) == [[4, 5]]
+    assert chosen_buses(devices, alias_request(4)) == [[4, 5, 6, 7]]
+    assert chosen_buses(devices, alias_request(5)) == [[0, 4, 5, 6, 7]]
 
 
 def test_devices_that_share_only_a_fabric_are_chosen_together() -> None:
-    assert taken([gpu(1, None, "a"), gpu(2, None, "b"), gpu(3, None, "b")], wants(2)) == [[2, 3]]
+    assert chosen_buses([gpu(1, None, "a"), gpu(2, None, "b"), gpu(3, None, "b")], alias_request(2)) == [[2, 3]]
 
 
 def test_the_node_whose_devices_also_share_a_switch_is_preferred() -> None:
@@ -103,8 +105,8 @@ def test_the_node_whose_devices_also_share_a_switch_is_preferred() -> None:
     devices = [gpu(bus, f"s{bus}", numa_node=0) for bus in (1, 2, 3)] + [
         gpu(bus, "s", numa_node=1) for bus in (4, 5, 6)
     ]
-    assert taken(devices, wants(2)) == [[4, 5]]
-    assert taken(devices, wants(1)) == [[1]]  # distance doesn't matter for a single device
+    assert chosen_buses(devices, alias_request(2)) == [[4, 5]]
+    assert chosen_buses(devices, alias_request(1)) == [[1]]  # distance doesn't matter for a single device
 
 
 def test_a_switch_too_small_for_the_request_gives_no_advantage() -> None:
@@ -114,7 +116,7 @@ def test_a_switch_too_small_for_the_request_gives_no_advantage() -> None:
         *(gpu(bus, "s", "second") for bus in (8, 9, 10)),
         gpu(11, "t", "second"),
     ]
-    assert taken(devices, wants(3)) == [[8, 9, 10]]
+    assert chosen_buses(devices, alias_request(3)) == [[8, 9, 10]]
 
 
 def test_sharing_node_and_switch_beats_sharing_only_a_node() -> None:
@@ -125,7 +127,7 @@ def test_sharing_node_and_switch_beats_sharing_only_a_node() -> None:
         *(gpu(bus, "s4", "second", numa_node=2) for bus in range(4, 7)),
         gpu(7, "s7", "second", numa_node=3),
     ]
-    assert taken(devices, wants(3)) == [[4, 5, 6]]
+    assert chosen_buses(devices, alias_request(3)) == [[4, 5, 6]]
 
 
 def test_devices_on_one_switch_are_close_even_across_nodes() -> None:
@@ -136,26 +138,26 @@ def test_devices_on_one_switch_are_close_even_across_nodes() -> None:
         *(gpu(bus, "s4", "second", numa_node=bus) for bus in range(4, 6)),
         gpu(6, "s6", "second", numa_node=6),
     ]
-    assert taken(devices, wants(2)) == [[4, 5]]
+    assert chosen_buses(devices, alias_request(2)) == [[4, 5]]
 
 
 def test_a_single_device_is_taken_ungrouped_but_several_from_a_group() -> None:
     devices = [gpu(1), gpu(2), *(gpu(bus, "s") for bus in (3, 4))]
-    assert taken(devices, wants(1)) == [[1]]
-    assert taken(devices, wants(2)) == [[3, 4]]
-    assert taken(devices, wants(3)) == [[1, 3, 4]]
+    assert chosen_buses(devices, alias_request(1)) == [[1]]
+    assert chosen_buses(devices, alias_request(2)) == [[3, 4]]
+    assert chosen_buses(devices, alias_request(3)) == [[1, 3, 4]]
 
 
 def test_ties_prefer_grouped_devices_and_then_the_larger_group() -> None:
-    assert taken([gpu(1), gpu(2), gpu(3, "s")], wants(2)) == [[1, 3]]
-    assert taken([gpu(1, "a", numa_node=0), gpu(2, "b"), gpu(3)], wants(2)) == [[1, 2]]
+    assert chosen_buses([gpu(1), gpu(2), gpu(3, "s")], alias_request(2)) == [[1, 3]]
+    assert chosen_buses([gpu(1, "a", numa_node=0), gpu(2, "b"), gpu(3)], alias_request(2)) == [[1, 2]]
     devices = [gpu(bus, numa_node=bus // 4, used=bus in (2, 3, 7)) for bus in range(8)]
-    assert taken(devices, wants(4)) == [[0, 4, 5, 6]]
+    assert chosen_buses(devices, alias_request(4)) == [[0, 4, 5, 6]]
 
 
 def test_a_bridge_between_two_nodes_counts_more_than_a_node() -> None:
     devices = [gpu(bus, None, f"bridge {bus % 4}", numa_node=bus // 4, used=bus == 0) for bus in range(8)]
-    assert taken(devices, wants(2)) == [[1, 5]]
+    assert chosen_buses(devices, alias_request(2)) == [[1, 5]]
 
 
 def test_a_group_is_whole_only_if_no_matching_device_of_any_kind_is_allocated() -> None:
@@ -167,7 +169,7 @@ def test_a_group_is_whole_only_if_no_matching_device_of_any_kind_is_allocated() 
         gpu(4, "t", product_id="1eb9"),
         gpu(5, "t", product_id="1eb9", used=True),
     ]
-    assert taken(devices, wants(1)) == [[3]]
+    assert chosen_buses(devices, alias_request(1)) == [[3]]
 
 
 def test_devices_of_a_kind_that_is_not_wanted_break_no_group() -> None:
@@ -178,7 +180,7 @@ def test_devices_of_a_kind_that_is_not_wanted_break_no_group() -> None:
         gpu(3, "s", product_id="101d", used=True),
         *(gpu(bus, "t", used=bus == 7) for bus in (4, 5, 6, 7)),
     ]
-    assert taken(devices, wants(1, product_id="1eb8")) == [[4]]
+    assert chosen_buses(devices, alias_request(1, product_id="1eb8")) == [[4]]
 
 
 def test_vfs_of_one_card_do_not_count_as_closer() -> None:
@@ -189,13 +191,13 @@ def test_vfs_of_one_card_do_not_count_as_closer() -> None:
         return device(f"0000:{bus:02x}:00.{number}", DeviceType.VF, parent_addr=parent, numa_node=node)
 
     devices = [vf(bus, 1, 0) for bus in range(0x10, 0x14)] + [vf(0x20, number, 1) for number in range(1, 5)]
-    assert taken(devices, wants(2)) == [[0x10, 0x11]]
+    assert chosen_buses(devices, alias_request(2)) == [[0x10, 0x11]]
 
 
 def test_a_request_spans_as_few_groups_as_possible() -> None:
     devices = [gpu(bus, f"s{bus >> 4}") for bus in (0x10, 0x11, 0x20, 0x21, 0x22, 0x30)]
-    assert taken(devices, wants(4)) == [[0x20, 0x21, 0x22, 0x30]]
-    assert taken(devices, wants(5)) == [[0x10, 0x11, 0x20, 0x21, 0x22]]
+    assert chosen_buses(devices, alias_request(4)) == [[0x20, 0x21, 0x22, 0x30]]
+    assert chosen_buses(devices, alias_request(5)) == [[0x10, 0x11, 0x20, 0x21, 0x22]]
 
 
 def test_partly_used_groups_are_preferred_if_no_more_of_them_are_needed() -> None:
@@ -203,8 +205,10 @@ def test_partly_used_groups_are_preferred_if_no_more_of_them_are_needed() -> Non
     spent = [gpu(bus, f"s{bus >> 4}", used=bus & 0xF > 1) for bus in (*range(0x10, 0x14), *range(0x20, 0x24))]
     whole = [gpu(bus, "s3") for bus in range(0x30, 0x33)]
     for devices in (spent + whole, whole + spent):
-        assert taken(devices, wants(4)) == [[0x10, 0x11, 0x20, 0x21]]
-        assert taken(devices, wants(5)) == [[0x10, 0x11, 0x30, 0x31, 0x32]], "more groups would be no gain"
+        assert chosen_buses(devices, alias_request(4)) == [[0x10, 0x11, 0x20, 0x21]]
+        assert chosen_buses(devices, alias_request(5)) == [[0x10, 0x11, 0x30, 0x31, 0x32]], (
+            "more groups would be no gain"
+        )
 
 
 def test_spanning_few_groups_matters_more_than_keeping_groups_whole() -> None:
@@ -213,13 +217,13 @@ def test_spanning_few_groups_matters_more_than_keeping_groups_whole() -> None:
         gpu(bus, f"s{bus >> 4}", used=bus & 1 == 1) for first in (0x10, 0x20, 0x30, 0x40) for bus in (first, first + 1)
     ]
     whole = [gpu(bus, "s5") for bus in range(0x50, 0x53)]
-    assert taken(scattered + whole, wants(4)) == [[0x10, 0x50, 0x51, 0x52]]
+    assert chosen_buses(scattered + whole, alias_request(4)) == [[0x10, 0x50, 0x51, 0x52]]
 
 
 def test_nodes_are_kept_whole_too() -> None:
     devices = [gpu(bus, numa_node=bus // 4, used=bus == 7) for bus in range(8)]
-    assert taken(devices, wants(1)) == [[4]]
-    assert taken(devices, wants(2)) == [[4, 5]]
+    assert chosen_buses(devices, alias_request(1)) == [[4]]
+    assert chosen_buses(devices, alias_request(2)) == [[4, 5]]
 
 
 def test_vfs_come_from_a_partly_used_card() -> None:
@@ -232,15 +236,15 @@ def test_vfs_come_from_a_partly_used_card() -> None:
         )
 
     devices = [vf(bus, number, used=(bus, number) == (0x20, 1)) for bus in (0x10, 0x20) for number in range(1, 5)]
-    assert taken(devices, wants(1)) == [[0x20]]
-    assert taken(devices, wants(4)) == [[0x10] * 4]
+    assert chosen_buses(devices, alias_request(1)) == [[0x20]]
+    assert chosen_buses(devices, alias_request(4)) == [[0x10] * 4]
 
 
 def test_tags_and_the_needs_of_later_requests_come_before_groups() -> None:
     devices = [gpu(1, "a", pool_tags={"x": "1"}), gpu(2, "a", pool_tags={"x": "1"}), gpu(3, "b"), gpu(4, "c")]
-    assert taken(devices, wants(2)) == [[3, 4]]
+    assert chosen_buses(devices, alias_request(2)) == [[3, 4]]
     plain = [gpu(1, "a"), gpu(2, "a", product_id="1eb9"), gpu(3, "b"), gpu(4, "b")]
-    assert taken(plain, wants(1, "any"), wants(1, "rare", product_id="1eb9")) == [[1], [2]]
+    assert chosen_buses(plain, alias_request(1, "any"), alias_request(1, "rare", product_id="1eb9")) == [[1], [2]]
 
 
 def test_pool_order_is_tried_if_the_preferred_devices_starve_a_later_request() -> None:
@@ -251,8 +255,8 @@ def test_pool_order_is_tried_if_the_preferred_devices_starve_a_later_request() -
         request({"alias": name, "want": [{"product_id": "0010", **of_type}, {"product_id": "1eb8"}]})
         for name, of_type in (("first", {"dev_type": "type-PF"}), ("second", {}))
     )
-    assert taken([card, vf], first) == [[0x20]]
-    assert taken([card, vf], first, second) == [[0x10], [0x20]]
+    assert chosen_buses([card, vf], first) == [[0x20]]
+    assert chosen_buses([card, vf], first, second) == [[0x10], [0x20]]
 
 
 def test_a_pf_that_a_later_request_needs_is_not_split_into_vfs() -> None:
@@ -264,49 +268,49 @@ def test_a_pf_that_a_later_request_needs_is_not_split_into_vfs() -> None:
         return [device(pf, DeviceType.PF, product_id=f"{bus:04x}"), *functions]
 
     devices = [*card(0x10, 3), *card(0x20, 2)]
-    vf, pf = wants(1, "vf", product_id="1eb8"), wants(1, "pf", product_id="0020", dev_type="type-PF")
-    assert taken(devices, vf) == [[0x20]]
-    assert taken(devices, vf, pf) == [[0x10], [0x20]]
+    vf, pf = alias_request(1, "vf", product_id="1eb8"), alias_request(1, "pf", product_id="0020", dev_type="type-PF")
+    assert chosen_buses(devices, vf) == [[0x20]]
+    assert chosen_buses(devices, vf, pf) == [[0x10], [0x20]]
 
 
 def test_numa_policy_matters_more_than_sharing_a_switch() -> None:
     """The pair on one switch is on the wrong node, so policy preferred takes the devices on the guest's node."""
     devices = [gpu(1, "a", numa_node=1), gpu(2, "a", numa_node=1), gpu(3, "b", numa_node=0), gpu(4, "c", numa_node=0)]
     near = AffinityCells(frozenset({0}))
-    preferred = replace(wants(2), numa_policy=NumaPolicy.PREFERRED)
-    assert taken(devices, preferred, cells=near) == [[3, 4]]
-    assert taken(devices, replace(preferred, count=3), cells=near) == [[3, 4, 1]]
+    preferred = replace(alias_request(2), numa_policy=NumaPolicy.PREFERRED)
+    assert chosen_buses(devices, preferred, cells=near) == [[3, 4]]
+    assert chosen_buses(devices, replace(preferred, count=3), cells=near) == [[3, 4, 1]]
 
 
 def test_policy_preferred_uses_local_devices_before_a_remote_group() -> None:
     """Three devices share a remote node, but a device on the guest's node or an unknown node is still taken first."""
     far = [gpu(bus, numa_node=1) for bus in (4, 5, 6)]
-    preferred = replace(wants(3), numa_policy=NumaPolicy.PREFERRED)
+    preferred = replace(alias_request(3), numa_policy=NumaPolicy.PREFERRED)
     near = AffinityCells(frozenset({0}))
-    assert taken([gpu(1, numa_node=0), *far], preferred, cells=near) == [[1, 4, 5]]
-    assert taken([gpu(1), *far], preferred, cells=near) == [[1, 4, 5]]
+    assert chosen_buses([gpu(1, numa_node=0), *far], preferred, cells=near) == [[1, 4, 5]]
+    assert chosen_buses([gpu(1), *far], preferred, cells=near) == [[1, 4, 5]]
 
 
 def test_a_pair_counts_as_whole_even_if_numa_policy_excludes_half_of_it() -> None:
     """Bridges join 1 and 3, 2 and 4, each over two nodes; 4 is in use."""
     devices = [gpu(bus, None, f"bridge {bus % 2}", numa_node=int(bus > 2), used=bus == 4) for bus in (1, 2, 3, 4)]
-    required = replace(wants(1), numa_policy=NumaPolicy.REQUIRED)
-    assert taken(devices, required, cells=AffinityCells(frozenset({0}))) == [[2]]
+    required = replace(alias_request(1), numa_policy=NumaPolicy.REQUIRED)
+    assert chosen_buses(devices, required, cells=AffinityCells(frozenset({0}))) == [[2]]
 
 
 def test_a_remote_device_is_chosen_close_to_the_local_one() -> None:
     """One device is on the guest's node, and only one of the two remote devices shares its fabric."""
     devices = [gpu(1, None, "x", numa_node=1), gpu(2, None, "y", numa_node=0), gpu(3, None, "y", numa_node=1)]
-    preferred = replace(wants(2), numa_policy=NumaPolicy.PREFERRED)
-    assert taken(
+    preferred = replace(alias_request(2), numa_policy=NumaPolicy.PREFERRED)
+    assert chosen_buses(
         [*devices, gpu(4, None, "x", numa_node=1, used=True)], preferred, cells=AffinityCells(frozenset({0}))
     ) == [[2, 3]]
 
 
 def test_policy_socket_takes_devices_on_the_guests_own_node_first() -> None:
-    socket = replace(wants(2), numa_policy=NumaPolicy.SOCKET)
+    socket = replace(alias_request(2), numa_policy=NumaPolicy.SOCKET)
     cells = AffinityCells(frozenset({2}), {0: 0, 1: 0, 2: 0})
-    assert taken([gpu(bus, numa_node=bus) for bus in range(3)], socket, cells=cells) == [[0, 2]]
+    assert chosen_buses([gpu(bus, numa_node=bus) for bus in range(3)], socket, cells=cells) == [[0, 2]]
 
 
 def test_devices_of_two_kinds_on_one_fabric_are_together() -> None:
@@ -330,9 +334,9 @@ def test_devices_of_two_kinds_on_one_fabric_are_together() -> None:
     ],
 )
 def test_explained_describes_the_choice(used: tuple[int, ...], count: int, message: str) -> None:
-    choice = fit(pools_of(pairs(*used)), [wants(count)])
+    choice = fit(pools_of(two_gpu_pairs(*used)), [alias_request(count)])
     assert isinstance(choice, Choice)
-    assert explained([wants(count)], choice) == message
+    assert explained([alias_request(count)], choice) == message
 
 
 @pytest.mark.parametrize(
@@ -435,15 +439,15 @@ def test_a_group_that_loses_devices_of_two_kinds_is_broken_once() -> None:
 )
 def test_effect_reports_distance_and_broken_groups(counts: list[int], expected: tuple[int, int, int]) -> None:
     """On a host with two pairs, check the distance between devices and the number of whole groups that are split."""
-    pools = pools_of(pairs())
-    requests = [wants(count, f"r{at}") for at, count in enumerate(counts)]
+    pools = pools_of(two_gpu_pairs())
+    requests = [alias_request(count, f"r{at}") for at, count in enumerate(counts)]
     choice = fit(pools, requests)
     assert isinstance(choice, Choice)
     assert effect(pools, requests, choice, None) == (0, *expected)
 
 
 def test_a_pools_group_sizes_include_allocated_devices() -> None:
-    first, *_ = pools_of(pairs(0x42))
+    first, *_ = pools_of(two_gpu_pairs(0x42))
     assert first.groups == (Group(Level.SWITCH, "switch 1", 2),)
     (vfs,) = pools_of(
         device(f"0000:81:00.{at}", DeviceType.VF, parent_addr="0000:81:00.0", numa_node=1, status=status)
@@ -469,7 +473,7 @@ hosts = st.lists(st.tuples(st.sampled_from(["a", "b", "c", None]), st.booleans()
 )
 
 
-def how_many(free: Sequence[int], count: int) -> float:
+def fewest_groups(free: Sequence[int], count: int) -> float:
     """Return the fewest groups that together have ``count`` free devices, by brute force."""
     for number in range(1, len(free) + 1):
         if any(sum(some) >= count for some in combinations(free, number)):
@@ -481,7 +485,7 @@ def free_by_switch(devices: Sequence[PciDevice]) -> Counter[str | None]:
     return Counter(one.extra_info.get("switch") for one in devices if one.status is Status.AVAILABLE)
 
 
-@TRIES
+@PROPERTY_SETTINGS
 @given(hosts, st.integers(1, 6))
 def test_the_smallest_sufficient_group_is_chosen_and_no_whole_group_is_split_needlessly(
     devices: list[PciDevice], count: int
@@ -489,7 +493,7 @@ def test_the_smallest_sufficient_group_is_chosen_and_no_whole_group_is_split_nee
     free = free_by_switch(devices)
     if sum(free.values()) < count:
         return
-    (buses,) = taken(devices, wants(count))
+    (buses,) = chosen_buses(devices, alias_request(count))
     assert len(set(buses)) == count
     used = Counter(devices[bus].extra_info.get("switch") for bus in buses)
     sizes = Counter(one.extra_info.get("switch") for one in devices)
@@ -499,8 +503,11 @@ def test_the_smallest_sufficient_group_is_chosen_and_no_whole_group_is_split_nee
         (switch,) = used
         broken = [number for name, number in holding.items() if number < sizes[name] or number == count]
         assert free[switch] == min(broken or holding.values())
-    fewest = how_many([number for name, number in free.items() if name], count)
-    if not holding and how_many([free[name] for name in free if name and free[name] < sizes[name]], count) <= fewest:
+    fewest = fewest_groups([number for name, number in free.items() if name], count)
+    if (
+        not holding
+        and fewest_groups([free[name] for name in free if name and free[name] < sizes[name]], count) <= fewest
+    ):
         assert None not in used or fewest == inf
         assert fewest == inf or all(free[name] < sizes[name] for name in used), "broken ones sufficed"
         assert fewest == inf or len(used) == fewest
@@ -512,15 +519,17 @@ def test_the_smallest_sufficient_group_is_chosen_and_no_whole_group_is_split_nee
 
 
 def test_two_requests_for_one_device_get_the_same_as_one_request_for_two() -> None:
-    assert taken(pairs(0x41), wants(1, "r1"), wants(1, "r2")) == [[0x81], [0x82]]
-    assert taken(pairs(0x41), wants(1, "r1"), wants(1, "r2", product_id="1eb8"), wants(1, "r3")) == [
+    assert chosen_buses(two_gpu_pairs(0x41), alias_request(1, "r1"), alias_request(1, "r2")) == [[0x81], [0x82]]
+    assert chosen_buses(
+        two_gpu_pairs(0x41), alias_request(1, "r1"), alias_request(1, "r2", product_id="1eb8"), alias_request(1, "r3")
+    ) == [
         [0x81],
         [0x42],
         [0x82],
     ]
 
 
-@TRIES
+@PROPERTY_SETTINGS
 @given(hosts, st.integers(1, 6), st.randoms(use_true_random=False))
 def test_the_choice_depends_on_the_devices_alone_not_on_their_order(
     devices: list[PciDevice], count: int, random: object
@@ -529,13 +538,13 @@ def test_the_choice_depends_on_the_devices_alone_not_on_their_order(
         return
     shuffled = list(devices)
     random.shuffle(shuffled)  # type: ignore[attr-defined]
-    assert fit(pools_of(devices), [wants(count)]) == fit(pools_of(shuffled), [wants(count)])
+    assert fit(pools_of(devices), [alias_request(count)]) == fit(pools_of(shuffled), [alias_request(count)])
 
 
-@TRIES
+@PROPERTY_SETTINGS
 @given(hosts, st.lists(st.integers(1, 3), min_size=1, max_size=3))
 def test_groups_never_decide_whether_it_fits(devices: list[PciDevice], counts: list[int]) -> None:
-    requests = [wants(count, f"r{at}") for at, count in enumerate(counts)]
+    requests = [alias_request(count, f"r{at}") for at, count in enumerate(counts)]
     result = fit(pools_of(devices), requests)
     assert isinstance(result, Choice) == (sum(counts) <= sum(free_by_switch(devices).values()))
     if isinstance(result, Choice):

@@ -32,12 +32,16 @@ HOSTS = {
 }
 
 
-EVERY = frozenset(range(8))
+ALL_DEVICES = frozenset(range(8))
 
 
 @pytest.mark.parametrize(
     ("tagged", "offered"),
-    [(frozenset(), EVERY), (frozenset({1, 4, 6}), EVERY), (frozenset({1, 4, 6, 7}), frozenset({1, 4, 6, 7}))],
+    [
+        (frozenset(), ALL_DEVICES),
+        (frozenset({1, 4, 6}), ALL_DEVICES),
+        (frozenset({1, 4, 6, 7}), frozenset({1, 4, 6, 7})),
+    ],
     ids=["all alike", "some tagged: they come last", "tagged ones only"],
 )
 @pytest.mark.parametrize("host", HOSTS.values(), ids=HOSTS)
@@ -63,7 +67,7 @@ def test_the_choice_is_the_best_of_all_possible_choices(
         left = (sum(len(group & free - taken) for group in groups) for groups in touched)
         return len(taken & tagged), *near, broken, cards, sum(whole[at] for at in apart), *left, sum(whole)
 
-    properties = {} if offered == EVERY else {"tag": "1"}
+    properties = {} if offered == ALL_DEVICES else {"tag": "1"}
     for number in range(2, 9):
         for free in map(frozenset, combinations(range(8), number)):
             devices = [_device(host, at, used=at not in free, tagged=at in tagged) for at in range(8)]

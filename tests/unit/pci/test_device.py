@@ -22,7 +22,7 @@ ACTIONS = {
 TYPES = {"pf": "type-PF", "v1": "type-VF", "v2": "type-VF", "nic": "type-PCI"}
 
 
-def family(types: dict[str, str] | None = None, statuses: dict[str, str] | None = None) -> dict[str, PciDevice]:
+def pf_vfs_and_nic(types: dict[str, str] | None = None, statuses: dict[str, str] | None = None) -> dict[str, PciDevice]:
     """Build PF pf with VFs v1 and v2, and a plain nic. Statuses are ``STATUS`` or ``STATUS:OWNER``."""
     devices = {}
     for name, dev_type in {**TYPES, **(types or {})}.items():
@@ -44,7 +44,7 @@ def describe(one: PciDevice) -> str:
 
 @pytest.mark.parametrize("case", cases("pci_life.yaml"))
 def test_statuses_change_as_the_case_file_says(case: dict[str, Any]) -> None:
-    devices = family(case.get("types"), case.get("start"))
+    devices = pf_vfs_and_nic(case.get("types"), case.get("start"))
     for step in case["steps"]:
         action, address, *server = step["do"].split()
         if "error" in step:
@@ -62,7 +62,7 @@ def test_statuses_change_as_the_case_file_says(case: dict[str, Any]) -> None:
 
 
 def test_a_claim_records_the_server_and_request_and_free_clears_them() -> None:
-    devices = family()
+    devices = pf_vfs_and_nic()
     changed = claim(devices, "v1", "A", "r1")
     assert (changed["v1"].instance_uuid, changed["v1"].request_id) == ("A", "r1")
     assert (changed["pf"].instance_uuid, changed["pf"].request_id) == (None, None)
@@ -86,10 +86,10 @@ def test_claiming_on_a_host_without_devices_raises_not_found() -> None:
 
 def test_a_pf_claimed_over_blocked_vfs_is_logged(caplog: pytest.LogCaptureFixture) -> None:
     with caplog.at_level(logging.WARNING):
-        claim(family(), "pf", "A")
-        device_states.allocate(family(statuses={"v1": "unclaimable"}), "pf", "A")
+        claim(pf_vfs_and_nic(), "pf", "A")
+        device_states.allocate(pf_vfs_and_nic(statuses={"v1": "unclaimable"}), "pf", "A")
     assert not caplog.records
-    claim(family(statuses={"v2": "unavailable"}), "pf", "A")
+    claim(pf_vfs_and_nic(statuses={"v2": "unavailable"}), "pf", "A")
     assert caplog.messages == ["PF pf of host 7 is claimed while its VFs v2 are blocked without an owner"]
 
 
@@ -100,7 +100,7 @@ def test_a_vf_with_an_unknown_parent_can_be_claimed() -> None:
 
 
 def test_only_a_cards_own_vfs_are_its_children() -> None:
-    devices = {**family(), "w1": device("w1", DeviceType.VF, parent_addr="pf2")}
+    devices = {**pf_vfs_and_nic(), "w1": device("w1", DeviceType.VF, parent_addr="pf2")}
     assert [child.address for child in device_states.children_of(devices, devices["pf"])] == ["v1", "v2"]
     assert device_states.children_of(devices, devices["v1"]) == []
     assert "w1" not in claim(devices, "pf", "A")
@@ -131,13 +131,13 @@ def test_only_a_cards_own_vfs_are_its_children() -> None:
     ],
 )
 def test_settled_makes_blocking_agree_with_the_relatives(start: dict[str, str], then: dict[str, str]) -> None:
-    changed = settled(family(statuses=start))
+    changed = settled(pf_vfs_and_nic(statuses=start))
     assert {name: describe(one) for name, one in changed.items()} == then
 
 
 def test_settled_blocks_the_vfs_of_a_card_that_is_in_use_as_a_plain_function() -> None:
     """SR-IOV was enabled after the card was allocated. Its record stays type-PCI until the server releases it."""
-    devices = family(types={"pf": "type-PCI"}, statuses={"pf": "allocated:A"})
+    devices = pf_vfs_and_nic(types={"pf": "type-PCI"}, statuses={"pf": "allocated:A"})
     assert {name: describe(one) for name, one in settled(devices).items()} == {"v1": "unavailable", "v2": "unavailable"}
     devices.update(settled(devices))
     assert {name: describe(one) for name, one in free(devices, "pf", "A").items()} == dict.fromkeys(
@@ -211,10 +211,10 @@ def test_refusals_name_the_node_the_address_and_the_expected_state() -> None:
         free(by_address(device("nic", status=Status.ALLOCATED)), "nic", "A")
     assert str(unowned.value) == "PCI device 7:nic is owned by nobody instead of A"
     with pytest.raises(errors.PciDevicePFInvalidStatus) as pf:
-        claim(family(statuses={"pf": "claimed:A"}), "v1", "B")
+        claim(pf_vfs_and_nic(statuses={"pf": "claimed:A"}), "v1", "B")
     assert str(pf.value) == (
         "Physical function pf of VF 7:v1 is claimed instead of [available, unavailable, unclaimable]"
     )
     with pytest.raises(errors.PciDeviceVFInvalidStatus) as vf:
-        claim(family(statuses={"v1": "claimed:A"}), "pf", "B")
+        claim(pf_vfs_and_nic(statuses={"v1": "claimed:A"}), "pf", "B")
     assert str(vf.value) == "Not all virtual functions of PF 7:pf are free."

@@ -1,4 +1,4 @@
-"""Pure rules for blame, pairing, renumbering and the NVLink options."""
+"""Attributing errors to devices, pairing GPUs with NICs, PCI renumbering and the NVLink options."""
 
 import ctypes
 import json
@@ -24,19 +24,19 @@ from jetbridge.virt.fabric_manager import FabricManager
 from tests.servers import fmpm
 
 GPU = "0000:10:00.0"
-OPTION = f'qemu-system-x86_64: -device {{"driver":"vfio-pci","host":"{GPU}","bus":"pci.4"}}: '
+QEMU_ERROR_PREFIX = f'qemu-system-x86_64: -device {{"driver":"vfio-pci","host":"{GPU}","bus":"pci.4"}}: '
 
 
 @pytest.mark.parametrize(
-    ("error", "guilty"),
+    ("error", "is_blamed"),
     [
         (f"internal error: Unknown PCI header type '127' for device '{GPU}'", True),
-        (f"{OPTION}vfio {GPU}: error getting device from group 7: Input/output error", True),
-        (f"{OPTION}vfio {GPU}: failed to setup container for group 7: Cannot allocate memory", False),
-        (f"{OPTION}Bus 'pci.4' not found", False),
-        (f"{OPTION}vfio {GPU}: Failed to set vIOMMU: aw-bits 48 > host aw-bits 39", False),
-        (f"{OPTION}vfio {GPU}: an error of a future QEMU", False),
-        (f"{OPTION}vfio {GPU}: error getting device from group 7: Device or resource busy", False),
+        (f"{QEMU_ERROR_PREFIX}vfio {GPU}: error getting device from group 7: Input/output error", True),
+        (f"{QEMU_ERROR_PREFIX}vfio {GPU}: failed to setup container for group 7: Cannot allocate memory", False),
+        (f"{QEMU_ERROR_PREFIX}Bus 'pci.4' not found", False),
+        (f"{QEMU_ERROR_PREFIX}vfio {GPU}: Failed to set vIOMMU: aw-bits 48 > host aw-bits 39", False),
+        (f"{QEMU_ERROR_PREFIX}vfio {GPU}: an error of a future QEMU", False),
+        (f"{QEMU_ERROR_PREFIX}vfio {GPU}: error getting device from group 7: Device or resource busy", False),
         (
             f"Unable to reset PCI device {GPU}: Active 0000:11:00.0 devices on bus with {GPU}, not doing bus reset",
             False,
@@ -46,11 +46,11 @@ OPTION = f'qemu-system-x86_64: -device {{"driver":"vfio-pci","host":"{GPU}","bus
         (f"vfio: Cannot reset device {GPU}, no available reset mechanism.\nqemu: could not load kernel", False),
     ],
 )
-def test_only_errors_of_the_device_are_blamed_on_it(error, guilty):
-    assert blamed(error, [GPU, "0000:11:00.0"]) == [GPU] * guilty
+def test_only_errors_of_the_device_are_blamed_on_it(error, is_blamed):
+    assert blamed(error, [GPU, "0000:11:00.0"]) == [GPU] * is_blamed
 
 
-def below(switch, product, count, **extra):
+def devices_on_switch(switch, product, count, **extra):
     parent = f"0000:{switch}{product}:00.0" if product == "b" else None
     kind = DeviceType.VF if parent else DeviceType.PCI
     return [
@@ -67,21 +67,27 @@ def below(switch, product, count, **extra):
     ]
 
 
-def switches(devices, **counts):
+def chosen_switches(devices, **counts):
     requests = [PciRequest(name, count, ({"product_id": name},), name) for name, count in counts.items()]
     picked = pick_devices(devices, fit(pools_of(devices), requests))
     return [Counter(device.extra_info["switch"] for device in picked[name]) for name in counts]
 
 
 def test_vfs_are_spread_over_the_switches_of_the_gpus():
-    devices = [each for switch in "123" for each in (*below(switch, "a", 1), *below(switch, "b", 4))]
-    gpus, vfs = switches(devices, a=2, b=2)
+    devices = [
+        each for switch in "123" for each in (*devices_on_switch(switch, "a", 1), *devices_on_switch(switch, "b", 4))
+    ]
+    gpus, vfs = chosen_switches(devices, a=2, b=2)
     assert gpus == vfs
 
 
 def test_nvlink_counts_more_than_a_shared_switch():
-    devices = [*below("1", "a", 2, fabric="pair"), *below("2", "a", 2), *below("2", "b", 1)]
-    assert switches(devices, a=2, b=1) == [{"1": 2}, {"2": 1}]
+    devices = [
+        *devices_on_switch("1", "a", 2, fabric="pair"),
+        *devices_on_switch("2", "a", 2),
+        *devices_on_switch("2", "b", 1),
+    ]
+    assert chosen_switches(devices, a=2, b=1) == [{"1": 2}, {"2": 1}]
 
 
 def test_a_vf_outside_the_slot_of_its_pf_is_not_taken_for_a_renumbering():

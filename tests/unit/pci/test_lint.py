@@ -9,11 +9,11 @@ import pytest
 from jetbridge.pci.lint import shadowed_specs, suspicious_keys
 from tests.unit.pci.build import Facts, report, specs
 
-BROAD, FAST = '{"vendor_id": "10de"}', '{"address": "0000:3b:00.0", "traits": "fast"}'
+BROAD, SPECIFIC = '{"vendor_id": "10de"}', '{"address": "0000:3b:00.0", "traits": "fast"}'
 
 
 def test_a_broad_line_shadows_a_later_specific_one() -> None:
-    (shadow,) = shadowed_specs(specs(BROAD, FAST))
+    (shadow,) = shadowed_specs(specs(BROAD, SPECIFIC))
     assert (shadow.spec.position, shadow.by.position, shadow.certain, shadow.addresses) == (2, 1, False, ())
     assert shadow.text == (
         'device_spec line 2 {"address": "0000:3b:00.0", "traits": "fast"} comes after the broader line 1 {"vendor_id": "10de"}: '
@@ -23,11 +23,11 @@ def test_a_broad_line_shadows_a_later_specific_one() -> None:
 
 def test_shadowing_is_checked_against_the_hosts_devices() -> None:
     nvidia, intel = report("0000:3b:00.0"), report("0000:3b:00.0", "8086:1572")
-    (shadow,) = shadowed_specs(specs(BROAD, FAST), [nvidia, report("0000:17:00.0"), report("10000:e1:00.0")])
+    (shadow,) = shadowed_specs(specs(BROAD, SPECIFIC), [nvidia, report("0000:17:00.0"), report("10000:e1:00.0")])
     assert (shadow.certain, shadow.addresses) == (True, ("0000:3b:00.0",))
-    assert "line 2 " + FAST + " doesn't get 0000:3b:00.0, matched already by line 1 " + BROAD in shadow.text
-    assert shadowed_specs(specs(BROAD, FAST), [intel]) == []
-    assert shadowed_specs(specs(BROAD, FAST), []) == []
+    assert "line 2 " + SPECIFIC + " doesn't get 0000:3b:00.0, matched already by line 1 " + BROAD in shadow.text
+    assert shadowed_specs(specs(BROAD, SPECIFIC), [intel]) == []
+    assert shadowed_specs(specs(BROAD, SPECIFIC), []) == []
 
 
 def test_a_partly_shadowed_line_lists_the_devices_it_loses() -> None:
@@ -39,8 +39,8 @@ def test_a_partly_shadowed_line_lists_the_devices_it_loses() -> None:
 
 
 def test_a_specific_line_before_a_broad_one_is_not_shadowed() -> None:
-    assert shadowed_specs(specs(FAST, BROAD)) == []
-    assert shadowed_specs(specs(FAST, BROAD), [report("0000:3b:00.0")]) == []
+    assert shadowed_specs(specs(SPECIFIC, BROAD)) == []
+    assert shadowed_specs(specs(SPECIFIC, BROAD), [report("0000:3b:00.0")]) == []
     exact = '{"vendor_id": "10de", "product_id": "1eb8", "traits": "t4"}'
     assert shadowed_specs(specs(exact, BROAD)) == []
     assert shadowed_specs(specs(exact, BROAD), [report("0000:3b:00.0")]) == []
@@ -57,8 +57,8 @@ CARD = '{"address": "0000:3b:00.0"}'
 @pytest.mark.parametrize(
     ("first", "second", "reports", "lost"),
     [
-        ('{"address": {"bus": "3"}}', FAST, T4S, "0000:3b:00.0"),
-        ('{"address": {"bus": "3"}}', FAST, T4S[:1], "0000:3b:00.0"),
+        ('{"address": {"bus": "3"}}', SPECIFIC, T4S, "0000:3b:00.0"),
+        ('{"address": {"bus": "3"}}', SPECIFIC, T4S[:1], "0000:3b:00.0"),
         (CARD, '{"address": "0000:3b:00.1", "traits": "fast"}', A100, "0000:3b:00.1"),
         (CARD, '{"address": "0000:3b:00.1", "traits": "fast"}', A100[1:2], "0000:3b:00.1"),
         (
@@ -108,9 +108,9 @@ def test_a_line_can_be_shadowed_by_several_lines_together() -> None:
     ],
 )
 def test_a_general_line_may_get_nothing_on_a_host_that_has_only_the_exceptions(second: str) -> None:
-    assert shadowed_specs(specs(FAST, second), T4S[:1]) == []
+    assert shadowed_specs(specs(SPECIFIC, second), T4S[:1]) == []
     assert shadowed_specs(specs('{"address": {"slot": "0"}}', second), T4S[:1]) == [], (
-        "which one is the exception can't be told"
+        "it is unclear which line is the more specific one"
     )
 
 
@@ -127,7 +127,7 @@ def test_each_shadowed_line_names_the_first_that_shadows_it() -> None:
 
 
 def test_the_line_that_really_took_the_device_is_named() -> None:
-    lines = specs('{"product_id": "1eb8"}', BROAD, FAST)
+    lines = specs('{"product_id": "1eb8"}', BROAD, SPECIFIC)
     found = shadowed_specs(lines, [report("0000:3b:00.0"), report("0000:3c:00.0", "10de:1111")])
     assert [(shadow.spec.position, shadow.by.position) for shadow in found] == [(2, 1), (3, 1)]
 

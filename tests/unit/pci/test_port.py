@@ -23,7 +23,7 @@ from jetbridge.pci.port import (
 from jetbridge.pci.request import NumaPolicy, PciRequest
 
 SRIOV = {"pf_mac_address": "0c:42:a1:6e:20:10", "vf_num": 0}
-KNOWN = {"network": ["rx", "tx"], "sriov": SRIOV, "vpd": {"card_serial_number": "SN1"}}
+CAPABILITIES = {"network": ["rx", "tx"], "sriov": SRIOV, "vpd": {"card_serial_number": "SN1"}}
 
 
 def request(kind: VnicType, policy: NumaPolicy | None = None, **more: Any) -> PciRequest | None:
@@ -112,7 +112,7 @@ def test_an_overlay_port_gets_only_devices_tagged_for_overlays(tags: dict[str, s
 
 def test_binding_profile_includes_the_known_device_details() -> None:
     slot = {"pci_slot": "0000:a1:00.2", "pci_vendor_info": "15b3:101e", "physical_network": "n1"}
-    assert binding_profile(device(capabilities=json.dumps(KNOWN))) == {
+    assert binding_profile(device(capabilities=json.dumps(CAPABILITIES))) == {
         **slot,
         **SRIOV,
         "card_serial_number": "SN1",
@@ -120,8 +120,8 @@ def test_binding_profile_includes_the_known_device_details() -> None:
     }
     assert binding_profile(device()) == slot
     assert binding_profile(device(tags={})) == {**slot, "physical_network": None}
-    assert binding_profile(device(DeviceType.VDPA, capabilities=json.dumps(KNOWN))) == slot
-    card = device(DeviceType.PF, mac_address="0c:42:a1:6e:20:10", capabilities=json.dumps(KNOWN))
+    assert binding_profile(device(DeviceType.VDPA, capabilities=json.dumps(CAPABILITIES))) == slot
+    card = device(DeviceType.PF, mac_address="0c:42:a1:6e:20:10", capabilities=json.dumps(CAPABILITIES))
     assert binding_profile(card) == {**slot, "device_mac_address": "0c:42:a1:6e:20:10"}
     assert binding_profile(device(DeviceType.PF)) == slot
     assert binding_profile(device(DeviceType.PCI, mac_address="0c:42:a1:6e:20:10")) == slot

@@ -15,7 +15,7 @@ from jetbridge.pci.request import NumaPolicy, PciRequest
 from jetbridge.pci.sync import after_free, synchronise
 from tests.unit.pci.build import by_address, device, report, specs
 
-EXAMPLES = settings(derandomize=True, database=None, deadline=None, max_examples=200)
+PROPERTY_SETTINGS = settings(derandomize=True, database=None, deadline=None, max_examples=200)
 DEVICE_SPECS = specs('{"vendor_id":"10de"}')
 SERVERS = ("A", "B")
 REPORTS = [
@@ -35,7 +35,7 @@ operations = st.one_of(
 )
 
 
-@EXAMPLES
+@PROPERTY_SETTINGS
 @given(st.lists(operations, max_size=25))
 def test_one_owner_per_device_and_never_a_pf_with_its_vfs(history: list[tuple[str, object, str | None]]) -> None:
     devices = by_address(*synchronise([], REPORTS, DEVICE_SPECS, 7, str).created)
@@ -54,7 +54,7 @@ def test_one_owner_per_device_and_never_a_pf_with_its_vfs(history: list[tuple[st
             assert owners.pop(str(subject)) == server
         devices.update(changed)
         devices = {address: one for address, one in devices.items() if one.status is not Status.REMOVED}
-        _check(devices, owners)
+        _check_invariants(devices, owners)
 
 
 def _apply(devices: dict[str, PciDevice], action: str, subject: object, server: str | None) -> dict[str, PciDevice]:
@@ -71,7 +71,7 @@ def _apply(devices: dict[str, PciDevice], action: str, subject: object, server: 
     return (claim if action == "claim" else allocate)(devices, address, str(server))
 
 
-def _check(devices: dict[str, PciDevice], owners: dict[str, str]) -> None:
+def _check_invariants(devices: dict[str, PciDevice], owners: dict[str, str]) -> None:
     assert {address: one.instance_uuid for address, one in devices.items() if one.owned} == owners
     for one in devices.values():
         categories = [one.status is Status.AVAILABLE, one.owned, one.blocked]
@@ -128,7 +128,7 @@ def _request(position: int, shape: tuple[int, set[str], NumaPolicy]) -> PciReque
     return PciRequest(request_id=f"r{position}", count=count, spec=tuple(spec), alias_name="x", numa_policy=policy)
 
 
-@EXAMPLES
+@PROPERTY_SETTINGS
 @given(devices_of_a_host, requests_of_a_server, st.sampled_from([None, {0}, {1}, {0, 1}]))
 def test_fit_agrees_with_a_per_device_model_and_picks_only_valid_devices(
     shape: list[tuple[str, int | None, str, bool]],
@@ -185,7 +185,7 @@ def _feasible(devices: list[PciDevice], requests: list[PciRequest], chosen: set[
         cards = {one.parent_addr for one in fitting if one.parent_addr}
         fitting = [one for one in fitting if one.address not in cards]
         if chosen is not None:
-            fitting = _near(fitting, request, chosen)
+            fitting = _allowed_by_policy(fitting, request, chosen)
         taken = fitting[: request.count]
         if len(taken) < request.count:
             return False
@@ -198,7 +198,7 @@ def _pool_name(one: PciDevice) -> str:
     return (one.parent_addr or one.address) + one.dev_type + one.product_id + str(one.numa_node)
 
 
-def _near(fitting: list[PciDevice], request: PciRequest, chosen: set[int]) -> list[PciDevice]:
+def _allowed_by_policy(fitting: list[PciDevice], request: PciRequest, chosen: set[int]) -> list[PciDevice]:
     near = [one for one in fitting if one.numa_node in chosen]
     if request.policy is NumaPolicy.REQUIRED or len(near) >= request.count or request.policy is NumaPolicy.SOCKET:
         return near  # each node has its own socket here
@@ -208,7 +208,7 @@ def _near(fitting: list[PciDevice], request: PciRequest, chosen: set[int]) -> li
     return known + [one for one in fitting if one not in known]
 
 
-@EXAMPLES
+@PROPERTY_SETTINGS
 @given(devices_of_a_host, st.sets(st.integers(0, 7)))
 def test_pools_count_every_free_device_once(shape: list[tuple[str, int | None, str, bool]], unknown: set[int]) -> None:
     devices = [

@@ -38,12 +38,12 @@ def tracked(*reports: dict[str, Any]) -> dict[str, PciDevice]:
     return by_address(*sync([], reports).created)
 
 
-def applied(devices: dict[str, PciDevice], result: SyncResult) -> dict[str, PciDevice]:
+def after_sync(devices: dict[str, PciDevice], result: SyncResult) -> dict[str, PciDevice]:
     after = {**devices, **by_address(*result.changed)}
     return {address: one for address, one in after.items() if one.status is not Status.REMOVED}
 
 
-def owned(devices: dict[str, PciDevice], address: str, server: str = "A") -> dict[str, PciDevice]:
+def with_allocated(devices: dict[str, PciDevice], address: str, server: str = "A") -> dict[str, PciDevice]:
     devices = {**devices, **claim(devices, address, server, "r1")}
     return {**devices, **allocate(devices, address, server)}
 
@@ -70,7 +70,7 @@ def test_the_same_report_again_changes_nothing() -> None:
     reports = [report(address, numa_node=0, iommu_group=3) for address in CARDS]
     devices = tracked(*reports)
     assert sync(devices.values(), reports) == SyncResult()
-    devices = owned(devices, CARDS[0])
+    devices = with_allocated(devices, CARDS[0])
     assert sync(devices.values(), reports) == SyncResult()
 
 
@@ -79,7 +79,7 @@ def test_several_devices_are_removed_in_one_pass() -> None:
     result = sync(devices.values(), [])
     assert [(one.address, one.status) for one in result.removed] == [(address, Status.REMOVED) for address in CARDS]
     assert result.changed == result.removed
-    assert applied(devices, result) == {}
+    assert after_sync(devices, result) == {}
 
 
 def test_removed_and_deleted_rows_are_ignored() -> None:
@@ -93,11 +93,11 @@ def test_blocked_relatives_that_vanish_are_removed() -> None:
         report("0000:3b:00.0", dev_type="type-PF"),
         report("0000:3b:00.1", dev_type="type-VF", parent_addr="0000:3b:00.0"),
     )
-    pf = owned(devices, "0000:3b:00.0")
+    pf = with_allocated(devices, "0000:3b:00.0")
     assert [one.address for one in sync(pf.values(), [report("0000:3b:00.0", dev_type="type-PF")]).removed] == [
         "0000:3b:00.1"
     ]
-    vf = owned(devices, "0000:3b:00.1")
+    vf = with_allocated(devices, "0000:3b:00.1")
     remaining = report("0000:3b:00.1", dev_type="type-VF", parent_addr="0000:3b:00.0")
     result = sync(vf.values(), [remaining])
     assert [one.address for one in result.removed] == ["0000:3b:00.0"]
@@ -106,7 +106,7 @@ def test_blocked_relatives_that_vanish_are_removed() -> None:
 
 def test_a_typo_keeps_the_rows_of_devices_in_use() -> None:
     reports = [report(CARDS[0]), report(CARDS[1])]
-    devices = owned(tracked(*reports), CARDS[0], "server-1")
+    devices = with_allocated(tracked(*reports), CARDS[0], "server-1")
     result = sync(devices.values(), reports, TYPO)
     assert [one.address for one in result.removed] == [CARDS[1]]
     (held,) = result.held
@@ -123,7 +123,7 @@ def test_a_typo_keeps_the_rows_of_devices_in_use() -> None:
             new=True,
         ),
     )
-    again = sync(applied(devices, result).values(), reports, TYPO)
+    again = sync(after_sync(devices, result).values(), reports, TYPO)
     assert (again.changed, again.held) == ((), (held,))
     assert [(warning.kind, warning.new) for warning in again.warnings] == [(WarningKind.UNCOVERED, False)]
 
@@ -144,16 +144,16 @@ def test_a_device_in_use_that_left_the_host_is_held() -> None:
 
 
 def test_a_held_device_that_reappears_is_no_longer_held() -> None:
-    devices = owned(tracked(report(CARDS[0])), CARDS[0])
-    held = applied(devices, sync(devices.values(), []))
+    devices = with_allocated(tracked(report(CARDS[0])), CARDS[0])
+    held = after_sync(devices, sync(devices.values(), []))
     result = sync(held.values(), [report(CARDS[0])])
     assert (result.held, result.warnings) == ((), ())
     assert result.updated == (devices[CARDS[0]],)
 
 
 def test_a_held_device_is_removed_when_freed() -> None:
-    devices = owned(tracked(report(CARDS[0])), CARDS[0])
-    devices = applied(devices, sync(devices.values(), []))
+    devices = with_allocated(tracked(report(CARDS[0])), CARDS[0])
+    devices = after_sync(devices, sync(devices.values(), []))
     devices.update(free(devices, CARDS[0], "A"))
     assert pools_of(devices.values()) == ()
     changed = after_free(devices, [CARDS[0]], ANY_NVIDIA)
@@ -178,9 +178,11 @@ def test_a_row_with_an_unexpected_owner_is_held_and_does_not_end_the_pass(status
 
 def test_relatives_of_a_held_device_are_offered_after_free() -> None:
     vfs = [report(f"0000:3b:00.{n}", "10de:26ba", "type-VF", parent_addr="0000:3b:00.0") for n in (1, 2)]
-    devices = owned(tracked(report("0000:3b:00.0", "10de:26b9", "type-PF"), *vfs), "0000:3b:00.0")
+    devices = with_allocated(tracked(report("0000:3b:00.0", "10de:26b9", "type-PF"), *vfs), "0000:3b:00.0")
     only_vfs = specs('{"vendor_id":"10de","product_id":"26ba"}')
-    devices = applied(devices, sync(devices.values(), [report("0000:3b:00.0", "10de:26b9", "type-PF"), *vfs], only_vfs))
+    devices = after_sync(
+        devices, sync(devices.values(), [report("0000:3b:00.0", "10de:26b9", "type-PF"), *vfs], only_vfs)
+    )
     devices.update(free(devices, "0000:3b:00.0", "A"))
     devices.update(after_free(devices, ["0000:3b:00.0"], only_vfs))
     assert {one.address: one.status for one in devices.values()} == {
@@ -199,14 +201,14 @@ def test_pools_follow_a_card_that_becomes_a_pf() -> None:
     ]
     result = sync(devices.values(), reports)
     assert [(one.address, one.dev_type) for one in result.updated] == [("0000:3b:00.0", DeviceType.PF)]
-    pools = pools_of(applied(devices, result).values())
+    pools = pools_of(after_sync(devices, result).values())
     assert [(pool.dev_type, pool.count) for pool in pools] == [(DeviceType.PF, 1), (DeviceType.VF, 1)]
 
 
 def test_pools_follow_changed_ids_and_nodes() -> None:
     devices = tracked(report(CARDS[0], numa_node=0))
     result = sync(devices.values(), [report(CARDS[0], "10de:1eb9", numa_node=1)])
-    (pool,) = pools_of(applied(devices, result).values())
+    (pool,) = pools_of(after_sync(devices, result).values())
     assert (pool.product_id, pool.numa_node) == ("1eb9", 1)
     assert result.warnings == ()
 
@@ -218,12 +220,12 @@ def test_new_tags_reach_free_devices_at_once() -> None:
 
 
 def test_a_change_of_a_device_in_use_waits_until_it_is_free() -> None:
-    devices = owned(tracked(report(CARDS[0], numa_node=0)), CARDS[0])
+    devices = with_allocated(tracked(report(CARDS[0], numa_node=0)), CARDS[0])
     changed = report(CARDS[0], numa_node=1)
     result = sync(devices.values(), [changed])
     assert result.updated == (replace(devices[CARDS[0]], stale_update=changed),)
     assert result.warnings == ()
-    devices = applied(devices, result)
+    devices = after_sync(devices, result)
     assert sync(devices.values(), [changed]) == SyncResult()
     devices.update(free(devices, CARDS[0], "A"))
     found = after_free(devices, [CARDS[0]], ANY_NVIDIA)
@@ -233,8 +235,8 @@ def test_a_change_of_a_device_in_use_waits_until_it_is_free() -> None:
 
 
 def test_a_reverted_change_clears_the_stale_update() -> None:
-    devices = owned(tracked(report(CARDS[0], numa_node=0)), CARDS[0])
-    devices = applied(devices, sync(devices.values(), [report(CARDS[0], numa_node=1)]))
+    devices = with_allocated(tracked(report(CARDS[0], numa_node=0)), CARDS[0])
+    devices = after_sync(devices, sync(devices.values(), [report(CARDS[0], numa_node=1)]))
     result = sync(devices.values(), [report(CARDS[0], numa_node=0)])
     assert [one.stale_update for one in result.updated] == [None]
 
@@ -265,13 +267,13 @@ def test_after_free_changes_no_other_device() -> None:
 
 def test_the_driver_of_a_device_in_use_is_no_change() -> None:
     """An allocated device is bound to VFIO, but its record keeps the earlier driver."""
-    devices = owned(tracked(report(CARDS[0], driver="nvidia")), CARDS[0])
+    devices = with_allocated(tracked(report(CARDS[0], driver="nvidia")), CARDS[0])
     assert sync(devices.values(), [report(CARDS[0], driver="vfio-pci")]) == SyncResult()
     result = sync(devices.values(), [report(CARDS[0], driver="vfio-pci", numa_node=1)])
     (noted,) = result.updated
     assert noted.stale_update is not None
     assert noted.stale_update["driver"] == "nvidia"
-    without = owned(tracked(report(CARDS[0])), CARDS[0])
+    without = with_allocated(tracked(report(CARDS[0])), CARDS[0])
     assert sync(without.values(), [report(CARDS[0], driver="vfio-pci")]) == SyncResult()
 
 
@@ -279,7 +281,7 @@ def test_details_from_the_host_driver_are_kept_while_a_device_is_allocated() -> 
     """A VF bound to VFIO has no network interface. It must not change pools when it is released."""
     capabilities = {"network": ["rx"], "vpd": {"card_serial_number": "X1"}}
     full = report(CARDS[0], parent_ifname="ens1", mac_address="02:00:00:00:00:01", capabilities=capabilities)
-    devices = owned(tracked(full), CARDS[0])
+    devices = with_allocated(tracked(full), CARDS[0])
     assert sync(devices.values(), [report(CARDS[0])]) == SyncResult()
     assert sync(devices.values(), [report(CARDS[0], parent_ifname=None, capabilities=None)]) == SyncResult()
     partly = {"vpd": {"card_serial_number": "X1"}, "sriov": {"vf_num": 0}}
@@ -293,7 +295,7 @@ def test_details_from_the_host_driver_are_kept_while_a_device_is_allocated() -> 
 
 
 def test_an_allocated_card_replaced_by_an_unmatched_one_is_held() -> None:
-    devices = owned(tracked(report(CARDS[0])), CARDS[0], "server-1")
+    devices = with_allocated(tracked(report(CARDS[0])), CARDS[0], "server-1")
     result = sync(devices.values(), [report(CARDS[0], "10de:1eb9")], T4)
     assert [one.condition for one in result.held] == [Condition.LOST]
     assert [(warning.kind, warning.new) for warning in result.warnings] == [(WarningKind.REPLACED, True)]
@@ -305,7 +307,7 @@ def serial(number: str) -> dict[str, Any]:
 
 
 def test_an_allocated_card_replaced_by_another_causes_a_warning() -> None:
-    devices = owned(tracked(report(CARDS[0], capabilities=serial("X1"))), CARDS[0], "server-1")
+    devices = with_allocated(tracked(report(CARDS[0], capabilities=serial("X1"))), CARDS[0], "server-1")
     other = report(CARDS[0], capabilities=serial("Z7"))
     result = sync(devices.values(), [other])
     assert result.updated == (replace(devices[CARDS[0]], stale_update=other),)
@@ -319,11 +321,11 @@ def test_an_allocated_card_replaced_by_another_causes_a_warning() -> None:
             new=True,
         ),
     )
-    devices = applied(devices, result)
+    devices = after_sync(devices, result)
     assert [warning.new for warning in sync(devices.values(), [other]).warnings] == [False]
     third = report(CARDS[0], capabilities=serial("Y5"))
     assert [warning.new for warning in sync(devices.values(), [third]).warnings] == [True]
-    devices = applied(devices, sync(devices.values(), [report(CARDS[0], capabilities=serial("X1"), numa_node=1)]))
+    devices = after_sync(devices, sync(devices.values(), [report(CARDS[0], capabilities=serial("X1"), numa_node=1)]))
     assert [warning.new for warning in sync(devices.values(), [other]).warnings] == [True]
 
 
@@ -348,7 +350,7 @@ def test_a_malformed_address_aborts_the_pass() -> None:
 
 def test_a_pf_that_is_listed_while_its_vf_is_in_use_is_blocked() -> None:
     vf = report("0000:3b:00.1", "10de:26ba", "type-VF", parent_addr="0000:3b:00.0")
-    devices = owned(tracked(vf), "0000:3b:00.1")
+    devices = with_allocated(tracked(vf), "0000:3b:00.1")
     result = sync(devices.values(), [vf, report("0000:3b:00.0", "10de:26b9", "type-PF")])
     assert [(one.address, one.status) for one in result.created] == [("0000:3b:00.0", Status.UNAVAILABLE)]
 
@@ -370,7 +372,7 @@ def test_a_device_blocked_without_reason_becomes_available() -> None:
 
 
 def test_a_failed_probe_offers_and_frees_nothing() -> None:
-    devices = owned(tracked(*map(report, CARDS)), CARDS[0])
+    devices = with_allocated(tracked(*map(report, CARDS)), CARDS[0])
     held = replace(devices[CARDS[1]], condition=Condition.LOST)
     cleaning = replace(devices[CARDS[2]], condition=Condition.CLEANING)
     changed = mark_unknown([devices[CARDS[0]], held, cleaning, devices[CARDS[3]]])
@@ -385,14 +387,14 @@ def test_a_failed_probe_offers_and_frees_nothing() -> None:
 
 
 def test_a_complete_report_makes_a_host_known_again() -> None:
-    devices = owned(tracked(*map(report, CARDS)), CARDS[0])
+    devices = with_allocated(tracked(*map(report, CARDS)), CARDS[0])
     unknown = by_address(*mark_unknown(devices.values()))
     result = sync(unknown.values(), map(report, CARDS))
     assert by_address(*result.updated) == devices
 
 
 def test_a_freed_device_returns_to_its_pool() -> None:
-    devices = owned(tracked(report(CARDS[0])), CARDS[0])
+    devices = with_allocated(tracked(report(CARDS[0])), CARDS[0])
     devices.update(free(devices, CARDS[0], "A"))
     devices.update(after_free(devices, [CARDS[0]], ANY_NVIDIA))
     assert [pool.count for pool in pools_of(devices.values())] == [1]

@@ -9,7 +9,7 @@ from jetbridge.numa.topology import GuestCell, GuestTopology, HostCell, HostTopo
 from jetbridge.placement.host_tree import root_provider, server_resources
 
 
-def root(**changes: Any) -> dict[str, tuple[int, int | None, float | None]]:
+def root_inventories(**changes: Any) -> dict[str, tuple[int, int | None, float | None]]:
     facts: dict[str, Any] = {
         "vcpus": 8,
         "numa": None,
@@ -30,19 +30,19 @@ def cell(shared: range, pinnable: range) -> HostCell:
 
 
 def test_a_host_without_cells() -> None:
-    assert root() == {"VCPU": (8, 0, 4.0), "MEMORY_MB": (4096, 512, 1.0), "DISK_GB": (100, 0, 1.5)}
+    assert root_inventories() == {"VCPU": (8, 0, 4.0), "MEMORY_MB": (4096, 512, 1.0), "DISK_GB": (100, 0, 1.5)}
 
 
 def test_cpus_that_are_shared_or_pinned() -> None:
-    both = root(numa=HostTopology((cell(range(4), range(4)), cell(range(4, 8), range(4, 8)))))
+    both = root_inventories(numa=HostTopology((cell(range(4), range(4)), cell(range(4, 8), range(4, 8)))))
     assert (both["VCPU"], both["PCPU"]) == ((8, 0, 4.0), (8, 0, 1.0))
-    parted = root(numa=HostTopology((cell(range(6), range(6, 8)),)))
-    assert (parted["VCPU"], parted["PCPU"]) == ((6, 0, 4.0), (2, 0, 1.0))
-    assert "VCPU" not in root(numa=HostTopology((cell(range(0), range(8)),)))
+    separate = root_inventories(numa=HostTopology((cell(range(6), range(6, 8)),)))
+    assert (separate["VCPU"], separate["PCPU"]) == ((6, 0, 4.0), (2, 0, 1.0))
+    assert "VCPU" not in root_inventories(numa=HostTopology((cell(range(0), range(8)),)))
 
 
 def test_empty_inventories_are_omitted_and_reserved_is_capped_at_total() -> None:
-    assert root(disk_gb=0, memory_mb=256) == {"VCPU": (8, 0, 4.0), "MEMORY_MB": (256, 256, 1.0)}
+    assert root_inventories(disk_gb=0, memory_mb=256) == {"VCPU": (8, 0, 4.0), "MEMORY_MB": (256, 256, 1.0)}
 
 
 def test_server_resources_follow_flavor_and_pinning() -> None:

@@ -19,6 +19,7 @@ TURNOVER = timedelta(seconds=Rules().turnover)
 
 
 def at(hours):
+    """Return the time that is ``hours`` after NOW."""
     return NOW + timedelta(hours=hours)
 
 
@@ -27,23 +28,25 @@ def host(name="a", gpus=2, cpus=16, failed=0):
 
 
 def shape(count=1, pools="g0 g1", cpus=1, hosts="a b"):
+    """Build a demand for ``count`` devices of ``pools``, which is the same on each of ``hosts``."""
     needs = (Need(count, frozenset(pools.split())),) if count else ()
     return Shape(dict.fromkeys(hosts.split(), Demand(needs, (("cpu", cpus),))))
 
 
-ONE, TWO = shape(1), shape(2)
+ONE_GPU, TWO_GPUS = shape(1), shape(2)
 
 
 def holder(name, pools, hours=None, on="a", cpus=1, **more):
+    """Build a running server with one device of each pool. It ends after ``hours``, if given."""
     demand = Demand(tuple(Need(1, frozenset([each])) for each in pools.split()), (("cpu", cpus),))
     return Holder(name, on, demand, None if hours is None else at(hours), **more)
 
 
-def request(name, kind=ONE, hours=None, project="p", age=0, **more):
+def request(name, kind=ONE_GPU, hours=None, project="p", age=0, **more):
     return Request(name, project, kind, at(-age), hours and hours * HOUR, **more)
 
 
-def reservation(start, end, hosts="a", kind=ONE, name="r"):
+def reservation(start, end, hosts="a", kind=ONE_GPU, name="r"):
     return Reservation(name, "owner", "f", kind, at(start), at(end), tuple(hosts.split()))
 
 
@@ -71,7 +74,7 @@ def test_the_project_that_used_less_goes_first_and_then_the_older_request():
 
 @pytest.mark.parametrize(("hours", "passes"), [(1, True), (5, False), (None, False)])
 def test_a_small_request_passes_a_large_one_only_if_it_ends_in_time(hours, passes):
-    given = state([holder("x", "g0", 4)], [request("large", TWO, 1, age=1), request("small", ONE, hours)])
+    given = state([holder("x", "g0", 4)], [request("large", TWO_GPUS, 1, age=1), request("small", ONE_GPU, hours)])
     assert started(given) == ["small"] * passes
     assert forecast(given)["large"] == Wait(1, Cause.BUSY, at(4) + TURNOVER)
     if not passes:
@@ -79,14 +82,14 @@ def test_a_small_request_passes_a_large_one_only_if_it_ends_in_time(hours, passe
 
 
 def test_a_large_request_that_was_passed_keeps_its_place_against_lighter_projects():
-    large, small = request("large", TWO, 1, "heavy", age=1), request("small", ONE, 9)
+    large, small = request("large", TWO_GPUS, 1, "heavy", age=1), request("small", ONE_GPU, 9)
     first = plan(state([holder("x", "g0", 4)], [large, small], heavy=9.0))
     assert (first.starts, first.protect) == ((Start("small", "a"),), ("large",))
     assert started(state([holder("x", "g0", 4)], [large._replace(protected=NOW), small], heavy=9.0)) == []
 
 
 def test_only_time_limited_requests_pass_one_that_waits_for_an_unlimited_server():
-    large = request("large", TWO, age=1)
+    large = request("large", TWO_GPUS, age=1)
     given = state([holder("x", "g0")], [large, request("endless"), request("short", hours=1)])
     assert started(given) == ["short"]
     assert forecast(given)["large"].expected is None
@@ -94,10 +97,10 @@ def test_only_time_limited_requests_pass_one_that_waits_for_an_unlimited_server(
 
 
 def test_a_request_that_does_not_wait_gets_only_hosts_that_the_queue_does_not_need():
-    given = state(waiting=[request("first", TWO, project="heavy")], hosts=[host(), host("b")], heavy=9.0)
+    given = state(waiting=[request("first", TWO_GPUS, project="heavy")], hosts=[host(), host("b")], heavy=9.0)
     admission = admit(given, request("new"))
     assert admission.hosts == {"b"}
-    assert admit(with_started(given, request("new", TWO), "b"), request("next")).hosts == set()
+    assert admit(with_started(given, request("new", TWO_GPUS), "b"), request("next")).hosts == set()
 
 
 def test_a_start_waits_for_its_own_host():
@@ -151,8 +154,8 @@ def test_one_vgpu_takes_its_card_from_the_other_types():
 
 
 def test_a_request_can_never_fit_only_if_repairs_would_not_help():
-    given = state(waiting=[request("w", TWO)], hosts=[host(failed=1)])
-    assert can_ever_fit(given, request("two", TWO))
+    given = state(waiting=[request("w", TWO_GPUS)], hosts=[host(failed=1)])
+    assert can_ever_fit(given, request("two", TWO_GPUS))
     assert forecast(given)["w"] == Wait(1, Cause.UNAVAILABLE)
     assert admit(given, request("one")).hosts == {"a"}
     assert not can_ever_fit(given, request("three", shape(3)))
@@ -160,20 +163,20 @@ def test_a_request_can_never_fit_only_if_repairs_would_not_help():
 
 def test_a_refused_reservation_names_the_earliest_start():
     given = state([holder("x", "g0", 4)], reservations=[reservation(5, 8)])
-    assert grant(given, ONE, 1, at(1), at(3)) == Grant(("a",))
-    assert grant(given, ONE, 2, at(1), at(3)) == Grant((), at(8) + TURNOVER, Cause.BUSY)
-    assert grant(given, ONE, 2, at(8) + TURNOVER, at(11)) == Grant(("a", "a"))
+    assert grant(given, ONE_GPU, 1, at(1), at(3)) == Grant(("a",))
+    assert grant(given, ONE_GPU, 2, at(1), at(3)) == Grant((), at(8) + TURNOVER, Cause.BUSY)
+    assert grant(given, ONE_GPU, 2, at(8) + TURNOVER, at(11)) == Grant(("a", "a"))
 
 
 def test_a_reservation_counts_on_preemption_but_not_on_a_server_without_a_limit():
-    assert grant(state([holder("x", "g0")]), TWO, 1, at(900), at(901)) == Grant((), None, Cause.BUSY)
-    assert grant(state([holder("x", "g0", preemptible=True)]), TWO, 1, at(1), at(2)).hosts == ("a",)
-    assert grant(state(), ONE, 3, at(1), at(2)) == Grant((), None, Cause.NEVER)
+    assert grant(state([holder("x", "g0")]), TWO_GPUS, 1, at(900), at(901)) == Grant((), None, Cause.BUSY)
+    assert grant(state([holder("x", "g0", preemptible=True)]), TWO_GPUS, 1, at(1), at(2)).hosts == ("a",)
+    assert grant(state(), ONE_GPU, 3, at(1), at(2)) == Grant((), None, Cause.NEVER)
 
 
 def test_a_reservation_does_not_delay_a_waiting_request():
-    given = state([holder("x", "g0", 4)], [request("large", TWO, 1)])
-    assert grant(given, ONE, 1, at(3), at(6)).earliest == at(5) + 2 * TURNOVER
+    given = state([holder("x", "g0", 4)], [request("large", TWO_GPUS, 1)])
+    assert grant(given, ONE_GPU, 1, at(3), at(6)).earliest == at(5) + 2 * TURNOVER
 
 
 def test_a_failed_card_is_replaced_or_the_newer_reservation_is_at_risk():
@@ -199,8 +202,8 @@ def test_the_owner_uses_each_slot_once_and_ahead_of_the_queue():
 
 
 def test_a_slot_follows_its_server_only_to_a_host_that_has_room_until_the_end():
-    mine = request("mine", TWO, 1, "owner", host="b", flavor="f")
-    booked = [reservation(0, 9, "a", TWO), reservation(5, 6, "b", name="later")._replace(project="other")]
+    mine = request("mine", TWO_GPUS, 1, "owner", host="b", flavor="f")
+    booked = [reservation(0, 9, "a", TWO_GPUS), reservation(5, 6, "b", name="later")._replace(project="other")]
     assert admit(state(reservations=booked[:1], hosts=[host(), host("b")]), mine)[:2] == ({"b"}, "r")
     assert admit(state(reservations=booked, hosts=[host(), host("b")]), mine)[:2] == ({"b"}, None)
 
@@ -257,5 +260,5 @@ def test_the_newest_server_is_preempted_and_only_once():
 
 def test_a_preempted_server_does_not_take_back_what_it_freed():
     slow = holder("slow", "g0", 0, preemptible=True, leaving=True)
-    given = state([slow], [request("quick", preemptible=True, age=5), request("large", TWO)])
+    given = state([slow], [request("quick", preemptible=True, age=5), request("large", TWO_GPUS)])
     assert plan(given).starts == plan(given).preemptions == ()

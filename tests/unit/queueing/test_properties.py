@@ -10,19 +10,19 @@ import pytest
 
 from jetbridge.queueing.policy import plan
 from jetbridge.queueing.state import Demand, Holder, Host, Need, Pool, Request, Shape, State
-from tests.unit.queueing.world import EPOCH, LIMITS, RULES, World, seconds
+from tests.unit.queueing.world import EPOCH, RULES, TIME_LIMITS, World, seconds
 
 SEEDS = [range(6), pytest.param(range(6, 110), marks=[pytest.mark.long_only, pytest.mark.timeout(900)])]
 
 
 def with_reservations(seed, preemptible):
     """Return the world after a busy period, and each request that an owner made in a reservation."""
-    world, owed = World(seed), {}
+    world, owner_requests = World(seed), {}
     rng = world.rng
 
     def use(granted):
-        owed[
-            world.join(
+        owner_requests[
+            world.enqueue(
                 world.request(granted.flavor, project=granted.project, host=None)._replace(flavor=granted.flavor)
             )
         ] = (
@@ -37,9 +37,9 @@ def with_reservations(seed, preemptible):
                 world.at(granted.start + seconds(rng.choice((0, rng.randrange(int(usable))))), use, granted)
 
     def arrive():
-        limit = None if rng.random() < 0.1 else rng.choice(LIMITS)
+        limit = None if rng.random() < 0.1 else rng.choice(TIME_LIMITS)
         request = world.request(seconds=limit, preemptible=preemptible and rng.random() < 0.4)
-        rng.choice((world.join, world.boot))(request)
+        rng.choice((world.enqueue, world.boot))(request)
 
     for number in range(60):
         world.at(EPOCH + seconds(rng.randrange(3000)), arrive)
@@ -47,7 +47,7 @@ def with_reservations(seed, preemptible):
             world.at(EPOCH + seconds(rng.randrange(2000)), reserve, f"owner{number}")
             world.at(EPOCH + seconds(rng.randrange(3000)), world.extend)
     world.run(EPOCH + seconds(6000))
-    return world, owed
+    return world, owner_requests
 
 
 @pytest.mark.parametrize("preemptible", [False, True])
@@ -56,23 +56,23 @@ def test_granted_reservations_are_kept(seeds, preemptible):
     """The owner gets every reserved server at once, or after one shutdown if a preemptible server has its devices."""
     seen = Counter()
     for seed in seeds:
-        world, owed = with_reservations(seed, preemptible)
+        world, owner_requests = with_reservations(seed, preemptible)
         assert world.counts["at risk"] == 0, f"seed {seed}"
-        for server, (asked, granted) in owed.items():
+        for server, (asked, granted) in owner_requests.items():
             if asked + seconds(RULES.turnover) < world.now:
                 start, reservation = world.started.get(server, (None, None))
                 assert reservation == granted.id, f"seed {seed}, {server}"
                 # No victim is chosen if a server's own end frees the devices one second later.
                 assert start <= asked + seconds((RULES.turnover + 1) * preemptible), f"seed {seed}, {server}"
-        seen += world.counts + Counter(owed=len(owed))
-    assert seen["owed"] > 3 * len(seeds)
+        seen += world.counts + Counter(owner_requests=len(owner_requests))
+    assert seen["owner_requests"] > 3 * len(seeds)
     assert bool(seen["preempted"]) == preemptible
 
 
 @pytest.mark.parametrize("seeds", SEEDS)
 def test_waiting_is_bounded_when_all_holders_have_time_limits(seeds):
     """Small requests keep coming, each from a new project that has used nothing, so fair share alone would starve a large one."""
-    longest = max(LIMITS) + RULES.turnover
+    longest = max(TIME_LIMITS) + RULES.turnover
     for seed in seeds:
         world = World(seed)
         world.usage["heavy"] = 1e9
@@ -80,13 +80,13 @@ def test_waiting_is_bounded_when_all_holders_have_time_limits(seeds):
         def arrive(number, world=world):
             request = world.request(world.rng.choice(("t4", "any", "small")), project=f"new{number}")
             if len(world.waiting) < 12:
-                world.rng.choice((world.join, world.join, world.boot))(request)
+                world.rng.choice((world.enqueue, world.enqueue, world.boot))(request)
 
         for number in range(200):
             world.at(EPOCH + seconds(30 * number), arrive, number)
         world.run(EPOCH + seconds(600))
         ahead = sum(each.protected is not None for each in world.waiting.values())
-        large = world.join(world.request(world.rng.choice(("t4x2", "anyx3", "mixed")), project="heavy"))
+        large = world.enqueue(world.request(world.rng.choice(("t4x2", "anyx3", "mixed")), project="heavy"))
         world.run(EPOCH + seconds(6000))
         # It is passed within one time limit, and then waits for the holders and the requests protected before it.
         assert large in world.started, f"seed {seed}"
@@ -99,7 +99,7 @@ def test_every_request_starts_before_all_could_have_run_one_after_another(seeds)
         world = World(seed)
         requests = [world.request(preemptible=world.rng.random() < 0.2) for _ in range(25)]
         for request in requests:
-            world.at(EPOCH + seconds(world.rng.randrange(100)), world.join, request)
+            world.at(EPOCH + seconds(world.rng.randrange(100)), world.enqueue, request)
         world.run(EPOCH + seconds(100 + sum(each.seconds + 2 * RULES.turnover for each in requests)))
         assert not world.waiting, f"seed {seed}"
 

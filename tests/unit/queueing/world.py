@@ -19,7 +19,7 @@ from jetbridge.queueing.state import Demand, Holder, Host, Need, Pool, Request, 
 
 EPOCH = datetime(2026, 1, 1)
 RULES = Rules(grace_seconds=20, cleaning_seconds=10, depth=2)
-LIMITS = (100, 300, 1000)
+TIME_LIMITS = (100, 300, 1000)
 PROJECTS = ("p", "q", "r")
 
 POOLS = (
@@ -83,6 +83,7 @@ class World:
         return State(self.now, *lists, self.usage, RULES)
 
     def at(self, time, action, *arguments):
+        """Schedule ``action`` for the simulated time."""
         heapq.heappush(self._events, (time, next(self._numbers), action, arguments))
 
     def run(self, until):
@@ -116,12 +117,12 @@ class World:
         shape = self.shapes[flavor]
         drawn = {
             "project": self.rng.choice(PROJECTS),
-            "seconds": self.rng.choice(LIMITS),
+            "seconds": self.rng.choice(TIME_LIMITS),
             "host": self.rng.choice(list(shape.demands)) if self.rng.random() < 0.2 else None,
         }
         return Request(f"s{next(self._numbers)}", shape=shape, submitted=self.now, **drawn | fields)
 
-    def join(self, request):
+    def enqueue(self, request):
         self.waiting[request.server] = request
         return request.server
 
@@ -134,7 +135,7 @@ class World:
     def reserve(self, project):
         """Ask for a reservation, and after a refusal for the earliest time that it names."""
         flavor, count = self.rng.choice(list(FLAVORS)), self.rng.randint(1, 3)
-        start, length = self.now + seconds(self.rng.randrange(1500)), seconds(self.rng.choice(LIMITS))
+        start, length = self.now + seconds(self.rng.randrange(1500)), seconds(self.rng.choice(TIME_LIMITS))
         decided = grant(self.state, self.shapes[flavor], count, start, start + length)
         if decided.earliest is not None:
             assert decided.earliest > start
@@ -182,7 +183,7 @@ class World:
         if reservation:
             self.at(self.reservations[reservation].end, self.stop, request.server)
         if self.rng.random() < 0.3:
-            self.at(self.now + seconds(self.rng.randint(1, max(LIMITS))), self.stop, request.server)
+            self.at(self.now + seconds(self.rng.randint(1, max(TIME_LIMITS))), self.stop, request.server)
 
     def _expire(self, server):
         if server in self.holders and self.holders[server].ends <= self.now:

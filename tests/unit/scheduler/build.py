@@ -210,11 +210,11 @@ class Cloud:
 
         self.database.write(store)
 
-    def service(self, name: str, *, disabled: bool, reason: str | None = None) -> None:
+    def set_service(self, name: str, *, disabled: bool, reason: str | None = None) -> None:
         def store(conn: Connection) -> None:
             services.set_disabled(conn, services.find(conn, name, "nova-compute").uuid, disabled, reason)
 
         self.database.write(store)
 
-    def later(self, seconds: float) -> None:
+    def advance_clock(self, seconds: float) -> None:
         self.now += timedelta(seconds=seconds)

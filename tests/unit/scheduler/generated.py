@@ -55,7 +55,7 @@ IMAGE = {
 }
 
 
-def some_of(rng, choices, most):
+def random_entries(rng, choices, most):
     return {key: rng.choice(choices[key]) for key in rng.sample(sorted(choices), rng.randint(0, most))}
 
 
@@ -84,7 +84,7 @@ def random_host(rng, number, aggregates):
 
 def random_fleet(rng):
     """Return the aggregates' metadata, the hosts, and the indexes of each host's aggregates."""
-    aggregates = [some_of(rng, METADATA, 4) for _ in range(5)]
+    aggregates = [random_entries(rng, METADATA, 4) for _ in range(5)]
     states, indexes = zip(*(random_host(rng, number, aggregates) for number in range(8)), strict=True)
     return aggregates, states, indexes
 
@@ -92,15 +92,15 @@ def random_fleet(rng):
 def random_request(rng, aggregates):
     servers = {new_id(): frozenset(rng.sample(["h0", "h1", "h2"], rng.choice([0, 1, 1]))) for _ in range(5)}
     group = ServerGroup(new_id(), "g", "p1", "u", rng.choice(list(GroupPolicy)), rng.choice([None, 2]))
-    project, image = rng.choice(["p1", "p2", "p3", "p4"]), some_of(rng, IMAGE, 2)
+    project, image = rng.choice(["p1", "p2", "p3", "p4"]), random_entries(rng, IMAGE, 2)
     if "img_hv_type" in image:  # Nova skips a version requirement that stands alone
         image["img_hv_requested_version"] = rng.choice([">=8.0", "<9", ">=7.2,!=9.0.0"])
     named = [tuple(rng.sample(sorted(servers), count)) for count in (1, 2)]
     return spec(
         project_id=project,
-        flavor=replace(FLAVOR, name=rng.choice(["small", "large"]), extra_specs=some_of(rng, EXTRA_SPECS, 2)),
+        flavor=replace(FLAVOR, name=rng.choice(["small", "large"]), extra_specs=random_entries(rng, EXTRA_SPECS, 2)),
         image_properties=image,
-        hints=some_of(rng, {"same_host": named, "different_host": named}, 1),
+        hints=random_entries(rng, {"same_host": named, "different_host": named}, 1),
         constraints=Constraints(
             rng.choice([None, group]),
             frozenset(rng.sample(sorted(servers), rng.randint(0, 5))),

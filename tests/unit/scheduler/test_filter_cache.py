@@ -26,25 +26,25 @@ from tests.unit.scheduler.build import FLAVOR, gpus, new_id, pool, request, spec
 FILTERS = load_filters(Settings(), {})
 
 
-class Counting:
+class CountingFilter:
     """Refuses hosts whose used memory is odd, and counts its calls."""
 
     name = "Counting"
 
     def __init__(self) -> None:
-        self.asked = 0
+        self.calls = 0
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
-        self.asked += 1
+        self.calls += 1
         return Reason("odd", "odd") if state.memory_mb_used % 2 else None
 
 
-class CountingByValue(Counting):
+class CacheableCountingFilter(CountingFilter):
     def sees(self, state: HostState) -> Hashable:
         return state.memory_mb_used
 
 
-def answers(filters: FilterPass, states: Sequence[HostState]) -> list[FilterResult]:
+def results_by_host(filters: FilterPass, states: Sequence[HostState]) -> list[FilterResult]:
     """Return one result per host, in order."""
     by_place = {place: answer for answer, mask in filters.run(Fleet(states)).items() for place in positions_of(mask)}
     return [by_place[place] for place in range(len(states))]
@@ -56,8 +56,8 @@ def refusals(answers: list[FilterResult]) -> list[tuple[str | None, Reason | Non
 
 # --- host fingerprints ---
 
-IDENTITY = {"compute_node_id", "host", "hypervisor_hostname", "generation", "uuid", "pending"}
-OTHER: dict[str, Any] = {
+IDENTITY_FIELDS = {"compute_node_id", "host", "hypervisor_hostname", "generation", "uuid", "pending"}
+CHANGED_VALUES: dict[str, Any] = {
     "numa": host(host_cell(0, shared=4)),
     "installed": gpus(1),
     "inventories": (DeviceInventory("vgpu", "card", "VGPU", 1, 1),),
@@ -78,9 +78,9 @@ def test_every_field_but_the_host_identity_is_in_the_fingerprint_or_profile(fiel
     """A new field must be added to one of them, or hosts that differ in it would share a cached result."""
     one = state()
     value = getattr(one, field)
-    changed = OTHER.get(field, value + 1 if isinstance(value, int | float) else f"{value}!")
+    changed = CHANGED_VALUES.get(field, value + 1 if isinstance(value, int | float) else f"{value}!")
     other = replace(one, **{field: changed})
-    assert ((other.fingerprint, other.profile) == (one.fingerprint, one.profile)) == (field in IDENTITY)
+    assert ((other.fingerprint, other.profile) == (one.fingerprint, one.profile)) == (field in IDENTITY_FIELDS)
 
 
 def test_the_fingerprint_covers_pools_but_not_their_provider_uuids() -> None:
@@ -146,17 +146,17 @@ def test_different_requests_have_different_cache_keys(other: RequestSpec) -> Non
 
 
 def test_a_filter_runs_once_per_distinct_key() -> None:
-    counting = CountingByValue()
+    counting = CacheableCountingFilter()
     cache = FilterCache([counting])
     states = [state(f"h{at}", at, memory_mb_used=at % 3, vcpus_used=at % 5) for at in range(60)]
-    first = answers(cache.get(spec()), states)
+    first = results_by_host(cache.get(spec()), states)
     assert refusals(first) == [("Counting", Reason("odd", "odd")) if at % 3 == 1 else (None, None) for at in range(60)]
-    assert answers(cache.get(spec()), states) == first
-    assert counting.asked == 3  # its key is the used memory, which has three values
+    assert results_by_host(cache.get(spec()), states) == first
+    assert counting.calls == 3  # its key is the used memory, which has three values
 
 
 def test_a_filter_that_raises_leaves_the_cache_consistent() -> None:
-    class Raising(CountingByValue):
+    class Raising(CacheableCountingFilter):
         def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
             if state.memory_mb_used == 99:
                 raise ArithmeticError
@@ -164,22 +164,22 @@ def test_a_filter_that_raises_leaves_the_cache_consistent() -> None:
 
     cache = FilterCache([Raising()])
     states = [state(f"h{at}", at, memory_mb_used=0) for at in range(4)]
-    answers(cache.get(spec()), states)
+    results_by_host(cache.get(spec()), states)
     changed = [replace(one, memory_mb_used=used) for one, used in zip(states, (1, 0, 99, 3), strict=True)]
     with pytest.raises(ArithmeticError):
-        answers(cache.get(spec()), changed)
+        results_by_host(cache.get(spec()), changed)
     changed[2] = replace(changed[2], memory_mb_used=5)
     odd = ("Counting", Reason("odd", "odd"))
-    assert refusals(answers(cache.get(spec()), changed)) == [odd, (None, None), odd, odd]
+    assert refusals(results_by_host(cache.get(spec()), changed)) == [odd, (None, None), odd, odd]
 
 
 def test_uncacheable_filters_run_for_every_host_every_time() -> None:
-    counting, by_value = Counting(), CountingByValue()
+    counting, by_value = CountingFilter(), CacheableCountingFilter()
     cache = FilterCache([by_value, counting])
     states = [state(f"h{at}", at) for at in range(4)]
     for _ in range(2):
-        assert refusals(answers(cache.get(spec()), states)) == [(None, None)] * 4
-    assert (by_value.asked, counting.asked) == (1, 8)
+        assert refusals(results_by_host(cache.get(spec()), states)) == [(None, None)] * 4
+    assert (by_value.calls, counting.calls) == (1, 8)
 
 
 def test_the_cache_size_is_bounded() -> None:
@@ -187,21 +187,21 @@ def test_the_cache_size_is_bounded() -> None:
     cache = FilterCache(FILTERS, max_results=30)
     states = [state(f"h{at}", at, vcpus_used=at) for at in range(10)]
     for vcpus in range(1, 9):
-        answers(cache.get(spec(flavor=replace(FLAVOR, vcpus=vcpus))), states)
+        results_by_host(cache.get(spec(flavor=replace(FLAVOR, vcpus=vcpus))), states)
         assert len(cache) <= 30 + 12
     kept = cache.get(spec(flavor=replace(FLAVOR, vcpus=8)))
     assert kept is cache.get(spec(flavor=replace(FLAVOR, vcpus=8)))
     many = [state(f"h{at}", at, vcpus_used=at) for at in range(100)]
-    assert len(answers(kept, many)) == 100
+    assert len(results_by_host(kept, many)) == 100
     assert cache.get(spec(flavor=replace(FLAVOR, vcpus=8))) is not kept
     assert len(cache) == 0
 
 
 def test_a_limit_of_zero_disables_the_cache() -> None:
-    counting = CountingByValue()
+    counting = CacheableCountingFilter()
     cache = FilterCache([counting], max_results=0)
-    answers(cache.get(spec()), [state(), state()])
-    assert (counting.asked, len(cache)) == (2, 0)
+    results_by_host(cache.get(spec()), [state(), state()])
+    assert (counting.calls, len(cache)) == (2, 0)
 
 
 states_of_hosts = st.builds(
@@ -234,7 +234,7 @@ specs = st.builds(
 def test_cached_results_equal_uncached_results(states: list[HostState], wanted: list[RequestSpec]) -> None:
     cache = FilterCache(FILTERS)
     for one in [*wanted, *wanted]:
-        remembered = answers(cache.get(one), states)
-        fresh = answers(FilterPass(FILTERS, one, cached=False), states)
+        remembered = results_by_host(cache.get(one), states)
+        fresh = results_by_host(FilterPass(FILTERS, one, cached=False), states)
         assert refusals(remembered) == refusals(fresh)
         assert [answer.weight for answer in remembered] == [answer.weight for answer in fresh]

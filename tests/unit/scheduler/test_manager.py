@@ -35,7 +35,7 @@ def manager(cloud: Cloud, **options: Any) -> SchedulerManager:
     return SchedulerManager(cloud.database, settings, snapshot=snapshot, installed={}, rng=random.Random(1))
 
 
-def ask(scheduler: SchedulerManager, *server_uuids: str, exclude: tuple[str, ...] = ()) -> list[Selection]:
+def select_hosts(scheduler: SchedulerManager, *server_uuids: str, exclude: tuple[str, ...] = ()) -> list[Selection]:
     handler = scheduler.handlers()["select_destinations"]
     answer = handler(CONTEXT, {"server_uuids": list(server_uuids), "exclude_hosts": list(exclude)})
     assert answer is not None
@@ -45,7 +45,7 @@ def ask(scheduler: SchedulerManager, *server_uuids: str, exclude: tuple[str, ...
 def test_each_server_gets_a_host(cloud: Cloud) -> None:
     nodes = {name: cloud.host(name, gpus=free) for name, free in {"h1": 3, "h2": 1, "h3": 0, "h4": 2}.items()}
     uuids = [cloud.server(spec(request()), index) for index in range(2)]
-    first, second = ask(manager(cloud), *uuids)
+    first, second = select_hosts(manager(cloud), *uuids)
     assert second.host == "h4"
     assert first == Selection("h2", nodes["h2"].id, nodes["h2"].generation)
 
@@ -55,19 +55,19 @@ def test_a_second_request_sees_devices_claimed_since_the_first(cloud: Cloud) -> 
     cloud.host("h2", gpus=2)
     scheduler = manager(cloud)
     uuids = [cloud.server(spec(request())) for _ in range(2)]
-    assert ask(scheduler, uuids[0])[0].host == "h1"
+    assert select_hosts(scheduler, uuids[0])[0].host == "h1"
     cloud.take_devices(node, uuids[0], 1)
-    assert ask(scheduler, uuids[1])[0].host == "h2"
+    assert select_hosts(scheduler, uuids[1])[0].host == "h2"
 
 
 def test_no_valid_host_reports_counts_and_reasons_by_filter(cloud: Cloud) -> None:
     cloud.host("h1")
     cloud.host("h2")
     cloud.host("h3", gpus=1)
-    cloud.service("h3", disabled=True, reason="maintenance")
+    cloud.set_service("h3", disabled=True, reason="maintenance")
     uuid = cloud.server(spec(request()))
     with pytest.raises(NoValidHost) as caught:
-        ask(manager(cloud), uuid)
+        select_hosts(manager(cloud), uuid)
     text = str(caught.value)
     assert text.startswith(
         "No valid host was found. 3 hosts considered: 2 refused by PciPassthroughFilter (the host offers no GPU"
@@ -83,7 +83,7 @@ def test_too_few_free_devices_reports_the_total_and_free_counts(cloud: Cloud) ->
     others, uuid = cloud.server(spec(request())), cloud.server(spec(request(count=2)))
     cloud.take_devices(node, others, 1)
     with pytest.raises(NoValidHost, match=r"\. 2 devices of GPU in all, 1 of them free$"):
-        ask(manager(cloud), uuid)
+        select_hosts(manager(cloud), uuid)
 
 
 @pytest.mark.parametrize("gpus", [0, 1])
@@ -94,7 +94,7 @@ def test_other_device_ids_are_hinted_only_if_the_alias_matches_nothing(cloud: Cl
     cloud.host("h2", devices=[{"address": "0000:81:00.0", "product_id": "26b9"}])
     uuid = cloud.server(spec(request()))
     with pytest.raises(NoValidHost):
-        ask(manager(cloud), uuid)
+        select_hosts(manager(cloud), uuid)
     with cloud.database.read() as conn:
         hints = {
             stored.group.hosts: stored.group.reason.hint
@@ -111,7 +111,7 @@ def test_used_pfs_that_the_alias_cannot_match_are_reported_by_type(cloud: Cloud)
     cloud.take_devices(node, others, 1)
     message = r"\. 1 device matches GPU but is type-PF: set device_type to type-PF in the alias$"
     with pytest.raises(NoValidHost, match=message):
-        ask(manager(cloud), uuid)
+        select_hosts(manager(cloud), uuid)
 
 
 def test_devices_awaiting_cleaning_or_reserved_in_placement_are_reported(cloud: Cloud) -> None:
@@ -120,7 +120,7 @@ def test_devices_awaiting_cleaning_or_reserved_in_placement_are_reported(cloud: 
     cloud.host("h1", devices=[waiting, kept])
     uuid = cloud.server(spec(request(count=2)))
     with pytest.raises(NoValidHost) as caught:
-        ask(manager(cloud), uuid)
+        select_hosts(manager(cloud), uuid)
     assert str(caught.value).endswith(
         ". 2 devices of GPU in all, none of them free, 1 waits for its cleaning (see jetbridge devices), "
         "1 is reserved in Placement (used one-time-use: jetbridge devices clean HOST ADDRESS)"
@@ -133,7 +133,7 @@ def test_an_alias_by_resource_class_counts_only_devices_of_that_class(cloud: Clo
     groups = tuple(RequestGroup(f"{wanted.request_id}-{at}", {"CUSTOM_OWN": 1}) for at in range(3))
     uuid = cloud.server(spec(wanted, groups=groups))
     with pytest.raises(NoValidHost, match=r"\. 1 device of GPU in all, 1 of them free$"):
-        ask(manager(cloud), uuid)
+        select_hosts(manager(cloud), uuid)
 
 
 def test_filter_results_are_stored_by_reason_and_attempt(cloud: Cloud) -> None:
@@ -142,9 +142,9 @@ def test_filter_results_are_stored_by_reason_and_attempt(cloud: Cloud) -> None:
     cloud.host("h3", gpus=1)
     uuid = cloud.server(spec(request()))
     scheduler = manager(cloud)
-    ask(scheduler, uuid)
+    select_hosts(scheduler, uuid)
     with pytest.raises(NoValidHost):
-        ask(scheduler, uuid, exclude=("h3",))
+        select_hosts(scheduler, uuid, exclude=("h3",))
     with cloud.database.read() as conn:
         kept = verdicts.of_server(conn, uuid)
     assert {one.request_id for one in kept} == {CONTEXT.request_id}
@@ -162,7 +162,7 @@ def test_the_chosen_host_is_stored_apart_from_others_for_a_server_without_device
     for name in ("h1", "h2", "h3"):
         cloud.host(name)
     uuid = cloud.server(spec())
-    [chosen] = ask(manager(cloud), uuid)
+    [chosen] = select_hosts(manager(cloud), uuid)
     with cloud.database.read() as conn:
         kept = {stored.group.hosts: stored.group.reason for stored in verdicts.of_server(conn, uuid)}
     others = tuple(name for name in ("h1", "h2", "h3") if name != chosen.host)
@@ -176,15 +176,15 @@ def test_two_aliases_for_one_device_find_no_valid_host(cloud: Cloud) -> None:
     cloud.host("h1", gpus=1)
     both = cloud.server(spec(request(name="a"), request(name="b")))
     with pytest.raises(NoValidHost):
-        ask(manager(cloud), both)
+        select_hosts(manager(cloud), both)
 
 
 def test_a_request_schedules_all_its_servers_or_none(cloud: Cloud) -> None:
     cloud.host("h1", gpus=2)
     uuids = [cloud.server(spec(request()), index) for index in range(3)]
     with pytest.raises(NoValidHost, match="For server 3 of 3 in the request"):
-        ask(manager(cloud), *uuids)
-    assert len(ask(manager(cloud), *uuids[:2])) == 2
+        select_hosts(manager(cloud), *uuids)
+    assert len(select_hosts(manager(cloud), *uuids[:2])) == 2
 
 
 def test_pools_are_not_read_without_a_device_filter(cloud: Cloud) -> None:
@@ -196,20 +196,20 @@ def test_pools_are_not_read_without_a_device_filter(cloud: Cloud) -> None:
     )
     seen: list[str] = []
     with cloud.database.statement_hook(seen.append):
-        assert ask(scheduler, uuid)[0].host == "h1"
+        assert select_hosts(scheduler, uuid)[0].host == "h1"
     assert not [text for text in seen if "pci_devices" in text]
 
 
 def test_a_server_without_a_request_is_not_found(cloud: Cloud) -> None:
     cloud.host("h1")
     with pytest.raises(ServerNotFound, match="no-such-server"):
-        ask(manager(cloud), "no-such-server")
+        select_hosts(manager(cloud), "no-such-server")
 
 
 def test_an_empty_fleet_gives_no_valid_host(cloud: Cloud) -> None:
     uuid = cloud.server(spec())
     with pytest.raises(NoValidHost, match=r"No compute host is known"):
-        ask(manager(cloud), uuid)
+        select_hosts(manager(cloud), uuid)
 
 
 def test_the_chosen_host_is_logged_with_request_and_server(cloud: Cloud, caplog: pytest.LogCaptureFixture) -> None:
@@ -217,7 +217,7 @@ def test_the_chosen_host_is_logged_with_request_and_server(cloud: Cloud, caplog:
     cloud.host("h2")
     uuid = cloud.server(spec())
     with caplog.at_level(logging.INFO, logger="jetbridge.scheduler"):
-        ask(manager(cloud), uuid)
+        select_hosts(manager(cloud), uuid)
     assert f"[{CONTEXT.request_id}] [instance: {uuid}] Selected host h1" in caplog.messages
 
 
@@ -232,7 +232,7 @@ def test_devices_of_a_server_that_is_being_deleted_are_waited_for(cloud: Cloud, 
     ending = Timer(seconds, cloud.delete, [leaving, node])
     ending.start()
     try:
-        assert ask(scheduler, wanted)[0].host == "h1"
+        assert select_hosts(scheduler, wanted)[0].host == "h1"
     finally:
         ending.join()
 
@@ -252,7 +252,7 @@ def test_a_deletion_that_is_stuck_is_not_waited_for(cloud: Cloud) -> None:
     began = utcnow() - timedelta(hours=2)
     cloud.database.write(lambda conn: set_states(conn, stuck, task_state=TaskState.DELETING, now=began))
     with pytest.raises(NoValidHost):
-        ask(manager(cloud), cloud.server(spec(request())))
+        select_hosts(manager(cloud), cloud.server(spec(request())))
 
 
 @pytest.mark.usefixtures("endless_wait")
@@ -263,6 +263,8 @@ def test_deletes_are_not_awaited_if_they_cannot_help_or_workers_are_few(cloud: C
     cloud.take_devices(node, leaving, 1)
     cloud.database.write(lambda conn: set_states(conn, leaving, task_state=TaskState.DELETING))
     with pytest.raises(NoValidHost):
-        ask(manager(cloud), cloud.server(spec(request(2))))
+        select_hosts(manager(cloud), cloud.server(spec(request(2))))
     with pytest.raises(NoValidHost):
-        ask(manager(cloud, workers=3), cloud.server(spec(request())))  # the few workers stay free for the delete
+        select_hosts(
+            manager(cloud, workers=3), cloud.server(spec(request()))
+        )  # the few workers stay free for the delete

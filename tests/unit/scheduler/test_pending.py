@@ -17,11 +17,11 @@ from jetbridge.scheduler.manager import SchedulerManager
 from jetbridge.scheduler.pending import CLAIM_TIMEOUT_SECONDS, PendingServers
 from tests.records import set_states
 from tests.unit.scheduler.build import Cloud, gpus, request, spec, state
-from tests.unit.scheduler.test_manager import ask, manager
+from tests.unit.scheduler.test_manager import manager, select_hosts
 
 
 def first_host(scheduler: SchedulerManager, uuid: str) -> str:
-    return ask(scheduler, uuid)[0].host
+    return select_hosts(scheduler, uuid)[0].host
 
 
 def test_pending_servers_are_spread_over_the_hosts_that_have_devices(cloud: Cloud) -> None:
@@ -49,16 +49,16 @@ def test_a_multi_server_request_is_all_or_nothing_with_pending_servers_counted(c
     def several() -> list[str]:
         return [cloud.server(spec(request()), index) for index in range(2)]
 
-    assert len(ask(scheduler, *several())) == 2
+    assert len(select_hosts(scheduler, *several())) == 2
     with pytest.raises(
         NoValidHost, match=r"For server 2 of 2 in .*no free device.* 2 servers with pending builds counted"
     ):
-        ask(scheduler, *several())
+        select_hosts(scheduler, *several())
     assert first_host(scheduler, cloud.server(spec(request()))) == "h1"
     with pytest.raises(NoValidHost, match=r"no free device.* 3 servers with pending builds counted"):
-        ask(scheduler, cloud.server(spec(request())))
+        select_hosts(scheduler, cloud.server(spec(request())))
     with pytest.raises(NoValidHost) as caught:
-        ask(scheduler, cloud.server(spec(request(4))))
+        select_hosts(scheduler, cloud.server(spec(request(4))))
     assert "pending builds" not in caught.value.message, "it has no room on the empty host either"
 
 
@@ -67,13 +67,13 @@ def test_the_log_of_a_refusal_due_to_pending_servers_ends_with_zero_hosts(
 ) -> None:
     cloud.host("h1", gpus=2)
     scheduler = manager(cloud)
-    ask(scheduler, *(cloud.server(spec(request()), index) for index in range(2)))
+    select_hosts(scheduler, *(cloud.server(spec(request()), index) for index in range(2)))
     refused = cloud.server(spec(request()))
     with (
         caplog.at_level(logging.INFO, logger="jetbridge.scheduler"),
         pytest.raises(NoValidHost, match="pending builds"),
     ):
-        ask(scheduler, refused)
+        select_hosts(scheduler, refused)
     assert [line for line in caplog.messages if "returned" in line][-1].endswith("returned 0 hosts")
 
 

@@ -53,7 +53,7 @@ def choose(
     )
 
 
-def hosts(outcome: Outcome) -> list[str]:
+def chosen_hosts(outcome: Outcome) -> list[str]:
     assert outcome.selections is not None, outcome.verdicts
     return [selection.host for selection in outcome.selections]
 
@@ -66,7 +66,7 @@ def ranking(states: Sequence[HostState], wanted: RequestSpec, own_host: str | No
 
 def test_the_hosts_that_pass_are_ranked_best_first() -> None:
     states = [state(f"h{free}", free, pools=gpus(free)) for free in (4, 2, 0, 3, 1)]
-    assert hosts(choose(states, [spec(request())])) == ["h1"]
+    assert chosen_hosts(choose(states, [spec(request())])) == ["h1"]
     assert ranking(states, spec(request())) == ["h1", "h2", "h3", "h4"]
     assert ranking(states, spec(request(3))) == ["h3", "h4"]
 
@@ -88,7 +88,7 @@ def test_a_selection_carries_the_host_generation() -> None:
 def test_several_servers_fill_hosts_exactly() -> None:
     """Three servers with one device each fill two hosts that have two devices and one."""
     states = [state("two", 1, pools=gpus(2)), state("one", 2, pools=gpus(1))]
-    chosen = hosts(choose(states, [spec(request()) for _ in range(3)]))
+    chosen = chosen_hosts(choose(states, [spec(request()) for _ in range(3)]))
     assert Counter(chosen) == {"two": 2, "one": 1}
 
 
@@ -191,7 +191,7 @@ def test_hosts_that_failed_before_are_not_tried_again() -> None:
     states = [state("h1", 1), state("h2", 2)]
     asked = spec()
     outcome = choose(states, [asked], exclude=["h1"])
-    assert hosts(outcome) == ["h2"]
+    assert chosen_hosts(outcome) == ["h2"]
     assert [(group.hosts, group.filter) for group in outcome.verdicts[asked.instance_uuid]] == [
         (("h1",), "RetryFilter"),
         (("h2",), None),
@@ -205,7 +205,7 @@ def test_hosts_that_failed_before_are_not_tried_again() -> None:
 
 def test_only_the_forced_host_is_checked() -> None:
     states = [state("h1", 1), state("h2", 2)]
-    assert hosts(choose(states, [spec(force_host="h2")])) == ["h2"]
+    assert chosen_hosts(choose(states, [spec(force_host="h2")])) == ["h2"]
     asked = [spec(force_host="h2")]
     refused = choose([state("h1", 1), state("h2", 2, enabled=False)], asked)
     assert refusal_message(refused, asked).startswith("1 host considered: 1 refused by ComputeFilter (disabled")
@@ -337,7 +337,7 @@ def test_host_subset_size_picks_randomly_among_the_best() -> None:
         outcome = choose(states, [asked], host_subset_size=3, random=random.Random(seed))
         why = outcome.verdicts[asked.instance_uuid][0].reason
         assert why is not None
-        reasons_by_host.setdefault(hosts(outcome)[0], set()).add(why.text)
+        reasons_by_host.setdefault(chosen_hosts(outcome)[0], set()).add(why.text)
     best = "chosen; the next best host ranks lower by free memory, CPUs and disk"
     random_pick = "chosen; the next best host is better, but the scheduler picks at random among the best"
     assert reasons_by_host == {"h0": {best}, "h1": {random_pick}, "h2": {random_pick}}

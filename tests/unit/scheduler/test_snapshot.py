@@ -121,12 +121,12 @@ def test_added_and_removed_hosts_are_seen(cloud: Cloud) -> None:
 def test_service_status_is_refreshed_without_a_generation_change(cloud: Cloud) -> None:
     cloud.host("h1")
     snapshot = cache(cloud)
-    cloud.service("h1", disabled=True, reason="maintenance")
+    cloud.set_service("h1", disabled=True, reason="maintenance")
     (state,) = snapshot.hosts()
     assert (state.enabled, state.disabled_reason) == (False, "maintenance")
-    cloud.service("h1", disabled=False)
+    cloud.set_service("h1", disabled=False)
     assert snapshot.hosts()[0].enabled
-    cloud.later(61)
+    cloud.advance_clock(61)
     assert not snapshot.hosts()[0].alive
     cloud.database.write(lambda conn: services.heartbeat(conn, "this process", now=cloud.now))
     assert snapshot.hosts()[0].alive

@@ -23,7 +23,7 @@ def scored(states: list[HostState], asked: RequestSpec, multiplier: float) -> li
     return scores(weights, WeigherOptions(multiplier))
 
 
-def best(states: list[HostState], asked: RequestSpec, multiplier: float = 1.0) -> str:
+def best_host(states: list[HostState], asked: RequestSpec, multiplier: float = 1.0) -> str:
     values = scored(states, asked, multiplier)
     return max(zip(values, states, strict=True), key=lambda pair: pair[0])[1].host
 
@@ -40,7 +40,7 @@ def test_only_devices_of_the_requested_kind_count() -> None:
     """
     nic = pool(128, vendor_id="8086", product_id="154c", dev_type=DeviceType.VF, address="0000:81:00.0")
     hosts = [state("b", 1, pools=gpus(8)), state("a", 2, pools=(*gpus(2), nic))]
-    assert best(hosts, spec(request())) == "a"
+    assert best_host(hosts, spec(request())) == "a"
 
 
 def nic(free: int, size: int) -> Pool:
@@ -52,8 +52,8 @@ def test_nic_vfs_do_not_outweigh_gpus() -> None:
     """This holds whether the server also requests a VF or requests no device."""
     hosts = [state("few", 1, pools=(*gpus(2), nic(64, 64))), state("many", 2, pools=(*gpus(8), nic(8, 8)))]
     function = PciRequest("vf", 1, ({"vendor_id": "8086"},), alias_name="NIC")
-    assert best(hosts, spec(request(), function)) == "few"
-    assert best([*hosts, state("none", 3, pools=(nic(128, 128),))], spec()) == "none"
+    assert best_host(hosts, spec(request(), function)) == "few"
+    assert best_host([*hosts, state("none", 3, pools=(nic(128, 128),))], spec()) == "none"
 
 
 def test_keeping_gpu_groups_whole_outranks_keeping_a_nic_whole() -> None:
@@ -61,7 +61,7 @@ def test_keeping_gpu_groups_whole_outranks_keeping_a_nic_whole() -> None:
     node = (Group(Level.NODE, "0", 8),)
     cards = [replace(one, groups=node) for one in gpus(8)]
     hosts = [state("whole", 1, pools=(*cards, nic(7, 8))), state("begun", 2, pools=(*cards[:7], nic(8, 8)))]
-    assert best(hosts, spec(request(), PciRequest("vf", 1, ({"vendor_id": "8086"},), alias_name="NIC"))) == "begun"
+    assert best_host(hosts, spec(request(), PciRequest("vf", 1, ({"vendor_id": "8086"},), alias_name="NIC"))) == "begun"
 
 
 def test_the_weigher_predicts_only_devices_of_the_requested_resource_class() -> None:
@@ -70,7 +70,7 @@ def test_the_weigher_predicts_only_devices_of_the_requested_resource_class() -> 
     Both have a whole pair of the requested class; "odd" also has half a pair.
     """
 
-    def on(host: str, number: int, *pairs: str) -> HostState:
+    def gpu_host(host: str, number: int, *pairs: str) -> HostState:
         other, *cards = gpus(len(pairs) + 1)
         matching = [
             replace(one, resource_class="gpu", rp_uuid=f"{host}{at}", groups=(Group(Level.FABRIC, pairs[at], 2),))
@@ -80,8 +80,8 @@ def test_the_weigher_predicts_only_devices_of_the_requested_resource_class() -> 
         return state(host, number, pools=pools, installed=(*pools, replace(pool(), resource_class="gpu")))
 
     wanted = PciRequest("r1", 1, ({"resource_class": "gpu"},), alias_name="G")
-    hosts = [on("whole", 1, "a", "a"), on("odd", 2, "a", "b", "b")]
-    assert best(hosts, spec(wanted, groups=pci_groups([wanted]))) == "odd"
+    hosts = [gpu_host("whole", 1, "a", "a"), gpu_host("odd", 2, "a", "b", "b")]
+    assert best_host(hosts, spec(wanted, groups=pci_groups([wanted]))) == "odd"
 
 
 @pytest.mark.parametrize("by_ids", [True, False])
@@ -97,30 +97,30 @@ def test_only_devices_of_the_requested_resource_class_are_counted(by_ids: bool) 
     ]
     ids = {"vendor_id": "10de", "product_id": "1eb8"} if by_ids else {}
     wanted = PciRequest("r1", 1, ({**ids, "resource_class": "big"},), alias_name="BIG")
-    assert best(hosts, spec(wanted, groups=pci_groups([wanted]))) == "a"
-    assert best(hosts, spec(wanted)) == "b", "without Placement the resource class is ignored"
+    assert best_host(hosts, spec(wanted, groups=pci_groups([wanted]))) == "a"
+    assert best_host(hosts, spec(wanted)) == "b", "without Placement the resource class is ignored"
 
 
 def test_devices_that_are_near_each_other_come_before_packing() -> None:
     """Two GPUs prefer one NVLink fabric, then one PCIe switch, then one NUMA node. A single GPU is packed."""
 
-    def on(host: str, number: int, *places: tuple[Group, ...]) -> HostState:
+    def gpu_host(host: str, number: int, *places: tuple[Group, ...]) -> HostState:
         cards = gpus(len(places))
         return state(host, number, pools=tuple(replace(one, groups=at) for one, at in zip(cards, places, strict=True)))
 
     nodes = [(Group(Level.NODE, str(node), 4),) for node in (0, 1)]
     bridge = (Group(Level.FABRIC, "bridge", 2), *nodes[0])
-    apart = on("apart", 1, nodes[0], nodes[1])
-    near = on("near", 2, nodes[0], nodes[0], nodes[1])
+    apart = gpu_host("apart", 1, nodes[0], nodes[1])
+    near = gpu_host("near", 2, nodes[0], nodes[0], nodes[1])
     switch = (*nodes[0], Group(Level.SWITCH, "switch", 2))
-    switched = on("switched", 3, switch, switch, nodes[0], nodes[1])
-    joined = on("joined", 4, bridge, bridge, nodes[0], nodes[1])
+    switched = gpu_host("switched", 3, switch, switch, nodes[0], nodes[1])
+    joined = gpu_host("joined", 4, bridge, bridge, nodes[0], nodes[1])
     hosts = [apart, near, switched, joined]
-    assert best(hosts, spec(request(2))) == "joined"
-    assert best([apart, near, switched], spec(request(2))) == "switched"
-    assert best([apart, near], spec(request(2))) == "near"
-    assert best(hosts, spec(request(), request())) == "joined", "one alias that is written twice"
-    assert best(hosts, spec(request())) == best(hosts, spec(request(), request(name="OTHER"))) == "apart"
+    assert best_host(hosts, spec(request(2))) == "joined"
+    assert best_host([apart, near, switched], spec(request(2))) == "switched"
+    assert best_host([apart, near], spec(request(2))) == "near"
+    assert best_host(hosts, spec(request(), request())) == "joined", "one alias that is written twice"
+    assert best_host(hosts, spec(request())) == best_host(hosts, spec(request(), request(name="OTHER"))) == "apart"
 
 
 def test_devices_near_the_guest_come_before_all_else() -> None:
@@ -132,8 +132,8 @@ def test_devices_near_the_guest_come_before_all_else() -> None:
     few = (replace(many[0], groups=(Group(Level.NODE, "0", 1),)),)
     full, free, other = host_cell(0, dedicated=2, pinned=2), host_cell(0, dedicated=2), host_cell(1, dedicated=2)
     hosts = [state("far", 1, pools=few, numa=host(full, other)), state("near", 2, pools=many, numa=host(free, other))]
-    assert best(hosts, spec(request(policy=NumaPolicy.PREFERRED), numa_topology=guest(dedicated=2))) == "near"
-    assert best(hosts, spec(request(policy=NumaPolicy.PREFERRED))) == "far", "without cells nothing is near"
+    assert best_host(hosts, spec(request(policy=NumaPolicy.PREFERRED), numa_topology=guest(dedicated=2))) == "near"
+    assert best_host(hosts, spec(request(policy=NumaPolicy.PREFERRED))) == "far", "without cells nothing is near"
 
 
 def test_only_devices_on_numa_nodes_that_fit_the_guest_are_weighed() -> None:
@@ -152,29 +152,29 @@ def test_only_devices_on_numa_nodes_that_fit_the_guest_are_weighed() -> None:
         state(name, number, pools=pools, numa=host(cell, host_cell(1, dedicated=2)))
         for number, (name, cell) in enumerate((("full", full), ("free", free)), start=1)
     ]
-    assert best(hosts, spec(request(2), numa_topology=guest(dedicated=2))) == "free"
-    assert best(hosts, spec(request(2))) == "full", "without cells they are equal"
+    assert best_host(hosts, spec(request(2), numa_topology=guest(dedicated=2))) == "free"
+    assert best_host(hosts, spec(request(2))) == "full", "without cells they are equal"
 
 
 def test_a_half_used_pair_on_another_host_is_preferred_to_splitting_a_free_pair() -> None:
-    """ "whole" has one free pair.
+    """Host "whole" has one free pair.
 
-    "lone" has half of each of three pairs: more free devices, yet better for a single GPU.
+    Host "lone" has half of each of three pairs: more free devices, yet better for a single GPU.
     """
 
     def pair(name: str) -> tuple[Group, ...]:
         return (Group(Level.FABRIC, name, 2),)
 
-    def on(host: str, number: int, *places: str) -> HostState:
+    def gpu_host(host: str, number: int, *places: str) -> HostState:
         cards = gpus(len(places))
         pools = tuple(replace(one, groups=pair(at)) for one, at in zip(cards, places, strict=True))
         return state(host, number, pools=pools, installed=gpus(6))
 
-    whole, lone = on("whole", 1, "a", "a"), on("lone", 2, "a", "b", "c")
-    assert best([whole, lone], spec(request())) == "lone"
-    assert best([whole, lone], spec(request(2))) == "whole"
-    both = on("both", 3, "a", "a", "b", "b")
-    assert best([both, whole], spec(request())) == "whole", "a pair breaks on either"
+    whole, lone = gpu_host("whole", 1, "a", "a"), gpu_host("lone", 2, "a", "b", "c")
+    assert best_host([whole, lone], spec(request())) == "lone"
+    assert best_host([whole, lone], spec(request(2))) == "whole"
+    both = gpu_host("both", 3, "a", "a", "b", "b")
+    assert best_host([both, whole], spec(request())) == "whole", "a pair breaks on either"
     weights = [Weigher(spec(request())).weight(one) for one in (whole, lone)]
     equal = scores(weights, WeigherOptions(0.0))
     assert equal[0] == equal[1]
@@ -201,28 +201,28 @@ def test_the_weigher_uses_the_numa_nodes_that_the_claim_will_take() -> None:
 def test_any_of_the_requested_kinds_counts() -> None:
     other = tuple(pool(product_id="1eb9", address=f"0000:{bus:02x}:00.0") for bus in range(100, 106))
     hosts = [state("a", 1, pools=(*gpus(2), *other)), state("b", 2, pools=(*gpus(3), pool(product_id="1eb9")))]
-    assert best(hosts, spec(request())) == "a"
-    assert best(hosts, spec(request(), request(name="OTHER", product_id="1eb9"))) == "b"
+    assert best_host(hosts, spec(request())) == "a"
+    assert best_host(hosts, spec(request(), request(name="OTHER", product_id="1eb9"))) == "b"
 
 
 def test_a_server_without_devices_avoids_hosts_with_devices_of_any_kind() -> None:
     nic = pool(8, vendor_id="8086", product_id="154c", dev_type=DeviceType.VF, address="0000:81:00.0")
-    assert best([state("nics", 1, pools=(nic,)), state("plain", 2)], spec()) == "plain"
+    assert best_host([state("nics", 1, pools=(nic,)), state("plain", 2)], spec()) == "plain"
 
 
 def test_a_server_without_devices_goes_to_free_memory() -> None:
-    assert best([state("full", 1, memory_mb_used=4096), state("free", 2)], spec()) == "free"
+    assert best_host([state("full", 1, memory_mb_used=4096), state("free", 2)], spec()) == "free"
 
 
 def test_memory_does_not_undo_the_packing_of_devices() -> None:
     hosts = [state("broken", 1, pools=gpus(2), memory_mb_used=32768), state("whole", 2, pools=gpus(8))]
-    assert best(hosts, spec(request())) == "broken"
-    assert best(hosts, spec(request()), multiplier=0.0) == "whole"
+    assert best_host(hosts, spec(request())) == "broken"
+    assert best_host(hosts, spec(request()), multiplier=0.0) == "whole"
 
 
 def test_without_pools_only_memory_counts() -> None:
     hosts = [state("full", 1, pools=None, memory_mb_used=4096), state("free", 2, pools=None)]
-    assert best(hosts, spec()) == best(hosts, spec(request())) == "free"
+    assert best_host(hosts, spec()) == best_host(hosts, spec(request())) == "free"
 
 
 @pytest.mark.parametrize(

@@ -59,7 +59,7 @@ def serve(stack, **options):
     return server
 
 
-def opened(stack, server, sent=b""):
+def open_connection(stack, server, sent=b""):
     client = stack.enter_context(socket.create_connection(("127.0.0.1", server.port), WAIT_SECONDS))
     client.sendall(sent)
     return client
@@ -82,10 +82,10 @@ def test_a_client_that_stalls_is_disconnected_but_slow_work_and_websockets_are_n
     server = serve(stack, client_timeout=1)
     session = stack.enter_context(connect(f"ws://127.0.0.1:{server.port}/echo", proxy=None))
     stalled = [
-        opened(stack, server, sent)
+        open_connection(stack, server, sent)
         for sent in (b"", b"GET / HTTP/1.1\r\nHo", b"POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 9\r\n\r\nhalf")
     ]
-    opened(stack, server, b"GET /download HTTP/1.1\r\nHost: a\r\n\r\n")
+    open_connection(stack, server, b"GET /download HTTP/1.1\r\nHost: a\r\n\r\n")
     assert get(server, "/?work=2.5").status_code == 200
     assert all(map(is_closed, stalled))
     assert server.download_ended.wait(WAIT_SECONDS)
@@ -95,7 +95,7 @@ def test_a_client_that_stalls_is_disconnected_but_slow_work_and_websockets_are_n
 
 def test_a_new_connection_displaces_the_longest_idle_one(stack):
     server = serve(stack, max_connections=4, client_timeout=3600)
-    idle = [opened(stack, server) for _ in range(10)]
+    idle = [open_connection(stack, server) for _ in range(10)]
     assert get(server).status_code == 200
     assert all(map(is_closed, idle[:7]))
     idle[-1].sendall(b"GET / HTTP/1.1\r\nHost: a\r\n\r\n")

@@ -15,7 +15,7 @@ from jetbridge.service.helper.server import serving
 from jetbridge.virt.helper import Helper
 from jetbridge.virt.libvirt.files import LocalHostFiles
 from jetbridge.virt.vgpus import type_file
-from tests.unit.virt.fleets import opened
+from tests.unit.virt.fleets import open_simulated_host
 
 GPU, CARD = "0000:10:00.0", "0000:86:00.0"
 HOST = """
@@ -27,7 +27,7 @@ devices:
 
 @pytest.fixture
 def sysfs(tmp_path):
-    return opened(tmp_path, HOST)[1]
+    return open_simulated_host(tmp_path, HOST)[1]
 
 
 @pytest.fixture
@@ -98,7 +98,7 @@ def test_a_missing_helper_is_named(tmp_path):
 
 def test_it_names_the_process_that_holds_a_device_file(tmp_path):
     machine = Machine(Settings, LocalHostFiles(), tmp_path)
-    many = [f"/dev/infiniband/uverbs{number}" for number in range(1000)]
+    other_paths = [f"/dev/infiniband/uverbs{number}" for number in range(1000)]
     with (
         tempfile.TemporaryDirectory() as folder,
         serving(Path(folder, "socket"), machine),
@@ -106,7 +106,7 @@ def test_it_names_the_process_that_holds_a_device_file(tmp_path):
         subprocess.Popen(["cat"], stdin=subprocess.PIPE, pass_fds=[device.fileno()]) as holder,
     ):
         agent = LocalHostFiles(tmp_path, helper=Helper(f"{folder}/socket"))
-        assert ("/dev/full", holder.pid, "cat") in agent.device_users([*many, "/dev/full"]).opened
+        assert ("/dev/full", holder.pid, "cat") in agent.device_users([*other_paths, "/dev/full"]).opened
         for path in ("/etc/passwd", "/dev/../etc/passwd"):
             with pytest.raises(HypervisorError, match="not a list of files in /dev"):
                 agent.device_users([path])

@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from jetbridge.service.joined.lane import Lane
 
 
-def test_lanes_within_one_pool_share_its_threads_and_end_without_waiting_for_their_turn():
+def test_lanes_within_one_pool_share_its_threads_and_shut_down_without_waiting_for_a_free_thread():
     release = threading.Event()
     with ThreadPoolExecutor(1) as pool:
         first, ended, last = (Lane(1, "host", within=pool) for _ in range(3))

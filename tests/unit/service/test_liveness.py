@@ -38,11 +38,13 @@ def test_owner_names_are_unique() -> None:
     assert new_owner() != new_owner()
 
 
-def served_by(database: Database, owner: str, hosts: Sequence[str] = ("box",), binary: str = "nova-compute") -> None:
+def register_service(
+    database: Database, owner: str, hosts: Sequence[str] = ("box",), binary: str = "nova-compute"
+) -> None:
     database.write(lambda conn: services.register(conn, hosts, binary, "compute", owner, lambda: str(uuid.uuid4())))
 
 
-class Pauses:
+class FakeSleep:
     """Replaces ``sleep``: counts its calls, and sends a heartbeat for the process ``beating``."""
 
     def __init__(self, database: Database, beating: str | None = None) -> None:
@@ -58,8 +60,8 @@ class Pauses:
 
 
 def test_the_services_of_a_live_process_cannot_be_taken_over(database: Database) -> None:
-    served_by(database, "elsewhere:7:a1")
-    pauses = Pauses(database, beating="elsewhere:7:a1")
+    register_service(database, "elsewhere:7:a1")
+    pauses = FakeSleep(database, beating="elsewhere:7:a1")
     expected = r"nova-compute on box of this database: served by another process, number 7 on elsewhere, which is alive"
     with pytest.raises(ServedByAnother, match=expected):
         refuse_served(database, "me:1:a", 20, 60, pause=pauses)
@@ -73,17 +75,17 @@ def test_the_services_of_a_live_process_cannot_be_taken_over(database: Database)
 
 
 def test_a_process_that_was_killed_elsewhere_is_waited_for(database: Database) -> None:
-    served_by(database, "elsewhere:7:a1")
-    pauses = Pauses(database)
+    register_service(database, "elsewhere:7:a1")
+    pauses = FakeSleep(database)
     refuse_served(database, "me:1:a", 20, 60, pause=pauses)
     assert pauses.count == 20 / POLL_SECONDS + 1
 
 
 def test_a_process_that_was_killed_on_this_machine_is_known_to_be_gone(database: Database) -> None:
     killed = subprocess.Popen(["sleep", "60"])
-    pauses = Pauses(database)
+    pauses = FakeSleep(database)
     try:
-        served_by(database, f"{socket.gethostname()}:{killed.pid}:a1")
+        register_service(database, f"{socket.gethostname()}:{killed.pid}:a1")
         refuse_served(database, "me:1:a", 3, 60, pause=pauses)
         assert pauses.count > 0
         killed.kill()
@@ -93,11 +95,11 @@ def test_a_process_that_was_killed_on_this_machine_is_known_to_be_gone(database:
         killed.kill()
         killed.wait()
     refuse_served(database, "me:1:a", 3, 60, pause=fail_on_sleep)
-    served_by(
+    register_service(
         database, f"{socket.gethostname()}:{os.getpid()}:a1"
     )  # an earlier process had this pid, as after a container restart
     refuse_served(database, new_owner(), 3, 60, pause=fail_on_sleep)
 
 
 def fail_on_sleep(seconds: float) -> None:
-    raise AssertionError("it waits")
+    raise AssertionError("unexpected sleep")

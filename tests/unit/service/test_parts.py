@@ -159,7 +159,9 @@ def test_an_endless_request_line_or_header_is_refused(start: bytes, grows: bytes
                     client.sendall(grows)
                     time.sleep(0.001)
             assert client.recv(1000).startswith(b"HTTP/1.1 400")
-        assert httpx.get(f"{server.base_url}/", headers={"X": "a" * 30000}).status_code == 404, "it serves others on"
+        assert httpx.get(f"{server.base_url}/", headers={"X": "a" * 30000}).status_code == 404, (
+            "other clients are still served"
+        )
     finally:
         server.stop()
 

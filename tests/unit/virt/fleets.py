@@ -19,7 +19,8 @@ def host(folder: Path, body: str) -> FleetHost:
     return load_fleet(path).hosts[0]
 
 
-def opened(folder: Path, body: str) -> tuple[SimulatedConnection, SimulatedHostFiles]:
+def open_simulated_host(folder: Path, body: str) -> tuple[SimulatedConnection, SimulatedHostFiles]:
+    """Return the hypervisor connection and the sysfs of the host that ``body`` describes."""
     return open_fleet_host(host(folder, body), folder / "sim")
 
 

@@ -19,7 +19,7 @@ UUID = "6f1c1d52-0c0e-4d0a-9a52-3f1f6f0a7b11"
 GUEST = f"libvirt-{UUID}"
 
 
-def logged(profile, name, mask="r", verdict="DENIED"):
+def audit_line(profile, name, mask="r", verdict="DENIED"):
     return (
         f'5,812,91230000,-;audit: type=1400 audit(1766694000.123:31): apparmor="{verdict}" operation="open" profile="{profile}"'
         f' name={name} pid=911 comm="qemu-system-x86" requested_mask="{mask}" denied_mask="{mask}" fsuid=0 ouid=0\n'
@@ -53,19 +53,19 @@ def test_the_image_is_in_the_running_domain_and_never_in_its_definition(tmp_path
 
 def test_only_file_denials_of_libvirts_profiles_are_reported_once_each():
     lines = [
-        logged(GUEST, '"/srv/base"'),
-        logged(GUEST, '"/srv/base"'),
-        logged(GUEST, b"/srv/my disk".hex().upper(), "wc"),
-        logged(GUEST, '"/sys/devices/system/cpu/possible"'),
-        logged(GUEST, '"/srv/other"', verdict="ALLOWED"),
-        logged("/usr/bin/man", '"/srv/page"'),
+        audit_line(GUEST, '"/srv/base"'),
+        audit_line(GUEST, '"/srv/base"'),
+        audit_line(GUEST, b"/srv/my disk".hex().upper(), "wc"),
+        audit_line(GUEST, '"/sys/devices/system/cpu/possible"'),
+        audit_line(GUEST, '"/srv/other"', verdict="ALLOWED"),
+        audit_line("/usr/bin/man", '"/srv/page"'),
         'apparmor="DENIED" operation="capable" profile="virt-aa-helper" capname="net_admin"',
     ]
     assert parse_denials(lines) == [Denial(GUEST, "/srv/base", "r"), Denial(GUEST, "/srv/my disk", "wc")]
 
 
 def test_a_flood_of_denials_keeps_the_newest():
-    denials = parse_denials(logged(GUEST, f'"/srv/{number}"') for number in range(200))
+    denials = parse_denials(audit_line(GUEST, f'"/srv/{number}"') for number in range(200))
     assert (len(denials), denials[-1].path) == (MAX_DENIALS, "/srv/199")
 
 

@@ -11,13 +11,13 @@ from hypothesis import strategies as st
 from jetbridge.errors import HypervisorError, InvalidConfiguration
 from jetbridge.numa.topology import HostCell, PagePool
 from jetbridge.virt.capabilities import HostResources, host_resources, parse_cpu_set
-from tests.unit.virt.fleets import LAB, opened
+from tests.unit.virt.fleets import LAB, open_simulated_host
 
 NUMA = "numa: {cells: 2, cpus_per_cell: 4, threads_per_core: 2, memory_mb_per_cell: 4096, hugepages: {2048: 512}}"
 
 
 def resources(folder: Path, body: str, dedicated: str | None = None, shared: str | None = None) -> HostResources:
-    return host_resources(opened(folder, body)[0].capabilities(), dedicated, shared)
+    return host_resources(open_simulated_host(folder, body)[0].capabilities(), dedicated, shared)
 
 
 @pytest.mark.parametrize(

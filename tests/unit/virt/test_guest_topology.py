@@ -39,17 +39,17 @@ def guest_with(facts, nodes=(), **changes):
     return replace(guest, **changes)
 
 
-def above(guest, device):
+def parent_controllers(guest, device):
     """Return the controllers above a device, nearest first."""
     if device.guest_address is None:
         return []
     (parent,) = (each for each in guest.controllers if (each.kind, each.index) == ("pci", device.guest_address.bus))
-    return [parent, *above(guest, parent)]
+    return [parent, *parent_controllers(guest, parent)]
 
 
 def test_the_tree_mirrors_cards_switches_and_nodes():
     guest = with_pci_layout(guest_with(MIXED, nodes=(1, 0)), MIXED)
-    gpu, audio, nic, far, unknown = (above(guest, each) for each in guest.hostdevs)
+    gpu, audio, nic, far, unknown = (parent_controllers(guest, each) for each in guest.hostdevs)
     assert gpu == audio
     assert (gpu[1].model, gpu[1]) == ("pcie-switch-upstream-port", nic[1])
     assert (gpu[-1].node, far[-1].node, unknown) == (1, 0, [])
@@ -103,7 +103,7 @@ def two_root_complexes(nic_class="0x020700"):
 def test_each_root_complex_gets_its_own_expander(nodes, node):
     facts = two_root_complexes()
     guest = with_pci_layout(guest_with(facts, nodes), facts)
-    gpu, nic, other_gpu, other_nic = (above(guest, each)[-1] for each in guest.hostdevs)
+    gpu, nic, other_gpu, other_nic = (parent_controllers(guest, each)[-1] for each in guest.hostdevs)
     assert (gpu, other_gpu) == (nic, other_nic)
     assert [(each.node, each.bus_number) for each in (gpu, other_gpu)] == [(node, 250), (node, 253)]
 

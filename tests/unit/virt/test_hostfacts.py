@@ -6,11 +6,11 @@ from pathlib import Path
 
 from jetbridge.pci.device_spec import HostFacts
 from jetbridge.virt.hostfacts import SysfsFacts
-from tests.unit.virt.fleets import opened
+from tests.unit.virt.fleets import open_simulated_host
 
 
 def facts(folder: Path) -> HostFacts:
-    return SysfsFacts(opened(folder, "hardware: [connectx6, h100x8, t4x4]")[1])
+    return SysfsFacts(open_simulated_host(folder, "hardware: [connectx6, h100x8, t4x4]")[1])
 
 
 def test_sriov_facts_are_read_from_sysfs(tmp_path: Path) -> None:

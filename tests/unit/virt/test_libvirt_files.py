@@ -13,7 +13,7 @@ from jetbridge.virt.libvirt.files import LocalHostFiles
 from jetbridge.virt.vfio import physical_functions_with_vfs
 
 
-def function(root: Path, address: str, group: int, driver: str | None) -> None:
+def create_pci_function(root: Path, address: str, group: int, driver: str | None) -> None:
     """Create a PCI function in a fake sysfs, with the kernel's symlinks."""
     device = root / "sys/bus/pci/devices" / address
     device.mkdir(parents=True)
@@ -28,7 +28,7 @@ def function(root: Path, address: str, group: int, driver: str | None) -> None:
 
 
 def test_files_folders_and_links_are_read(tmp_path: Path) -> None:
-    function(tmp_path, "0000:01:00.0", 12, "nouveau")
+    create_pci_function(tmp_path, "0000:01:00.0", 12, "nouveau")
     files = LocalHostFiles(tmp_path)
     device = "/sys/bus/pci/devices/0000:01:00.0"
     assert files.read_text(f"{device}/driver_override") == "(null)\n"
@@ -45,7 +45,7 @@ def test_missing_paths_give_none_or_empty(tmp_path: Path) -> None:
 
 
 def test_writes_are_recorded_before_they_are_made(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
-    function(tmp_path, "0000:01:00.0", 12, None)
+    create_pci_function(tmp_path, "0000:01:00.0", 12, None)
     files = LocalHostFiles(tmp_path, host="gpu001")
     path = "/sys/bus/pci/devices/0000:01:00.0/driver_override"
     with caplog.at_level(logging.INFO):
@@ -61,7 +61,7 @@ def test_writes_are_recorded_before_they_are_made(tmp_path: Path, caplog: pytest
 
 
 def test_physical_function_that_still_has_vfs_is_named(tmp_path: Path) -> None:
-    function(tmp_path, "0000:01:00.0", 12, "nvme")
+    create_pci_function(tmp_path, "0000:01:00.0", 12, "nvme")
     files = LocalHostFiles(tmp_path)
     assert physical_functions_with_vfs(["0000:01:00.0"], files) == []
     vfs = tmp_path / "sys/bus/pci/devices/0000:01:00.0/sriov_numvfs"

@@ -12,7 +12,7 @@ from jetbridge.errors import InvalidNodeDevice, PciDeviceNotFoundById, ProbeFail
 from jetbridge.pci.device import DeviceType
 from jetbridge.virt.children import PCI_DEVICES, paths_of
 from jetbridge.virt.nodedev import NodeDevice, check_complete, host_report, parse_node_device
-from tests.unit.virt.fleets import LAB, opened
+from tests.unit.virt.fleets import LAB, open_simulated_host
 
 VF_REPORT = {
     "dev_id": "pci_0000_83_10_2",
@@ -37,8 +37,8 @@ VF_REPORT = {
 }
 
 
-class NoFiles:
-    """A host whose sysfs can't be read."""
+class FakeSysfs:
+    """A sysfs with only the given files and folders. It is empty by default."""
 
     def __init__(self, texts: dict[str, str] | None = None, folders: dict[str, list[str]] | None = None) -> None:
         self.texts, self.folders = texts or {}, folders or {}
@@ -56,7 +56,7 @@ class NoFiles:
         raise AssertionError("nothing is written")
 
 
-def lab() -> list[str]:
+def lab_documents() -> list[str]:
     return [
         text for path in sorted(LAB.glob("*.xml")) if "capabilities" not in path.name for text in [path.read_text()]
     ]
@@ -135,7 +135,7 @@ def test_the_first_decisive_capability_determines_the_type(inside: str, dev_type
 
 
 def test_a_domain_of_more_than_four_digits_is_reported_as_it_is() -> None:
-    (row,) = host_report([pci_document(domain="65536", name="pci_10000_3b_00_0")], NoFiles())
+    (row,) = host_report([pci_document(domain="65536", name="pci_10000_3b_00_0")], FakeSysfs())
     assert row["address"] == "10000:3b:00.0"
 
 
@@ -169,7 +169,7 @@ def test_malformed_documents_are_named(document: str, words: str) -> None:
 @settings(max_examples=200, deadline=None)
 @given(st.data())
 def test_any_damaged_document_is_read_or_refused(data: st.DataObject) -> None:
-    text = data.draw(st.sampled_from(lab()))
+    text = data.draw(st.sampled_from(lab_documents()))
     start = data.draw(st.integers(0, len(text)))
     end = data.draw(st.integers(start, min(len(text), start + 40)))
     damaged = text[:start] + data.draw(st.text(max_size=10)) + text[end:]
@@ -181,7 +181,7 @@ def test_any_damaged_document_is_read_or_refused(data: st.DataObject) -> None:
 
 
 def test_the_report_of_the_lab(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, f"nodedevs: {LAB}")
+    connection, files = open_simulated_host(tmp_path, f"nodedevs: {LAB}")
     rows = {row["address"]: row for row in host_report(connection.node_devices(), files)}
     assert len(rows) == len(list(LAB.glob("pci_*.xml")))
     assert rows["0000:83:10.2"] == VF_REPORT
@@ -198,7 +198,7 @@ def test_the_report_of_the_lab(tmp_path: Path) -> None:
 
 def test_a_switch_is_the_nearest_bridge_with_another_card_below(tmp_path: Path) -> None:
     """Functions of one slot count as one card, as do a PF and its VFs. A root port with one card is not a switch."""
-    connection, files = opened(
+    connection, files = open_simulated_host(
         tmp_path,
         """
         devices:
@@ -224,7 +224,7 @@ def test_a_switch_is_the_nearest_bridge_with_another_card_below(tmp_path: Path) 
 
 
 def test_a_filtered_report_matches_the_full_report(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, "hardware: [connectx6, h100x8]")
+    connection, files = open_simulated_host(tmp_path, "hardware: [connectx6, h100x8]")
     documents = connection.node_devices()
     wanted = {"0000:a1:00.3", "0000:a1:01.2", "ffff:00:00.0"}
     whole = [row for row in host_report(documents, files) if row["address"] in wanted]
@@ -233,7 +233,7 @@ def test_a_filtered_report_matches_the_full_report(tmp_path: Path) -> None:
 
 
 def test_vpd_vdpa_and_bars(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, "hardware: [connectx6, h100x8]")
+    connection, files = open_simulated_host(tmp_path, "hardware: [connectx6, h100x8]")
     rows = {row["address"]: row for row in host_report(connection.node_devices(), files)}
     port, vf, vdpa = rows["0000:a1:00.0"], rows["0000:a1:00.3"], rows["0000:a1:01.2"]
     assert (port["mac_address"], port["serial"]) == ("0c:42:a1:6e:20:10", "MT2124X09876")
@@ -255,7 +255,7 @@ def test_a_vdpa_device_behind_an_auxiliary_device_belongs_to_the_function_on_its
         "<device><name>vdpa_vdpa0</name><path>/sys/devices/pci0000:3a/0000:3b:00.0/mlx5_core.sf.4/vdpa0</path>"
         "<capability type='vdpa'><chardev>/dev/vhost-vdpa-0</chardev></capability></device>"
     )
-    assert [row["dev_type"] for row in host_report([vf, pf, vdpa], NoFiles())] == ["vdpa", "type-PF"]
+    assert [row["dev_type"] for row in host_report([vf, pf, vdpa], FakeSysfs())] == ["vdpa", "type-PF"]
 
 
 @pytest.mark.parametrize(
@@ -270,7 +270,7 @@ def test_a_vdpa_device_without_its_pci_parent_is_matched_by_the_folder_of_its_vf
     )
     pf = pci_document("<capability type='virt_functions'/>", name="pci_0000_3a_00_0").replace("<bus>59", "<bus>58")
     vdpa = (LAB / "vdpa_vdpa0.xml").read_text().replace("<parent>computer</parent>", "")
-    files = NoFiles(folders={f"{PCI_DEVICES}/0000:3b:00.0": in_the_folder})
+    files = FakeSysfs(folders={f"{PCI_DEVICES}/0000:3b:00.0": in_the_folder})
     assert [row["dev_type"] for row in host_report([vf, pf, vdpa], files)] == [dev_type, "type-PF"]
     nodes = [parse_node_device(text) for text in (vf, pf, vdpa)]
     assert paths_of(nodes, files) == ({"/dev/vhost-vdpa-0": "0000:3b:00.0"} if dev_type == "vdpa" else {})
@@ -282,7 +282,7 @@ def test_a_vf_that_its_pf_does_not_list_raises_not_found() -> None:
     )
     pf = pci_document("<capability type='virt_functions'/>", name="pci_0000_3a_00_0").replace("<bus>59", "<bus>58")
     net = "/sys/bus/pci/devices/0000:3a:00.0/net"
-    files = NoFiles({f"{net}/eth0/address": "52:54:00:00:00:01\n"}, {net: ["eth0"]})
+    files = FakeSysfs({f"{net}/eth0/address": "52:54:00:00:00:01\n"}, {net: ["eth0"]})
     with pytest.raises(PciDeviceNotFoundById, match=r"0000:3b:00\.0"):
         host_report([vf, pf], files)
 
@@ -298,13 +298,13 @@ def test_a_vf_that_its_pf_does_not_list_raises_not_found() -> None:
     ],
 )
 def test_a_broken_probe_fails_instead_of_reporting_devices_as_removed(tmp_path: Path, hardware: str, mode: str) -> None:
-    connection, files = opened(tmp_path, f"{hardware}\nsimulate: {{discovery: {mode}}}")
+    connection, files = open_simulated_host(tmp_path, f"{hardware}\nsimulate: {{discovery: {mode}}}")
     with pytest.raises(ProbeFailed, match="Device discovery on node1 failed"):
         host_report(connection.node_devices(), files, host="node1")
 
 
 def test_every_single_missing_function_is_noticed(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, "hardware: [t4x4]")
+    connection, files = open_simulated_host(tmp_path, "hardware: [t4x4]")
     documents = list(connection.node_devices())
     check_complete(documents, files)
     for document in documents:
@@ -314,17 +314,17 @@ def test_every_single_missing_function_is_noticed(tmp_path: Path) -> None:
 
 
 def test_without_sysfs_every_referenced_document_must_be_present() -> None:
-    check_complete(lab())
+    check_complete(lab_documents())
     for missing in ("pci_0000_82_00_1", "pci_0000_82_00_0", "pci_0000_01_02_0", "pci_0000_80_02_0", "computer"):
-        rest = [document for document in lab() if f"<name>{missing}</name>" not in document]
-        assert len(rest) == len(lab()) - 1
+        rest = [document for document in lab_documents() if f"<name>{missing}</name>" not in document]
+        assert len(rest) == len(lab_documents()) - 1
         with pytest.raises(ProbeFailed, match="not returned"):
             check_complete(rest)
 
 
 def test_a_removed_device_does_not_fail_the_probe(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, "hardware: [t4x4]")
+    connection, files = open_simulated_host(tmp_path, "hardware: [t4x4]")
     (tmp_path / "later").mkdir()
-    later, _ = opened(tmp_path / "later", "vcpus: 4")
+    later, _ = open_simulated_host(tmp_path / "later", "vcpus: 4")
     connection.apply_hardware(later._machine.spec)
     assert host_report(connection.node_devices(), files) == []

@@ -13,19 +13,19 @@ from jetbridge.pci.flavor import parse_alias_term
 from jetbridge.virt.hostfacts import SysfsFacts
 from jetbridge.virt.nodedev import host_report
 from jetbridge.virt.scan import ScannedFunction, scan
-from tests.unit.virt.fleets import LAB, opened
+from tests.unit.virt.fleets import LAB, open_simulated_host
 
 EVERYTHING = f"hardware: [{', '.join(templates())}]"
 
 
 def scanned(folder: Path, body: str) -> dict[str, ScannedFunction]:
-    connection, files = opened(folder, body)
+    connection, files = open_simulated_host(folder, body)
     return {function.address: function for function in scan(connection.node_devices(), files)}
 
 
 @pytest.mark.parametrize("body", [EVERYTHING, f"nodedevs: {LAB}"])
 def test_the_lines_can_be_pasted(tmp_path: Path, body: str) -> None:
-    connection, files = opened(tmp_path, body)
+    connection, files = open_simulated_host(tmp_path, body)
     documents = connection.node_devices()
     found = [function for function in scan(documents, files) if function.suggestion]
     rows = {row["address"]: row for row in host_report(documents, files)}
@@ -99,7 +99,7 @@ def test_an_unassignable_device_gets_a_warning_and_no_suggestion(tmp_path: Path)
 
 
 def test_a_scan_changes_nothing(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, EVERYTHING)
+    connection, files = open_simulated_host(tmp_path, EVERYTHING)
     before = list(connection.node_devices())
     scan(before, files)
     assert list(connection.node_devices()) == before

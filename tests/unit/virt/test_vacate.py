@@ -4,7 +4,7 @@ from jetbridge.virt.guest import build_domain, hostdevs_of, parse_domain
 from jetbridge.virt.guest.pci_layout import DeviceFacts, with_pci_layout
 from jetbridge.virt.guest.regenerate import keep_layout
 from jetbridge.virt.guest.vacate import vacated
-from tests.unit.virt.test_guest_topology import above, guest_with
+from tests.unit.virt.test_guest_topology import guest_with, parent_controllers
 
 DRIVE = "0000:09:00.0"
 
@@ -31,4 +31,4 @@ def test_another_card_on_the_same_node_takes_the_place_of_the_old_one():
 def test_a_card_on_another_node_gets_an_expander_bus_of_that_node():
     before = vacated(domain({"0000:01:00.0": DeviceFacts(0)}), ())
     guest = parse_domain(keep_layout(domain({"0000:81:00.0": DeviceFacts(1)}), before))
-    assert above(guest, guest.hostdevs[0])[-1].node == 1
+    assert parent_controllers(guest, guest.hostdevs[0])[-1].node == 1

@@ -14,8 +14,8 @@ from jetbridge.virt.libvirt.files import LocalHostFiles
 from jetbridge.virt.node_xml import mdev_xml
 from jetbridge.virt.simulated import SimulatedConnection, SimulatedHostFiles
 from jetbridge.virt.vgpus import VgpuFacts, current_type, host_vgpus, type_file, vendor_number
-from tests.unit.virt.fleets import LAB, opened
-from tests.unit.virt.simulated.test_vgpus import CARD, VENDOR, VF, mdev
+from tests.unit.virt.fleets import LAB, open_simulated_host
+from tests.unit.virt.simulated.test_vgpus import SRIOV_MDEV_CARD, VF_FOLDER, VFIO_CARD, mdev
 
 UUID = "4b20d080-1b54-4048-85b3-a6a62d165c01"
 
@@ -25,7 +25,7 @@ def read(connection: SimulatedConnection, files: SimulatedHostFiles) -> HostVgpu
 
 
 def test_a_card_and_a_virtual_parent_as_a_real_host_shows_them(tmp_path: Path) -> None:
-    discovered = read(*opened(tmp_path, f"nodedevs: {LAB}"))
+    discovered = read(*open_simulated_host(tmp_path, f"nodedevs: {LAB}"))
     card, virtual = discovered.parents
     assert (card.name, card.address, card.card, card.card_address, card.kind) == (
         "pci_0000_42_00_0",
@@ -44,7 +44,7 @@ def test_a_card_and_a_virtual_parent_as_a_real_host_shows_them(tmp_path: Path) -
 
 
 def test_vfs_belong_to_their_card_and_max_instance_comes_from_the_description(tmp_path: Path) -> None:
-    discovered = read(*opened(tmp_path, CARD))
+    discovered = read(*open_simulated_host(tmp_path, SRIOV_MDEV_CARD))
     assert len(discovered.parents) == 16
     assert {parent.card for parent in discovered.parents} == {"pci_0000_65_00_0"}
     assert {parent.card_address for parent in discovered.parents} == {"0000:65:00.0"}
@@ -54,7 +54,7 @@ def test_vfs_belong_to_their_card_and_max_instance_comes_from_the_description(tm
 
 
 def test_a_stopped_mdev_is_not_active(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, CARD)
+    connection, files = open_simulated_host(tmp_path, SRIOV_MDEV_CARD)
     name = connection.create_mdev(mdev("pci_0000_65_00_1", "nvidia-712", 1))
     connection.stop_mdev(name)
     [instance] = read(connection, files).instances
@@ -63,7 +63,7 @@ def test_a_stopped_mdev_is_not_active(tmp_path: Path) -> None:
 
 
 def test_vendor_vgpu_types_are_read_from_the_vfs_files(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, VENDOR)
+    connection, files = open_simulated_host(tmp_path, VFIO_CARD)
     discovered = read(connection, files)
     assert [parent.kind for parent in discovered.parents] == [Kind.VFIO] * 4
     assert discovered.parents[0] == Parent(
@@ -75,7 +75,7 @@ def test_vendor_vgpu_types_are_read_from_the_vfs_files(tmp_path: Path) -> None:
         (Offer("nvidia-558", 1, "NVIDIA L40S-4Q"), Offer("nvidia-55", 1, "NVIDIA L40S-1B")),
     )
     assert discovered.instances == ()
-    files.write_text(f"{VF.format(2)}/current_vgpu_type", vendor_number("nvidia-558"))
+    files.write_text(f"{VF_FOLDER.format(2)}/current_vgpu_type", vendor_number("nvidia-558"))
     discovered = read(connection, files)
     assert discovered.instances == (Instance("pci_0000_65_00_2", "nvidia-558", node_name="pci_0000_65_00_2"),)
     assert discovered.parents[1].offers == (Offer("nvidia-558", 0),)
@@ -86,10 +86,10 @@ def test_vendor_vgpu_types_are_read_from_the_vfs_files(tmp_path: Path) -> None:
 
 def test_the_vendors_files_are_read_and_set_under_an_injected_root(tmp_path: Path) -> None:
     """The files are padded as in the vendor's documentation. A VF unknown to the driver has no such files."""
-    connection, _ = opened(tmp_path, VENDOR)
+    connection, _ = open_simulated_host(tmp_path, VFIO_CARD)
     root = tmp_path / "root"
     for number in (1, 2):
-        folder = root / VF.format(number).lstrip("/")
+        folder = root / VF_FOLDER.format(number).lstrip("/")
         folder.mkdir(parents=True)
         table = (
             "ID    : vGPU Name\n557   : NVIDIA L40S-1B\n558   : NVIDIA L40S-4Q\n"
@@ -106,12 +106,12 @@ def test_the_vendors_files_are_read_and_set_under_an_injected_root(tmp_path: Pat
     ]
     assert [(one.parent, one.type) for one in discovered.instances] == [("pci_0000_65_00_2", "nvidia-558")]
     files.write_text(type_file("0000:65:00.1"), vendor_number("nvidia-557"))
-    assert (root / VF.format(1).lstrip("/") / "current_vgpu_type").read_text() == "557"
+    assert (root / VF_FOLDER.format(1).lstrip("/") / "current_vgpu_type").read_text() == "557"
     assert current_type("0000:65:00.1", files) == "nvidia-557"
 
 
 def test_vendor_files_are_not_read_for_nic_vfs(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, "hardware: [connectx6]")
+    connection, files = open_simulated_host(tmp_path, "hardware: [connectx6]")
     assert read(connection, files) == HostVgpus()
     paths_read: list[str] = []
 
@@ -125,14 +125,18 @@ def test_vendor_files_are_not_read_for_nic_vfs(tmp_path: Path) -> None:
 
 
 def test_vgpu_facts_identify_virtual_parents_and_cards(tmp_path: Path) -> None:
-    facts = VgpuFacts(opened(tmp_path, f"nodedevs: {LAB}")[1])
+    facts = VgpuFacts(open_simulated_host(tmp_path, f"nodedevs: {LAB}")[1])
     assert facts.is_virtual_parent("mtty_mtty")
     assert not facts.is_virtual_parent("mtty")
     assert not facts.is_virtual_parent("mtty_other")
     assert not facts.is_virtual_parent("")
     assert facts.card_of("0000:42:00.0") == "0000:42:00.0"
     assert facts.card_of("mtty_mtty") == "mtty_mtty"
-    card = VgpuFacts(opened(tmp_path / "b", CARD)[1]) if (tmp_path / "b").mkdir() is None else facts
+    card = (
+        VgpuFacts(open_simulated_host(tmp_path / "b", SRIOV_MDEV_CARD)[1])
+        if (tmp_path / "b").mkdir() is None
+        else facts
+    )
     assert card.card_of("0000:65:00.5") == "0000:65:00.0"
 
 

@@ -19,7 +19,7 @@ from jetbridge.virt.nodedev import parse_node_device
 from jetbridge.virt.simulated import SimulatedConnection, SimulatedHostFiles
 from jetbridge.virt.simulated.state import MAX_BYTES
 from jetbridge.virt.xml import parse_xml
-from tests.unit.virt.fleets import LAB, domain, host, hostdev, opened
+from tests.unit.virt.fleets import LAB, domain, host, hostdev, open_simulated_host
 
 A, B = "instance-00000001", "instance-00000002"
 GPU, OTHER = "0000:2f:00.0", "0000:30:00.0"
@@ -40,7 +40,7 @@ def journal(connection: SimulatedConnection) -> list[dict[str, Any]]:
     return [json.loads(line) for line in connection.journal_path.read_text().splitlines()]
 
 
-def refused(connection: SimulatedConnection, name: str) -> str:
+def start_error(connection: SimulatedConnection, name: str) -> str:
     with pytest.raises(HypervisorError) as caught:
         connection.start_domain(name)
     assert connection.domains() == [
@@ -50,7 +50,7 @@ def refused(connection: SimulatedConnection, name: str) -> str:
 
 
 def test_the_simulator_implements_the_connection_interface(tmp_path: Path) -> None:
-    connection: HypervisorConnection = opened(tmp_path, T4S)[0]
+    connection: HypervisorConnection = open_simulated_host(tmp_path, T4S)[0]
     assert connection.host == "node1"
     assert connection.version().type == "QEMU"
     assert [network.name for network in connection.networks()] == ["default"]
@@ -58,7 +58,7 @@ def test_the_simulator_implements_the_connection_interface(tmp_path: Path) -> No
 
 
 def test_domain_lifecycle(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     events: list[HypervisorEvent] = []
     connection.subscribe(events.append)
     connection.define_domain(domain(A, GPU))
@@ -81,7 +81,7 @@ def test_domain_lifecycle(tmp_path: Path) -> None:
 
 
 def test_live_xml_can_be_parsed_like_libvirts(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     boot(connection, A, GPU, OTHER)
     live = connection.domain_xml(A)
     assert hostdevs_of(live) == (GPU, OTHER)
@@ -91,7 +91,7 @@ def test_live_xml_can_be_parsed_like_libvirts(tmp_path: Path) -> None:
 
 
 def test_cleanup_calls_succeed_for_a_missing_domain(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     connection.destroy_domain(A)
     connection.undefine_domain(A)
     connection.delete_guest_files(A)
@@ -99,7 +99,7 @@ def test_cleanup_calls_succeed_for_a_missing_domain(tmp_path: Path) -> None:
 
 
 def test_calls_on_a_missing_domain_or_in_the_wrong_state_fail(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     for call in (connection.start_domain, connection.shutdown_domain, connection.reboot_domain, connection.domain_xml):
         with pytest.raises(DomainNotFound, match=A):
             call(A)
@@ -112,7 +112,7 @@ def test_calls_on_a_missing_domain_or_in_the_wrong_state_fail(tmp_path: Path) ->
 
 
 def test_an_undefined_running_domain_disappears_when_it_stops(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, T4S)
+    connection, files = open_simulated_host(tmp_path, T4S)
     boot(connection, A, GPU)
     connection.undefine_domain(A)
     assert connection.domains()[0].state == "running"
@@ -123,14 +123,14 @@ def test_an_undefined_running_domain_disappears_when_it_stops(tmp_path: Path) ->
 
 
 def test_state_survives_a_process_restart(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     boot(connection, A, GPU)
-    again, files = opened(tmp_path, T4S)
+    again, files = open_simulated_host(tmp_path, T4S)
     assert again.domains() == connection.domains()
     assert again.domain_xml(A) == connection.domain_xml(A)
     assert driver(files, GPU) == "vfio-pci"
     again.define_domain(domain(B, GPU))
-    assert "in use by driver QEMU, domain instance-00000001" in refused(again, B)
+    assert "in use by driver QEMU, domain instance-00000001" in start_error(again, B)
     again.destroy_domain(A)
     assert driver(files, GPU) == "nvidia"
 
@@ -140,38 +140,38 @@ EMPTY_DRIVERS = '{"domains": {}, "mdevs": {}, "drivers": [], "failures": {}, "fi
 
 @pytest.mark.parametrize("content", ["{", "", "null", "[]", '{"domains": {"x": 5}}', '{"domains": []}', EMPTY_DRIVERS])
 def test_a_damaged_state_file_is_reported(tmp_path: Path, content: str) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     boot(connection, A)
     (tmp_path / "sim" / "node1" / "state.json").write_text(content)
     with pytest.raises(HypervisorError, match=r"state\.json can't be read"):
-        opened(tmp_path, T4S)[0].domains()
+        open_simulated_host(tmp_path, T4S)[0].domains()
 
 
 def test_an_interrupted_save_is_ignored(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     boot(connection, A)
     with (tmp_path / "sim" / "node1" / "state.json").open("a") as state:
         state.write('{"domains": {"instance-0000')
-    again, _ = opened(tmp_path, T4S)
+    again, _ = open_simulated_host(tmp_path, T4S)
     assert again.domains() == connection.domains()
     again.destroy_domain(A)
-    assert opened(tmp_path, T4S)[0].domains()[0].state == "shutoff"
+    assert open_simulated_host(tmp_path, T4S)[0].domains()[0].state == "shutoff"
 
 
 def test_a_state_file_does_not_grow(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     sizes = []
     for _ in range(40):
         boot(connection, A)
         connection.destroy_domain(A)
         connection.undefine_domain(A)
         sizes.append((tmp_path / "sim" / "node1" / "state.json").stat().st_size)
-    assert sizes[1] > sizes[0], "most states are added, which is quick"
+    assert sizes[1] > sizes[0], "most saves append to the file, which is quick"
     assert max(sizes) < MAX_BYTES
 
 
 def test_failed_saves_do_not_accumulate_temporary_files(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     boot(connection, A)
     folder = tmp_path / "sim" / "node1"
     (folder / "state.json").rename(tmp_path / "away")
@@ -196,7 +196,7 @@ def test_failed_saves_do_not_accumulate_temporary_files(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("how", ["destroy", "shutdown", "poweroff"])
 def test_the_previous_driver_is_restored(tmp_path: Path, how: str) -> None:
-    connection, files = opened(tmp_path, T4S)
+    connection, files = open_simulated_host(tmp_path, T4S)
     boot(connection, A, GPU)
     assert driver(files, GPU) == "vfio-pci"
     stop = {
@@ -213,7 +213,7 @@ def test_a_device_on_vfio_or_without_a_driver_returns_to_that_state(
     tmp_path: Path, line: str, before: str | None
 ) -> None:
     body = f"devices: [{{address: '{GPU}', vendor_id: 10de, product_id: 1eb8{line}}}]"
-    connection, files = opened(tmp_path, body)
+    connection, files = open_simulated_host(tmp_path, body)
     boot(connection, A, GPU)
     assert driver(files, GPU) == "vfio-pci"
     connection.destroy_domain(A)
@@ -221,7 +221,7 @@ def test_a_device_on_vfio_or_without_a_driver_returns_to_that_state(
 
 
 def test_a_late_release_takes_nothing_from_the_next_owner(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, T4S)
+    connection, files = open_simulated_host(tmp_path, T4S)
     boot(connection, A, GPU)
     connection.destroy_domain(A)
     boot(connection, B, GPU)
@@ -232,9 +232,9 @@ def test_a_late_release_takes_nothing_from_the_next_owner(tmp_path: Path) -> Non
 
 
 def test_unmanaged_devices_must_be_on_vfio_already(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, T4S)
+    connection, files = open_simulated_host(tmp_path, T4S)
     connection.define_domain(domain(A, GPU, managed="no"))
-    assert f"Unmanaged PCI device {GPU} must be manually detached" in refused(connection, A)
+    assert f"Unmanaged PCI device {GPU} must be manually detached" in start_error(connection, A)
     files.write_text(f"/sys/bus/pci/devices/{GPU}/driver/unbind", GPU)
     files.write_text("/sys/bus/pci/drivers/vfio-pci/bind", GPU)
     connection.start_domain(A)
@@ -246,7 +246,7 @@ def test_unmanaged_devices_must_be_on_vfio_already(tmp_path: Path) -> None:
 
 def test_the_network_interface_disappears_while_a_guest_has_the_card(tmp_path: Path) -> None:
     body = "devices: [{address: '81:00.0', vendor_id: 8086, product_id: 1572, interface: ens1, driver: i40e}]"
-    connection, files = opened(tmp_path, body)
+    connection, files = open_simulated_host(tmp_path, body)
     before = list(connection.node_devices())
     boot(connection, A, "0000:81:00.0")
     assert not any(parse_node_device(document).net for document in connection.node_devices())
@@ -259,10 +259,10 @@ def test_the_network_interface_disappears_while_a_guest_has_the_card(tmp_path: P
 
 
 def test_a_device_of_another_running_domain_is_refused(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     boot(connection, A, GPU)
     connection.define_domain(domain(B, OTHER, GPU))
-    assert f"PCI device {GPU} is in use by driver QEMU, domain {A}" in refused(connection, B)
+    assert f"PCI device {GPU} is in use by driver QEMU, domain {A}" in start_error(connection, B)
     boot(connection, "instance-00000003", OTHER)  # the refused domain kept no device
     connection.destroy_domain(A)
     connection.destroy_domain("instance-00000003")
@@ -270,19 +270,19 @@ def test_a_device_of_another_running_domain_is_refused(tmp_path: Path) -> None:
 
 
 def test_a_missing_device_is_refused(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     connection.define_domain(domain(A, "0000:3b:00.0"))
-    assert "Device 0000:3b:00.0 not found: could not access /sys/bus/pci" in refused(connection, A)
+    assert "Device 0000:3b:00.0 not found: could not access /sys/bus/pci" in start_error(connection, A)
 
 
 def test_pf_and_vf_exclude_each_other(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, "hardware: [a100x2-vf]")
+    connection, _ = open_simulated_host(tmp_path, "hardware: [a100x2-vf]")
     boot(connection, A, "0000:21:00.3")
     connection.define_domain(domain(B, "0000:21:00.0"))
-    assert "Path '/dev/vfio/" in refused(connection, B)
+    assert "Path '/dev/vfio/" in start_error(connection, B)
     connection.destroy_domain(A)
     connection.start_domain(B)
-    assert "Device 0000:21:00.3 not found" in refused(connection, A)
+    assert "Device 0000:21:00.3 not found" in start_error(connection, A)
 
 
 def test_a_pf_whose_driver_leaves_its_vfs_is_refused(tmp_path: Path) -> None:
@@ -290,16 +290,16 @@ def test_a_pf_whose_driver_leaves_its_vfs_is_refused(tmp_path: Path) -> None:
     devices:
       - {address: "82:00.0", vendor_id: 1b36, product_id: "0010", iommu_group: 13, driver: nvme, pf: {vfs: 2, vf_product_id: "0010"}}
     """
-    connection, files = opened(tmp_path, body)
+    connection, files = open_simulated_host(tmp_path, body)
     connection.define_domain(domain(A, "0000:82:00.0"))
-    assert "Path '/dev/vfio/13' is not accessible: No such file or directory" in refused(connection, A)
+    assert "Path '/dev/vfio/13' is not accessible: No such file or directory" in start_error(connection, A)
     assert driver(files, "0000:82:00.0") == "nvme"
 
 
 def test_an_iommu_group_that_is_not_viable_is_refused(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, "hardware: [rtx-audio]")
+    connection, files = open_simulated_host(tmp_path, "hardware: [rtx-audio]")
     connection.define_domain(domain(A, "0000:09:00.0"))
-    message = refused(connection, A)
+    message = start_error(connection, A)
     assert "vfio 0000:09:00.0: group 209 is not viable" in message
     assert "Please ensure all devices within the iommu_group are bound to their vfio bus driver." in message
     assert driver(files, "0000:09:00.0") == "vfio-pci"
@@ -315,25 +315,25 @@ def test_two_domains_cannot_share_an_iommu_group(tmp_path: Path) -> None:
       - {address: "01:00.0", vendor_id: 10de, product_id: 1eb8, iommu_group: 5}
       - {address: "01:00.1", vendor_id: 10de, product_id: 1eb8, iommu_group: 5}
     """
-    connection, _ = opened(tmp_path, body)
+    connection, _ = open_simulated_host(tmp_path, body)
     boot(connection, A, "0000:01:00.0")
     connection.define_domain(domain(B, "0000:01:00.1"))
-    assert "0000:01:00.0 is in use" in refused(connection, B)
+    assert "0000:01:00.0 is in use" in start_error(connection, B)
 
 
 def test_bridges_cannot_be_assigned(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, "hardware: [h100x8]")
+    connection, _ = open_simulated_host(tmp_path, "hardware: [h100x8]")
     connection.define_domain(domain(A, "0000:16:00.0"))
-    assert "Non-endpoint PCI devices cannot be assigned" in refused(connection, A)
+    assert "Non-endpoint PCI devices cannot be assigned" in start_error(connection, A)
 
 
 def test_a_missing_network_or_disk_is_refused(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     connection.define_domain(domain(A, GPU, extra="<interface type='network'><source network='lan'/></interface>"))
-    assert "no network with matching name 'lan'" in refused(connection, A)
+    assert "no network with matching name 'lan'" in start_error(connection, A)
     disk = "<disk type='file' device='disk'><source file='/nowhere/disk'/><target dev='vda'/></disk>"
     connection.define_domain(domain(A, GPU, extra=disk))
-    assert "Cannot access storage file '/nowhere/disk'" in refused(connection, A)
+    assert "Cannot access storage file '/nowhere/disk'" in start_error(connection, A)
 
 
 @pytest.mark.parametrize(
@@ -345,9 +345,9 @@ def test_a_missing_network_or_disk_is_refused(tmp_path: Path) -> None:
     ],
 )
 def test_cpus_and_nodes_that_the_host_lacks_are_refused(tmp_path: Path, element: str, words: str) -> None:
-    connection, _ = opened(tmp_path, "numa: {cells: 2, cpus_per_cell: 4, memory_mb_per_cell: 4096}")
+    connection, _ = open_simulated_host(tmp_path, "numa: {cells: 2, cpus_per_cell: 4, memory_mb_per_cell: 4096}")
     connection.define_domain(domain(A).replace("<os>", f"{element}<os>"))
-    assert words in refused(connection, A)
+    assert words in start_error(connection, A)
     good = "<cputune><vcpupin vcpu='0' cpuset='7'/></cputune><numatune><memory mode='strict' nodeset='1'/></numatune>"
     connection.define_domain(domain(A).replace("<os>", f"{good}<os>"))
     connection.start_domain(A)
@@ -374,7 +374,7 @@ def test_cpus_and_nodes_that_the_host_lacks_are_refused(tmp_path: Path, element:
     ],
 )
 def test_xml_that_libvirt_would_refuse_is_refused(tmp_path: Path, xml: str, words: str) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     with pytest.raises(HypervisorError) as caught:
         connection.define_domain(xml)
     assert words in str(caught.value)
@@ -383,7 +383,7 @@ def test_xml_that_libvirt_would_refuse_is_refused(tmp_path: Path, xml: str, word
 
 
 def test_names_and_uuids_are_unique(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     connection.define_domain(domain(A))
     connection.define_domain(domain(A, GPU))  # the same domain again
     assert connection.domain_xml(A) == domain(A, GPU)
@@ -394,7 +394,7 @@ def test_names_and_uuids_are_unique(tmp_path: Path) -> None:
 
 
 def test_only_one_of_many_concurrent_starts_gets_the_device(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     names = [f"instance-{number:08x}" for number in range(1, 9)]
     for name in names:
         connection.define_domain(domain(name, GPU))
@@ -422,7 +422,7 @@ def test_only_one_of_many_concurrent_starts_gets_the_device(tmp_path: Path) -> N
 
 
 def test_attach_and_detach(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, T4S)
+    connection, files = open_simulated_host(tmp_path, T4S)
     boot(connection, A, GPU)
     connection.attach_device(A, hostdev(OTHER))
     assert driver(files, OTHER) == "vfio-pci"
@@ -430,7 +430,7 @@ def test_attach_and_detach(tmp_path: Path) -> None:
     with pytest.raises(HypervisorError, match="already exists"):
         connection.attach_device(A, hostdev(OTHER))
     connection.define_domain(domain(B, OTHER))
-    assert f"in use by driver QEMU, domain {A}" in refused(connection, B)
+    assert f"in use by driver QEMU, domain {A}" in start_error(connection, B)
     connection.detach_device(A, hostdev(OTHER))
     assert driver(files, OTHER) == "nvidia"
     assert 'bus="0x30"' not in connection.domain_xml(A)
@@ -441,7 +441,7 @@ def test_attach_and_detach(tmp_path: Path) -> None:
 
 def test_live_and_defined_detach_are_independent(tmp_path: Path) -> None:
     """They are separate calls because a guest may refuse to release a device."""
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     boot(connection, A, GPU)
     connection.attach_device(A, hostdev(OTHER))
     connection.detach_device(A, hostdev(OTHER))
@@ -454,7 +454,7 @@ def test_live_and_defined_detach_are_independent(tmp_path: Path) -> None:
 
 
 def test_a_guest_that_ignores_detach_keeps_the_device(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, f"{T4S}\nsimulate: {{deaf: true}}")
+    connection, files = open_simulated_host(tmp_path, f"{T4S}\nsimulate: {{deaf: true}}")
     boot(connection, A, GPU)
     connection.attach_device(A, hostdev(OTHER))
     for _ in range(2):
@@ -471,10 +471,13 @@ UUID = "c0ffee00-0000-4000-8000-000000000001"
 
 
 def test_an_mdev_lives_until_it_is_destroyed(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, f"nodedevs: {LAB}")
+    connection, _ = open_simulated_host(tmp_path, f"nodedevs: {LAB}")
     name = connection.create_mdev(MDEV.format(parent="pci_0000_42_00_0", kind="labvgpu-1", uuid=UUID))
     assert name == "mdev_c0ffee00_0000_4000_8000_000000000001_0000_42_00_0"
-    found = {node.name: node for node in map(parse_node_device, opened(tmp_path, f"nodedevs: {LAB}")[0].node_devices())}
+    found = {
+        node.name: node
+        for node in map(parse_node_device, open_simulated_host(tmp_path, f"nodedevs: {LAB}")[0].node_devices())
+    }
     mdev = found[name].mdev
     assert mdev is not None
     assert (mdev.type, mdev.parent_addr) == ("labvgpu-1", "0000:42:00.0")
@@ -488,14 +491,14 @@ def test_an_mdev_lives_until_it_is_destroyed(tmp_path: Path) -> None:
     connection.define_domain(domain(A, extra=taken))
     connection.define_domain(domain(B, extra=taken))
     connection.start_domain(A)
-    assert f"mediated device /sys/bus/mdev/devices/{UUID} is in use by driver QEMU, domain {A}" in refused(
+    assert f"mediated device /sys/bus/mdev/devices/{UUID} is in use by driver QEMU, domain {A}" in start_error(
         connection, B
     )
     with pytest.raises(HypervisorError, match=f"Unable to destroy '{name}': device in use"):
         connection.destroy_mdev(name)
     connection.destroy_domain(A)
     connection.destroy_mdev(name)
-    assert "mediated device" in refused(connection, A)
+    assert "mediated device" in start_error(connection, A)
     connection.destroy_mdev(name)
     with pytest.raises(HypervisorError, match="Node device not found"):
         connection.start_mdev(name)
@@ -509,7 +512,7 @@ def test_an_mdev_type_does_not_match_by_prefix(tmp_path: Path) -> None:
         product_id: 1eb8
         mdev_types: {nvidia-558: {available: 1}}
     """
-    connection, _ = opened(tmp_path, body)
+    connection, _ = open_simulated_host(tmp_path, body)
     with pytest.raises(HypervisorError, match=r"Parent 0000:3b:00\.0 does not support mdev type nvidia-55"):
         connection.create_mdev(MDEV.format(parent="pci_0000_3b_00_0", kind="nvidia-55", uuid=UUID))
     connection.create_mdev(MDEV.format(parent="pci_0000_3b_00_0", kind="nvidia-558", uuid=UUID))
@@ -521,7 +524,7 @@ def test_an_mdev_type_does_not_match_by_prefix(tmp_path: Path) -> None:
 
 
 def test_guest_files_are_created_and_deleted(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     base = tmp_path / "image"
     base.write_bytes(b"x")
     disk = connection.create_root_disk(DiskRequest(A, base, "qcow2", 20))
@@ -538,7 +541,7 @@ def test_guest_files_are_created_and_deleted(tmp_path: Path) -> None:
 
 
 def test_the_guest_prints_its_devices(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     boot(connection, A, GPU, OTHER)
     console = connection.console_log(A).decode()
     assert console.count("[10de:1eb8] type 00 class 0x030200") == 2
@@ -555,18 +558,18 @@ def test_the_guest_prints_its_devices(tmp_path: Path) -> None:
 
 def test_a_call_fails_as_often_as_the_fleet_says_across_restarts(tmp_path: Path) -> None:
     body = "hardware: [t4x4]\nsimulate: {fail: {start_domain: {times: 2, error: 'internal error: no luck'}}}"
-    connection, files = opened(tmp_path, body)
+    connection, files = open_simulated_host(tmp_path, body)
     connection.define_domain(domain(A, GPU))
-    assert "start_domain failed on node1: internal error: no luck" in refused(connection, A)
+    assert "start_domain failed on node1: internal error: no luck" in start_error(connection, A)
     assert driver(files, GPU) == "nvidia"
-    again, _ = opened(tmp_path, body)
-    assert "no luck" in refused(again, A)
+    again, _ = open_simulated_host(tmp_path, body)
+    assert "no luck" in start_error(again, A)
     again.start_domain(A)
-    assert opened(tmp_path, body)[0].domains()[0].state == "running"
+    assert open_simulated_host(tmp_path, body)[0].domains()[0].state == "running"
 
 
 def test_changing_a_simulated_failure_resets_its_count(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, "simulate: {fail: {define_domain: {times: 1, error: first}}}")
+    connection, _ = open_simulated_host(tmp_path, "simulate: {fail: {define_domain: {times: 1, error: first}}}")
     for words in ("first", "second"):
         connection.apply_hardware(
             host(tmp_path, f"simulate: {{fail: {{define_domain: {{times: 1, error: {words}}}}}}}")
@@ -577,14 +580,14 @@ def test_changing_a_simulated_failure_resets_its_count(tmp_path: Path) -> None:
 
 
 def test_a_call_can_always_fail(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, "simulate: {fail: {networks: {}}}")
+    connection, _ = open_simulated_host(tmp_path, "simulate: {fail: {networks: {}}}")
     for _ in range(3):
         with pytest.raises(HypervisorError, match="simulated failure of networks"):
             connection.networks()
 
 
 def test_a_slow_call_does_not_block_other_calls(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    connection, _ = opened(tmp_path, "hardware: [t4x4]\nsimulate: {delay: {start_domain: 2}}")
+    connection, _ = open_simulated_host(tmp_path, "hardware: [t4x4]\nsimulate: {delay: {start_domain: 2}}")
     connection.define_domain(domain(A, GPU))
     seen = []
 
@@ -603,17 +606,17 @@ def test_a_slow_call_does_not_block_other_calls(tmp_path: Path, monkeypatch: pyt
 
 def test_discovery_can_fail(tmp_path: Path) -> None:
     with pytest.raises(ProbeFailed, match="node1"):
-        opened(tmp_path, "hardware: [t4x4]\nsimulate: {discovery: raise}")[0].node_devices()
+        open_simulated_host(tmp_path, "hardware: [t4x4]\nsimulate: {discovery: raise}")[0].node_devices()
 
 
 # --- journal ---
 
 
 def test_the_journal_records_device_assignments_in_order(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     boot(connection, A, GPU)
     connection.define_domain(domain(B, GPU))
-    refused(connection, B)
+    start_error(connection, B)
     connection.guest_poweroff(A)
     connection.start_domain(B)
     moves = [(entry["call"], entry["domain"], entry["devices"]) for entry in journal(connection) if "devices" in entry]
@@ -628,7 +631,7 @@ def test_the_journal_records_device_assignments_in_order(tmp_path: Path) -> None
 
 
 def test_hardware_appears_and_vanishes(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, T4S)
+    connection, files = open_simulated_host(tmp_path, T4S)
     events: list[HypervisorEvent] = []
     connection.subscribe(events.append)
     connection.apply_hardware(host(tmp_path, "devices: [{address: '3b:00.0', vendor_id: 10de, product_id: 1eb8}]"))
@@ -645,7 +648,7 @@ def test_hardware_appears_and_vanishes(tmp_path: Path) -> None:
 
 
 def test_the_same_fleet_again_changes_nothing(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     events: list[HypervisorEvent] = []
     connection.subscribe(events.append)
     connection.apply_hardware(host(tmp_path, T4S))
@@ -654,20 +657,20 @@ def test_the_same_fleet_again_changes_nothing(tmp_path: Path) -> None:
 
 
 def test_a_running_domain_keeps_a_card_that_was_pulled(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     boot(connection, A, GPU)
     connection.apply_hardware(host(tmp_path, "vcpus: 4"))
     assert connection.domains()[0].state == "running"
     assert "0x2f" in connection.domain_xml(A)
     connection.apply_hardware(host(tmp_path, T4S))
     connection.define_domain(domain(B, GPU))
-    assert f"in use by driver QEMU, domain {A}" in refused(connection, B)
+    assert f"in use by driver QEMU, domain {A}" in start_error(connection, B)
     connection.destroy_domain(A)
     connection.start_domain(B)
 
 
 def test_another_card_at_the_address_starts_on_its_own_driver(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, T4S)
+    connection, files = open_simulated_host(tmp_path, T4S)
     files.write_text(f"/sys/bus/pci/devices/{GPU}/driver/unbind", GPU)
     body = f"devices: [{{address: '{GPU}', vendor_id: 10de, product_id: 20b5, driver: nvidia}}]"
     connection.apply_hardware(host(tmp_path, body))
@@ -676,7 +679,7 @@ def test_another_card_at_the_address_starts_on_its_own_driver(tmp_path: Path) ->
 
 
 def test_a_listener_that_fails_does_no_harm(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, T4S)
+    connection, _ = open_simulated_host(tmp_path, T4S)
     seen = []
 
     def broken(event: HypervisorEvent) -> None:

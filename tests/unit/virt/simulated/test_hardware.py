@@ -12,7 +12,7 @@ from jetbridge.config.fleet import templates
 from jetbridge.errors import HypervisorError, InvalidFleet
 from jetbridge.pci.device import DeviceType
 from jetbridge.virt.nodedev import NodeDevice, PciFunction, parse_node_device
-from tests.unit.virt.fleets import LAB, domain, opened
+from tests.unit.virt.fleets import LAB, domain, open_simulated_host
 
 SCHEMA = Path("/usr/share/libvirt/schemas/nodedev.rng")
 MDEVS = """
@@ -36,7 +36,7 @@ def functions(documents: Sequence[str]) -> dict[str, PciFunction]:
 @pytest.mark.skipif(not SCHEMA.exists(), reason="libvirt's schemas are not installed")
 @pytest.mark.parametrize("body", [f"hardware: [{', '.join(templates())}]", "vcpus: 1", MDEVS])
 def test_documents_are_as_libvirt_prints_them(tmp_path: Path, body: str) -> None:
-    connection, _ = opened(tmp_path, body)
+    connection, _ = open_simulated_host(tmp_path, body)
     alone = [
         pci
         for pci in functions(connection.node_devices()).values()
@@ -57,12 +57,12 @@ def test_capabilities_are_as_libvirt_prints_them(tmp_path: Path, body: str) -> N
     for attribute in grammar.findall(".//{*}attribute[@name='cluster_id']"):
         attribute.getparent().remove(attribute)
     schema = etree.RelaxNG(grammar)
-    document = opened(tmp_path, body)[0].capabilities()
+    document = open_simulated_host(tmp_path, body)[0].capabilities()
     assert schema.validate(etree.fromstring(document)), schema.error_log
 
 
 def test_the_lab_documents_are_served_unchanged(tmp_path: Path) -> None:
-    connection, files = opened(tmp_path, f"nodedevs: {LAB}")
+    connection, files = open_simulated_host(tmp_path, f"nodedevs: {LAB}")
     documents = connection.node_devices()
     given = {path.read_text() for path in LAB.glob("*.xml") if "capabilities" not in path.name}
     assert set(documents) == given
@@ -94,7 +94,7 @@ def test_the_lab_documents_are_served_unchanged(tmp_path: Path) -> None:
 
 
 def test_a_vf_has_links_both_ways(tmp_path: Path) -> None:
-    _, files = opened(tmp_path, "hardware: [connectx6]")
+    _, files = open_simulated_host(tmp_path, "hardware: [connectx6]")
     pf = "/sys/bus/pci/devices/0000:a1:00.0"
     assert files.read_link(f"{pf}/virtfn3") == "../0000:a1:00.5"
     assert files.read_link("/sys/bus/pci/devices/0000:a1:00.5/physfn") == "../0000:a1:00.0"
@@ -107,7 +107,7 @@ def test_a_vf_has_links_both_ways(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("path", ["", "/", "/nowhere", "/sys/bus/pci/devices/0000:ff:00.0/vendor", "//sys//..", "/sys/bus/pci/devices/x"])  # fmt: skip
 def test_missing_paths_read_as_absent(tmp_path: Path, path: str) -> None:
-    _, files = opened(tmp_path, "hardware: [t4x4]")
+    _, files = open_simulated_host(tmp_path, "hardware: [t4x4]")
     assert files.read_text(path) is None
     assert files.read_link(path) is None
     assert path in {"", "/"} or files.list_dir(path) == ()
@@ -116,14 +116,14 @@ def test_missing_paths_read_as_absent(tmp_path: Path, path: str) -> None:
 
 
 def test_a_large_bar_shows_in_resource(tmp_path: Path) -> None:
-    _, files = opened(tmp_path, "hardware: [h100x8]")
+    _, files = open_simulated_host(tmp_path, "hardware: [h100x8]")
     lines = (files.read_text("/sys/bus/pci/devices/0000:1b:00.0/resource") or "").splitlines()
     sizes = [int(end, 16) - int(start, 16) + 1 for start, end, _ in (line.split() for line in lines) if int(end, 16)]
     assert max(sizes) == 131072 * 2**20
 
 
 def test_vf_addresses_carry_into_the_next_slot(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, "hardware: [a100x2-vf]")
+    connection, _ = open_simulated_host(tmp_path, "hardware: [a100x2-vf]")
     found = functions(connection.node_devices())
     vfs = found["0000:21:00.0"].virt_functions
     assert vfs is not None
@@ -141,7 +141,7 @@ def test_a_function_without_a_group_gets_one_of_its_own(tmp_path: Path) -> None:
       - {address: "03:00.0", vendor_id: 10de, product_id: 1eb8}
       - {address: "03:00.1", vendor_id: 10de, product_id: 1eb8, iommu_group: 0}
     """
-    found = functions(opened(tmp_path, body)[0].node_devices())
+    found = functions(open_simulated_host(tmp_path, body)[0].node_devices())
     assert {address: pci.iommu_members for address, pci in found.items()} == {
         "0000:01:00.0": ("0000:01:00.0",),
         "0000:02:00.0": ("0000:02:00.0", "0000:03:00.1"),
@@ -151,7 +151,7 @@ def test_a_function_without_a_group_gets_one_of_its_own(tmp_path: Path) -> None:
 
 
 def test_a_switch_is_the_parent_of_its_devices(tmp_path: Path) -> None:
-    found = nodes(opened(tmp_path, "hardware: [h100x8]")[0].node_devices())
+    found = nodes(open_simulated_host(tmp_path, "hardware: [h100x8]")[0].node_devices())
     gpu = found["pci_0000_43_00_0"]
     assert gpu.parent == "pci_0000_16_00_0"
     assert gpu.path == "/sys/devices/pci0000:15/0000:15:01.0/0000:16:00.0/0000:43:00.0"
@@ -170,7 +170,7 @@ def test_vendor_vgpu_types_are_files_of_each_vf(tmp_path: Path) -> None:
         vgpu_types: {1155: NVIDIA L40S-4Q, 1158: NVIDIA L40S-8Q}
         pf: {vfs: 2}
     """
-    connection, files = opened(tmp_path, body)
+    connection, files = open_simulated_host(tmp_path, body)
     vf = "/sys/bus/pci/devices/0000:34:00.1/nvidia"
     assert (
         files.read_text(f"{vf}/creatable_vgpu_types")
@@ -180,13 +180,13 @@ def test_vendor_vgpu_types_are_files_of_each_vf(tmp_path: Path) -> None:
     assert files.list_dir("/sys/bus/pci/devices/0000:34:00.0/nvidia") == ()
     assert not any(node.mdev_types for node in nodes(connection.node_devices()).values())
     files.write_text(f"{vf}/current_vgpu_type", "1155")
-    assert opened(tmp_path, body)[1].read_text(f"{vf}/current_vgpu_type") == "1155\n"
+    assert open_simulated_host(tmp_path, body)[1].read_text(f"{vf}/current_vgpu_type") == "1155\n"
     assert files.read_text("/sys/bus/pci/devices/0000:34:00.2/nvidia/current_vgpu_type") == "0\n"
 
 
 def test_generated_mac_addresses_differ_between_hosts(tmp_path: Path) -> None:
     body = "devices: [{address: '81:00.0', vendor_id: 8086, product_id: 1572, interface: ens1}]"
-    connection, files = opened(tmp_path, body)
+    connection, files = open_simulated_host(tmp_path, body)
     mac = (files.read_text("/sys/class/net/ens1/address") or "").strip()
     assert mac.startswith("02:")
     assert any(node.net and node.net.mac == mac for node in nodes(connection.node_devices()).values())
@@ -194,7 +194,7 @@ def test_generated_mac_addresses_differ_between_hosts(tmp_path: Path) -> None:
 
 def test_recorded_documents_and_declared_devices_are_combined(tmp_path: Path) -> None:
     body = f"nodedevs: {LAB}\ndevices: [{{address: '3b:00.0', vendor_id: 10de, product_id: 1eb8}}]"
-    found = functions(opened(tmp_path, body)[0].node_devices())
+    found = functions(open_simulated_host(tmp_path, body)[0].node_devices())
     groups = {pci.iommu_group for address, pci in found.items() if address != "0000:3b:00.0"}
     assert found["0000:3b:00.0"].iommu_group not in groups
 
@@ -214,15 +214,20 @@ def test_documents_that_can_not_be_used_are_named(tmp_path: Path, name: str, con
     (folder / name).write_text(content)
     (folder / "notes.xml").write_text("<notes/>")
     with pytest.raises(InvalidFleet, match=words):
-        opened(tmp_path, "nodedevs: documents")
+        open_simulated_host(tmp_path, "nodedevs: documents")
 
 
 def test_an_address_in_devices_and_documents_is_refused(tmp_path: Path) -> None:
     with pytest.raises(InvalidFleet, match=r"0000:41:00\.0 is in devices and in the documents"):
-        opened(tmp_path, f"nodedevs: {LAB}\ndevices: [{{address: '41:00.0', vendor_id: 10de, product_id: 1eb8}}]")
+        open_simulated_host(
+            tmp_path, f"nodedevs: {LAB}\ndevices: [{{address: '41:00.0', vendor_id: 10de, product_id: 1eb8}}]"
+        )
 
 
 def test_a_missing_computer_document_is_added(tmp_path: Path) -> None:
     (tmp_path / "documents").mkdir()
     (tmp_path / "documents" / "a.xml").write_text((LAB / "pci_0000_41_00_0.xml").read_text())
-    assert set(nodes(opened(tmp_path, "nodedevs: documents")[0].node_devices())) == {"computer", "pci_0000_41_00_0"}
+    assert set(nodes(open_simulated_host(tmp_path, "nodedevs: documents")[0].node_devices())) == {
+        "computer",
+        "pci_0000_41_00_0",
+    }

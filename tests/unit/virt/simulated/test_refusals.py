@@ -12,7 +12,7 @@ from jetbridge.virt.connection import HypervisorConnection
 from jetbridge.virt.nodedev import PciFunction, parse_node_device
 from jetbridge.virt.simulated.rules import read_domain
 from tests.refusals import CASES, Case, guest, says
-from tests.unit.virt.fleets import LAB, opened
+from tests.unit.virt.fleets import LAB, open_simulated_host
 
 BODY = """
 hardware: [lab]
@@ -22,7 +22,7 @@ numa: {cells: 2, cpus_per_cell: 1, memory_mb_per_cell: 1536, sockets: 1}
 
 @pytest.mark.parametrize("case", CASES, ids=[case["name"] for case in CASES])
 def test_a_refusal_has_libvirts_message(tmp_path: Path, case: Case) -> None:
-    connection, _ = opened(tmp_path, BODY)
+    connection, _ = open_simulated_host(tmp_path, BODY)
     kernel = tmp_path / "kernel"
     kernel.touch()
     if "held" in case:
@@ -33,7 +33,7 @@ def test_a_refusal_has_libvirts_message(tmp_path: Path, case: Case) -> None:
 
 
 def test_the_template_has_the_devices_of_the_lab_as_libvirt_describes_them(tmp_path: Path) -> None:
-    connection, _ = opened(tmp_path, BODY)
+    connection, _ = open_simulated_host(tmp_path, BODY)
     simulated = functions(connection.node_devices())
     real = functions([path.read_text() for path in LAB.glob("pci_*.xml")])
     both = {address for address in simulated.keys() & real.keys() if not real[address].is_bridge}
