@@ -43,12 +43,12 @@ def requested_profiles(spec: RequestSpec) -> tuple[RequestedProfile, ...]:
 
 @dataclass(frozen=True)
 class ServerBindings:
-    """Manages servers' ARQs. ``client`` is None if no accelerator service is available, and ``why_none`` then says why."""
+    """Manages servers' ARQs. ``client`` is None if no accelerator service is available, and ``unavailable_reason`` then says why."""
 
     database: Database
     client: AcceleratorClient | None
     now: Callable[[], datetime]
-    why_none: str = "no accelerator service is configured"
+    unavailable_reason: str = "no accelerator service is configured"
 
     def by(self, source: str, context: RequestContext | None, server: str) -> ServerBindings:
         """Return a copy whose calls are traced as coming from ``source``, for this request and server."""
@@ -57,7 +57,7 @@ class ServerBindings:
     def require_client(self) -> AcceleratorClient:
         """Return the client. Raises ``AcceleratorRequestOpFailed`` if there is none."""
         if self.client is None:
-            raise AcceleratorRequestOpFailed(op="reach", reason=self.why_none)
+            raise AcceleratorRequestOpFailed(op="reach", reason=self.unavailable_reason)
         return self.client
 
     def create(
@@ -177,7 +177,7 @@ class ServerBindings:
         unknown = [arq for arq in candidates if arq.profile in profiles and arq.uuid not in known]
         if not unknown:
             return True
-        owner, created = _owner(client, unknown[0].profile)
+        owner, created = _service_project(client, unknown[0].profile)
         lost = [*created, *(arq.uuid for arq in unknown if owner is not None and arq.project_id == owner)]
         if lost:
             logger.warning("Deleting orphaned accelerator requests: %s", ", ".join(lost))
@@ -198,7 +198,7 @@ class ServerBindings:
         self.database.write(write)
 
 
-def _owner(client: AcceleratorClient, profile: str) -> tuple[str | None, list[str]]:
+def _service_project(client: AcceleratorClient, profile: str) -> tuple[str | None, list[str]]:
     """Return the project that owns the ARQs we create, and any ARQs created to find that out.
 
     The project is None without authentication, where our ARQs cannot be distinguished from others.

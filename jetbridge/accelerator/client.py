@@ -49,7 +49,7 @@ class BoundArq:
     handle_uuid: str | None = None
 
 
-class _Refused(Exception):
+class _CallFailed(Exception):
     """A failed call. ``why`` becomes the reason in the operation's error."""
 
     def __init__(self, why: str, status: int | None = None) -> None:
@@ -90,8 +90,8 @@ class AcceleratorClient:
         """Return the profile with this name. Raises ``DeviceProfileError`` unless exactly one exists."""
         try:
             response = self._send("GET", "/device_profiles", params={"name": name})
-        except _Refused as refused:
-            raise DeviceProfileError(name=name, reason=refused.why) from refused
+        except _CallFailed as failure:
+            raise DeviceProfileError(name=name, reason=failure.why) from failure
         # The service reads a comma as several names.
         found = [each for each in response.get("device_profiles", []) if each.get("name", name) == name]
         if len(found) != 1:
@@ -110,8 +110,8 @@ class AcceleratorClient:
         """Create one ARQ per device of the profile. Raises ``AcceleratorRequestOpFailed``, also if none is created."""
         try:
             created = self._send("POST", "/accelerator_requests", body={"device_profile_name": profile}).get("arqs")
-        except _Refused as refused:
-            raise AcceleratorRequestOpFailed(op="create", reason=refused.why) from refused
+        except _CallFailed as failure:
+            raise AcceleratorRequestOpFailed(op="create", reason=failure.why) from failure
         if not created:
             raise AcceleratorRequestOpFailed(op="create", reason=f"device profile {profile!r} produced no requests")
         return _arqs("create", created)
@@ -125,10 +125,10 @@ class AcceleratorClient:
         send = self._send_versioned if any(binding.project_id for binding in bindings.values()) else self._send
         try:
             send("PATCH", "/accelerator_requests", body=body)
-        except _Refused as refused:
+        except _CallFailed as failure:
             raise AcceleratorRequestBindingFailed(
-                arqs=", ".join(bindings), uuids=tuple(bindings), reason=refused.why
-            ) from refused
+                arqs=", ".join(bindings), uuids=tuple(bindings), reason=failure.why
+            ) from failure
 
     def of_server(self, instance_uuid: str, *, only_resolved: bool = False) -> tuple[BoundArq, ...]:
         """Return a server's ARQs. Raises ``AcceleratorRequestOpFailed``, also if it has none.
@@ -137,8 +137,8 @@ class AcceleratorClient:
         """
         try:
             found = self._send("GET", "/accelerator_requests", params={"instance": instance_uuid}).get("arqs")
-        except _Refused as refused:
-            raise AcceleratorRequestOpFailed(op="get", reason=refused.why) from refused
+        except _CallFailed as failure:
+            raise AcceleratorRequestOpFailed(op="get", reason=failure.why) from failure
         if not found:
             raise AcceleratorRequestOpFailed(op="get", reason=f"server {instance_uuid} has none")
         arqs = _arqs("get", found)
@@ -148,35 +148,35 @@ class AcceleratorClient:
         """Return the ARQs without a server, in all visible projects. Raises ``AcceleratorRequestOpFailed``."""
         try:
             found = self._send("GET", "/accelerator_requests").get("arqs", [])
-        except _Refused as refused:
-            raise AcceleratorRequestOpFailed(op="get", reason=refused.why) from refused
+        except _CallFailed as failure:
+            raise AcceleratorRequestOpFailed(op="get", reason=failure.why) from failure
         return tuple(arq for arq in _arqs("get", found) if arq.instance_uuid is None)
 
     def get(self, uuid: str) -> BoundArq | None:
         """Return an ARQ, or None if it does not exist. Raises ``AcceleratorRequestOpFailed``."""
         try:
             return _arqs("get", [self._send("GET", f"/accelerator_requests/{uuid}")])[0]
-        except _Refused as refused:
-            if refused.status == 404:
+        except _CallFailed as failure:
+            if failure.status == 404:
                 return None
-            raise AcceleratorRequestOpFailed(op="get", reason=refused.why) from refused
+            raise AcceleratorRequestOpFailed(op="get", reason=failure.why) from failure
 
     def delete_of_server(self, instance_uuid: str) -> None:
         """Delete a server's ARQs, if it has any. Raises ``AcceleratorRequestOpFailed``."""
         try:
             self._send("DELETE", "/accelerator_requests", params={"instance": instance_uuid})
-        except _Refused as refused:
-            raise AcceleratorRequestOpFailed(op="delete", reason=refused.why) from refused
+        except _CallFailed as failure:
+            raise AcceleratorRequestOpFailed(op="delete", reason=failure.why) from failure
 
     def delete(self, uuids: Sequence[str]) -> None:
         """Delete ARQs by UUID. A failure is only logged."""
         try:
             self._send("DELETE", "/accelerator_requests", params={"arqs": ",".join(uuids)})
-        except _Refused as refused:
+        except _CallFailed as failure:
             logger.warning(
                 "Failed to delete accelerator requests %s: %s",
                 ", ".join(uuids),
-                refused.why,
+                failure.why,
                 extra={"request_id": self.request_id, "server": self.server},
             )
 
@@ -185,8 +185,8 @@ class AcceleratorClient:
         preferred, other = self.version_headers
         try:
             self._send(method, path, body=body, version=preferred)
-        except _Refused as refused:
-            if refused.status != 406:
+        except _CallFailed as failure:
+            if failure.status != 406:
                 raise
             self._send(method, path, body=body, version=other)
             self.version_headers[:] = other, preferred
@@ -226,11 +226,11 @@ class AcceleratorClient:
             except exceptions.ClientException as error:
                 detail = (str(error).splitlines() or [type(error).__name__])[0]
                 hop.fail("could not communicate", detail)
-                raise _Refused(f"could not communicate with the accelerator service: {detail}") from error
+                raise _CallFailed(f"could not communicate with the accelerator service: {detail}") from error
             hop.attributes["status"] = str(response.status_code)
             if response.status_code >= 400:
                 hop.fail(f"HTTP {response.status_code}")
-                raise _Refused(
+                raise _CallFailed(
                     f"invalid response of the accelerator service: {response.status_code} {_error_message(response)}",
                     response.status_code,
                 )
@@ -257,7 +257,7 @@ def _content(response: Response) -> dict[str, Any]:
     try:
         content = response.json()
     except ValueError as error:
-        raise _Refused(f"invalid response of the accelerator service: not JSON: {response.text[:100]!r}") from error
+        raise _CallFailed(f"invalid response of the accelerator service: not JSON: {response.text[:100]!r}") from error
     return content if isinstance(content, dict) else {}
 
 

@@ -74,39 +74,41 @@ def first_match(specs: Sequence[AcceleratorSpec], report: Report) -> Accelerator
 def _spec(selector: DeviceSpec) -> AcceleratorSpec:
     tags = selector.tags
 
-    def wrong(key: str, fix: str) -> InvalidConfiguration:
+    def invalid_tag(key: str, fix: str) -> InvalidConfiguration:
         return InvalidConfiguration(
             f"Invalid {OPTION} config: line {selector.position} {selector.text}: {key}={tags.get(key)!r}: {fix}"
         )
 
     for key in tags:
         if key not in _KEYS:
-            raise wrong(key, f"there is no such key: use {', '.join(_KEYS)}, or one that selects functions")
+            raise invalid_tag(key, f"there is no such key: use {', '.join(_KEYS)}, or one that selects functions")
     device_type = (tags.get("type") or "").upper()
     if device_type not in CLASS_OF_TYPE:
-        raise wrong("type", f"write one of {', '.join(CLASS_OF_TYPE)}")
+        raise invalid_tag("type", f"write one of {', '.join(CLASS_OF_TYPE)}")
     mdev_type, count = tags.get("mdev_type") or None, tags.get("mdev_count")
     if mdev_type is not None and not _MDEV_TYPE.fullmatch(mdev_type):
-        raise wrong("mdev_type", "write a type's name as in mdev_supported_types, such as nvidia-55")
+        raise invalid_tag("mdev_type", "write a type's name as in mdev_supported_types, such as nvidia-55")
     if (mdev_type is None) != (count is None):
-        raise wrong(
+        raise invalid_tag(
             "mdev_count",
             "mdev_type and mdev_count belong together: set both the type and the number of mdevs per function",
         )
     if count is not None and not (count.isascii() and count.isdecimal() and 1 <= int(count[:5]) <= _MAX_MDEVS):
-        raise wrong("mdev_count", f"write a whole number from 1 to {_MAX_MDEVS}")
+        raise invalid_tag("mdev_count", f"write a whole number from 1 to {_MAX_MDEVS}")
     resource_class = tags.get("resource_class") or (MDEV_CLASS if mdev_type else CLASS_OF_TYPE[device_type])
     if not is_resource_class(resource_class):
-        raise wrong(
+        raise invalid_tag(
             "resource_class", "write a standard class such as PGPU, or CUSTOM_ followed by A to Z, 0 to 9 and _"
         )
     traits = trait_names(tags.get("traits"))
     for trait in sorted(traits):
         if not is_trait(trait):
-            raise wrong("traits", f"{trait} is not a trait: write standard ones or CUSTOM_ ones, separated by commas")
+            raise invalid_tag(
+                "traits", f"{trait} is not a trait: write standard ones or CUSTOM_ ones, separated by commas"
+            )
     physical_network = tags.get("physical_network") or None
     if mdev_type is not None and physical_network is not None:
-        raise wrong("physical_network", "a mediated device is not a NIC: remove this key or mdev_type")
+        raise invalid_tag("physical_network", "a mediated device is not a NIC: remove this key or mdev_type")
     return AcceleratorSpec(
         selector,
         device_type,

@@ -52,14 +52,14 @@ def declared(
         card = str(report.get("parent_addr") or address)
         handles = _handles(spec, address, new_id)
         if card in found:
-            known, of_line = found[card]
-            if _kind(spec) != _kind(of_line):
+            known, first_spec = found[card]
+            if _kind(spec) != _kind(first_spec):
                 raise InvalidConfiguration(
-                    f"{spec.text} matches {address}, and {of_line.text} another function of the same card {card}: the"
+                    f"{spec.text} matches {address}, and {first_spec.text} another function of the same card {card}: the"
                     " functions of one card need the same type, class and traits, because they share a resource"
                     " provider. Match them with one line, or leave some out"
                 )
-            found[card] = (replace(known, handles=(*known.handles, *handles)), of_line)
+            found[card] = (replace(known, handles=(*known.handles, *handles)), first_spec)
             continue
         accelerator = Accelerator(
             uuid=new_id(),
@@ -76,7 +76,7 @@ def declared(
             handles=handles,
         )
         found[card] = (accelerator, spec)
-    return tuple(_without_card(accelerator) for accelerator, _ in found.values())
+    return tuple(_without_pf_handle(accelerator) for accelerator, _ in found.values())
 
 
 def changes(known: Iterable[Accelerator], wanted: Iterable[Accelerator]) -> Changes:
@@ -90,8 +90,8 @@ def changes(known: Iterable[Accelerator], wanted: Iterable[Accelerator]) -> Chan
             continue
         handles, gone = _merged(old.handles, accelerator.handles)
         handles_removed += [handle for handle in gone if handle.arq_uuid is None]
-        still = [_marked_lost(handle) for handle in gone if handle.arq_uuid is not None]
-        lost += [handle for handle in still if handle not in old.handles]
+        still_bound = [_marked_lost(handle) for handle in gone if handle.arq_uuid is not None]
+        lost += [handle for handle in still_bound if handle not in old.handles]
         new = replace(
             accelerator,
             uuid=old.uuid,
@@ -101,30 +101,30 @@ def changes(known: Iterable[Accelerator], wanted: Iterable[Accelerator]) -> Chan
             id=old.id,
             created_at=old.created_at,
             updated_at=old.updated_at,
-            handles=tuple(sorted((*handles, *still), key=_place)),
+            handles=tuple(sorted((*handles, *still_bound), key=_handle_key)),
         )
         remaining = tuple(handle for handle in old.handles if handle not in handles_removed)
-        if new != replace(old, handles=tuple(sorted(remaining, key=_place))):
+        if new != replace(old, handles=tuple(sorted(remaining, key=_handle_key))):
             saved.append(new)
     for old in before.values():
         if all(handle.arq_uuid is None for handle in old.handles):
             removed.append(old)
             continue
         handles_removed += [handle for handle in old.handles if handle.arq_uuid is None]
-        still = [_marked_lost(handle) for handle in old.handles if handle.arq_uuid is not None]
-        news = [handle for handle in still if handle not in old.handles]
-        lost += news
-        if news:
-            saved.append(replace(old, handles=tuple(still)))
+        still_bound = [_marked_lost(handle) for handle in old.handles if handle.arq_uuid is not None]
+        newly_lost = [handle for handle in still_bound if handle not in old.handles]
+        lost += newly_lost
+        if newly_lost:
+            saved.append(replace(old, handles=tuple(still_bound)))
     return Changes(tuple(saved), tuple(removed), tuple(handles_removed), tuple(lost))
 
 
-def hold_back(wanted: Sequence[Accelerator], known: Sequence[Accelerator], held: Container[str]) -> list[Accelerator]:
+def mark_held(wanted: Sequence[Accelerator], known: Sequence[Accelerator], held: Container[str]) -> list[Accelerator]:
     """Mark the handles whose PCI address or stored mdev UUID is in ``held``."""
-    mdevs = {_place(handle) for each in known for handle in each.handles if handle.uuid in held}
+    mdevs = {_handle_key(handle) for each in known for handle in each.handles if handle.uuid in held}
 
     def mark(handle: AttachHandle) -> AttachHandle:
-        taken = handle.address in held or _place(handle) in mdevs
+        taken = handle.address in held or _handle_key(handle) in mdevs
         return replace(handle, condition=AcceleratorCondition.HELD) if taken else handle
 
     return [replace(each, handles=tuple(map(mark, each.handles))) for each in wanted]
@@ -147,15 +147,15 @@ def identity_of(report: Report) -> str:
 def _handles(spec: AcceleratorSpec, address: str, new_id: Callable[[], str]) -> tuple[AttachHandle, ...]:
     info = handle_info(address)
     if spec.mdev_type is None:
-        wired = {"physical_network": spec.physical_network} if spec.physical_network else {}
-        return (AttachHandle(new_id(), AttachType.PCI, address, {**info, **wired}),)
+        network_info = {"physical_network": spec.physical_network} if spec.physical_network else {}
+        return (AttachHandle(new_id(), AttachType.PCI, address, {**info, **network_info}),)
     vgpu_info = {**info, "asked_type": spec.mdev_type}
     return tuple(
         AttachHandle(new_id(), AttachType.MDEV, address, vgpu_info, position) for position in range(spec.mdev_count)
     )
 
 
-def _without_card(accelerator: Accelerator) -> Accelerator:
+def _without_pf_handle(accelerator: Accelerator) -> Accelerator:
     """Drop the PF's own handle if its VFs are offered."""
     functions = tuple(handle for handle in accelerator.handles if handle.address != accelerator.address)
     return replace(accelerator, handles=functions) if functions else accelerator
@@ -169,21 +169,23 @@ def _merged(
     old: Sequence[AttachHandle], wanted: Sequence[AttachHandle]
 ) -> tuple[list[AttachHandle], list[AttachHandle]]:
     """Return the wanted handles merged with their stored state, and the stored handles that are no longer wanted."""
-    known = {_place(handle): handle for handle in old}
+    known = {_handle_key(handle): handle for handle in old}
     merged = []
     for handle in wanted:
-        before = known.get(_place(handle))
+        before = known.get(_handle_key(handle))
         same = before is not None and (before.attach_type, before.info) == (handle.attach_type, handle.info)
         if before is None or (not same and before.arq_uuid is None):
             if before is not None:
                 handle = replace(handle, id=before.id, uuid=before.uuid, accelerator_id=before.accelerator_id)
-                known.pop(_place(handle))
+                known.pop(_handle_key(handle))
             merged.append(handle)
         elif same:
-            known.pop(_place(handle))
+            known.pop(_handle_key(handle))
             # A report of the host does not say whether the function is clean.
-            waits = before.condition is AcceleratorCondition.CLEANING and handle.condition is AcceleratorCondition.OK
-            merged.append(before if waits else replace(before, condition=handle.condition))
+            awaits_cleaning = (
+                before.condition is AcceleratorCondition.CLEANING and handle.condition is AcceleratorCondition.OK
+            )
+            merged.append(before if awaits_cleaning else replace(before, condition=handle.condition))
     return merged, list(known.values())
 
 
@@ -191,5 +193,5 @@ def _marked_lost(handle: AttachHandle) -> AttachHandle:
     return replace(handle, condition=AcceleratorCondition.LOST)
 
 
-def _place(handle: AttachHandle) -> tuple[str, int]:
+def _handle_key(handle: AttachHandle) -> tuple[str, int]:
     return handle.address, handle.position

@@ -195,11 +195,11 @@ class AcceleratorService:
         _require_service(context, "bind or unbind an accelerator request")
 
         def write(conn: Connection) -> dict[str, str | None]:
-            _start(conn, bindings)
+            _start_binding(conn, bindings)
             for uuid, binding in bindings.items():
                 if binding is None:
                     _unbind(conn, uuid)
-            return {uuid: _take(conn, uuid) for uuid, binding in bindings.items() if binding is not None}
+            return {uuid: _assign_handle(conn, uuid) for uuid, binding in bindings.items() if binding is not None}
 
         events = []
         for uuid, why in self._database.write(write).items():
@@ -284,7 +284,7 @@ def _refuse_in_use(conn: Connection, uuid: str) -> None:
 # --- binding, inside one transaction ---
 
 
-def _start(conn: Connection, bindings: Mapping[str, Binding | None]) -> None:
+def _start_binding(conn: Connection, bindings: Mapping[str, Binding | None]) -> None:
     """Validate every ARQ, and move those to bind to BindStarted with their target."""
     servers = {binding.instance_uuid for binding in bindings.values() if binding is not None}
     for server in servers:
@@ -313,7 +313,7 @@ def _start(conn: Connection, bindings: Mapping[str, Binding | None]) -> None:
             raise Conflict(f"Accelerator request {uuid} is {arq.state}: unbind it before binding it again")
 
 
-def _take(conn: Connection, uuid: str) -> str | None:
+def _assign_handle(conn: Connection, uuid: str) -> str | None:
     """Assign a handle to an ARQ in BindStarted. Return None, or the reason for the failure."""
     arq = arqs.get(conn, uuid)
     if arq.state is not ArqState.BIND_STARTED or arq.device_rp_uuid is None or arq.hostname is None:

@@ -13,7 +13,7 @@ from functools import partial
 
 from jetbridge.compute import disks, full_disk, lost_disks, ownership, quarantine, queries, space, store, volume_records
 from jetbridge.compute.audit import audit_message
-from jetbridge.compute.devices.base import Background, CleansDevices, FollowUp, WaitsForConnection, having
+from jetbridge.compute.devices.base import Background, CleansDevices, FollowUp, WaitsForConnection, drivers_with
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.compute.operations import export, power, recovery, resume
@@ -51,67 +51,67 @@ class ComputeAgent:
         self,
         host: AgentHost,
         background: Background,
-        of_process: Mapping[str, Handler] | None = None,
+        process_handlers: Mapping[str, Handler] | None = None,
         reports: ReportQueue | None = None,
         cleaning: Background | None = None,
         later: Later = lambda name, seconds, work: None,
     ) -> None:
         """Create the agent.
 
-        ``of_process`` has extra handlers that the process serves for each host. ``cleaning`` runs long work: device
+        ``process_handlers`` has extra handlers that the process serves for each host. ``cleaning`` runs long work: device
         cleaners and the steps that copy disks.
         """
         self.host = host
-        self._process_handlers = of_process or {}
+        self._process_handlers = process_handlers or {}
         self.providers = ProviderReport(host)
         self._inventory_lock = threading.Lock()  # an older scan must not be stored after a newer one
-        self._background = background
-        self._cleaning = cleaning or background
-        self._later = later
+        self._run_in_background = background
+        self._run_long_work = cleaning or background
+        self._run_later = later
         self._reports = reports or ReportQueue(background)
         self._waits = power.StopWaits()
-        runner = workflow_runner(host, self._waits, self.renew, self.providers.run)
+        runner = workflow_runner(host, self._waits, self.refresh_host, self.providers.run)
         self._runner = replace(runner, stopping=lambda: self._retired)
-        self._guard = threading.Lock()
-        self._stopped: set[str] = set()  # domains that stopped while their server was busy
+        self._event_lock = threading.Lock()
+        self._unrecorded_stops: set[str] = set()  # domains that stopped while their server was busy
         self._waiting_events: set[tuple[str, str]] = set()
         self._next_scan = 0.0
         self._retired = False
 
-    def start(self, dead_owners: Collection[str] = (), *, succeeds: bool = False) -> resume.Failed:
+    def start(self, dead_owners: Collection[str] = (), *, replaces_agent: bool = False) -> resume.Failed:
         """Take inventory, recover from earlier processes and start serving. Raises the errors of device_spec.
 
-        With ``succeeds``, it replaces an agent of this process whose operations may still be running.
+        With ``replaces_agent``, it replaces an agent of this process whose operations may still be running.
         Returns the servers that could not be resumed, for ``retry_resume``.
         """
         volume_records.reconcile(self.host)
         self.inventory(starting=True)
         self.providers.check()
-        self._resume_cleaning(dead_owners, starting=not succeeds)
-        failed = {} if succeeds else resume.resume_guests(self.host, self._runner)
-        reconcile(self.host, starting=not succeeds)
+        self._resume_cleaning(dead_owners, starting=not replaces_agent)
+        failed = {} if replaces_agent else resume.resume_guests(self.host, self._runner)
+        reconcile(self.host, starting=not replaces_agent)
         lost_disks.report(self.host)
         self.host.connection.subscribe(self._on_event)
         self.host.bus.serve(TOPIC, self.handlers(), server=self.host.name)
-        self._clean()
+        self._start_cleaning()
         self._queue_report(self.providers.run)
-        self._background(self._run_start_checks)
+        self._run_in_background(self._run_start_checks)
         return failed
 
     def retry_resume(self, failed: resume.Failed) -> resume.Failed:
         """Try again to resume these servers, and return those that still fail."""
         self._refresh_inventory()
         failed = resume.retry(self.host, self._runner, failed)
-        self._follow_up()
+        self._run_follow_ups()
         return failed
 
-    def _follow_paused_guests(self, *, may_resume: bool = True) -> None:
-        if not self._retired and full_disk.follow_paused_guests(self.host, resume=may_resume):
-            self._later(f"full disk of {self.host.name}", full_disk.CHECK_SECONDS, self._follow_paused_guests)
+    def _check_paused_guests(self, *, may_resume: bool = True) -> None:
+        if not self._retired and full_disk.check_paused_guests(self.host, resume=may_resume):
+            self._run_later(f"full disk of {self.host.name}", full_disk.CHECK_SECONDS, self._check_paused_guests)
 
     def _run_start_checks(self) -> None:
-        self._follow_paused_guests()
-        for driver in having(WaitsForConnection, self.host.drivers):
+        self._check_paused_guests()
+        for driver in drivers_with(WaitsForConnection, self.host.drivers):
             driver.check_connections()
 
     def inventory(self, *, starting: bool = False) -> None:
@@ -135,14 +135,14 @@ class ComputeAgent:
     def periodic(self, dead_owners: Callable[[], Collection[str]] = tuple) -> None:
         """Run inventory, reconciliation and the Placement report. Errors are logged; the next pass retries."""
         try:
-            self._follow_paused_guests()
+            self._check_paused_guests()
             self._report_storage()
             self.inventory()
             dead = dead_owners()
             self.resume_workflows(dead)
             self._resume_cleaning(dead, starting=False)
             reconcile(self.host)
-            self._clean()
+            self._start_cleaning()
             self._queue_report(self.report)
         except JetbridgeError as error:
             logger.error("The periodic pass of host %s failed: %s", self.host.name, error)
@@ -154,7 +154,7 @@ class ComputeAgent:
         reconcile_allocations(self.host)  # before the report: a provider can be deleted only when it has no allocations
         self.providers.run()
 
-    def renew(self) -> None:
+    def refresh_host(self) -> None:
         """Take inventory and report it to Placement at once. Raises ``JetbridgeError``."""
         self.inventory()
         self.providers.run()
@@ -163,13 +163,13 @@ class ComputeAgent:
         if self.host.placement is not None and not self._retired:
             self._reports.submit(f"host {self.host.name}", work)
 
-    def _clean(self) -> None:
+    def _start_cleaning(self) -> None:
         """Start the cleaner for released devices."""
-        for driver in having(CleansDevices, self.host.drivers):
-            driver.clean_waiting(self._cleaning, self._report_providers)
+        for driver in drivers_with(CleansDevices, self.host.drivers):
+            driver.clean_waiting(self._run_long_work, self._report_providers)
 
     def _resume_cleaning(self, dead_owners: Collection[str], *, starting: bool) -> None:
-        for driver in having(CleansDevices, self.host.drivers):
+        for driver in drivers_with(CleansDevices, self.host.drivers):
             driver.resume_cleaning(dead_owners, starting=starting)
 
     def _report_providers(self) -> None:
@@ -209,18 +209,18 @@ class ComputeAgent:
         uuid = payload["server_uuid"]
         steps = partial(self._run_steps, uuid, partial(self._runner.run, context, uuid, payload["operation_id"]))
         if WORKFLOWS[payload["kind"]].long:  # a disk transfer would hold a worker of the bus for hours
-            self._cleaning(partial(copy_context().run, steps))
+            self._run_long_work(partial(copy_context().run, steps))
         else:
             steps()
 
     def resume_workflows(self, dead_owners: Collection[str]) -> None:
         for each in self._runner.pending():
-            pool = self._cleaning if WORKFLOWS[each.kind].long else self._background
+            pool = self._run_long_work if WORKFLOWS[each.kind].long else self._run_in_background
             pool(partial(self._run_steps, each.instance_uuid, partial(self._runner.resume, each, dead_owners)))
 
     def _run_steps(self, server_uuid: str, steps: Callable[[], None]) -> None:
         steps()
-        self._follow_up()
+        self._run_follow_ups()
         self._record_pending_stop(server_uuid)
 
     # --- queries and host maintenance ---
@@ -242,11 +242,11 @@ class ComputeAgent:
             return {"xml": self.host.connection.domain_xml(ownership.own_domain(self.host, server))}
 
     def _update_resources(self, context: RequestContext, payload: payloads.Empty) -> replies.Done:
-        self._follow_paused_guests()
+        self._check_paused_guests()
         self.inventory()
         reconcile(self.host)
         self._report_storage()
-        self._clean()
+        self._start_cleaning()
         if self.host.placement is not None:
             self.report()
         return {}
@@ -259,7 +259,7 @@ class ComputeAgent:
     def _discard_disk(self, context: RequestContext, payload: payloads.DiscardDisk) -> replies.Done:
         recovery.discard(self.host, context, payload)
         self._refresh_inventory()  # the discarded disk's guest may have held devices
-        self._background(self.periodic)
+        self._run_in_background(self.periodic)
         return {}
 
     def _scan(self, context: RequestContext, payload: payloads.Empty) -> replies.Scan:
@@ -277,23 +277,23 @@ class ComputeAgent:
         self.inventory()
         with self.host.locks.hold(payload["server_uuid"]), self.providers.paused():
             pairs = quarantine.replace_devices(self.host, context, payload["server_uuid"])
-        self._follow_up()
+        self._run_follow_ups()
         return {"replaced": [{"old": old, "new": new} for old, new in pairs]}
 
     def _clean_device(self, context: RequestContext, payload: payloads.CleanDevice) -> replies.Cleaning:
         address, by_hand = payload["address"], payload["by_hand"]
-        for driver in having(CleansDevices, self.host.drivers):
+        for driver in drivers_with(CleansDevices, self.host.drivers):
             with suppress(NotFound):
-                return {"state": driver.clean(address, self._cleaning, self._report_providers, by_hand=by_hand)}
+                return {"state": driver.clean(address, self._run_long_work, self._report_providers, by_hand=by_hand)}
         raise NotFound(noun="Device", key=f"{address} of host {self.host.name}")
 
     # --- follow-up work ---
 
-    def _follow_up(self) -> None:
+    def _run_follow_ups(self) -> None:
         """Do the work that drivers requested during an operation."""
         work = {
             FollowUp.INVENTORY: self._refresh_inventory,
-            FollowUp.CLEAN: self._clean,
+            FollowUp.CLEAN: self._start_cleaning,
             FollowUp.REPORT: self._report_providers,
         }
         for wanted, run in work.items():
@@ -308,16 +308,16 @@ class ComputeAgent:
         if self._retired:
             return
         if event.kind == "domain-stopped":
-            with self._guard:
+            with self._event_lock:
                 if event.name in self._waits.ignored:
                     return
                 if len(self._waiting_events) < MAX_WAITING_EVENTS:
-                    self._stopped.add(event.name)
+                    self._unrecorded_stops.add(event.name)
             self._waits.stopped(event.name)
-            self._queue_event(("stop", event.name), partial(self._follow_domain, event.name))
+            self._queue_event(("stop", event.name), partial(self._handle_domain_stop, event.name))
         elif event.kind == "domain-io-error":
             # Resuming at once would spin if the guest's disk is on another file system than the one measured.
-            self._queue_event(("scan", "paused guests"), partial(self._follow_paused_guests, may_resume=False))
+            self._queue_event(("scan", "paused guests"), partial(self._check_paused_guests, may_resume=False))
         elif event.kind in ("device-added", "device-removed", "network-changed"):
             self._queue_event(("scan", "devices"), self._refresh_inventory)
 
@@ -325,12 +325,12 @@ class ComputeAgent:
         """Run ``work`` in the background, unless the same work is still waiting."""
 
         def run() -> None:
-            with self._guard:
+            with self._event_lock:
                 self._waiting_events.discard(key)
             work()
 
         delay = 0.0
-        with self._guard:
+        with self._event_lock:
             if key in self._waiting_events or len(self._waiting_events) >= MAX_WAITING_EVENTS:
                 return
             self._waiting_events.add(key)
@@ -338,9 +338,9 @@ class ComputeAgent:
                 delay = max(self._next_scan - time.monotonic(), 0.0)
                 self._next_scan = time.monotonic() + delay + SCAN_SECONDS
         if delay:
-            self._later(f"scan of {key[1]} on {self.host.name}", delay, run)
+            self._run_later(f"scan of {key[1]} on {self.host.name}", delay, run)
         else:
-            self._background(run)
+            self._run_in_background(run)
 
     def _refresh_inventory(self) -> None:
         try:
@@ -348,30 +348,30 @@ class ComputeAgent:
         except JetbridgeError as error:
             logger.error("Inventory of host %s failed: %s", self.host.name, error)
 
-    def _follow_domain(self, name: str) -> None:
+    def _handle_domain_stop(self, name: str) -> None:
         with self.host.database.read() as conn:
             placed = servers.of_host(conn, self.host.name)
         server = next((server for server in placed if server.domain_name == name), None)
         if server is None:
-            with self._guard:
-                self._stopped.discard(name)
+            with self._event_lock:
+                self._unrecorded_stops.discard(name)
         elif server.task_state is None and server.vm_state is not VmState.BUILDING:
             self._record_pending_stop(server.uuid)  # a busy server's stop is recorded when its operation ends
 
     def _record_pending_stop(self, uuid: str) -> None:
         """Record a domain stop that happened while the server was busy."""
-        with self._guard:
-            if not self._stopped:
+        with self._event_lock:
+            if not self._unrecorded_stops:
                 return
         server = store.server(self.host, uuid)
         if server is None:
             return
-        with self._guard:
-            if server.domain_name not in self._stopped:
+        with self._event_lock:
+            if server.domain_name not in self._unrecorded_stops:
                 return
         with self.host.locks.hold(uuid):
-            with self._guard:
-                self._stopped.discard(server.domain_name)
+            with self._event_lock:
+                self._unrecorded_stops.discard(server.domain_name)
             server = store.server(self.host, uuid)
             if server is None or server.task_state is not None or server.host != self.host.name:
                 return

@@ -18,7 +18,7 @@ from jetbridge.compute import (
     volume_records,
     volumes,
 )
-from jetbridge.compute.devices.base import AuditFinding, HasProviders, HostView, having
+from jetbridge.compute.devices.base import AuditFinding, HasProviders, HostView, drivers_with
 from jetbridge.compute.holders import known_guests, known_servers, orphaned_domains
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.reporting.allocations import classify_consumers
@@ -52,7 +52,7 @@ def _findings(host: AgentHost) -> list[AuditFinding]:
     domains = list(view.domains.values())
     placed = {uuid: server.domain_name for uuid, server in view.servers.items()}
     findings = [finding for driver in host.drivers for finding in driver.audit(view)]
-    findings += _domains(placed, view.busy, domains, orphaned_domains(host, domains, view.claimants, view.busy))
+    findings += _domain_findings(placed, view.busy, domains, orphaned_domains(host, domains, view.claimants, view.busy))
     findings += _unknown_guests(host, domains, placed)
     findings += _guests_of_other_hosts(host, view)
     findings += full_disk.findings(host, domains)
@@ -60,16 +60,16 @@ def _findings(host: AgentHost) -> list[AuditFinding]:
     findings += manual_edits.findings(host, view)
     findings += released_guests.findings(view)
     findings += shares.findings(host, view)
-    findings += [_lost_disk(disk, view) for disk in lost_disks.find(host)]
+    findings += [_lost_disk_finding(disk, view) for disk in lost_disks.find(host)]
     findings += volume_records.findings(host)
     findings += _reverted_resizes(host, view)
-    findings += [_retained_disk(host, claim) for claim in view.claims if claim.role is Role.RETAINED]
+    findings += [_retained_disk_finding(host, claim) for claim in view.claims if claim.role is Role.RETAINED]
     if host.placement is not None:
-        findings += _allocations(host, host.placement.by(host.source), view)
+        findings += _allocation_findings(host, host.placement.by(host.source), view)
     return findings
 
 
-def _domains(
+def _domain_findings(
     placed: Mapping[str, str], busy: frozenset[str], domains: Sequence[DomainInfo], orphans: Sequence[DomainInfo]
 ) -> list[AuditFinding]:
     defined = {info.uuid for info in domains}
@@ -107,7 +107,7 @@ def _reverted_resizes(host: AgentHost, view: HostView) -> list[AuditFinding]:
     ]
 
 
-def _retained_disk(host: AgentHost, claim: Claim) -> AuditFinding:
+def _retained_disk_finding(host: AgentHost, claim: Claim) -> AuditFinding:
     path = host.connection.folders.path(claim.server.folder)
     text = f"is an earlier disk of server {claim.server.uuid}. It stays in {path} until the server is deleted."
     text += f" {UnusedDisk(claim.server.folder, DiskKind.RETAINED, host.name).advice}"
@@ -119,7 +119,7 @@ def _removal_commands(info: DomainInfo) -> list[str]:
     return [*stop, f"virsh undefine --nvram {info.uuid}"]
 
 
-def _lost_disk(disk: UnusedDisk, view: HostView) -> AuditFinding:
+def _lost_disk_finding(disk: UnusedDisk, view: HostView) -> AuditFinding:
     name = f"{disk.note.name} ({disk.server})" if disk.note else disk.server
     guest = view.domains.get(str(disk.server)) if disk.guest else None
     by_hand = [*(_removal_commands(guest) if guest else ()), shlex.join(["rm", "-r", str(disk.path)])]
@@ -154,7 +154,7 @@ def _unknown_guests(host: AgentHost, domains: Sequence[DomainInfo], placed: Mapp
     return findings
 
 
-def _allocations(host: AgentHost, client: PlacementClient, view: HostView) -> list[AuditFinding]:
+def _allocation_findings(host: AgentHost, client: PlacementClient, view: HostView) -> list[AuditFinding]:
     node = view.node
     with host.database.read() as conn:
         records = providers.of_node(conn, node.id)
@@ -187,17 +187,19 @@ def _allocations(host: AgentHost, client: PlacementClient, view: HostView) -> li
     ]
     findings += [
         AuditFinding(
-            "allocations", uuid, f"takes {_amounts(sizes[uuid])} of the host and has {_amounts(has)} of it allocated"
+            "allocations",
+            uuid,
+            f"takes {_format_amounts(sizes[uuid])} of the host and has {_format_amounts(has)} of it allocated",
         )
         for uuid, has in sorted(allocated.items())
         if uuid in sizes and uuid not in busy and not sizes[uuid].items() <= has.items()
     ]
     unused = _unused_providers(client, node.uuid, records)
-    for driver in having(HasProviders, host.drivers):
+    for driver in drivers_with(HasProviders, host.drivers):
         for record in records:
             owned = driver.allocated(view, record) if record.kind == driver.kind and record.uuid in live else None
             if owned or (owned is not None and record.uuid not in unused):
-                findings += _provider_allocations(record, client, owned, busy, driver.noun)
+                findings += _provider_findings(record, client, owned, busy, driver.noun)
     return findings
 
 
@@ -215,11 +217,11 @@ def _unused_providers(client: PlacementClient, root_uuid: str, records: Sequence
     return unused
 
 
-def _amounts(resources: Resources) -> str:
+def _format_amounts(resources: Resources) -> str:
     return ", ".join(f"{name}:{amount}" for name, amount in sorted(resources.items()))
 
 
-def _provider_allocations(
+def _provider_findings(
     record: ProviderRecord, client: PlacementClient, owned: Mapping[str, int], busy: frozenset[str], noun: str
 ) -> list[AuditFinding]:
     """Compare a provider's allocations with the owners of its devices."""

@@ -13,7 +13,7 @@ from jetbridge.compute.devices.base import (
     HostTransaction,
     KeepsDevicesOnResize,
     PlansReservation,
-    having,
+    drivers_with,
 )
 from jetbridge.compute.fitting import fit_claim
 from jetbridge.compute.holders import known_guests
@@ -32,7 +32,7 @@ logger = logging.getLogger(__name__)
 InTransaction = Callable[[Connection], None]
 
 
-def _nothing(conn: Connection) -> None:
+def _no_op(conn: Connection) -> None:
     pass
 
 
@@ -56,13 +56,13 @@ def reserve(
     """
     shares.check_claim(host, wanted)
     planned = {
-        driver.kind: driver.plan(context, wanted, selection) for driver in having(PlansReservation, host.drivers)
+        driver.kind: driver.plan(context, wanted, selection) for driver in drivers_with(PlansReservation, host.drivers)
     }
-    uuid, places = wanted.server.uuid, wanted.role is Role.CURRENT
+    uuid, places_server = wanted.server.uuid, wanted.role is Role.CURRENT
 
     def write(tx: HostTransaction) -> Claim:
         server = wanted.server
-        if places:
+        if places_server:
             if not servers.place_for_build(tx.conn, uuid, host.name, host.name, wanted.compute_node_id, now=host.now()):
                 raise BuildAborted(server=uuid, reason="it no longer needs a host")
             server = replace(server, host=host.name, node=host.name, compute_node_id=wanted.compute_node_id)
@@ -75,7 +75,7 @@ def reserve(
         claims.create(tx.conn, claim, now=host.now(), current=predecessor)
         for driver in host.drivers:
             planned.get(driver.kind, driver.reserve)(tx, claim, fit)
-        if places and fit.topology != wanted.spec.numa_topology:
+        if places_server and fit.topology != wanted.spec.numa_topology:
             servers.set_numa_topology(tx.conn, uuid, fit.topology)
         in_transaction(tx.conn, fit)
         tx.after_commit.append(lambda: _warn_of_shared_cpus(context, fit.node, claim))
@@ -94,7 +94,7 @@ def grow(
 ) -> None:
     """Give the reduced claim ``held`` the CPUs, memory and devices of ``wanted``. Raises like ``reserve``."""
     planned = {
-        driver.kind: driver.plan(context, wanted, selection) for driver in having(PlansReservation, host.drivers)
+        driver.kind: driver.plan(context, wanted, selection) for driver in drivers_with(PlansReservation, host.drivers)
     }
 
     def write(tx: HostTransaction) -> None:
@@ -114,7 +114,7 @@ def activate(
     context: RequestContext,
     claim: Claim,
     drivers: Sequence[DeviceDriver],
-    in_transaction: InTransaction = _nothing,
+    in_transaction: InTransaction = _no_op,
 ) -> None:
     """Record that the guest has the claim's devices."""
 
@@ -133,7 +133,7 @@ def exchange(
     host: AgentHost, tx: HostTransaction, leaving: Claim, entering: Claim, shared: dict[str, str | None]
 ) -> None:
     """Move the devices that two claims on this host share."""
-    for driver in having(KeepsDevicesOnResize, host.drivers):
+    for driver in drivers_with(KeepsDevicesOnResize, host.drivers):
         driver.exchange(tx, leaving, entering, shared)
 
 
@@ -173,7 +173,7 @@ def remove_guest(host: AgentHost, context: RequestContext | None, claim: Claim) 
     if not in_use and known_guests(host, [server.uuid]):
         ownership.destroy_domain(host, context, server.uuid)
         if claim.keep_disk:
-            firmware.park(host, server.uuid)
+            firmware.save_to_folder(host, server.uuid)
         ownership.undefine_domain(host, context, server.uuid)
     if not claim.keep_disk:
         ownership.remove_files(host, context, server)

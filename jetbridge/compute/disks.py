@@ -61,7 +61,7 @@ def require_space_for_copy(host: AgentHost, context: RequestContext, server: Ser
         ask = partial(
             host.bus.call, context, "compute", "measure_disks", request, source=host.source, server=server.host
         )
-        usage = peers.despite_lost_link(host, context, server.host, ask)
+        usage = peers.retry_after_lost_link(host, context, server.host, ask)
     download = sum(size for name, size in usage["images"].items() if host.image_files.must_download(name))
     space.require(host, "copying the disks", usage["bytes"] + download)
 
@@ -91,7 +91,7 @@ def copy(
     ``only`` limits the copy to the file of this name.
     """
     attempt = partial(_copy, host, context, server, source_host, source, target, progress, taken_from, only)
-    peers.despite_lost_link(host, context, source_host, attempt)
+    peers.retry_after_lost_link(host, context, source_host, attempt)
     disks = host.connection.disks
     host.connection.firmware.seal(target)  # after an evacuation, the folder has only the periodic copy of the TPM state
     if disks.paths(target).root_disk is not None:
@@ -133,7 +133,7 @@ def _copy(
     copied = disks.measure(target)  # a file gets its name only after it is verified
     for file in files:
         if file.name not in copied and not (links and disks.link(file, target)):
-            base = _same_image(host, context, file, allowed=[server.image_ref] if untrusted else None)
+            base = _local_base_image(host, context, file, allowed=[server.image_ref] if untrusted else None)
             merged = file.base is not None and base is None  # the disk and its base are both copied, then merged
             if untrusted and merged:  # by naming this host's storage, it would have its base read from any path here
                 file = replace(file, storage_id="")
@@ -186,7 +186,7 @@ def snapshot(
             with host.hypervisor_span(context, "snapshot_disk", server.uuid, image=image_id):
                 file = disks.snapshot(storage, running)
             if host.joined:
-                _require_plausible(host, server, file)
+                _require_plausible_snapshot(host, server, file)
             progress(50)
             host.image_files.upload(context, image_id, file, claim)
         finally:
@@ -226,16 +226,16 @@ def _require_own_files(host: AgentHost, storage: str, files: Iterable[DiskExport
             raise HypervisorError(operation="copying the disks", host=host.name, reason=reason)
 
 
-def _require_plausible(host: AgentHost, server: Server, snapshot: ImageFile) -> None:
+def _require_plausible_snapshot(host: AgentHost, server: Server, snapshot: ImageFile) -> None:
     """A joined host must not fill the image store. The factor allows for qcow2's own tables."""
-    most = int(1.1 * server.flavor.root_gb * GIB) or IMAGE_BYTES.maximum
-    if snapshot.disk_format not in ("qcow2", "raw") or not 0 <= snapshot.size <= most:
+    max_bytes = int(1.1 * server.flavor.root_gb * GIB) or IMAGE_BYTES.maximum
+    if snapshot.disk_format not in ("qcow2", "raw") or not 0 <= snapshot.size <= max_bytes:
         offered = f"{snapshot.size} bytes in the format {snapshot.disk_format[:20]!a}"
-        reason = f"the host offers {offered}, but the flavor's disk allows {most} bytes of qcow2 or raw"
+        reason = f"the host offers {offered}, but the flavor's disk allows {max_bytes} bytes of qcow2 or raw"
         raise HypervisorError(operation=space.SNAPSHOT, host=host.name, reason=reason)
 
 
-def _same_image(
+def _local_base_image(
     host: AgentHost, context: RequestContext, file: DiskExport, allowed: Collection[str | None] | None
 ) -> HostPath | None:
     """Return this host's copy of the image under another host's disk, or None if it was deleted or replaced.

@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import count
 
 from jetbridge.compute import firmware, lost_disks, manual_edits, ownership, quarantine, shares, space, store, volumes
-from jetbridge.compute.devices.base import DeviceDriver, HasPowerHooks, WaitsForConnection, having
+from jetbridge.compute.devices.base import DeviceDriver, HasPowerHooks, WaitsForConnection, drivers_with
 from jetbridge.compute.holders import devices_of
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.host_use import require_unused
@@ -118,7 +118,7 @@ def define_domain(
     ``previous`` is the domain's earlier definition. Devices added to it by hand are kept, and so are the guest's device
     addresses if it used the same folder.
     """
-    lost_disks.leave_note(host, claim)
+    lost_disks.write_server_note(host, claim)
     _provide_scratch_disks(host, claim)
     verify_devices(context, claim, drivers)
     devices = sum((driver.guest_devices(context, claim) for driver in drivers), GuestDevices())
@@ -175,15 +175,15 @@ def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, trie
     drivers, ran_before = host.drivers_of(claim), claim.server.launched_at is not None
     shares.before_start(host, context, claim)
     if ran_before and (drivers or requested_shares(claim.spec.hints) or claim.server.attached_volumes):
-        _follow_device_changes(host, context, claim, drivers)
+        _redefine_if_outdated(host, context, claim, drivers)
     if ran_before:
-        firmware.unpark(host, claim)
+        firmware.load_from_folder(host, claim)
     volumes.require_exclusive(host, claim.server.uuid, claim.server.attached_volumes)
     # The parent of an mdev stays on its host driver.
     require_unused(host, [key for key, address in host.functions_of(claim).items() if key == address], "start_domain")
     with ExitStack() as undo:
         undo.callback(ownership.after_stop, host, claim.server.uuid)
-        for driver in having(HasPowerHooks, drivers):
+        for driver in drivers_with(HasPowerHooks, drivers):
             driver.before_start(claim)
         try:
             _start(host, context, claim, tries)
@@ -197,11 +197,11 @@ def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, trie
 
 def wait_ready(host: AgentHost, claim: Claim, check_cancelled: Callable[[], None]) -> None:
     """Wait until other services have connected the devices of a new guest."""
-    for driver in having(WaitsForConnection, host.drivers_of(claim)):
+    for driver in drivers_with(WaitsForConnection, host.drivers_of(claim)):
         driver.wait_ready(claim, check_cancelled)
 
 
-def _follow_device_changes(
+def _redefine_if_outdated(
     host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]
 ) -> None:
     """Redefine a domain whose devices, shares or volume folder changed. Its old PCI addresses may be another server's."""
@@ -212,7 +212,7 @@ def _follow_device_changes(
     if (
         same_devices
         and not shares.is_outdated(host, claim, info.name)
-        and not volumes.have_moved(host, claim, info.name)
+        and not volumes.paths_are_outdated(host, claim, info.name)
     ):
         return
     ownership.require_folder(host, claim.server)
@@ -235,7 +235,7 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -
             with host.hypervisor_span(context, "start_domain", server.uuid, domain=server.domain_name):
                 host.connection.start_domain(ownership.own_domain(host, server))
         except HypervisorError as error:
-            drivers = having(HasPowerHooks, host.drivers_of(claim))
+            drivers = drivers_with(HasPowerHooks, host.drivers_of(claim))
             explanations = [text for driver in drivers for text in driver.explain(context, claim, error.message)]
             if explanations:
                 # Put the actionable explanation first, because a fault's message is truncated.

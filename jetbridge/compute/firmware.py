@@ -38,16 +38,16 @@ def _definition(host: AgentHost, server_uuid: str) -> _Definition | None:
     return _Definition(folder.name, xml)
 
 
-def park(host: AgentHost, server_uuid: str) -> None:
+def save_to_folder(host: AgentHost, server_uuid: str) -> None:
     """Save a stopped guest's firmware state in its folder.
 
-    That copy is authoritative until ``install`` or ``unpark``.
+    That copy is authoritative until ``install`` or ``load_from_folder``.
     """
     if (definition := _definition(host, server_uuid)) is not None:
-        _park(host, definition)
+        _save_to_folder(host, definition)
 
 
-def _park(host: AgentHost, definition: _Definition) -> None:
+def _save_to_folder(host: AgentHost, definition: _Definition) -> None:
     _copy(host, definition)
     if has_tpm(definition.xml):
         host.connection.firmware.seal(definition.folder)
@@ -69,14 +69,14 @@ def install(host: AgentHost, claim: Claim, xml: str) -> None:
     firmware, folder = host.connection.firmware, claim.server.folder
     present = _definition(host, claim.server.uuid) if claim.server.launched_at else None
     if present is not None and present.folder != folder and has_tpm(present.xml):
-        _park(host, present)
+        _save_to_folder(host, present)
         firmware.seal(folder)
         if TPM_SAVED not in firmware.files(folder):
             firmware.put(folder, {TPM_SAVED: BLANK})
     (firmware.install_tpm if has_tpm(xml) else firmware.uninstall_tpm)(folder)
 
 
-def unpark(host: AgentHost, claim: Claim) -> None:
+def load_from_folder(host: AgentHost, claim: Claim) -> None:
     """Load parked TPM state back into libvirt before a start.
 
     A restored database may not record that the state was parked. The parked copy would then become stale.

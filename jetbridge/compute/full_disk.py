@@ -20,7 +20,7 @@ RESUME_BYTES = 64 * MIB
 """With less free space, a resumed guest would pause again at once. Guests may use the reserve."""
 
 
-def follow_paused_guests(host: AgentHost, *, resume: bool) -> bool:
+def check_paused_guests(host: AgentHost, *, resume: bool) -> bool:
     """Record paused guests and, with ``resume``, resume them if there is space. Return whether to check again.
 
     A failure is only logged, because the database may be on the same full disk.
@@ -31,7 +31,7 @@ def follow_paused_guests(host: AgentHost, *, resume: bool) -> bool:
     except JetbridgeError as error:
         logger.warning("Could not check host %s for guests that a full disk paused: %s", host.name, error)
         return False  # the periodic pass checks again
-    waiting = [uuid for uuid in paused if _follow(host, uuid, resume=resume)]
+    waiting = [uuid for uuid in paused if _record_or_resume(host, uuid, resume=resume)]
     return bool(waiting)
 
 
@@ -46,7 +46,7 @@ def findings(host: AgentHost, domains: Iterable[DomainInfo]) -> list[AuditFindin
     return [AuditFinding("domains", info.name, text) for info in domains if info.io_error]
 
 
-def _follow(host: AgentHost, uuid: str, *, resume: bool) -> bool:
+def _record_or_resume(host: AgentHost, uuid: str, *, resume: bool) -> bool:
     """Record or resume one paused guest. Return whether it belongs to a server of this host and may still be paused."""
     with host.locks.try_hold(uuid) as free:
         try:

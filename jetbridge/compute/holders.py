@@ -58,7 +58,7 @@ def known_guests(host: AgentHost, uuids: Iterable[str]) -> frozenset[str]:
     with host.database.read() as conn:
         elsewhere = known.difference(servers.find_uuids(conn, ServerFilter(uuids=known, host=host.name)))
         undeleted = servers.get_many(conn, list(elsewhere))
-        unrecorded = {uuid for uuid, server in undeleted.items() if not _was_sent_here(conn, host, server)}
+        unrecorded = {uuid for uuid, server in undeleted.items() if not _was_scheduled_to_host(conn, host, server)}
     if not (recorded := undeleted.keys() - unrecorded):
         return known - unrecorded
     folders = host.connection.folders
@@ -71,7 +71,7 @@ def known_guests(host: AgentHost, uuids: Iterable[str]) -> frozenset[str]:
     return known - unrecorded - newer
 
 
-def _was_sent_here(conn: Connection, host: AgentHost, server: Server) -> bool:
+def _was_scheduled_to_host(conn: Connection, host: AgentHost, server: Server) -> bool:
     if any(claim.host == host.name and claim.role is not Role.RETAINED for claim in claims.of_server(conn, server)):
         return True
     builds = [each for each in operations.of_server(conn, server.uuid) if each.kind == "build"]

@@ -14,14 +14,14 @@ from jetbridge.pci.assessment import in_use
 from jetbridge.pci.usage import UseKind
 from jetbridge.virt.usage import read_usage
 
-SETTLE_SECONDS = (0.2, 0.8, 2.0)
+RECHECK_SECONDS = (0.2, 0.8, 2.0)
 """udev opens a device briefly when it returns to its host driver, as in a hard reboot. So does nvidia-smi."""
 
 
 def require_unused(host: AgentHost, addresses: Collection[str], operation: str) -> None:
     """Raise ``HypervisorError`` if the host uses one of the functions. Its fact ``devices`` lists them."""
     usage = read_usage(addresses, host.files)
-    for seconds in SETTLE_SECONDS:
+    for seconds in RECHECK_SECONDS:
         if {use.kind for each in usage.values() for use in each.uses} != {UseKind.PROCESS}:
             break
         host.stopping.wait(seconds)

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 
 from jetbridge.accelerator.ownership import check_one_owner
 from jetbridge.compute import shares
-from jetbridge.compute.devices.base import DiscoversDevices, Scan, having
+from jetbridge.compute.devices.base import DiscoversDevices, Scan, drivers_with
 from jetbridge.compute.holders import RUNNING, known_guests
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.config.settings import Settings
@@ -45,7 +45,7 @@ def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
 
     Raises the drivers' configuration errors, and ``HostNotFound`` if the host was removed.
     """
-    drivers = sorted(having(DiscoversDevices, host.drivers), key=lambda driver: driver.precedence)
+    drivers = sorted(drivers_with(DiscoversDevices, host.drivers), key=lambda driver: driver.precedence)
     probe = _probe(host, drivers)
     if starting:
         check_one_owner(host.name, [driver.configured(probe.scan.reports or ()) for driver in drivers])
@@ -56,7 +56,7 @@ def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
             probe.error,
             extra=log_fields(None),
         )
-    node = _unchanged(host, probe) or host.database.write(lambda conn: _store(host, conn, probe, starting))
+    node = _stored_if_unchanged(host, probe) or host.database.write(lambda conn: _store(host, conn, probe, starting))
     for driver in drivers:
         driver.discover(node, probe.scan, starting=starting)
     return node
@@ -173,7 +173,7 @@ def _node_to_store(conn: Connection, probe: Probe, stored: ComputeNode | None) -
     )
 
 
-def _unchanged(host: AgentHost, probe: Probe) -> ComputeNode | None:
+def _stored_if_unchanged(host: AgentHost, probe: Probe) -> ComputeNode | None:
     """Return the stored row if nothing changed. A needless write makes every scheduler reload the host."""
     with suppress(HostNotFound), host.database.read() as conn:
         stored = compute_nodes.of_host(conn, host.name)

@@ -18,7 +18,7 @@ from jetbridge.virt.connection import DomainInfo
 logger = logging.getLogger(__name__)
 
 
-def leave_note(host: AgentHost, claim: Claim) -> None:
+def write_server_note(host: AgentHost, claim: Claim) -> None:
     """Describe the server in its folder, so that it can be recovered without the database."""
     text = server_notes.to_text(server_notes.describe(claim.server, claim.spec))
     try:

@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 
-from jetbridge.compute.devices.base import HasPowerHooks, having
+from jetbridge.compute.devices.base import HasPowerHooks, drivers_with
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import servers
 from jetbridge.errors import DomainNotFound, HypervisorError
@@ -123,7 +123,7 @@ def destroy_domain(host: AgentHost, context: RequestContext | None, server_uuid:
 
 def after_stop(host: AgentHost, server_uuid: str) -> None:
     """Let the drivers release the host state that the guest needs only while it runs."""
-    for driver in reversed(having(HasPowerHooks, host.drivers)):
+    for driver in reversed(drivers_with(HasPowerHooks, host.drivers)):
         driver.after_stop(server_uuid)
 
 

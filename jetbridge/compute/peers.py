@@ -20,7 +20,7 @@ RETRIES = 3
 POLL_SECONDS = 0.5
 
 
-def despite_lost_link(host: AgentHost, context: RequestContext, peer: str | None, attempt: Callable[[], T]) -> T:
+def retry_after_lost_link(host: AgentHost, context: RequestContext, peer: str | None, attempt: Callable[[], T]) -> T:
     """Run ``attempt``, which needs the host ``peer``. If a joined peer's link broke it, repeat it once the peer is back."""
     if peer is None or peer == host.name:
         return attempt()

@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from jetbridge.compute import store
-from jetbridge.compute.devices.base import FollowUp, HostTransaction, ReplacesDevices, having
+from jetbridge.compute.devices.base import FollowUp, HostTransaction, ReplacesDevices, drivers_with
 from jetbridge.compute.fitting import require_discovered
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
@@ -59,7 +59,7 @@ def replace_devices(host: AgentHost, context: RequestContext, server_uuid: str) 
                 f"{min(fixed)} provides {driver.noun} to server {server_uuid}, which cannot be replaced in place."
                 " Shelve and unshelve the server, or migrate it."
             )
-    return [pair for each in having(ReplacesDevices, drivers) for pair in each.replace_unhealthy(context, claim)]
+    return [pair for each in drivers_with(ReplacesDevices, drivers) for pair in each.replace_unhealthy(context, claim)]
 
 
 def after_failed_start(host: AgentHost, claim: Claim, error: str) -> list[str]:
@@ -74,12 +74,12 @@ def after_failed_start(host: AgentHost, claim: Claim, error: str) -> list[str]:
     return named
 
 
-def refresh_withholds_device(host: AgentHost, suspects: Collection[str], renew: Callable[[], None]) -> bool:
+def refresh_withholds_device(host: AgentHost, suspects: Collection[str], refresh_host: Callable[[], None]) -> bool:
     """Return whether a new inventory stops offering one of the devices that a failed start named."""
     if not suspects:
         return False
     with suppress(JetbridgeError):  # the periodic pass reports the error
-        renew()
+        refresh_host()
     return not problems(host).keys().isdisjoint(suspects)
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from jetbridge.compute import ownership, store
-from jetbridge.compute.devices.base import CarriesTunnels, having
+from jetbridge.compute.devices.base import CarriesTunnels, drivers_with
 from jetbridge.compute.host import AgentHost
 from jetbridge.model.console import ConsoleKind
 from jetbridge.model.context import RequestContext
@@ -22,7 +22,7 @@ def open_console(host: AgentHost, context: RequestContext, payload: payloads.Ope
 
 
 def open_tunnel(host: AgentHost, context: RequestContext, payload: payloads.OpenTunnel) -> replies.ConsoleEndpoint:
-    address, (driver,) = host.settings.console_relay_address, having(CarriesTunnels, host.drivers)
+    address, (driver,) = host.settings.console_relay_address, drivers_with(CarriesTunnels, host.drivers)
     port, secret = driver.open_tunnel(store.current_claim(host, payload["server_uuid"]), payload["port"], address)
     return {"address": address, "port": port, "secret": secret}
 

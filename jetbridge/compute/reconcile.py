@@ -39,7 +39,7 @@ def reconcile(host: AgentHost, *, starting: bool = False) -> None:
         for repair in (_remove_orphaned_domains, interface.remove_marked_nics):
             if repair(host, view):
                 view = store.view(host)
-        _follow_domains(host, view)
+        _sync_power_states(host, view)
         released_guests.vacate_stopped(host, view)
         _mark_folders_in_service(host, view)
         firmware.back_up_all(host, view)
@@ -90,7 +90,7 @@ def _remove_orphaned_domains(host: AgentHost, view: HostView) -> bool:
     removed = False
     for info in orphaned_domains(host, view.domains.values(), view.claimants, view.busy):
         with host.locks.try_hold(info.uuid) as free:
-            if not free or store.may_hold(host, info.uuid):
+            if not free or store.is_busy_or_has_claim(host, info.uuid):
                 continue
             logger.warning(
                 "Domain %s on host %s belongs to server %s, which is not on this host; removing the orphan",
@@ -127,7 +127,7 @@ def _mark_folders_in_service(host: AgentHost, view: HostView) -> None:
                 folders.mark_in_service(server.folder)
 
 
-def _follow_domains(host: AgentHost, view: HostView) -> None:
+def _sync_power_states(host: AgentHost, view: HostView) -> None:
     """Update each server's state from its domain. A missing domain counts as stopped."""
     for listed in view.servers.values():
         info = view.domains.get(listed.uuid)

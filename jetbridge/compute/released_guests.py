@@ -20,7 +20,7 @@ logger = logging.getLogger(__name__)
 
 def vacate_stopped(host: AgentHost, view: HostView) -> None:
     """Remove the released devices from stopped domains. A running guest is left alone."""
-    for claim, info in _released(view):
+    for claim, info in _released_domains(view):
         if info.state in RUNNING or devices_of(host, [info]).keys() <= host.functions_of(claim).keys():
             continue
         with host.locks.try_hold(info.uuid) as free:
@@ -41,12 +41,12 @@ def findings(view: HostView) -> list[AuditFinding]:
     )
     return [
         AuditFinding("domains", info.name, text.format(info.uuid))
-        for _, info in _released(view)
+        for _, info in _released_domains(view)
         if info.state in RUNNING
     ]
 
 
-def _released(view: HostView) -> Iterator[tuple[Claim, DomainInfo]]:
+def _released_domains(view: HostView) -> Iterator[tuple[Claim, DomainInfo]]:
     for claim in view.live.values():
         info = view.domains.get(claim.server.uuid)
         if claim.role is Role.CURRENT and claim.server.is_released and info is not None and info.uuid not in view.busy:

@@ -69,7 +69,7 @@ def is_busy(host: AgentHost, server_uuid: str) -> bool:
         return any(each.state in IN_PROGRESS for each in operations.unfinished(conn, instance_uuid=server_uuid))
 
 
-def may_hold(host: AgentHost, server_uuid: str) -> bool:
+def is_busy_or_has_claim(host: AgentHost, server_uuid: str) -> bool:
     """Return whether the server has an operation in progress or a live claim on this host."""
     return is_busy(host, server_uuid) or any(claim.live for claim in local_claims(host, server_uuid))
 

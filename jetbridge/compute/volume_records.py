@@ -26,7 +26,7 @@ logger = logging.getLogger(__name__)
 def reconcile(host: AgentHost) -> None:
     """Report the folder, and record the files that a restored database lacks. A failure is only logged."""
     try:
-        if _report(host) is None and (notes := host.connection.volumes.notes()):
+        if _report_folder(host) is None and (notes := host.connection.volumes.notes()):
             with host.database.read() as conn:
                 known = {each.id: each for each in volumes.listing(conn, host=host.name)}
             for volume_id, note in notes.items():
@@ -43,7 +43,7 @@ def reconcile(host: AgentHost) -> None:
         logger.warning("Could not check the volume folder of host %s; will retry: %s", host.name, error)
 
 
-def _report(host: AgentHost) -> str | None:
+def _report_folder(host: AgentHost) -> str | None:
     """Store the folder's size and problem if they changed, and return the problem."""
     problem = volume_files.folder_problem(host)
     with host.database.read() as conn:
@@ -67,7 +67,7 @@ def _record(host: AgentHost, volume_id: str, note: str) -> None:
     if (size_gb := host.connection.volumes.size_gb(volume_id)) is None:
         return
     found = {"host": host.name, "folder_id": host.connection.volumes.initialise(), "size_gb": size_gb}
-    noted = _described(host, volume_id, note)
+    noted = _volume_from_note(host, volume_id, note)
     if volume := host.database.write(partial(_store, volume_id, noted, found, trusted=not host.joined)):
         host.connection.volumes.store_note(volume_id, volume_files.note_of(host, volume))
 
@@ -87,7 +87,7 @@ def _store(
     return volume if current == volume else volumes.save(conn, current)
 
 
-def _described(host: AgentHost, volume_id: str, note: str) -> LocalVolume | None:
+def _volume_from_note(host: AgentHost, volume_id: str, note: str) -> LocalVolume | None:
     """Return the volume that a note describes, if this host wrote the note for this file."""
     try:
         volume = volume_files.NOTE.validate_json(note)

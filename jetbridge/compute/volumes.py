@@ -28,7 +28,7 @@ def guest_volume(host: AgentHost, claim: Claim, device: BlockDevice) -> GuestVol
     return GuestVolume(connection, device.slot, path)
 
 
-def have_moved(host: AgentHost, claim: Claim, domain: str) -> bool:
+def paths_are_outdated(host: AgentHost, claim: Claim, domain: str) -> bool:
     """Return whether the definition names a volume's file in an earlier volume folder, where a stale copy may be."""
     if not claim.server.attached_volumes:
         return False
@@ -51,7 +51,7 @@ def require_exclusive(host: AgentHost, server_uuid: str, devices: Collection[Blo
         )
 
 
-def not_provably_held(host: AgentHost, server: Server) -> set[str]:
+def unsafe_to_delete(host: AgentHost, server: Server) -> set[str]:
     """Return the server's volumes that another guest has, or that its own guest lacks.
 
     These must not be deleted with the server. After a restore, the database may still list a volume that a user has
@@ -70,10 +70,14 @@ def _volumes_by_domain(host: AgentHost) -> Iterator[tuple[DomainInfo, set[str]]]
     """Yield the volumes that each domain runs or is defined with, whatever the database says."""
     for info in host.connection.domains():
         with suppress(DomainNotFound):
-            forms = (True,) if info.state == "shutoff" else (True, False)
+            defined_flags = (True,) if info.state == "shutoff" else (True, False)
             yield (
                 info,
-                {each for form in forms for each in volumes_of(host.connection.domain_xml(info.name, defined=form))},
+                {
+                    each
+                    for form in defined_flags
+                    for each in volumes_of(host.connection.domain_xml(info.name, defined=form))
+                },
             )
 
 

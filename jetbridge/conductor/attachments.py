@@ -30,7 +30,7 @@ logger = logging.getLogger(__name__)
 Commit = Callable[[Callable[[Connection], object]], None]
 """Runs a transaction, unless the caller has lost its right to change the server's rows."""
 
-_AT_REST = (VolumeStatus.AVAILABLE, VolumeStatus.ERROR, VolumeStatus.DELETING)
+_STABLE_STATUSES = (VolumeStatus.AVAILABLE, VolumeStatus.ERROR, VolumeStatus.DELETING)
 
 
 @dataclass(frozen=True)
@@ -45,7 +45,7 @@ class Attachments:
     def reserve(self, device: BlockDevice, node: int | None, connector: Connector | None = None) -> BlockDevice:
         """Make sure that the volume has an attachment for this compute node, and none that is not recorded."""
         device = self.save(replace(device, pending=True), "pending")
-        existing = self._existing(device)
+        existing = self._attachment_ids(device)
         known = {key: each for key, each in device.attachments.items() if each.id in existing}
         lost = existing.difference(each.id for each in known.values())
         while known and lost:  # Cinder refuses a new attachment while another is half connected
@@ -77,7 +77,7 @@ class Attachments:
     def keep(self, device: BlockDevice, nodes: Collection[int]) -> None:
         """Delete the attachments of all other compute nodes. Without nodes, keep the volume reserved."""
         device = self.save(replace(device, pending=True), "pending") if nodes else self.reserve(device, None)
-        existing = self._existing(device)
+        existing = self._attachment_ids(device)
         kept = {key: each for key, each in device.attachments.items() if key in (nodes or (None,))}
         device = self.save(replace(device, attachments=kept), "attachments")
         if existing.isdisjoint(each.id for each in kept.values()):
@@ -96,7 +96,7 @@ class Attachments:
         self.save(device, *BlockDevice.RELEASE_FIELDS)
         if device.volume_id is None and device.source and (created := self.volumes.find(device.source.key)):
             device = replace(device, volume_id=created.id)
-        for attachment in self._existing(device):
+        for attachment in self._attachment_ids(device):
             self.volumes.release(None, attachment)
         if device.volume_id and device.delete_on_termination:
             with suppress(NotFound):
@@ -107,7 +107,7 @@ class Attachments:
         self.commit(lambda conn: block_devices.save(conn, device, *fields))
         return device
 
-    def _existing(self, device: BlockDevice) -> set[str]:
+    def _attachment_ids(self, device: BlockDevice) -> set[str]:
         return {each.id for each in self.volumes.attachments(self.server_uuid) if each.volume_id == device.volume_id}
 
     def _delete_volume(self, volume_id: str) -> None:
@@ -115,13 +115,13 @@ class Attachments:
         try:
             self.volumes.delete(None, volume_id)
         except Invalid as error:
-            if volume.status not in _AT_REST and not volume.attachments:
+            if volume.status not in _STABLE_STATUSES and not volume.attachments:
                 raise  # it is still being created or copied
             logger.warning("Volume %s of server %s is kept: %s", volume_id, self.server_uuid, error)
 
 
 @dataclass(frozen=True)
-class Situation:
+class ServerView:
     """A snapshot of a server and its volumes.
 
     ``busy`` is true if another operation than the caller's is in progress.
@@ -133,7 +133,7 @@ class Situation:
     busy: bool
 
     @classmethod
-    def read(cls, conn: Connection, server_uuid: str, operation_id: int | None = None) -> Situation:
+    def read(cls, conn: Connection, server_uuid: str, operation_id: int | None = None) -> ServerView:
         server = servers.get(conn, server_uuid, deleted_too=True)
         held, unfinished = claims.of_server(conn, server), operations.unfinished(conn, instance_uuid=server_uuid)
         held = tuple(claim for claim in held if claim.role is not Role.RETAINED)
@@ -147,26 +147,28 @@ class Situation:
         )
 
 
-def settle(attachments: Attachments, now: Situation, devices: Collection[BlockDevice], *, build_failed: bool) -> None:
+def reconcile(
+    attachments: Attachments, view: ServerView, devices: Collection[BlockDevice], *, build_failed: bool
+) -> None:
     """Make the attachments of these rows match the server's claims.
 
     An error leaves a row pending for the periodic pass.
     """
-    server = now.server
+    server = view.server
     for device in devices:
         try:
             if device.state is BlockDeviceState.RELEASED:
                 attachments.release(device)
             elif is_deleting(server):
-                if not now.may_have_guest:
+                if not view.may_have_guest:
                     attachments.release(device.terminated())
             elif device.state is BlockDeviceState.ATTACHING:  # its operation has failed, and has unplugged it
                 attachments.release(device.detached())
-            elif build_failed and not now.may_have_guest:  # a volume that existed before the build is always kept
-                doomed = device.delete_on_termination and device.source is not None
-                attachments.release(replace(device, delete_on_termination=doomed))
-            elif device.volume_id and (device.pending or set(device.attachments) != {*(now.nodes or (None,))}):
-                attachments.keep(device, now.nodes)
+            elif build_failed and not view.may_have_guest:  # a volume that existed before the build is always kept
+                delete_volume = device.delete_on_termination and device.source is not None
+                attachments.release(replace(device, delete_on_termination=delete_volume))
+            elif device.volume_id and (device.pending or set(device.attachments) != {*(view.nodes or (None,))}):
+                attachments.keep(device, view.nodes)
         except JetbridgeError as error:
             fields = {"request_id": attachments.context and attachments.context.request_id, "server": server.uuid}
             text = "Could not update the attachments of volume %s of server %s; will retry: %s"
@@ -176,18 +178,18 @@ def settle(attachments: Attachments, now: Situation, devices: Collection[BlockDe
 def settle_idle_servers(database: Database, volumes: Volumes) -> None:
     """Settle the rows that operations left pending, because Block Storage or the server's host was down."""
     with database.read() as conn:
-        found = [Situation.read(conn, uuid) for uuid in block_devices.unsettled_servers(conn)]
-    for now in (each for each in found if not each.busy):
-        server = now.server
-        attachments = Attachments(volumes, None, server.uuid, partial(_commit_if_unchanged, database, now))
+        found = [ServerView.read(conn, uuid) for uuid in block_devices.unsettled_servers(conn)]
+    for view in (each for each in found if not each.busy):
+        server = view.server
+        attachments = Attachments(volumes, None, server.uuid, partial(_commit_if_unchanged, database, view))
         failed = server.vm_state is VmState.ERROR and server.launched_at is None
-        settle(attachments, now, server.volumes, build_failed=failed)
+        reconcile(attachments, view, server.volumes, build_failed=failed)
 
 
-def _commit_if_unchanged(database: Database, before: Situation, work: Callable[[Connection], object]) -> None:
+def _commit_if_unchanged(database: Database, before: ServerView, work: Callable[[Connection], object]) -> None:
     def write(conn: Connection) -> None:
-        now = Situation.read(conn, before.server.uuid)
-        if now.busy or now.nodes != before.nodes or now.server.updated_at != before.server.updated_at:
+        view = ServerView.read(conn, before.server.uuid)
+        if view.busy or view.nodes != before.nodes or view.server.updated_at != before.server.updated_at:
             raise Conflict("The server has changed meanwhile.")
         work(conn)
 

@@ -36,7 +36,7 @@ def confirm_overdue(database: Database, window: int, service_down_time: int) -> 
         now = utcnow()
         for seen in operations.unfinished(conn):
             waited = (now - (seen.updated_at or seen.created_at)).total_seconds()
-            if seen.state != "waiting" or waiting.is_parked(seen) or waited < window:
+            if seen.state != "waiting" or waiting.waits_in_queue(seen) or waited < window:
                 continue
             server, operation = workflows.load(conn, seen)
             agents = services.computes(conn, [str(server.host)]).values()

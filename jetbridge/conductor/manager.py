@@ -68,7 +68,7 @@ class Conductor:
             "bind-arqs": build.bind_arqs,
             "abandon": build.abandon,
             "fail": build.fail,
-            "forget": self._forget,
+            "forget": self._delete_without_host,
             "schedule": move.schedule,
             "allocate": move.allocate,
             "create-image": move.create_image,
@@ -81,8 +81,8 @@ class Conductor:
             "create-volumes": volumes.create,
             "connect-volumes": volumes.connect,
             "release-volume": volumes.release,
-            "free-volumes": volumes.settle,
-            "settle-volumes": volumes.settle,
+            "free-volumes": volumes.reconcile,
+            "settle-volumes": volumes.reconcile,
             "requeue": preemption.requeue,
             "move-servers": move_servers,
         }
@@ -117,14 +117,14 @@ class Conductor:
         down_time = self.settings.service_down_time
         with self.database.read() as conn:
             # A request in the queue has no host, and a delete redirects it in its own transaction.
-            active = (each for each in operations.unfinished(conn) if not waiting.is_parked(each))
+            active = (each for each in operations.unfinished(conn) if not waiting.waits_in_queue(each))
             loaded = (workflows.lock(conn, each.instance_uuid, each.id) for each in active)
-            stuck = [each for server, each in loaded if workflows.detour(conn, server, each, down_time)]
+            stuck = [each for server, each in loaded if workflows.fallback_step(conn, server, each, down_time)]
         for seen in stuck:
             operation = self.database.write(partial(workflows.divert, seen=seen, down_time=down_time))
             self._runner.send(RequestContext.from_message(operation.details["context"]), operation)
 
-    def _forget(self, job: Job) -> None:
+    def _delete_without_host(self, job: Job) -> None:
         """Delete a server that has no host, or whose host is down. Such a host removes the guest when it returns."""
         uuid = job.server.uuid
         job.commit(lambda conn: servers.soft_delete(conn, uuid))

@@ -29,12 +29,12 @@ def delete_allocation(
     context: RequestContext | None,
     consumer: str,
     *,
-    by_its_build: bool = False,
+    from_own_build: bool = False,
 ) -> bool:
     """Delete a recorded consumer's allocation. Return False if Placement fails; a later pass retries.
 
     The record is kept during a build, even of a deleted server: the scheduler may still write an allocation. With
-    ``by_its_build``, the caller is that build and will allocate nothing more.
+    ``from_own_build``, the caller is that build and will allocate nothing more.
     """
     try:
         placement.by(SOURCE, context, consumer).delete_allocations(consumer)
@@ -42,7 +42,7 @@ def delete_allocation(
         fields = {"request_id": context.request_id if context else None, "server": consumer}
         logger.warning("Could not delete the allocation of server %s; will retry: %s", consumer, error, extra=fields)
         return False
-    forget = consumers.forget if by_its_build else consumers.forget_unless_building
+    forget = consumers.forget if from_own_build else consumers.forget_unless_building
     database.write(lambda conn: forget(conn, consumer))
     return True
 

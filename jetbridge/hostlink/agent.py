@@ -59,7 +59,7 @@ class HostAgent:
     ) -> None:
         self._credential, self._parts, self._hello, self._threads = credential, parts, hello, threads
         self._on_change = on_change
-        self._trust = credential.trust()
+        self._tls_context = credential.trust()
         self._session: _Session | None = None
         self._tasks: set[asyncio.Task[None]] = set()
         self._handshake_seconds = CONNECT_SECONDS
@@ -80,7 +80,7 @@ class HostAgent:
                     problems, addresses = problems[-1:], [address, *(each for each in addresses if each != address)]
                     pause = RETRY_SECONDS[0] if self._loop.time() - began > 2 * longest else pause
                     break
-            self._report("; ".join(problems))
+            self._set_state("; ".join(problems))
             await asyncio.sleep(pause * random.uniform(0.5, 1))
 
     async def _attempt(self, address: str) -> str:
@@ -108,7 +108,7 @@ class HostAgent:
             except (OSError, WebSocketException) as error:
                 end.close()
                 raise OSError(f"could not open a stream to the controller: {error}") from error
-            self._keep(streams.bridge(websocket, end))
+            self._start_task(streams.bridge(websocket, end))
 
         asyncio.run_coroutine_threadsafe(start(), self._loop).result()
 
@@ -117,18 +117,18 @@ class HostAgent:
 
         It may be busy with all other hosts. If they all gave up and tried again, none would ever finish.
         """
-        deadline, patience = asyncio.timeout(CONNECT_SECONDS), self._handshake_seconds
+        deadline, handshake_seconds = asyncio.timeout(CONNECT_SECONDS), self._handshake_seconds
 
         def accepted(*positional: Any, **named: Any) -> ClientConnection:
-            deadline.reschedule(self._loop.time() + patience)
-            self._handshake_seconds = min(2 * patience, wire.HANDSHAKE_SECONDS)
+            deadline.reschedule(self._loop.time() + handshake_seconds)
+            self._handshake_seconds = min(2 * handshake_seconds, wire.HANDSHAKE_SECONDS)
             return ClientConnection(*positional, **named)
 
         # A stream's reader may pause for long, and then reads no pong either.
         pings = wire.PING_SECONDS if path == wire.SESSION_PATH else None
         connecting = connect(
             f"wss://{address}{path}",
-            ssl=self._trust,
+            ssl=self._tls_context,
             additional_headers={"Authorization": f"Bearer {secret}"},
             proxy=None,
             compression=None,
@@ -167,15 +167,18 @@ class HostAgent:
     def _handle(self, session: _Session, message: Message) -> None:
         if message.kind == "call":
             cancel = threading.Event()
-            session.running[message.number] = (self._threads.submit(self._answer, session, message, cancel), cancel)
+            session.running[message.number] = (
+                self._threads.submit(self._run_and_reply, session, message, cancel),
+                cancel,
+            )
         elif message.kind == "cancel" and message.number in session.running:
             session.running[message.number][1].set()
         elif message.kind == "ready":
-            self._report(f"connected to {session.address}")
+            self._set_state(f"connected to {session.address}")
         elif message.kind == "refused":
             raise JetbridgeError(message.body.decode(errors="replace"))
 
-    def _answer(self, session: _Session, request: Message, cancel: threading.Event) -> None:
+    def _run_and_reply(self, session: _Session, request: Message, cancel: threading.Event) -> None:
         reply = self._run(session, request, cancel).encode()
 
         def finish() -> None:
@@ -214,12 +217,12 @@ class HostAgent:
             with suppress(RuntimeError):  # the loop has stopped
                 self._loop.call_soon_threadsafe(broadcast, [session.websocket], message.encode())
 
-    def _keep(self, work: Any) -> None:
+    def _start_task(self, work: Any) -> None:
         """Run a coroutine, and hold its task, because the loop does not."""
         self._tasks.add(task := asyncio.create_task(work))
         task.add_done_callback(self._tasks.discard)
 
-    def _report(self, state: str) -> None:
+    def _set_state(self, state: str) -> None:
         if state != self.state:
             level = logging.INFO if state.startswith("connected") else logging.WARNING
             logger.log(level, "Host %s: %s", self._credential.host, state)

@@ -67,7 +67,7 @@ class Transfers(Protocol):
     def prune(self, cached: Sequence[str], in_use: Sequence[str]) -> None: ...
 
 
-OF_CONNECTION: Mapping[str, type] = {
+CONNECTION_INTERFACES: Mapping[str, type] = {
     "dhcp": Dhcp,
     "consoles": Consoles,
     "shares": SharedFolders,
@@ -81,7 +81,7 @@ OF_CONNECTION: Mapping[str, type] = {
 """The interfaces that are attributes of a ``HypervisorConnection``."""
 INTERFACES: Mapping[str, type] = {
     "connection": HypervisorConnection,
-    **OF_CONNECTION,
+    **CONNECTION_INTERFACES,
     "files": HostFiles,
     "batch": BatchReader,
     "cleaner": Cleaner,
@@ -92,7 +92,7 @@ INTERFACES: Mapping[str, type] = {
 
 QUICK_SECONDS, LONG_SECONDS = 300.0, 7 * 24 * 3600.0
 REPLY_BYTES, FIRMWARE_REPLY_BYTES = HOST_REPLY_BYTES.maximum, 96 << 20
-_SMALLER_REPLIES = {
+_REPLY_LIMIT_OVERRIDES = {
     "connection.capabilities": 4 << 20,
     "connection.domain_capabilities": 1 << 20,
     "connection.networks": 256 << 10,
@@ -100,8 +100,8 @@ _SMALLER_REPLIES = {
 }
 """The control plane keeps these results, in its database or in a cache."""
 
-_NOT_SENT = ("connection.close", "connection.subscribe", "folders.path")
-_LONG = frozenset(
+_LOCAL_METHODS = ("connection.close", "connection.subscribe", "folders.path")
+_LONG_CALLS = frozenset(
     (
         *("connection.start_domain", "connection.delete_guest_files", "cleaner.run"),
         *("disks.insert_iso", "disks.provide_scratch_disk", "disks.fetch", "disks.flatten", "disks.snapshot"),
@@ -126,13 +126,13 @@ class Call:
 
     @property
     def seconds(self) -> float:
-        return LONG_SECONDS if self.name in _LONG else QUICK_SECONDS
+        return LONG_SECONDS if self.name in _LONG_CALLS else QUICK_SECONDS
 
     @property
     def reply_bytes(self) -> int:
         if self.name.startswith("firmware."):
             return FIRMWARE_REPLY_BYTES
-        return _SMALLER_REPLIES.get(self.name, REPLY_BYTES)
+        return _REPLY_LIMIT_OVERRIDES.get(self.name, REPLY_BYTES)
 
     @cached_property
     def signature(self) -> inspect.Signature:
@@ -193,5 +193,7 @@ CALLS: Mapping[str, Call] = {
     name: Call(name, declared)
     for prefix, interface in INTERFACES.items()
     for method, declared in vars(interface).items()
-    if inspect.isfunction(declared) and not method.startswith("_") and (name := f"{prefix}.{method}") not in _NOT_SENT
+    if inspect.isfunction(declared)
+    and not method.startswith("_")
+    and (name := f"{prefix}.{method}") not in _LOCAL_METHODS
 }

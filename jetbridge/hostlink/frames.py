@@ -22,13 +22,13 @@ class FrameLimits(Extension):
     name = NAME
 
     def __init__(self) -> None:
-        self._allowance, self._last = float(CONTROL_FRAMES), time.monotonic()
+        self._tokens, self._last_refill = float(CONTROL_FRAMES), time.monotonic()
 
     def decode(self, frame: Frame, *, max_size: int | None = None) -> Frame:
         if frame.opcode in CTRL_OPCODES:
             now = time.monotonic()
-            self._allowance, self._last = min(self._allowance + now - self._last, CONTROL_FRAMES) - 1, now
-            if self._allowance < 0:
+            self._tokens, self._last_refill = min(self._tokens + now - self._last_refill, CONTROL_FRAMES) - 1, now
+            if self._tokens < 0:
                 raise ProtocolError("too many pings")
         elif not frame.fin:
             raise ProtocolError("a fragmented message")

@@ -12,7 +12,7 @@ from jetbridge.config import sides
 from jetbridge.config.settings import Settings
 from jetbridge.hostlink import wire
 from jetbridge.hostlink.agent import HostAgent
-from jetbridge.hostlink.calls import CALLS, OF_CONNECTION
+from jetbridge.hostlink.calls import CALLS, CONNECTION_INTERFACES
 from jetbridge.hostlink.credentials import Credential
 from jetbridge.hostlink.transfers import HostTransfers
 from jetbridge.image.cache import CacheFolder
@@ -41,7 +41,7 @@ def host_agent(
     cache = CacheFolder(Path(root, IMAGE_CACHE), settings.image_cache_keep_seconds, settings.min_free_disk_mb)
     parts: dict[str, Any] = {
         "connection": connection,
-        **{name: getattr(connection, name) for name in OF_CONNECTION},
+        **{name: getattr(connection, name) for name in CONNECTION_INTERFACES},
         "files": files,
         "batch": BatchReader(files),
         "cleaner": Cleaner(settings.pci_cleaner, settings.pci_cleaner_timeout, helper),

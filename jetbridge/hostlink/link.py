@@ -37,7 +37,7 @@ BURST, PER_SECOND = 500, 50
 """A host's events and reports of progress are read at this rate at most."""
 REPLY_UNIT = 128 << 10
 """So many bytes of replies count as one event, which limits the time spent on parsing them."""
-_NOTICE_BYTES = 512
+_MAX_NOTIFICATION_BYTES = 512
 
 
 @dataclass
@@ -159,31 +159,31 @@ class Link:
 
     async def receive(self) -> None:
         """Read the host's messages until the session ends."""
-        allowance, last = float(BURST), time.monotonic()
+        tokens, last = float(BURST), time.monotonic()
         try:
             while not self.ended.is_set():
                 message = Message.decode(await self._websocket.recv())
                 is_reply = message.kind in ("result", "error")
-                (self._answered if is_reply else self._noticed)(message)
+                (self._handle_reply if is_reply else self._handle_notification)(message)
                 cost, now = len(message.body) / REPLY_UNIT if is_reply else 1, time.monotonic()
-                allowance, last = min(BURST, allowance + PER_SECOND * (now - last)) - cost, now
-                if allowance < 0 or not is_reply:
-                    await asyncio.sleep(max(-allowance / PER_SECOND, 0))
+                tokens, last = min(BURST, tokens + PER_SECOND * (now - last)) - cost, now
+                if tokens < 0 or not is_reply:
+                    await asyncio.sleep(max(-tokens / PER_SECOND, 0))
         except ConnectionClosed as error:
             self.close(f"the connection was lost ({str(error)[:200]!a})")
         except ValueError as error:
             self.close(f"it sent an invalid message ({str(error)[:200]!a})")
         await self._websocket.wait_closed()
 
-    def _answered(self, reply: Message) -> None:
+    def _handle_reply(self, reply: Message) -> None:
         with self._lock:
             pending = self._pending.pop(reply.number, None)
         if pending is None:
             raise ValueError(f"a reply to call {reply.number}, which is not waiting")
         pending.reply.set_result(reply)
 
-    def _noticed(self, message: Message) -> None:
-        if len(message.body) > _NOTICE_BYTES:
+    def _handle_notification(self, message: Message) -> None:
+        if len(message.body) > _MAX_NOTIFICATION_BYTES:
             raise ValueError(f"an oversized {message.kind}")
         if message.kind == "event":
             self.on_event(HypervisorEvent(message.name, message.body.decode(errors="replace")))

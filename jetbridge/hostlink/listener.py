@@ -48,8 +48,8 @@ class Listener:
     ) -> None:
         self._port, self._tls, self._credentials, self._on_link = port, tls, credentials, on_link
         self._tickets: dict[str, Ticket] = {}
-        self._admitted: WeakKeyDictionary[ServerConnection, Ticket | tuple[str, str]] = WeakKeyDictionary()
-        self._greeting: dict[str, ServerConnection] = {}  # one unfinished hello for each host
+        self._authenticated: WeakKeyDictionary[ServerConnection, Ticket | tuple[str, str]] = WeakKeyDictionary()
+        self._awaiting_hello: dict[str, ServerConnection] = {}  # one unfinished hello for each host
         self._lookups = ThreadPoolExecutor(2, thread_name_prefix="host-login")
         self._loop = asyncio.new_event_loop()
         self._thread = threading.Thread(target=self._loop.run_forever, name="host-listener", daemon=True)
@@ -61,7 +61,7 @@ class Listener:
                 sock=self._port,
                 backlog=1024,
                 ssl=self._tls,
-                process_request=self._admit,
+                process_request=self._authenticate,
                 server_header=None,
                 compression=None,
                 extensions=[frames.Acceptance()],
@@ -88,17 +88,17 @@ class Listener:
         self._loop.close()
         self._lookups.shutdown(wait=False, cancel_futures=True)
 
-    async def _admit(self, connection: ServerConnection, request: Request) -> Response | None:
+    async def _authenticate(self, connection: ServerConnection, request: Request) -> Response | None:
         """Authenticate a request before it can send any message."""
         secret = digest("".join(request.headers.get_all("Authorization")).removeprefix("Bearer "))
         new_credential = "".join(request.headers.get_all(wire.DIGEST_HEADER))
-        limited = request.headers.get_all("Sec-WebSocket-Extensions") == [frames.NAME]
+        has_frame_limits = request.headers.get_all("Sec-WebSocket-Extensions") == [frames.NAME]
         try:
-            if request.path == wire.SESSION_PATH and limited:
+            if request.path == wire.SESSION_PATH and has_frame_limits:
                 host = await self._loop.run_in_executor(self._lookups, self._credentials.host_of, secret)
-                self._admitted[connection] = (host, secret)
-            elif request.path == wire.STREAM_PATH and limited and secret in self._tickets:
-                self._admitted[connection] = ticket = self._tickets.pop(secret)
+                self._authenticated[connection] = (host, secret)
+            elif request.path == wire.STREAM_PATH and has_frame_limits and secret in self._tickets:
+                self._authenticated[connection] = ticket = self._tickets.pop(secret)
                 ticket.used = True
             elif request.path == wire.JOIN_PATH and re.fullmatch("[0-9a-f]{64}", new_credential):
                 await self._loop.run_in_executor(self._lookups, self._credentials.redeem, secret, new_credential)
@@ -114,16 +114,16 @@ class Listener:
 
     async def _handle(self, connection: ServerConnection) -> None:
         keep_alive(connection.transport.get_extra_info("socket"))
-        admitted = self._admitted.pop(connection)
+        admitted = self._authenticated.pop(connection)
         if isinstance(admitted, Ticket):
             await self._stream(connection, admitted)
         else:
             await self._session(connection, *admitted)
 
     async def _session(self, connection: ServerConnection, host: str, credential: str) -> None:
-        if earlier := self._greeting.get(host):
+        if earlier := self._awaiting_hello.get(host):
             earlier.transport.abort()
-        self._greeting[host] = connection
+        self._awaiting_hello[host] = connection
         try:
             first = Message.decode(await asyncio.wait_for(connection.recv(), wire.HANDSHAKE_SECONDS))
             if len(first.body) > wire.HELLO_BYTES:
@@ -133,8 +133,8 @@ class Listener:
             logger.warning("Host %s sent no valid hello: %a", host, str(error)[:200])
             return
         finally:
-            if self._greeting.get(host) is connection:
-                del self._greeting[host]
+            if self._awaiting_hello.get(host) is connection:
+                del self._awaiting_hello[host]
         self._on_link(link)
         pings = asyncio.create_task(_ping(connection, link))
         try:

@@ -9,7 +9,7 @@ from functools import partial
 from typing import Any
 
 from jetbridge.errors import HypervisorError, JetbridgeError
-from jetbridge.hostlink.calls import CALLS, OF_CONNECTION, Call
+from jetbridge.hostlink.calls import CALLS, CONNECTION_INTERFACES, Call
 from jetbridge.hostlink.link import Link, LinkLost
 from jetbridge.hostlink.transfers import LOOPBACK
 from jetbridge.virt.connection import HypervisorEvent
@@ -79,7 +79,7 @@ class ConnectionProxy(Proxy):
     def __init__(self, link: Link) -> None:
         super().__init__(link, "connection")
         self.host = link.host
-        for name in OF_CONNECTION:
+        for name in CONNECTION_INTERFACES:
             setattr(self, name, {"folders": FoldersProxy, "disks": DisksProxy}.get(name, Proxy)(link, name))
 
     def subscribe(self, listener: Callable[[HypervisorEvent], None]) -> None:

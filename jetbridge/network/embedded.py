@@ -171,7 +171,7 @@ class EmbeddedPorts:
             for port in rows.listing(conn, device_id=binding.server_uuid):
                 if (port.network_id, port.mac) == (new.network_id, new.mac):
                     return port
-            created = _bound(
+            created = _with_binding(
                 Port(
                     id=str(uuid.uuid4()),
                     network_id=new.network_id,
@@ -192,7 +192,7 @@ class EmbeddedPorts:
             port = rows.get(conn, port_id)
             if port.device_id not in ("", binding.server_uuid):
                 raise PortInUse(port=port_id, server=port.device_id)
-            bound = _bound(port, _network(conn, port.network_id), binding)
+            bound = _with_binding(port, _network(conn, port.network_id), binding)
             rows.save(conn, bound)
             return bound
 
@@ -210,12 +210,12 @@ class EmbeddedPorts:
                 rows.delete(conn, port_id)
                 return
             # Drop the MAC address adopted from the PF, or the PF's next port would collide with it.
-            taken_over = "device_mac_address" in port.profile and port.vnic_type is VnicType.DIRECT_PHYSICAL
+            has_pf_mac = "device_mac_address" in port.profile and port.vnic_type is VnicType.DIRECT_PHYSICAL
             rows.save(
                 conn,
                 replace(
                     port,
-                    mac=mac_address(port.id) if taken_over else port.mac,
+                    mac=mac_address(port.id) if has_pf_mac else port.mac,
                     profile=without_binding(port.profile),
                     host=None,
                     device_id=port.device_id if keep else "",
@@ -248,7 +248,7 @@ def _network(conn: Connection, network_id: str) -> Network:
     raise NotFound(noun="Network", key=network_id)
 
 
-def _bound(port: Port, network: Network, binding: Binding) -> Port:
+def _with_binding(port: Port, network: Network, binding: Binding) -> Port:
     vif_type, details = _vif(port.vnic_type, network, binding)
     return replace(
         port,

@@ -52,7 +52,7 @@ class NeutronPorts:
 
     @retried
     def port(self, port_id: str) -> Port:
-        return _port(self._on_port("GET", port_id))
+        return _port(self._port_request("GET", port_id))
 
     @retried
     def ports_of(self, server_uuid: str) -> Sequence[Port]:
@@ -82,10 +82,10 @@ class NeutronPorts:
     @retried
     def bind(self, port_id: str, binding: Binding) -> Port:
         with _as_binding_failure(port_id, binding.host):
-            found = self._on_port("GET", port_id)
+            found = self._port_request("GET", port_id)
             if found["device_id"] not in (None, "", binding.server_uuid):
                 raise PortInUse(port=port_id, server=found["device_id"])
-            changes = _ownership_fields(binding) | _profile(found, binding.device)
+            changes = _ownership_fields(binding) | _profile_change(found, binding.device)
             if binding.mac is not None:
                 changes["mac_address"] = binding.mac
             return _port(self._update(found, changes))
@@ -93,14 +93,14 @@ class NeutronPorts:
     @retried
     def release(self, port_id: str, server_uuid: str, *, delete: bool, keep: bool = False) -> None:
         with suppress(NotFound):
-            found = self._on_port("GET", port_id)
+            found = self._port_request("GET", port_id)
             if found["device_id"] != server_uuid:
                 return
             if delete:
-                self._on_port("DELETE", port_id)
+                self._port_request("DELETE", port_id)
                 return
             owner = {} if keep else {"device_id": "", "device_owner": ""}
-            self._update(found, {**owner, "binding:host_id": None, **_profile(found, {})})
+            self._update(found, {**owner, "binding:host_id": None, **_profile_change(found, {})})
 
     @retried
     def security_groups(self, context: RequestContext, project: str) -> Mapping[str, str]:
@@ -139,9 +139,9 @@ class NeutronPorts:
     def _update(self, port: Resource, changes: Resource) -> Resource:
         """Change the port only if it is still as it was read, so that two servers cannot both take it."""
         unchanged = {"If-Match": f"revision_number={port['revision_number']}"} if "revision_number" in port else {}
-        return self._on_port("PUT", port["id"], json={"port": changes}, headers=unchanged)
+        return self._port_request("PUT", port["id"], json={"port": changes}, headers=unchanged)
 
-    def _on_port(self, method: str, port_id: str, **arguments: Any) -> Resource:
+    def _port_request(self, method: str, port_id: str, **arguments: Any) -> Resource:
         if not port_id.replace("-", "").isalnum():
             raise NotFound(noun="Port", key=port_id)
         try:
@@ -168,7 +168,7 @@ def _ownership_fields(binding: Binding) -> dict[str, Any]:
     return {"device_id": binding.server_uuid, "device_owner": DEVICE_OWNER, "binding:host_id": binding.host}
 
 
-def _profile(port: Resource, device: Resource) -> dict[str, Any]:
+def _profile_change(port: Resource, device: Resource) -> dict[str, Any]:
     current = port.get("binding:profile") or {}
     wanted = {**without_binding(current), **device}
     return {} if wanted == current else {"binding:profile": wanted}

@@ -55,13 +55,13 @@ def choose(ports: Ports, context: RequestContext, requested: Requested) -> tuple
     if requested == "none":
         return ()
     if requested == "auto":
-        return (ResolvedNic(ports.network(_auto(visible_networks(ports, context)).id, context)),)
+        return (ResolvedNic(ports.network(_auto_network(visible_networks(ports, context)).id, context)),)
     assert not isinstance(requested, str)
     named = [nic.port for nic in requested if nic.port]
     for port_id in named:
         if named.count(port_id) > 1:
             raise Invalid(f"Port {port_id} is asked for more than once: a port is one NIC.")
-    chosen = tuple(_choose(ports, context, nic) for nic in requested)
+    chosen = tuple(_resolve(ports, context, nic) for nic in requested)
     for number, one in enumerate(chosen):
         if one.port is not None:
             check_mac(one.port, {each.port.mac: each.port.id for each in chosen[:number] if each.port})
@@ -103,7 +103,7 @@ def request_of(chosen: ResolvedNic, policy: NumaPolicy | None, new_id: Callable[
     return None if chosen.port is None else request_of_port(chosen.port.attributes(chosen.network), policy, new_id)
 
 
-def _choose(ports: Ports, context: RequestContext, requested: NicRequest) -> ResolvedNic:
+def _resolve(ports: Ports, context: RequestContext, requested: NicRequest) -> ResolvedNic:
     if requested.port is None:
         assert requested.network is not None
         network = visible_network(ports, context, requested.network)
@@ -127,7 +127,7 @@ def _check_addresses(context: RequestContext, network: Network, addresses: Seque
             raise Invalid(f"Fixed IP {address} is not on network {network.name}. Choose one in {ranges}.")
 
 
-def _auto(known: Sequence[Network]) -> Network:
+def _auto_network(known: Sequence[Network]) -> Network:
     by_name = {network.name: network for network in known}
     if DEFAULT in by_name:
         return by_name[DEFAULT]

@@ -26,7 +26,7 @@ With 1, the client gets the conflict and sends a new request, which is checked a
 """
 
 
-class _Closed(cfg.ConfigOpts):
+class _IsolatedConfig(cfg.ConfigOpts):
     """Finds no files, so that an unrelated policy.yaml in the home directory or /etc is not loaded."""
 
     def find_file(self, name: str) -> None:
@@ -37,7 +37,7 @@ def load_application(database: Path) -> Application:
     """Return the application, after upgrading the schema. A new file gets it directly from Placement's models."""
     for name in [name for name in os.environ if name.startswith("OS_PLACEMENT_")]:
         del os.environ[name]
-    config = _Closed()
+    config = _IsolatedConfig()
     placement_conf.register_opts(config)
     config.set_default("connection", url_of(database), group="placement_database")
     config([], project="placement", default_config_files=[], default_config_dirs=[])

@@ -18,7 +18,7 @@ StartResponse = Callable[..., Any]
 Application = Callable[[Environ, StartResponse], Iterable[bytes]]
 
 OWN_USER = "jetbridge"
-_KEPT = frozenset({"HTTP_X_OPENSTACK_REQUEST_ID"})
+_FORWARDED_HEADERS = frozenset({"HTTP_X_OPENSTACK_REQUEST_ID"})
 _TITLES = {401: "Unauthorized", 403: "Forbidden", 429: "Too Many Requests"}
 
 
@@ -49,7 +49,7 @@ class AuthMiddleware:
             self._check_host(environ)
             caller = None if _is_version_document(environ) else self._caller(environ)
         except JetbridgeError as error:
-            return _refused(error, start_response)
+            return _error_response(error, start_response)
         return self.application(_with_identity(environ, caller), start_response)
 
     def _check_host(self, environ: Mapping[str, Any]) -> None:
@@ -73,7 +73,8 @@ def _with_identity(environ: Mapping[str, Any], caller: Caller | None) -> Environ
     known = {
         name: value
         for name, value in environ.items()
-        if not name.startswith(("HTTP_X_", "HTTP_OPENSTACK_SYSTEM_SCOPE", "HTTP_AUTHORIZATION")) or name in _KEPT
+        if not name.startswith(("HTTP_X_", "HTTP_OPENSTACK_SYSTEM_SCOPE", "HTTP_AUTHORIZATION"))
+        or name in _FORWARDED_HEADERS
     }
     if caller is not None:
         known["HTTP_X_AUTH_TOKEN"] = f"{caller.user}:{caller.project}"
@@ -81,7 +82,7 @@ def _with_identity(environ: Mapping[str, Any], caller: Caller | None) -> Environ
     return known
 
 
-def _refused(error: JetbridgeError, start_response: StartResponse) -> Iterable[bytes]:
+def _error_response(error: JetbridgeError, start_response: StartResponse) -> Iterable[bytes]:
     # Use Placement's error format.
     title = _TITLES[error.http_status]
     body = json.dumps({"errors": [{"status": error.http_status, "title": title, "detail": error.message}]}).encode()

@@ -26,7 +26,7 @@ IN_USE = "placement.inventory.inuse"
 CONFLICT_TRIES = 30
 """The maximum number of attempts for a write that conflicts with concurrent ones."""
 MAX_PAUSE_SECONDS = 0.05
-SETTLE_SECONDS = 0.5
+EMPTY_CONSUMER_WAIT_SECONDS = 0.5
 """How long to wait before taking over a consumer that has no allocations.
 
 Placement creates a consumer and writes its allocations in separate transactions. A writer that fails between them
@@ -40,7 +40,7 @@ CHECK_SECONDS = 5.0
 """The timeout of a health check. It is short, so that a status request can report a hung Placement in time."""
 _NO_PROVIDER = "00000000-0000-0000-0000-000000000000"
 CONSUMER_CONFLICT = "consumer generation conflict"
-_EXPECTED = re.compile(rf"{CONSUMER_CONFLICT} - expected (\d+|null) but got")
+_EXPECTED_GENERATION = re.compile(rf"{CONSUMER_CONFLICT} - expected (\d+|null) but got")
 IMPOSSIBLE_GENERATION = -1
 
 
@@ -61,8 +61,8 @@ class PlacementClient:
 
     def check(self, seconds: float = CHECK_SECONDS) -> None:
         """Send one request, without retries and with this timeout. Raises ``PlacementUnavailable``."""
-        hasty = replace(self, transport=replace(self.transport, retry_seconds=0, timeout=seconds))
-        hasty._providers({"uuid": _NO_PROVIDER})
+        without_retries = replace(self, transport=replace(self.transport, retry_seconds=0, timeout=seconds))
+        without_retries._providers({"uuid": _NO_PROVIDER})
 
     # --- providers ---
 
@@ -115,7 +115,9 @@ class PlacementClient:
         Raises ``PlacementGenerationConflict``, ``PlacementInventoryInUse``.
         """
         body = {"resource_provider_generation": generation, "inventories": {k: dict(v) for k, v in inventories.items()}}
-        return self._changed(uuid, self._send("PUT", f"/resource_providers/{quoted(uuid)}/inventories", body=body))
+        return self._new_generation(
+            uuid, self._send("PUT", f"/resource_providers/{quoted(uuid)}/inventories", body=body)
+        )
 
     def usages(self, uuid: str) -> Resources:
         """Return the allocated amount of each class."""
@@ -133,7 +135,7 @@ class PlacementClient:
         Custom traits must exist. Raises ``PlacementGenerationConflict``.
         """
         body = {"resource_provider_generation": generation, "traits": sorted(traits)}
-        return self._changed(uuid, self._send("PUT", f"/resource_providers/{quoted(uuid)}/traits", body=body))
+        return self._new_generation(uuid, self._send("PUT", f"/resource_providers/{quoted(uuid)}/traits", body=body))
 
     def unknown_traits(self, names: frozenset[str]) -> frozenset[str]:
         """Return the names that Placement lacks. Its standard traits are those of its own os-traits release."""
@@ -169,7 +171,7 @@ class PlacementClient:
                 break
         _checked(response)
 
-    def _changed(self, uuid: str, response: PlacementResponse) -> int:
+    def _new_generation(self, uuid: str, response: PlacementResponse) -> int:
         if response.status_code == 409:
             code, detail = error_of(response)
             if code == IN_USE or "in use" in detail:
@@ -238,8 +240,8 @@ class PlacementClient:
         retried. Raises ``PlacementConflict`` if capacity is lacking or a provider is gone, and
         ``PlacementConsumerConflict`` if another writer changed the consumer.
         """
-        body = _written(ConsumerAllocations(generation, project, user, by_provider))
-        settled = False
+        body = _request_body(ConsumerAllocations(generation, project, user, by_provider))
+        has_waited = False
         for _ in range(CONFLICT_TRIES):
             response = self._send(
                 "PUT", f"/allocations/{quoted(consumer)}", body=body, microversion=ALLOCATIONS_VERSION
@@ -253,15 +255,15 @@ class PlacementClient:
                 raise PlacementConflict(reason=detail)
             if CONSUMER_CONFLICT in detail:
                 held = self.allocations(consumer).by_provider
-                if _same(held, by_provider):  # possibly our own write, whose response was lost
+                if _same_allocations(held, by_provider):  # possibly our own write, whose response was lost
                     return
                 if held or body["consumer_generation"] is not None:
                     raise PlacementConsumerConflict(consumer=consumer, reason=detail)
-                if settled:
+                if has_waited:
                     body["consumer_generation"] = _expected_generation(detail)
                 else:
-                    settled = True
-                    self.transport.pause(SETTLE_SECONDS)
+                    has_waited = True
+                    self.transport.pause(EMPTY_CONSUMER_WAIT_SECONDS)
                 continue
             self.transport.pause(random.uniform(0, MAX_PAUSE_SECONDS))
         raise PlacementConflict(reason=f"concurrent requests changed the same providers {CONFLICT_TRIES} times")
@@ -287,12 +289,12 @@ class PlacementClient:
             changes = {
                 consumer: ConsumerAllocations(held[consumer].generation, project, user, amounts)
                 for consumer, amounts in wanted.items()
-                if not _same(held[consumer].by_provider, amounts)
+                if not _same_allocations(held[consumer].by_provider, amounts)
             }
             if not changes:
                 return
             body = {
-                consumer: _written(self._taken_over(consumer, change) if attempt else change)
+                consumer: _request_body(self._with_empty_consumer_generation(consumer, change) if attempt else change)
                 for consumer, change in changes.items()
             }
             response = self._send("POST", "/allocations", body=body)
@@ -327,9 +329,9 @@ class PlacementClient:
         response = self._reshape(inventories, allocations)
         new = any(of.generation is None for of in allocations.values())
         if response.status_code == 409 and new and CONSUMER_CONFLICT in detail_of(response):
-            self.transport.pause(SETTLE_SECONDS)
+            self.transport.pause(EMPTY_CONSUMER_WAIT_SECONDS)
             response = self._reshape(
-                inventories, {name: self._taken_over(name, of) for name, of in allocations.items()}
+                inventories, {name: self._with_empty_consumer_generation(name, of) for name, of in allocations.items()}
             )
         if response.status_code == 409:
             code, detail = error_of(response)
@@ -351,11 +353,11 @@ class PlacementClient:
                 uuid: {"resource_provider_generation": generation, "inventories": {k: dict(v) for k, v in of.items()}}
                 for uuid, (generation, of) in inventories.items()
             },
-            "allocations": {consumer: _written(held) for consumer, held in allocations.items()},
+            "allocations": {consumer: _request_body(held) for consumer, held in allocations.items()},
         }
         return self._send("POST", "/reshaper", body=body)
 
-    def _taken_over(self, consumer: str, wanted: ConsumerAllocations) -> ConsumerAllocations:
+    def _with_empty_consumer_generation(self, consumer: str, wanted: ConsumerAllocations) -> ConsumerAllocations:
         """Return ``wanted`` with the generation of a consumer that exists without allocations.
 
         The generation is read from the error of a write that must fail. A GET does not show such a consumer, and the
@@ -363,7 +365,7 @@ class PlacementClient:
         """
         if wanted.generation is not None or self.allocations(consumer).by_provider:
             return wanted
-        body = _written(replace(wanted, generation=IMPOSSIBLE_GENERATION))
+        body = _request_body(replace(wanted, generation=IMPOSSIBLE_GENERATION))
         response = self._send("PUT", f"/allocations/{quoted(consumer)}", body=body)
         return replace(wanted, generation=_expected_generation(detail_of(response)))
 
@@ -425,7 +427,7 @@ def _unknown_names(detail: str, group: RequestGroup) -> frozenset[str]:
     return frozenset(name for name in (*group.resources, *group.required, *group.forbidden) if name in words)
 
 
-def _written(wanted: ConsumerAllocations) -> dict[str, Any]:
+def _request_body(wanted: ConsumerAllocations) -> dict[str, Any]:
     """Convert allocations to Placement's request format."""
     return {
         "allocations": {uuid: {"resources": dict(resources)} for uuid, resources in wanted.by_provider.items()},
@@ -441,13 +443,13 @@ def _expected_generation(detail: str) -> int | None:
     It is usually 0, which is also the fallback for an unreadable message, but an interrupted delete leaves a higher
     one.
     """
-    found = _EXPECTED.search(detail)
+    found = _EXPECTED_GENERATION.search(detail)
     if found is None:
         return 0
     return None if found[1] == "null" else int(found[1])
 
 
-def _same(one: Mapping[str, Resources], other: Mapping[str, Resources]) -> bool:
+def _same_allocations(one: Mapping[str, Resources], other: Mapping[str, Resources]) -> bool:
     def plain(of: Mapping[str, Resources]) -> dict[str, dict[str, int]]:
         return {uuid: dict(resources) for uuid, resources in of.items() if resources}
 

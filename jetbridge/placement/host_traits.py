@@ -13,7 +13,7 @@ SOCKET_POLICY = "COMPUTE_SOCKET_PCI_NUMA_AFFINITY"
 ACCELERATORS = "COMPUTE_ACCELERATORS"
 REMOTE_MANAGED_PORTS = "COMPUTE_REMOTE_MANAGED_PORTS"
 
-OF_EVERY_HOST = frozenset({"COMPUTE_NODE", SOCKET_POLICY, ACCELERATORS})
+COMMON_HOST_TRAITS = frozenset({"COMPUTE_NODE", SOCKET_POLICY, ACCELERATORS})
 """Traits of every Jetbridge host, whatever its hardware. Other compute services in the same Placement may lack them."""
 
 

@@ -7,7 +7,7 @@ from jetbridge.model.flavor import Flavor
 from jetbridge.model.provider import Inventory, Provider
 from jetbridge.numa.topology import GuestTopology, HostTopology
 from jetbridge.placement.groups import OWNER_TRAIT
-from jetbridge.placement.host_traits import OF_EVERY_HOST
+from jetbridge.placement.host_traits import COMMON_HOST_TRAITS
 
 
 def root_provider(
@@ -45,7 +45,7 @@ def root_provider(
             for resource_class, total, reserved, ratio in amounts
             if total > 0
         },
-        traits=traits | OF_EVERY_HOST | {OWNER_TRAIT},
+        traits=traits | COMMON_HOST_TRAITS | {OWNER_TRAIT},
     )
 
 

@@ -44,13 +44,13 @@ class PciTree:
 
 @dataclass
 class _Draft:
-    """A provider under construction. ``held`` are devices in use that no device_spec line matches any more."""
+    """A provider under construction. ``unmatched`` are devices in use that no device_spec line matches any more."""
 
     name: str
     resource_class: str | None = None
     traits: frozenset[str] = frozenset()
     devices: list[PciDevice] = field(default_factory=list)
-    held: list[PciDevice] = field(default_factory=list)
+    unmatched: list[PciDevice] = field(default_factory=list)
     reserved: int | None = None  # None keeps the value in Placement
 
 
@@ -105,22 +105,26 @@ def pci_tree(
                 f" matches it: restore the line, or delete the server; until then provider {draft.name} is kept and"
                 " the device is not offered"
             )
-            draft.held.append(device)
+            draft.unmatched.append(device)
         else:
             _add(draft, device, spec)
-    warnings += [warning for draft in drafts.values() if (warning := _of_several_kinds(draft))]
+    warnings += [warning for draft in drafts.values() if (warning := _mixed_pools_warning(draft))]
     for name, provider in observed.items():
         if provider.usage and all(draft.name != name for draft in drafts.values()):
-            warnings.append(f"provider {name} stays although its device is gone: {_users(provider)} still uses it")
+            warnings.append(
+                f"provider {name} stays although its device is gone: {_describe_consumers(provider)} still uses it"
+            )
             drafts[name] = _Draft(name)
     providers = tuple(_provider(draft, observed.get(draft.name, ObservedProvider())) for draft in drafts.values())
     return PciTree(
         providers=providers,
-        devices={device.address: draft.name for draft in drafts.values() for device in (*draft.devices, *draft.held)},
+        devices={
+            device.address: draft.name for draft in drafts.values() for device in (*draft.devices, *draft.unmatched)
+        },
         heal=tuple(
             missing
             for draft, provider in zip(drafts.values(), providers, strict=True)
-            for missing in _missing(draft, provider, observed.get(draft.name, ObservedProvider()))
+            for missing in _missing_allocations(draft, provider, observed.get(draft.name, ObservedProvider()))
         ),
         warnings=tuple(warnings),
     )
@@ -191,7 +195,7 @@ def _check_sibling(draft: _Draft, device: PciDevice, resource_class: str, traits
         )
 
 
-def _of_several_kinds(draft: _Draft) -> str | None:
+def _mixed_pools_warning(draft: _Draft) -> str | None:
     """Return a warning if the provider's devices are in several pools, since an allocation cannot identify the pool."""
     kinds = {(device.vendor_id, device.product_id, frozenset(device.pool_tags.items())) for device in draft.devices}
     if len(kinds) < 2:
@@ -206,8 +210,8 @@ def _of_several_kinds(draft: _Draft) -> str | None:
     return f"provider {draft.name} stands for VFs that differ in {', '.join(differing) or 'their product'}: an alias must name that difference to get any of them"
 
 
-def _check_held(draft: _Draft) -> None:
-    for device in draft.held:
+def _check_unmatched_devices(draft: _Draft) -> None:
+    for device in draft.unmatched:
         if draft.devices and (device.dev_type in VIRTUAL) != (draft.devices[0].dev_type in VIRTUAL):
             raise PlacementPciDependentDeviceException(
                 device=f"{device.address} (used by server {device.instance_uuid})",
@@ -225,17 +229,17 @@ def _reserved(device: PciDevice) -> int | None:
 
 def _provider(draft: _Draft, observed: ObservedProvider) -> Provider:
     usage = observed.usage
-    _check_held(draft)
+    _check_unmatched_devices(draft)
     if draft.resource_class is None:
-        draft.resource_class, draft.traits = _kept_facts(draft, observed)
+        draft.resource_class, draft.traits = _class_and_traits_without_spec(draft, observed)
     elif usage.keys() - {draft.resource_class}:
         others = ", ".join(sorted(usage.keys() - {draft.resource_class}))
         raise PlacementPciException(
             error=f"provider {draft.name} is to offer {draft.resource_class} for {','.join(each.address for each in draft.devices)}, but"
-            f" {_users(observed)} still uses {others} of it (inventory in use): restore the [pci]device_spec line, or"
+            f" {_describe_consumers(observed)} still uses {others} of it (inventory in use): restore the [pci]device_spec line, or"
             " delete the server first"
         )
-    total = max(len(draft.devices) + len(draft.held), usage.get(draft.resource_class, 0))
+    total = max(len(draft.devices) + len(draft.unmatched), usage.get(draft.resource_class, 0))
     return Provider(
         name=draft.name,
         inventories={draft.resource_class: Inventory(total=total, max_unit=total, reserved=draft.reserved)},
@@ -243,9 +247,9 @@ def _provider(draft: _Draft, observed: ObservedProvider) -> Provider:
     )
 
 
-def _kept_facts(draft: _Draft, observed: ObservedProvider) -> tuple[str, frozenset[str]]:
+def _class_and_traits_without_spec(draft: _Draft, observed: ObservedProvider) -> tuple[str, frozenset[str]]:
     """Return the class and traits of a provider without a line: from Placement if it is used, else from its device."""
-    record = draft.held[0] if draft.held else None
+    record = draft.unmatched[0] if draft.unmatched else None
     if record is not None and record.one_time_use:
         draft.reserved = _reserved(record)
     if observed.usage:
@@ -259,10 +263,12 @@ def _kept_facts(draft: _Draft, observed: ObservedProvider) -> tuple[str, frozens
     return resource_class_name(record.resource_class, record.vendor_id, record.product_id), traits
 
 
-def _missing(draft: _Draft, provider: Provider, observed: ObservedProvider) -> list[tuple[str, str, str, int]]:
+def _missing_allocations(
+    draft: _Draft, provider: Provider, observed: ObservedProvider
+) -> list[tuple[str, str, str, int]]:
     (name,) = provider.inventories
     owners: dict[str, int] = {}
-    for device in (*draft.devices, *draft.held):
+    for device in (*draft.devices, *draft.unmatched):
         if device.owned and device.instance_uuid is not None:
             owners[device.instance_uuid] = owners.get(device.instance_uuid, 0) + 1
     return [
@@ -272,6 +278,6 @@ def _missing(draft: _Draft, provider: Provider, observed: ObservedProvider) -> l
     ]
 
 
-def _users(observed: ObservedProvider) -> str:
+def _describe_consumers(observed: ObservedProvider) -> str:
     users = sorted(consumer for consumer, amounts in observed.allocations.items() if any(amounts.values()))
     return f"server {users[0]}" if len(users) == 1 else f"servers {', '.join(users)}"

@@ -28,7 +28,7 @@ RETRY_SECONDS = 10.0
 PAUSE_SECONDS = 0.2
 TARGET = "placement"
 
-Taken = TypeVar("Taken")
+T = TypeVar("Taken")
 
 
 @dataclass(frozen=True)
@@ -63,7 +63,7 @@ class PlacementResponse:
             body = None
         return cls(url, f"{response.request.method} {path}", response.status_code, body, response)
 
-    def read(self, take: Callable[[Any], Taken]) -> Taken:
+    def read(self, take: Callable[[Any], T]) -> T:
         """Return ``take(body)``. Raises ``PlacementUnavailable`` if the body has an unexpected structure."""
         try:
             return take(self.body)

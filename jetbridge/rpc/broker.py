@@ -80,7 +80,7 @@ class Broker:
         connection = kombu.Connection(
             **node,
             transport="pyamqp",
-            ssl=self._tls is not None and self._tls.of_connection(node["hostname"].strip("[]")),
+            ssl=self._tls is not None and self._tls.ssl_options(node["hostname"].strip("[]")),
             connect_timeout=CONNECT_SECONDS,
             heartbeat=heartbeat,
             transport_options={

@@ -31,7 +31,7 @@ class InProcessBus:
     """Implements ``Bus``.
 
     ``executor`` runs the casts, and the caller shuts it down. ``hops`` traces every message. ``stop`` waits
-    ``drain_seconds`` for accepted messages, drops those still queued, and waits ``last_seconds`` more for running
+    ``drain_seconds`` for accepted messages, drops those still queued, and waits ``grace_seconds`` more for running
     handlers.
     """
 
@@ -41,25 +41,25 @@ class InProcessBus:
         hops: HopTracer = HopTracer(),
         *,
         drain_seconds: float = DRAIN_SECONDS,
-        last_seconds: float = LAST_SECONDS,
+        grace_seconds: float = LAST_SECONDS,
     ) -> None:
         self._executor = executor
         self._hops = hops
         self._drain_seconds = drain_seconds
-        self._last_seconds = last_seconds
+        self._last_seconds = grace_seconds
         self._handlers: dict[tuple[str, str | None], Mapping[str, Handler]] = {}
-        self._state = threading.Condition()
+        self._condition = threading.Condition()
         self._accepted = 0  # casts that were accepted and have not ended
         self._stopping = False
         self._dropping = False
-        self._inside = threading.local()
+        self._handler_state = threading.local()
 
     def serve(self, topic: str, methods: Mapping[str, Handler], *, server: str | None = None) -> None:
-        with self._state:
+        with self._condition:
             self._handlers[topic, server] = dict(methods)
 
     def withdraw(self, topic: str, *, server: str | None = None) -> None:
-        with self._state:
+        with self._condition:
             self._handlers.pop((topic, server), None)
 
     def cast(
@@ -74,14 +74,14 @@ class InProcessBus:
     ) -> None:
         handler = self._handler(topic, method, server)
         message = plain_message(payload, f"{topic}.{method}")
-        with self._state:
+        with self._condition:
             self._refuse_when_stopping(topic, method)
             self._accepted += 1
         with sent(self._hops, HopKind.CAST, context, target_name(topic, server), method, message, source) as hop:
             try:
                 self._executor.submit(self._run_cast, handler, context, topic, method, message, server, hop.traceparent)
             except RuntimeError as error:  # the pool was shut down before the bus
-                self._ended()
+                self._cast_ended()
                 raise ServiceUnavailable(reason=f"No worker takes {topic}.{method}: {error}") from error
 
     def call(
@@ -102,13 +102,13 @@ class InProcessBus:
         """
         handler = self._handler(topic, method, server)
         message = plain_message(payload, f"{topic}.{method}")
-        with self._state:
+        with self._condition:
             self._refuse_when_stopping(topic, method)
         target = target_name(topic, server)
         started = time.monotonic()
         try:
             with sent(self._hops, HopKind.CALL, context, target, method, message, source):
-                reply = self._run_inside(handler, context, message, timeout)
+                reply = self._run_handler(handler, context, message, timeout)
         except JetbridgeError:
             raise
         except Exception as error:
@@ -121,21 +121,21 @@ class InProcessBus:
     def stop(self) -> None:
         """Refuse new messages, and wait for the accepted ones and those that their handlers send.
 
-        After ``drain_seconds``, queued messages are dropped with a warning, and running handlers get ``last_seconds``
+        After ``drain_seconds``, queued messages are dropped with a warning, and running handlers get ``grace_seconds``
         more.
         """
-        with self._state:
+        with self._condition:
             self._stopping = True
-            if self._state.wait_for(lambda: self._accepted == 0, self._drain_seconds):
+            if self._condition.wait_for(lambda: self._accepted == 0, self._drain_seconds):
                 return
             self._dropping = True
             logger.warning(
                 "Stopping with %d messages unfinished: those that wait for a worker are dropped", self._accepted
             )
-            self._state.wait_for(lambda: self._accepted == 0, self._last_seconds)
+            self._condition.wait_for(lambda: self._accepted == 0, self._last_seconds)
 
     def _handler(self, topic: str, method: str, server: str | None) -> Handler:
-        with self._state:
+        with self._condition:
             methods = self._handlers.get((topic, server))
         if methods is None:
             raise unserved(topic, server)
@@ -145,7 +145,7 @@ class InProcessBus:
         return handler
 
     def _refuse_when_stopping(self, topic: str, method: str) -> None:
-        if self._dropping or (self._stopping and not getattr(self._inside, "depth", 0)):
+        if self._dropping or (self._stopping and not getattr(self._handler_state, "depth", 0)):
             raise ServiceUnavailable(reason=f"The service is stopping: {topic}.{method} was not sent")
 
     def _run_cast(
@@ -165,23 +165,23 @@ class InProcessBus:
                 )
                 return
             with self._hops.continued(traceparent):
-                self._run_inside(handler, context, message)
+                self._run_handler(handler, context, message)
         except Exception:
             logger.exception("%s of %s failed", method, target_name(topic, server), extra=log_fields(context, message))
         finally:
-            self._ended()
+            self._cast_ended()
 
-    def _run_inside(
+    def _run_handler(
         self, handler: Handler, context: RequestContext, message: dict[str, Any], timeout: float | None = None
     ) -> Payload | None:
-        self._inside.depth = getattr(self._inside, "depth", 0) + 1
+        self._handler_state.depth = getattr(self._handler_state, "depth", 0) + 1
         try:
             return run_handler(handler, context, message, timeout)
         finally:
-            self._inside.depth -= 1
+            self._handler_state.depth -= 1
 
-    def _ended(self) -> None:
-        with self._state:
+    def _cast_ended(self) -> None:
+        with self._condition:
             self._accepted -= 1
             if self._accepted == 0:
-                self._state.notify_all()
+                self._condition.notify_all()

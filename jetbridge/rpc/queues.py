@@ -63,40 +63,40 @@ def has_queue(channel: Any, key: str) -> bool:
 
 
 class Route:
-    """The queues of one routing key. Call ``settle`` after connecting, then ``poll`` for as long as ``unsettled`` is true."""
+    """The queues of one routing key. Call ``declare_and_bind`` after connecting, then ``poll`` for as long as ``has_replaced_queues`` is true."""
 
     def __init__(self, key: str, options: QueueOptions, expires: int | None = None) -> None:
         self.key = key
         self._options = options
         self._arguments: dict[str, object] = {} if expires is None else {"x-expires": expires * 1000}
         self._active: str | None = None
-        self._foreign = False
+        self._name_is_taken = False
         self._existing: set[str] = set()
         self._unused_since: dict[str, float] = {}
 
     @property
-    def unsettled(self) -> bool:
+    def has_replaced_queues(self) -> bool:
         return len(self._existing) > 1
 
-    def settle(self, channel: Any) -> str:
+    def declare_and_bind(self, channel: Any) -> str:
         """Declare and bind the best available queue, and return its name."""
         self._existing = set(queues_of(self.key))
-        self._foreign = False
+        self._name_is_taken = False
         self._unused_since.clear()
         return self.poll(channel)
 
     def poll(self, channel: Any) -> str:
-        """Like ``settle``, but skip the queues known to be missing: RabbitMQ logs each such lookup as an error."""
+        """Like ``declare_and_bind``, but skip the queues known to be missing: RabbitMQ logs each such lookup as an error."""
         found = {queue: status for queue in self._existing if (status := _inspect(channel, queue)) is not None}
         quorum, classic, standby = queues_of(self.key)
         if classic in found and found[classic].up and not self._owns_classic(channel):
             logger.warning("Queue %s belongs to another program. Give Jetbridge its own RabbitMQ virtual host", classic)
-            self._foreign = True
+            self._name_is_taken = True
             del found[classic]
         if self._options.quorum or quorum in found:
             active = quorum
         else:
-            active = standby if self._foreign or (classic in found and not found[classic].up) else classic
+            active = standby if self._name_is_taken or (classic in found and not found[classic].up) else classic
         if active != self._active or active not in found:
             self._declare(channel, active)
         self._active = active
@@ -104,7 +104,9 @@ class Route:
         self._unused_since.pop(active, None)
         replaced = {queue: status for queue, status in found.items() if queue != active}
         for queue, status in replaced.items():
-            _move(channel, queue, active, status.messages)  # before the binding, so that they stay ahead of new ones
+            _move_messages(
+                channel, queue, active, status.messages
+            )  # before the binding, so that they stay ahead of new ones
         EXCHANGE(channel).declare()
         channel.queue_bind(active, EXCHANGE.name, self.key)
         for queue in replaced:
@@ -129,7 +131,7 @@ class Route:
 
     def _declare(self, channel: Any, queue: str) -> None:
         quorum, _, standby = queues_of(self.key)
-        if queue == standby and not self._foreign:
+        if queue == standby and not self._name_is_taken:
             logger.warning(
                 "The RabbitMQ node of queue %s is down. Using %s; messages that were queued wait for that node. "
                 "Set [oslo_messaging_rabbit]rabbit_quorum_queue to replicate them",
@@ -155,7 +157,7 @@ class Route:
     def _retire(self, channel: Any, queue: str, active: str) -> None:
         channel.queue_unbind(queue, EXCHANGE.name, self.key)
         status = _inspect(channel, queue) or _Status(up=False)
-        _move(channel, queue, active, status.messages)
+        _move_messages(channel, queue, active, status.messages)
         if not status.unused:
             self._unused_since.pop(queue, None)
         elif time.monotonic() - self._unused_since.setdefault(queue, time.monotonic()) > RETIRE_SECONDS:
@@ -174,7 +176,7 @@ def _inspect(channel: Any, queue: str) -> _Status | None:
     return _Status(True, messages, consumers)
 
 
-def _move(channel: Any, source: str, target: str, count: int) -> None:
+def _move_messages(channel: Any, source: str, target: str, count: int) -> None:
     """Acknowledge each message only after RabbitMQ has confirmed its copy."""
     moved = 0
     while moved < count and (message := channel.basic_get(source)) is not None:

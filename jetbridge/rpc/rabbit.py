@@ -62,7 +62,7 @@ class Delivery:
 
 
 @dataclass
-class _Held:
+class _PendingMessage:
     """An unfinished message. ``copies`` are its unacknowledged deliveries, the first of which arrived at ``since``."""
 
     key: str
@@ -94,15 +94,15 @@ class Receiver:
         self._tasks: queue.SimpleQueue[Callable[[], None]] = queue.SimpleQueue()
         self._ending = threading.Event()
         self._thread = threading.Thread(target=self._run, name="messages", daemon=True)
-        self._held: dict[str, _Held] = {}
-        self._held_lock = threading.Lock()
+        self._pending: dict[str, _PendingMessage] = {}
+        self._pending_lock = threading.Lock()
         # Once started, only the consumer thread uses these.
         self._connection: Any = None
         self._routes = {self._reply_queue: Route(self._reply_queue, queues.for_replies(), REPLY_QUEUE_SECONDS)}
         self._consumers: dict[str, kombu.Consumer] = {}
-        self._unsettled: deque[tuple[float, Route]] = deque()
-        self._next_release = 0.0
-        self._finished: OrderedDict[str, None] = OrderedDict()
+        self._routes_to_poll: deque[tuple[float, Route]] = deque()
+        self._next_overdue_check = 0.0
+        self._finished_ids: OrderedDict[str, None] = OrderedDict()
 
     def start(self) -> None:
         """Connect. Raises ``ServiceUnavailable``."""
@@ -116,11 +116,11 @@ class Receiver:
 
     def add(self, name: str) -> None:
         """Declare a queue and consume it."""
-        self._in_thread(partial(self._add, Route(name, self._options)))
+        self._run_in_consumer_thread(partial(self._add, Route(name, self._options)))
 
     def remove(self, name: str) -> None:
         """Stop consuming a queue. Delete it unless it has messages or other consumers."""
-        self._in_thread(partial(self._remove, name))
+        self._run_in_consumer_thread(partial(self._remove, name))
 
     def pause(self) -> None:
         """Stop taking requests. Running handlers still get their replies and can finish."""
@@ -131,7 +131,7 @@ class Receiver:
                 self._cancel(name)
 
         if self._thread.is_alive():
-            self._in_thread(cancel_all, self._stop_seconds)
+            self._run_in_consumer_thread(cancel_all, self._stop_seconds)
 
     def stop(self) -> None:
         """Acknowledge finished messages and disconnect, which returns the others to RabbitMQ."""
@@ -153,7 +153,7 @@ class Receiver:
         finally:
             self._replies.pop(call_id, None)
 
-    def _in_thread(self, action: Callable[[], None], seconds: float = DECLARE_SECONDS) -> None:
+    def _run_in_consumer_thread(self, action: Callable[[], None], seconds: float = DECLARE_SECONDS) -> None:
         """Run ``action`` in the consumer thread, again after each lost connection. kombu is not thread-safe."""
         done, abandoned = threading.Event(), threading.Event()
 
@@ -181,8 +181,8 @@ class Receiver:
                     self._connect()
                     logger.info("Reconnected to RabbitMQ")
                 self._run_tasks()
-                self._release_overdue()
-                self._poll_unsettled()
+                self._handle_overdue()
+                self._poll_routes()
                 with suppress(TimeoutError):
                     self._connection.drain_events(timeout=POLL_SECONDS)
                 self._connection.heartbeat_check()
@@ -203,21 +203,21 @@ class Receiver:
 
     def _connect(self) -> None:
         self._connection = self._broker.connect(HEARTBEAT_SECONDS)
-        for held in self._all_held():
-            held.copies.clear()  # they belong to the old connection and will be redelivered
+        for pending in self._all_pending():
+            pending.copies.clear()  # they belong to the old connection and will be redelivered
         self._consumers.clear()
-        self._unsettled.clear()
+        self._routes_to_poll.clear()
         for route in list(self._routes.values()):
             self._add(route)
 
     def _add(self, route: Route) -> None:
         with self._connection.channel() as channel:
-            source = route.settle(channel)
+            source = route.declare_and_bind(channel)
         self._consume(route, source)
 
-    def _poll_unsettled(self) -> None:
-        if self._unsettled and self._unsettled[0][0] <= time.monotonic():
-            _, route = self._unsettled.popleft()
+    def _poll_routes(self) -> None:
+        if self._routes_to_poll and self._routes_to_poll[0][0] <= time.monotonic():
+            _, route = self._routes_to_poll.popleft()
             if self._routes.get(route.key) is route:
                 with self._connection.channel() as channel:
                     source = route.poll(channel)
@@ -235,8 +235,8 @@ class Receiver:
             consumer.consume()
             self._consumers[name] = consumer
         self._routes[name] = route
-        if route.unsettled:
-            self._unsettled.append((time.monotonic() + SETTLE_SECONDS, route))
+        if route.has_replaced_queues:
+            self._routes_to_poll.append((time.monotonic() + SETTLE_SECONDS, route))
 
     def _cancel(self, name: str) -> None:
         if name in self._consumers:
@@ -261,76 +261,76 @@ class Receiver:
             if (result := self._replies.pop(str(body.get("_msg_id")), None)) is not None:
                 result.set_result(body.get("result"))
             raw.ack()
-        elif message_id in self._finished:
+        elif message_id in self._finished_ids:
             raw.ack()
-        elif self._hold(message_id, _Held(name, envelope), raw):
+        elif self._add_pending(message_id, _PendingMessage(name, envelope), raw):
             context = {key.removeprefix(_CONTEXT): value for key, value in body.items() if key.startswith(_CONTEXT)}
             reply, begin = partial(_reply, self._broker, body), partial(self._begin, message_id)
             finish = partial(self._tasks.put, partial(self._finish, message_id))
             self._deliver(Delivery(context, body, name, "_msg_id" in body, reply, begin, finish))
 
-    def _hold(self, message_id: str, new: _Held, raw: kombu.Message) -> bool:
+    def _add_pending(self, message_id: str, new: _PendingMessage, raw: kombu.Message) -> bool:
         """Record a delivery. Return false if the message already waits for a worker or runs."""
-        with self._held_lock:
-            held = self._held.setdefault(message_id, new)
-            if not held.copies:
-                held.since = time.monotonic()
-            held.copies.append(raw)
-            held.requeued = False
-        return held is new
+        with self._pending_lock:
+            pending = self._pending.setdefault(message_id, new)
+            if not pending.copies:
+                pending.since = time.monotonic()
+            pending.copies.append(raw)
+            pending.requeued = False
+        return pending is new
 
     def _begin(self, message_id: str) -> bool:
         """Runs in the worker thread."""
-        with self._held_lock:
-            held = self._held[message_id]
-            held.running = not held.requeued
-            if held.requeued:
-                del self._held[message_id]
-            return held.running
+        with self._pending_lock:
+            pending = self._pending[message_id]
+            pending.running = not pending.requeued
+            if pending.requeued:
+                del self._pending[message_id]
+            return pending.running
 
     def _finish(self, message_id: str) -> None:
-        self._finished[message_id] = None
-        if len(self._finished) > MAX_FINISHED_IDS:
-            self._finished.popitem(last=False)
-        with self._held_lock:
-            held = self._held.pop(message_id)
-        for raw in held.copies:
+        self._finished_ids[message_id] = None
+        if len(self._finished_ids) > MAX_FINISHED_IDS:
+            self._finished_ids.popitem(last=False)
+        with self._pending_lock:
+            pending = self._pending.pop(message_id)
+        for raw in pending.copies:
             raw.ack()
 
-    def _all_held(self) -> list[_Held]:
-        with self._held_lock:
-            return list(self._held.values())
+    def _all_pending(self) -> list[_PendingMessage]:
+        with self._pending_lock:
+            return list(self._pending.values())
 
-    def _release_overdue(self) -> None:
+    def _handle_overdue(self) -> None:
         now = time.monotonic()
-        if now < self._next_release:
+        if now < self._next_overdue_check:
             return
-        for held in self._all_held():
-            if held.copies and now - held.since > HOLD_SECONDS:
-                self._release(held)
+        for pending in self._all_pending():
+            if pending.copies and now - pending.since > HOLD_SECONDS:
+                self._acknowledge_or_requeue(pending)
                 if time.monotonic() - now > POLL_SECONDS:
                     return  # replies must not wait behind a long backlog
-        self._next_release = now + HOLD_SECONDS / 20
+        self._next_overdue_check = now + HOLD_SECONDS / 20
 
-    def _release(self, held: _Held) -> None:
-        with self._held_lock:
-            copies, held.copies = held.copies, []
-            held.acknowledged = held.running
-            held.requeued = not held.running
-        if held.requeued:
+    def _acknowledge_or_requeue(self, pending: _PendingMessage) -> None:
+        with self._pending_lock:
+            copies, pending.copies = pending.copies, []
+            pending.acknowledged = pending.running
+            pending.requeued = not pending.running
+        if pending.requeued:
             # A new copy, because a rejected one would count towards the queue's delivery limit.
-            self._requeue(held)
+            self._requeue(pending)
         for raw in copies:
             raw.ack()
 
     def _requeue_unfinished(self) -> None:
-        for held in self._all_held():
-            if held.acknowledged:
-                self._requeue(held)
+        for pending in self._all_pending():
+            if pending.acknowledged:
+                self._requeue(pending)
 
-    def _requeue(self, held: _Held) -> None:
+    def _requeue(self, pending: _PendingMessage) -> None:
         with suppress(LookupError):  # the service was withdrawn
-            self._broker.publish(held.key, held.body, seconds=RECONNECT_SECONDS)
+            self._broker.publish(pending.key, pending.body, seconds=RECONNECT_SECONDS)
 
 
 @dataclass(frozen=True)

@@ -70,27 +70,27 @@ class RabbitBus:
         self._receiver = Receiver(self._broker, self._delivered, queues=queues)
         self._sender = Sender(self._broker, self._receiver)
         self._handlers: dict[str, tuple[str, str | None, Mapping[str, Handler]]] = {}
-        self._state = threading.Condition()
+        self._condition = threading.Condition()
         self._running = 0
         self._stopping = False
         self._stopped = False
-        self._inside = threading.local()
+        self._handler_state = threading.local()
 
     def start(self) -> None:
         """Connect. Raises ``ServiceUnavailable`` if RabbitMQ is unreachable."""
         self._receiver.start()
 
     def serve(self, topic: str, methods: Mapping[str, Handler], *, server: str | None = None) -> None:
-        name = _queue(topic, server)
-        with self._state:
+        name = _queue_name(topic, server)
+        with self._condition:
             known = name in self._handlers
             self._handlers[name] = (topic, server, dict(methods))
         if not known:
             self._receiver.add(name)
 
     def withdraw(self, topic: str, *, server: str | None = None) -> None:
-        name = _queue(topic, server)
-        with self._state:
+        name = _queue_name(topic, server)
+        with self._condition:
             known = self._handlers.pop(name, None)
             if known is None or self._stopping:
                 return
@@ -128,7 +128,7 @@ class RabbitBus:
         """
         message = plain_message(payload, f"{topic}.{method}")
         target = target_name(topic, server)
-        timeout = min(timeout, self._left())
+        timeout = min(timeout, self._seconds_left())
         with sent(self._hops, HopKind.CALL, context, target, method, message, source) as hop:
             if timeout <= 0:
                 raise MessageTimeout(topic=target, method=method, seconds="0")
@@ -144,7 +144,7 @@ class RabbitBus:
 
         Messages that no handler has started return to RabbitMQ, for another process or the next start.
         """
-        with self._state:
+        with self._condition:
             if self._stopped:
                 return
             self._stopping = self._stopped = True
@@ -152,8 +152,8 @@ class RabbitBus:
             self._receiver.pause()
         except Exception as error:  # noqa: BLE001 - without RabbitMQ nothing arrives either
             logger.warning("Stopping without RabbitMQ: %s", error)
-        with self._state:
-            if not self._state.wait_for(lambda: self._running == 0, self._drain_seconds):
+        with self._condition:
+            if not self._condition.wait_for(lambda: self._running == 0, self._drain_seconds):
                 logger.warning(
                     "Stopping with %d messages still being handled: they will be handled again", self._running
                 )
@@ -165,22 +165,22 @@ class RabbitBus:
 
     def _send(self, envelope: Envelope, topic: str, server: str | None, timeout: float | None = None) -> Any:
         what = f"{topic}.{envelope.method}"
-        if self._stopping and not getattr(self._inside, "depth", 0):
+        if self._stopping and not getattr(self._handler_state, "depth", 0):
             raise ServiceUnavailable(reason=f"The service is stopping: {what} was not sent")
         if server is not None and not self._served(topic, server):
             raise unserved(topic, server)
         try:
-            name, about_it = _queue(topic, server), envelope.context.to_message()
+            name, context_fields = _queue_name(topic, server), envelope.context.to_message()
             if timeout is None:
-                return self._sender.cast(name, about_it, envelope.to_message())
-            return self._sender.call(name, about_it, envelope.to_message(), timeout)
+                return self._sender.cast(name, context_fields, envelope.to_message())
+            return self._sender.call(name, context_fields, envelope.to_message(), timeout)
         except LookupError as error:
             raise unserved(topic, server) from error
         except ConnectionError as error:
             raise ServiceUnavailable(reason=f"RabbitMQ can't be reached, {what} was not sent: {error}") from error
 
-    def _left(self) -> float:
-        deadline = getattr(self._inside, "deadline", None)
+    def _seconds_left(self) -> float:
+        deadline = getattr(self._handler_state, "deadline", None)
         return float("inf") if deadline is None else deadline - self._clock()
 
     # --- receiving ---
@@ -193,7 +193,7 @@ class RabbitBus:
             logger.debug("The pool is shut down: a message goes back to RabbitMQ")
 
     def _handle(self, delivery: Delivery) -> None:
-        with self._state:
+        with self._condition:
             if self._stopping or not delivery.begin():
                 return  # it goes to another process
             self._running += 1
@@ -207,9 +207,9 @@ class RabbitBus:
                 self._handle_delivery(delivery, envelope, target_name(topic, server), methods)
             delivery.finish()
         finally:
-            with self._state:
+            with self._condition:
                 self._running -= 1
-                self._state.notify_all()
+                self._condition.notify_all()
 
     def _handle_delivery(
         self, delivery: Delivery, envelope: Envelope, target: str, methods: Mapping[str, Handler]
@@ -221,7 +221,7 @@ class RabbitBus:
                 "Dropped %s to %s: it came %.1f s after its deadline", envelope.method, target, late, extra=extra
             )
             return
-        reply = self._outcome(envelope, target, methods, extra)
+        reply = self._run_and_encode(envelope, target, methods, extra)
         if not delivery.wants_reply:
             return
         try:
@@ -229,24 +229,26 @@ class RabbitBus:
         except Exception:
             logger.exception("The answer of %s to %s was lost", envelope.method, target, extra=extra)
 
-    def _outcome(
+    def _run_and_encode(
         self, envelope: Envelope, target: str, methods: Mapping[str, Handler], extra: Mapping[str, Any]
     ) -> dict[str, Any]:
-        called = envelope.deadline is not None
+        is_call = envelope.deadline is not None
         handler = methods.get(envelope.method)
         if handler is None:
             error: JetbridgeError = UnknownDestination(topic=f"{target} with a method {envelope.method}")
-            if not called:
+            if not is_call:
                 logger.error("Dropped %s to %s: %s", envelope.method, target, error, extra=extra)
             return wire.encode_error(error)
-        before = (getattr(self._inside, "depth", 0), getattr(self._inside, "deadline", None))
-        self._inside.depth, self._inside.deadline = before[0] + 1, envelope.deadline
+        before = (getattr(self._handler_state, "depth", 0), getattr(self._handler_state, "deadline", None))
+        self._handler_state.depth, self._handler_state.deadline = before[0] + 1, envelope.deadline
         try:
             with self._hops.continued(envelope.trace):
-                reply = run_handler(handler, envelope.context, envelope.payload, self._left() if called else None)
+                reply = run_handler(
+                    handler, envelope.context, envelope.payload, self._seconds_left() if is_call else None
+                )
             return wire.encode_reply(plain_message(reply or {}, f"answer of {target}.{envelope.method}"))
         except JetbridgeError as error:
-            if not called:
+            if not is_call:
                 logger.exception("%s of %s failed", envelope.method, target, extra=extra)
             return wire.encode_error(error)
         except Exception as error:
@@ -255,8 +257,8 @@ class RabbitBus:
                 JetbridgeError(f"{target} failed in {envelope.method}: {type(error).__name__}: {error}")
             )
         finally:
-            self._inside.depth, self._inside.deadline = before
+            self._handler_state.depth, self._handler_state.deadline = before
 
 
-def _queue(topic: str, server: str | None) -> str:
+def _queue_name(topic: str, server: str | None) -> str:
     return topic if server is None else f"{topic}.{server}"

@@ -36,7 +36,7 @@ class Tls:
         """
         return self.ca_file is not None or self.version is None
 
-    def of_connection(self, host: str) -> dict[str, Any]:
+    def ssl_options(self, host: str) -> dict[str, Any]:
         """Return the ``ssl`` argument of a kombu connection."""
         found: dict[str, Any] = {"cert_reqs": ssl.CERT_REQUIRED if self.verifies else ssl.CERT_NONE}
         if self.version is not None:

@@ -63,7 +63,7 @@ def decode_reply(reply: Any) -> dict[str, Any]:
 
 def decode_error(encoded: Mapping[str, Any]) -> JetbridgeError:
     """Rebuild an error. A code that this version does not know becomes a plain ``JetbridgeError``."""
-    known = _classes().get(str(encoded["code"]), JetbridgeError)
+    known = _error_classes().get(str(encoded["code"]), JetbridgeError)
     error = known(str(encoded["message"]))
     error.facts = dict(encoded["facts"])
     return error
@@ -80,11 +80,15 @@ def _plain_facts(facts: Mapping[str, Any]) -> dict[str, Any]:
 
 
 @cache
-def _classes() -> Mapping[str, type[JetbridgeError]]:
-    return {known.__name__: known for known in _family(JetbridgeError) if known.__module__ == JetbridgeError.__module__}
+def _error_classes() -> Mapping[str, type[JetbridgeError]]:
+    return {
+        known.__name__: known
+        for known in _with_subclasses(JetbridgeError)
+        if known.__module__ == JetbridgeError.__module__
+    }
 
 
-def _family(parent: type[JetbridgeError]) -> Iterator[type[JetbridgeError]]:
+def _with_subclasses(parent: type[JetbridgeError]) -> Iterator[type[JetbridgeError]]:
     yield parent
     for child in parent.__subclasses__():
-        yield from _family(child)
+        yield from _with_subclasses(child)

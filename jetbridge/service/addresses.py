@@ -15,9 +15,9 @@ def machine_addresses(*, ipv6: bool) -> list[str]:
     return ordered_addresses(_ip("address", "show", "up"), [route.get("dev") for route in routes], ipv6=ipv6)
 
 
-def ordered_addresses(interfaces: Sequence[Any], outward: Sequence[str], *, ipv6: bool) -> list[str]:
+def ordered_addresses(interfaces: Sequence[Any], default_route_interfaces: Sequence[str], *, ipv6: bool) -> list[str]:
     found = [
-        (interface.get("ifname") not in outward, address["family"] != "inet", address["local"])
+        (interface.get("ifname") not in default_route_interfaces, address["family"] != "inet", address["local"])
         for interface in interfaces
         for address in interface.get("addr_info", ())
         if address.get("scope") == "global" and not address.get("temporary") and (ipv6 or address["family"] == "inet")

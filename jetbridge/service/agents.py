@@ -108,11 +108,11 @@ class AgentResources:
         settings: Settings,
         disk_gb: int,
         locks: ServerLocks | None = None,
-        of_process: Mapping[str, Handler] | None = None,
+        process_handlers: Mapping[str, Handler] | None = None,
         helper: Helper | None = None,
         switch: Switch | None = None,
     ) -> ComputeAgent:
-        """Build the agent of a host that this process reaches directly. ``of_process`` has extra RPC handlers that the process serves for the host."""
+        """Build the agent of a host that this process reaches directly. ``process_handlers`` has extra RPC handlers that the process serves for the host."""
         fmpm = settings.pci_fabric_manager_command
         parts = HostParts(
             connection,
@@ -122,7 +122,7 @@ class AgentResources:
             None if fmpm is None else FabricManager(fmpm, name),
             switch,
         )
-        return self.agent_of(name, parts, settings, disk_gb, locks, of_process)
+        return self.agent_of(name, parts, settings, disk_gb, locks, process_handlers)
 
     def agent_of(
         self,
@@ -131,7 +131,7 @@ class AgentResources:
         settings: Settings,
         disk_gb: int,
         locks: ServerLocks | None = None,
-        of_process: Mapping[str, Handler] | None = None,
+        process_handlers: Mapping[str, Handler] | None = None,
     ) -> ComputeAgent:
         host = AgentHost(
             name=name,
@@ -155,8 +155,8 @@ class AgentResources:
             stopping=self.stopping,
         )
         cleaning = partial(_submit, self.cleaning)
-        of_process = {**diagnosis_handlers(host), **(of_process or {})}
-        return ComputeAgent(host, self._background, of_process, self.reports, cleaning, self.later)
+        process_handlers = {**diagnosis_handlers(host), **(process_handlers or {})}
+        return ComputeAgent(host, self._background, process_handlers, self.reports, cleaning, self.later)
 
     @cached_property
     def unwritten_cleanings(self) -> set[int]:
@@ -236,7 +236,7 @@ class Agents:
         with resources.reports.held():
             try:
                 for name, outcome in [
-                    (name, threads.submit(agent.start, dead, succeeds=name in self._served))
+                    (name, threads.submit(agent.start, dead, replaces_agent=name in self._served))
                     for name, agent in new_agents.items()
                 ]:
                     with naming_host(name):

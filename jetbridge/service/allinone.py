@@ -68,8 +68,8 @@ class AllInOne(Process):
         settings = self.settings
         check_listen(settings, self._listen)
         authenticator = Authenticator.from_settings(settings)
-        embeds = not is_configured(settings, PLACEMENT)
-        if embeds and self._port and self._port == self._placement_port:
+        embeds_placement = not is_configured(settings, PLACEMENT)
+        if embeds_placement and self._port and self._port == self._placement_port:
             raise JetbridgeError(
                 f"--port and --placement-port are both {self._port}: use different ports (--placement-port defaults"
                 " to 8778)"
@@ -81,7 +81,7 @@ class AllInOne(Process):
         self._open_log(self.state.log)
         server = HttpServer(self._listen, self._port, Certificate.from_settings(settings))
         self._undo.callback(server.stop)
-        if embeds:
+        if embeds_placement:
             self.embedded = EmbeddedPlacement(
                 authenticator,
                 self.state.placement_database,
@@ -99,7 +99,7 @@ class AllInOne(Process):
         self._open_database(Database.upgrade)
         self._refuse_served()  # any other live service, because the in-process bus cannot reach it
         if self._fleet is None:
-            self._keep_host_name()
+            self._restore_host_name()
         self.images.install_builtin()
         self._open_journeys("jetbridge", self.host_name)
         self._open_placement()
@@ -126,7 +126,7 @@ class AllInOne(Process):
     def _runs_guests(self) -> bool:
         return not self.settings.hosts_controller_only
 
-    def _keep_host_name(self) -> None:
+    def _restore_host_name(self) -> None:
         """Take the name under which this service ran before. After a restore, only the database knows it."""
         with self.database.read() as conn:
             earlier = hosts.all_in_one(conn)

@@ -20,7 +20,7 @@ class ApiProcess(SeparateProcess):
     """The API process. A ``port`` of 0 picks a free one. Of ``fleet``, only global options apply, such as aliases."""
 
     role = "api"
-    asks_placement = False
+    needs_placement = False
 
     def __init__(
         self,

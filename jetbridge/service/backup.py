@@ -91,7 +91,9 @@ def _require_space(target: Path, image: Path, min_free_mb: int | None) -> None:
         )
 
 
-def _snapshot_at_rest(source: Path, target: Path, progress: Callable[[str], None], timeout: float | None) -> str | None:
+def _snapshot_when_idle(
+    source: Path, target: Path, progress: Callable[[str], None], timeout: float | None
+) -> str | None:
     """Copy the database between operations. After a restore, an unfinished operation would run again."""
     started, awaited = time.monotonic(), None
     while (revision := snapshot(source, target)) and timeout is not None and (busy := servers_with_tasks(target)):
@@ -137,7 +139,7 @@ def _collect(
             manifest.left_out.append(f"{title}, which is not in the state folder (dump it with its own tools)")
             continue
         if name == MAIN_DATABASE:
-            manifest.revision = _snapshot_at_rest(state / name, scratch / name, progress, timeout)
+            manifest.revision = _snapshot_when_idle(state / name, scratch / name, progress, timeout)
         else:
             snapshot(state / name, scratch / name)
         add(state / name, DATABASE, scratch / name)

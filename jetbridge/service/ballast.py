@@ -14,8 +14,8 @@ logger = logging.getLogger(__name__)
 FILE = "ballast"
 BYTES = 16 * MIB
 CHECK_SECONDS = 1.0
-_FULL = MIB
-_REFILL = 8 * BYTES
+_FULL_BELOW_BYTES = MIB
+_RECREATE_ABOVE_BYTES = 8 * BYTES
 
 
 def adjust(folder: Path) -> None:
@@ -23,10 +23,10 @@ def adjust(folder: Path) -> None:
     path = folder / FILE
     try:
         free = measure(folder, 0).free
-        if free < _FULL and path.exists():
+        if free < _FULL_BELOW_BYTES and path.exists():
             path.unlink()
             logger.error("The disk of %s is full; freed %s for the database. Make room now", folder, size_text(BYTES))
-        elif free > _REFILL and not path.exists():
+        elif free > _RECREATE_ABOVE_BYTES and not path.exists():
             with path.open("wb") as file:
                 os.posix_fallocate(file.fileno(), 0, BYTES)
     except OSError as error:

@@ -48,7 +48,7 @@ class ComputeProcess(SeparateProcess):
     def _start(self) -> str:
         self._open()
         self._start_heartbeat()  # before the agents: a fleet starts slowly, and its heartbeat must not time out meanwhile
-        self._fleet_agents = self._open_agents(hold=self._hold, part=self._part)
+        self._fleet_agents = self._open_agents(hold=self._lock_hosts, part=self._select_hosts)
         self._settle_reports()
         return self.name
 
@@ -62,13 +62,13 @@ class ComputeProcess(SeparateProcess):
         except JetbridgeError as error:
             logger.error("The fleet was not reloaded: %s", error)
 
-    def _hold(self, hosts: Collection[str]) -> None:
+    def _lock_hosts(self, hosts: Collection[str]) -> None:
         """Lock the hosts against other processes on this machine, and refuse those that are served elsewhere."""
         for host in hosts:
-            self.state.hold_host(host)
+            self.state.lock_host(host)
         self._refuse_served(COMPUTE, hosts)
 
-    def _part(self, fleet: Fleet) -> Fleet:
+    def _select_hosts(self, fleet: Fleet) -> Fleet:
         """Return the part of the fleet that this process serves. Raises ``InvalidFleet`` if it is empty."""
         if not self._patterns:
             return fleet

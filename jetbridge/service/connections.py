@@ -24,7 +24,7 @@ SWEEP_SECONDS = 1.0
 WARNING_SECONDS = 60.0
 DESCRIPTORS_PER_CONNECTION = 4
 """The socket, an image file or console relay, and as many again for the rest of the process."""
-_STATE = "connection"
+_SCOPE_KEY = "connection"
 
 
 def reserve_descriptors(connections: int) -> int:
@@ -66,17 +66,17 @@ class Connections:
 
         class Bounded(H11Protocol):  # httptools has no limit on the size of headers
             def __init__(self, app_state: dict[str, Any], **arguments: Any) -> None:
-                self._bounded = _Connection()
-                super().__init__(app_state={**app_state, _STATE: self._bounded}, **arguments)
+                self._tracked = _Connection()
+                super().__init__(app_state={**app_state, _SCOPE_KEY: self._tracked}, **arguments)
 
             def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
                 super().connection_made(transport)
                 peer = transport.get_extra_info("peername")
-                self._bounded.transport, self._bounded.peer = transport, peer and peer[:2]
-                connections._admit(self._bounded)
+                self._tracked.transport, self._tracked.peer = transport, peer and peer[:2]
+                connections._admit(self._tracked)
 
             def connection_lost(self, exc: Exception | None) -> None:
-                connections._forget(self._bounded)
+                connections._forget(self._tracked)
                 super().connection_lost(exc)
 
         return Bounded
@@ -85,7 +85,7 @@ class Connections:
         """Without ``forwarded``, ignore the X-Forwarded-For that uvicorn accepts from any local process."""
 
         async def bounded(scope: Scope, receive: Receive, send: Send) -> None:
-            connection: _Connection = scope["state"].pop(_STATE)
+            connection: _Connection = scope["state"].pop(_SCOPE_KEY)
             if not forwarded:
                 scope["client"] = connection.peer
             connection.requests += 1
@@ -100,7 +100,7 @@ class Connections:
                 if scope["type"] != "http":  # after an upgrade, the HTTP protocol does not see the close
                     self._forget(connection)
                 elif not connection.requests:
-                    self._wait(connection, self._keep_alive + self._timeout)
+                    self._set_deadline(connection, self._keep_alive + self._timeout)
 
         return bounded
 
@@ -111,20 +111,20 @@ class Connections:
             nonlocal more_body
             if not more_body:  # the handler only listens for a disconnect
                 return await receive()
-            with self._waiting(connection):
+            with self._with_deadline(connection):
                 message = await receive()
             more_body = message.get("more_body", False)
             return message
 
         async def timed_send(message: Message) -> None:
-            with self._waiting(connection):
+            with self._with_deadline(connection):
                 await send(message)
 
         await app(scope, timed_receive, timed_send)
 
     def _admit(self, connection: _Connection) -> None:
         self._open.add(connection)
-        self._wait(connection, self._timeout)
+        self._set_deadline(connection, self._timeout)
         if len(self._open) > self._maximum:
             self._abort(next(iter(self._deadlines)))  # the new one, if all others are being served
             if (now := asyncio.get_running_loop().time()) >= self._next_warning:
@@ -132,29 +132,29 @@ class Connections:
                 logger.warning("Closing connections: %d are open. See [api]max_connections", self._maximum)
 
     @contextmanager
-    def _waiting(self, connection: _Connection) -> Iterator[None]:
-        self._wait(connection, self._timeout)
+    def _with_deadline(self, connection: _Connection) -> Iterator[None]:
+        self._set_deadline(connection, self._timeout)
         try:
             yield
         finally:
             self._deadlines.pop(connection, None)
 
-    def _wait(self, connection: _Connection, seconds: float) -> None:
+    def _set_deadline(self, connection: _Connection, seconds: float) -> None:
         if connection.transport is None or connection not in self._open:
             return
         loop = asyncio.get_running_loop()
         connection.unsent_bytes = connection.transport.get_write_buffer_size()
         self._deadlines.pop(connection, None)
         self._deadlines[connection] = loop.time() + seconds
-        self._sweeper = self._sweeper or loop.call_later(SWEEP_SECONDS, self._sweep)
+        self._sweeper = self._sweeper or loop.call_later(SWEEP_SECONDS, self._close_expired)
 
-    def _sweep(self) -> None:
+    def _close_expired(self) -> None:
         loop = asyncio.get_running_loop()
-        self._sweeper = loop.call_later(SWEEP_SECONDS, self._sweep) if self._deadlines else None
+        self._sweeper = loop.call_later(SWEEP_SECONDS, self._close_expired) if self._deadlines else None
         now = loop.time()
         for connection in [each for each, deadline in self._deadlines.items() if deadline <= now]:
             if connection.transport and 0 < connection.transport.get_write_buffer_size() < connection.unsent_bytes:
-                self._wait(connection, self._timeout)  # the client is still reading a response
+                self._set_deadline(connection, self._timeout)  # the client is still reading a response
             else:
                 self._abort(connection)
 

@@ -93,9 +93,9 @@ class FleetAgents:
         self._resources = resources
         self._base = base
         self._folder = state_dir / "sim"
-        self._part = part
+        self._select_hosts = part
         self._fleet = part(fleet)
-        self._started_with = fleet_settings(base, fleet)
+        self._startup_settings = fleet_settings(base, fleet)
         self._hosts: dict[str, FleetHost] = {}
         self._machines: dict[str, _Machine] = {}  # includes hosts that left the fleet
         self._reloading = threading.Lock()
@@ -114,7 +114,7 @@ class FleetAgents:
 
     def _reload(self, context: RequestContext, check_only: bool) -> replies.FleetChanges:
         whole = load_fleet(self._fleet.path)
-        fleet = self._part(whole)
+        fleet = self._select_hosts(whole)
         wanted = {host.name: host for host in fleet.hosts}
         settings = {name: self._settings(host) for name, host in wanted.items()}
         added = [name for name in wanted if name not in self._hosts]
@@ -128,7 +128,7 @@ class FleetAgents:
             check_fleet_host(wanted[name])
             self._check(wanted[name], settings[name])
         left_out = [host.name for host in whole.hosts if host.name not in wanted]
-        waiting = self._waiting(fleet)
+        waiting = self._options_needing_restart(fleet)
         reply: replies.FleetChanges = {
             "added": added,
             "removed": removed,
@@ -144,8 +144,8 @@ class FleetAgents:
         with ExitStack() as undo:
             for name in changed:
                 before = self._hosts[name]
-                undo.callback(self._change, before, self._settings(before))
-                self._change(wanted[name], settings[name])
+                undo.callback(self._apply_host_change, before, self._settings(before))
+                self._apply_host_change(wanted[name], settings[name])
             undo.pop_all()
         reply["kept"] = [name for name in removed if not self._remove(name)]
         self._agents.start([self._open(wanted[name]) for name in added])
@@ -159,8 +159,8 @@ class FleetAgents:
         )
         return reply
 
-    def _waiting(self, fleet: Fleet) -> list[str]:
-        before, now = self._started_with, fleet_settings(self._base, fleet)
+    def _options_needing_restart(self, fleet: Fleet) -> list[str]:
+        before, now = self._startup_settings, fleet_settings(self._base, fleet)
         return [
             setting.label
             for setting in SETTINGS
@@ -207,7 +207,7 @@ class FleetAgents:
     def _settings(self, host: FleetHost) -> Settings:
         return apply_overrides(self._base, host.config, f"{self._fleet.path}, host {host.name}")
 
-    def _change(self, host: FleetHost, settings: Settings) -> None:
+    def _apply_host_change(self, host: FleetHost, settings: Settings) -> None:
         before = self._hosts[host.name]
         self._machines[host.name].connection.apply_hardware(host)
         self._hosts[host.name] = host

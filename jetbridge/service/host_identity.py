@@ -23,7 +23,7 @@ def host_name(database: Database, folder: Path, name: str, *, configured: bool, 
     Raises ``InvalidConfiguration`` if the operator has ``configured`` another name.
     """
     stored = stored_host_name(folder)
-    known = stored if stored is not None and _exists(database, stored) else _choose(name, set(inferred))
+    known = stored if stored is not None and _exists(database, stored) else _only_candidate_or(name, set(inferred))
     if known != name and configured:
         raise InvalidConfiguration(
             reason=f"this machine is host {known} in the database, and cannot start as {name}. Name it {known} again"
@@ -47,7 +47,7 @@ def hosts_of_guests(database: Database, connection: HypervisorConnection) -> Ite
                     yield server.host
 
 
-def _choose(name: str, candidates: Collection[str]) -> str:
+def _only_candidate_or(name: str, candidates: Collection[str]) -> str:
     return next(iter(candidates)) if len(candidates) == 1 else name
 
 

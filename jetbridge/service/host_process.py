@@ -90,17 +90,19 @@ class HostProcess:
 
     def start(self) -> str:
         """Start connecting, and return the hosts' names."""
-        number = self._state.take_role("compute", 64)
+        number = self._state.lock_role("compute", 64)
         self._undo.callback(self._state.release)
         log, level = self._state.log_of("compute", number), logging.DEBUG if self._settings.debug else logging.INFO
         with writing(log):
             self._undo.callback(stop_logging, log_to_file(log, level, self._settings))
         paths = stored_credentials(self._state.path) if self._fleet else [own_credential(self._state.path)]
         credentials = [read_credential(path) for path in paths if path]
-        agents = dict(self._simulated(self._fleet, credentials) if self._fleet else self._local(credentials[0]))
+        agents = dict(
+            self._simulated_agents(self._fleet, credentials) if self._fleet else self._local_agents(credentials[0])
+        )
         for name, agent in agents.items():
-            self._record(name, agent.state)
-            self._undo.callback(self._record, name, NOT_RUNNING)
+            self._write_link_state(name, agent.state)
+            self._undo.callback(self._write_link_state, name, NOT_RUNNING)
         if not agents:
             raise InvalidConfiguration(reason=f"no such host of {self._fleet} has joined. Use `jetbridge join`")
         loop, stopping = asyncio.new_event_loop(), asyncio.Event()
@@ -113,7 +115,7 @@ class HostProcess:
     def stop(self) -> None:
         self._undo.close()
 
-    def _local(self, credential: Credential) -> Iterator[tuple[str, HostAgent]]:
+    def _local_agents(self, credential: Credential) -> Iterator[tuple[str, HostAgent]]:
         from jetbridge.hostlink.host import host_agent
         from jetbridge.service.local_host import open_local_host
 
@@ -124,7 +126,7 @@ class HostProcess:
             raise InvalidConfiguration(
                 reason=f"[DEFAULT]host={settings.host}, but it joined as {name}. Remove the line"
             )
-        self._state.hold_host(name)
+        self._state.lock_host(name)
         host = open_local_host(name, settings, self._state.path)
         agent = host_agent(
             credential,
@@ -135,11 +137,11 @@ class HostProcess:
             self._threads,
             helper=host.helper,
             switch=host.switch,
-            on_change=partial(self._record, name),
+            on_change=partial(self._write_link_state, name),
         )
         yield name, agent
 
-    def _simulated(self, fleet: Path, credentials: Sequence[Credential]) -> Iterator[tuple[str, HostAgent]]:
+    def _simulated_agents(self, fleet: Path, credentials: Sequence[Credential]) -> Iterator[tuple[str, HostAgent]]:
         from jetbridge.config.fleet import load_fleet
         from jetbridge.config.overrides import apply_overrides
         from jetbridge.hostlink.host import host_agent
@@ -149,11 +151,11 @@ class HostProcess:
         joined = {each.host: each for each in credentials}
         for host in load_fleet(fleet).hosts:
             if host.name in joined and any(fnmatch.fnmatchcase(host.name, each) for each in self._patterns or ["*"]):
-                self._state.hold_host(host.name)
+                self._state.lock_host(host.name)
                 settings = apply_overrides(self._settings, host.config, f"{fleet}, host {host.name}")
                 connection, files = open_fleet_host(host, self._state.path / "sim")
                 connection.volumes = SimulatedVolumes(connection.folders, settings.volume_dir)
-                record = partial(self._record, host.name)
+                record = partial(self._write_link_state, host.name)
                 yield (
                     host.name,
                     host_agent(
@@ -161,7 +163,7 @@ class HostProcess:
                     ),
                 )
 
-    def _record(self, host: str, state: str) -> None:
+    def _write_link_state(self, host: str, state: str) -> None:
         with suppress(OSError):  # the log has it too
             link_state_path(self._state.path, host).write_text(state)
 

@@ -29,7 +29,7 @@ START_SECONDS = 30.0
 STOP_SECONDS = 5
 HEAD_LIMIT = 64 * 1024
 """Bytes of a request line and headers."""
-WAITING = 2048
+LISTEN_BACKLOG = 2048
 """The listen backlog, equal to uvicorn's default."""
 KEEP_ALIVE_SECONDS = 75
 """Longer than clients pause between polls.
@@ -40,7 +40,7 @@ PONG_SECONDS = 300
 """How long a WebSocket's client may take to answer a ping. In a tunnel, both wait behind the data of a slow receiver."""
 
 
-def _is_no_refused_websocket(record: logging.LogRecord) -> bool:
+def _hide_refused_websocket(record: logging.LogRecord) -> bool:
     """uvicorn logs this error also after a proper HTTP refusal, whose reason the console proxy has logged."""
     return record.msg != "ASGI callable returned without completing handshake."
 
@@ -89,10 +89,10 @@ class Certificate:
             ) from None
 
 
-def bind_socket(listen: str, port: int, instead: str) -> socket.socket:
+def bind_socket(listen: str, port: int, options_to_change: str) -> socket.socket:
     """Return a socket bound to the address. Port 0 picks a free one.
 
-    Raises ``JetbridgeError`` on failure, with the advice to change the options named in ``instead``.
+    Raises ``JetbridgeError`` on failure, with the advice to change the options named in ``options_to_change``.
     """
     family = socket.AF_INET6 if ":" in listen else socket.AF_INET
     found = socket.socket(family, socket.SOCK_STREAM)
@@ -101,12 +101,14 @@ def bind_socket(listen: str, port: int, instead: str) -> socket.socket:
         found.bind((listen, port))
     except OSError as error:
         found.close()
-        raise _refused(listen, port, error, instead) from error
+        raise _listen_error(listen, port, error, options_to_change) from error
     return found
 
 
-def _refused(listen: str, port: int, error: OSError, instead: str) -> JetbridgeError:
-    return JetbridgeError(f"Can't listen on {listen} port {port}: {error.strerror or error}. Give another {instead}")
+def _listen_error(listen: str, port: int, error: OSError, options_to_change: str) -> JetbridgeError:
+    return JetbridgeError(
+        f"Can't listen on {listen} port {port}: {error.strerror or error}. Give another {options_to_change}"
+    )
 
 
 def reachable_at(listen: str, port: int, scheme: str = "http") -> str:
@@ -126,10 +128,10 @@ def leads_to(url: str, port: int) -> bool:
         addresses = {info[4][0] for info in socket.getaddrinfo(parts.hostname, port, type=socket.SOCK_STREAM)}
     except (OSError, ValueError):
         return False
-    return any(_is_here(str(address)) for address in addresses)
+    return any(_is_local_address(str(address)) for address in addresses)
 
 
-def _is_here(address: str) -> bool:
+def _is_local_address(address: str) -> bool:
     with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, socket.SOCK_DGRAM) as probe:
         try:
             probe.bind((address, 0))
@@ -168,9 +170,9 @@ class HttpServer:
         try:
             # Listen here, because uvloop does not report a failure. It can fail: binding alone does not reserve the
             # address.
-            self._socket.listen(WAITING)
+            self._socket.listen(LISTEN_BACKLOG)
         except OSError as error:
-            raise _refused(self._listen, self.port, error, "--listen or --port (0: any free one)") from error
+            raise _listen_error(self._listen, self.port, error, "--listen or --port (0: any free one)") from error
         connections = Connections(
             reserve_descriptors(settings.max_connections), settings.client_timeout, KEEP_ALIVE_SECONDS
         )
@@ -191,7 +193,7 @@ class HttpServer:
             ws_ping_timeout=PONG_SECONDS,
             ws_max_size=limits.WEBSOCKET_BYTES.maximum,
         )
-        logging.getLogger("uvicorn.error").addFilter(_is_no_refused_websocket)
+        logging.getLogger("uvicorn.error").addFilter(_hide_refused_websocket)
         server = self._server = uvicorn.Server(config)
         self._thread = threading.Thread(target=server.run, args=([self._socket],), name="http", daemon=True)
         self._thread.start()

@@ -23,11 +23,11 @@ def require_writable(folder: Path | None) -> None:
             tempfile.TemporaryFile(dir=folder).close()  # tells a read-only mount from missing permission
     except OSError as error:
         raise JetbridgeError(
-            f"[jetbridge]image_dir {folder} is not writable: {error.strerror}. {_fix(folder, error)}"
+            f"[jetbridge]image_dir {folder} is not writable: {error.strerror}. {_advice(folder, error)}"
         ) from None
 
 
-def _fix(folder: Path, error: OSError) -> str:
+def _advice(folder: Path, error: OSError) -> str:
     edit = "run `systemctl edit` on the unit and add to [Service]:"
     if "INVOCATION_ID" in os.environ and folder.is_relative_to("/home"):
         return f'The unit hides /home. Create the folder, {edit} ProtectHome=tmpfs and BindPaths="{folder}"'

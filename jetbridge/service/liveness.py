@@ -67,7 +67,7 @@ def refuse_served(
             if (hosts is None or row.host in hosts)
             and row.owner not in (None, owner)
             and row.is_alive(now, service_down_time)
-            and not _ended_here(str(row.owner))
+            and not _exited_locally(str(row.owner))
         }
 
     first = others()
@@ -78,15 +78,15 @@ def refuse_served(
     for _ in range(int(seconds / POLL_SECONDS) + 1):
         pause(POLL_SECONDS)
         now = others()
-        living = [row for key, row in now.items() if key in first and row.last_seen_up != first[key].last_seen_up]
-        if living:
-            machine, process, _ = str(living[0].owner).rsplit(":", 2)
+        alive = [row for key, row in now.items() if key in first and row.last_seen_up != first[key].last_seen_up]
+        if alive:
+            machine, process, _ = str(alive[0].owner).rsplit(":", 2)
             raise ServedByAnother(services=names, process=f"number {process} on {machine}")
         if not now.keys() & first.keys():
             return
 
 
-def _ended_here(owner: str) -> bool:
+def _exited_locally(owner: str) -> bool:
     """Return whether ``owner`` was a process on this machine that has exited."""
     machine, _, rest = owner.partition(":")
     number = rest.partition(":")[0]

@@ -19,7 +19,7 @@ from jetbridge.service.statedir import owner_only
 FORMAT = "%(asctime)s.%(msecs)03d %(process)d %(levelname)s %(shown_name)s %(prefix)s%(message)s"
 SHOWN_NAMES = {"uvicorn.error": "uvicorn"}
 """uvicorn logs everything under this name, not only errors."""
-DATES = "%Y-%m-%d %H:%M:%S"
+DATE_FORMAT = "%Y-%m-%d %H:%M:%S"
 
 
 class LineFormatter(logging.Formatter):
@@ -29,7 +29,7 @@ class LineFormatter(logging.Formatter):
     """
 
     def __init__(self) -> None:
-        super().__init__(FORMAT, DATES)
+        super().__init__(FORMAT, DATE_FORMAT)
 
     def format(self, record: logging.LogRecord) -> str:
         prefix = ""
@@ -61,7 +61,7 @@ class LogFile(WatchedFileHandler):
     A write failure is reported once on the terminal and never stops the work.
     """
 
-    _complained = False
+    _error_reported = False
 
     def __init__(self, path: Path, max_mb: int, backups: int) -> None:
         super().__init__(path, encoding="utf-8")
@@ -90,8 +90,8 @@ class LogFile(WatchedFileHandler):
         self.reopenIfNeeded()
 
     def handleError(self, record: logging.LogRecord) -> None:
-        if not self._complained:
-            self._complained = True
+        if not self._error_reported:
+            self._error_reported = True
             print(f"warning: {self.baseFilename} can't be written: {sys.exc_info()[1]}", file=sys.stderr)
 
 

@@ -93,8 +93,8 @@ class EmbeddedPlacement:
         self._serving = threading.Event()
         self._failed = threading.Event()
         self._stopping = threading.Event()
-        self._changing = threading.Lock()
-        self._watcher = threading.Thread(target=self._watch, name="placement", daemon=True)
+        self._child_lock = threading.Lock()
+        self._watcher = threading.Thread(target=self._supervise, name="placement", daemon=True)
 
     def start(self) -> None:
         """Spawn the child without waiting for it. Requests queue until it serves.
@@ -133,7 +133,7 @@ class EmbeddedPlacement:
             return False
 
     def stop(self) -> None:
-        with self._changing:
+        with self._child_lock:
             self._stopping.set()
             child = self._child
         if child is not None:
@@ -144,7 +144,7 @@ class EmbeddedPlacement:
             checkpoint(Path(self._config.database))
         self._socket.close()
 
-    def _watch(self) -> None:
+    def _supervise(self) -> None:
         while True:
             child, began = self._child, time.monotonic()
             assert child is not None
@@ -156,7 +156,7 @@ class EmbeddedPlacement:
                 logger.error("The embedded Placement ended with %s, see %s: it is started again", code, self._log)
                 if time.monotonic() - began < MIN_UPTIME_SECONDS:
                     self._stopping.wait(PAUSE_SECONDS)
-            with self._changing:
+            with self._child_lock:
                 if self._stopping.is_set():
                     return
                 self._child = self._spawn(self._config, self._socket, self._log)

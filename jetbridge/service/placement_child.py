@@ -35,7 +35,7 @@ CONNECTIONS = 1000
 
 def serve(config: ChildConfig, listener: socket.socket, parent_pipe: int) -> None:
     """Serve until EOF on the file descriptor ``parent_pipe``. SQLite keeps all commits, so no cleanup is needed then."""
-    threading.Thread(target=_follow, args=(parent_pipe,), name="lifeline", daemon=True).start()
+    threading.Thread(target=_exit_with_parent, args=(parent_pipe,), name="lifeline", daemon=True).start()
     # Ctrl-C is for the parent, which stops this process when it no longer needs it.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     logging.getLogger("waitress.queue").setLevel(logging.ERROR)  # it warns of each request that waits for another
@@ -86,13 +86,13 @@ def _identify(authenticator: Authenticator) -> Callable[[str | None, str], Calle
     return identify
 
 
-def _follow(parent_pipe: int) -> None:
+def _exit_with_parent(parent_pipe: int) -> None:
     while os.read(parent_pipe, 1):
         pass
     os._exit(0)
 
 
-def _line(fd: int) -> str:
+def _read_line(fd: int) -> str:
     """Read one line without buffering: a thread blocked in a buffered read would hold a lock at interpreter exit."""
     text = b""
     while (byte := os.read(fd, 1)) not in (b"", b"\n"):
@@ -102,7 +102,7 @@ def _line(fd: int) -> str:
 
 def main() -> None:
     listener = socket.socket(fileno=int(sys.argv[1]))
-    config = ChildConfig.from_json(_line(sys.stdin.fileno()))
+    config = ChildConfig.from_json(_read_line(sys.stdin.fileno()))
     serve(config, listener, sys.stdin.fileno())
 
 

@@ -34,7 +34,7 @@ class PlacementProcess(Process):
             )
         check_listen(self.settings, self._listen)
         authenticator = Authenticator.from_settings(self.settings)
-        self.state.take_role(self.role, 1)
+        self.state.lock_role(self.role, 1)
         self._undo.callback(self.state.release)
         self._open_log(self.state.log_of(f"{self.role}-service", 1))
         placement = EmbeddedPlacement(

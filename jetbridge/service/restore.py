@@ -49,13 +49,13 @@ def restore_backup(archive: Path, state: Path, progress: Callable[[str], None]) 
     try:
         with tempfile.TemporaryDirectory(prefix=".restore-", dir=state) as scratch:
             staged = _extract(archive, manifest, state, Path(scratch), progress)
-            of_hosts = _keep_revocations(staged, state)
+            host_advice = _keep_revocations(staged, state)
             folder.restored.touch()
-            aside = Path(tempfile.mkdtemp(prefix=f"restore-{datetime.now(UTC):%Y%m%d-%H%M%S}-", dir=state))
-            done = [_install(entry, source, state, aside) for entry, source in staged]
+            replaced_dir = Path(tempfile.mkdtemp(prefix=f"restore-{datetime.now(UTC):%Y%m%d-%H%M%S}-", dir=state))
+            done = [_install(entry, source, state, replaced_dir) for entry, source in staged]
         with suppress(OSError):  # fails unless it is empty
-            aside.rmdir()
-        return done + of_hosts
+            replaced_dir.rmdir()
+        return done + host_advice
     except OSError as error:
         raise JetbridgeError(f"Cannot restore into {state}: {error}. Fix this and restore again") from None
     finally:
@@ -136,7 +136,7 @@ def _keep_revocations(staged: list[tuple[Entry, Path]], state: Path) -> list[str
     ]
 
 
-def _install(entry: Entry, source: Path, state: Path, aside: Path) -> str:
+def _install(entry: Entry, source: Path, state: Path, replaced_dir: Path) -> str:
     target = state / entry.path
     restored = f"restored {entry.purpose} {target}"
     if entry.purpose == DATABASE:
@@ -147,13 +147,11 @@ def _install(entry: Entry, source: Path, state: Path, aside: Path) -> str:
             if path.suffix.startswith(".sqlite3") and path.stat().st_size
         ]
         for path in old:
-            path.rename(aside / path.name)
+            path.rename(replaced_dir / path.name)
         source.replace(target)
-        return f"{restored}; the previous one is in {aside}" if old else restored
+        return f"{restored}; the previous one is in {replaced_dir}" if old else restored
     if target.exists():
-        return (
-            f"kept the changed {entry.purpose} {target}; the backup's version is {source.rename(aside / source.name)}"
-        )
+        return f"kept the changed {entry.purpose} {target}; the backup's version is {source.rename(replaced_dir / source.name)}"
     owner = source.stat()
     target.parent.mkdir(parents=True, exist_ok=True)
     target.touch(0o600)

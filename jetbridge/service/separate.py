@@ -30,7 +30,7 @@ class SeparateProcess(Process):
 
     role: ClassVar[str]
     max_processes: ClassVar[int] = 64
-    asks_placement: ClassVar[bool] = True
+    needs_placement: ClassVar[bool] = True
     call_workers: ClassVar[int] = 8
 
     name: str
@@ -45,14 +45,14 @@ class SeparateProcess(Process):
                 "transport_url = rabbit://USER:PASSWORD@HOST:5672/ in a file jetbridge.conf, or run `jetbridge up`,"
                 " which needs no RabbitMQ"
             )
-        if self.asks_placement and not is_configured(self.settings, PLACEMENT):
+        if self.needs_placement and not is_configured(self.settings, PLACEMENT):
             raise InvalidConfiguration(
                 reason=f"[placement]endpoint_override is not set, and jetbridge {self.role} needs the Placement that all services share: run"
                 " `jetbridge placement` on one machine, or use an existing Placement, and write endpoint_override ="
                 " http://HOST:8778 in the"
                 " section [placement] of a file jetbridge.conf"
             )
-        number = self.state.take_role(self.role, self.max_processes)
+        number = self.state.lock_role(self.role, self.max_processes)
         self._undo.callback(self.state.release)
         self.name = self.host_name if number == 1 else f"{self.host_name}:{number}"
         self._open_log(self.state.log_of(self.role, number))

@@ -30,8 +30,8 @@ class StateDir:
     def __init__(self, path: Path) -> None:
         self.path = path
         self._lock: IO[str] | None = None
-        self._own: list[IO[str]] = []
-        self._hosts: IO[str] | None = None
+        self._role_locks: list[IO[str]] = []
+        self._host_lock_file: IO[str] | None = None
 
     @property
     def database_url(self) -> str:
@@ -71,7 +71,7 @@ class StateDir:
     def clouds(self) -> Path:
         return self.path / "clouds.yaml"
 
-    def take_role(self, role: str, max_processes: int) -> int:
+    def lock_role(self, role: str, max_processes: int) -> int:
         """Share the folder with other services, and lock and return the role's first free number from 1 to ``max_processes``.
 
         Raises ``StateDirInUse``.
@@ -87,20 +87,20 @@ class StateDir:
                 lock.close()
                 continue
             _write_pid(lock)
-            self._own.append(lock)
+            self._role_locks.append(lock)
             return number
         self.release()
         raise StateDirInUse(path=self.path, pid=f"{holder}, {role}")
 
-    def hold_host(self, name: str) -> None:
+    def lock_host(self, name: str) -> None:
         """Lock a compute host for this process: two agents would undo each other's work. Raises ``JetbridgeError``.
 
         Each host locks one byte of a shared file, so that a thousand hosts need only one descriptor.
         """
-        if self._hosts is None:
-            self._hosts = _lock_file(self.path / "hosts.lock")
+        if self._host_lock_file is None:
+            self._host_lock_file = _lock_file(self.path / "hosts.lock")
         try:
-            fcntl.lockf(self._hosts, fcntl.LOCK_EX | fcntl.LOCK_NB, 1, zlib.crc32(name.encode()))
+            fcntl.lockf(self._host_lock_file, fcntl.LOCK_EX | fcntl.LOCK_NB, 1, zlib.crc32(name.encode()))
         except OSError as error:
             raise JetbridgeError(
                 f"Host {name} is served by another jetbridge compute on this machine: stop that process, or select"
@@ -135,11 +135,11 @@ class StateDir:
 
     def release(self) -> None:
         """Release all locks, if any are held."""
-        for lock in (self._lock, self._hosts, *self._own):
+        for lock in (self._lock, self._host_lock_file, *self._role_locks):
             if lock is not None:
                 lock.close()
-        self._lock = self._hosts = None
-        self._own.clear()
+        self._lock = self._host_lock_file = None
+        self._role_locks.clear()
 
     def log_of(self, role: str, number: int) -> Path:
         return self.path / f"{numbered(role, number)}.log"

@@ -47,7 +47,7 @@ class Timers(Protocol):
     ) -> None: ...
     def once(self, name: str, seconds: float, work: Callable[[], None]) -> None: ...
     def remove(self, name: str) -> None: ...
-    def through(self, submit: Submit) -> Timers: ...
+    def with_submit(self, submit: Submit) -> Timers: ...
 
 
 class Ticker:
@@ -57,7 +57,7 @@ class Ticker:
         self, submit: Callable[[Callable[[], None]], None], monotonic: Callable[[], float] = time.monotonic
     ) -> None:
         self._submit = submit
-        self._own_submit: Submit | None = None
+        self._submit_override: Submit | None = None
         self._monotonic = monotonic
         self._condition = threading.Condition()
         self._tasks: dict[str, Task] = {}
@@ -85,23 +85,23 @@ class Ticker:
         """
         with self._condition:
             first = self._monotonic() + (seconds if after is None else after)
-            self._tasks[name] = task = Task(name, seconds, work, submit=self._own_submit, rate=rate)
-            self._wait_until(first, task)
+            self._tasks[name] = task = Task(name, seconds, work, submit=self._submit_override, rate=rate)
+            self._schedule(first, task)
 
     def once(self, name: str, seconds: float, work: Callable[[], None]) -> None:
         """Run ``work`` after ``seconds``. A task of the same name is replaced."""
         with self._condition:
-            self._tasks[name] = task = Task(name, seconds, work, repeats=False, submit=self._own_submit)
-            self._wait_until(self._monotonic() + seconds, task)
+            self._tasks[name] = task = Task(name, seconds, work, repeats=False, submit=self._submit_override)
+            self._schedule(self._monotonic() + seconds, task)
 
     def remove(self, name: str) -> None:
         with self._condition:
             self._tasks.pop(name, None)
 
-    def through(self, submit: Submit) -> Timers:
+    def with_submit(self, submit: Submit) -> Timers:
         """Return a view of this ticker whose tasks run on other threads."""
         view = copy.copy(self)
-        view._own_submit = submit
+        view._submit_override = submit
         return view
 
     def start(self) -> None:
@@ -120,7 +120,7 @@ class Ticker:
             with self._condition:
                 if self._stopping:
                     return
-                due = self._due(self._monotonic())
+                due = self._pop_due(self._monotonic())
                 if not due:
                     first = self._waiting[0][0] - self._monotonic() if self._waiting else 1.0
                     self._condition.wait(max(first, 0.01))
@@ -128,7 +128,7 @@ class Ticker:
             for task in due:
                 self._dispatch(task)
 
-    def _due(self, now: float) -> list[Task]:
+    def _pop_due(self, now: float) -> list[Task]:
         due = []
         while self._waiting and self._waiting[0][0] <= now:
             task = heapq.heappop(self._waiting)[2]
@@ -140,7 +140,7 @@ class Ticker:
                     del self._tasks[task.name]
         return due
 
-    def _wait_until(self, due: float, task: Task) -> None:
+    def _schedule(self, due: float, task: Task) -> None:
         if task.rate is not None:
             task.slot = int(due * task.rate)
             while (other := self._slots.get(task.slot)) and self._tasks.get(other.name) is other:
@@ -154,7 +154,7 @@ class Ticker:
         try:
             (task.submit or self._submit)(lambda: self._run_task(task))
         except RuntimeError:  # the pool is shut down, and this thread will stop next
-            self._done(task)
+            self._reschedule(task)
 
     def _run_task(self, task: Task) -> None:
         try:
@@ -164,12 +164,12 @@ class Ticker:
         except Exception:
             logger.exception("Periodic task %s failed; it runs again in %g s", task.name, task.seconds)
         finally:
-            self._done(task)
+            self._reschedule(task)
 
-    def _done(self, task: Task) -> None:
+    def _reschedule(self, task: Task) -> None:
         with self._condition:
             if self._tasks.get(task.name) is task:
-                self._wait_until(self._monotonic() + task.seconds, task)
+                self._schedule(self._monotonic() + task.seconds, task)
 
 
 def ended_in_time(pool: ThreadPoolExecutor, seconds: float) -> bool:

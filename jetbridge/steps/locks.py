@@ -15,23 +15,23 @@ class ServerLocks:
     """
 
     def __init__(self) -> None:
-        self._guard = threading.Lock()
+        self._table_lock = threading.Lock()
         self._locks: dict[str, tuple[threading.Lock, int]] = {}
 
     @contextmanager
     def hold(self, server: str) -> Iterator[None]:
         """Wait for the server's lock and hold it."""
-        lock = self._enter(server)
+        lock = self._add_user(server)
         try:
             with lock:
                 yield
         finally:
-            self._leave(server)
+            self._remove_user(server)
 
     @contextmanager
     def try_hold(self, server: str) -> Iterator[bool]:
         """Take the lock without waiting, and yield whether that succeeded. For callers that can retry later."""
-        lock = self._enter(server)
+        lock = self._add_user(server)
         try:
             taken = lock.acquire(blocking=False)
             try:
@@ -40,16 +40,16 @@ class ServerLocks:
                 if taken:
                     lock.release()
         finally:
-            self._leave(server)
+            self._remove_user(server)
 
-    def _enter(self, server: str) -> threading.Lock:
-        with self._guard:
+    def _add_user(self, server: str) -> threading.Lock:
+        with self._table_lock:
             lock, users = self._locks.get(server, (threading.Lock(), 0))
             self._locks[server] = (lock, users + 1)
             return lock
 
-    def _leave(self, server: str) -> None:
-        with self._guard:
+    def _remove_user(self, server: str) -> None:
+        with self._table_lock:
             lock, users = self._locks[server]
             if users == 1:
                 del self._locks[server]
@@ -58,5 +58,5 @@ class ServerLocks:
 
     def __len__(self) -> int:
         """Return the number of locks that are held or waited for."""
-        with self._guard:
+        with self._table_lock:
             return len(self._locks)

@@ -26,7 +26,7 @@ RETRY_AFTER = timedelta(minutes=1)
 """The pause after a release that failed."""
 
 
-def holds_place(server: Server) -> bool:
+def holds_resources(server: Server) -> bool:
     """Return whether a server that started in a reservation still has its resources, or is getting them."""
     if server.host is None:
         return server.task_state is not None or server.vm_state is VmState.BUILDING
@@ -58,7 +58,7 @@ def _begin(uuid: str, settings: Settings, conn: Connection) -> Operation | None:
     end = reservations.ends(conn, uuid).get(uuid)
     if end is None or end > now or (server.task_state is not None and not server.deleted):
         return None
-    if server.deleted or not holds_place(server):
+    if server.deleted or not holds_resources(server):
         reservations.enter(conn, uuid, None)
         return None
     if server.launched_at is None or server.host not in services.up(conn, now, settings.service_down_time):

@@ -154,7 +154,7 @@ class Runner:
 
     def pending(self) -> list[Operation]:
         with self.database.read() as conn:
-            return [each for each in operations.in_progress_at(conn, self.host) if self._is_here(each)]
+            return [each for each in operations.in_progress_at(conn, self.host) if self._runs_here(each)]
 
     def resume(self, operation: Operation, dead_owners: Collection[str]) -> None:
         """Run a step whose message was lost, whose process died, or that is to be retried.
@@ -189,17 +189,17 @@ class Runner:
             error = f"{error_text(cause)} (step {part})" if part else error_text(cause)
             details.error = ". Then: ".join(filter(None, (details.error, error)))
             details.error_code = details.error_code or type(cause).__name__
-        after = workflows.moved_to(conn, server, stored, details, name, job.result)
-        after = workflows.diverted(conn, server, replace(after, heartbeat=utcnow()), self.service_down_time)
-        if self._is_here(after) and after.step != stored.step:
-            return self._take(conn, job.context, server, after)
+        after = workflows.at_step(conn, server, stored, details, name, job.result)
+        after = workflows.after_fallbacks(conn, server, replace(after, heartbeat=utcnow()), self.service_down_time)
+        if self._runs_here(after) and after.step != stored.step:
+            return self._mark_running(conn, job.context, server, after)
         return operations.save(conn, after)
 
-    def _is_here(self, operation: Operation) -> bool:
+    def _runs_here(self, operation: Operation) -> bool:
         here = operation.state in IN_PROGRESS and operation.host == self.host
         return here and workflows.step_of(operation).site is not Site.LEADER
 
-    def _take(
+    def _mark_running(
         self, conn: Connection, context: RequestContext | None, server: Server | None, operation: Operation
     ) -> Job:
         resumed, details = operation.state == "running", Details(**operation.details)
@@ -215,11 +215,11 @@ class Runner:
             # This thread holds the lock, so no other thread of this process runs the step.
             timed_out = operation.heartbeat < utcnow() - timedelta(seconds=self.service_down_time)
             abandoned = operation.owner in (self.owner, *dead_owners) or timed_out
-            if not self._is_here(operation) or (operation.state == "running" and not abandoned):
+            if not self._runs_here(operation) or (operation.state == "running" and not abandoned):
                 return None
             if context is None and operation.state == "queued" and operation.details.get("has_token") and not timed_out:
                 return None  # its message may still arrive, and only that has the user's token
-            return self._take(conn, context, server, operation)
+            return self._mark_running(conn, context, server, operation)
 
         job = self.database.write(take)
         while job is not None:

@@ -22,7 +22,7 @@ def must_wait(job: Job, error: JetbridgeError) -> bool:
     return isinstance(error, WaitsForDevices) or (job.details.waited and isinstance(error, ServiceUnavailable))
 
 
-def park(job: Job, **changes: Any) -> None:
+def enter_queue(job: Job, **changes: Any) -> None:
     """End a scheduling step whose request the scheduler has put into the queue."""
     uuid, request_id = job.server.uuid, job.context.request_id
 
@@ -51,7 +51,7 @@ def scheduled(conn: Connection, job: Job) -> None:
 def resume(conn: Connection, server_uuid: str, operation_id: int) -> Operation | None:
     """Queue the scheduling step of an operation that waits. Announce it after the commit. None: it does not wait."""
     server, operation = workflows.lock(conn, server_uuid, operation_id)
-    if not is_parked(operation):
+    if not waits_in_queue(operation):
         return None
     return workflows.go_to(conn, server, operation, Details(**operation.details), workflows.step_of(operation).then)
 
@@ -59,7 +59,7 @@ def resume(conn: Connection, server_uuid: str, operation_id: int) -> Operation |
 def give_up(conn: Connection, server_uuid: str, operation_id: int, error: JetbridgeError) -> Operation | None:
     """Like ``resume``, but fail the operation."""
     server, operation = workflows.lock(conn, server_uuid, operation_id)
-    if not is_parked(operation):
+    if not waits_in_queue(operation):
         return None
     details = replace(
         Details(**operation.details), error=error.message, error_code=error.code, fault_code=error.http_status
@@ -67,5 +67,5 @@ def give_up(conn: Connection, server_uuid: str, operation_id: int, error: Jetbri
     return workflows.go_to(conn, server, operation, details, workflows.step_of(operation).on_error)
 
 
-def is_parked(operation: Operation) -> bool:
+def waits_in_queue(operation: Operation) -> bool:
     return (operation.state, operation.step) == ("waiting", WAIT)

@@ -43,11 +43,11 @@ from jetbridge.rpc.bus import Bus, Payload
 logger = logging.getLogger(__name__)
 
 DELETED = "The server was deleted."
-_WHILE_WAITING = {
+_ADVICE_BY_SITE = {
     Site.USER: "Confirm or revert it",
     Site.QUEUE: "It waits for devices: see `jetbridge queue`, which can cancel it",
 }
-_ON_A_HOST = (Site.SOURCE, Site.TARGET, Site.RELEASED, Site.DISK)
+_HOST_SITES = (Site.SOURCE, Site.TARGET, Site.RELEASED, Site.DISK)
 
 
 def begin(
@@ -132,7 +132,7 @@ def require_idle(conn: Connection, server: Server, kind: str) -> None:
             details = replace(Details(**operation.details), error=f"A later {kind} replaced this operation.")
             go_to(conn, server, operation, details, END)
         elif operation.kind not in DEVICE_CHANGES or kind not in (*DEVICE_CHANGES, *POWER):
-            fix = _WHILE_WAITING.get(step_of(operation).site, "Wait for it. If its host is dead, force that host down")
+            fix = _ADVICE_BY_SITE.get(step_of(operation).site, "Wait for it. If its host is dead, force that host down")
             raise Conflict(f"Instance {server.uuid} has an unfinished {operation.kind} (step {operation.step}). {fix}.")
 
 
@@ -177,10 +177,10 @@ def go_to(
     conn: Connection, server: Server | None, operation: Operation, details: Details, name: str | None
 ) -> Operation:
     """Store the operation at the named step, or end it."""
-    return operations.save(conn, moved_to(conn, server, operation, details, name))
+    return operations.save(conn, at_step(conn, server, operation, details, name))
 
 
-def moved_to(
+def at_step(
     conn: Connection,
     server: Server | None,
     operation: Operation,
@@ -199,8 +199,8 @@ def moved_to(
         return replace(operation, state="failed" if details.error else "done")
     step = workflow.steps[name]
     host = details.host_of(step.site)
-    if (step.site in _ON_A_HOST and host is None) or (server and not step.when(server, details)):
-        return moved_to(conn, server, operation, details, step.then, result)
+    if (step.site in _HOST_SITES and host is None) or (server and not step.when(server, details)):
+        return at_step(conn, server, operation, details, step.then, result)
     if step.site is Site.USER:
         end_action(conn, server, operation, states.to_state(VmState.RESIZED))
     waits = step.site in (Site.USER, Site.QUEUE)
@@ -249,7 +249,7 @@ def lock(conn: Connection, uuid: str, operation_id: int) -> tuple[Server | None,
         return None, operations.lock(conn, operation_id)
 
 
-def detour(
+def fallback_step(
     conn: Connection, server: Server | None, operation: Operation, down_time: int
 ) -> tuple[str, str | None] | None:
     """Return another step and an error if the present step cannot run: the server is being deleted, or the host is down."""
@@ -270,18 +270,18 @@ def detour(
     return step.if_down, operation.reason or error
 
 
-def diverted(conn: Connection, server: Server | None, operation: Operation, down_time: int) -> Operation:
+def after_fallbacks(conn: Connection, server: Server | None, operation: Operation, down_time: int) -> Operation:
     """Follow all detours. The caller stores the operation."""
-    while found := detour(conn, server, operation, down_time):
+    while found := fallback_step(conn, server, operation, down_time):
         details = replace(Details(**operation.details), error=found[1])
-        operation = replace(moved_to(conn, server, operation, details, found[0]), heartbeat=utcnow())
+        operation = replace(at_step(conn, server, operation, details, found[0]), heartbeat=utcnow())
     return operation
 
 
 def divert(conn: Connection, seen: Operation, down_time: int) -> Operation:
     """Skip the steps that cannot run."""
     server, operation = load(conn, seen)
-    after = diverted(conn, server, operation, down_time)
+    after = after_fallbacks(conn, server, operation, down_time)
     return operation if after is operation else operations.save(conn, after)
 
 

@@ -76,14 +76,14 @@ class EmbeddedVolumes:
             quotas.lock(conn, context.project)
             if rows.find(conn, new.key):
                 return visible(conn, context, new.key).as_volume(rows.attachments(conn, volume_id=new.key)), []
-            volume, queued = self._add(conn, context, self._planned(conn, context, new))
+            volume, queued = self._add(conn, context, self._plan_volume(conn, context, new))
             return volume.as_volume(()), queued
 
         volume, queued = self.database.write(write)
         self._announce(context, queued)
         return volume
 
-    def _planned(self, conn: Connection, context: RequestContext, new: NewVolume) -> LocalVolume:
+    def _plan_volume(self, conn: Connection, context: RequestContext, new: NewVolume) -> LocalVolume:
         volume = LocalVolume(
             id=new.key,
             project_id=context.project,
@@ -105,7 +105,7 @@ class EmbeddedVolumes:
             raise Invalid(f"{source} has {source.size_gb} GiB, but size is {new.size_gb}. A copy cannot be smaller.")
         if new.host and source.host not in (None, new.host):
             raise Conflict(f"{source} is on another host. A copy is made on the host of its source.")
-        return replace(_copy(volume, source), host=source.host or new.host)
+        return replace(_as_copy_of(volume, source), host=source.host or new.host)
 
     def create_snapshot(
         self, context: RequestContext, volume_id: str, snapshot_id: str, *, force: bool, **fields: Any
@@ -119,7 +119,7 @@ class EmbeddedVolumes:
             if not force and rows.attachments(conn, volume_id=volume_id):
                 raise Invalid(f"{source} is attached. Detach it, or add --force to copy it as a power cut leaves it.")
             new = LocalVolume(snapshot_id, project, context.user, source.size_gb, snapshot_of=volume_id, **fields)
-            return self._add(conn, context, _copy(new, source))
+            return self._add(conn, context, _as_copy_of(new, source))
 
         snapshot, queued = self.database.write(write)
         self._announce(context, queued)
@@ -212,7 +212,7 @@ class EmbeddedVolumes:
 
     def connect(self, context: RequestContext | None, attachment_id: str, connector: Connector) -> VolumeConnection:
         def write(conn: Connection) -> VolumeConnection:
-            volume, attachment = _locked(conn, attachment_id)
+            volume, attachment = _lock_attachment(conn, attachment_id)
             if volume.host is None:
                 with hosts.admitting(conn, connector.host, volume.size_gb):
                     rows.save(conn, replace(volume, host=connector.host))
@@ -230,7 +230,7 @@ class EmbeddedVolumes:
 
     def complete(self, context: RequestContext | None, attachment_id: str) -> None:
         def write(conn: Connection) -> None:
-            _, attachment = _locked(conn, attachment_id)
+            _, attachment = _lock_attachment(conn, attachment_id)
             since = attachment.attached_at or utcnow()
             rows.save_attachment(conn, replace(attachment, status=AttachmentStatus.ATTACHED, attached_at=since))
 
@@ -261,7 +261,7 @@ def visible(conn: Connection, context: RequestContext | None, key: str, *, snaps
     return found
 
 
-def _locked(conn: Connection, attachment_id: str) -> tuple[LocalVolume, Attachment]:
+def _lock_attachment(conn: Connection, attachment_id: str) -> tuple[LocalVolume, Attachment]:
     for seen in rows.attachments(conn, id=attachment_id):
         volume = visible(conn, None, seen.volume_id)
         for attachment in rows.attachments(conn, id=attachment_id):
@@ -280,17 +280,17 @@ def _require_available(volume: LocalVolume) -> None:
         raise Invalid(f"{volume} has the status {volume.status}. {fix}.")
 
 
-def _require_not_read(conn: Connection, volume: LocalVolume) -> None:
+def _require_not_being_copied(conn: Connection, volume: LocalVolume) -> None:
     if copies := rows.listing(conn, source_id=volume.id, status=CREATING):
         raise Invalid(f"{volume} is being copied. Wait until {str(copies[0]).lower()} is available.")
 
 
 def _require_idle(conn: Connection, volume: LocalVolume) -> None:
     _require_available(volume)
-    _require_not_read(conn, volume)
+    _require_not_being_copied(conn, volume)
 
 
-def _copy(new: LocalVolume, source: LocalVolume) -> LocalVolume:
+def _as_copy_of(new: LocalVolume, source: LocalVolume) -> LocalVolume:
     _require_available(source)
     return replace(
         new, source_id=source.id, host=source.host, bootable=source.bootable, image_metadata=source.image_metadata

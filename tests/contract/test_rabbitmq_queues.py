@@ -201,7 +201,7 @@ def test_a_long_handler_that_a_stop_cuts_off_is_queued_again(processes, monkeypa
     go = threading.Event()
     first.bus.serve("conductor", {"build": lambda context, payload: go.wait(WAIT) and None})
     second.cast("build", number=1)
-    until(lambda: any(held.acknowledged for held in first.bus._receiver._all_held()))
+    until(lambda: any(held.acknowledged for held in first.bus._receiver._all_pending()))
     first.bus.stop()
     go.set()
     second.bus.serve("conductor", {"build": second.note})

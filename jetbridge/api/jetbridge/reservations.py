@@ -213,7 +213,7 @@ def _find(call: Call, conn: Connection, key: str) -> Reservation:
 def _views(call: Call, conn: Connection, found: Sequence[Reservation]) -> list[dict[str, Any]]:
     now, ids = utcnow(), {each.id for each in found}
     members = {server: uuid for server, uuid in reservations.members(conn).items() if uuid in ids}
-    inside = [each for each in servers.get_many(conn, members).values() if reservation_ends.holds_place(each)]
+    inside = [each for each in servers.get_many(conn, members).values() if reservation_ends.holds_resources(each)]
     return [
         {
             "id": each.id,

@@ -223,7 +223,7 @@ class DeviceDriver:
         return ()
 
 
-def having(ability: type[T], drivers: Iterable[DeviceDriver]) -> list[T]:
+def drivers_with(ability: type[T], drivers: Iterable[DeviceDriver]) -> list[T]:
     """Return the drivers that inherit one of the protocols below."""
     return [cast(T, driver) for driver in drivers if ability in type(driver).__mro__]
 

@@ -12,7 +12,7 @@ from jetbridge.compute import claims, domain, ownership, quarantine
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import export
-from jetbridge.compute.reporting.outdated import Renew, refresh_excludes_selection
+from jetbridge.compute.reporting.outdated import RefreshHost, refresh_excludes_selection
 from jetbridge.db import shelved_firmware
 from jetbridge.db.connection import Connection
 from jetbridge.errors import (
@@ -41,7 +41,7 @@ RAN_SINCE_BACKUP = (
 
 def claim(host: AgentHost, job: Job) -> None:
     """Place the server on this host, with its CPUs, memory, disk and devices."""
-    with _classifying_failure(host, job, guard=True), job.part("claim"):
+    with _classifying_failure(host, job, check_unused=True), job.part("claim"):
         selection = Selection.from_message(job.details.selection)
         wanted = claims.draft(host, job.server, selection.compute_node_id)
         claims.reserve(host, job.context, wanted, selection, lambda conn, fit: job.complete(conn))
@@ -50,7 +50,7 @@ def claim(host: AgentHost, job: Job) -> None:
 def prepare(host: AgentHost, job: Job) -> None:
     """Prepare the devices, create the disks and define the guest. It has not run yet, so a repeat starts afresh."""
     context, held = job.context, _claim_of(job)
-    with _classifying_failure(host, job, guard=job.resumed):
+    with _classifying_failure(host, job, check_unused=job.resumed):
         if job.resumed:
             ownership.undefine_domain(host, context, job.server.uuid)
             ownership.remove_files(host, context, job.server)
@@ -73,7 +73,7 @@ def prepare(host: AgentHost, job: Job) -> None:
 def start(host: AgentHost, job: Job) -> None:
     """Start the guest. Then activate the claim and end the build in one transaction, unless a delete came first."""
     context, held = job.context, _claim_of(job)
-    with _classifying_failure(host, job, guard=job.resumed):
+    with _classifying_failure(host, job, check_unused=job.resumed):
         drivers = host.drivers_of(held)
         with job.part("start"):
             info = host.connection.domain_by_uuid(job.server.uuid) if job.resumed else None
@@ -92,13 +92,13 @@ def _complete(job: Job, conn: Connection) -> None:
         shelved_firmware.delete(conn, job.server.uuid)
 
 
-def roll_back(host: AgentHost, job: Job, renew: Renew) -> None:
+def roll_back(host: AgentHost, job: Job, refresh_host: RefreshHost) -> None:
     """Remove the build's guest, files and claim, and record whether this host may be tried again."""
     details, uuid = job.details, job.server.uuid
     held = next((each for each in job.claims.values() if each.host == host.name), None)
     if held is not None:
         try:
-            if _ran_since_backup(host, job.server):
+            if _guest_ran_since_backup(host, job.server):
                 job.notes.update(failure="aborted", error=RAN_SINCE_BACKUP)
                 return
             if details.may_run:
@@ -110,9 +110,9 @@ def roll_back(host: AgentHost, job: Job, renew: Renew) -> None:
             return
         _undo(host, job, held)
     outdated = details.error_code == PlacementOutdated.__name__ and refresh_excludes_selection(
-        host, job.context, uuid, Selection.from_message(details.selection), renew
+        host, job.context, uuid, Selection.from_message(details.selection), refresh_host
     )
-    if outdated or quarantine.refresh_withholds_device(host, details.suspects, renew):
+    if outdated or quarantine.refresh_withholds_device(host, details.suspects, refresh_host):
         job.notes["failure"] = "claim_lost"  # the next choice will be another device
 
 
@@ -138,13 +138,13 @@ def _claim_of(job: Job) -> Claim:
 
 
 @contextmanager
-def _classifying_failure(host: AgentHost, job: Job, *, guard: bool) -> Iterator[None]:
+def _classifying_failure(host: AgentHost, job: Job, *, check_unused: bool) -> Iterator[None]:
     """Record whether a failure allows a retry, excludes this host or ends the build.
 
-    With ``guard``, first refuse to touch a guest that is in use.
+    With ``check_unused``, first refuse to touch a guest that is in use.
     """
     try:
-        if guard and _ran_since_backup(host, job.server):
+        if check_unused and _guest_ran_since_backup(host, job.server):
             raise BuildAborted(RAN_SINCE_BACKUP)
         yield
     except Interrupted:
@@ -164,6 +164,6 @@ def _failure_kind(cause: Exception, *, resumed: bool) -> BuildFailure:
     return "claim_lost" if resumed or isinstance(cause, ClaimLost) else "host_failed"
 
 
-def _ran_since_backup(host: AgentHost, server: Server) -> bool:
+def _guest_ran_since_backup(host: AgentHost, server: Server) -> bool:
     folders = host.connection.folders
     return any(owner == server.uuid and folders.was_in_service(name) for name, owner in folders.owners().items())

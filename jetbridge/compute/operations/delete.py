@@ -34,7 +34,7 @@ def delete(host: AgentHost, job: Job, waits: StopWaits, report: Callable[[], Non
     with job.part("deallocate"):
         deallocated = _deallocate(host, job)
 
-    def leave(conn: Connection) -> None:
+    def mark_deleted(conn: Connection) -> None:
         servers.soft_delete(conn, server.uuid, nics=bool(server.networks))
         if deallocated:
             consumers.forget_unless_building(conn, server.uuid)
@@ -42,9 +42,9 @@ def delete(host: AgentHost, job: Job, waits: StopWaits, report: Callable[[], Non
 
     with job.part("leave"):
         if claim is None:
-            host.database.write(leave)
+            host.database.write(mark_deleted)
         else:
-            claims.release(host, context, claim, leave)
+            claims.release(host, context, claim, mark_deleted)
     for other in sorted({each.host for each in job.claims.values() if each is not claim}):
         with suppress(JetbridgeError):  # that host's next periodic pass also removes the claim
             host.bus.cast(context, "compute", "update_resources", {}, source=host.source, server=other)

@@ -27,7 +27,11 @@ from jetbridge.virt.exports import ExportRequest, VolumeSource
 from jetbridge.virt.storage import GuestFiles
 from jetbridge.virt.xml import parse_xml
 
-_FROM_FLAVOR = {"hw:tpm_version": "hw_tpm_version", "hw:tpm_model": "hw_tpm_model", "os:secure_boot": "os_secure_boot"}
+_FIRMWARE_FLAVOR_KEYS = {
+    "hw:tpm_version": "hw_tpm_version",
+    "hw:tpm_model": "hw_tpm_model",
+    "os:secure_boot": "os_secure_boot",
+}
 """The flavor keys on which the firmware state depends. They travel as image properties, so that any flavor works."""
 
 
@@ -97,7 +101,7 @@ def _request(host: AgentHost, job: Job) -> ExportRequest:
     with host.database.read() as conn:
         spec = restored(request_specs.get(conn, server.uuid))
     settings = stored_settings(flavor, spec.image_properties)
-    properties = {name: value for key, name in _FROM_FLAVOR.items() if (value := settings.text(key))}
+    properties = {name: value for key, name in _FIRMWARE_FLAVOR_KEYS.items() if (value := settings.text(key))}
     xml = host.connection.domain_xml(info.name) if info else "<domain/>"
     manifest = Manifest(
         created_at=f"{host.now():%Y-%m-%dT%H:%M:%SZ}",

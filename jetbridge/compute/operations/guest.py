@@ -65,7 +65,7 @@ def power_off(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     power.shut_down(host, job.context, job.server, waits)
     record_power_state(host, job)
     job.commit(lambda conn: servers.update(conn, job.server.uuid, stale_definition=True))
-    firmware.park(host, job.server.uuid)
+    firmware.save_to_folder(host, job.server.uuid)
 
 
 def shut_down(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
@@ -82,7 +82,7 @@ def abandon(host: AgentHost, job: Job) -> None:
     """Power off the guest in a rollback. Its disk may be retained, so try to save its firmware state with it."""
     ownership.destroy_domain(host, job.context, job.server.uuid)
     try:
-        firmware.park(host, job.server.uuid)
+        firmware.save_to_folder(host, job.server.uuid)
     except JetbridgeError as error:
         logger.warning(
             "Could not save the firmware state of server %s on host %s: %s", job.server.uuid, host.name, error

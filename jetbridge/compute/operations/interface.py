@@ -71,7 +71,7 @@ def _unplug(work: NicContext) -> None:
     """Remove the NIC from the guest. Raises ``PciDeviceDetachFailed`` if the guest does not release it in time."""
     deadline = time.monotonic() + UNPLUG_SECONDS
     _detach_device(work)
-    while _element(work) is not None:
+    while _nic_xml(work) is not None:
         if time.monotonic() > deadline:
             raise PciDeviceDetachFailed(
                 device=f"{work.nic.vnic_type} NIC {work.nic.mac}",
@@ -85,7 +85,7 @@ def _unplug(work: NicContext) -> None:
 
 def _detach_device(work: NicContext, *, defined: bool = False) -> None:
     """Detach the NIC from the running guest or from its definition, if it is there."""
-    host, element = work.host, _element(work, defined=defined)
+    host, element = work.host, _nic_xml(work, defined=defined)
     if element is not None:
         name = ownership.own_domain(host, work.server)
         with host.hypervisor_span(work.context, "detach_device", work.server.uuid, domain=name):
@@ -94,12 +94,12 @@ def _detach_device(work: NicContext, *, defined: bool = False) -> None:
 
 def _release(work: NicContext) -> None:
     _check_unplugged(work)
-    row = _row(work)
+    row = _reload_nic(work)
     if row is not None:
         binding.release_ports(work.host, work.context, work.server.uuid, [row])
 
 
-def _forget(work: NicContext) -> None:
+def _delete_nic(work: NicContext) -> None:
     """Free the NIC's device, and delete its request and its row."""
     _check_unplugged(work)
     host, uuid, request_id = work.host, work.server.uuid, work.nic.request_id
@@ -122,7 +122,7 @@ def _set_requests(conn: Connection, spec: RequestSpec, requests: tuple[PciReques
 
 def claim_port(host: AgentHost, job: Job) -> None:
     """Add the NIC's row, and claim its device if it needs one. Without a port or network, use the only network."""
-    _require_caller(job)
+    _require_original_request(job)
     server, wanted, claim = job.server, job.details.nic, store.current_claim(host, job.server.uuid)
     states.ATTACH.check(replace(server, task_state=None))  # a task that came later waits for this operation
     requested = NicRequest(wanted["network_id"], wanted["port_id"], wanted["tag"], tuple(wanted["fixed_ips"]))
@@ -153,7 +153,7 @@ def claim_port(host: AgentHost, job: Job) -> None:
 
 def plug(host: AgentHost, job: Job) -> None:
     """Bind the port, give the NIC to the guest, and add it to the server's request."""
-    _require_caller(job)
+    _require_original_request(job)
     server, claim, requests = job.server, job.current, requests_from_text(job.details.nic["pci_requests"])
     assert claim is not None
     with host.database.read() as conn:
@@ -203,7 +203,7 @@ def unplug(host: AgentHost, job: Job) -> None:
 
 
 def free_ports(host: AgentHost, job: Job) -> None:
-    _remove_marked(host, job.context, job.server)
+    _remove_marked_nics_of(host, job.context, job.server)
 
 
 def remove_marked_nics(host: AgentHost, view: HostView) -> bool:
@@ -217,13 +217,13 @@ def remove_marked_nics(host: AgentHost, view: HostView) -> bool:
             if server is None or server.compute_node_id != view.node.id:
                 continue
             try:
-                found |= _remove_marked(host, None, server)
+                found |= _remove_marked_nics_of(host, None, server)
             except JetbridgeError as error:
                 logger.error("A NIC of server %s can't be detached yet: %s", uuid, error, extra=log_fields(None, uuid))
     return found
 
 
-def _remove_marked(host: AgentHost, context: RequestContext | None, server: Server) -> bool:
+def _remove_marked_nics_of(host: AgentHost, context: RequestContext | None, server: Server) -> bool:
     with host.database.read() as conn:
         marked = [nic for nic in interfaces.of_server(conn, server.uuid) if nic.task is not None]
     for nic in marked:
@@ -232,11 +232,11 @@ def _remove_marked(host: AgentHost, context: RequestContext | None, server: Serv
         work = NicContext(host, context, server, nic)
         _unplug(work)
         _release(work)
-        _forget(work)
+        _delete_nic(work)
     return bool(marked)
 
 
-def _require_caller(job: Job) -> None:
+def _require_original_request(job: Job) -> None:
     """Refuse an attach whose caller got no response and may have retried. Its permissions also need the user's token."""
     if job.resumed or (job.details.has_token and not job.context.token):
         raise InterfaceAttachFailed(server=job.server.uuid, reason="the request was interrupted. Retry it.")
@@ -265,15 +265,15 @@ def _device(work: NicContext) -> PciDevice | None:
     return next((device for device in devices if device.request_id == work.nic.request_id), None)
 
 
-def _row(work: NicContext) -> NetworkRequest | None:
+def _reload_nic(work: NicContext) -> NetworkRequest | None:
     """Read the NIC's row again."""
     with work.host.database.read() as conn:
         return next((nic for nic in interfaces.of_server(conn, work.server.uuid) if nic.id == work.nic.id), None)
 
 
-def _element(work: NicContext, *, defined: bool = False) -> str | None:
+def _nic_xml(work: NicContext, *, defined: bool = False) -> str | None:
     """Return the NIC's XML in the running or the defined domain, or None."""
-    row, device = _row(work) or work.nic, _device(work)
+    row, device = _reload_nic(work) or work.nic, _device(work)
     try:
         xml = work.host.connection.domain_xml(ownership.own_domain(work.host, work.server), defined=defined)
     except DomainNotFound:
@@ -283,5 +283,5 @@ def _element(work: NicContext, *, defined: bool = False) -> str | None:
 
 def _check_unplugged(work: NicContext) -> None:
     """Refuse to free a device that the guest still has."""
-    if _element(work) is not None or _element(work, defined=True) is not None:
+    if _nic_xml(work) is not None or _nic_xml(work, defined=True) is not None:
         raise PciDeviceDetachFailed(device=f"{work.nic.vnic_type} NIC {work.nic.mac}", reason="the guest still has it")

@@ -40,7 +40,7 @@ class StopWaits:
     """Lets operations wait for the hypervisor's event that a domain has stopped."""
 
     def __init__(self) -> None:
-        self._guard = threading.Lock()
+        self._lock = threading.Lock()
         self._waits: dict[str, threading.Event] = {}
         self.ignored: set[str] = set()
 
@@ -54,15 +54,15 @@ class StopWaits:
             self.ignored.discard(name)
 
     def expect(self, name: str) -> threading.Event:
-        with self._guard:
+        with self._lock:
             return self._waits.setdefault(name, threading.Event())
 
     def forget(self, name: str) -> None:
-        with self._guard:
+        with self._lock:
             self._waits.pop(name, None)
 
     def stopped(self, name: str) -> None:
-        with self._guard:
+        with self._lock:
             wait = self._waits.get(name)
         if wait is not None:
             wait.set()
@@ -70,7 +70,7 @@ class StopWaits:
 
 def power_off(host: AgentHost, job: Job, waits: StopWaits) -> None:
     """Shut the guest down, and power it off after a timeout."""
-    with _following_domain(host, job) as claim:
+    with _recording_domain_state(host, job) as claim:
         manual_edits.report_losses(host, job.context, claim, manual_edits.Scope.RUN)
         shut_down(host, job.context, job.server, waits)
         firmware.back_up(host, job.server.uuid)
@@ -78,7 +78,7 @@ def power_off(host: AgentHost, job: Job, waits: StopWaits) -> None:
 
 def power_on(host: AgentHost, job: Job) -> None:
     """Verify the server's devices and start its guest."""
-    with _following_domain(host, job) as claim:
+    with _recording_domain_state(host, job) as claim:
         if _state_of(host, job.server) != "running":
             _check_definition(host, job.context, claim)
             domain.start_domain(host, job.context, claim, tries=START_TRIES)
@@ -86,7 +86,7 @@ def power_on(host: AgentHost, job: Job) -> None:
 
 def set_paused(host: AgentHost, job: Job, *, paused: bool) -> None:
     """Pause or resume the guest's CPUs. It keeps its memory and devices."""
-    with _following_domain(host, job):
+    with _recording_domain_state(host, job):
         name, call = ownership.own_domain(host, job.server), "pause_domain" if paused else "resume_domain"
         if job.resumed and _state_of(host, job.server) == ("paused" if paused else "running"):
             return
@@ -97,7 +97,7 @@ def set_paused(host: AgentHost, job: Job, *, paused: bool) -> None:
 def reboot(host: AgentHost, job: Job, *, hard: bool) -> None:
     """Ask the guest to reboot. With ``hard``, or if it is not running, power it off and start it."""
     context, server = job.context, job.server
-    with _following_domain(host, job) as claim:
+    with _recording_domain_state(host, job) as claim:
         _check_definition(host, context, claim)
         if not hard and _state_of(host, server) == "running":
             with host.hypervisor_span(context, "reboot_domain", server.uuid, domain=server.domain_name):
@@ -138,7 +138,7 @@ def _warn_of_old_definition(context: RequestContext, claim: Claim, error: Jetbri
 
 
 @contextmanager
-def _following_domain(host: AgentHost, job: Job) -> Iterator[Claim]:
+def _recording_domain_state(host: AgentHost, job: Job) -> Iterator[Claim]:
     """Yield the server's claim. Afterwards, the domain's state gives the operation's result, even after a failure."""
     mismatch = False
     try:
@@ -149,7 +149,7 @@ def _following_domain(host: AgentHost, job: Job) -> Iterator[Claim]:
     finally:
         with suppress(HypervisorError):  # reconciliation records the state when libvirt is back
             info = info_of(host, job.server)
-            job.result = _observed(job.server, info, task_ended=True)
+            job.result = _observed_transition(job.server, info, task_ended=True)
             if job.server.paused_on_full_disk != (full_disk := info is not None and info.io_error):
                 host.database.write(lambda conn: servers.update(conn, job.server.uuid, paused_on_full_disk=full_disk))
         # The server must not run with a different device at its address. ERROR shows the owner the fault, and allows
@@ -180,7 +180,7 @@ def define_from_claim(
 
 def _check_definition(host: AgentHost, context: RequestContext, claim: Claim) -> None:
     if info_of(host, claim.server) is None:
-        _define_again(host, context, claim)
+        _define_missing_domain(host, context, claim)
     elif claim.server.stale_definition:
         ownership.destroy_domain(host, context, claim.server.uuid)
         define_from_claim(host, context, claim)
@@ -188,7 +188,7 @@ def _check_definition(host: AgentHost, context: RequestContext, claim: Claim) ->
         domain.verify_devices(context, claim, host.drivers_of(claim))
 
 
-def _define_again(host: AgentHost, context: RequestContext, claim: Claim) -> None:
+def _define_missing_domain(host: AgentHost, context: RequestContext, claim: Claim) -> None:
     server = claim.server
     define_from_claim(host, context, claim)
     logger.warning(
@@ -199,7 +199,7 @@ def _define_again(host: AgentHost, context: RequestContext, claim: Claim) -> Non
     )
 
 
-def _observed(server: Server, info: DomainInfo | None, *, task_ended: bool) -> states.Transition:
+def _observed_transition(server: Server, info: DomainInfo | None, *, task_ended: bool) -> states.Transition:
     full_disk = info is not None and info.io_error
     found = states.observed(server, info.state if info else None, task_ended=task_ended, full_disk=full_disk)
     return states.to_state(*found, task_ended=task_ended)
@@ -207,7 +207,7 @@ def _observed(server: Server, info: DomainInfo | None, *, task_ended: bool) -> s
 
 def differs(server: Server, info: DomainInfo | None) -> bool:
     """Return whether the server's record disagrees with its domain."""
-    event = _observed(server, info, task_ended=False)
+    event = _observed_transition(server, info, task_ended=False)
     found = (event.vm_state, event.power_state, info is not None and info.io_error)
     return found != (server.vm_state, server.power_state, server.paused_on_full_disk)
 
@@ -219,7 +219,7 @@ def record_state(host: AgentHost, server: Server, info: DomainInfo | None) -> bo
     """
     if not differs(server, info):
         return False
-    event, full_disk = _observed(server, info, task_ended=False), info is not None and info.io_error
+    event, full_disk = _observed_transition(server, info, task_ended=False), info is not None and info.io_error
     ran = server.vm_state in (VmState.ACTIVE, VmState.PAUSED)
     releases = ran and info is not None and info.powered_off and releases_on_stop(server.flavor)
     context = RequestContext(GUEST_USER, server.project_id, frozenset({"admin"}), f"req-{uuid4()}")

@@ -16,16 +16,16 @@ from jetbridge.steps.runner import Job
 def free_disk(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     """Shut down and undefine the guest that still uses the folder, so that its disks and devices are free."""
     folder, owner = str(job.details.disk_folder), str(job.details.disk_owner)
-    _unused(host, folder, owner)
+    _require_unused_disk(host, folder, owner)
     if host.connection.disks.paths(folder).root_disk is None and not any(each.boots for each in job.server.volumes):
         raise Conflict(f"Folder {folder} on host {host.name} holds no root disk. Discard it")
     if (info := lost_disks.guest_on(host, owner, folder)) is not None:
         if info.state == "paused":
             host.connection.resume_domain(info.name)
         power.shut_down_domain(host, job.context, owner, waits, host.shutdown_seconds)
-        firmware.park(host, owner)
+        firmware.save_to_folder(host, owner)
         ownership.undefine_domain(host, job.context, owner)
-    _refresh(host, job.context)
+    _update_resources(host, job.context)
 
 
 def set_aside(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
@@ -57,7 +57,7 @@ def drop_disk(host: AgentHost, job: Job) -> None:
     folder, owner = str(job.details.disk_folder), str(job.details.disk_owner)
     if host.connection.folders.owner(folder) == owner:
         host.connection.delete_guest_files(folder)
-    _forget(host, _retained(host, folder, owner))
+    _delete_disk_records(host, _retained_claim(host, folder, owner))
 
 
 def discard(host: AgentHost, context: RequestContext, payload: payloads.DiscardDisk) -> None:
@@ -68,9 +68,9 @@ def discard(host: AgentHost, context: RequestContext, payload: payloads.DiscardD
             busy = operations.unfinished(conn, instance_uuid=owner)
         if not free or busy:
             raise Conflict(f"Server {owner} has an unfinished operation. Retry when it has ended.")
-        claim = _retained(host, folder, owner)
+        claim = _retained_claim(host, folder, owner)
         if host.connection.folders.owner(folder) == owner:
-            _unused(host, folder, owner)
+            _require_unused_disk(host, folder, owner)
             if (info := lost_disks.guest_on(host, owner, folder)) is not None:
                 if info.state != "shutoff" and not payload["force"]:
                     raise Conflict(f"Guest {info.name} is running on disk {folder}. Add --force to power it off.")
@@ -78,27 +78,27 @@ def discard(host: AgentHost, context: RequestContext, payload: payloads.DiscardD
                 ownership.undefine_domain(host, context, owner)
             with host.hypervisor_span(context, "delete_guest_files", owner, domain=folder):
                 host.connection.delete_guest_files(folder)
-        _forget(host, claim)
+        _delete_disk_records(host, claim)
 
 
-def _unused(host: AgentHost, folder: str, owner: str) -> None:
+def _require_unused_disk(host: AgentHost, folder: str, owner: str) -> None:
     """Raise ``NotFound`` unless the folder exists and no server runs on it or can return to it."""
     is_lost = any((disk.id, disk.server) == (folder, owner) for disk in lost_disks.find(host))
-    if not is_lost and not (_retained(host, folder, owner) and host.connection.folders.owner(folder) == owner):
+    if not is_lost and not (_retained_claim(host, folder, owner) and host.connection.folders.owner(folder) == owner):
         raise NotFound(f"Host {host.name} has no unused disk {folder}. See `jetbridge disks`")
 
 
-def _retained(host: AgentHost, folder: str, owner: str) -> Claim | None:
+def _retained_claim(host: AgentHost, folder: str, owner: str) -> Claim | None:
     found = store.local_claims(host, owner)
     return next((claim for claim in found if claim.role is Role.RETAINED and claim.server.folder == folder), None)
 
 
-def _forget(host: AgentHost, retained: Claim | None) -> None:
+def _delete_disk_records(host: AgentHost, retained: Claim | None) -> None:
     if retained is not None:
         store.locked(host, None, retained.compute_node_id, lambda tx: claims.delete(tx.conn, retained.uuid))
     lost_disks.report(host)
 
 
-def _refresh(host: AgentHost, context: RequestContext) -> None:
+def _update_resources(host: AgentHost, context: RequestContext) -> None:
     """Offer the devices of the removed guest before the server is scheduled."""
     host.bus.call(context, "compute", "update_resources", {}, source=host.source, server=host.name)

@@ -21,18 +21,20 @@ from jetbridge.compute.operations import (
     volume_file,
     volumes,
 )
-from jetbridge.compute.reporting.outdated import Renew
+from jetbridge.compute.reporting.outdated import RefreshHost
 from jetbridge.steps.runner import Job, Runner
 
 
-def workflow_runner(host: AgentHost, waits: power.StopWaits, renew: Renew, report: Callable[[], None]) -> Runner:
-    """``report`` updates the host's providers in Placement, and ``renew`` takes inventory before that."""
+def workflow_runner(
+    host: AgentHost, waits: power.StopWaits, refresh_host: RefreshHost, report: Callable[[], None]
+) -> Runner:
+    """``report`` updates the host's providers in Placement, and ``refresh_host`` takes inventory before that."""
     steps: Mapping[str, Callable[[AgentHost, Job], None]] = {
         "claim": build.claim,
         "prepare": build.prepare,
         "start": build.start,
-        "roll-back": partial(build.roll_back, renew=renew),
-        "roll-back-later": partial(build.roll_back, renew=renew),
+        "roll-back": partial(build.roll_back, refresh_host=refresh_host),
+        "roll-back-later": partial(build.roll_back, refresh_host=refresh_host),
         "stop": partial(delete.delete, waits=waits, report=report),
         "power-on": power.power_on,
         "power-off": partial(power.power_off, waits=waits),
@@ -41,7 +43,7 @@ def workflow_runner(host: AgentHost, waits: power.StopWaits, renew: Renew, repor
         "pause": partial(power.set_paused, paused=True),
         "unpause": partial(power.set_paused, paused=False),
         "stop-guest": partial(turns.stop_guest, waits=waits),
-        "give-back": partial(turns.give_back, report=report),
+        "give-back": partial(turns.release_resources, report=report),
         "claim-again": turns.claim_again,
         "claim-port": interface.claim_port,
         "plug": interface.plug,

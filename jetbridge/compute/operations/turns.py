@@ -35,7 +35,7 @@ def stop_guest(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     guest.record_power_state(host, job)
 
 
-def give_back(host: AgentHost, job: Job, report: Callable[[], None]) -> None:
+def release_resources(host: AgentHost, job: Job, report: Callable[[], None]) -> None:
     """Take the devices out of the domain's definition, and only then free them with the CPUs and memory.
 
     ``report`` updates the host's providers in Placement.

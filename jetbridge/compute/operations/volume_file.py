@@ -31,7 +31,7 @@ def _write(host: AgentHost, job: Job, volume: LocalVolume) -> None:
         with host.database.read() as conn:
             if volumes.find(conn, volume.source_id) is None:
                 raise Conflict(f"Its source {volume.source_id} was deleted before it was copied")
-        with _held(host, volume.source_id) as (source, domain):
+        with _locked_volume(host, volume.source_id) as (source, domain):
             if source.folder_id is not None:
                 volume_files.require_file(host, source)
                 # A running guest's volume is converted from a temporary backup.
@@ -45,7 +45,7 @@ def _write(host: AgentHost, job: Job, volume: LocalVolume) -> None:
 
 
 def extend(host: AgentHost, job: Job) -> None:
-    with _held(host, job.operation.instance_uuid) as (volume, domain):
+    with _locked_volume(host, job.operation.instance_uuid) as (volume, domain):
         size_gb = volume.size_gb + volume.growth_gb
         volume_files.path_of(host, volume.id)
         if domain is None:
@@ -72,7 +72,7 @@ def delete(host: AgentHost, job: Job) -> None:
         host.connection.volumes.delete(volume.id)
     except JetbridgeError as error:
         fault = error.message
-        host.database.write(lambda conn: _change(conn, volume.id, fault=fault))
+        host.database.write(lambda conn: _update_row(conn, volume.id, fault=fault))
         raise
 
     def forget(conn: Connection) -> None:
@@ -91,7 +91,7 @@ def _load(host: AgentHost, volume_id: str) -> LocalVolume:
 
 
 @contextmanager
-def _held(host: AgentHost, volume_id: str) -> Iterator[tuple[LocalVolume, str | None]]:
+def _locked_volume(host: AgentHost, volume_id: str) -> Iterator[tuple[LocalVolume, str | None]]:
     """Lock the volume's server against starts and stops. Yield the volume, and the domain that has it open."""
     with host.database.read() as conn:
         servers = {each.server_uuid for each in volumes.attachments(conn, volume_id=volume_id)}
@@ -107,14 +107,14 @@ def _require_space(host: AgentHost, needed: int) -> None:
         raise Conflict(f"The copy does not fit: {refusal}")
 
 
-def _change(conn: Connection, volume_id: str, **changes: Any) -> None:
+def _update_row(conn: Connection, volume_id: str, **changes: Any) -> None:
     if volume := volumes.find(conn, volume_id):
         volumes.save(conn, replace(volume, **changes))
 
 
 def _finish(host: AgentHost, job: Job, **changes: Any) -> None:
     def write(conn: Connection) -> None:
-        _change(conn, job.operation.instance_uuid, **changes)
+        _update_row(conn, job.operation.instance_uuid, **changes)
         job.complete(conn)
 
     host.database.write(write)

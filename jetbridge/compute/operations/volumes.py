@@ -83,13 +83,13 @@ def grow(host: AgentHost, job: Job) -> None:
 
 def remove_guest(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     """Begin a delete by removing the guest, so that the volumes are free by the time the server disappears."""
-    uuid, doubtful = job.server.uuid, volumes.not_provably_held(host, job.server)
+    uuid, possibly_detached = job.server.uuid, volumes.unsafe_to_delete(host, job.server)
 
     def preserve(conn: Connection) -> None:
-        for device in (each for each in job.server.volumes if each.volume_id in doubtful):
+        for device in (each for each in job.server.volumes if each.volume_id in possibly_detached):
             block_devices.save(conn, replace(device, delete_on_termination=False), "delete_on_termination")
 
-    if doubtful:  # before the domain goes, because a repeat of this step could no longer tell
+    if possibly_detached:  # before the domain goes, because a repeat of this step could no longer tell
         job.commit(preserve)
     with waits.ignoring(job.server.domain_name):
         ownership.destroy_domain(host, job.context, uuid)

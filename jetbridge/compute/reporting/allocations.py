@@ -37,24 +37,24 @@ def classify_consumers(host: AgentHost, node: ComputeNode, found: Collection[str
     """Classify the consumers ``found`` in Placement. Read Placement before this call, so that the database is newer."""
     with host.database.read() as conn:
         busy = operations.busy_servers(conn)
-        here = {claim.consumer: claim for claim in claims.of_node(conn, node.id) if claim.live}
-        others = frozenset(found) - here.keys()
+        local_claims = {claim.consumer: claim for claim in claims.of_node(conn, node.id) if claim.live}
+        others = frozenset(found) - local_claims.keys()
         known = (
             {server.uuid: server for server in servers.find(conn, ServerFilter(uuids=others, deleted=None))}
             if others
             else {}
         )
         # Claims that a move is about to create or has released. The conductor removes their allocations.
-        of_moves = noted_consumers.among(conn, others - known.keys())
+        move_consumers = noted_consumers.among(conn, others - known.keys())
     orphans = frozenset(uuid for uuid in known if uuid not in busy and _is_elsewhere_or_deleted(known[uuid], node.id))
-    changing = {uuid for uuid, claim in here.items() if claim.server.uuid in busy and uuid != claim.server.uuid}
+    changing = {uuid for uuid, claim in local_claims.items() if claim.server.uuid in busy and uuid != claim.server.uuid}
     return Consumers(
         orphans=orphans,
-        unknown=others - known.keys() - of_moves,
-        moving=(frozenset(known) - orphans) | of_moves | changing,
+        unknown=others - known.keys() - move_consumers,
+        moving=(frozenset(known) - orphans) | move_consumers | changing,
         lacking=frozenset(
             uuid
-            for uuid, claim in here.items()
+            for uuid, claim in local_claims.items()
             if uuid not in found
             and claim.server.uuid not in busy
             and claim.server.task_state is None
@@ -99,8 +99,8 @@ def remove_orphaned_allocations(
     if node.probe_error is not None or not consumers:
         return RemovedOrphans()
     found = classify_consumers(host, node, consumers)
-    taken = _remove_allocations(host, client, node, found.orphans)
-    return RemovedOrphans(taken, complete=not found.moving and taken == found.orphans)
+    removed = _remove_allocations(host, client, node, found.orphans)
+    return RemovedOrphans(removed, complete=not found.moving and removed == found.orphans)
 
 
 def _remove_allocations(
@@ -111,7 +111,7 @@ def _remove_allocations(
         return frozenset()
     with host.database.read() as conn:
         host_providers = {record.uuid for record in providers.of_node(conn, node.id)}
-    taken = set()
+    removed = set()
     for uuid in sorted(orphans):
         with host.locks.try_hold(uuid) as free:
             if (
@@ -119,8 +119,8 @@ def _remove_allocations(
                 and uuid in classify_consumers(host, node, [uuid]).orphans
                 and _remove_allocation(host, client, host_providers, uuid)
             ):
-                taken.add(uuid)
-    return frozenset(taken)
+                removed.add(uuid)
+    return frozenset(removed)
 
 
 def _is_elsewhere_or_deleted(server: Server, node_id: int) -> bool:

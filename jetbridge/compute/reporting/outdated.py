@@ -13,12 +13,12 @@ from jetbridge.model.verdict import Selection
 
 logger = logging.getLogger(__name__)
 
-Renew = Callable[[], None]
+RefreshHost = Callable[[], None]
 """Takes inventory and reports it to Placement at once. Raises ``JetbridgeError`` if the report fails."""
 
 
 def refresh_excludes_selection(
-    host: AgentHost, context: RequestContext, server_uuid: str, selection: Selection, renew: Renew
+    host: AgentHost, context: RequestContext, server_uuid: str, selection: Selection, refresh_host: RefreshHost
 ) -> bool:
     """Report the host again.
 
@@ -29,7 +29,7 @@ def refresh_excludes_selection(
     client = host.placement.by(host.source, context, server_uuid)
     chosen = sorted({uuid for uuids in selection.providers.values() for uuid in uuids})
     try:
-        renew()
+        refresh_host()
         return any(_is_over_capacity(client.inventories(uuid)[1], client.usages(uuid)) for uuid in chosen)
     except JetbridgeError as error:
         logger.warning(

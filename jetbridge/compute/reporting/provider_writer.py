@@ -40,7 +40,7 @@ class ProviderWriter:
 
     - ``live`` is the host's current provider tree in Placement.
     - ``changed`` is True if the desired tree differs from the last report.
-    - ``gone`` deletes a removed host's provider of the given name, and returns whether it succeeded.
+    - ``delete_orphan`` deletes a removed host's provider of the given name, and returns whether it succeeded.
     - ``unsupported`` has the traits to omit.
     """
 
@@ -51,14 +51,14 @@ class ProviderWriter:
         live: Mapping[str, records.ProviderRecord],
         *,
         changed: bool,
-        gone: Callable[[str, PlacementClient], bool],
+        delete_orphan: Callable[[str, PlacementClient], bool],
         unsupported: frozenset[str] = frozenset(),
     ) -> None:
         self._client = client
         self._host = host
         self._live = live
         self._changed = changed
-        self._gone = gone
+        self._delete_orphan = delete_orphan
         self._unsupported = unsupported
         # A host's devices mostly share their resource classes and traits, so create each once per pass.
         self._ensure_class = cache(client.ensure_class)
@@ -85,7 +85,7 @@ class ProviderWriter:
         self,
         record: ProviderRecord,
         wanted: Provider,
-        placed: ExistingProvider | None,
+        existing: ExistingProvider | None,
         *,
         parent: str | None,
         hold_inventories: bool,
@@ -95,20 +95,20 @@ class ProviderWriter:
         With ``hold_inventories``, the inventories are deferred to ``reshape``. Raises ``ProviderNotOurs``,
         ``PlacementPciException`` if an inventory in use would be removed, and the client's errors.
         """
-        if placed is None:
-            placed = ExistingProvider(self._create(record, parent), traits=frozenset())
-        inventories = merged_inventories(wanted.inventories, placed.record.inventories, wanted.traits)
+        if existing is None:
+            existing = ExistingProvider(self._create(record, parent), traits=frozenset())
+        inventories = merged_inventories(wanted.inventories, existing.record.inventories, wanted.traits)
         if hold_inventories:
-            placed = replace(placed, held=inventories)
-        elif inventories != placed.record.inventories:
-            placed = self._with_inventories(placed, inventories)
-        return self._with_traits(placed, wanted.traits - self._unsupported)
+            existing = replace(existing, held=inventories)
+        elif inventories != existing.record.inventories:
+            existing = self._with_inventories(existing, inventories)
+        return self._with_traits(existing, wanted.traits - self._unsupported)
 
     def reshape(
-        self, placed: Iterable[ExistingProvider], allocations: Mapping[str, ConsumerAllocations]
+        self, existing: Iterable[ExistingProvider], allocations: Mapping[str, ConsumerAllocations]
     ) -> dict[str, ExistingProvider]:
         """Write the deferred inventories and the allocations atomically. Return the providers by name."""
-        held = [(each, each.held) for each in placed if each.held is not None]
+        held = [(each, each.held) for each in existing if each.held is not None]
         relaxed = {
             each.record.uuid: _with_reservations_lowered(each, inventories, allocations) for each, inventories in held
         }
@@ -127,11 +127,11 @@ class ProviderWriter:
             after[each.record.name] = replace(each, record=record, held=None)
         return after
 
-    def retire(self, record: ProviderRecord, placed: ExistingProvider | None) -> bool:
+    def retire(self, record: ProviderRecord, existing: ExistingProvider | None) -> bool:
         """Delete the provider. Return False if it still has allocations."""
-        if placed is None:
+        if existing is None:
             return True
-        if any(any(amounts.values()) for amounts in placed.allocations.values()):
+        if any(any(amounts.values()) for amounts in existing.allocations.values()):
             return False
         try:
             self._client.delete_provider(record.uuid)
@@ -146,36 +146,36 @@ class ProviderWriter:
             other = self._client.provider_named(record.name)
             if other is None:
                 raise
-            if not self._gone(record.name, self._client):
+            if not self._delete_orphan(record.name, self._client):
                 raise ProviderNotOurs(name=record.name, uuid=other.uuid, host=self._host) from None
             created = self._client.create_provider(record.uuid, record.name, parent)
         return replace(record, generation=created.generation, inventories={}, traits=frozenset())
 
     def _with_inventories(
-        self, placed: ExistingProvider, inventories: Mapping[str, Mapping[str, Any]]
+        self, existing: ExistingProvider, inventories: Mapping[str, Mapping[str, Any]]
     ) -> ExistingProvider:
         self._ensure_classes(inventories)
         try:
-            generation = self._client.set_inventories(placed.record.uuid, _generation(placed), inventories)
+            generation = self._client.set_inventories(existing.record.uuid, _generation(existing), inventories)
         except PlacementInventoryInUse as error:
             raise PlacementPciException(
-                error=f"provider {placed.record.name} can't change (inventory in use): {error}"
+                error=f"provider {existing.record.name} can't change (inventory in use): {error}"
             ) from error
-        return replace(placed, record=replace(placed.record, generation=generation, inventories=inventories))
+        return replace(existing, record=replace(existing.record, generation=generation, inventories=inventories))
 
-    def _with_traits(self, placed: ExistingProvider, wanted: frozenset[str]) -> ExistingProvider:
-        record = placed.record
-        if placed.traits is None:
-            return placed
-        target = merged_traits(wanted, record.traits, placed.traits)
-        ours = our_traits(wanted, record.traits, placed.traits)
-        generation = _generation(placed)
-        if target != placed.traits:
-            for trait in sorted(wanted - placed.traits):
+    def _with_traits(self, existing: ExistingProvider, wanted: frozenset[str]) -> ExistingProvider:
+        record = existing.record
+        if existing.traits is None:
+            return existing
+        target = merged_traits(wanted, record.traits, existing.traits)
+        ours = our_traits(wanted, record.traits, existing.traits)
+        generation = _generation(existing)
+        if target != existing.traits:
+            for trait in sorted(wanted - existing.traits):
                 if trait.startswith("CUSTOM_"):
                     self._ensure_trait(trait)
             generation = self._client.set_traits(record.uuid, generation, target)
-        return replace(placed, record=replace(record, generation=generation, traits=ours), traits=target)
+        return replace(existing, record=replace(record, generation=generation, traits=ours), traits=target)
 
     def _ensure_classes(self, inventories: Mapping[str, Mapping[str, Any]]) -> None:
         for name in sorted(inventories):
@@ -183,13 +183,13 @@ class ProviderWriter:
                 self._ensure_class(name)
 
 
-def _generation(placed: ExistingProvider) -> int:
-    assert placed.record.generation is not None, "it is in Placement"
-    return placed.record.generation
+def _generation(existing: ExistingProvider) -> int:
+    assert existing.record.generation is not None, "it is in Placement"
+    return existing.record.generation
 
 
 def _with_reservations_lowered(
-    placed: ExistingProvider, held: Mapping[str, Mapping[str, Any]], allocations: Mapping[str, ConsumerAllocations]
+    existing: ExistingProvider, held: Mapping[str, Mapping[str, Any]], allocations: Mapping[str, ConsumerAllocations]
 ) -> Mapping[str, Mapping[str, Any]]:
     """Return the ``held`` inventories with ``reserved`` lowered just enough for ``allocations`` to fit.
 
@@ -197,9 +197,9 @@ def _with_reservations_lowered(
     operator's reservation right after it writes them.
     """
     new_allocations = [
-        consumer_allocations.by_provider.get(placed.record.uuid, {}) for consumer_allocations in allocations.values()
+        consumer_allocations.by_provider.get(existing.record.uuid, {}) for consumer_allocations in allocations.values()
     ]
-    others = [amounts for consumer, amounts in placed.allocations.items() if consumer not in allocations]
+    others = [amounts for consumer, amounts in existing.allocations.items() if consumer not in allocations]
     return {
         name: {
             **each,

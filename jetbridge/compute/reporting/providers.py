@@ -14,11 +14,11 @@ from contextlib import AbstractContextManager
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from jetbridge.compute.devices.base import Contribution, HasProviders, having
+from jetbridge.compute.devices.base import Contribution, HasProviders, drivers_with
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.reporting.allocations import remove_orphaned_allocations
 from jetbridge.compute.reporting.provider_writer import ExistingProvider, ProviderWriter
-from jetbridge.compute.reporting.server_allocations import drop_misplaced, healed_allocations
+from jetbridge.compute.reporting.server_allocations import healed_allocations, remove_stale_allocations
 from jetbridge.db import compute_nodes, providers
 from jetbridge.db.codec import canonical
 from jetbridge.db.compute_nodes import ComputeNode
@@ -98,7 +98,7 @@ class ProviderReport:
             try:
                 for attempt in range(1, ATTEMPTS + 1):
                     try:
-                        self._pass_with_known_traits(client.by(self._host.source))
+                        self._report_with_known_traits(client.by(self._host.source))
                         return
                     except PlacementGenerationConflict as error:
                         if attempt == ATTEMPTS:
@@ -114,11 +114,11 @@ class ProviderReport:
 
     # --- one pass ---
 
-    def _pass_with_known_traits(self, client: PlacementClient) -> None:
+    def _report_with_known_traits(self, client: PlacementClient) -> None:
         """Leave out the traits that Placement lacks, and add them once it has been upgraded."""
         self._unsupported = client.unknown_traits(self._unsupported)
         try:
-            self._pass(client)
+            self._report(client)
         except PlacementRefused:
             tree = self._read_stored_state().desired.tree
             wanted = tree.root.traits.union(*(child.traits for child in tree.children))
@@ -134,9 +134,9 @@ class ProviderReport:
                 self._host.name,
                 ", ".join(sorted(unsupported)),
             )
-            self._pass(client)
+            self._report(client)
 
-    def _pass(self, client: PlacementClient, *, after_healing: bool = False) -> None:
+    def _report(self, client: PlacementClient, *, after_healing: bool = False) -> None:
         stored = self._read_stored_state()
         if stored.node.vcpus == 0:
             raise HostNotFound(
@@ -161,24 +161,24 @@ class ProviderReport:
             self._host.name,
             live,
             changed=stored.digest != stored.last_report.digest,
-            gone=self._delete_orphan_named,
+            delete_orphan=self._delete_orphan_named,
             unsupported=self._unsupported,
         )
-        placed = {uuid: writer.read(record) for uuid, record in stored.records.items() if uuid in live}
-        consumers = {consumer for each in placed.values() for consumer in each.allocations}
-        taken = remove_orphaned_allocations(self._host, client, stored.node, consumers)
-        placed = {uuid: each.without(taken.consumers) for uuid, each in placed.items()}
-        if drop_misplaced(self._host, client, stored.node, stored.desired.owned, placed.values()):
-            self._pass(client, after_healing=after_healing)  # the generations have changed
+        existing = {uuid: writer.read(record) for uuid, record in stored.records.items() if uuid in live}
+        consumers = {consumer for each in existing.values() for consumer in each.allocations}
+        removed = remove_orphaned_allocations(self._host, client, stored.node, consumers)
+        existing = {uuid: each.without(removed.consumers) for uuid, each in existing.items()}
+        if remove_stale_allocations(self._host, client, stored.node, stored.desired.owned, existing.values()):
+            self._report(client, after_healing=after_healing)  # the generations have changed
             return
-        wanted = self._desired_tree(stored.node, _index_by_kind(placed.values()))
+        wanted = self._desired_tree(stored.node, _index_by_kind(existing.values()))
         if _heals_new_devices(wanted, stored.desired):
-            self._pass(client, after_healing=after_healing)  # the old allocations must be removed first
+            self._report(client, after_healing=after_healing)  # the old allocations must be removed first
             return
         self._log_new_warnings(wanted.warnings)
-        healed = self._write(client, writer, stored, wanted, placed, settled=taken.complete)
+        healed = self._write(client, writer, stored, wanted, existing, orphans_resolved=removed.complete)
         if healed and not after_healing:
-            self._pass(client, after_healing=True)  # write the changes that waited for healing
+            self._report(client, after_healing=True)  # write the changes that waited for healing
 
     def _write(
         self,
@@ -186,15 +186,15 @@ class ProviderReport:
         writer: ProviderWriter,
         stored: _StoredState,
         wanted: _DesiredTree,
-        placed: Mapping[str, ExistingProvider],
+        existing: Mapping[str, ExistingProvider],
         *,
-        settled: bool,
+        orphans_resolved: bool,
     ) -> bool:
         """Write the providers and return whether allocations were healed.
 
-        ``settled`` is False if some consumers must be checked again in the next pass.
+        ``orphans_resolved`` is False if some consumers must be checked again in the next pass.
         """
-        records = self._record_providers(stored, wanted, placed)
+        records = self._record_providers(stored, wanted, existing)
         by_name = {record.name: record for record in records}
         after: dict[str, ExistingProvider] = {}
         to_heal = {name for _, name, _, _ in wanted.tree.heal}
@@ -203,16 +203,16 @@ class ProviderReport:
             after[provider.name] = writer.write(
                 record,
                 provider,
-                placed.get(record.uuid),
+                existing.get(record.uuid),
                 parent=None if record.kind == ROOT else stored.node.uuid,
                 hold_inventories=provider.name in to_heal,
             )
         healed = self._heal(client, writer, stored.node, wanted.tree, after)
-        kept, retired = self._delete_obsolete(writer, stored.node, records, after, placed)
+        kept, retired = self._delete_obsolete(writer, stored.node, records, after, existing)
         # Force another pass, even if nothing changes, while an obsolete provider is still in use or changes wait for
         # healing.
         waiting = (
-            not settled
+            not orphans_resolved
             or bool(kept)
             or not healed
             or bool(to_heal)
@@ -228,7 +228,7 @@ class ProviderReport:
         return bool(to_heal) and healed
 
     def _notify_drivers(self, node: ComputeNode, wanted: _DesiredTree, after: Mapping[str, ExistingProvider]) -> None:
-        for driver in having(HasProviders, self._host.drivers):
+        for driver in drivers_with(HasProviders, self._host.drivers):
             of_driver = [each for name, each in after.items() if wanted.kinds.get(name) == driver.kind]
             driver.reported(
                 node,
@@ -251,7 +251,7 @@ class ProviderReport:
     ) -> _DesiredTree:
         parts: dict[str, Contribution] = {
             driver.kind: driver.providers(node, None if observed is None else observed.get(driver.kind, {}))
-            for driver in having(HasProviders, self._host.drivers)
+            for driver in drivers_with(HasProviders, self._host.drivers)
         }
         root = root_provider(
             node.hypervisor_hostname,
@@ -292,7 +292,7 @@ class ProviderReport:
     # --- records ---
 
     def _record_providers(
-        self, stored: _StoredState, wanted: _DesiredTree, placed: Mapping[str, ExistingProvider]
+        self, stored: _StoredState, wanted: _DesiredTree, existing: Mapping[str, ExistingProvider]
     ) -> list[ProviderRecord]:
         """Record new providers and traits before they are written to Placement, and return all of the host's records.
 
@@ -306,7 +306,7 @@ class ProviderReport:
             record = known or ProviderRecord(
                 stored.node.uuid if kind == ROOT else self._host.new_id(), stored.node.id, kind, provider.name
             )
-            present = placed[record.uuid].traits if record.uuid in placed else frozenset()
+            present = existing[record.uuid].traits if record.uuid in existing else frozenset()
             if present is not None:
                 record = replace(record, traits=record.traits | (provider.traits - present))
             if record != known:
@@ -354,14 +354,14 @@ class ProviderReport:
         node: ComputeNode,
         records: Iterable[ProviderRecord],
         after: Mapping[str, ExistingProvider],
-        placed: Mapping[str, ExistingProvider],
+        existing: Mapping[str, ExistingProvider],
     ) -> tuple[list[ProviderRecord], list[str]]:
         """Delete obsolete providers. Return the records of those still in use, and the UUIDs of those deleted."""
         kept, retired = [], []
         for record in records:
             if record.name in after:
                 continue
-            if writer.retire(record, placed.get(record.uuid)):
+            if writer.retire(record, existing.get(record.uuid)):
                 logger.info("update_provider_tree: host %s: provider %s is gone", self._host.name, record.name)
                 retired.append(record.uuid)
             else:
@@ -379,7 +379,7 @@ class ProviderReport:
         """Write missing allocations atomically with their deferred inventories. Return False after a conflict."""
         if not tree.heal:
             return True
-        uuids = {name: placed.record.uuid for name, placed in after.items()}
+        uuids = {name: existing.record.uuid for name, existing in after.items()}
         allocations = healed_allocations(self._host, client, node, tree.heal, uuids)
         try:
             after.update(
@@ -450,10 +450,10 @@ def _heals_new_devices(wanted: _DesiredTree, before: _DesiredTree) -> bool:
     return any(consumer in changed for consumer, *_ in wanted.tree.heal)
 
 
-def _index_by_kind(placed: Iterable[ExistingProvider]) -> dict[str, dict[str, ObservedProvider]]:
+def _index_by_kind(existing: Iterable[ExistingProvider]) -> dict[str, dict[str, ObservedProvider]]:
     """Index the providers' state by kind and name."""
     found: dict[str, dict[str, ObservedProvider]] = {}
-    for each in placed:
+    for each in existing:
         found.setdefault(each.record.kind, {})[each.record.name] = ObservedProvider(
             traits=each.record.traits,
             allocations=each.allocations,

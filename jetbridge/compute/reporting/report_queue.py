@@ -15,9 +15,9 @@ logger = logging.getLogger(__name__)
 _Item = tuple[str, Callable[[], None]]
 
 AT_ONCE = 2
-STEPS = 10
-"""The number of progress lines logged when at least ``MANY`` hosts report at once."""
-MANY = 20
+PROGRESS_LINES = 10
+"""The number of progress lines logged when at least ``MIN_HOSTS_FOR_PROGRESS`` hosts report at once."""
+MIN_HOSTS_FOR_PROGRESS = 20
 
 
 class ReportQueue:
@@ -25,19 +25,19 @@ class ReportQueue:
 
     def __init__(self, background: Callable[[Callable[[], None]], None], at_once: int = AT_ONCE) -> None:
         self._background = background
-        self._at_once = at_once
-        self._guard = threading.Lock()
+        self._max_concurrent = at_once
+        self._lock = threading.Lock()
         self._waiting: dict[str, Callable[[], None]] = {}
         self._running: set[str] = set()
         self._rerun: dict[str, Callable[[], None]] = {}
-        self._idle = threading.Condition(self._guard)
-        self._held = 0
+        self._idle = threading.Condition(self._lock)
+        self._pause_count = 0
         self._requested = 0
         self._done = 0
 
     def submit(self, key: str, work: Callable[[], None]) -> None:
         """Queue ``work``. It replaces waiting work of the same key. If the key is running, it runs again afterwards."""
-        with self._guard:
+        with self._lock:
             if key in self._running:
                 self._rerun[key] = work
                 return
@@ -50,13 +50,13 @@ class ReportQueue:
     @contextmanager
     def held(self) -> Iterator[None]:
         """Start no reports inside this block, so that a large fleet finishes starting sooner. Requests stay queued."""
-        with self._guard:
-            self._held += 1
+        with self._lock:
+            self._pause_count += 1
         try:
             yield
         finally:
-            with self._guard:
-                self._held -= 1
+            with self._lock:
+                self._pause_count -= 1
                 items = self._take_ready()
             self._submit(items)
 
@@ -68,7 +68,7 @@ class ReportQueue:
     def _take_ready(self) -> list[_Item]:
         """Return the items that may start now, and mark them as running."""
         items: list[_Item] = []
-        while self._waiting and not self._held and len(self._running) < self._at_once:
+        while self._waiting and not self._pause_count and len(self._running) < self._max_concurrent:
             key = next(iter(self._waiting))
             self._running.add(key)
             items.append((key, self._waiting.pop(key)))
@@ -86,7 +86,7 @@ class ReportQueue:
             logger.warning("The report of %s to Placement failed: %s", key, error)
         except Exception:
             logger.exception("The report of %s to Placement failed", key)
-        with self._guard:
+        with self._lock:
             self._running.discard(key)
             if key in self._rerun:
                 self._waiting.setdefault(key, self._rerun.pop(key))
@@ -100,6 +100,6 @@ class ReportQueue:
         self._submit(items)
 
     def _log_progress(self) -> None:
-        step = max(self._requested // STEPS, 1)
-        if self._requested >= MANY and (self._done % step == 0 or self._done == self._requested):
+        step = max(self._requested // PROGRESS_LINES, 1)
+        if self._requested >= MIN_HOSTS_FOR_PROGRESS and (self._done % step == 0 or self._done == self._requested):
             logger.info("%d of %d hosts have reported their providers to Placement", self._done, self._requested)

@@ -35,12 +35,12 @@ def healed_allocations(
     return healed
 
 
-def drop_misplaced(
+def remove_stale_allocations(
     host: AgentHost,
     client: PlacementClient,
     node: ComputeNode,
     owned: Mapping[str, frozenset[tuple[str, str]]],
-    placed: Collection[ExistingProvider],
+    existing: Collection[ExistingProvider],
 ) -> bool:
     """Remove the allocations that renumbered or replaced devices left behind. Return whether there were any.
 
@@ -50,13 +50,13 @@ def drop_misplaced(
     for kind, pairs in owned.items():
         allocated = {
             (consumer, each.record.name): each.record.uuid
-            for each in placed
+            for each in existing
             if each.record.kind == kind
             for consumer in each.allocations
         }
         for consumer in {consumer for consumer, _ in pairs - allocated.keys()}:
             stale = {uuid for pair, uuid in allocated.items() if pair[0] == consumer and pair not in pairs}
-            if stale and (held := complete_allocations(host, client, node, consumer, settled=True)) is not None:
+            if stale and (held := complete_allocations(host, client, node, consumer, only_if_idle=True)) is not None:
                 kept = {uuid: amounts for uuid, amounts in held.by_provider.items() if uuid not in stale}
                 client.put_allocations(consumer, kept, held.project or "", held.user or "", held.generation)
                 dropped = True
@@ -64,17 +64,17 @@ def drop_misplaced(
 
 
 def complete_allocations(
-    host: AgentHost, client: PlacementClient, node: ComputeNode, consumer: str, *, settled: bool = False
+    host: AgentHost, client: PlacementClient, node: ComputeNode, consumer: str, *, only_if_idle: bool = False
 ) -> ConsumerAllocations | None:
     """Return the consumer's allocations plus its claim's CPUs, memory and disk.
 
-    Return None if it has no live claim here, or if a move is changing its allocations. With ``settled``, also return
+    Return None if it has no live claim here, or if a move is changing its allocations. With ``only_if_idle``, also return
     None during a build.
     """
     with host.database.read() as conn:
         claim = next((each for each in claims.of_node(conn, node.id) if each.live and each.consumer == consumer), None)
         if claim is None or (
-            (settled or claim.server.launched_at) and claim.server.uuid in operations.busy_servers(conn)
+            (only_if_idle or claim.server.launched_at) and claim.server.uuid in operations.busy_servers(conn)
         ):
             return None
     held = client.allocations(consumer)

@@ -38,7 +38,7 @@ class BuildSteps:
     def select_host(self, job: Job) -> None:
         """Select a host for this build and its followers, or another host after a failure."""
         failure, job.notes["error"] = job.details.error, None  # any error below includes it
-        excluded = self._after_failure(job, str(failure)) if job.details.target_host else job.details.failed_hosts
+        excluded = self._hosts_to_exclude(job, str(failure)) if job.details.target_host else job.details.failed_hosts
         group = [job.server]
         if job.details.followers:
             with job.database.read() as conn:
@@ -49,7 +49,7 @@ class BuildSteps:
         except JetbridgeError as error:
             if not waiting.must_wait(job, error):
                 raise
-            self._wait(job)
+            self._enter_queue(job)
             return
 
         def write(conn: Connection) -> list[Operation]:
@@ -63,7 +63,7 @@ class BuildSteps:
         if job.server.uuid not in selections:
             raise JetbridgeError(failure or workflows.DELETED)
 
-    def _wait(self, job: Job) -> None:
+    def _enter_queue(self, job: Job) -> None:
         """Join the queue. Followers then ask for their own hosts, and wait if they must."""
         if job.details.target_host:  # the failed attempt's allocation would block the queue
             delete_allocation(job.database, self.placement, job.context, job.server.uuid)
@@ -74,7 +74,7 @@ class BuildSteps:
 
         for operation in job.database.write(write) if job.details.followers else ():
             job.runner.send(job.context, operation)
-        waiting.park(job, failure=None, followers=[])
+        waiting.enter_queue(job, failure=None, followers=[])
 
     def _release_follower(
         self, conn: Connection, job: Job, server: Server, operation: Operation, selections: dict[str, Any]
@@ -85,7 +85,7 @@ class BuildSteps:
         details = replace(details, **_assign(conn, job, server, selections[server.uuid]))
         return workflows.go_to(conn, server, operation, details, workflows.step_of(operation).then)
 
-    def _after_failure(self, job: Job, reason: str) -> list[str]:
+    def _hosts_to_exclude(self, job: Job, reason: str) -> list[str]:
         """Return the hosts to exclude from the next attempt. Raises if there is none."""
         details, uuid = job.details, job.server.uuid
         self._arqs(job).drop(uuid)
@@ -119,7 +119,7 @@ class BuildSteps:
                 or (job.details.failure == "claim_lost" and not excluded)
             ):
                 raise
-            raise _with_failure(failure, error) from error
+            raise _combined_error(failure, error) from error
         return {uuid: hosts[0] for uuid, hosts in zip(uuids, reply["selections"], strict=True)}
 
     def bind_arqs(self, job: Job) -> None:
@@ -154,7 +154,7 @@ class BuildSteps:
         if server.host is None or server.deleted:
             self._arqs(job).drop(server.uuid)
             if details.error_code != PlacementUnavailable.__name__:  # do not wait for another timeout
-                delete_allocation(job.database, self.placement, job.context, server.uuid, by_its_build=True)
+                delete_allocation(job.database, self.placement, job.context, server.uuid, from_own_build=True)
 
         def write(conn: Connection) -> list[Operation]:
             cause = {"error": details.error, "error_code": details.error_code}
@@ -191,7 +191,7 @@ def _assign(conn: Connection, job: Job, server: Server, selection: dict[str, Any
     return {"selection": selection, "target_host": selection["host"], "attempts": job.details.attempts + 1, **cleared}
 
 
-def _with_failure(failure: str, error: JetbridgeError) -> JetbridgeError:
+def _combined_error(failure: str, error: JetbridgeError) -> JetbridgeError:
     """Combine a host's failure with the scheduler's refusal. The failure comes first, because a fault is truncated."""
     if not isinstance(error, NoValidHost):
         return JetbridgeError(f"{error.message} Last failure: {failure}")

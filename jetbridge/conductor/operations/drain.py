@@ -22,7 +22,7 @@ from jetbridge.model.workflow import Details
 from jetbridge.steps import workflows
 from jetbridge.steps.runner import Job
 
-UNDER_WAY = ("moving", "confirming")
+ACTIVE_MOVE_STATES = ("moving", "confirming")
 
 
 def move_servers(job: Job) -> None:
@@ -34,7 +34,9 @@ def move_servers(job: Job) -> None:
         details, hosts_up = Details(**stored.details), services.up(conn, utcnow(), job.runner.service_down_time)
         moves = [Move(**each) for each in details.moves]
         queued = _Drain(conn, context, stored.id, details, hosts_up).advance(moves)
-        job.complete(conn, again=any(move.state in UNDER_WAY for move in moves), moves=[vars(move) for move in moves])
+        job.complete(
+            conn, again=any(move.state in ACTIVE_MOVE_STATES for move in moves), moves=[vars(move) for move in moves]
+        )
         return queued
 
     if queued := job.database.write(write):
@@ -57,11 +59,11 @@ class _Drain:
             try:
                 if move.state == "waiting":
                     queued = self._start(move)
-                elif move.state in UNDER_WAY:
-                    queued = self._follow(move)
+                elif move.state in ACTIVE_MOVE_STATES:
+                    queued = self._check_migration(move)
             except (Conflict, NotFound) as error:
                 move.state, move.reason = "failed", error.message
-            if move.state in UNDER_WAY:
+            if move.state in ACTIVE_MOVE_STATES:
                 return queued
         return None
 
@@ -89,7 +91,7 @@ class _Drain:
         fields = attrgetter("flavor", "footprint", "image_ref", "image_properties")
         return bool(planned) and fields(planned) == fields(spec) and move.nics == [nic.id for nic in server.networks]
 
-    def _follow(self, move: Move) -> Operation | None:
+    def _check_migration(self, move: Move) -> Operation | None:
         assert move.migration is not None
         server, migration = workflows.load(self.conn, operations.get(self.conn, move.migration))
         if migration.state in IN_PROGRESS:

@@ -45,19 +45,19 @@ class MoveSteps:
                 consumers.note(conn, consumer)
 
         job.commit(note_consumers, target=target, target_host=None, attempts=details.attempts + 1)
-        leaves = [details.source_host] if details.source_host and job.operation.kind not in MAY_STAY else []
+        excluded_source = [details.source_host] if details.source_host and job.operation.kind not in MAY_STAY else []
         request = {
             "server_uuid": uuid,
             "claim_uuid": target,
             "spec": details.spec,
             "held": held,
-            "exclude_hosts": details.failed_hosts + leaves,
+            "exclude_hosts": details.failed_hosts + excluded_source,
         }
         try:
             chosen = job.runner.bus.call(job.context, "scheduler", "select_move", request, source=SOURCE)
         except JetbridgeError as error:
             if waiting.must_wait(job, error):
-                waiting.park(job, attempts=details.attempts)
+                waiting.enter_queue(job, attempts=details.attempts)
                 return
             if not isinstance(error, NoValidHost) or job.operation.kind != "resize" or not details.spec["force_hosts"]:
                 raise

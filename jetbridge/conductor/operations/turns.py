@@ -27,7 +27,7 @@ def update_allocation(placement: PlacementClient, job: Job) -> None:
         if scheduled and request_specs.from_json(details.spec).footprint is claim.spec.footprint:
             wanted[server.uuid] = scheduled
         elif claim.spec.footprint is not Footprint.FULL:
-            wanted[server.uuid] = _still_held(job, claim, client.allocations(server.uuid).by_provider)
+            wanted[server.uuid] = _remaining_allocation(job, claim, client.allocations(server.uuid).by_provider)
     try:
         client.set_allocations(wanted, server.project_id, server.user_id)
     except PlacementConflict as error:
@@ -37,7 +37,7 @@ def update_allocation(placement: PlacementClient, job: Job) -> None:
             client.delete_allocations(consumer)
 
 
-def _still_held(job: Job, claim: Claim, before: Allocation) -> Allocation:
+def _remaining_allocation(job: Job, claim: Claim, before: Allocation) -> Allocation:
     with job.database.read() as conn:
         root = compute_nodes.get(conn, claim.compute_node_id).uuid
         kept = {device.extra_info.get("rp_uuid") for device in pci_devices.of_claim(conn, claim)}

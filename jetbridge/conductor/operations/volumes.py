@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from functools import partial
 
-from jetbridge.conductor.attachments import Attachments, Situation, settle
+from jetbridge.conductor.attachments import Attachments, ServerView, reconcile
 from jetbridge.conductor.orphans import SOURCE
 from jetbridge.db import operations
 from jetbridge.db.clock import utcnow
@@ -55,7 +55,7 @@ class VolumeSteps:
         if unready:  # waiting here would hold a worker for as long as an image is copied
             job.database.write(partial(job.complete, again=True))
             pause = min(max(waited / 4, _POLL_SECONDS[0]), _POLL_SECONDS[1])
-            self.later(f"volumes of operation {job.operation.id}", pause, partial(_wake, job))
+            self.later(f"volumes of operation {job.operation.id}", pause, partial(_resend_step, job))
 
     def _create(self, job: Job, device: BlockDevice) -> Volume:
         if device.volume_id is not None:
@@ -63,7 +63,7 @@ class VolumeSteps:
         assert device.source is not None
         if (claim := job.current) is None:
             raise Interrupted  # the server was deleted
-        with _blaming_host(job):
+        with _conflict_as_host_failure(job):
             volume = self._traced(job).create(job.context, replace(device.source, host=claim.host))
         device = replace(device, volume_id=volume.id, compute_node_id=claim.compute_node_id if volume.host else None)
         self._attachments(job).save(device, "volume_id", "compute_node_id")
@@ -73,7 +73,7 @@ class VolumeSteps:
         """Connect the volumes to the host that is about to get them. An attach concerns only its own volume."""
         job.notes["failure"] = "aborted"
         attachments, claim = self._attachments(job), job.claims.get(job.details.target) or job.current
-        for device in _devices(job, job.server.volumes):
+        for device in _selected_devices(job, job.server.volumes):
             if device.state is BlockDeviceState.RELEASED:
                 continue
             if claim is None:  # the server is shelved
@@ -82,7 +82,7 @@ class VolumeSteps:
                 attachments.volumes.complete(job.context, device.attachments[None].id)
                 attachments.save(replace(device, state=BlockDeviceState.ATTACHED), "state")
                 continue
-            with _blaming_host(job):
+            with _conflict_as_host_failure(job):
                 device = attachments.connect(device, claim)
             if job.operation.kind == "build":  # this workflow has no step ``settle-volumes``
                 attachments.keep(device, {claim.compute_node_id})
@@ -92,17 +92,17 @@ class VolumeSteps:
 
     def release(self, job: Job) -> None:
         """Free the volume of a shelved server, which has no guest to unplug it from."""
-        for device in _devices(job, job.server.volumes):
+        for device in _selected_devices(job, job.server.volumes):
             self._attachments(job).save(device.detached(), *BlockDevice.RELEASE_FIELDS)
 
-    def settle(self, job: Job) -> None:
+    def reconcile(self, job: Job) -> None:
         """Delete the attachments that the operation has left over, and free the volumes that no guest has."""
         with job.database.read() as conn:
-            now = Situation.read(conn, job.server.uuid, job.operation.id)
+            view = ServerView.read(conn, job.server.uuid, job.operation.id)
         # While another operation runs, only a row that belongs to this one is safe to change.
-        if not now.busy or job.details.volume:
-            devices = _devices(job, now.server.volumes)
-            settle(self._attachments(job), now, devices, build_failed=job.operation.kind == "build")
+        if not view.busy or job.details.volume:
+            devices = _selected_devices(job, view.server.volumes)
+            reconcile(self._attachments(job), view, devices, build_failed=job.operation.kind == "build")
 
     def _attachments(self, job: Job) -> Attachments:
         return Attachments(self._traced(job), job.context, job.server.uuid, job.commit)
@@ -115,7 +115,7 @@ class VolumeSteps:
 
 
 @contextmanager
-def _blaming_host(job: Job) -> Iterator[None]:
+def _conflict_as_host_failure(job: Job) -> Iterator[None]:
     """Let a build try another host if a local volume does not fit on this one."""
     try:
         yield
@@ -124,11 +124,11 @@ def _blaming_host(job: Job) -> Iterator[None]:
         raise
 
 
-def _devices(job: Job, devices: tuple[BlockDevice, ...]) -> list[BlockDevice]:
+def _selected_devices(job: Job, devices: tuple[BlockDevice, ...]) -> list[BlockDevice]:
     return [each for each in devices if job.details.volume in (None, each.uuid)]
 
 
-def _wake(job: Job) -> None:
+def _resend_step(job: Job) -> None:
     with job.database.read() as conn:
         operation = operations.get(conn, job.operation.id)
     job.runner.send(job.context, operation)

@@ -88,7 +88,9 @@ def share_guest_file(machine: Machine, caller: Caller, *, path: str) -> None:
     else:
         volumes = (machine.settings().volume_dir or machine.instances.with_name(DEFAULT_FOLDER)).absolute()
         pinned = (
-            _pinned(volumes, caller, path) if _is_below(volumes, Path(path)) else _guest_file(machine, caller, path)
+            _open_without_links(volumes, caller, path)
+            if _is_below(volumes, Path(path))
+            else _guest_file(machine, caller, path)
         )
     with pinned as file:
         grant(file, {caller.uid}, os.R_OK | os.W_OK)
@@ -101,11 +103,11 @@ def _is_below(root: Path, path: Path) -> bool:
 def _guest_file(machine: Machine, caller: Caller, path: str) -> AbstractContextManager[Path]:
     if not _is_below(machine.instances, Path(path).parent) or Path(path).name == "..":
         raise Forbidden(f"{path!r} is not in a guest folder under {machine.instances}")
-    return _pinned(machine.instances, caller, path)
+    return _open_without_links(machine.instances, caller, path)
 
 
 @contextmanager
-def _pinned(root: Path, caller: Caller, path: str) -> Iterator[Path]:
+def _open_without_links(root: Path, caller: Caller, path: str) -> Iterator[Path]:
     """Pin a regular file in the caller's folders below ``root``, so that it cannot be replaced with a link."""
     with ExitStack() as opened:
         current = os.open(root, os.O_PATH)

@@ -19,7 +19,7 @@ logger = logging.getLogger(__name__)
 
 MAX_REQUEST_BYTES = 8192
 # These change nothing, and come with every periodic pass.
-_PERIODIC = tuple(
+_PERIODIC_REQUEST_PREFIXES = tuple(
     b'{"action": "%s",' % action for action in (b"device_users", b"read_tpm", b"read_nvram", b"find_guest_address")
 )
 _CREDENTIALS = struct.Struct("3I")
@@ -38,9 +38,9 @@ class _Handler(StreamRequestHandler):
         credentials = self.connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, _CREDENTIALS.size)
         caller = Caller(uid=_CREDENTIALS.unpack(credentials)[1], gone=threading.Event())
         line = self.rfile.readline(MAX_REQUEST_BYTES)
-        level = logging.DEBUG if line.startswith(_PERIODIC) else logging.INFO
+        level = logging.DEBUG if line.startswith(_PERIODIC_REQUEST_PREFIXES) else logging.INFO
         logger.log(level, "User %d requests %r", caller.uid, line.decode(errors="replace").strip())
-        threading.Thread(target=self._watch, args=(caller,), daemon=True).start()
+        threading.Thread(target=self._wait_for_disconnect, args=(caller,), daemon=True).start()
         try:
             request = json.loads(line)
             reply = {"result": ACTIONS[request["action"]](self.server.machine, caller, **request["arguments"])}
@@ -50,7 +50,7 @@ class _Handler(StreamRequestHandler):
         with suppress(OSError):
             self.wfile.write(json.dumps(reply).encode() + b"\n")
 
-    def _watch(self, caller: Caller) -> None:
+    def _wait_for_disconnect(self, caller: Caller) -> None:
         with suppress(OSError):
             self.connection.recv(1)
         caller.gone.set()

@@ -30,8 +30,8 @@ class SessionBus:
         self.withdraw, self.cast, self.call, self.stop = bus.withdraw, bus.cast, bus.call, bus.stop
 
     def serve(self, topic: str, methods: Mapping[str, Handler], *, server: str | None = None) -> None:
-        moved = {name: partial(self._handle, name, each) for name, each in methods.items()}
-        self._bus.serve(topic, moved, server=server)
+        wrapped = {name: partial(self._handle, name, each) for name, each in methods.items()}
+        self._bus.serve(topic, wrapped, server=server)
 
     def _handle(self, name: str, handler: Handler, context: RequestContext, payload: Any) -> Payload | None:
         if (timeout := reply_timeout.get()) is not None:

@@ -71,10 +71,10 @@ class JoinedHosts:
         self._shared, self._settings, self._images = shared, settings, images
         self._credentials = _StoredCredentials(shared.database, is_own)
         self.sessions: dict[str, Session] = {}
-        self._next: dict[str, Link] = {}  # the newest link of each host that has a thread
+        self._newest_links: dict[str, Link] = {}  # the newest link of each host that has a thread
         self._registrations, self._starts = threading.Semaphore(STARTS_AT_ONCE), threading.Semaphore(STARTS_AT_ONCE)
         database: Any = SharedDatabase(shared.database)
-        self._of_sessions = replace(shared, database=database, reporting=Lane(REPORTS_AT_ONCE, "host-report"))
+        self._session_resources = replace(shared, database=database, reporting=Lane(REPORTS_AT_ONCE, "host-report"))
         self._lock, self._opening = threading.Lock(), threading.Lock()
         self._listener: Listener | None = None
         self._stopped = False
@@ -92,7 +92,7 @@ class JoinedHosts:
                 try:
                     port = _bind(self._settings)
                 except InvalidConfiguration:
-                    if not _is_served_with(pair, self._settings):
+                    if not _port_has_certificate(pair, self._settings):
                         raise
                     self.port = self._settings.hosts_port
                     return pair
@@ -153,7 +153,7 @@ class JoinedHosts:
     def stop(self) -> None:
         with self._opening, self._lock:
             self._stopped = True
-            links, sessions = list(self._next.values()), list(self.sessions.values())
+            links, sessions = list(self._newest_links.values()), list(self.sessions.values())
         for link in links:
             link.close("the controller is stopping")
         deadline = time.monotonic() + STOP_SECONDS
@@ -167,7 +167,7 @@ class JoinedHosts:
             if self._stopped:
                 link.close("the controller is stopping")
                 return
-            earlier, self._next[link.host] = self._next.get(link.host), link
+            earlier, self._newest_links[link.host] = self._newest_links.get(link.host), link
         if earlier is None:
             threading.Thread(target=self._serve, args=(link,), name=f"session-{link.host}", daemon=True).start()
         else:
@@ -177,25 +177,25 @@ class JoinedHosts:
         """Run one host's sessions, each only after all threads of the one before have ended."""
         while True:
             began = time.monotonic()
-            session = self.sessions[link.host] = Session(link, self._of_sessions, self._settings, self._images)
+            session = self.sessions[link.host] = Session(link, self._session_resources, self._settings, self._images)
             try:
-                _in_turn(self._registrations, session.register)
-                _in_turn(self._starts, session.start)
+                _run_with_slot(self._registrations, session.register)
+                _run_with_slot(self._starts, session.start)
                 link.ended.wait()
             finally:
                 session.finish()
             time.sleep(max(began + SESSION_SECONDS - time.monotonic(), 0))
             with self._lock:
                 del self.sessions[link.host]
-                if self._next[link.host] is link:
-                    del self._next[link.host]
+                if self._newest_links[link.host] is link:
+                    del self._newest_links[link.host]
                     return
-                link = self._next[link.host]
+                link = self._newest_links[link.host]
 
 
-def _in_turn(places: threading.Semaphore, work: Callable[[], None]) -> None:
+def _run_with_slot(slots: threading.Semaphore, work: Callable[[], None]) -> None:
     thread = threading.Thread(target=work, name="session-start", daemon=True)
-    with places:
+    with slots:
         thread.start()
         thread.join(START_SECONDS)
     thread.join()
@@ -213,7 +213,7 @@ def _bind(settings: Settings) -> socket.socket:
         raise InvalidConfiguration(reason=reason) from error
 
 
-def _is_served_with(pair: KeyPair, settings: Settings) -> bool:
+def _port_has_certificate(pair: KeyPair, settings: Settings) -> bool:
     address = "127.0.0.1" if settings.hosts_listen in ("::", "0.0.0.0") else settings.hosts_listen
     try:
         return fingerprint(ssl.get_server_certificate((address, settings.hosts_port), timeout=2)) == fingerprint(

@@ -19,7 +19,7 @@ class Lane(Executor):
     """
 
     def __init__(self, limit: int, name: str, within: Executor | None = None) -> None:
-        self._limit, self._name, self._within = limit, name, within
+        self._limit, self._name, self._parent = limit, name, within
         self._queue: deque[tuple[Future[Any], Callable[[], Any]]] = deque()
         self._threads = 0  # this includes those that ``within`` has yet to provide
         self._running = 0
@@ -35,10 +35,10 @@ class Lane(Executor):
             self._queue.append((future, partial(fn, *args, **kwargs)))
             if self._threads < self._limit:
                 self._threads += 1
-                if self._within is None:
+                if self._parent is None:
                     threading.Thread(target=self._work, name=self._name, daemon=True).start()
                 else:
-                    self._within.submit(self._work)
+                    self._parent.submit(self._work)
         return future
 
     def shutdown(self, wait: bool = True, *, cancel_futures: bool = True) -> None:

@@ -44,14 +44,14 @@ class Session:
         name, limits = f"host-{link.host}", (settings.workers, settings.workers, MAX_CALLERS)
         work, copies, calls = (Lane(limit, name) for limit in limits)
         reports = Lane(1, name, within=shared.reporting)  # a report asks only the database and Placement
-        self._lanes = (work, copies, calls, reports)
+        self._executors = (work, copies, calls, reports)
         self._resources = replace(
             shared,
             bus=SessionBus(shared.bus, link.host, work, calls),
             executor=work,
             cleaning=copies,
             reporting=reports,
-            ticker=shared.ticker.through(work.submit),
+            ticker=shared.ticker.with_submit(work.submit),
             owner=self.owner,
             dead_owners=partial(dead_owners, shared.database, self.owner, settings.service_down_time),
             stopping=link.ended,
@@ -64,7 +64,7 @@ class Session:
 
         This is much quicker than ``start``. It keeps the host's heartbeat going while many other hosts start first.
         """
-        with self._refusing():
+        with self._closing_link_on_error():
             agent = self._agent()
             self._agents.register([self.link.host])
             self._registered = agent
@@ -74,12 +74,12 @@ class Session:
         link = self.link
         if self._registered is None or link.ended.is_set():
             return
-        with self._refusing():
+        with self._closing_link_on_error():
             self._agents.start([self._registered])
             self.agent = self._registered
             link.send(Message("ready"))
             logger.info("Host %s has connected, with Jetbridge %s", link.host, link.hello.version)
-            self._note(None)
+            self._record_session(None)
 
     def finish(self) -> None:
         """Wait for the threads of an ended link, and let another session take the host.
@@ -90,7 +90,7 @@ class Session:
             self._agents.remove(self.link.host)
             self._resources.bus.withdraw("compute", server=self.link.host)  # a start that failed may have served
             for wait in (False, True):
-                for lane in self._lanes:
+                for lane in self._executors:
                     lane.shutdown(wait)
             with suppress(JetbridgeError):
                 self._resources.database.write(partial(services.disown, owner=self.owner))
@@ -98,7 +98,7 @@ class Session:
             self.finished.set()
 
     @contextmanager
-    def _refusing(self) -> Iterator[None]:
+    def _closing_link_on_error(self) -> Iterator[None]:
         try:
             yield
         except LinkLost:
@@ -107,9 +107,9 @@ class Session:
             if not isinstance(error, JetbridgeError):
                 logger.exception("Could not start the agent of host %s", self.link.host)
             self.link.close(problem := error_text(error))
-            self._note(problem)
+            self._record_session(problem)
 
-    def _note(self, problem: str | None) -> None:
+    def _record_session(self, problem: str | None) -> None:
         link = self.link
         with suppress(JetbridgeError):
             self._resources.database.write(

@@ -73,7 +73,7 @@ def test_an_allocation_written_after_the_delete_is_removed_until_the_build_has_e
 
 def test_a_build_that_releases_its_own_allocation_leaves_nothing_for_the_periodic_pass(harness: Harness) -> None:
     server, _ = harness.schedule()
-    orphans.delete_allocation(harness.database, harness.client, None, server, by_its_build=True)
+    orphans.delete_allocation(harness.database, harness.client, None, server, from_own_build=True)
     assert harness.allocated() == set()
     harness.delete(server)
     assert orphans.delete_allocations(harness.database, harness.client) == 0

@@ -215,7 +215,7 @@ def test_drop_waits_while_another_conductor_is_creating_requests(harness: Harnes
 def test_records_are_kept_while_no_service_is_configured(harness: Harness) -> None:
     server = new_id()
     harness.bindings.create(server, 1, "physics", [RequestedProfile("infer")])
-    unconfigured = replace(harness.bindings, client=None, why_none="set [cyborg]endpoint_override")
+    unconfigured = replace(harness.bindings, client=None, unavailable_reason="set [cyborg]endpoint_override")
     assert not unconfigured.drop(server)
     with pytest.raises(AcceleratorRequestOpFailed, match="endpoint_override"):
         unconfigured.create(new_id(), 1, "physics", [RequestedProfile("infer")])

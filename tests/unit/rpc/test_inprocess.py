@@ -268,7 +268,7 @@ def test_stop_drops_and_logs_messages_still_queued_after_the_drain_time(caplog: 
 
 def test_stop_returns_although_a_handler_hangs() -> None:
     """A handler can wait minutes for another service, such as a frozen Placement."""
-    rpc = RpcHarness(drain_seconds=0.01, last_seconds=0.01)
+    rpc = RpcHarness(drain_seconds=0.01, grace_seconds=0.01)
     running, go = threading.Event(), threading.Event()
 
     def build(context: RequestContext, payload: Payload) -> None:

@@ -34,8 +34,8 @@ def test_locks_and_logs_have_mode_0600(tmp_path: Path) -> None:
     before = os.umask(0o022)
     try:
         state = StateDir(tmp_path / "state")
-        state.take_role("conductor", 1)
-        state.hold_host("h1")
+        state.lock_role("conductor", 1)
+        state.lock_host("h1")
         with state.exclusive("upgrade"):
             pass
         stop_logging(log_to_file(state.log_of("conductor", 1)))

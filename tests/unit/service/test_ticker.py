@@ -22,7 +22,7 @@ class Harness:
     def at(self, now: float) -> list[str]:
         """Advance the clock to ``now``, and return the names of the tasks that ran."""
         self.now, self.done = now, []
-        for task in self.ticker._due(now):
+        for task in self.ticker._pop_due(now):
             self.ticker._dispatch(task)
         return self.done
 

@@ -64,7 +64,7 @@ class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders):
         host, reports = self.host, scan.reports or ()
         try:
             check_one_owner(host.name, [pci_claims(host.specs.current(), reports), self.configured(reports)])
-            inventory.take_accelerators(host, node, scan.reports)
+            inventory.store_accelerators(host, node, scan.reports)
         except InvalidConfiguration as error:
             if starting:
                 raise

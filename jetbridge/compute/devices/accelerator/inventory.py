@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from jetbridge.accelerator.device_spec import AcceleratorSpec, parse_accelerator_specs
-from jetbridge.accelerator.inventory import Changes, changes, declared, hold_back, identity_of
+from jetbridge.accelerator.inventory import Changes, changes, declared, identity_of, mark_held
 from jetbridge.compute.holders import Holders, unknown_holders
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import accelerators, compute_nodes, device_health, server_arqs, used_devices
@@ -26,7 +26,7 @@ def read_lines(host: AgentHost) -> tuple[AcceleratorSpec, ...]:
     return parse_accelerator_specs(host.settings.accelerator_device_spec, SysfsFacts(host.files))
 
 
-def take_accelerators(host: AgentHost, node: ComputeNode, reports: Reports | None) -> None:
+def store_accelerators(host: AgentHost, node: ComputeNode, reports: Reports | None) -> None:
     """Store the host's accelerators. With ``reports`` None, discovery failed: none is offered or freed.
 
     Raises ``InvalidConfiguration``, and changes nothing, if device_spec contradicts the hardware.
@@ -47,8 +47,10 @@ def take_accelerators(host: AgentHost, node: ComputeNode, reports: Reports | Non
         if reports is None:
             return Changes()
         present = declared(lines, reports, node.id, node.hypervisor_hostname, host.new_id)
-        unusable = {*device_health.problems(conn, node.id), *_renumbered(conn, node, reports)} if present else set()
-        return changes(known, hold_back(present, known, held.keys() | unusable))
+        unusable = (
+            {*device_health.problems(conn, node.id), *_renumbered_addresses(conn, node, reports)} if present else set()
+        )
+        return changes(known, mark_held(present, known, held.keys() | unusable))
 
     def write(conn: Connection) -> Changes:
         compute_nodes.lock(conn, node.id)
@@ -83,7 +85,7 @@ def take_accelerators(host: AgentHost, node: ComputeNode, reports: Reports | Non
         )
 
 
-def _renumbered(conn: Connection, node: ComputeNode, reports: Reports) -> set[str]:
+def _renumbered_addresses(conn: Connection, node: ComputeNode, reports: Reports) -> set[str]:
     """Return the new addresses of renumbered cards that a server still has bound under their old address."""
     present = {identity_of(report): report["address"] for report in reports if report.get("serial")}
     bound = {arq.identity for arq in server_arqs.of_host(conn, node.hypervisor_hostname) if arq.identity}

@@ -20,7 +20,7 @@ def contribute(host: AgentHost, node: ComputeNode, observed: Mapping[str, Observ
     with host.database.read() as conn:
         found = accelerators.of_host(conn, node.id)
         devices = pci_devices.of_host(conn, node.id) if found else []
-        heal = _heal(conn, found, node, observed) if found and observed else ()
+        heal = _missing_allocations(conn, found, node, observed) if found and observed else ()
     return Contribution(tuple(_provider(each, devices) for each in found), heal=heal)
 
 
@@ -63,17 +63,17 @@ def _provider(accelerator: Accelerator, devices: Sequence[PciDevice]) -> Provide
     )
 
 
-def _heal(
+def _missing_allocations(
     conn: Connection, found: Sequence[Accelerator], node: ComputeNode, observed: Mapping[str, ObservedProvider]
 ) -> tuple[tuple[str, str, str, int], ...]:
     """Return the allocations that this host's servers lack for their accelerators."""
-    here = {server.uuid for server in servers.of_node(conn, node.id)}
+    local_servers = {server.uuid for server in servers.of_node(conn, node.id)}
     owners = arqs.servers_of(conn, [handle.arq_uuid for each in found for handle in each.handles if handle.arq_uuid])
     held: dict[tuple[str, str, str], int] = {}
     for each in found:
         for handle in each.handles:
             server = owners.get(handle.arq_uuid or "")
-            if server is not None and server in here:
+            if server is not None and server in local_servers:
                 key = (server, each.name, each.resource_class)
                 held[key] = held.get(key, 0) + 1
     return tuple(

@@ -94,7 +94,7 @@ def drop_orphaned_accelerators(host: AgentHost, node: str, placed: frozenset[str
     dropped = False
     for uuid in orphans:
         with host.locks.try_hold(uuid) as free:
-            if not free or store.may_hold(host, uuid):
+            if not free or store.is_busy_or_has_claim(host, uuid):
                 continue
             logger.warning(
                 "Server %s is not on host %s but holds accelerators there: releasing them",

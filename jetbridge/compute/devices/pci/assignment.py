@@ -135,13 +135,18 @@ def _record_release(
 
     The options may have changed since the claim.
     """
-    once = {device.address for device in owned if device.one_time_use or after[device.address].one_time_use}
-    uses = (device_use(host, replace(each, claim_uuid=None, one_time_use=each.address in once)) for each in owned)
+    one_time_use_addresses = {
+        device.address for device in owned if device.one_time_use or after[device.address].one_time_use
+    }
+    uses = (
+        device_use(host, replace(each, claim_uuid=None, one_time_use=each.address in one_time_use_addresses))
+        for each in owned
+    )
     released = [use for use in uses if use is not None]
     used_devices.change(tx.conn, node_id, save=released)
     if released:
         tx.follow_ups.add(FollowUp.CLEAN)
-    if once:
+    if one_time_use_addresses:
         tx.follow_ups.add(FollowUp.REPORT)
 
 

@@ -52,7 +52,7 @@ def clean_waiting(host: AgentHost, background: Background, changed: Callable[[],
         functions = host.database.write(release_orphans)
     for address in used.due(functions) if host.settings.pci_cleaner else ():
         if address not in last or last[address].state in (DONE, INTERRUPTED):
-            _begin(host, node.id, address, background, changed, requested=False)
+            _start_cleaner(host, node.id, address, background, changed, requested=False)
 
 
 def clean(host: AgentHost, address: str, background: Background, changed: Callable[[], None], *, by_hand: bool) -> str:
@@ -63,7 +63,7 @@ def clean(host: AgentHost, address: str, background: Background, changed: Callab
     with host.database.read() as conn:
         node = compute_nodes.of_host(conn, host.name)
     if host.settings.pci_cleaner is not None and not by_hand:
-        if not _begin(host, node.id, address, background, changed, requested=True):
+        if not _start_cleaner(host, node.id, address, background, changed, requested=True):
             raise Conflict(reason=f"device {address} of host {host.name} is being cleaned already")
         return RUNNING
 
@@ -73,7 +73,7 @@ def clean(host: AgentHost, address: str, background: Background, changed: Callab
         _require_free(host, functions, address)
         if not any(use.released for use in functions.covered_by(address)):
             return False
-        if _running(conn, node.id, address):
+        if _is_being_cleaned(conn, node.id, address):
             raise Conflict(reason=f"device {address} of host {host.name} is being cleaned: wait until that has ended")
         server = _last_server(functions, address)
         cleanings.start(conn, Cleaning(node.id, address, DONE, now, instance_uuid=server, finished_at=now))
@@ -99,7 +99,7 @@ def resume(host: AgentHost, dead_owners: Collection[str], *, starting: bool) -> 
         unwritten = each.id in host.unwritten_cleanings
         if not (starting or unwritten) and (each.owner == host.owner or each.owner not in dead_owners):
             continue
-        host.cleaner.kill(_mark(node.uuid, each.id))
+        host.cleaner.kill(_process_tag(node.uuid, each.id))
         if host.database.write(partial(cleanings.mark_interrupted, cleaning_id=each.id, now=host.now())):
             logger.warning(
                 "The cleaning of device %s on host %s %s: it is run again",
@@ -110,7 +110,7 @@ def resume(host: AgentHost, dead_owners: Collection[str], *, starting: bool) -> 
         host.unwritten_cleanings.discard(each.id)
 
 
-def _execute(host: AgentHost, address: str, mark: str) -> Outcome:
+def _run_cleaner(host: AgentHost, address: str, mark: str) -> Outcome:
     try:
         # a boot refused because the host mounted the device also releases it for cleaning
         require_unused(host, [address], "cleaning")
@@ -119,7 +119,7 @@ def _execute(host: AgentHost, address: str, mark: str) -> Outcome:
         return Outcome(None, 0.0, "", error.message, cut=host.stopping.is_set())
 
 
-def _begin(
+def _start_cleaner(
     host: AgentHost, node_id: int, address: str, background: Background, changed: Callable[[], None], *, requested: bool
 ) -> bool:
     """Start the cleaner. Return False if it is running already, or if it was not ``requested`` and is no longer due."""
@@ -129,7 +129,7 @@ def _begin(
     def write(conn: Connection) -> int | None:
         compute_nodes.lock(conn, node_id)
         functions = Functions.read(conn, node_id)
-        if _running(conn, node_id, address) or not (requested or address in used.due(functions)):
+        if _is_being_cleaned(conn, node_id, address) or not (requested or address in used.due(functions)):
             return None
         _require_free(host, functions, address)
         _require_cleanable(host, functions, address)
@@ -160,7 +160,7 @@ def _run_or_requeue(
     host: AgentHost, node_id: int, address: str, command: str, cleaning_id: int, changed: Callable[[], None]
 ) -> None:
     try:
-        _run(host, node_id, address, command, cleaning_id, changed)
+        _run_and_record(host, node_id, address, command, cleaning_id, changed)
     except Exception:
         # The record still says RUNNING and would block further cleanings until this process ends. Let ``resume``
         # requeue it.
@@ -168,7 +168,7 @@ def _run_or_requeue(
         raise
 
 
-def _refusal(host: AgentHost, node_id: int, address: str) -> Outcome | None:
+def _refusal_if_assigned(host: AgentHost, node_id: int, address: str) -> Outcome | None:
     """Return a failed outcome if the cleaner could erase or reset a function that any guest holds."""
     try:
         holders = holders_of(host, host.connection.domains())
@@ -181,13 +181,13 @@ def _refusal(host: AgentHost, node_id: int, address: str) -> Outcome | None:
     return Outcome(None, 0.0, "", f"the cleaner was not run: {held[0]} is assigned to domain {holders[held[0]].name}")
 
 
-def _run(
+def _run_and_record(
     host: AgentHost, node_id: int, address: str, command: str, cleaning_id: int, changed: Callable[[], None]
 ) -> None:
     with host.database.read() as conn:
-        mark = _mark(compute_nodes.get(conn, node_id).uuid, cleaning_id)
+        mark = _process_tag(compute_nodes.get(conn, node_id).uuid, cleaning_id)
     logger.info("Cleaning device %s of host %s: %s", address, host.name, command)
-    outcome = _refusal(host, node_id, address) or _execute(host, address, mark)
+    outcome = _refusal_if_assigned(host, node_id, address) or _run_cleaner(host, address, mark)
     if outcome.cut:
         host.database.write(partial(cleanings.mark_interrupted, cleaning_id=cleaning_id, now=host.now()))
         logger.warning(
@@ -269,10 +269,10 @@ def _require_cleanable(host: AgentHost, functions: Functions, address: str) -> N
         raise Conflict(reason=f"{name} cannot be cleaned while a server has {busy[0]}, a function of the same card")
 
 
-def _running(conn: Connection, node_id: int, address: str) -> bool:
+def _is_being_cleaned(conn: Connection, node_id: int, address: str) -> bool:
     last = cleanings.last_of_host(conn, node_id).get(address)
     return last is not None and last.state == RUNNING
 
 
-def _mark(node_uuid: str, cleaning_id: int) -> str:
+def _process_tag(node_uuid: str, cleaning_id: int) -> str:
     return f"{node_uuid}/{cleaning_id}"

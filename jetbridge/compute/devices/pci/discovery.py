@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from jetbridge.accelerator.ownership import Claims, pci_claims
-from jetbridge.compute.devices.base import DiscoversDevices, Scan, having
+from jetbridge.compute.devices.base import DiscoversDevices, Scan, drivers_with
 from jetbridge.compute.devices.pci import partitions, used
 from jetbridge.compute.devices.pci.one_time_use import after_renumbering
 from jetbridge.compute.host import AgentHost, log_fields
@@ -59,12 +59,12 @@ def check_live_migratable(specs: Sequence[DeviceSpec], version: Callable[[], Hyp
     if installed.libvirt < LIVE_MIGRATION_LIBVIRT or installed.hypervisor < LIVE_MIGRATION_QEMU:
         raise InvalidConfiguration(
             reason=f"device_spec line {spec.position} {spec.text} has live_migratable, which needs libvirt "
-            f"{_dotted(LIVE_MIGRATION_LIBVIRT)} and QEMU {_dotted(LIVE_MIGRATION_QEMU)}; this host has libvirt "
-            f"{_dotted(installed.libvirt)} and QEMU {_dotted(installed.hypervisor)}: take it out, or upgrade the host"
+            f"{_format_version(LIVE_MIGRATION_LIBVIRT)} and QEMU {_format_version(LIVE_MIGRATION_QEMU)}; this host has libvirt "
+            f"{_format_version(installed.libvirt)} and QEMU {_format_version(installed.hypervisor)}: take it out, or upgrade the host"
         )
 
 
-def _dotted(version: int) -> str:
+def _format_version(version: int) -> str:
     return f"{version // 1_000_000}.{version // 1000 % 1000}.{version % 1000}"
 
 
@@ -72,7 +72,7 @@ def examine(host: AgentHost, scan: Scan) -> Scan:
     """Read the health, host usage and NVLink groups of the configured devices. Raises ``HypervisorError``."""
     reports = {row["address"]: row for row in scan.reports or ()}
     fabric, nodes = partitions.read_fabric(host, reports), nearest_cpu_nodes(host.connection.capabilities())
-    reports = {address: _located(report, fabric.groups, nodes) for address, report in reports.items()}
+    reports = {address: _with_locality(report, fabric.groups, nodes) for address, report in reports.items()}
     allowed = allowed_by(host.specs.refresh(), reports)
     watched = (allowed.keys() | scan.watched) & reports.keys()
     watched |= {reports[address].get("parent_addr", address) for address in watched} & reports.keys()
@@ -83,7 +83,7 @@ def examine(host: AgentHost, scan: Scan) -> Scan:
     return replace(scan, reports=list(reports.values()), survey=survey)
 
 
-def _located(report: Report, groups: Mapping[str, str], cpu_nodes: Mapping[int, int | None]) -> Report:
+def _with_locality(report: Report, groups: Mapping[str, str], cpu_nodes: Mapping[int, int | None]) -> Report:
     """Add the NVLink group. A device on a NUMA node without CPUs counts for the nearest node that has some."""
     located, node = dict(report), report["numa_node"]
     if group := groups.get(report.get("parent_addr") or report["address"]):
@@ -121,7 +121,7 @@ def store_devices(host: AgentHost, node_id: int, survey: Survey | None, *, start
     if survey is not None:
         if starting:
             _warn_of_options(host, specs, list(survey.reports.values()))
-        _follow_renumbering(host, node_id, survey.reports)
+        _apply_renumbering(host, node_id, survey.reports)
     with host.database.read() as conn:  # a needless write makes every scheduler reload the host
         result, before, after = compare(conn)
         changed = (
@@ -133,7 +133,7 @@ def store_devices(host: AgentHost, node_id: int, survey: Survey | None, *, start
     _log_changes(host, result, starting=starting)
 
 
-def _follow_renumbering(host: AgentHost, node_id: int, reports: Reports) -> None:
+def _apply_renumbering(host: AgentHost, node_id: int, reports: Reports) -> None:
     """Move the rows of cards that have a new address, with their owners and their health."""
 
     def moves(conn: Connection) -> Moves:
@@ -161,7 +161,7 @@ def _move_rows(host: AgentHost, conn: Connection, node_id: int, moves: Moves, re
     pci_devices.save_renumbered(conn, list(map(after_renumbering, renumbered(devices, moves, reports))), now=host.now())
     uses = used_devices.of_node(conn, node_id)
     used_devices.change(conn, node_id, save=[renumbered_use(use, moves) for use in uses.values()], drop=uses)
-    for driver in having(DiscoversDevices, host.drivers):
+    for driver in drivers_with(DiscoversDevices, host.drivers):
         driver.renumber(conn, node_id, moves)
 
 

@@ -26,7 +26,7 @@ from jetbridge.compute.devices.base import (
 )
 from jetbridge.compute.devices.functions import device_reports
 from jetbridge.compute.devices.pci import assignment, cleaning, discovery, orphans, partitions, providers, replacement
-from jetbridge.compute.devices.pci.held import note_holders
+from jetbridge.compute.devices.pci.held import mark_held_devices
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import pci_devices
 from jetbridge.db.compute_nodes import ComputeNode
@@ -171,7 +171,7 @@ class PciDriver(
     def reconcile(self, view: HostView, *, starting: bool) -> None:
         partitions.reconcile(self.host)
         orphans.free_orphans(self.host, view)
-        note_holders(self.host, view.node.id, starting=starting)
+        mark_held_devices(self.host, view.node.id, starting=starting)
 
     def audit(self, view: HostView) -> Sequence[AuditFinding]:
         return [*orphans.findings(self.host, view), *partitions.findings(self.host, view)]

@@ -19,7 +19,7 @@ from jetbridge.virt.connection import DomainInfo
 logger = logging.getLogger(__name__)
 
 
-def note_holders(host: AgentHost, node_id: int, *, starting: bool = False) -> None:
+def mark_held_devices(host: AgentHost, node_id: int, *, starting: bool = False) -> None:
     """Mark devices that another guest uses as ``held``, so that they are not offered.
 
     With ``starting``, log known ones again.
@@ -33,8 +33,8 @@ def note_holders(host: AgentHost, node_id: int, *, starting: bool = False) -> No
     domains = host.connection.domains()
     held = holders_of(host, domains)
     # A device that an unknown guest releases is cleaned like one that a server releases.
-    taken = [each for each in devices if _is_foreign(each, held) and each.address not in recorded]
-    marked, uses = marks(devices, held), [use for each in taken if (use := device_use(host, each))]
+    taken = [each for each in devices if _is_used_by_other_guest(each, held) and each.address not in recorded]
+    marked, uses = changed_conditions(devices, held), [use for each in taken if (use := device_use(host, each))]
 
     def write(conn: Connection) -> bool:
         # Write only if the generation is unchanged: no device was claimed or freed since the rows were read.
@@ -58,9 +58,9 @@ def note_holders(host: AgentHost, node_id: int, *, starting: bool = False) -> No
         _log_missing(host, devices, held, domains)
 
 
-def marks(devices: Sequence[PciDevice], held: Holders) -> tuple[PciDevice, ...]:
+def changed_conditions(devices: Sequence[PciDevice], held: Holders) -> tuple[PciDevice, ...]:
     """Return the devices whose condition changes. A held VF also holds its PF, and the reverse."""
-    foreign = {device.address for device in devices if _is_foreign(device, held)}
+    foreign = {device.address for device in devices if _is_used_by_other_guest(device, held)}
     cards = {device.parent_addr for device in devices if device.address in foreign and device.parent_addr}
     in_foreign_guests = foreign | (held.keys() - {device.address for device in devices})
     changed = []
@@ -75,7 +75,7 @@ def marks(devices: Sequence[PciDevice], held: Holders) -> tuple[PciDevice, ...]:
     return tuple(changed)
 
 
-def _is_foreign(device: PciDevice, held: Holders) -> bool:
+def _is_used_by_other_guest(device: PciDevice, held: Holders) -> bool:
     holder = held.get(device.address)
     return holder is not None and holder.uuid != device.instance_uuid
 

@@ -35,6 +35,6 @@ def after_cleaning(device: PciDevice) -> PciDevice:
     return marked(device, CLEANED) if MARK in device.extra_info else device
 
 
-def waits(device: PciDevice) -> bool:
+def needs_cleaning(device: PciDevice) -> bool:
     """Return whether a free device must be cleaned before its next use."""
     return device.condition is Condition.CLEANING or device.extra_info.get(MARK) in (USED, RESERVED)

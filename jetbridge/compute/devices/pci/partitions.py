@@ -32,10 +32,10 @@ def read_fabric(host: AgentHost, reports: Reports) -> Fabric:
     configured, manager = configured_fabric(groups), host.fabric_manager
     if manager is None:
         return configured
-    gpus = _controlled(host, reports)
+    gpus = _managed_gpus(host, reports)
     try:
         with host.locks.hold(_LOCK):
-            fabric = managed_fabric(manager.partitions(), modules, gpus, _recorded(host))
+            fabric = managed_fabric(manager.partitions(), modules, gpus, _recorded_activations(host))
     except (HypervisorError, InvalidConfiguration) as error:
         cause = f"The NVLink partitions are unknown: {error.facts['reason']}."
         problem = Problem("fabric_manager", cause, "Test [pci]fabric_manager_command with -l on the host.")
@@ -62,10 +62,10 @@ def activate(host: AgentHost, claim: Claim) -> None:
                 "Fabric Manager has no such partition. Run `jetbridge devices replace`, or migrate the server"
             )
         overlapping = {key for key, addresses in members.items() if addresses & gpus}
-        for key, owner in _recorded(host).items():
+        for key, owner in _recorded_activations(host).items():
             if key in overlapping and _deactivate(host, manager, key, owner):
                 active.discard(key)
-        if not overlapping & (active | _recorded(host).keys()):
+        if not overlapping & (active | _recorded_activations(host).keys()):
             host.database.write(lambda conn: nvlink.record(conn, claim.compute_node_id, wanted, uuid))
             if manager.activate(wanted):
                 logger.info("Activated NVLink partition %s on host %s", wanted, host.name, extra=log_fields(None, uuid))
@@ -79,7 +79,7 @@ def deactivate(host: AgentHost, server_uuid: str) -> None:
     if (manager := host.fabric_manager) is None:
         return
     with host.locks.hold(_LOCK):
-        for key in (key for key, owner in _recorded(host).items() if owner == server_uuid):
+        for key in (key for key, owner in _recorded_activations(host).items() if owner == server_uuid):
             try:
                 _deactivate(host, manager, key, server_uuid)
             except (HypervisorError, InvalidConfiguration) as error:
@@ -89,7 +89,7 @@ def deactivate(host: AgentHost, server_uuid: str) -> None:
 
 
 def reconcile(host: AgentHost) -> None:
-    for uuid in set(_recorded(host).values()) if host.fabric_manager else ():
+    for uuid in set(_recorded_activations(host).values()) if host.fabric_manager else ():
         with host.locks.try_hold(uuid) as free:
             if free:
                 deactivate(host, uuid)
@@ -103,7 +103,7 @@ def findings(host: AgentHost, view: HostView) -> Iterator[AuditFinding]:
     if (manager := host.fabric_manager) is None:
         return
     with host.locks.hold(_LOCK):
-        (_, active), recorded = _partitions(host, manager), _recorded(host)
+        (_, active), recorded = _partitions(host, manager), _recorded_activations(host)
     for key, uuid in recorded.items():
         if uuid not in view.busy and _is_running(host, uuid) != (key in active):
             text = f"is inactive while server {uuid} runs. Reboot the server hard"
@@ -135,7 +135,7 @@ def _partitions(host: AgentHost, manager: FabricManager) -> tuple[dict[str, set[
     return {each.id: set(addresses_of(each, modules)) for each in listed}, {each.id for each in listed if each.active}
 
 
-def _controlled(host: AgentHost, reports: Reports) -> set[str]:
+def _managed_gpus(host: AgentHost, reports: Reports) -> set[str]:
     _, modules = read_nvlink_options(host.settings)
     if modules:
         return reports.keys() & modules.values()
@@ -145,10 +145,10 @@ def _controlled(host: AgentHost, reports: Reports) -> set[str]:
 def _gpus_of(host: AgentHost, claim: Claim) -> set[str]:
     with host.database.read() as conn:
         devices = pci_devices.of_claim(conn, claim)
-    return _controlled(host, {device.address: {**device.extra_info, **vars(device)} for device in devices})
+    return _managed_gpus(host, {device.address: {**device.extra_info, **vars(device)} for device in devices})
 
 
-def _recorded(host: AgentHost) -> dict[str, str]:
+def _recorded_activations(host: AgentHost) -> dict[str, str]:
     with suppress(HostNotFound), host.database.read() as conn:
         return nvlink.activations(conn, compute_nodes.of_host(conn, host.name).id)
     return {}

@@ -40,7 +40,7 @@ def contribute(host: AgentHost, node: ComputeNode, observed: Mapping[str, Observ
             )
         return Contribution(root_traits=_host_traits(devices))
     devices = [replace(each, instance_uuid=consumers.get(each.claim_uuid, each.instance_uuid)) for each in devices]
-    tree = _tree(host, node, devices, _as_recorded(records, devices) if observed is None else observed)
+    tree = _tree(host, node, devices, _providers_from_records(records, devices) if observed is None else observed)
     owned = ((str(each.instance_uuid), tree.devices.get(each.address)) for each in devices if each.owned)
     pairs = frozenset((consumer, name) for consumer, name in owned if name)
     return Contribution(tree.providers, tree.heal, _host_traits(devices), tree.warnings, pairs)
@@ -63,7 +63,7 @@ def reported(
     def write(conn: Connection) -> list[PciDevice]:
         compute_nodes.lock(conn, node.id)
         devices = pci_devices.of_host(conn, node.id)
-        linked = _linked(host, node, devices, uuids, observed)
+        linked = _apply_report(host, node, devices, uuids, observed)
         pci_devices.save(conn, linked, now=host.now())
         reserved = {device.address for device in devices if device.extra_info.get(MARK) == RESERVED}
         lifted = [each.address for each in linked if each.address in reserved and MARK not in each.extra_info]
@@ -73,7 +73,7 @@ def reported(
 
     with host.database.read() as conn:
         devices = pci_devices.of_host(conn, node.id)
-    if _linked(host, node, devices, uuids, observed):
+    if _apply_report(host, node, devices, uuids, observed):
         devices = host.database.write(write)
     _log_providers(host, _tree(host, node, devices, observed), devices, uuids)
 
@@ -89,7 +89,9 @@ def _tree(
     return pci_tree(node.hypervisor_hostname, devices, host.specs.current(), observed)
 
 
-def _as_recorded(records: Iterable[ProviderRecord], devices: Iterable[PciDevice]) -> dict[str, ObservedProvider]:
+def _providers_from_records(
+    records: Iterable[ProviderRecord], devices: Iterable[PciDevice]
+) -> dict[str, ObservedProvider]:
     """Return the providers as the database knows them, to detect a harmful device_spec change without Placement."""
     owned = [device for device in devices if device.owned and device.instance_uuid is not None]
     observed = {}
@@ -104,7 +106,7 @@ def _as_recorded(records: Iterable[ProviderRecord], devices: Iterable[PciDevice]
     return observed
 
 
-def _linked(
+def _apply_report(
     host: AgentHost,
     node: ComputeNode,
     devices: Iterable[PciDevice],
@@ -114,7 +116,7 @@ def _linked(
     """Apply the reported provider UUIDs and reservations, and return the devices that change."""
     devices = list(devices)
     tree = _tree(host, node, devices, observed)
-    once = {provider.name for provider in tree.providers if ONE_TIME_USE in provider.traits}
+    one_time_use_providers = {provider.name for provider in tree.providers if ONE_TIME_USE in provider.traits}
     changed = []
     for device in devices:
         name = tree.devices.get(device.address, "")
@@ -126,7 +128,7 @@ def _linked(
             linked = after_report(
                 linked,
                 max(observed[name].reserved.values(), default=0),
-                one_time_use=name in once,
+                one_time_use=name in one_time_use_providers,
                 cleaner=host.settings.pci_cleaner is not None,
             )
         if linked != device:

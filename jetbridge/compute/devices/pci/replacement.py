@@ -9,7 +9,7 @@ from itertools import zip_longest
 from jetbridge.compute import store
 from jetbridge.compute.devices.base import FollowUp, HostTransaction
 from jetbridge.compute.devices.pci import assignment
-from jetbridge.compute.devices.pci.one_time_use import waits
+from jetbridge.compute.devices.pci.one_time_use import needs_cleaning
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import pci_devices
 from jetbridge.errors import Conflict
@@ -40,7 +40,7 @@ def replace_devices(host: AgentHost, context: RequestContext, claim: Claim) -> E
         pools = pools_of(
             each
             for each in present
-            if not waits(each)
+            if not needs_cleaning(each)
             and ((each.vendor_id, each.product_id) in models or (each.wiring and each.wiring.primary))
         )
         choice = fit(pools, _requests(claim, old), assignment.affinity_cells(node, claim), providers)

@@ -6,7 +6,7 @@ import logging
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from jetbridge.compute.devices.pci.one_time_use import waits
+from jetbridge.compute.devices.pci.one_time_use import needs_cleaning
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import accelerators, claims, pci_devices, server_arqs, used_devices
 from jetbridge.db.connection import Connection
@@ -62,7 +62,9 @@ class Functions:
     def is_waiting(self, address: str) -> bool:
         """Return whether the function is free, present, and withheld for no other reason than its cleaning."""
         if device := self.devices.get(address):
-            return not device.owned and waits(device) and device.condition in (Condition.OK, Condition.CLEANING)
+            return (
+                not device.owned and needs_cleaning(device) and device.condition in (Condition.OK, Condition.CLEANING)
+            )
         handle = self.handles.get(address)
         return handle is not None and not handle.arq_uuid and handle.condition is AcceleratorCondition.CLEANING
 

@@ -32,12 +32,12 @@ def assign(host: AgentHost, nic: NetworkRequest) -> None:
             if nic.requested_ips:
                 raise _failure(host, nic, f"network {nic.network} has no libvirt DHCP server. Omit the fixed IP")
             return
-        address = _requested(host, nic, subnet) if nic.requested_ips else _automatic(host, nic, subnet)
+        address = _requested_address(host, nic, subnet) if nic.requested_ips else _automatic_address(host, nic, subnet)
         if subnet.reservations.get(address) != nic.mac:
             if subnet.address_of(nic.mac) not in (None, address):
                 host.connection.dhcp.release(nic.network, nic.mac)
             host.connection.dhcp.reserve(nic.network, nic.mac, address)
-    _record(host, nic, (address,))
+    _record_addresses(host, nic, (address,))
 
 
 def release(host: AgentHost, nic: NetworkRequest, *, forget: bool) -> None:
@@ -45,7 +45,7 @@ def release(host: AgentHost, nic: NetworkRequest, *, forget: bool) -> None:
     if _is_managed(host, nic):
         host.connection.dhcp.release(nic.network, nic.mac)
         if forget and nic.automatic_ips:
-            _record(host, nic, ())
+            _record_addresses(host, nic, ())
 
 
 def refresh(host: AgentHost) -> None:
@@ -61,7 +61,7 @@ def refresh(host: AgentHost) -> None:
         with host.locks.try_hold(uuid) as free:
             try:
                 if free and _is_unchanged(host, uuid, nic):
-                    _adopt(host, uuid, nic, subnet)
+                    _adopt_current_address(host, uuid, nic, subnet)
             except (PortBindingFailed, HypervisorError) as error:
                 logger.warning(
                     "Could not reserve the address of server %s: %s", uuid, error, extra=log_fields(None, uuid)
@@ -73,10 +73,10 @@ def _is_unchanged(host: AgentHost, server_uuid: str, nic: NetworkRequest) -> boo
         return nic in interfaces.of_server(conn, server_uuid)
 
 
-def _adopt(host: AgentHost, server_uuid: str, nic: NetworkRequest, subnet: Subnet | None) -> None:
+def _adopt_current_address(host: AgentHost, server_uuid: str, nic: NetworkRequest, subnet: Subnet | None) -> None:
     if subnet is None:
         if server := store.server(host, server_uuid):
-            on_bridge(host, server.domain_name, nic)
+            find_bridge_address(host, server.domain_name, nic)
     else:
         # A running guest keeps the address that it has leased.
         assign(host, replace(nic, automatic_ips=True) if subnet.address_of(nic.mac) else nic)
@@ -92,14 +92,14 @@ def _adopt(host: AgentHost, server_uuid: str, nic: NetworkRequest, subnet: Subne
             )
 
 
-def on_bridge(host: AgentHost, domain: str, nic: NetworkRequest) -> str | None:
+def find_bridge_address(host: AgentHost, domain: str, nic: NetworkRequest) -> str | None:
     """Find and record the address of a NIC on a network without libvirt's DHCP server."""
     address = host.connection.tunnels.find_address(domain, nic.mac, next(iter(nic.fixed_ips), None))
     if address is None:
         table = neighbours(host.files.read_text("/proc/net/arp") or "", nic.network)
         address = {mac: each for each, mac in table.items()}.get(nic.mac)
     if address and not nic.requested_ips:
-        _record(host, nic, (address,))
+        _record_addresses(host, nic, (address,))
     return address
 
 
@@ -125,7 +125,7 @@ def require_own_mac(host: AgentHost, server_uuid: str, nic: NetworkRequest) -> N
                 )
 
 
-def _requested(host: AgentHost, nic: NetworkRequest, subnet: Subnet) -> str:
+def _requested_address(host: AgentHost, nic: NetworkRequest, subnet: Subnet) -> str:
     address, *others = nic.requested_ips
     if others:
         raise _failure(host, nic, "DHCP gives a NIC one address. Request only one fixed IP")
@@ -134,7 +134,7 @@ def _requested(host: AgentHost, nic: NetworkRequest, subnet: Subnet) -> str:
     return address
 
 
-def _automatic(host: AgentHost, nic: NetworkRequest, subnet: Subnet) -> str:
+def _automatic_address(host: AgentHost, nic: NetworkRequest, subnet: Subnet) -> str:
     for address in (subnet.address_of(nic.mac), *nic.fixed_ips):
         if address and subnet.obstacle(address, nic.mac) is None:
             return address
@@ -148,7 +148,7 @@ def _automatic(host: AgentHost, nic: NetworkRequest, subnet: Subnet) -> str:
     return address
 
 
-def _record(host: AgentHost, nic: NetworkRequest, addresses: tuple[str, ...]) -> None:
+def _record_addresses(host: AgentHost, nic: NetworkRequest, addresses: tuple[str, ...]) -> None:
     def write(conn: Connection) -> None:
         interfaces.set_automatic_ips(conn, nic.id, addresses)
         if nic.port_id is not None:

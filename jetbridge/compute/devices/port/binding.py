@@ -239,14 +239,14 @@ def guest_nic(host: AgentHost, server: Server, nic: NetworkRequest, port: Port, 
             # Projects name their Neutron networks, so the name must not select a bridge of the host.
             raise PortBindingFailed(port=port.id, host=host.name, reason="its vif_details name no bridge_name")
         case VnicType.NORMAL:
-            network = _network(host, server, nic)
+            network = _host_network(host, server, nic)
             return replace(described, network=network, only_address=addresses.only_address(host, nic, port))
         case VnicType.MACVTAP:
             assert function is not None
-            return replace(described, path=_interface(host, nic, function.address))
+            return replace(described, path=_macvtap_interface(host, nic, function.address))
         case VnicType.VDPA:
             assert function is not None
-            return replace(described, path=_vdpa(host, nic, function.address))
+            return replace(described, path=_vdpa_path(host, nic, function.address))
         case VnicType.VIRTIO_FORWARDER:
             socket = port.vif_details.get("vhostuser_socket")
             if not socket:
@@ -272,7 +272,7 @@ def _pf_mac(host: AgentHost, nic: NetworkRequest, device: PciDevice) -> str | No
     return mac
 
 
-def _network(host: AgentHost, server: Server, nic: NetworkRequest) -> NetworkInfo:
+def _host_network(host: AgentHost, server: Server, nic: NetworkRequest) -> NetworkInfo:
     known = {network.name: network for network in host.connection.networks()}
     if nic.network not in known:
         raise HypervisorError(
@@ -283,7 +283,7 @@ def _network(host: AgentHost, server: Server, nic: NetworkRequest) -> NetworkInf
     return known[nic.network]
 
 
-def _interface(host: AgentHost, nic: NetworkRequest, address: str) -> str:
+def _macvtap_interface(host: AgentHost, nic: NetworkRequest, address: str) -> str:
     name = netdev_of(host.files, address)[0]
     if name is None:
         raise HypervisorError(
@@ -294,7 +294,7 @@ def _interface(host: AgentHost, nic: NetworkRequest, address: str) -> str:
     return name
 
 
-def _vdpa(host: AgentHost, nic: NetworkRequest, address: str) -> str:
+def _vdpa_path(host: AgentHost, nic: NetworkRequest, address: str) -> str:
     documents = [parse_node_device(document) for document in host.connection.node_devices()]
     path = vdpa_devices(documents, host.files).get(address)
     if not path:

@@ -65,7 +65,7 @@ class PortDriver(DeviceDriver, WaitsForConnection, CarriesTunnels):
         host = self.host
         for uuid in self._orphans(view):
             with host.locks.try_hold(uuid) as free:
-                if not free or store.may_hold(host, uuid):
+                if not free or store.is_busy_or_has_claim(host, uuid):
                     continue
                 logger.warning(
                     "Ports on host %s belong to server %s, which is not on this host",

@@ -14,7 +14,7 @@ def open_tunnel(host: AgentHost, server: Server, port: int, relay_address: str) 
     domain = ownership.own_domain(host, server)
     for nic in tunnel_nics(server, neutron=host.neutron is not None):
         subnet = host.connection.dhcp.subnet(nic.network)
-        if address := subnet.address_of(nic.mac) if subnet else addresses.on_bridge(host, domain, nic):
+        if address := subnet.address_of(nic.mac) if subnet else addresses.find_bridge_address(host, domain, nic):
             return host.connection.tunnels.relay(domain, nic.mac, address, port, relay_address)
     raise Conflict(
         f"Server {server.display_name} has no known address. Wait until it has booted, or read its console log."

@@ -75,7 +75,9 @@ class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation,
         return cards.contribute(self.host, node, observed)
 
     def plan(self, context: RequestContext, claim: Claim, selection: Selection) -> Reservation:
-        wanted = lifecycle.allocated_vgpus(self.host, context, claim, selection) if _asks_placement(claim) else ()
+        wanted = (
+            lifecycle.allocated_vgpus(self.host, context, claim, selection) if _flavor_requests_resources(claim) else ()
+        )
         if not wanted:
             return self.reserve
         discovered = cards.read_vgpus(self.host, context, claim.server.uuid)
@@ -112,7 +114,7 @@ class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation,
         vgpus.save(tx.conn, entering.compute_node_id, moved, now=self.host.now())
 
     def serves(self, claim: Claim) -> bool:
-        return _asks_placement(claim) and bool(self._vgpus(claim))
+        return _flavor_requests_resources(claim) and bool(self._vgpus(claim))
 
     def prepare(self, context: RequestContext, claim: Claim, check_cancelled: Callable[[], None]) -> None:
         reused = all(vgpu.state is State.READY for vgpu in self._vgpus(claim))
@@ -121,7 +123,7 @@ class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation,
             self.host.follow_ups.add(FollowUp.INVENTORY)
 
     def verify(self, context: RequestContext, claim: Claim) -> None:
-        lifecycle.make(self.host, context, claim)
+        lifecycle.create_missing(self.host, context, claim)
 
     def guest_devices(self, context: RequestContext, claim: Claim) -> GuestDevices:
         owned, options = self._vgpus(claim), self.host.settings.mdev_types
@@ -152,7 +154,7 @@ class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation,
         reconcile_vgpus(self.host, view.node.id)
 
     def audit(self, view: HostView) -> Sequence[AuditFinding]:
-        idle = [vgpu for vgpu in self._all(view) if vgpu.server not in view.busy]
+        idle = [vgpu for vgpu in self._host_vgpus(view) if vgpu.server not in view.busy]
         if not idle:
             return ()
         discovered, held = cards.read_vgpus(self.host), holders_of(self.host, view.domains.values())
@@ -175,7 +177,7 @@ class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation,
     def allocated(self, view: HostView, provider: ProviderRecord) -> Mapping[str, int]:
         return Counter(
             view.consumer(vgpu.claim_uuid, vgpu.server)
-            for vgpu in self._all(view)
+            for vgpu in self._host_vgpus(view)
             if vgpu.server is not None and cards.provider_name(view.node, vgpu.card) == provider.name
         )
 
@@ -183,11 +185,11 @@ class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation,
         with self.host.database.read() as conn:
             return vgpus.of_claim(conn, claim)
 
-    def _all(self, view: HostView) -> Sequence[Vgpu]:
+    def _host_vgpus(self, view: HostView) -> Sequence[Vgpu]:
         with self.host.database.read() as conn:
             return vgpus.of_node(conn, view.node.id)
 
 
-def _asks_placement(claim: Claim) -> bool:
+def _flavor_requests_resources(claim: Claim) -> bool:
     """Return whether the flavor names resources, which is the only way to request a vGPU."""
     return any(name.startswith("resources") for name in claim.spec.flavor.extra_specs)

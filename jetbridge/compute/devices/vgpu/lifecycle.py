@@ -30,7 +30,7 @@ from jetbridge.virt.vgpus import NO_TYPE, current_type, type_file, vendor_number
 
 logger = logging.getLogger(__name__)
 
-ALIVE = (State.RESERVED, State.READY)
+USABLE_STATES = (State.RESERVED, State.READY)
 
 
 def allocated_vgpus(
@@ -86,7 +86,7 @@ def _requested_classes(
     return requested
 
 
-def make(host: AgentHost, context: RequestContext | None, claim: Claim) -> tuple[Vgpu, ...]:
+def create_missing(host: AgentHost, context: RequestContext | None, claim: Claim) -> tuple[Vgpu, ...]:
     """Create the claim's missing vGPUs, and return all in the guest's order.
 
     Raises ``HypervisorError``, or ``InvalidLibvirtMdevConfig`` for a duplicate UUID.
@@ -95,22 +95,22 @@ def make(host: AgentHost, context: RequestContext | None, claim: Claim) -> tuple
         owned = vgpus.of_claim(conn, claim)
     if owned:
         discovered = read_vgpus(host, context, claim.server.uuid)
-        owned = tuple(_follow_driver(host, claim, discovered, vgpu) for vgpu in owned)
+        owned = tuple(_update_kind(host, claim, discovered, vgpu) for vgpu in owned)
         for vgpu in owned:
             try:
                 _create(host, context, discovered, vgpu)
             except HypervisorError as error:
-                if (cause := _explain(read_vgpus(host, context, claim.server.uuid), vgpu)) is None:
+                if (cause := _explain_failure(read_vgpus(host, context, claim.server.uuid), vgpu)) is None:
                     raise
                 raise HypervisorError(f"{cause} {error.message}", **error.facts) from error
-        _set_state(host, owned, State.READY, before=ALIVE)
+        _set_state(host, owned, State.READY, before=USABLE_STATES)
     return owned
 
 
 def make_new(host: AgentHost, context: RequestContext, claim: Claim) -> None:
-    """Run ``make``. Raises ``PlacementOutdated`` if the card is full, which some drivers reveal only by refusing."""
+    """Run ``create_missing``. Raises ``PlacementOutdated`` if the card is full, which some drivers reveal only by refusing."""
     try:
-        make(host, context, claim)
+        create_missing(host, context, claim)
     except HypervisorError as error:
         with host.database.read() as conn:
             owned = vgpus.of_claim(conn, claim)
@@ -135,7 +135,7 @@ def clear_vendor_types(host: AgentHost, context: RequestContext | None, claim: C
     with host.database.read() as conn:
         owned = [vgpu for vgpu in vgpus.of_claim(conn, claim) if vgpu.kind is Kind.VFIO]
     for vgpu in owned:
-        _clear(host, context, vgpu)
+        _clear_type(host, context, vgpu)
     _set_state(host, owned, State.REMOVED, before=tuple(State))
 
 
@@ -165,7 +165,7 @@ def instance_of(host: AgentHost, discovered: HostVgpus, vgpu: Vgpu) -> Instance 
     return found[0] if found else None
 
 
-def _follow_driver(host: AgentHost, claim: Claim, discovered: HostVgpus, vgpu: Vgpu) -> Vgpu:
+def _update_kind(host: AgentHost, claim: Claim, discovered: HostVgpus, vgpu: Vgpu) -> Vgpu:
     """Record the vGPU's new kind if a driver upgrade switched its type between mdev and vendor VFIO.
 
     The next start redefines the guest.
@@ -187,7 +187,7 @@ def _follow_driver(host: AgentHost, claim: Claim, discovered: HostVgpus, vgpu: V
     return changed
 
 
-def _explain(discovered: HostVgpus, vgpu: Vgpu) -> str | None:
+def _explain_failure(discovered: HostVgpus, vgpu: Vgpu) -> str | None:
     """Return the cause and fix of a failed creation, if the card shows them.
 
     The driver says only "Input/output error".
@@ -235,7 +235,7 @@ def _create(host: AgentHost, context: RequestContext | None, discovered: HostVgp
 
 
 def _set_type(host: AgentHost, context: RequestContext | None, vgpu: Vgpu) -> None:
-    address = _vf(host, vgpu)
+    address = _vf_address(host, vgpu)
     actual_type = current_type(address, host.files)
     if actual_type == vgpu.type:
         return
@@ -250,16 +250,16 @@ def _set_type(host: AgentHost, context: RequestContext | None, vgpu: Vgpu) -> No
     logger.info("Set vGPU type %s on %s of host %s", vgpu.type, address, host.name)
 
 
-def _clear(host: AgentHost, context: RequestContext | None, vgpu: Vgpu) -> None:
+def _clear_type(host: AgentHost, context: RequestContext | None, vgpu: Vgpu) -> None:
     """Clear the VF's type, unless another program has changed it or uses it."""
-    address = _vf(host, vgpu)
+    address = _vf_address(host, vgpu)
     if current_type(address, host.files) == vgpu.type and address not in unknown_holders(host):
         with host.hypervisor_span(context, "clear_vgpu_type", vgpu.server, device=address):
             host.files.write_text(type_file(address), NO_TYPE)
         logger.info("Cleared vGPU type %s on %s of host %s", vgpu.type, address, host.name)
 
 
-def _vf(host: AgentHost, vgpu: Vgpu) -> str:
+def _vf_address(host: AgentHost, vgpu: Vgpu) -> str:
     if vgpu.address is None:
         raise HypervisorError(
             operation=f"finding {vgpu.parent}", host=host.name, reason="its name is not that of a PCI function"
@@ -276,7 +276,7 @@ def _set_state(host: AgentHost, owned: Iterable[Vgpu], state: State, *, before: 
 def remove_unassigned(host: AgentHost, discovered: HostVgpus, vgpu: Vgpu) -> None:
     """Remove an unassigned vGPU that Jetbridge created."""
     if vgpu.kind is Kind.VFIO:
-        _clear(host, None, vgpu)
+        _clear_type(host, None, vgpu)
         return
     instance = instance_of(host, discovered, vgpu)
     if instance is not None:

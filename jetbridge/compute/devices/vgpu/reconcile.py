@@ -119,7 +119,7 @@ def _restore(host: AgentHost, discovered: HostVgpus, vgpu: Vgpu) -> None:
         if free and not store.is_busy(host, vgpu.server):
             for claim in store.local_claims(host, vgpu.server):
                 if claim.uuid == vgpu.claim_uuid:
-                    lifecycle.make(host, None, claim)
+                    lifecycle.create_missing(host, None, claim)
 
 
 def _reconcile_unassigned(
@@ -140,7 +140,7 @@ def _reconcile_unassigned(
         vgpu = replace(vgpu, state=State.READY)
         logger.info("vGPU %s on %s of host %s was released and is available again", vgpu.uuid, vgpu.parent, host.name)
     instance = lifecycle.instance_of(host, discovered, vgpu)
-    wanted = vgpu.kind is Kind.MDEV and vgpu.state in lifecycle.ALIVE and _is_offered(config, discovered, vgpu)
+    wanted = vgpu.kind is Kind.MDEV and vgpu.state in lifecycle.USABLE_STATES and _is_offered(config, discovered, vgpu)
     if wanted and instance is not None and instance.parent == vgpu.parent:
         if not instance.active:
             with host.hypervisor_span(None, "start_mdev", device=instance.node_name):
@@ -160,7 +160,7 @@ def _reconcile_unassigned(
 def _mark_held(host: AgentHost, node_id: int, vgpu: Vgpu, holder: DomainInfo) -> None:
     """Mark an unassigned vGPU that a foreign guest uses as held."""
     if vgpu.state is State.HELD or (
-        vgpu.state in lifecycle.ALIVE and not _set_state_if_unassigned(host, node_id, vgpu, State.HELD)
+        vgpu.state in lifecycle.USABLE_STATES and not _set_state_if_unassigned(host, node_id, vgpu, State.HELD)
     ):
         return
     logger.error(
