@@ -31,7 +31,7 @@ def deliver(
     unknown = []
     for event in events:
         noted = database.write(
-            lambda conn, event=event: server_arqs.note_event(  # type: ignore[misc]
+            lambda conn, event=event: server_arqs.record_event(  # type: ignore[misc]
                 conn, event.instance_uuid, event.arq_uuid, event.status
             )
         )

@@ -105,7 +105,7 @@ def upgrade(
     try:
         changed = opened.upgrade()
         if restored:
-            opened.write(used_devices.note_restore)
+            opened.write(used_devices.record_restore)
     finally:
         opened.close()
     if as_json:

@@ -9,7 +9,7 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.db import compute_nodes
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
-from jetbridge.db.host_states import holdings_without, host_state
+from jetbridge.db.host_states import host_state, resources_without_claim
 from jetbridge.errors import ClaimLost, ComputeResourcesUnavailable
 from jetbridge.model.capacity import capacity_refusals, numa_limits
 from jetbridge.model.claim import Claim
@@ -33,7 +33,7 @@ def fit_claim(
     node = compute_nodes.get(conn, selection.compute_node_id)
     if spec.pci_requests:
         require_discovered(node)
-    usage, guests, devices = holdings_without(conn, node.id, predecessor, spec)
+    usage, guests, devices = resources_without_claim(conn, node.id, predecessor, spec)
     state = host_state(node, usage, guests, frozenset(), pools_of(devices))
     fit = partial(
         fit_server,

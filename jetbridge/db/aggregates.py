@@ -11,7 +11,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db import locks
-from jetbridge.db.batches import FilterableQuery, Rows, batches
+from jetbridge.db.batches import FilterableQuery, LookupQuery, batches
 from jetbridge.db.clock import utcnow
 from jetbridge.db.tables import aggregate_hosts, aggregate_metadata, aggregates, compute_nodes, instances
 from jetbridge.errors import Conflict, NotFound
@@ -24,7 +24,7 @@ _MEMBERSHIPS = FilterableQuery(
     sa.select(_n.id, _m.key, _m.value).select_from(_WITH_METADATA.join(compute_nodes, _n.host == _h.host)), _n.id
 )
 _ZONES = sa.select(_h.host, _m.value, _h.aggregate_id).select_from(_WITH_METADATA).where(_m.key == ZONE_KEY)
-_ZONES_OF = Rows(_ZONES, _h.host)
+_ZONES_OF = LookupQuery(_ZONES, _h.host)
 _KEYS_WITH_VALUE = sa.select(_m.key).where(_m.value == sa.bindparam("value"))
 
 _cached_membership = lru_cache(maxsize=4096)(Membership)
@@ -122,11 +122,11 @@ def servers_outside_zone(conn: Connection, zone_by_host: Mapping[str, str]) -> l
     pinned = sa.select(server.uuid, server.host, server.availability_zone).where(
         server.deleted == 0, server.availability_zone.is_not(None)
     )
-    rows = Rows(pinned, server.host).among(conn, sorted(zone_by_host))
+    rows = LookupQuery(pinned, server.host).among(conn, sorted(zone_by_host))
     return [row.uuid for row in rows if row.availability_zone != zone_by_host[row.host]]
 
 
-def names_project(conn: Connection, project_id: str) -> bool:
+def has_tenant_filter_for(conn: Connection, project_id: str) -> bool:
     """Return whether any aggregate has a ``filter_tenant_id`` key whose whole value is this project."""
     return any(key.startswith(TENANT_KEY) for (key,) in conn.execute(_KEYS_WITH_VALUE, {"value": project_id}).all())
 
@@ -142,9 +142,9 @@ def providers(conn: Connection, aggregate_uuid: str) -> frozenset[str]:
     return frozenset(conn.execute(query).scalars())
 
 
-def own_providers(conn: Connection, provider_uuids: Collection[str]) -> frozenset[str]:
+def host_root_providers(conn: Connection, provider_uuids: Collection[str]) -> frozenset[str]:
     """Return those of the providers that are the roots of our hosts."""
-    return frozenset(row.uuid for row in Rows(sa.select(_n.uuid), _n.uuid).among(conn, sorted(provider_uuids)))
+    return frozenset(row.uuid for row in LookupQuery(sa.select(_n.uuid), _n.uuid).among(conn, sorted(provider_uuids)))
 
 
 def _require_unused(conn: Connection, name: str) -> None:

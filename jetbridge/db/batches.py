@@ -28,7 +28,7 @@ class FilterableQuery:
 
     def __init__(self, query: Select[Any], column: sa.Column[Any]) -> None:
         self._all = query
-        self._some = Rows(query, column)
+        self._some = LookupQuery(query, column)
 
     def rows(self, conn: Connection, ids: Collection[int] | None) -> Sequence[Any]:
         """Return the rows of these ids, in one statement.
@@ -40,7 +40,7 @@ class FilterableQuery:
         return list(self._some.among(conn, list(ids)))
 
 
-class Rows:
+class LookupQuery:
     """A prebuilt query for the rows whose ``column`` is among some values.
 
     Frequent queries are built once, at import, because SQLAlchemy takes longer to build a statement than to run it.

@@ -9,7 +9,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Row
 
-from jetbridge.db.batches import Rows
+from jetbridge.db.batches import LookupQuery
 from jetbridge.db.codec import canonical, decoded, from_row, to_row
 from jetbridge.db.connection import Connection
 from jetbridge.db.tables import block_devices, compute_nodes, instances
@@ -18,7 +18,7 @@ from jetbridge.model.block_device import BlockDevice, BlockDeviceState, HostAtta
 from jetbridge.model.volume import NewVolume, VolumeConnection
 
 _t = block_devices.c
-_OF_SERVERS = Rows(sa.select(block_devices).order_by(_t.id), _t.instance_uuid)
+_OF_SERVERS = LookupQuery(sa.select(block_devices).order_by(_t.id), _t.instance_uuid)
 _HOSTS = (
     sa.select(_t.volume_id, compute_nodes.c.host)
     .join_from(block_devices, compute_nodes, compute_nodes.c.id == _t.compute_node_id)

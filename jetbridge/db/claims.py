@@ -14,7 +14,7 @@ from typing import Any
 import sqlalchemy as sa
 
 from jetbridge.db import request_specs, servers, tables
-from jetbridge.db.batches import Rows
+from jetbridge.db.batches import LookupQuery
 from jetbridge.db.codec import canonical, decoded, guest_topology_from_text, topology_to_text
 from jetbridge.db.connection import Connection
 from jetbridge.db.servers import ServerFilter
@@ -33,7 +33,7 @@ _ALL = (
 _OF_SERVER = _ALL.where(_t.instance_uuid == sa.bindparam("server"))
 _OF_NODE = _ALL.where(_t.compute_node_id == sa.bindparam("node"))
 _i = tables.instances.c
-_FOLDERS = Rows(
+_FOLDERS = LookupQuery(
     sa.select(_i.id, _i.uuid, _i.instance_name, _i.folder, _t.folder.label("claim_folder")).join_from(
         claims, tables.instances, _i.uuid == _t.instance_uuid
     ),

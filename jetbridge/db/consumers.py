@@ -9,7 +9,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db.batches import Rows, one_of
+from jetbridge.db.batches import LookupQuery, one_of
 from jetbridge.db.clock import utcnow
 from jetbridge.db.tables import NOT_DELETED, builds, claims, instances, placement_consumers
 from jetbridge.model.claim import Role
@@ -96,4 +96,4 @@ _RECENTLY_DELETED = sa.select(instances.c.uuid, instances.c.compute_node_id).whe
     instances.c.deleted_at >= _SINCE, instances.c.compute_node_id.is_not(None)
 )
 _MOVING_CLAIMS = sa.select(claims.c.uuid).where(claims.c.role.in_((Role.INCOMING, Role.OUTGOING)))
-_MAY_KEEP_ALLOCATION = Rows(_placed_or_building(), instances.c.uuid)
+_MAY_KEEP_ALLOCATION = LookupQuery(_placed_or_building(), instances.c.uuid)

@@ -293,7 +293,7 @@ class _ReadingConnection(Connection):
         try:
             self.rollback()
         except DBAPIError as error:
-            if failure_of(error) is not Failure.LOST:
+            if failure_of(error) is not Failure.CONNECTION_LOST:
                 raise
         finally:
             self.close()
@@ -304,7 +304,7 @@ class _ReadingConnection(Connection):
             try:
                 return act()
             except DBAPIError as error:
-                if failure_of(error) is not Failure.LOST:
+                if failure_of(error) is not Failure.CONNECTION_LOST:
                     raise
                 budget = budget or self._new_budget()
                 budget.wait(error)

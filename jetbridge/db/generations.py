@@ -47,7 +47,7 @@ class Generations:
     numbers: Sequence[str] | Sequence[int] = ()
     checksum: tuple[Any, ...] = ()
 
-    def moved(self, since: Generations) -> frozenset[int]:
+    def changed_since(self, since: Generations) -> frozenset[int]:
         """Return the ids of the hosts that changed or were added after ``since`` was read."""
         if self.ids == since.ids:
             return frozenset(compress(self.ids, map(ne, self.numbers, since.numbers)))

@@ -84,7 +84,7 @@ def host_state(
     )
 
 
-def holdings_without(
+def resources_without_claim(
     conn: Connection, node_id: int, claim: Claim | None, wanted: RequestSpec | None = None
 ) -> tuple[Usage, list[GuestTopology], tuple[PciDevice, ...]]:
     """Return the host's usage, guest topologies and PCI devices as if ``claim`` were released.

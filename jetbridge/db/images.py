@@ -9,7 +9,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
-from jetbridge.db.batches import Rows
+from jetbridge.db.batches import LookupQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, from_row, to_row
 from jetbridge.db.tables import deleted_images, images
@@ -19,7 +19,7 @@ from jetbridge.model.image import Image, ImageStatus, Visibility
 _t = images.c
 
 _ONE = sa.select(images).where(_t.id == sa.bindparam("image"))
-_PROPERTIES = Rows(sa.select(_t.id, _t.properties), _t.id)
+_PROPERTIES = LookupQuery(sa.select(_t.id, _t.properties), _t.id)
 
 
 def insert(conn: Connection, image: Image) -> None:

@@ -10,7 +10,7 @@ from typing import Any, Literal, TypedDict, Unpack
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
-from jetbridge.db.batches import Rows
+from jetbridge.db.batches import LookupQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, from_row
 from jetbridge.db.tables import virtual_interfaces
@@ -23,7 +23,7 @@ _t = virtual_interfaces.c
 UNBOUND = ""
 """The ``host`` of a NIC whose port belongs to the server but is bound to no host."""
 
-_OF_SERVERS = Rows(sa.select(virtual_interfaces).order_by(_t.id), _t.instance_uuid)
+_OF_SERVERS = LookupQuery(sa.select(virtual_interfaces).order_by(_t.id), _t.instance_uuid)
 _OF_HOST = sa.select(virtual_interfaces).where(_t.host == sa.bindparam("at")).order_by(_t.id)
 _DELETE_RELEASED = virtual_interfaces.delete().where(_t.instance_uuid == sa.bindparam("server"), _t.host.is_(None))
 _WITH_PENDING_TASK = sa.select(_t.instance_uuid).where(_t.task.in_(("attach", "detach")))

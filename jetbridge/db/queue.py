@@ -41,7 +41,7 @@ class Entry(NamedTuple):
     parked: bool = False
 
 
-class Listed(NamedTuple):
+class QueuedRequest(NamedTuple):
     """A queued request with its server's name and user, for display."""
 
     spec: RequestSpec
@@ -144,7 +144,7 @@ def purge(conn: Connection) -> None:
     conn.execute(queue_entries.delete().where(~unfinished))
 
 
-def listing(conn: Connection, project_id: str | None = None) -> list[Listed]:
+def listing(conn: Connection, project_id: str | None = None) -> list[QueuedRequest]:
     """Return the requests in the queue, oldest first."""
     _i = instances.c
     query = (
@@ -156,7 +156,7 @@ def listing(conn: Connection, project_id: str | None = None) -> list[Listed]:
     for row in conn.execute(query if project_id is None else query.where(_t.project_id == project_id)):
         spec, details = request_specs.from_json(decoded(row.request)["spec"]), decoded(row.details)
         action = details["action"], details.get("preempted", False)
-        found.append(Listed(spec, row.display_name, row.user_id, *action, row.since, row.expires_at))
+        found.append(QueuedRequest(spec, row.display_name, row.user_id, *action, row.since, row.expires_at))
     return found
 
 

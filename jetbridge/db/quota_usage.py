@@ -81,7 +81,7 @@ def sizes(conn: Connection, project_id: str) -> Sequence[Any]:
     return conn.execute(_SIZES, {"project": project_id}).all()
 
 
-def unsettled(conn: Connection, project_id: str) -> list[tuple[RequestSpec, int | None]]:
+def in_flight_requests(conn: Connection, project_id: str) -> list[tuple[RequestSpec, int | None]]:
     """Return the requests that device rows do not fully show: those of builds, and of the other claim of a move.
 
     In a resize on one host the two claims share devices, and a device's row names only one claim.

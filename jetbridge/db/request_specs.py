@@ -12,7 +12,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db.batches import Rows
+from jetbridge.db.batches import LookupQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, flavor_from_json, flavor_to_json
 from jetbridge.db.tables import request_specs
@@ -26,7 +26,7 @@ from jetbridge.pci.request import requests_from_json, requests_to_json
 _t = request_specs.c
 
 _INSERT = request_specs.insert()
-_SPECS = Rows(sa.select(_t.instance_uuid, _t.spec), _t.instance_uuid)
+_SPECS = LookupQuery(sa.select(_t.instance_uuid, _t.spec), _t.instance_uuid)
 
 
 def create(conn: Connection, spec: RequestSpec, *, now: datetime | None = None) -> None:

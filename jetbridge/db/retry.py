@@ -50,15 +50,15 @@ STORAGE_ERROR_MARIADB = frozenset({1021, 1114})
 class Failure(Enum):
     """The class of a database error, which decides the retry.
 
-    BUSY is retried soon, TAKEN at most twice, and LOST when the server is back. FULL needs an operator to repair the
-    storage. FINAL is not retried.
+    BUSY is retried soon, DUPLICATE_KEY at most twice, and CONNECTION_LOST when the server is back. STORAGE_ERROR needs
+    an operator to repair the storage. PERMANENT is not retried.
     """
 
     BUSY = "busy"
-    TAKEN = "taken"
-    LOST = "lost"
-    FULL = "full"
-    FINAL = "final"
+    DUPLICATE_KEY = "taken"
+    CONNECTION_LOST = "lost"
+    STORAGE_ERROR = "full"
+    PERMANENT = "final"
 
 
 def failure_of(error: BaseException) -> Failure:
@@ -67,24 +67,24 @@ def failure_of(error: BaseException) -> Failure:
         code: int = getattr(original, "sqlite_errorcode", 0) & 0xFF
         if code in (sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED):
             return Failure.BUSY
-        return Failure.FULL if code in STORAGE_ERROR_SQLITE else Failure.FINAL
+        return Failure.STORAGE_ERROR if code in STORAGE_ERROR_SQLITE else Failure.PERMANENT
     if isinstance(error, DBAPIError) and error.connection_invalidated:
-        return Failure.LOST
+        return Failure.CONNECTION_LOST
     sqlstate: str | None = getattr(original, "sqlstate", None)
     arguments: tuple[object, ...] = getattr(original, "args", ())
     mariadb_code = arguments[0] if arguments and isinstance(arguments[0], int) else None
     if sqlstate in BUSY_SQLSTATES or mariadb_code in BUSY_MARIADB:
         return Failure.BUSY
     if sqlstate in DUPLICATE_KEY_SQLSTATES or mariadb_code in DUPLICATE_KEY_MARIADB:
-        return Failure.TAKEN
+        return Failure.DUPLICATE_KEY
     if sqlstate in STORAGE_ERROR_SQLSTATES or mariadb_code in STORAGE_ERROR_MARIADB:
-        return Failure.FULL
+        return Failure.STORAGE_ERROR
     if sqlstate in LOST_SQLSTATES or (sqlstate or "").startswith("08") or mariadb_code in LOST_MARIADB:
-        return Failure.LOST
+        return Failure.CONNECTION_LOST
     # libpq reports no SQLSTATE when it cannot connect or the connection breaks.
     if isinstance(error, OperationalError | InterfaceError) and sqlstate is None and mariadb_code is None:
-        return Failure.LOST
-    return Failure.FINAL
+        return Failure.CONNECTION_LOST
+    return Failure.PERMANENT
 
 
 def mark_lost(context: ExceptionContext, *, writes: bool) -> None:
@@ -126,15 +126,19 @@ class RetryBudget:
         """
         kind = failure_of(error)
         self._failures += 1
-        if kind is Failure.LOST:
+        if kind is Failure.CONNECTION_LOST:
             self._wait_for_server(error)
             return
         self._lost_at = None
-        if kind is Failure.TAKEN:
+        if kind is Failure.DUPLICATE_KEY:
             self._duplicate_keys += 1
-        if kind is Failure.FULL or (kind is Failure.BUSY and self._failures >= WRITE_ATTEMPTS):
+        if kind is Failure.STORAGE_ERROR or (kind is Failure.BUSY and self._failures >= WRITE_ATTEMPTS):
             raise DatabaseOutOfOrder(url=self._shown_url, reason=first_line(error)) from error
-        if kind is Failure.FINAL or self._duplicate_keys >= DUPLICATE_KEY_ATTEMPTS or self._failures >= WRITE_ATTEMPTS:
+        if (
+            kind is Failure.PERMANENT
+            or self._duplicate_keys >= DUPLICATE_KEY_ATTEMPTS
+            or self._failures >= WRITE_ATTEMPTS
+        ):
             raise error
         logger.info(
             "Database %s, transaction is run again (attempt %d): %s", kind.value, self._failures, first_line(error)

@@ -86,7 +86,7 @@ def bound_to(conn: Connection, arq_uuid: str, hostname: str, rp_uuid: str, *, no
     conn.execute(_UPDATE, {"arq": arq_uuid, "hostname": hostname, "rp_uuid": rp_uuid, "updated_at": now or utcnow()})
 
 
-def note_event(
+def record_event(
     conn: Connection, instance_uuid: str, arq_uuid: str, event: str, *, now: datetime | None = None
 ) -> ServerArq | None:
     """Record the binding result that the accelerator service reported. Idempotent.

@@ -9,7 +9,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
-from jetbridge.db.batches import Rows
+from jetbridge.db.batches import LookupQuery
 from jetbridge.db.connection import is_writer
 from jetbridge.db.tables import claims, instances, server_group_members, server_groups
 from jetbridge.model.claim import LIVE_ROLES
@@ -22,12 +22,12 @@ _g, _m, _i = server_groups.c, server_group_members.c, instances.c
 
 _ONE = sa.select(server_groups).where(_g.uuid == sa.bindparam("uuid"))
 _ONE_LOCKED = _ONE.with_for_update()
-_MEMBERS = Rows(
+_MEMBERS = LookupQuery(
     sa.select(server_group_members).join(instances, _i.uuid == _m.instance_uuid).where(_i.deleted == 0).order_by(_i.id),
     _m.group_uuid,
 )
-_GROUPS = Rows(sa.select(server_group_members), _m.instance_uuid)
-_HOSTS = Rows(
+_GROUPS = LookupQuery(sa.select(server_group_members), _m.instance_uuid)
+_HOSTS = LookupQuery(
     sa.select(claims.c.instance_uuid, claims.c.host).where(claims.c.role.in_([role.value for role in LIVE_ROLES])),
     claims.c.instance_uuid,
 )

@@ -8,13 +8,13 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db.batches import Rows
+from jetbridge.db.batches import LookupQuery
 from jetbridge.db.tables import instance_metadata, tags
 
 _m = instance_metadata.c
 
-_METADATA = Rows(sa.select(_m.instance_uuid, _m.key, _m.value).order_by(_m.key), _m.instance_uuid)
-_TAGS = Rows(sa.select(tags.c.resource_id, tags.c.tag).order_by(tags.c.tag), tags.c.resource_id)
+_METADATA = LookupQuery(sa.select(_m.instance_uuid, _m.key, _m.value).order_by(_m.key), _m.instance_uuid)
+_TAGS = LookupQuery(sa.select(tags.c.resource_id, tags.c.tag).order_by(tags.c.tag), tags.c.resource_id)
 _DELETE_TAGS = tags.delete().where(tags.c.resource_id == sa.bindparam("server"))
 
 

@@ -14,7 +14,7 @@ from sqlalchemy.engine import Connection, Row
 from sqlalchemy.sql import Select
 
 from jetbridge.db import actions, block_devices, interfaces, server_labels
-from jetbridge.db.batches import Rows, batches, one_of
+from jetbridge.db.batches import LookupQuery, batches, one_of
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import (
     canonical,
@@ -165,7 +165,7 @@ def get_many(conn: Connection, uuids: Iterable[str]) -> dict[str, Server]:
     return {uuid: found[uuid] for uuid in wanted if uuid in found}
 
 
-def waiting(conn: Connection, uuids: Iterable[str]) -> frozenset[str]:
+def awaiting_claim(conn: Connection, uuids: Iterable[str]) -> frozenset[str]:
     """Return those of the servers that still await their first claim: not deleted, on no host and being built."""
     return frozenset(row.uuid for row in _AWAITING_CLAIM.among(conn, list(uuids)))
 
@@ -260,7 +260,7 @@ def place_for_build(
     conn: Connection, uuid: str, host: str, node: str, compute_node_id: int, *, now: datetime | None = None
 ) -> bool:
     """Place a new server on a host and set it to spawning. Return False if it no longer awaits a host."""
-    if uuid not in waiting(conn, [uuid]):
+    if uuid not in awaiting_claim(conn, [uuid]):
         return False
     return transition(conn, uuid, BUILD, now=now, host=host, node=node, compute_node_id=compute_node_id)
 
@@ -373,7 +373,7 @@ _EXTRA = sa.select(instance_extra).where(_x.instance_uuid == sa.bindparam("uuid"
 _UPDATE = instances.update().where(_t.uuid == sa.bindparam("of"), _t.deleted == 0)
 _OF_NODE = _select().where(_t.compute_node_id == sa.bindparam("on"), _t.deleted == 0).order_by(_t.id)
 _OF_HOST = _select().where(_t.host == sa.bindparam("on"), NOT_DELETED).order_by(_t.id)
-_AWAITING_CLAIM = Rows(
+_AWAITING_CLAIM = LookupQuery(
     sa.select(_t.uuid).where(_t.deleted == 0, _t.compute_node_id.is_(None), _t.vm_state == VmState.BUILDING.value),
     _t.uuid,
 )

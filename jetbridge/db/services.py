@@ -11,7 +11,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
 from jetbridge import __version__
-from jetbridge.db.batches import Rows, batches
+from jetbridge.db.batches import LookupQuery, batches
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import from_row
 from jetbridge.db.tables import services
@@ -60,7 +60,7 @@ def register(
 ) -> None:
     """Record that the process ``owner`` runs ``binary`` on ``hosts``. Existing rows keep their id and disabled flag."""
     at = now or utcnow()
-    stored = Rows(sa.select(_t.host).where(_t.binary == binary, _t.deleted == 0), _t.host)
+    stored = LookupQuery(sa.select(_t.host).where(_t.binary == binary, _t.deleted == 0), _t.host)
     known = {row.host for row in stored.among(conn, hosts)}
     existing = [{"its_host": host} for host in hosts if host in known]
     if existing:
@@ -130,7 +130,7 @@ def alive_since(heartbeat_cutoff: datetime) -> sa.ColumnElement[bool]:
 def live_owners(conn: Connection, owners: Collection[str], heartbeat_cutoff: datetime) -> frozenset[str]:
     """Return those of the processes that run a live service."""
     query = sa.select(_t.owner).where(alive_since(heartbeat_cutoff)).distinct()
-    return frozenset(row.owner for row in Rows(query, _t.owner).among(conn, sorted(owners)))
+    return frozenset(row.owner for row in LookupQuery(query, _t.owner).among(conn, sorted(owners)))
 
 
 def control_services(conn: Connection) -> list[Service]:
@@ -185,7 +185,7 @@ def _is_unavailable(heartbeat_cutoff: datetime | sa.BindParameter[datetime]) -> 
 
 
 _COMPUTES = sa.select(services).where(_t.binary == COMPUTE, _t.deleted == 0).order_by(_t.id)
-_COMPUTES_OF = Rows(_COMPUTES, _t.host)
+_COMPUTES_OF = LookupQuery(_COMPUTES, _t.host)
 _COUNTS = sa.select(
     sa.func.count(),
     sa.func.max(_t.id),

@@ -89,7 +89,7 @@ def inherit(conn: Connection, node_id: int, host: str) -> None:
     conn.execute(used_devices.update().where(_t.compute_node_id.in_(removed)).values(compute_node_id=node_id))
 
 
-def note_restore(conn: Connection) -> None:
+def record_restore(conn: Connection) -> None:
     """Record that guests may have used any device since this database was saved."""
     conn.execute(restores.insert().values(created_at=utcnow()))
     conn.execute(restored_hosts.delete())

@@ -10,7 +10,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
-from jetbridge.db.batches import Rows
+from jetbridge.db.batches import LookupQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.tables import verdicts
@@ -21,7 +21,7 @@ _t = verdicts.c
 
 _INSERT = verdicts.insert()
 _NEWEST = sa.select(sa.func.max(_t.attempt)).where(_t.instance_uuid == sa.bindparam("server"))
-_OF_SERVERS = Rows(sa.select(verdicts).order_by(_t.id), _t.instance_uuid)
+_OF_SERVERS = LookupQuery(sa.select(verdicts).order_by(_t.id), _t.instance_uuid)
 
 
 @dataclass(frozen=True)
@@ -75,7 +75,7 @@ def of_server(conn: Connection, instance_uuid: str) -> tuple[StoredVerdict, ...]
     return tuple(_stored(row) for row in _OF_SERVERS.among(conn, [instance_uuid]))
 
 
-def passes(conn: Connection, instance_uuid: str) -> int:
+def last_attempt(conn: Connection, instance_uuid: str) -> int:
     """Return the number of the server's last stored scheduling pass, or 0."""
     return int(conn.execute(_NEWEST, {"server": instance_uuid}).scalar() or 0)
 

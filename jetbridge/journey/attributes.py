@@ -41,7 +41,7 @@ def request_of(recorded: ReadableSpan) -> str | None:
     return _text(recorded.attributes, _REQUEST_ID)
 
 
-def only_reads(recorded: ReadableSpan) -> bool:
+def is_read_request(recorded: ReadableSpan) -> bool:
     """Return whether the span is an HTTP request with a safe method (RFC 9110, 9.2.1)."""
     return (
         recorded.name.partition(" ")[0] in ("GET", "HEAD", "OPTIONS")

@@ -72,7 +72,7 @@ class SpanStore(SpanProcessor):
         with self._guard:
             has_children = span.context.span_id in self._parents
             self._parents.discard(span.context.span_id)
-            is_plain_read = span.parent is None and not has_children and attributes.only_reads(span)
+            is_plain_read = span.parent is None and not has_children and attributes.is_read_request(span)
             if attributes.request_of(span) is None or is_plain_read:
                 return
             if self._pending >= self._max_pending:

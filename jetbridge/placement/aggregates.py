@@ -20,7 +20,7 @@ def mirror(database: Database, client: PlacementClient, aggregate_uuid: str) -> 
     actual = frozenset(client.eligible(RequestGroup("", member_of=frozenset({aggregate_uuid})), None))
     with database.read() as conn:
         wanted = aggregates.providers(conn, aggregate_uuid)
-        extra = aggregates.own_providers(conn, actual - wanted)
+        extra = aggregates.host_root_providers(conn, actual - wanted)
     for provider in sorted((wanted - actual) | extra):
         client.set_membership(provider, aggregate_uuid, member=provider in wanted)
 

@@ -38,7 +38,7 @@ def project_usage(conn: Connection, project_id: str, kinds: demand.Kinds | None)
     held: dict[tuple[str, str], Counter[str]] = defaultdict(Counter)
     on_host: dict[tuple[str, int], Counter[str]] = defaultdict(Counter)
     if kinds is not None:
-        for unsettled, node_id in rows.unsettled(conn, project_id):
+        for unsettled, node_id in rows.in_flight_requests(conn, project_id):
             amounts.append((unsettled.instance_uuid, wanted := demand.of_server(unsettled, kinds)))
             if node_id is not None:
                 on_host[unsettled.instance_uuid, node_id] |= wanted

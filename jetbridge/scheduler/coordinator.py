@@ -83,7 +83,7 @@ def with_constraints(conn: Connection, spec: RequestSpec, settings: Settings) ->
     if hosts := block_devices.volume_hosts(conn, spec.instance_uuid):
         found = replace(found, volume_hosts=hosts)
     if settings.limit_tenants_to_placement_aggregate:
-        found = replace(found, project_has_aggregate=aggregates.names_project(conn, spec.project_id))
+        found = replace(found, project_has_aggregate=aggregates.has_tenant_filter_for(conn, spec.project_id))
     if names := requested_shares(spec.hints):
         found = replace(found, withdrawn_shares=frozenset(names - shares.of_project(conn, spec.project_id).keys()))
     return replace(spec, constraints=found)
@@ -154,7 +154,7 @@ class Coordinator:
         return replace(request, specs=specs), fleet
 
     def _read_hosts(self, conn: Connection, own_servers: frozenset[str]) -> Fleet:
-        self._pending.keep_only(servers.waiting(conn, self._pending.servers - own_servers))
+        self._pending.keep_only(servers.awaiting_claim(conn, self._pending.servers - own_servers))
         return self._snapshot.hosts_in(conn)
 
     @contextmanager

@@ -240,7 +240,7 @@ class SchedulerManager:
 
         def store(conn: Connection) -> frozenset[str]:
             for uuid, groups in outcome.verdicts.items():
-                verdicts.store(conn, uuid, request.context.request_id, verdicts.passes(conn, uuid) + 1, groups)
+                verdicts.store(conn, uuid, request.context.request_id, verdicts.last_attempt(conn, uuid) + 1, groups)
             for spec, selection in new:
                 if spec.groups:
                     request_specs.save(conn, _with_providers(spec, selection))

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from jetbridge.db import claims, compute_nodes, servers
 from jetbridge.db.connection import Connection
-from jetbridge.db.host_states import holdings_without, host_state
+from jetbridge.db.host_states import host_state, resources_without_claim
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.workflow import Allocation, surplus
@@ -74,7 +74,7 @@ def without_own_claim(conn: Connection, fleet: Fleet, spec: RequestSpec, move: M
     state = fleet.get(claim.compute_node_id) if claim else None
     if state is None:
         return fleet
-    usage, guests, devices = holdings_without(conn, state.compute_node_id, claim, spec)
+    usage, guests, devices = resources_without_claim(conn, state.compute_node_id, claim, spec)
     inventories = tuple(
         each._replace(free=each.free + move.held.get(each.provider or "", {}).get(each.resource_class, 0))
         for each in state.inventories

@@ -148,7 +148,7 @@ class SnapshotCache:
         if self._loaded_at is None or now - self._loaded_at >= self._full_reload_seconds:
             self._loaded_at = now
             return frozenset(current.ids)
-        changed = frozenset() if current is self._generations else current.moved(self._generations)
+        changed = frozenset() if current is self._generations else current.changed_since(self._generations)
         return changed | self._outdated.intersection(current.ids) if self._outdated else changed
 
     def _load(

@@ -197,7 +197,7 @@ class Process:
         self._undo.callback(self.database.close)
         prepare(self.database)
         if self.state.restored.exists():
-            self.database.write(used_devices.note_restore)
+            self.database.write(used_devices.record_restore)
             self.state.restored.unlink(missing_ok=True)
         self.state.note_database(url, self.database.shown_url, self.settings.origins.get(("database", "connection")))
         self.images = ImageDirectory(

@@ -31,7 +31,7 @@ class Consoles(ABC):
         """Return a socket that carries the console's bytes. A new serial session replaces the previous one."""
 
 
-def served_by(serve: Callable[[socket.socket], None]) -> socket.socket:
+def socket_served_by(serve: Callable[[socket.socket], None]) -> socket.socket:
     """Return one end of a socket pair, and serve the other end in a thread."""
     client, server = socket.socketpair()
 

@@ -51,7 +51,7 @@ class DeadFunctions:
         self._files = files
         self._omitted: frozenset[str] = frozenset()
 
-    def added_to(self, documents: Sequence[str]) -> Sequence[str]:
+    def add_missing(self, documents: Sequence[str]) -> Sequence[str]:
         """Add a document for each dead function. A listing that lacks other functions stays incomplete."""
         missing = set(self._files.list_dir(PCI_DEVICES))
         for document in documents:

@@ -163,7 +163,7 @@ def simulated(cloud: Cloud, name: str) -> SimulatedConnection:
 
 
 def active_mdevs(cloud: Cloud, name: str) -> set[str]:
-    return {str(record.uuid) for record in simulated(cloud, name)._machine.memory.mdevs.values() if record.active}
+    return {str(record.uuid) for record in simulated(cloud, name)._machine.state.mdevs.values() if record.active}
 
 
 def test_one_card_boots_sixteen_servers_and_explains_the_next_refusal(clean: Cloud) -> None:
@@ -448,7 +448,7 @@ def test_a_failed_mdev_creation_leaks_no_capacity(clean: Cloud) -> None:
     broken = {**failing, "simulate": {"fail": {"create_mdev": {"times": 1, "error": "no room for mdevs"}}}}
     clean.reload({"hosts": [broken if one is failing else one for one in HOSTS]})
     clean.execute_sql("DELETE FROM vgpus WHERE compute_node_id = (SELECT id FROM compute_nodes WHERE host = 'sliced')")
-    for name in [record.name for record in simulated(clean, "sliced")._machine.memory.mdevs.values()]:
+    for name in [record.name for record in simulated(clean, "sliced")._machine.state.mdevs.values()]:
         simulated(clean, "sliced").destroy_mdev(name)
     [server] = boot(clean, "sliced", ONE)
     assert server["status"] == "ERROR"

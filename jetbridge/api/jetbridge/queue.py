@@ -17,7 +17,7 @@ from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.db import queue
 from jetbridge.db.connection import Connection
-from jetbridge.db.queue import Listed
+from jetbridge.db.queue import QueuedRequest
 from jetbridge.errors import Conflict, WaitEnded
 from jetbridge.model.operation import Operation
 from jetbridge.rpc.replies import QueuePlace
@@ -57,7 +57,7 @@ def router(services: ApiServices) -> APIRouter:
     return routes
 
 
-def _view(listed: Listed, names: Names, position: int | None, place: QueuePlace | None) -> dict[str, Any]:
+def _view(listed: QueuedRequest, names: Names, position: int | None, place: QueuePlace | None) -> dict[str, Any]:
     """Return the view of a request. It has no place in the queue once it has been granted its devices."""
     spec, expected = listed.spec, place["expected_start"] if place else None
     return {

@@ -131,7 +131,7 @@ class LibvirtConnection:
             raise ProbeFailed(
                 host=self._host, reason=f"libvirt listed {listed} node devices and described none of them"
             )
-        return self._dead_functions.added_to(tuple(documents))
+        return self._dead_functions.add_missing(tuple(documents))
 
     def networks(self) -> Sequence[NetworkInfo]:
         """Return libvirt's networks, and the host bridges that belong to none of them."""

@@ -10,7 +10,7 @@ from functools import partial
 from typing import Any
 
 from jetbridge.model.console import ConsoleKind
-from jetbridge.virt.consoles import CHUNK, Consoles, served_by
+from jetbridge.virt.consoles import CHUNK, Consoles, socket_served_by
 from jetbridge.virt.libvirt.session import Session
 from jetbridge.virt.xml import parse_xml
 
@@ -36,7 +36,7 @@ class LibvirtConsoles(Consoles):
                 return socket.socket(fileno=guest.openGraphicsFD(0, self._libvirt.VIR_DOMAIN_OPEN_GRAPHICS_SKIPAUTH))
             stream = virt.newStream(self._libvirt.VIR_STREAM_NONBLOCK)
             guest.openConsole(None, stream, self._libvirt.VIR_DOMAIN_CONSOLE_FORCE)
-            return served_by(partial(self._serve, stream))
+            return socket_served_by(partial(self._serve, stream))
 
         return self._session.call("open_console", connect, subject=domain)
 

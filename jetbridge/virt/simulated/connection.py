@@ -52,7 +52,7 @@ from jetbridge.virt.simulated.rules import (
     read_domain,
 )
 from jetbridge.virt.simulated.shares import SimulatedShares
-from jetbridge.virt.simulated.state import Domain, Memory, write
+from jetbridge.virt.simulated.state import Domain, MachineState, write
 from jetbridge.virt.simulated.sysfs import SimulatedHostFiles
 from jetbridge.virt.simulated.tunnels import SimulatedTunnels
 from jetbridge.virt.simulated.volumes import SimulatedVolumes
@@ -134,7 +134,7 @@ class SimulatedConnection:
     def node_devices(self) -> Sequence[str]:
         """List node devices, with the fleet's ``discovery`` faults. Callers must use ``nodedev.check_complete``."""
         with self._call("node_devices"):
-            return self._dead_functions.added_to(self._machine.probe())
+            return self._dead_functions.add_missing(self._machine.probe())
 
     def networks(self) -> Sequence[NetworkInfo]:
         with self._call("networks"):
@@ -143,18 +143,18 @@ class SimulatedConnection:
     # --- domains ---
 
     def define_domain(self, xml: str) -> None:
-        with self._call("define_domain"), self._machine.changing() as memory:
+        with self._call("define_domain"), self._machine.changing() as state:
             document = read_domain(xml)
-            check_define(document, memory.domains)
-            known = memory.domains.get(document.name)
+            check_define(document, state.domains)
+            known = state.domains.get(document.name)
             if known:
                 known.xml = xml
             else:
-                memory.domains[document.name] = Domain(document.name, document.uuid, xml)
+                state.domains[document.name] = Domain(document.name, document.uuid, xml)
 
     def start_domain(self, name: str) -> None:
-        with self._call("start_domain", domain=name), self._machine.changing() as memory:
-            domain = self._domain(memory, name)
+        with self._call("start_domain", domain=name), self._machine.changing() as state:
+            domain = self._domain(state, name)
             if domain.running:
                 raise Refused("Requested operation is not valid: domain is already running")
             assert domain.xml is not None
@@ -162,26 +162,26 @@ class SimulatedConnection:
             if document.host_cpus or document.host_nodes:
                 check_placement(document, host_resources(self._machine.capabilities(), None, None))
             check_resources(document, self._machine.spec.networks)
-            check_drives(domain.xml, name, memory.domains)
+            check_drives(domain.xml, name, state.domains)
             uses = [*document.pci, *(backing_use(path, self._machine) for path in document.host_backed)]
-            check_devices(uses, name, memory.domains, self._machine)
-            check_mdevs(document.mdevs, name, memory.domains, mdevs.active_uuids(self._machine, memory))
+            check_devices(uses, name, state.domains, self._machine)
+            check_mdevs(document.mdevs, name, state.domains, mdevs.active_uuids(self._machine, state))
             create_state(self.firmware, domain.uuid, domain.xml)
             domain.mdevs = list(document.mdevs)
-            memory.last_id += 1
-            domain.id = memory.last_id
+            state.last_id += 1
+            domain.id = state.last_id
             live = live_domain(domain.xml, domain.id)
             domain.live_xml = as_text(live)
             domain.state = "running"
             self._write_console(name, boot_messages(document, live, self._machine.parts()), new=True)
-            self._assign(memory, domain, uses)
+            self._assign(state, domain, uses)
         self._machine.emit(HypervisorEvent("domain-started", name))
 
     def shutdown_domain(self, name: str) -> None:
         """Shut down the simulated guest, which complies at once."""
         with self._call("shutdown_domain", domain=name):
             with self._machine.lock:
-                self._running(self._machine.memory, name)
+                self._running(self._machine.state, name)
             self._stop(name, POWER_DOWN)
         self._machine.emit(HypervisorEvent("domain-stopped", name))
 
@@ -198,58 +198,58 @@ class SimulatedConnection:
 
     def reboot_domain(self, name: str) -> None:
         with self._call("reboot_domain", domain=name), self._machine.lock:
-            domain = self._running(self._machine.memory, name)
+            domain = self._running(self._machine.state, name)
             assert domain.live_xml is not None
             document, live = read_domain(domain.live_xml), parse_xml(domain.live_xml)
             self._write_console(name, RESTART + boot_messages(document, live, self._machine.parts()))
 
     def pause_domain(self, name: str) -> None:
-        with self._call("pause_domain", domain=name), self._machine.changing() as memory:
-            domain = self._running(memory, name)
+        with self._call("pause_domain", domain=name), self._machine.changing() as state:
+            domain = self._running(state, name)
             if domain.state != "paused":
                 domain.state, domain.io_error = "paused", False
 
     def guest_write_fails(self, name: str) -> None:
         """Simulate a guest disk write that fails because the host is out of space."""
-        with self._machine.changing() as memory:
-            domain = self._running(memory, name)
+        with self._machine.changing() as state:
+            domain = self._running(state, name)
             domain.state, domain.io_error = "paused", True
         self._machine.emit(HypervisorEvent("domain-io-error", name))
 
     def resume_domain(self, name: str) -> None:
-        with self._call("resume_domain", domain=name), self._machine.changing() as memory:
-            domain = self._running(memory, name)
+        with self._call("resume_domain", domain=name), self._machine.changing() as state:
+            domain = self._running(state, name)
             if domain.state != "paused":
                 raise Refused("Requested operation is not valid: domain is already running")
             domain.state = "running"
 
     def undefine_domain(self, name: str, *, nvram: bool = False, keep_nvram: bool = False) -> None:
-        with self._call("undefine_domain", domain=name), self._machine.changing() as memory:
-            domain = memory.domains.get(name)
+        with self._call("undefine_domain", domain=name), self._machine.changing() as state:
+            domain = state.domains.get(name)
             if domain is None:
                 return
             if domain.xml is not None:
                 remove_state(self.firmware, domain.uuid, domain.xml, nvram=nvram)
             domain.xml = None
             if not domain.running:
-                del memory.domains[name]
+                del state.domains[name]
 
     def domains(self) -> Sequence[DomainInfo]:
         with self._call("domains"), self._machine.lock:
-            return [_info(domain) for domain in self._machine.memory.domains.values()]
+            return [_info(domain) for domain in self._machine.state.domains.values()]
 
     def domain_by_uuid(self, uuid: str) -> DomainInfo | None:
         with self._machine.lock:
-            return next((_info(each) for each in self._machine.memory.domains.values() if each.uuid == uuid), None)
+            return next((_info(each) for each in self._machine.state.domains.values() if each.uuid == uuid), None)
 
     def domain_by_name(self, name: str) -> DomainInfo | None:
         with self._machine.lock:
-            domain = self._machine.memory.domains.get(name)
+            domain = self._machine.state.domains.get(name)
             return None if domain is None else _info(domain)
 
     def domain_xml(self, name: str, *, defined: bool = False) -> str:
         with self._call("domain_xml", domain=name), self._machine.lock:
-            domain = self._domain(self._machine.memory, name)
+            domain = self._domain(self._machine.state, name)
             xml = domain.live_xml if domain.running and not (defined and domain.xml) else domain.xml
             assert xml is not None
             return xml
@@ -257,27 +257,27 @@ class SimulatedConnection:
     def domain_snapshots(self, name: str) -> Mapping[str, str]:
         """A simulated host has no virsh to create any."""
         with self._machine.lock:
-            self._domain(self._machine.memory, name)
+            self._domain(self._machine.state, name)
             return {}
 
     def attach_device(self, domain: str, xml: str) -> None:
-        with self._call("attach_device", domain=domain), self._machine.changing() as memory:
-            found = self._domain(memory, domain)
+        with self._call("attach_device", domain=domain), self._machine.changing() as state:
+            found = self._domain(state, domain)
             use = device_use(xml, self._machine)
             for text in (found.live_xml, found.xml):
                 if use and text and use.address in {u.address for u in read_domain(text).pci}:
                     raise Refused(f"operation failed: target pci device {use.address} already exists")
             check_network(xml, self._machine.spec.networks)
             if found.live_xml is not None:
-                check_drives(add_device(found.live_xml, xml), domain, memory.domains)
+                check_drives(add_device(found.live_xml, xml), domain, state.domains)
             if found.xml is not None:
                 read_domain(add_device(found.xml, xml))
             if found.running:
                 if use:
                     if use.address in found.held:
                         raise Refused(f"Requested operation is not valid: {use.address} is in use by domain {domain}")
-                    check_devices([use], domain, memory.domains, self._machine)
-                    self._assign(memory, found, [use])
+                    check_devices([use], domain, state.domains, self._machine)
+                    self._assign(state, found, [use])
                 assert found.live_xml is not None
                 assert found.id is not None
                 found.live_xml = as_text(live_domain(add_device(found.live_xml, xml), found.id))
@@ -285,8 +285,8 @@ class SimulatedConnection:
                 found.xml = add_device(found.xml, xml)
 
     def detach_device(self, domain: str, xml: str, *, defined: bool = False) -> None:
-        with self._call("detach_device", domain=domain), self._machine.changing() as memory:
-            found = self._domain(memory, domain)
+        with self._call("detach_device", domain=domain), self._machine.changing() as state:
+            found = self._domain(state, domain)
             use = device_use(xml, self._machine)
             live = found.running and not defined
             current = found.live_xml if live else found.xml
@@ -300,11 +300,11 @@ class SimulatedConnection:
             elif not self._machine.spec.simulate.deaf:
                 found.live_xml = without
                 if use and use.address in found.held:
-                    self._release(memory, found, [use.address])
+                    self._release(state, found, [use.address])
 
     def resize_volume(self, domain: str, volume_id: str, size_bytes: int) -> None:
         with self._call("resize_volume", domain=domain, size=str(size_bytes)), self._machine.lock:
-            disk = volumes_of(str(self._running(self._machine.memory, domain).live_xml)).get(volume_id)
+            disk = volumes_of(str(self._running(self._machine.state, domain).live_xml)).get(volume_id)
             if disk is None:
                 raise Refused(f"invalid argument: disk '{volume_id}' was not found in the domain config")
             if file := child_attribute(parse_xml(disk), "source", "file"):
@@ -313,27 +313,27 @@ class SimulatedConnection:
     # --- mediated devices ---
 
     def create_mdev(self, xml: str) -> str:
-        with self._call("create_mdev"), self._machine.changing() as memory:
-            record = mdevs.new(self._machine, memory, xml)
-            memory.mdevs[record.name] = record
+        with self._call("create_mdev"), self._machine.changing() as state:
+            record = mdevs.new(self._machine, state, xml)
+            state.mdevs[record.name] = record
         self._machine.emit(HypervisorEvent("device-added", record.name))
         return record.name
 
     def start_mdev(self, name: str) -> None:
-        with self._call("start_mdev", device=name), self._machine.changing() as memory:
-            mdevs.start(self._machine, memory, name)
+        with self._call("start_mdev", device=name), self._machine.changing() as state:
+            mdevs.start(self._machine, state, name)
         self._machine.emit(HypervisorEvent("device-added", name))
 
     def destroy_mdev(self, name: str) -> None:
-        with self._call("destroy_mdev", device=name), self._machine.changing() as memory:
-            removed = mdevs.remove(memory, name)
+        with self._call("destroy_mdev", device=name), self._machine.changing() as state:
+            removed = mdevs.remove(state, name)
         if removed:
             self._machine.emit(HypervisorEvent("device-removed", name))
 
     def stop_mdev(self, name: str) -> None:
         """Stop an mdev but keep its definition, as `virsh nodedev-destroy` does."""
-        with self._machine.changing() as memory:
-            mdevs.stop(memory, name)
+        with self._machine.changing() as state:
+            mdevs.stop(state, name)
         self._machine.emit(HypervisorEvent("device-removed", name))
 
     def reboot_host(self) -> None:
@@ -393,47 +393,47 @@ class SimulatedConnection:
         except OSError as error:
             raise HypervisorError(operation=name, host=self.host, reason=str(error)) from error
 
-    def _domain(self, memory: Memory, name: str) -> Domain:
-        if name not in memory.domains:
+    def _domain(self, state: MachineState, name: str) -> Domain:
+        if name not in state.domains:
             raise DomainNotFound(name=name, host=self.host)
-        return memory.domains[name]
+        return state.domains[name]
 
-    def _running(self, memory: Memory, name: str) -> Domain:
-        domain = self._domain(memory, name)
+    def _running(self, state: MachineState, name: str) -> Domain:
+        domain = self._domain(state, name)
         if not domain.running:
             raise Refused("Requested operation is not valid: domain is not running")
         return domain
 
-    def _assign(self, memory: Memory, domain: Domain, uses: Sequence[PciUse]) -> None:
+    def _assign(self, state: MachineState, domain: Domain, uses: Sequence[PciUse]) -> None:
         for use in uses:
             driver = self._machine.driver_of(use.address)
             if use.managed and not use.host_backed and not is_vfio(driver):
                 domain.restore[use.address] = driver
-                self._machine.set_driver(memory, use.address, "vfio-pci")
+                self._machine.set_driver(state, use.address, "vfio-pci")
             domain.held.append(use.address)
         if uses:
             devices = [use.address for use in uses]
             self._machine.store.journal({"call": "give", "domain": domain.name, "devices": devices})
 
-    def _release(self, memory: Memory, domain: Domain, addresses: Sequence[str]) -> None:
+    def _release(self, state: MachineState, domain: Domain, addresses: Sequence[str]) -> None:
         for address in addresses:
             domain.held.remove(address)
             if address in domain.restore:
-                self._machine.set_driver(memory, address, domain.restore.pop(address))
+                self._machine.set_driver(state, address, domain.restore.pop(address))
         if addresses:
             self._machine.store.journal({"call": "take-back", "domain": domain.name, "devices": list(addresses)})
 
     def _stop(self, name: str, console_text: str) -> bool:
         with self._machine.lock:
-            domain = self._machine.memory.domains.get(name)
+            domain = self._machine.state.domains.get(name)
             if domain is None or not domain.running:
                 return False
-            with self._machine.changing() as memory:
-                self._release(memory, domain, list(domain.held))
+            with self._machine.changing() as state:
+                self._release(state, domain, list(domain.held))
                 domain.state, domain.live_xml, domain.id, domain.mdevs = "shutoff", None, None, []
                 domain.powered_off = console_text == POWER_DOWN
                 if domain.xml is None:
-                    del memory.domains[name]
+                    del state.domains[name]
             if console_text:
                 self._write_console(name, console_text)
         return True
@@ -445,7 +445,7 @@ class SimulatedConnection:
         return path
 
     def _write_console(self, domain: str, text: str, *, new: bool = False) -> None:
-        defined = self._machine.memory.domains.get(domain)
+        defined = self._machine.state.domains.get(domain)
         log = parse_xml(defined.xml).find("devices/*/log") if defined and defined.xml else None
         path = Path(log.get("file", "")) if log is not None else None
         if path is None or path.parent.parent != self.folders.root:  # the simulator writes only inside its own folder

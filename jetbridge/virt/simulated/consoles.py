@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from jetbridge.model.console import ConsoleKind
-from jetbridge.virt.consoles import CHUNK, Consoles, served_by
+from jetbridge.virt.consoles import CHUNK, Consoles, socket_served_by
 from jetbridge.virt.simulated.machine import SimulatedMachine
 
 _POLL_SECONDS = 0.5
@@ -31,9 +31,9 @@ class SimulatedConsoles(Consoles):
                         return
                     client.sendall(typed.replace(b"\n", b"\r").replace(b"\r", prompt))
 
-        return served_by(serve)
+        return socket_served_by(serve)
 
     def _is_running(self, name: str) -> bool:
         with self._machine.lock:
-            domain = self._machine.memory.domains.get(name)
+            domain = self._machine.state.domains.get(name)
             return domain is not None and domain.running

@@ -19,13 +19,13 @@ class SimulatedDhcp:
         others = [name for name in names if name != "default"]
         gateway = IPv4Interface(f"10.{others.index(network) % 256}.0.1/16" if network in others else "192.168.122.1/24")
         with self._machine.lock:
-            reserved = {address: mac for mac, address in self._machine.memory.dhcp.get(network, {}).items()}
+            reserved = {address: mac for mac, address in self._machine.state.dhcp.get(network, {}).items()}
         return Subnet(gateway, ((gateway.network[2], gateway.network[-2]),), reserved, {})
 
     def reserve(self, network: str, mac: str, address: str) -> None:
-        with self._machine.changing() as memory:
-            memory.dhcp.setdefault(network, {})[mac] = address
+        with self._machine.changing() as state:
+            state.dhcp.setdefault(network, {})[mac] = address
 
     def release(self, network: str, mac: str) -> None:
-        with self._machine.changing() as memory:
-            memory.dhcp.get(network, {}).pop(mac, None)
+        with self._machine.changing() as state:
+            state.dhcp.get(network, {}).pop(mac, None)

@@ -194,7 +194,7 @@ def mdev_document(uuid: str, kind: str, parent: str, parent_path: str, parent_ad
 
 
 @lru_cache(maxsize=1024)
-def not_started(document: str) -> str:
+def inactive_mdev_document(document: str) -> str:
     """Return an mdev's document as it is when defined but stopped: without path, driver and IOMMU group."""
     root = parse_xml(document)
     for path in ("path", "driver", "capability/iommuGroup"):

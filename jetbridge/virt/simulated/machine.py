@@ -15,10 +15,10 @@ from jetbridge.mdev.values import address_of
 from jetbridge.model.fleet import FleetHost, VgpuTypeSpec
 from jetbridge.virt.connection import HypervisorEvent
 from jetbridge.virt.nodedev import parse_node_device
-from jetbridge.virt.simulated.documents import not_started
+from jetbridge.virt.simulated.documents import inactive_mdev_document
 from jetbridge.virt.simulated.hardware import Hardware, Part, hardware_of
 from jetbridge.virt.simulated.host_xml import capabilities_document
-from jetbridge.virt.simulated.state import Memory, Store
+from jetbridge.virt.simulated.state import MachineState, Store
 from jetbridge.virt.simulated.vgpus import available_types, creatable, vendor_type
 from jetbridge.virt.vgpus import NO_TYPE
 
@@ -33,7 +33,7 @@ class SimulatedMachine:
         self.store = Store(spec.name, folder)
         self.lock = threading.RLock()
         self._hardware: Hardware | None = None
-        self._memory: Memory | None = None
+        self._state: MachineState | None = None
         self._listeners: list[Callable[[HypervisorEvent], None]] = []
 
     @property
@@ -48,22 +48,22 @@ class SimulatedMachine:
             return self._hardware
 
     @property
-    def memory(self) -> Memory:
+    def state(self) -> MachineState:
         with self.lock:
-            if self._memory is None:
-                self._memory = self.store.load()
+            if self._state is None:
+                self._state = self.store.load()
                 self._stop_orphaned_mdevs()
-            return self._memory
+            return self._state
 
     @contextmanager
-    def changing(self) -> Iterator[Memory]:
+    def changing(self) -> Iterator[MachineState]:
         """Yield the state for a change and save it afterwards. On an exception, discard the change."""
         with self.lock:
             try:
-                yield self.memory
-                self.store.save(self.memory)
+                yield self.state
+                self.store.save(self.state)
             except BaseException:
-                self._memory = None
+                self._state = None
                 raise
 
     # --- the host's hardware ---
@@ -80,27 +80,30 @@ class SimulatedMachine:
         return self.hardware.parts
 
     def driver_of(self, address: str) -> str | None:
-        drivers = self.memory.drivers
+        drivers = self.state.drivers
         if address in drivers:
             return drivers[address]
         part = self.hardware.parts.get(address)
         return part.node.driver if part else None
 
-    def set_driver(self, memory: Memory, address: str, driver: str | None) -> None:
+    def set_driver(self, state: MachineState, address: str, driver: str | None) -> None:
         part = self.hardware.parts.get(address)
         if part is None or driver == part.node.driver:
-            memory.drivers.pop(address, None)
+            state.drivers.pop(address, None)
         else:
-            memory.drivers[address] = driver
+            state.drivers[address] = driver
 
     def documents(self) -> list[str]:
         """Return the current document of every node device."""
         with self.lock:
-            memory = self.memory
+            state = self.state
             return self.hardware.documents(
-                {address: driver for address, driver in memory.drivers.items() if address in self.hardware.parts},
-                [mdev.document if mdev.active else not_started(mdev.document) for mdev in memory.mdevs.values()],
-                available_types(self.hardware, memory),
+                {address: driver for address, driver in state.drivers.items() if address in self.hardware.parts},
+                [
+                    mdev.document if mdev.active else inactive_mdev_document(mdev.document)
+                    for mdev in state.mdevs.values()
+                ],
+                available_types(self.hardware, state),
             )
 
     def probe(self) -> list[str]:
@@ -120,17 +123,17 @@ class SimulatedMachine:
         new = hardware_of(spec)
         with self.lock:
             old, before = self.hardware, self._node_device_names()
-            held = {address for domain in self.memory.domains.values() if domain.running for address in domain.held}
+            held = {address for domain in self.state.domains.values() if domain.running for address in domain.held}
             # Another card at the address starts on its own driver.
             stale = [
                 address
-                for address in self.memory.drivers.keys() - held
+                for address in self.state.drivers.keys() - held
                 if address not in new.parts or not _is_same_card(old.parts.get(address), new.parts[address])
             ]
             if stale:
-                with self.changing() as memory:
+                with self.changing() as state:
                     for address in stale:
-                        del memory.drivers[address]
+                        del state.drivers[address]
             if spec != self.spec or new != old:
                 self.store.journal({"call": "apply_hardware", "devices": sorted(new.parts)})
             self.spec, self._hardware = spec, new
@@ -141,7 +144,7 @@ class SimulatedMachine:
 
     def _stop_orphaned_mdevs(self) -> None:
         """Stop the mdevs whose parent or driver is gone, as the kernel does. Their definitions stay."""
-        for mdev in self.memory.mdevs.values():
+        for mdev in self.state.mdevs.values():
             address = address_of(mdev.parent)
             part = self.hardware.parts.get(address or "")
             if address is not None and (part is None or all(each.id != mdev.type for each in part.pci.mdev_types)):
@@ -154,13 +157,13 @@ class SimulatedMachine:
 
     def written(self, path: str) -> str | None:
         """Return the text that was written to a sysfs attribute since boot, if any."""
-        return self.memory.files.get(path)
+        return self.state.files.get(path)
 
     def vendor_type(self, address: str) -> str:
-        return vendor_type(self.hardware, self.memory, address)
+        return vendor_type(self.hardware, self.state, address)
 
     def creatable_types(self, address: str) -> tuple[VgpuTypeSpec, ...]:
-        return creatable(self.hardware, self.memory, self.hardware.parts[address])
+        return creatable(self.hardware, self.state, self.hardware.parts[address])
 
     def set_vendor_type(self, address: str, path: str, number: str) -> None:
         """Set or clear a VF's vGPU type. Raises ``HypervisorError`` where the driver would refuse."""
@@ -169,42 +172,42 @@ class SimulatedMachine:
             return HypervisorError(operation=f"write {number!r} to {path}", host=self.host, reason=reason)
 
         self.store.journal({"call": "write_text", "path": path, "text": number})
-        with self.changing() as memory:
-            if any(address in domain.held for domain in memory.domains.values() if domain.running):
+        with self.changing() as state:
+            if any(address in domain.held for domain in state.domains.values() if domain.running):
                 raise refused("Device or resource busy")
-            if number != NO_TYPE and vendor_type(self.hardware, memory, address) != NO_TYPE:
+            if number != NO_TYPE and vendor_type(self.hardware, state, address) != NO_TYPE:
                 raise refused("Device or resource busy")
             if number != NO_TYPE and number not in {kind.number for kind in self.creatable_types(address)}:
                 raise refused("Input/output error")
-            memory.files[path] = number + "\n"
+            state.files[path] = number + "\n"
 
     def reboot(self) -> None:
         """Simulate a reboot: guests stop, transient state is lost, and only autostart mdevs start again."""
         self.store.journal({"call": "reboot"})
-        with self.changing() as memory:
-            for name, domain in list(memory.domains.items()):
+        with self.changing() as state:
+            for name, domain in list(state.domains.items()):
                 domain.state, domain.live_xml, domain.id, domain.powered_off = "shutoff", None, None, False
                 domain.held, domain.mdevs, domain.restore = [], [], {}
                 if domain.xml is None:
-                    del memory.domains[name]
-            for mdev in memory.mdevs.values():
+                    del state.domains[name]
+            for mdev in state.mdevs.values():
                 mdev.active = mdev.autostart
             self._stop_orphaned_mdevs()
-            memory.drivers, memory.files = {}, {}
+            state.drivers, state.files = {}, {}
 
     def write(self, path: str, text: str) -> None:
         self.store.journal({"call": "write_text", "path": path, "text": text.strip()})
-        with self.changing() as memory:
-            memory.files[path] = text
+        with self.changing() as state:
+            state.files[path] = text
 
     def bind(self, address: str, driver: str | None) -> None:
         self.store.journal({"call": "bind", "device": address, "driver": driver})
-        with self.changing() as memory:
-            holder = next((d.name for d in memory.domains.values() if d.running and address in d.held), None)
+        with self.changing() as state:
+            holder = next((d.name for d in state.domains.values() if d.running and address in d.held), None)
             if holder:
                 reason = f"{address} is in use by domain {holder}"
                 raise HypervisorError(operation="bind", host=self.host, reason=reason)
-            self.set_driver(memory, address, driver)
+            self.set_driver(state, address, driver)
 
     # --- fault injection, journal, events ---
 
@@ -230,14 +233,14 @@ class SimulatedMachine:
         if failure is None:
             return
         if failure.times is not None:
-            with self.changing() as memory:
-                progress = memory.failures.get(name)
+            with self.changing() as state:
+                progress = state.failures.get(name)
                 # Restart the count if the configured failure has changed.
                 if progress is None or progress[:2] != [failure.error, failure.times]:
                     progress = [failure.error, failure.times, 0]
                 if progress[2] >= failure.times:
                     return
-                memory.failures[name] = [failure.error, failure.times, progress[2] + 1]
+                state.failures[name] = [failure.error, failure.times, progress[2] + 1]
         raise HypervisorError(operation=name, host=self.host, reason=failure.error)
 
     def subscribe(self, listener: Callable[[HypervisorEvent], None]) -> None:

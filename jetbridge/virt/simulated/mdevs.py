@@ -8,13 +8,13 @@ from jetbridge.virt.nodedev import NodeDevice, parse_node_device
 from jetbridge.virt.simulated.documents import mdev_document
 from jetbridge.virt.simulated.machine import SimulatedMachine
 from jetbridge.virt.simulated.rules import Refused
-from jetbridge.virt.simulated.state import MdevRecord, Memory
+from jetbridge.virt.simulated.state import MachineState, MdevRecord
 from jetbridge.virt.xml import child_text, parse_xml
 
 _FIRST_GROUP = 100_000
 
 
-def new(machine: SimulatedMachine, memory: Memory, xml: str) -> MdevRecord:
+def new(machine: SimulatedMachine, state: MachineState, xml: str) -> MdevRecord:
     """Return the record of a new mdev that is defined, started and set to autostart. Raises ``Refused``."""
     try:
         root = parse_xml(xml)
@@ -28,62 +28,62 @@ def new(machine: SimulatedMachine, memory: Memory, xml: str) -> MdevRecord:
         uuid = str(uuids.UUID(text))
     except ValueError as error:
         raise Refused(f"XML error: Unable to parse uuid '{text}'") from error
-    if uuid in _uuids(machine, memory):
+    if uuid in _uuids(machine, state):
         raise Refused("internal error: Unable to start mediated device: Error: Device already exists")
-    memory.last_group += 1
+    state.last_group += 1
     document = mdev_document(
-        uuid, type_id, parent.name, parent.path or "", _address(parent), _FIRST_GROUP + memory.last_group
+        uuid, type_id, parent.name, parent.path or "", _address(parent), _FIRST_GROUP + state.last_group
     )
     return MdevRecord(parse_node_device(document).name, uuid, type_id, parent.name, document)
 
 
-def start(machine: SimulatedMachine, memory: Memory, name: str) -> None:
+def start(machine: SimulatedMachine, state: MachineState, name: str) -> None:
     """Raises Refused."""
-    record = _record(memory, name)
+    record = _record(state, name)
     if record.active:
         raise Refused("Requested operation is not valid: Device is already active")
     _parent_with_capacity(machine, record.parent, record.type)
     record.active = True
 
 
-def stop(memory: Memory, name: str) -> None:
+def stop(state: MachineState, name: str) -> None:
     """Stop an mdev. Raises ``Refused`` if a running guest uses it."""
-    record = _record(memory, name)
-    _check_unused(memory, record)
+    record = _record(state, name)
+    _check_unused(state, record)
     record.active = False
 
 
-def remove(memory: Memory, name: str) -> bool:
+def remove(state: MachineState, name: str) -> bool:
     """Remove an mdev, and return whether it existed. Raises ``Refused`` if a running guest uses it."""
-    record = memory.mdevs.get(name)
+    record = state.mdevs.get(name)
     if record is None:
         return False
-    _check_unused(memory, record)
-    del memory.mdevs[name]
+    _check_unused(state, record)
+    del state.mdevs[name]
     return True
 
 
-def _check_unused(memory: Memory, record: MdevRecord) -> None:
-    if any(domain.running and record.uuid in domain.mdevs for domain in memory.domains.values()):
+def _check_unused(state: MachineState, record: MdevRecord) -> None:
+    if any(domain.running and record.uuid in domain.mdevs for domain in state.domains.values()):
         raise Refused(f"internal error: Unable to destroy '{record.name}': device in use")
 
 
-def active_uuids(machine: SimulatedMachine, memory: Memory) -> list[str]:
-    return [*_recorded_uuids(machine), *(mdev.uuid for mdev in memory.mdevs.values() if mdev.active)]
+def active_uuids(machine: SimulatedMachine, state: MachineState) -> list[str]:
+    return [*_recorded_uuids(machine), *(mdev.uuid for mdev in state.mdevs.values() if mdev.active)]
 
 
-def _uuids(machine: SimulatedMachine, memory: Memory) -> list[str]:
-    return [*_recorded_uuids(machine), *(mdev.uuid for mdev in memory.mdevs.values())]
+def _uuids(machine: SimulatedMachine, state: MachineState) -> list[str]:
+    return [*_recorded_uuids(machine), *(mdev.uuid for mdev in state.mdevs.values())]
 
 
 def _recorded_uuids(machine: SimulatedMachine) -> list[str]:
     return [node.mdev.uuid for text in machine.hardware.others if (node := parse_node_device(text)).mdev]
 
 
-def _record(memory: Memory, name: str) -> MdevRecord:
-    if name not in memory.mdevs:
+def _record(state: MachineState, name: str) -> MdevRecord:
+    if name not in state.mdevs:
         raise Refused(f"Node device not found: no node device with matching name '{name}'")
-    return memory.mdevs[name]
+    return state.mdevs[name]
 
 
 def _parent_with_capacity(machine: SimulatedMachine, name: str, type_id: str) -> NodeDevice:

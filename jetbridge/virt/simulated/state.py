@@ -50,7 +50,7 @@ class MdevRecord:
 
 
 @dataclass
-class Memory:
+class MachineState:
     """The mutable state of a simulated host.
 
     ``drivers`` holds the drivers changed since boot. ``failures`` holds each call's injected failure and how often it
@@ -109,14 +109,14 @@ class Store:
         self._host = host
         self._bytes = MAX_BYTES  # the first save replaces what another process may have left half-written
 
-    def load(self) -> Memory:
+    def load(self) -> MachineState:
         try:
             whole_lines, newline, unfinished = self._state.read_text().rpartition("\n")
             values = json.loads(whole_lines.rpartition("\n")[2] if newline else unfinished)
             for name, kind in _REQUIRED_FIELD_TYPES.items():
                 if not isinstance(values[name], kind):
                     raise TypeError(f"{name} is {values[name]!r}")
-            return Memory(
+            return MachineState(
                 domains={name: Domain(**value) for name, value in values["domains"].items()},
                 mdevs={name: MdevRecord(**value) for name, value in values["mdevs"].items()},
                 drivers=values["drivers"],
@@ -127,16 +127,16 @@ class Store:
                 last_group=values.get("last_group", len(values["mdevs"])),
             )
         except FileNotFoundError:
-            return Memory()
+            return MachineState()
         except (OSError, ValueError, KeyError, TypeError, AttributeError) as error:
             reason = (
                 f"its state file {self._state} can't be read ({error}); restore it, or remove the folder to start anew"
             )
             raise HypervisorError(operation="open", host=self._host, reason=reason) from error
 
-    def save(self, memory: Memory) -> None:
+    def save(self, state: MachineState) -> None:
         """Save without fsync. The state must survive this process, but not a crash of the machine."""
-        line = json.dumps(memory, default=vars) + "\n"  # json.dump and indented output use the slow Python encoder
+        line = json.dumps(state, default=vars) + "\n"  # json.dump and indented output use the slow Python encoder
         before, self._bytes = self._bytes, MAX_BYTES  # if this save fails, the next one replaces the file
         try:
             if before + len(line) < MAX_BYTES:

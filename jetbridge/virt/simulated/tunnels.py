@@ -5,7 +5,7 @@ from __future__ import annotations
 import socket
 
 from jetbridge.errors import Conflict
-from jetbridge.virt.consoles import CHUNK, served_by
+from jetbridge.virt.consoles import CHUNK, socket_served_by
 from jetbridge.virt.tunnels import Connect, Tunnels
 
 ECHO_PORT = 7
@@ -24,7 +24,7 @@ def _connect(address: str, port: int) -> socket.socket:
         raise Conflict(
             f"Nothing listens on port {port} at {address}. A simulated guest only echoes on port {ECHO_PORT}."
         )
-    return served_by(_echo)
+    return socket_served_by(_echo)
 
 
 def _echo(client: socket.socket) -> None:

@@ -9,14 +9,14 @@ from jetbridge.model.fleet import VgpuTypeSpec
 from jetbridge.pci.device import DeviceType
 from jetbridge.virt.nodedev import parse_node_device
 from jetbridge.virt.simulated.hardware import Hardware, Part
-from jetbridge.virt.simulated.state import Memory
+from jetbridge.virt.simulated.state import MachineState
 from jetbridge.virt.vgpus import NO_TYPE, type_file
 
 
-def available_types(hardware: Hardware, memory: Memory) -> Mapping[str, tuple[tuple[str, int], ...]]:
+def available_types(hardware: Hardware, state: MachineState) -> Mapping[str, tuple[tuple[str, int], ...]]:
     """Return the available (type, count) pairs of each parent whose counts changed since boot, by node device name."""
     in_use: dict[str, Counter[str]] = {}
-    for mdev in memory.mdevs.values():
+    for mdev in state.mdevs.values():
         if mdev.active:
             in_use.setdefault(mdev.parent, Counter())[mdev.type] += 1
     if not in_use:
@@ -41,19 +41,19 @@ def card_of(part: Part) -> str:
     return part.pci.parent_addr or part.pci.address
 
 
-def vendor_type(hardware: Hardware, memory: Memory, address: str) -> str:
+def vendor_type(hardware: Hardware, state: MachineState, address: str) -> str:
     """Return the number of a VF's vGPU type, or "0" if it has none."""
     part = hardware.parts.get(address)
-    return memory.files.get(type_file(address), part.vgpu_type if part else NO_TYPE).strip()
+    return state.files.get(type_file(address), part.vgpu_type if part else NO_TYPE).strip()
 
 
-def creatable(hardware: Hardware, memory: Memory, part: Part) -> tuple[VgpuTypeSpec, ...]:
+def creatable(hardware: Hardware, state: MachineState, part: Part) -> tuple[VgpuTypeSpec, ...]:
     """Return the vendor types that can be set on a VF now."""
-    if part.pci.dev_type is not DeviceType.VF or vendor_type(hardware, memory, part.pci.address) != NO_TYPE:
+    if part.pci.dev_type is not DeviceType.VF or vendor_type(hardware, state, part.pci.address) != NO_TYPE:
         return ()
     card = card_of(part)
     types_in_use = Counter(
-        vendor_type(hardware, memory, address)
+        vendor_type(hardware, state, address)
         for address, other in hardware.parts.items()
         if other.vgpu_types and card_of(other) == card
     )

@@ -156,8 +156,8 @@ def test_a_servers_accelerator_requests_are_recorded_before_they_are_created(dat
     uuid = known.arq_uuid
     assert uuid is not None
     database.write(lambda conn: server_arqs.bound_to(conn, uuid, "gpu1", "rp"))
-    assert database.write(lambda conn: server_arqs.note_event(conn, "other", uuid, "completed")) is None
-    noted = database.write(lambda conn: server_arqs.note_event(conn, "server", uuid, "completed"))
+    assert database.write(lambda conn: server_arqs.record_event(conn, "other", uuid, "completed")) is None
+    noted = database.write(lambda conn: server_arqs.record_event(conn, "server", uuid, "completed"))
     assert noted is not None
     assert (noted.hostname, noted.rp_uuid, noted.event) == ("gpu1", "rp", "completed")
     with database.read() as conn:

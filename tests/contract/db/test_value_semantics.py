@@ -127,7 +127,7 @@ def test_lists_of_ids_may_be_long(database: Database) -> None:
     with database.read() as conn:
         assert list(servers.get_many(conn, uuids)) == uuids
         assert len(find(database, uuids=frozenset(uuids))) == count
-        assert servers.waiting(conn, uuids) == frozenset(uuids)
+        assert servers.awaiting_claim(conn, uuids) == frozenset(uuids)
 
 
 @pytest.mark.parametrize("kind", ["postgresql", "mariadb"], indirect=True)
