@@ -39,18 +39,18 @@ class BadExport(Invalid):
     """The file is damaged, truncated or not an export."""
 
 
-class _Part(BaseModel):
+class _StrictModel(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
 
-class ExportedVolume(_Part):
+class ExportedVolume(_StrictModel):
     name: str | None
     size_gb: _Count
     boot: bool = False
     delete_on_termination: bool = False
 
 
-class Member(_Part):
+class Member(_StrictModel):
     """One file of the archive. ``size`` is the file's, and ``virtual_size`` that of the disk in it."""
 
     name: Annotated[str, Field(pattern=r"^[a-z0-9][a-z0-9.-]{0,63}$")]
@@ -61,7 +61,7 @@ class Member(_Part):
     volume: ExportedVolume | None = None
 
 
-class ExportedFlavor(_Part):
+class ExportedFlavor(_StrictModel):
     name: str
     vcpus: _Count
     memory_mb: _Count
@@ -70,7 +70,7 @@ class ExportedFlavor(_Part):
     extra_specs: dict[str, str] = {}
 
 
-class Manifest(_Part):
+class Manifest(_StrictModel):
     """``properties`` are the image properties that the guest needs. ``left_out`` names what the archive lacks."""
 
     format: int = FORMAT
@@ -190,7 +190,7 @@ class Reader:
         for line, (name, _) in zip(expected.split(b"\n"), self._digests, strict=False):
             if line not in stored:
                 raise _damaged(f"the checksum of {name} does not match")
-        if b"".join(self._take(len(_END), "its last blocks")) != _END or any(chain([self._rest], self._chunks)):
+        if b"".join(self._read_bytes(len(_END), "its last blocks")) != _END or any(chain([self._rest], self._chunks)):
             raise _damaged("it has other data at its end")
 
     def verify(self) -> None:
@@ -199,7 +199,7 @@ class Reader:
 
     def _header(self, name: str) -> int:
         try:
-            header = tarfile.TarInfo.frombuf(b"".join(self._take(_BLOCK, name)), "ascii", "replace")
+            header = tarfile.TarInfo.frombuf(b"".join(self._read_bytes(_BLOCK, name)), "ascii", "replace")
         except tarfile.HeaderError:
             raise _damaged(f"the header of {name} is unreadable") from None
         if header.name != name or header.type != tarfile.REGTYPE or header.size < 0:
@@ -209,13 +209,13 @@ class Reader:
     def _data(self, name: str, size: int) -> Iterator[bytes]:
         digest = xxhash.xxh3_128()
         self._digests.append((name, digest))
-        for chunk in self._take(size, name):
+        for chunk in self._read_bytes(size, name):
             digest.update(chunk)
             yield chunk
-        if any(b"".join(self._take(-size % _BLOCK, name))):
+        if any(b"".join(self._read_bytes(-size % _BLOCK, name))):
             raise _damaged(f"{name} is followed by other data")
 
-    def _take(self, size: int, part: str) -> Iterator[bytes]:
+    def _read_bytes(self, size: int, part: str) -> Iterator[bytes]:
         while size:
             chunk = self._rest or next(self._chunks, None)
             if chunk is None:

@@ -18,24 +18,26 @@ _COMPRESSED, _ZERO, _DIRTY, _ZSTD = 1 << 62, 1, 1, 8
 
 def backing_file(path: Path) -> Path | None:
     with path.open("rb") as file:
-        magic, _, offset, size, *_ = _HEADER.unpack(_at(file, 0, _HEADER.size))
+        magic, _, offset, size, *_ = _HEADER.unpack(_read_at(file, 0, _HEADER.size))
         if magic != _MAGIC or not 0 < offset < 1 << 21:
             return None
-        return path.parent / _at(file, offset, min(size, 1023)).decode(errors="surrogateescape").rstrip("\0")
+        return path.parent / _read_at(file, offset, min(size, 1023)).decode(errors="surrogateescape").rstrip("\0")
 
 
 def read_disk(file: BinaryIO, disk_format: str, offset: int, size: int) -> bytes:
     """Return what a guest would read. Raises ``ValueError`` for encryption, zstd, subclusters and damaged tables."""
     if disk_format != "qcow2":
-        return _at(file, offset, size)
-    magic, version, _, _, bits, _, encryption, l1_size, l1_offset, features = _HEADER.unpack(_at(file, 0, _HEADER.size))
+        return _read_at(file, offset, size)
+    magic, version, _, _, bits, _, encryption, l1_size, l1_offset, features = _HEADER.unpack(
+        _read_at(file, 0, _HEADER.size)
+    )
     if magic != _MAGIC or encryption or not 9 <= bits <= 21 or (version > 2 and features & ~_DIRTY):
         raise ValueError("this kind of qcow2 file is not supported")
     first, data = offset >> bits, b""
     for cluster in range(first, ((offset + size - 1) >> bits) + 1):
         table, index = divmod(cluster, 1 << (bits - 3))
-        l2_offset = _number(file, l1_offset + 8 * table) & _OFFSET if table < l1_size else 0
-        data += _cluster(file, _number(file, l2_offset + 8 * index) if l2_offset else 0, bits)
+        l2_offset = _read_u64(file, l1_offset + 8 * table) & _OFFSET if table < l1_size else 0
+        data += _read_cluster(file, _read_u64(file, l2_offset + 8 * index) if l2_offset else 0, bits)
     return data[offset - (first << bits) :][:size]
 
 
@@ -43,44 +45,46 @@ def is_truncated(path: Path) -> bool:
     """Whether a table or cluster starts beyond the end of the file, where QEMU would silently read zeros."""
     size = path.stat().st_size
     with path.open("rb") as file:
-        magic, version, _, _, bits, _, _, l1_size, l1_offset, features = _HEADER.unpack(_at(file, 0, _HEADER.size))
+        magic, version, _, _, bits, _, _, l1_size, l1_offset, features = _HEADER.unpack(_read_at(file, 0, _HEADER.size))
         if magic != _MAGIC or not 9 <= bits <= 21 or (version > 2 and features & ~(_DIRTY | _ZSTD)):
             return False
         if l1_size and l1_offset + 8 * l1_size > size:
             return True
-        for table in {entry & _OFFSET for entry in _numbers(file, l1_offset, 8 * l1_size)} - {0}:
-            if table >= size or any(_start(entry, bits) >= size for entry in _numbers(file, table, 1 << bits)):
+        for table in {entry & _OFFSET for entry in _read_u64s(file, l1_offset, 8 * l1_size)} - {0}:
+            if table >= size or any(
+                _cluster_offset(entry, bits) >= size for entry in _read_u64s(file, table, 1 << bits)
+            ):
                 return True
     return False
 
 
-def _start(entry: int, bits: int) -> int:
+def _cluster_offset(entry: int, bits: int) -> int:
     """Return the offset of a cluster's data in the file, or 0 if the cluster reads as zeros."""
     if entry & _COMPRESSED:
         return entry & ((1 << (70 - bits)) - 1)
     return 0 if entry & _ZERO else entry & _OFFSET
 
 
-def _cluster(file: BinaryIO, entry: int, bits: int) -> bytes:
-    size, start = 1 << bits, _start(entry, bits)
+def _read_cluster(file: BinaryIO, entry: int, bits: int) -> bytes:
+    size, start = 1 << bits, _cluster_offset(entry, bits)
     if not entry & _COMPRESSED:
-        return _at(file, start, size) if start else bytes(size)
+        return _read_at(file, start, size) if start else bytes(size)
     try:
-        packed = _at(file, start, 2 * size)
+        packed = _read_at(file, start, 2 * size)
         return zlib.decompressobj(-zlib.MAX_WBITS).decompress(packed, size).ljust(size, b"\0")
     except zlib.error as error:
         raise ValueError(f"a compressed cluster is damaged: {error}") from None
 
 
-def _numbers(file: BinaryIO, offset: int, size: int) -> tuple[int, ...]:
-    return struct.unpack(f">{size // 8}Q", _at(file, offset, size))
+def _read_u64s(file: BinaryIO, offset: int, size: int) -> tuple[int, ...]:
+    return struct.unpack(f">{size // 8}Q", _read_at(file, offset, size))
 
 
-def _number(file: BinaryIO, offset: int) -> int:
-    return int.from_bytes(_at(file, offset, 8))
+def _read_u64(file: BinaryIO, offset: int) -> int:
+    return int.from_bytes(_read_at(file, offset, 8))
 
 
-def _at(file: BinaryIO, offset: int, size: int) -> bytes:
+def _read_at(file: BinaryIO, offset: int, size: int) -> bytes:
     """Bytes beyond the end of the file are zero."""
     file.seek(min(offset, file.seek(0, 2)))
     return file.read(size).ljust(size, b"\0")

@@ -66,12 +66,12 @@ def dropped_findings(unread: Sequence[Entry], unknown: Sequence[Entry]) -> Itera
                 sections.add(entry.section)
                 near = options.nearest(entry.section, options.groups())
                 yield _unknown(entry, f"section [{entry.section}]", near and f"[{near}]")
-        elif (near := _intended(entry)) or ours:
+        elif (near := _intended_option(entry)) or ours:
             yield _unknown(entry, entry.label, near)
         elif entry in unknown:
             others.append(entry)
     if others:
-        cause = f"{_listed(entry.label for entry in others)}: options that Jetbridge does not have"
+        cause = f"{_join_unique(entry.label for entry in others)}: options that Jetbridge does not have"
         yield Finding("config.not-read", INFO, str(others[0].path), cause, "they have no effect on Jetbridge")
 
 
@@ -82,13 +82,13 @@ def _is_known(entry: Entry) -> bool:
 
 
 def _unread_sections(entries: Sequence[Entry]) -> Finding:
-    known = _listed(
+    known = _join_unique(
         entry.label for entry in entries if entry.section not in options.SECTIONS_OF_FILES_ALONE and _is_known(entry)
     )
-    sections = _listed(f"[{entry.section}]" for entry in entries)
+    sections = _join_unique(f"[{entry.section}]" for entry in entries)
     cause = f"its sections {sections} are not read by Jetbridge, because the file is not named {OUR_FILES}"
     if any(entry.section == process_options.SECTION for entry in entries):
-        cause += f". Exceptions: {_listed(setting.name for setting in process_options.QUEUE_SETTINGS)}"
+        cause += f". Exceptions: {_join_unique(setting.name for setting in process_options.QUEUE_SETTINGS)}"
     fix = "set the options that Jetbridge needs in jetbridge.conf" + (f" (it supports {known})" if known else "")
     return Finding("config.not-read", INFO, str(entries[0].path), cause, fix)
 
@@ -98,7 +98,7 @@ def _unknown(entry: Entry, what: str, near: str | None) -> Finding:
     return Finding("config.unknown", WARNING, entry.location, f"{what} is not known and has no effect", fix)
 
 
-def _intended(entry: Entry) -> str | None:
+def _intended_option(entry: Entry) -> str | None:
     """Guess the option that a misspelt or misplaced entry stands for."""
     name = entry.name.lower()
     if named := family_of(entry.section):
@@ -115,5 +115,5 @@ def _intended(entry: Entry) -> str | None:
     return next((setting.label for setting in misplaced if setting), None)
 
 
-def _listed(names: Iterable[str]) -> str:
+def _join_unique(names: Iterable[str]) -> str:
     return ", ".join(dict.fromkeys(names))

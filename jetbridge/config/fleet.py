@@ -173,7 +173,9 @@ def _host(section: Section, config: Options, path: Path) -> FleetHost:
         )
     if numa is None and vcpus is None and memory_mb is None:
         numa = next((machine.numa for machine in machines if machine.numa), None)
-    devices = tuple(_placed(device, numa) for machine in machines for device in machine.devices) + _devices(section)
+    devices = tuple(_map_to_host_nodes(device, numa) for machine in machines for device in machine.devices) + _devices(
+        section
+    )
     _check_devices(section, devices, numa)
     nodedevs, digest = _nodedevs(section, path)
     networks = section.words("networks") if section.has("networks") else ("default",)
@@ -183,7 +185,7 @@ def _host(section: Section, config: Options, path: Path) -> FleetHost:
         numa=numa,
         vcpus=numa.cells * numa.cpus_per_cell if numa else vcpus or DEFAULT_VCPUS,
         memory_mb=numa.cells * numa.memory_mb_per_cell if numa else memory_mb or DEFAULT_MEMORY_MB,
-        disk_gb=_or(section.integer("disk_gb"), 1000),
+        disk_gb=_or_default(section.integer("disk_gb"), 1000),
         iommu_address_bits=section.integer("iommu_address_bits", low=32, high=64),
         networks=networks,
         hardware=hardware,
@@ -202,14 +204,14 @@ def _nvlink_groups(devices: Sequence[FleetDevice]) -> Options:
     return {"pci": {"nvlink_group": groups}} if groups else {}
 
 
-def _placed(device: FleetDevice, numa: NumaSpec | None) -> FleetDevice:
+def _map_to_host_nodes(device: FleetDevice, numa: NumaSpec | None) -> FleetDevice:
     """Map a template's device to this host's NUMA nodes. Templates assume two, but a host may have fewer or none."""
     if device.numa_node is None or (numa is not None and device.numa_node < numa.cells):
         return device
     return replace(device, numa_node=None if numa is None else device.numa_node % numa.cells)
 
 
-def _or(value: int | None, default: int) -> int:
+def _or_default(value: int | None, default: int) -> int:
     return default if value is None else value
 
 
@@ -221,13 +223,13 @@ def _template(section: Section, name: str) -> Template:
 
 
 def _numa(section: Section) -> NumaSpec:
-    cells = _or(section.integer("cells", low=1, high=256), 1)
+    cells = _or_default(section.integer("cells", low=1, high=256), 1)
     cpus = section.integer("cpus_per_cell", low=1, high=4096)
     memory = section.integer("memory_mb_per_cell", low=64)
-    threads = _or(section.integer("threads_per_core", low=1, high=8), 1)
-    sockets = _or(section.integer("sockets", low=1, high=256), cells)
+    threads = _or_default(section.integer("threads_per_core", low=1, high=8), 1)
+    sockets = _or_default(section.integer("sockets", low=1, high=256), cells)
     pages = section.section("hugepages")
-    hugepages = tuple((int(key), _or(pages.integer(key), 0)) for key in pages.keys() if _is_page_size(key))  # noqa: SIM118
+    hugepages = tuple((int(key), _or_default(pages.integer(key), 0)) for key in pages.keys() if _is_page_size(key))  # noqa: SIM118
     if len(hugepages) != len(list(pages.keys())):
         section.refuse("hugepages", "its keys are page sizes in KiB (2048 or 1048576), its values pages per cell")
     if cpus is None or memory is None:
@@ -294,8 +296,8 @@ def _device(section: Section) -> FleetDevice:
 
 
 def _pf(section: Section, product: str) -> PfSpec:
-    vfs = _or(section.integer("vfs", high=256), 0)
-    max_vfs = _or(section.integer("max_vfs", low=1, high=256), vfs or 16)
+    vfs = _or_default(section.integer("vfs", high=256), 0)
+    max_vfs = _or_default(section.integer("max_vfs", low=1, high=256), vfs or 16)
     if vfs > max_vfs:
         section.refuse("vfs", f"is more than max_vfs={max_vfs}")
     vf_product = section.hex_id("vf_product_id") or product
@@ -311,7 +313,7 @@ def _mdev_types(section: Section) -> tuple[MdevTypeSpec, ...]:
         if not re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9_.-]*", name):
             section.refuse(name, "a type's name may hold letters, digits, dots, dashes and underscores")
         entry = section.section(name)
-        available = _or(entry.integer("available"), 1)
+        available = _or_default(entry.integer("available"), 1)
         api, limit = entry.word("device_api") or "vfio-pci", entry.integer("max_instance", low=1)
         found.append(MdevTypeSpec(name, available, entry.text("name") or name, api, limit))
         entry.done()
@@ -338,9 +340,9 @@ def _check_devices(section: Section, devices: Sequence[FleetDevice], numa: NumaS
     taken: dict[str, str] = {}
     interfaces: dict[str, str] = {}
     for device in devices:
-        _take(section, taken, device.address, f"a device {device.vendor_id}:{device.product_id}", "address")
+        _register_unique(section, taken, device.address, f"a device {device.vendor_id}:{device.product_id}", "address")
         if device.interface:
-            _take(section, interfaces, device.interface, f"the interface of {device.address}", "interface")
+            _register_unique(section, interfaces, device.interface, f"the interface of {device.address}", "interface")
         if device.mac and not device.interface:
             _refuse(section, device, "mac", device.mac, "needs an interface; set that key too")
         if numa is not None and device.numa_node is not None and device.numa_node >= numa.cells:
@@ -353,10 +355,12 @@ def _check_devices(section: Section, devices: Sequence[FleetDevice], numa: NumaS
                 _refuse(
                     section, device, "pf.vfs", number + 1, f"VF {number} would lie beyond the last bus; use fewer VFs"
                 )
-            _take(section, taken, address, f"VF {number} of {device.address}", "address")
+            _register_unique(section, taken, address, f"VF {number} of {device.address}", "address")
             if device.pf.vf_interface:
                 name = f"{device.pf.vf_interface}{number}"
-                _take(section, interfaces, name, f"the interface of VF {number} of {device.address}", "interface")
+                _register_unique(
+                    section, interfaces, name, f"the interface of VF {number} of {device.address}", "interface"
+                )
     for device in devices:
         if device.switch and device.switch in taken:
             _refuse(
@@ -368,7 +372,7 @@ def _check_devices(section: Section, devices: Sequence[FleetDevice], numa: NumaS
             )
 
 
-def _take(section: Section, taken: dict[str, str], name: str, what: str, kind: str) -> None:
+def _register_unique(section: Section, taken: dict[str, str], name: str, what: str, kind: str) -> None:
     if name in taken:
         reason = f"{section.where}: {kind} {name} is taken twice, by {taken[name]} and by {what}; change one"
         raise InvalidFleet(path=section.path, reason=reason)

@@ -87,7 +87,7 @@ class Section:
         self._values: Mapping[str, Any] = value
         self._known: list[str] = []
 
-    def _place(self, key: str) -> str:
+    def _location(self, key: str) -> str:
         if not self.where:
             return key
         return f"{self.where}{' ' if self.where.startswith('host ') and self.where.count(' ') == 1 else '.'}{key}"
@@ -98,7 +98,7 @@ class Section:
 
     def refuse(self, key: str, reason: str) -> NoReturn:
         """Refuse the value of ``key``. ``reason`` gives the problem and the fix."""
-        self._refuse(self._place(key), self._values.get(key), reason)
+        self._refuse(self._location(key), self._values.get(key), reason)
 
     def has(self, key: str) -> bool:
         return self._values.get(key) is not None
@@ -192,19 +192,19 @@ class Section:
         return value.lower() if value else None
 
     def section(self, key: str) -> Section:
-        return Section(self.path, self._place(key), self.raw(key))
+        return Section(self.path, self._location(key), self.raw(key))
 
     def keys(self) -> Iterable[str]:
         return self._values.keys()
 
     def sections(self, key: str) -> list[Section]:
-        return [Section(self.path, f"{self._place(key)}[{n}]", item) for n, item in enumerate(self._list(key))]
+        return [Section(self.path, f"{self._location(key)}[{n}]", item) for n, item in enumerate(self._list(key))]
 
     def words(self, key: str) -> tuple[str, ...]:
         found = []
         for item in self._list(key):
             if not isinstance(item, str) or not _WORD.fullmatch(item):
-                self._refuse(self._place(key), item, "may hold only letters, digits, dots, dashes and underscores")
+                self._refuse(self._location(key), item, "may hold only letters, digits, dots, dashes and underscores")
             found.append(item)
         return tuple(found)
 

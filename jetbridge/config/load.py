@@ -124,10 +124,10 @@ def _recognise(file: Sequence[Entry], findings: list[Finding]) -> list[tuple[Set
                 finding = Finding("config.deprecated", WARNING, entry.location, f"{old} is an old name", f"write {new}")
                 renamed.setdefault(old, finding)
     findings += [*renamed.values(), *dropped_findings(unread, unknown)]
-    return sorted(known, key=lambda pair: -_age(*pair))
+    return sorted(known, key=lambda pair: -_rename_count(*pair))
 
 
-def _age(setting: Setting, entry: Entry) -> int:
+def _rename_count(setting: Setting, entry: Entry) -> int:
     """Count the renames since the entry's name. oslo.config puts the values of older names first."""
     if entry.label == setting.label or (setting.multi and is_ours(entry.path)):
         return 0

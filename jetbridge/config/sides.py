@@ -29,7 +29,7 @@ _REPORTED = frozenset(
         *("[libvirt]virt_type", "[libvirt]num_pcie_ports", "[libvirt]anti_spoofing", "[vnc]enabled"),
     )
 )
-_LOCAL = frozenset(
+_HOST_ONLY = frozenset(
     (
         *("[pci]cleaner", "[pci]cleaner_timeout", "[pci]fabric_manager_command", "[libvirt]connection_uri"),
         *("[jetbridge]volume_dir", "[os_vif_ovs]ovsdb_connection"),
@@ -38,7 +38,7 @@ _LOCAL = frozenset(
 )
 """Commands, URIs and paths never leave a host."""
 
-_OF_PROCESS = frozenset(("[DEFAULT]debug", "[DEFAULT]host", "[jetbridge]log_max_mb", "[jetbridge]log_backups"))
+_PER_PROCESS = frozenset(("[DEFAULT]debug", "[DEFAULT]host", "[jetbridge]log_max_mb", "[jetbridge]log_backups"))
 
 MAX_PATTERN = 1024
 ON_THE_HOST = "(configured on the host)"
@@ -48,9 +48,9 @@ def side_of(setting: Setting) -> Side:
     """The named sections, such as ``[mdev_TYPE]``, all describe a host."""
     if setting.label in _REPORTED or family_of(setting.group):
         return "host, reported"
-    if setting.label in _OF_PROCESS:
+    if setting.label in _PER_PROCESS:
         return "each process"
-    return "host only" if setting.label in _LOCAL else "control plane"
+    return "host only" if setting.label in _HOST_ONLY else "control plane"
 
 
 def unused_on_host(settings: Settings) -> list[str]:
@@ -93,7 +93,7 @@ def of_joined_host(
             if f"[{section}]{name}" not in _REPORTED:
                 reason = f"{origin}: [{section}]{name} is not an option that this controller accepts from a host"
                 raise InvalidConfiguration(reason=f"{reason}. Upgrade the control plane first")
-    own = [each for each in SETTINGS if each.label in _REPORTED | _LOCAL]
+    own = [each for each in SETTINGS if each.label in _REPORTED | _HOST_ONLY]
     keys = {(each.group, each.name) for each in own}
     defaults = {each.field: each.default for each in own} | {family.field: {} for family in FAMILIES}
     defaults["pci_cleaner"] = ON_THE_HOST if has_cleaner else None

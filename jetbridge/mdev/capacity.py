@@ -55,8 +55,8 @@ def capacities(
     groups: dict[tuple[str, str], list[Parent]] = {}
     for parent in host.parents:
         kind = config.type_of(parent)
-        shared_out = parent.address in given_elsewhere or parent.card_address in given_elsewhere
-        if kind is not None and not shared_out and parent.offer(kind.id) is not None:
+        passed_through = parent.address in given_elsewhere or parent.card_address in given_elsewhere
+        if kind is not None and not passed_through and parent.offer(kind.id) is not None:
             groups.setdefault((parent.card, kind.id), []).append(parent)
     found = [
         _capacity(config.types[type_id], parents, host.instances, ours) for (_, type_id), parents in groups.items()
@@ -151,14 +151,14 @@ def _capped(found: Sequence[CardCapacity], host: HostVgpus, ours: Sequence[Vgpu]
             capped.append(capacity)
             continue
         if capacity.type.id not in left:
-            left[capacity.type.id] = max(0, limit - _existing(capacity.type.id, host.instances, ours))
+            left[capacity.type.id] = max(0, limit - _count_existing(capacity.type.id, host.instances, ours))
         creatable = min(capacity.creatable, left[capacity.type.id])
         left[capacity.type.id] -= creatable
         capped.append(replace(capacity, creatable=creatable))
     return tuple(capped)
 
 
-def _existing(type_id: str, instances: Iterable[Instance], ours: Sequence[Vgpu]) -> int:
+def _count_existing(type_id: str, instances: Iterable[Instance], ours: Sequence[Vgpu]) -> int:
     of_type = [vgpu for vgpu in ours if vgpu.type == type_id]
     others = [i for i in instances if i.type == type_id and i.active and not any(vgpu.is_(i) for vgpu in of_type)]
     return len(of_type) + len(others)

@@ -56,8 +56,8 @@ class BlockDevice:
 
     def terminated(self) -> BlockDevice:
         """Return the row once the server's guest is gone. A volume whose attach did not finish is always kept."""
-        doomed = self.delete_on_termination and self.state is not BlockDeviceState.ATTACHING
-        return replace(self.detached(), delete_on_termination=doomed)
+        delete_volume = self.delete_on_termination and self.state is not BlockDeviceState.ATTACHING
+        return replace(self.detached(), delete_on_termination=delete_volume)
 
     @property
     def boots(self) -> bool:

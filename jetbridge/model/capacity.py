@@ -47,9 +47,9 @@ def capacity_refusals(
             state.disk_allocation_ratio,
         ),
     ]
-    if (parted := _shared_cpus(state)) is not None:
-        total, used = parted
-        wanted = flavor.vcpus - _pinned(topology)
+    if (shared_cpus := _shared_cpus(state)) is not None:
+        total, used = shared_cpus
+        wanted = flavor.vcpus - _pinned_cpu_count(topology)
         demands.append(("cpu", "shared VCPUs", wanted, total, 0, used, state.cpu_allocation_ratio))
     reasons = []
     for rule, unit, wanted, total, reserved, used, ratio in demands:
@@ -127,5 +127,5 @@ def _shared_cpus(state: HostState) -> tuple[int, int] | None:
     return shared, max(state.vcpus_used - pinned, 0)
 
 
-def _pinned(topology: GuestTopology | None) -> int:
+def _pinned_cpu_count(topology: GuestTopology | None) -> int:
     return 0 if topology is None else sum(len(cell.pinned_cpus) for cell in topology.cells)

@@ -31,14 +31,14 @@ def reduced(spec: RequestSpec, footprint: Footprint, kept: Collection[str]) -> R
     if footprint is Footprint.FULL:
         return full
     requests = tuple(each for each in full.pci_requests if each.from_port or each.request_id in kept)
-    of_requests, of_ports = tuple(f"{each.request_id}-" for each in requests), tuple(full.port_profiles)
+    request_prefixes, port_suffixes = tuple(f"{each.request_id}-" for each in requests), tuple(full.port_profiles)
     groups = tuple(
         group
         for group in full.groups
         if not group.resources
         or group.requester_id in kept
-        or group.requester_id.startswith(of_requests)
-        or group.requester_id.endswith(of_ports)
+        or group.requester_id.startswith(request_prefixes)
+        or group.requester_id.endswith(port_suffixes)
     )
     keeps_profile = any(_FLAVOR_PROFILE_GROUP.fullmatch(group.requester_id) for group in groups)
     dropped = (LIMIT_KEY, MAX_KEY, *(() if keeps_profile else (_PROFILE_KEY,)))

@@ -8,7 +8,7 @@ from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import RELEASE_KEY
 
 ALIAS_KEY = "pci_passthrough:alias"
-_HOST_SHARE = 0.2
+_FRACTION_KEPT_FOR_HOST = 0.2
 _MAX_VCPUS, _MAX_MEMORY_GB, _MAX_DISK_GB = 16, 128, 100
 
 
@@ -33,7 +33,9 @@ def vgpu_flavor(name: str, resource_class: str, *hosts: tuple[HostSize, int]) ->
 
 def _sized(name: str, request: dict[str, str], hosts: tuple[tuple[HostSize, int], ...]) -> Flavor:
     def share(field: str, limit: int) -> int:
-        return max(1, min(limit, *(int(getattr(size, field) * (1 - _HOST_SHARE) / gpus) for size, gpus in hosts)))
+        return max(
+            1, min(limit, *(int(getattr(size, field) * (1 - _FRACTION_KEPT_FOR_HOST) / gpus) for size, gpus in hosts))
+        )
 
     sizes = share("cpus", _MAX_VCPUS), share("memory_gb", _MAX_MEMORY_GB) * 1024, share("disk_gb", _MAX_DISK_GB)
     return Flavor(0, name, name, *sizes, extra_specs={**request, RELEASE_KEY: "true"})

@@ -37,69 +37,75 @@ class Transition:
             )
 
 
-_V, _T = VmState, TaskState
-_SETTLED = (_V.ACTIVE, _V.STOPPED)
+_ACTIVE_OR_STOPPED = (VmState.ACTIVE, VmState.STOPPED)
 _ADVICE = {
-    _V.RESIZED: "Its resize or migration must be confirmed or reverted first.",
-    _V.PAUSED: "Unpause it to use it again.",
-    _V.SHELVED_OFFLOADED: "Unshelve it to use it again.",
+    VmState.RESIZED: "Its resize or migration must be confirmed or reverted first.",
+    VmState.PAUSED: "Unpause it to use it again.",
+    VmState.SHELVED_OFFLOADED: "Unshelve it to use it again.",
 }
 
 _ANY_STATE = tuple(VmState)
 _ANY_TASK = (None, *TaskState)
-NOT_DELETING = tuple(task for task in _ANY_TASK if task is not _T.DELETING)
-_BUILD_TASKS = (None, _T.SCHEDULING, _T.SPAWNING)
+NOT_DELETING = tuple(task for task in _ANY_TASK if task is not TaskState.DELETING)
+_BUILD_TASKS = (None, TaskState.SCHEDULING, TaskState.SPAWNING)
 
 # Actions.
-CREATE = Transition("create", (_V.BUILDING,), _T.SCHEDULING, _BUILD_TASKS)
-DELETE = Transition("delete", _ANY_STATE, _T.DELETING, _ANY_TASK)
-ATTACH = Transition("attach_interface", _SETTLED, None)
-DETACH = Transition("detach_interface", _SETTLED, None)
-ATTACH_VOLUME = Transition("attach_volume", (*_SETTLED, _V.PAUSED, _V.SHELVED_OFFLOADED), None)
-DETACH_VOLUME = Transition("detach_volume", (*ATTACH_VOLUME.vm_states, _V.ERROR), None)
+CREATE = Transition("create", (VmState.BUILDING,), TaskState.SCHEDULING, _BUILD_TASKS)
+DELETE = Transition("delete", _ANY_STATE, TaskState.DELETING, _ANY_TASK)
+ATTACH = Transition("attach_interface", _ACTIVE_OR_STOPPED, None)
+DETACH = Transition("detach_interface", _ACTIVE_OR_STOPPED, None)
+ATTACH_VOLUME = Transition("attach_volume", (*_ACTIVE_OR_STOPPED, VmState.PAUSED, VmState.SHELVED_OFFLOADED), None)
+DETACH_VOLUME = Transition("detach_volume", (*ATTACH_VOLUME.vm_states, VmState.ERROR), None)
 EXTEND_VOLUME = Transition("extend_volume", _ANY_STATE, None, _ANY_TASK)
-START = Transition("start", (_V.STOPPED,), _T.POWERING_ON)
-STOP = Transition("stop", (_V.ACTIVE, _V.ERROR), _T.POWERING_OFF)
-STOP_AND_RELEASE = Transition("release", (*_SETTLED, _V.PAUSED, _V.ERROR), _T.POWERING_OFF)
-SOFT_REBOOT = Transition("reboot", (_V.ACTIVE,), _T.REBOOTING)
+START = Transition("start", (VmState.STOPPED,), TaskState.POWERING_ON)
+STOP = Transition("stop", (VmState.ACTIVE, VmState.ERROR), TaskState.POWERING_OFF)
+STOP_AND_RELEASE = Transition("release", (*_ACTIVE_OR_STOPPED, VmState.PAUSED, VmState.ERROR), TaskState.POWERING_OFF)
+SOFT_REBOOT = Transition("reboot", (VmState.ACTIVE,), TaskState.REBOOTING)
 # A hard reboot may interrupt a reboot that hangs.
 HARD_REBOOT = Transition(
-    "reboot", (*_SETTLED, _V.PAUSED, _V.ERROR), _T.REBOOTING_HARD, task_states=(None, _T.REBOOTING, _T.REBOOTING_HARD)
+    "reboot",
+    (*_ACTIVE_OR_STOPPED, VmState.PAUSED, VmState.ERROR),
+    TaskState.REBOOTING_HARD,
+    task_states=(None, TaskState.REBOOTING, TaskState.REBOOTING_HARD),
 )
-PAUSE = Transition("pause", (_V.ACTIVE,), _T.PAUSING)
-UNPAUSE = Transition("unpause", (_V.PAUSED,), _T.UNPAUSING)
-SNAPSHOT = Transition("createImage", (*_SETTLED, _V.PAUSED), _T.IMAGE_SNAPSHOT)
-EXPORT = Transition("export", SNAPSHOT.vm_states, _T.IMAGE_SNAPSHOT)
-REBUILD = Transition("rebuild", (*_SETTLED, _V.ERROR), _T.REBUILDING)
-SHELVE = Transition("shelve", (*_SETTLED, _V.PAUSED), _T.SHELVING)
+PAUSE = Transition("pause", (VmState.ACTIVE,), TaskState.PAUSING)
+UNPAUSE = Transition("unpause", (VmState.PAUSED,), TaskState.UNPAUSING)
+SNAPSHOT = Transition("createImage", (*_ACTIVE_OR_STOPPED, VmState.PAUSED), TaskState.IMAGE_SNAPSHOT)
+EXPORT = Transition("export", SNAPSHOT.vm_states, TaskState.IMAGE_SNAPSHOT)
+REBUILD = Transition("rebuild", (*_ACTIVE_OR_STOPPED, VmState.ERROR), TaskState.REBUILDING)
+SHELVE = Transition("shelve", (*_ACTIVE_OR_STOPPED, VmState.PAUSED), TaskState.SHELVING)
 # A server in ERROR still holds its devices.
-SHELVE_EXPIRED = Transition("shelve", (*SHELVE.vm_states, _V.ERROR), _T.SHELVING)
-UNSHELVE = Transition("unshelve", (_V.SHELVED_OFFLOADED,), _T.UNSHELVING)
-RESIZE = Transition("resize", _SETTLED, _T.RESIZE_MIGRATING)
-MIGRATE = Transition("migrate", _SETTLED, _T.RESIZE_MIGRATING)
-CONFIRM = Transition("confirmResize", (_V.RESIZED,), _T.RESIZE_CONFIRMING)
-REVERT = Transition("revertResize", (_V.RESIZED,), _T.RESIZE_REVERTING)
-RECOVER = Transition("recoverDisk", (*_SETTLED, _V.PAUSED, _V.ERROR, _V.SHELVED_OFFLOADED), _T.REBUILDING)
+SHELVE_EXPIRED = Transition("shelve", (*SHELVE.vm_states, VmState.ERROR), TaskState.SHELVING)
+UNSHELVE = Transition("unshelve", (VmState.SHELVED_OFFLOADED,), TaskState.UNSHELVING)
+RESIZE = Transition("resize", _ACTIVE_OR_STOPPED, TaskState.RESIZE_MIGRATING)
+MIGRATE = Transition("migrate", _ACTIVE_OR_STOPPED, TaskState.RESIZE_MIGRATING)
+CONFIRM = Transition("confirmResize", (VmState.RESIZED,), TaskState.RESIZE_CONFIRMING)
+REVERT = Transition("revertResize", (VmState.RESIZED,), TaskState.RESIZE_REVERTING)
+RECOVER = Transition(
+    "recoverDisk", (*_ACTIVE_OR_STOPPED, VmState.PAUSED, VmState.ERROR, VmState.SHELVED_OFFLOADED), TaskState.REBUILDING
+)
 # A power task on a dead host never ends.
 _POWER_TASKS = tuple(each.task for each in (START, STOP, SOFT_REBOOT, HARD_REBOOT, PAUSE, UNPAUSE))
-EVACUATE = Transition("evacuate", (*_SETTLED, _V.PAUSED, _V.ERROR), _T.REBUILDING, (None, *_POWER_TASKS))
+EVACUATE = Transition(
+    "evacuate", (*_ACTIVE_OR_STOPPED, VmState.PAUSED, VmState.ERROR), TaskState.REBUILDING, (None, *_POWER_TASKS)
+)
 # After a host's boot. The caller has checked that the guest was running before.
-RESUME = Transition("start", (*_SETTLED, _V.PAUSED, _V.ERROR), _T.POWERING_ON)
+RESUME = Transition("start", (*_ACTIVE_OR_STOPPED, VmState.PAUSED, VmState.ERROR), TaskState.POWERING_ON)
 
 # Progress and results. A server that is being deleted keeps its task until the delete ends.
-BUILD = Transition("create", (_V.BUILDING,), _T.SPAWNING, _BUILD_TASKS)
-BUILT = Transition("built", (_V.BUILDING,), None, (_T.SPAWNING,), _V.ACTIVE, PowerState.RUNNING)
-BUILD_FAILED = Transition("build failed", (_V.BUILDING,), None, _BUILD_TASKS, _V.ERROR)
+BUILD = Transition("create", (VmState.BUILDING,), TaskState.SPAWNING, _BUILD_TASKS)
+BUILT = Transition("built", (VmState.BUILDING,), None, (TaskState.SPAWNING,), VmState.ACTIVE, PowerState.RUNNING)
+BUILD_FAILED = Transition("build failed", (VmState.BUILDING,), None, _BUILD_TASKS, VmState.ERROR)
 TASK_ENDED = Transition("task ended", _ANY_STATE, None, NOT_DELETING)
-DELETE_FAILED = Transition("delete failed", _ANY_STATE, None, _ANY_TASK, _V.ERROR)
-DELETED = Transition("deleted", _ANY_STATE, None, _ANY_TASK, _V.DELETED, PowerState.NOSTATE)
+DELETE_FAILED = Transition("delete failed", _ANY_STATE, None, _ANY_TASK, VmState.ERROR)
+DELETED = Transition("deleted", _ANY_STATE, None, _ANY_TASK, VmState.DELETED, PowerState.NOSTATE)
 
 _BY_DOMAIN_STATE = {
-    "running": (_V.ACTIVE, PowerState.RUNNING),
-    "paused": (_V.ACTIVE, PowerState.PAUSED),
-    "shutoff": (_V.STOPPED, PowerState.SHUTDOWN),
-    "crashed": (_V.STOPPED, PowerState.CRASHED),
-    None: (_V.STOPPED, PowerState.NOSTATE),
+    "running": (VmState.ACTIVE, PowerState.RUNNING),
+    "paused": (VmState.ACTIVE, PowerState.PAUSED),
+    "shutoff": (VmState.STOPPED, PowerState.SHUTDOWN),
+    "crashed": (VmState.STOPPED, PowerState.CRASHED),
+    None: (VmState.STOPPED, PowerState.NOSTATE),
 }
 
 
@@ -111,22 +117,26 @@ def observed(
     A server stays in ERROR until its guest runs or a task on it ends. ``full_disk`` is why the domain is paused.
     """
     vm_state, power_state = _BY_DOMAIN_STATE[domain_state]
-    if server.vm_state is _V.ERROR and vm_state is not _V.ACTIVE and not task_ended:
-        vm_state = _V.ERROR
-    elif server.vm_state is _V.RESIZED:
-        vm_state = _V.RESIZED
-    elif domain_state == "paused" and (full_disk or server.vm_state is _V.PAUSED or server.task_state is _T.PAUSING):
-        vm_state = _V.PAUSED
+    if server.vm_state is VmState.ERROR and vm_state is not VmState.ACTIVE and not task_ended:
+        vm_state = VmState.ERROR
+    elif server.vm_state is VmState.RESIZED:
+        vm_state = VmState.RESIZED
+    elif domain_state == "paused" and (
+        full_disk or server.vm_state is VmState.PAUSED or server.task_state is TaskState.PAUSING
+    ):
+        vm_state = VmState.PAUSED
     return vm_state, power_state
 
 
 def settled(server: Server, *, failed: bool) -> VmState:
     """Return the server's state at the end of a workflow."""
     if server.host is None:
-        return _V.SHELVED_OFFLOADED
-    if failed and server.vm_state is _V.ERROR:
-        return _V.ERROR
-    return {PowerState.RUNNING: _V.ACTIVE, PowerState.PAUSED: _V.PAUSED}.get(server.power_state, _V.STOPPED)
+        return VmState.SHELVED_OFFLOADED
+    if failed and server.vm_state is VmState.ERROR:
+        return VmState.ERROR
+    return {PowerState.RUNNING: VmState.ACTIVE, PowerState.PAUSED: VmState.PAUSED}.get(
+        server.power_state, VmState.STOPPED
+    )
 
 
 def to_state(vm_state: VmState, power_state: PowerState | None = None, *, task_ended: bool = True) -> Transition:

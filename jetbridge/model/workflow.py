@@ -143,7 +143,7 @@ def is_deleting(server: Server | None) -> bool:
     return server is not None and (bool(server.deleted) or server.task_state is TaskState.DELETING)
 
 
-_C, _S, _T, _step = Site.CONDUCTOR, Site.SOURCE, Site.TARGET, WorkflowStep
+_CONDUCTOR, _SOURCE, _TARGET, _step = Site.CONDUCTOR, Site.SOURCE, Site.TARGET, WorkflowStep
 
 SELECT_HOST = "select-host"
 FOLLOW = "follow"
@@ -170,124 +170,128 @@ def _creates_volumes(server: Server, details: Details) -> bool:
     return any(each.source for each in server.volumes)
 
 
-def _brings_volumes(server: Server, details: Details) -> bool:
+def _has_existing_volumes(server: Server, details: Details) -> bool:
     return any(each.volume_id for each in server.volumes)
 
 
-def _settle(then: str | None = None) -> WorkflowStep:
-    return _step(_C, then, always=True, when=_has_volumes)
+def _settle_volumes_step(then: str | None = None) -> WorkflowStep:
+    return _step(_CONDUCTOR, then, always=True, when=_has_volumes)
 
 
 def _reserve(then: str) -> dict[str, WorkflowStep]:
     """Claim the destination, and connect the volumes to it before the guest is interrupted."""
     return {
-        "reserve": _step(_T, CONNECT, on_error="schedule", if_down="schedule"),
-        CONNECT: _step(_C, then, on_error=RELEASE, when=_has_volumes),
+        "reserve": _step(_TARGET, CONNECT, on_error="schedule", if_down="schedule"),
+        CONNECT: _step(_CONDUCTOR, then, on_error=RELEASE, when=_has_volumes),
     }
 
 
 _BUILD = {
-    "reserve-volumes": _step(_C, SELECT_HOST, on_error=FAIL, if_down=END, always=True, when=_brings_volumes),
-    SELECT_HOST: _step(_C, "bind-arqs", on_error=FAIL, if_down=END, always=True),
+    "reserve-volumes": _step(
+        _CONDUCTOR, SELECT_HOST, on_error=FAIL, if_down=END, always=True, when=_has_existing_volumes
+    ),
+    SELECT_HOST: _step(_CONDUCTOR, "bind-arqs", on_error=FAIL, if_down=END, always=True),
     WAIT: _step(Site.QUEUE, SELECT_HOST, on_error=FAIL),
     FOLLOW: _step(Site.LEADER, "bind-arqs", if_down=END, always=True),
-    "bind-arqs": _step(_C, CLAIM, on_error=FAIL, when=lambda server, details: details.binds_arqs),
+    "bind-arqs": _step(_CONDUCTOR, CLAIM, on_error=FAIL, when=lambda server, details: details.binds_arqs),
     # The claim and the end of its step are one transaction, so a host that goes down in this step holds nothing.
-    CLAIM: _step(_T, "create-volumes", on_error="roll-back", if_down=SELECT_HOST),
-    "create-volumes": _step(_C, CONNECT, on_error="roll-back", when=_creates_volumes),
-    CONNECT: _step(_C, "prepare", on_error="roll-back", when=_has_volumes),
-    "prepare": _step(_T, "start", on_error="roll-back", if_down="abandon"),
-    "start": _step(_T, on_error="roll-back", if_down="abandon"),
-    "roll-back": _step(_T, SELECT_HOST, if_down="abandon", always=True),
+    CLAIM: _step(_TARGET, "create-volumes", on_error="roll-back", if_down=SELECT_HOST),
+    "create-volumes": _step(_CONDUCTOR, CONNECT, on_error="roll-back", when=_creates_volumes),
+    CONNECT: _step(_CONDUCTOR, "prepare", on_error="roll-back", when=_has_volumes),
+    "prepare": _step(_TARGET, "start", on_error="roll-back", if_down="abandon"),
+    "start": _step(_TARGET, on_error="roll-back", if_down="abandon"),
+    "roll-back": _step(_TARGET, SELECT_HOST, if_down="abandon", always=True),
     # The guest may be running on a host that is down, so the server fails rather than move.
-    "abandon": _step(_C, "roll-back-later", always=True),
+    "abandon": _step(_CONDUCTOR, "roll-back-later", always=True),
     # It waits for the host. After a delete, reconciliation removes the guest instead.
-    "roll-back-later": _step(_T, FAIL, when=lambda server, details: bool(server.host) and not is_deleting(server)),
-    FAIL: _step(_C, SETTLE, always=True),
-    SETTLE: _settle(),
+    "roll-back-later": _step(_TARGET, FAIL, when=lambda server, details: bool(server.host) and not is_deleting(server)),
+    FAIL: _step(_CONDUCTOR, SETTLE, always=True),
+    SETTLE: _settle_volumes_step(),
 }
 _DELETE = {
-    "remove-guest": _step(_S, "free-volumes", on_error=END, if_down="free-volumes", always=True, when=_has_volumes),
-    "free-volumes": _settle("stop"),
-    "stop": _step(_S, "forget", on_error=END, if_down="forget", always=True),
-    "forget": _step(_C, SETTLE, always=True, when=lambda server, details: not server.deleted),
-    SETTLE: _settle(),
+    "remove-guest": _step(
+        _SOURCE, "free-volumes", on_error=END, if_down="free-volumes", always=True, when=_has_volumes
+    ),
+    "free-volumes": _settle_volumes_step("stop"),
+    "stop": _step(_SOURCE, "forget", on_error=END, if_down="forget", always=True),
+    "forget": _step(_CONDUCTOR, SETTLE, always=True, when=lambda server, details: not server.deleted),
+    SETTLE: _settle_volumes_step(),
 }
 # Reconciliation removes a NIC that these steps could not.
-_FREE_PORT = {"free-port": _step(_S, on_error=END, if_down=END)}
+_FREE_PORT = {"free-port": _step(_SOURCE, on_error=END, if_down=END)}
 _ATTACH = {
-    "claim-port": _step(_S, "plug", on_error=END, if_down=END),
-    "plug": _step(_S, on_error="free-port", if_down=END),
+    "claim-port": _step(_SOURCE, "plug", on_error=END, if_down=END),
+    "plug": _step(_SOURCE, on_error="free-port", if_down=END),
     **_FREE_PORT,
 }
-_DETACH = {"unplug": _step(_S, "free-port", on_error=END, if_down=END), **_FREE_PORT}
+_DETACH = {"unplug": _step(_SOURCE, "free-port", on_error=END, if_down=END), **_FREE_PORT}
 
-_GIVE_BACK = {
-    "give-back": _step(_S, UPDATE_ALLOCATION, on_error=UPDATE_ALLOCATION, if_down=UPDATE_ALLOCATION),
-    UPDATE_ALLOCATION: _step(_C, always=True),
+_RELEASE_RESOURCES = {
+    "give-back": _step(_SOURCE, UPDATE_ALLOCATION, on_error=UPDATE_ALLOCATION, if_down=UPDATE_ALLOCATION),
+    UPDATE_ALLOCATION: _step(_CONDUCTOR, always=True),
 }
 _STOP_AND_RELEASE = {
-    "stop-guest": _step(_S, "give-back", on_error=END, if_down=END),
-    **_GIVE_BACK,
-    UPDATE_ALLOCATION: _step(_C, "requeue", always=True),
-    "requeue": _step(_C, when=lambda server, details: details.preempted and server.is_released),
+    "stop-guest": _step(_SOURCE, "give-back", on_error=END, if_down=END),
+    **_RELEASE_RESOURCES,
+    UPDATE_ALLOCATION: _step(_CONDUCTOR, "requeue", always=True),
+    "requeue": _step(_CONDUCTOR, when=lambda server, details: details.preempted and server.is_released),
 }
 # A start that fails gives back what it has claimed.
 _CLAIM_AND_START = {
-    "schedule": _step(_C, "claim-again", on_error=UPDATE_ALLOCATION),
+    "schedule": _step(_CONDUCTOR, "claim-again", on_error=UPDATE_ALLOCATION),
     WAIT: _step(Site.QUEUE, "schedule", on_error=UPDATE_ALLOCATION),
-    "claim-again": _step(_S, "spawn", on_error="schedule", if_down=UPDATE_ALLOCATION),
-    "spawn": _step(_S, UPDATE_ALLOCATION, on_error="give-back", if_down=UPDATE_ALLOCATION),
-    **_GIVE_BACK,
+    "claim-again": _step(_SOURCE, "spawn", on_error="schedule", if_down=UPDATE_ALLOCATION),
+    "spawn": _step(_SOURCE, UPDATE_ALLOCATION, on_error="give-back", if_down=UPDATE_ALLOCATION),
+    **_RELEASE_RESOURCES,
 }
 _ATTACH_VOLUME = {
-    CONNECT: _step(_C, "plug-volume", on_error=SETTLE, if_down=END),
-    "plug-volume": _step(_S, SETTLE, on_error="unplug-volume", if_down="unplug-volume"),
+    CONNECT: _step(_CONDUCTOR, "plug-volume", on_error=SETTLE, if_down=END),
+    "plug-volume": _step(_SOURCE, SETTLE, on_error="unplug-volume", if_down="unplug-volume"),
     # The guest may have the volume, so no other server gets it until this step has succeeded.
-    "unplug-volume": _step(_S, SETTLE, if_down=SETTLE, fenced=True),
-    SETTLE: _settle(),
+    "unplug-volume": _step(_SOURCE, SETTLE, if_down=SETTLE, fenced=True),
+    SETTLE: _settle_volumes_step(),
 }
 _DETACH_VOLUME = {
-    "unplug-volume": _step(_S, "release-volume", on_error=END, if_down=END),
-    "release-volume": _step(_C, SETTLE, when=lambda server, details: server.host is None),
-    SETTLE: _settle(),
+    "unplug-volume": _step(_SOURCE, "release-volume", on_error=END, if_down=END),
+    "release-volume": _step(_CONDUCTOR, SETTLE, when=lambda server, details: server.host is None),
+    SETTLE: _settle_volumes_step(),
 }
 
 CLEANUP = {
-    RELEASE: _step(_C, "clean", always=True),
+    RELEASE: _step(_CONDUCTOR, "clean", always=True),
     "clean": _step(Site.RELEASED, SETTLE, on_error=SETTLE, if_down=SETTLE, always=True),
-    SETTLE: _settle("finish"),
-    "finish": _step(_C, always=True),
+    SETTLE: _settle_volumes_step("finish"),
+    "finish": _step(_CONDUCTOR, always=True),
 }
 """Every long workflow ends with these."""
 
-_SCHEDULE = {"schedule": _step(_C, "reserve", on_error=RELEASE)}
+_SCHEDULE = {"schedule": _step(_CONDUCTOR, "reserve", on_error=RELEASE)}
 _WAIT = {WAIT: _step(Site.QUEUE, "schedule", on_error=RELEASE)}
-_RESTORE = {"restore": _step(_S, RELEASE, on_error=RELEASE, if_down=RELEASE, fenced=True)}
-_HALT = {HALT: _step(_T, "switch-back", if_down="switch-back", fenced=True)}
+_RESTORE = {"restore": _step(_SOURCE, RELEASE, on_error=RELEASE, if_down=RELEASE, fenced=True)}
+_HALT = {HALT: _step(_TARGET, "switch-back", if_down="switch-back", fenced=True)}
 _START_ON_TARGET = {
-    "switch": _step(_T, "spawn", on_error="switch-back", if_down="switch-back"),
-    "spawn": _step(_T, "allocate", on_error=HALT, if_down="switch-back", fenced=True),
+    "switch": _step(_TARGET, "spawn", on_error="switch-back", if_down="switch-back"),
+    "spawn": _step(_TARGET, "allocate", on_error=HALT, if_down="switch-back", fenced=True),
 }
 _WITHOUT_SOURCE = {
     **_START_ON_TARGET,
-    "allocate": _step(_C, RELEASE),
+    "allocate": _step(_CONDUCTOR, RELEASE),
     **_HALT,
-    "switch-back": _step(_C, RELEASE),
+    "switch-back": _step(_CONDUCTOR, RELEASE),
     **CLEANUP,
 }
 
 _MOVE = {
     **_SCHEDULE,
     **_reserve("shut-down"),
-    "shut-down": _step(_S, "copy-disks", on_error="restore", if_down=RELEASE, fenced=True),
-    "copy-disks": _step(_T, "switch", on_error="restore", if_down="restore"),
+    "shut-down": _step(_SOURCE, "copy-disks", on_error="restore", if_down=RELEASE, fenced=True),
+    "copy-disks": _step(_TARGET, "switch", on_error="restore", if_down="restore"),
     **_START_ON_TARGET,
-    "allocate": _step(_C, "verify"),
+    "allocate": _step(_CONDUCTOR, "verify"),
     "verify": _step(Site.USER),
-    "check-disk": _step(_T, RELEASE, on_error="verify", if_down="verify"),
+    "check-disk": _step(_TARGET, RELEASE, on_error="verify", if_down="verify"),
     **_HALT,
-    "switch-back": _step(_S, "restore", if_down=RELEASE, fenced=True),
+    "switch-back": _step(_SOURCE, "restore", if_down=RELEASE, fenced=True),
     **_RESTORE,
     **CLEANUP,
 }
@@ -295,33 +299,33 @@ _EVACUATE = {
     **_SCHEDULE,
     **_reserve("shut-down"),
     # The agent of a host that is forced down may still be running, and so may the guest.
-    "shut-down": _step(_S, "recover-disks", on_error=RELEASE, if_down="recover-disks", fenced=True),
-    "recover-disks": _step(_T, "switch", on_error=RELEASE, if_down=RELEASE),
+    "shut-down": _step(_SOURCE, "recover-disks", on_error=RELEASE, if_down="recover-disks", fenced=True),
+    "recover-disks": _step(_TARGET, "switch", on_error=RELEASE, if_down=RELEASE),
     **_WITHOUT_SOURCE,
 }
 _UNSHELVE = {
     **_SCHEDULE,
     **_WAIT,
     **_reserve("download"),
-    "download": _step(_T, "switch", on_error=RELEASE, if_down=RELEASE),
+    "download": _step(_TARGET, "switch", on_error=RELEASE, if_down=RELEASE),
     **_WITHOUT_SOURCE,
 }
 _SHELVE = {
-    "check-space": _step(_S, "create-image", on_error=RELEASE, if_down=RELEASE),
-    "create-image": _step(_C, "shut-down", on_error=RELEASE),
-    "shut-down": _step(_S, "upload", on_error="restore", if_down=RELEASE, fenced=True),
-    "upload": _step(_S, "offload", on_error="restore", if_down=RELEASE, fenced=True),
-    "offload": _step(_C, RELEASE),
+    "check-space": _step(_SOURCE, "create-image", on_error=RELEASE, if_down=RELEASE),
+    "create-image": _step(_CONDUCTOR, "shut-down", on_error=RELEASE),
+    "shut-down": _step(_SOURCE, "upload", on_error="restore", if_down=RELEASE, fenced=True),
+    "upload": _step(_SOURCE, "offload", on_error="restore", if_down=RELEASE, fenced=True),
+    "offload": _step(_CONDUCTOR, RELEASE),
     **_RESTORE,
     **CLEANUP,
 }
-_SNAPSHOT = {"upload": _step(_S, RELEASE, on_error=RELEASE, if_down=RELEASE), **CLEANUP}
-_EXPORT = {"send-export": _step(_S, RELEASE, on_error=RELEASE, if_down=RELEASE), **CLEANUP}
+_SNAPSHOT = {"upload": _step(_SOURCE, RELEASE, on_error=RELEASE, if_down=RELEASE), **CLEANUP}
+_EXPORT = {"send-export": _step(_SOURCE, RELEASE, on_error=RELEASE, if_down=RELEASE), **CLEANUP}
 _REBUILD = {
-    "create-disks": _step(_S, "swap-disks", on_error=RELEASE, if_down=RELEASE),
-    "swap-disks": _step(_S, "spawn", on_error="swap-back", if_down=RELEASE, fenced=True),
-    "spawn": _step(_S, RELEASE, on_error="swap-back", if_down=RELEASE, fenced=True),
-    "swap-back": _step(_S, "restore", if_down=RELEASE, fenced=True),
+    "create-disks": _step(_SOURCE, "swap-disks", on_error=RELEASE, if_down=RELEASE),
+    "swap-disks": _step(_SOURCE, "spawn", on_error="swap-back", if_down=RELEASE, fenced=True),
+    "spawn": _step(_SOURCE, RELEASE, on_error="swap-back", if_down=RELEASE, fenced=True),
+    "swap-back": _step(_SOURCE, "restore", if_down=RELEASE, fenced=True),
     **_RESTORE,
     **CLEANUP,
 }
@@ -330,20 +334,20 @@ _RECOVER = {
     "free-disk": _step(Site.DISK, "schedule", on_error=RELEASE, if_down=RELEASE),
     **_SCHEDULE,
     **_reserve("set-aside"),
-    "set-aside": _step(_S, "take-disk", on_error="restore", if_down="take-disk", fenced=True),
-    "take-disk": _step(_T, "switch", on_error="restore", if_down="restore"),
+    "set-aside": _step(_SOURCE, "take-disk", on_error="restore", if_down="take-disk", fenced=True),
+    "take-disk": _step(_TARGET, "switch", on_error="restore", if_down="restore"),
     **_START_ON_TARGET,
-    "allocate": _step(_C, "drop-disk"),
+    "allocate": _step(_CONDUCTOR, "drop-disk"),
     "drop-disk": _step(Site.DISK, RELEASE, on_error=RELEASE, if_down=RELEASE),
     **_HALT,
-    "switch-back": _step(_S, "restore", if_down=RELEASE, fenced=True),
+    "switch-back": _step(_SOURCE, "restore", if_down=RELEASE, fenced=True),
     **_RESTORE,
     **CLEANUP,
 }
 
 
 def _power(transition: states.Transition, step: str) -> Workflow:
-    steps = {step: _step(_S, on_error=END, if_down=END)}
+    steps = {step: _step(_SOURCE, on_error=END, if_down=END)}
     return Workflow(transition, steps, END, f"compute_{transition.name}_instance", lambda *_: states.TASK_ENDED)
 
 
@@ -351,8 +355,10 @@ def _long(transition: states.Transition, steps: Mapping[str, WorkflowStep]) -> W
     return Workflow(transition, steps, RELEASE, result=_settled_result, long=True)
 
 
-def _of_volume(step: str) -> Workflow:
-    return Workflow(states.CREATE, {step: _step(_S, on_error="fail-volume"), "fail-volume": _step(_S)}, long=True)
+def _volume_workflow(step: str) -> Workflow:
+    return Workflow(
+        states.CREATE, {step: _step(_SOURCE, on_error="fail-volume"), "fail-volume": _step(_SOURCE)}, long=True
+    )
 
 
 def _settled_result(server: Server, failed: bool) -> states.Transition:
@@ -382,7 +388,7 @@ NIC_CHANGES: Mapping[str, Workflow] = {
 VOLUME_CHANGES: Mapping[str, Workflow] = {
     "attach-volume": Workflow(states.ATTACH_VOLUME, _ATTACH_VOLUME, SETTLE),
     "detach-volume": Workflow(states.DETACH_VOLUME, _DETACH_VOLUME, SETTLE),
-    EXTEND_VOLUME: Workflow(states.EXTEND_VOLUME, {"grow-volume": _step(_S, on_error=END, if_down=END)}),
+    EXTEND_VOLUME: Workflow(states.EXTEND_VOLUME, {"grow-volume": _step(_SOURCE, on_error=END, if_down=END)}),
 }
 DEVICE_CHANGES = (*NIC_CHANGES, *VOLUME_CHANGES)
 """These and the power actions may overlap: the host runs them one after another."""
@@ -408,11 +414,11 @@ WORKFLOWS: Mapping[str, Workflow] = {
     "recovery": _long(states.RECOVER, _RECOVER),
     "rebuild": _long(states.REBUILD, _REBUILD),
     # These belong to a local volume or snapshot, and have no server. They wait for a host that is down.
-    "volume-create": _of_volume("create-volume-file"),
-    "volume-extend": _of_volume("extend-volume-file"),
-    "volume-delete": Workflow(states.DELETE, {"delete-volume-file": _step(_S)}, long=True),
+    "volume-create": _volume_workflow("create-volume-file"),
+    "volume-extend": _volume_workflow("extend-volume-file"),
+    "volume-delete": Workflow(states.DELETE, {"delete-volume-file": _step(_SOURCE)}, long=True),
     # A drain belongs to a host and has no server. It starts a migration for each of the host's servers.
-    "drain": Workflow(states.MIGRATE, {"move-servers": _step(_C)}),
+    "drain": Workflow(states.MIGRATE, {"move-servers": _step(_CONDUCTOR)}),
 }
 """By the operation's kind."""
 

@@ -65,7 +65,7 @@ def plan_cell(host: HostCell, need: CellNeed, limits: NumaLimits | None) -> Cell
     short = _shared_shortage(host, need) or (limits and _limit_shortage(host, need, limits))
     if short:
         return short
-    cpus = _pins(host, need)
+    cpus = _select_cpus(host, need)
     if isinstance(cpus, Shortage):
         return cpus
     return CellPlan(page, tuple(cpus[: need.pinned]), frozenset(cpus[need.pinned :]))
@@ -106,7 +106,7 @@ def _memory_shortage(need: CellNeed, available: int) -> Shortage:
 
 def _requested_page_size(host: HostCell, need: CellNeed, request: str) -> int | Shortage:
     candidates = _candidate_pages(host, request)
-    wanted = f"a guest NUMA node needs {need.memory_mb} MiB in pages of size {_named(request)}"
+    wanted = f"a guest NUMA node needs {need.memory_mb} MiB in pages of size {_page_size_text(request)}"
     if not candidates:
         sizes = ", ".join(str(size) for size in sorted(pool.size_kb for pool in host.pages)) or "none"
         return Shortage(
@@ -141,7 +141,7 @@ def _candidate_pages(host: HostCell, request: str) -> list[PagePool]:
     return [pool for pool in largest_first if str(pool.size_kb) == request]
 
 
-def _named(request: str) -> str:
+def _page_size_text(request: str) -> str:
     return f"{request} KiB" if request.isdigit() else request
 
 
@@ -188,7 +188,7 @@ def _limit_shortage(host: HostCell, need: CellNeed, limits: NumaLimits) -> Short
     return None
 
 
-def _pins(host: HostCell, need: CellNeed) -> Sequence[int] | Shortage:
+def _select_cpus(host: HostCell, need: CellNeed) -> Sequence[int] | Shortage:
     """Select host CPUs for the pinned guest CPUs, followed by those for emulator threads."""
     count = need.pinned + need.reserved
     if count == 0:
@@ -198,7 +198,9 @@ def _pins(host: HostCell, need: CellNeed) -> Sequence[int] | Shortage:
         hint = f"the most free in one host node is {len(free)} of {len(host.pinnable)}"
         if not host.pinnable:
             hint = "set [compute]cpu_dedicated_set on the host to offer CPUs for pinning"
-        return Shortage("numa.cpu", f"a guest NUMA node needs {_pinned(need)} in one host node", hint, len(free))
+        return Shortage(
+            "numa.cpu", f"a guest NUMA node needs {_pinned_cpus_text(need)} in one host node", hint, len(free)
+        )
     threaded = any(len(group) > 1 for group in host.siblings)
     if need.thread_policy is ThreadPolicy.ISOLATE and threaded:
         return _one_of_each_core(host, need, free)
@@ -216,7 +218,7 @@ def _pins(host: HostCell, need: CellNeed) -> Sequence[int] | Shortage:
         whole = sum(len(group) for group in groups if len(group) > 1)
         return Shortage(
             "numa.pinning",
-            f"a guest NUMA node needs {_pinned(need)} on cores with at least two free threads",
+            f"a guest NUMA node needs {_pinned_cpus_text(need)} on cores with at least two free threads",
             f"the most of them free in one host node is {whole}",
             whole,
         )
@@ -238,11 +240,11 @@ def _one_of_each_core(host: HostCell, need: CellNeed, free: frozenset[int]) -> S
     count = need.pinned + need.reserved
     if count <= len(whole):
         return whole[:count]
-    text = f"a guest NUMA node needs {_pinned(need)}, each on a core of its own as thread policy isolate asks"
+    text = f"a guest NUMA node needs {_pinned_cpus_text(need)}, each on a core of its own as thread policy isolate asks"
     return Shortage("numa.cpu", text, f"the most cores that are free in one host node are {len(whole)}", len(whole))
 
 
-def _pinned(need: CellNeed) -> str:
+def _pinned_cpus_text(need: CellNeed) -> str:
     emulator = f" and {counted(need.reserved, 'CPU')} for emulator threads" if need.reserved else ""
     return counted(need.pinned, "free dedicated CPU") + emulator
 

@@ -61,11 +61,11 @@ class Devices:
         interchangeable.
         """
         whole = {pool.address for pool in self.pools if pool.dev_type is DeviceType.PF}
-        in_parts = {pool.address for pool in self.pools if pool.dev_type in VIRTUAL}
+        as_vfs = {pool.address for pool in self.pools if pool.dev_type in VIRTUAL}
         sharing = {users for _, users in self._users}
         share_policy = all(len({self._requests[at].policy for at in users}) == 1 for users in sharing)
         share_all_or_none = sum(len(users) for users in sharing) == len(frozenset[int]().union(*sharing))
-        return whole.isdisjoint(in_parts) and share_policy and share_all_or_none
+        return whole.isdisjoint(as_vfs) and share_policy and share_all_or_none
 
     # --- equivalent NUMA nodes
 
@@ -75,12 +75,12 @@ class Devices:
         Nodes with equal fingerprints are interchangeable; under the socket policy, only within one socket.
         """
         if self.order_free:
-            return [tuple(sorted(self._counted(cell.id))) for cell in cells]
+            return [tuple(sorted(self._pool_signatures(cell.id))) for cell in cells]
         # The order of pools affects the result, so only nodes without devices are interchangeable.
         bare = {cell.id for cell in cells} - {pool.numa_node for pool in self.pools}
         return [None if cell.id in bare else cell.id for cell in cells]
 
-    def _counted(self, node: int) -> Iterator[str]:
+    def _pool_signatures(self, node: int) -> Iterator[str]:
         for pool, users in self._users:
             if pool.numa_node == node:
                 yield repr((sorted(users), pool.count, pool.rp_uuid if self._providers.by_request else None))
@@ -94,16 +94,20 @@ class Devices:
         and a card is worth its PF or its VFs, whichever is more. The requests cannot all be served if the reachable
         devices are worth less than the weighted demand.
         """
-        cards: dict[tuple[int | None, str], list[_Share]] = {}
+        cards: dict[tuple[int | None, str], list[_PoolSupply]] = {}
         for pool, users in self._users:
-            near_enough = (self._reaching(pool, users), self._reaching(pool, users, NumaPolicy.SOCKET), users)
-            share = _Share(pool.dev_type in VIRTUAL, pool.count, near_enough)
-            cards.setdefault((pool.numa_node, pool.address), []).append(share)
+            near_enough = (
+                self._requests_allowing_remote(pool, users),
+                self._requests_allowing_remote(pool, users, NumaPolicy.SOCKET),
+                users,
+            )
+            supply = _PoolSupply(pool.dev_type in VIRTUAL, pool.count, near_enough)
+            cards.setdefault((pool.numa_node, pool.address), []).append(supply)
         kinds = Counter((node, tuple(card)) for (node, _), card in cards.items())
         places = {cell.id: (at, cell.socket) for at, cell in enumerate(cells)}
         demands = []
         for weights in islice(self._weights([card for _, card in kinds]), MAX_DEMANDS):
-            worth = {card: _worth(card, weights) for _, card in kinds}
+            worth = {card: _weighted_supply(card, weights) for _, card in kinds}
             wanted = sum(weight * self._requests[at].count for at, weight in weights.items())
             has = [0] * len(cells)
             shared = Counter[int | None]()
@@ -119,28 +123,28 @@ class Devices:
                 demands.append(Demand(wanted, tuple(has), by_cell))
         return demands
 
-    def _reaching(self, pool: Pool, users: frozenset[int], *more: NumaPolicy) -> frozenset[int]:
+    def _requests_allowing_remote(self, pool: Pool, users: frozenset[int], *more: NumaPolicy) -> frozenset[int]:
         """Return the requests whose policy allows the pool from another node. ``more`` adds policies to accept."""
         policies = {NumaPolicy.PREFERRED, *more} | ({NumaPolicy.LEGACY} if pool.numa_node is None else set())
         return frozenset(at for at in users if self._requests[at].policy in policies)
 
-    def _weights(self, cards: Sequence[Sequence[_Share]]) -> Iterator[Mapping[int, int]]:
+    def _weights(self, cards: Sequence[Sequence[_PoolSupply]]) -> Iterator[Mapping[int, int]]:
         """Yield weights by request index, for subsets of the requests, since a subset alone may be unsatisfiable.
 
         Requests that take whole cards are also weighted by a card's number of VFs.
         """
-        shares = [share for card in cards for share in card]
-        teams: dict[Hashable, list[int]] = {}
+        supplies = [supply for card in cards for supply in card]
+        groups: dict[Hashable, list[int]] = {}
         for at in range(len(self._requests)):
-            teams.setdefault(tuple(at in users for share in shares for users in share.users), []).append(at)
-        in_parts = frozenset[int]().union(*(share.users[-1] for share in shares if share.part))
-        parts = {sum(share.count for share in card if share.part) for card in cards if not all(s.part for s in card)}
-        heavy = {1, min(parts - {0}, default=1), max(parts, default=1)} - {0}
-        for size in dict.fromkeys([1, len(teams), *range(2, min(MAX_TOGETHER, len(teams)) + 1)]):
-            for chosen in combinations(teams.values(), size):
-                members = [at for team in chosen for at in team]
-                for weight in {1} if in_parts.issuperset(members) else heavy:
-                    yield {at: 1 if at in in_parts else weight for at in members}
+            groups.setdefault(tuple(at in users for supply in supplies for users in supply.users), []).append(at)
+        as_vfs = frozenset[int]().union(*(supply.users[-1] for supply in supplies if supply.part))
+        parts = {sum(supply.count for supply in card if supply.part) for card in cards if not all(s.part for s in card)}
+        whole_card_weights = {1, min(parts - {0}, default=1), max(parts, default=1)} - {0}
+        for size in dict.fromkeys([1, len(groups), *range(2, min(MAX_TOGETHER, len(groups)) + 1)]):
+            for chosen in combinations(groups.values(), size):
+                members = [at for group in chosen for at in group]
+                for weight in {1} if as_vfs.issuperset(members) else whole_card_weights:
+                    yield {at: 1 if at in as_vfs else weight for at in members}
 
     # --- refusals ---------------------------------------------------------------------------------
 
@@ -170,7 +174,7 @@ class Devices:
 
 
 @dataclass(frozen=True)
-class _Share:
+class _PoolSupply:
     """The free devices of one pool of a card. ``part`` is set for VFs.
 
     ``users`` are the requests that could use them if the guest is anywhere, on the card's socket, or on its node.
@@ -181,11 +185,11 @@ class _Share:
     users: tuple[frozenset[int], frozenset[int], frozenset[int]]
 
 
-def _worth(card: Sequence[_Share], weights: Mapping[int, int]) -> tuple[int, int, int]:
+def _weighted_supply(card: Sequence[_PoolSupply], weights: Mapping[int, int]) -> tuple[int, int, int]:
     """Return the card's worth to a guest that is elsewhere, on the card's socket, and on the card's node."""
     worth = [Counter[bool](), Counter[bool](), Counter[bool]()]
-    for share in card:
-        for found, users in zip(worth, share.users, strict=True):
-            found[share.part] += share.count * max((weights.get(at, 0) for at in users), default=0)
+    for supply in card:
+        for found, users in zip(worth, supply.users, strict=True):
+            found[supply.part] += supply.count * max((weights.get(at, 0) for at in users), default=0)
     far, on_socket, near = (max(found.values()) for found in worth)
     return far, on_socket, near

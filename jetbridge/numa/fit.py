@@ -105,7 +105,7 @@ def _fit_cells(
 
     networks = network_demands(cells, guest)
     try:
-        found = _nearest(fits, cells, devices, fit_on_nodes, networks) or _placement(
+        found = _best_connected_placement(fits, cells, devices, fit_on_nodes, networks) or _first_placement(
             fits, cells, devices, serve, networks
         )
     except SearchBound:
@@ -121,18 +121,18 @@ def _fit_cells(
             "use fewer or smaller NUMA nodes",
         )
         decisive = far_networks(networks) if matchable(fits, frozenset()) else one_by_one.reasons
-        return Refusal((*decisive, *_cells_left_out(cells, plans, {cell.id for cell in cells})))
+        return Refusal((*decisive, *_excluded_node_reasons(cells, plans, {cell.id for cell in cells})))
     if isinstance(found, Refusal):
         if found.reasons[0].rule != "pci.numa":
             return found
         # Also report why the guest does not fit on the devices' nodes, because the user can change that.
-        left_out = _cells_left_out(cells, plans, {pool.numa_node for pool in devices.pools})
+        left_out = _excluded_node_reasons(cells, plans, {pool.numa_node for pool in devices.pools})
         return Refusal((found.reasons[0], *left_out, *found.reasons[1:]))
     placed, choice = found
     return ServerFit(_placed(guest, [(cells[at], plans[row][at]) for row, at in enumerate(placed)]), choice)
 
 
-def _nearest(
+def _best_connected_placement(
     fits: Sequence[Sequence[bool]],
     cells: Sequence[HostCell],
     devices: Devices,
@@ -164,7 +164,7 @@ def _nearest(
     return None if best is None else (best[0], best[1][1])
 
 
-def _placement(
+def _first_placement(
     fits: Sequence[Sequence[bool]],
     cells: Sequence[HostCell],
     devices: Devices,
@@ -245,7 +245,7 @@ def _refusal(rule: str, text: str, hint: str) -> Refusal:
     return Refusal((Reason(rule=rule, text=text, hint=hint),))
 
 
-def _cells_left_out(
+def _excluded_node_reasons(
     cells: Sequence[HostCell], plans: Sequence[Sequence[CellPlan | Shortage]], among: Collection[int | None]
 ) -> tuple[Reason, ...]:
     """Explain why host nodes were excluded, such as having no shared CPUs. Report only the node ids in ``among``."""

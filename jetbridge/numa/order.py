@@ -35,7 +35,7 @@ def ordered_cells(
     shared = guest.cpu_policy in (None, CpuPolicy.SHARED)
     serving = {id(pool) for _, matching in wanted for pool in matching}
     here = {cell.id: [pool for pool in pools if pool.numa_node == cell.id] for cell in host.cells}
-    has = {cell.id: _served(cell.id, wanted) for cell in host.cells}
+    has = {cell.id: _count_requested_devices(cell.id, wanted) for cell in host.cells}
 
     alone = [cell.id for cell in host.cells if has[cell.id]] if len(guest.cells) == 1 else []
     effects = {cell: found[0] for cell in alone if (found := fit_on_nodes(frozenset({cell}))) is not None}
@@ -51,6 +51,6 @@ def ordered_cells(
     return tuple(sorted(host.cells, key=rank))
 
 
-def _served(cell: int, wanted: Sequence[tuple[int, Sequence[Pool]]]) -> int:
+def _count_requested_devices(cell: int, wanted: Sequence[tuple[int, Sequence[Pool]]]) -> int:
     """Count the requested devices that the node has. A device that suits several requests counts for each."""
     return sum(min(count, sum(pool.count for pool in matching if pool.numa_node == cell)) for count, matching in wanted)

@@ -86,14 +86,14 @@ def find_placement(
         for host in range(hosts)
     ]
     alike = _Symmetry(groups, list(zip(classes, signatures, strict=True)))
-    dead: set[Hashable] = set()
+    failed_states: set[Hashable] = set()
     # Coarser classes for pruning, based only on ``fits`` and the demands.
     plain = _Symmetry(groups if any(demand.shared for demand in demands) else [None] * hosts, signatures)
     feasible: dict[Hashable, bool] = {}
     max_ways = min(MAX_WAYS, MAX_CHECKS // max(1, len(demands)))
     examined = 0
 
-    def open_to(placed: tuple[int, ...]) -> bool:
+    def can_complete(placed: tuple[int, ...]) -> bool:
         """Return whether the partial placement can be completed so that it meets all demands."""
         state = plain.state(placed)
         if state not in feasible:
@@ -103,11 +103,11 @@ def find_placement(
             feasible[state] = (
                 not any(demand.is_lost(placed, len(rest), groups) for demand in demands)
                 and matchable(rest, frozenset(placed))
-                and (not rest or not demands or any(map(open_to, further(placed, plain.classes))))
+                and (not rest or not demands or any(map(can_complete, extensions(placed, plain.classes))))
             )
         return feasible[state]
 
-    def further(placed: tuple[int, ...], classes: Sequence[int]) -> Iterator[tuple[int, ...]]:
+    def extensions(placed: tuple[int, ...], classes: Sequence[int]) -> Iterator[tuple[int, ...]]:
         """Yield ``placed`` extended by a host node for the next guest node, trying only the first of each class."""
         tried: set[int] = set()
         for host, fit in enumerate(fits[len(placed)]):
@@ -118,7 +118,7 @@ def find_placement(
     def descend(placed: tuple[int, ...]) -> tuple[tuple[int, ...], Result] | None:
         nonlocal examined
         state = alike.state(placed)
-        if state in dead or not open_to(placed):
+        if state in failed_states or not can_complete(placed):
             return None
         if len(placed) == guests:
             examined += 1
@@ -128,12 +128,12 @@ def find_placement(
             if result is not None:
                 return placed, result
         else:
-            for deeper in further(placed, alike.classes):
+            for deeper in extensions(placed, alike.classes):
                 found = descend(deeper)
                 if found is not None:
                     return found
         # The counts per class imply the depth, so they identify the state.
-        dead.add(state)
+        failed_states.add(state)
         return None
 
     return descend(())

@@ -16,16 +16,18 @@ def with_usage(topology: HostTopology, guests: Iterable[GuestTopology]) -> HostT
     Guest nodes that are not placed yet, or whose host node no longer exists, add nothing.
     """
     held: dict[int, list[GuestCell]] = {}
-    alone: set[int] = set()  # CPUs whose siblings stay idle
+    isolated_cpus: set[int] = set()  # CPUs whose siblings stay idle
     for guest in guests:
         for cell in guest.cells:
             if cell.host_cell is not None:
                 held.setdefault(cell.host_cell, []).append(cell)
                 if guest.thread_policy is ThreadPolicy.ISOLATE:
-                    alone |= _pinned(cell)
+                    isolated_cpus |= _pinned(cell)
     if not held:
         return topology
-    return HostTopology(cells=tuple(_used(cell, held.get(cell.id, ()), alone) for cell in topology.cells))
+    return HostTopology(
+        cells=tuple(_cell_with_usage(cell, held.get(cell.id, ()), isolated_cpus) for cell in topology.cells)
+    )
 
 
 def pages_needed(memory_mb: int, size_kb: int) -> int:
@@ -42,11 +44,11 @@ def _pinned(guest: GuestCell) -> frozenset[int]:
     return frozenset(guest.pinning.values()) | guest.reserved_cpus
 
 
-def _used(cell: HostCell, guests: Iterable[GuestCell], alone: Set[int]) -> HostCell:
+def _cell_with_usage(cell: HostCell, guests: Iterable[GuestCell], isolated_cpus: Set[int]) -> HostCell:
     guests = tuple(guests)
     if not guests:
         return cell
-    taken = [_pinned(guest) for guest in guests] + [core for core in cell.siblings if core & alone]
+    taken = [_pinned(guest) for guest in guests] + [core for core in cell.siblings if core & isolated_cpus]
     return replace(
         cell,
         cpu_usage=cell.cpu_usage + sum(len(guest.cpus) for guest in guests),

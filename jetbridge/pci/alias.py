@@ -108,18 +108,18 @@ def _check_table(table: AliasTable, written: Mapping[str, str], pci_in_placement
                 reason=f"{','.join(several)}: several lines for one name can't be used with "
                 "[filter_scheduler]pci_in_placement; give the devices one resource_class in [pci]device_spec instead"
             )
-    bare = sorted(
+    incomplete = sorted(
         name
         for name, alias in table.items()
-        if not all(_identifies(properties, pci_in_placement) for properties in alias.properties)
+        if not all(_identifies_device(properties, pci_in_placement) for properties in alias.properties)
     )
-    if bare:
+    if incomplete:
         wanted = "vendor_id and product_id, or resource_class" if pci_in_placement else "vendor_id and product_id"
-        lines = " and ".join(repr(written[name]) for name in bare)
-        raise PciInvalidAlias(reason=f"{','.join(bare)}: needs {wanted}, in {lines}; write {EXAMPLE}")
+        lines = " and ".join(repr(written[name]) for name in incomplete)
+        raise PciInvalidAlias(reason=f"{','.join(incomplete)}: needs {wanted}, in {lines}; write {EXAMPLE}")
 
 
-def _identifies(properties: Properties, pci_in_placement: bool) -> bool:
+def _identifies_device(properties: Properties, pci_in_placement: bool) -> bool:
     ids = "vendor_id" in properties and "product_id" in properties
     return ids or (pci_in_placement and "resource_class" in properties)
 

@@ -27,7 +27,7 @@ _GPU_VENDORS = frozenset({_NVIDIA, "1002", "8086"})
 _SERVER_DISPLAYS = frozenset({"1002:515e", "1002:4752"})  # ATI ES1000 and Rage XL
 _SXM = frozenset({"20b0", "20b2", "20f3", "2324", "2329", "2330", "2335", "2901", "3182"})  # A100 to B300
 _GRACE = frozenset({"2342", "2345", "2348", "2941", "31c2"})  # GH200, GB200 and GB300
-_USES_SHOWN = 3
+_MAX_USES_SHOWN = 3
 
 _REMEDIES = {
     UseKind.STORAGE: "Leave it out of device_spec. If the host can do without its data, stop using the drive first.",
@@ -79,7 +79,10 @@ def assess(
         found = (
             [Concern(ERROR, error, f"not now ({error.cause.rstrip('.')})")] if (error := errors.get(address)) else []
         )
-        concerns[address] = (*found, *(() if is_behind_vmd(address) else _advice(address, facts, bool(found))))
+        concerns[address] = (
+            *found,
+            *(() if is_behind_vmd(address) else _advisory_concerns(address, facts, bool(found))),
+        )
     return concerns
 
 
@@ -95,7 +98,7 @@ def undeliverable(
     for address in {*allowed, *accelerators}:
         problem = in_use(address, facts.usage.get(address, Usage()))
         if is_behind_vmd(address):
-            problem = _behind_vmd(reports[address], problem)
+            problem = _vmd_problem(reports[address], problem)
         elif not (address in allowed and health.works_without_vfio(address, reports, allowed[address])):
             problem = problem or group_in_use(address, reports, facts.usage, allowed)
         if problem is not None and facts.states.get(address, DeviceState()).responds:
@@ -108,7 +111,7 @@ def in_use(address: str, usage: Usage) -> Problem | None:
     if usage.uses:
         kinds = {use.kind for use in usage.uses}
         fix = next(text for kind, text in _REMEDIES.items() if kind in kinds)
-        return Problem("in_use", f"The host uses {address}: {_listed(usage)}.", fix)
+        return Problem("in_use", f"The host uses {address}: {_describe_uses(usage)}.", fix)
     if usage.error:
         return Problem("unchecked", f"It is unknown whether the host uses {address}.", f"{usage.error}.")
     return None
@@ -129,7 +132,7 @@ def group_in_use(
                 "group_not_viable",
                 f"{address} shares IOMMU group {report['iommu_group']} with {member}"
                 f" ({class_name(reports[member]['class'])}), which the host uses:"
-                f" {_listed(used) or f'it is on {driver}'}.",
+                f" {_describe_uses(used) or f'it is on {driver}'}.",
                 "Move the card to a slot with its own group.",
             )
     return None
@@ -150,12 +153,12 @@ def is_for_compute(report: Report) -> bool:
     return bool(report["class"].startswith(_ACCELERATOR))
 
 
-def _listed(usage: Usage) -> str:
-    more = len(usage.uses) - _USES_SHOWN
-    return "; ".join([*(use.text for use in usage.uses[:_USES_SHOWN]), *([f"and {more} more"] if more > 0 else [])])
+def _describe_uses(usage: Usage) -> str:
+    more = len(usage.uses) - _MAX_USES_SHOWN
+    return "; ".join([*(use.text for use in usage.uses[:_MAX_USES_SHOWN]), *([f"and {more} more"] if more > 0 else [])])
 
 
-def _behind_vmd(report: Report, use: Problem | None) -> Problem:
+def _vmd_problem(report: Report, use: Problem | None) -> Problem:
     cause = f"{report['address']} ({class_name(report['class'])}) is behind Intel VMD, so it cannot be passed through."
     if use is not None:
         return Problem("behind_vmd", f"{cause} {use.cause}", f"{use.fix} Only then turn VMD off for its slot.")
@@ -163,17 +166,17 @@ def _behind_vmd(report: Report, use: Problem | None) -> Problem:
     return Problem("behind_vmd", cause, fix)
 
 
-def _advice(address: str, facts: Facts, has_error: bool) -> Iterator[Concern]:
+def _advisory_concerns(address: str, facts: Facts, has_error: bool) -> Iterator[Concern]:
     usage = facts.usage.get(address, Usage())
-    yield from _other_models(address, facts)
+    yield from _other_mode_concerns(address, facts)
     if not usage.uses:
-        yield from _needed_by_host(facts.reports[address], usage)
+        yield from _host_use_concerns(facts.reports[address], usage)
     if not has_error:
-        yield from _shared_group(address, facts.reports)
-    yield from _guest_needs(facts.reports[address], facts.reports, usage)
+        yield from _shared_group_concerns(address, facts.reports)
+    yield from _guest_setup_concerns(facts.reports[address], facts.reports, usage)
 
 
-def _needed_by_host(report: Report, usage: Usage) -> Iterator[Concern]:
+def _host_use_concerns(report: Report, usage: Usage) -> Iterator[Concern]:
     address = report["address"]
     if usage.boot_display:
         cause = f"{address} is the host's own display, so the host console may hold its memory."
@@ -196,7 +199,7 @@ def _needed_by_host(report: Report, usage: Usage) -> Iterator[Concern]:
         yield Concern(INFO, Problem("in_use", f"{guest}.", "None, if this guest is meant to have the device."))
 
 
-def _other_models(address: str, facts: Facts) -> Iterator[Concern]:
+def _other_mode_concerns(address: str, facts: Facts) -> Iterator[Concern]:
     vfs = [each for each, report in facts.reports.items() if report.get("parent_addr") == address]
     if any(facts.usage.get(each, Usage()).offers_vgpus for each in (address, *vfs)):
         fix = "To share it between guests, use [devices]enabled_mdev_types instead of device_spec."
@@ -210,7 +213,7 @@ def _other_models(address: str, facts: Facts) -> Iterator[Concern]:
         yield Concern(INFO, Problem("vdpa", f"{address} carries a vDPA device.", fix), "only to network ports")
 
 
-def _shared_group(address: str, reports: Reports) -> Iterator[Concern]:
+def _shared_group_concerns(address: str, reports: Reports) -> Iterator[Concern]:
     first = f"{slot_of(address)}.0"
     card = [first, *companions_of(first, reports)] if first in reports else []
     if others := [each for each in group_members(address, reports) if not (address in card and each in card)]:
@@ -222,7 +225,7 @@ def _shared_group(address: str, reports: Reports) -> Iterator[Concern]:
         yield Concern(WARNING, problem, "only with its whole IOMMU group")
 
 
-def _guest_needs(report: Report, reports: Reports, usage: Usage) -> Iterator[Concern]:
+def _guest_setup_concerns(report: Report, reports: Reports, usage: Usage) -> Iterator[Concern]:
     """Yield concerns that let the guest start, but may keep the device from working in it."""
     address = report["address"]
     if report["vendor_id"] == _NVIDIA and is_gpu(report):

@@ -28,11 +28,11 @@ LEVELS = (Level.FABRIC, Level.NODE, Level.SWITCH, Level.CARD)
 
 _STEP = 2**40
 """Exceeds the number of PCI addresses, so that no sum of lower prices reaches the next higher price."""
-_TOGETHER = {Level.FABRIC: _STEP**10, Level.NODE: _STEP**9, Level.SWITCH: _STEP**8, Level.CARD: _STEP**6}
-_BREAKING = _STEP**7
-_BROKEN = _STEP**5
-_LEFT = {Level.FABRIC: _STEP**4, Level.NODE: _STEP**3, Level.SWITCH: _STEP**2, Level.CARD: _STEP}
-_BEGUN = 1
+_SAME_GROUP_DISCOUNT = {Level.FABRIC: _STEP**10, Level.NODE: _STEP**9, Level.SWITCH: _STEP**8, Level.CARD: _STEP**6}
+_SPLIT_GROUP_PRICE = _STEP**7
+_SPANNING_REUSE_DISCOUNT = _STEP**5
+_LEFTOVER_PRICE = {Level.FABRIC: _STEP**4, Level.NODE: _STEP**3, Level.SWITCH: _STEP**2, Level.CARD: _STEP}
+_REUSE_DISCOUNT = 1
 
 
 def choose(
@@ -69,7 +69,7 @@ class Distance(enum.IntEnum):
 
 def distance(pools: Sequence[Pool]) -> Distance:
     """Return the distance between two or more devices from these pools."""
-    common = {group.level for group in _common(pools)}
+    common = {group.level for group in _common_groups(pools)}
     if Level.FABRIC in common:
         return Distance.ON_ONE_FABRIC
     if common - {Level.NODE}:
@@ -90,7 +90,7 @@ def broken(pools: Sequence[Pool], taken: Sequence[tuple[Pool, int]]) -> tuple[in
     for pool in pools:
         for group in pool.groups:
             free[pool.kind, group] += pool.count
-    lost: dict[bool, set[_Place]] = {False: set(), True: set()}
+    lost: dict[bool, set[_GroupKey]] = {False: set(), True: set()}
     for (kind, group), took in gone.items():
         if 0 < took < free[kind, group] == group.size:
             lost[kind.dev_type in VIRTUAL].add(group[:2])
@@ -100,17 +100,17 @@ def broken(pools: Sequence[Pool], taken: Sequence[tuple[Pool, int]]) -> tuple[in
 def described(taken: Sequence[tuple[Pool, int]]) -> str:
     """Describe the chosen devices and the groups that they share. ``taken`` holds (pool, count) pairs."""
     count = sum(took for _, took in taken)
-    common = _common([pool for pool, _ in taken])
+    common = _common_groups([pool for pool, _ in taken])
     devices = ", ".join(f"{took} of {pool.address}" if pool.count > 1 else pool.address for pool, took in taken)
     if not common:
         return devices if count == 1 else f"{devices} (no group holds {count})"
     # Name the fabric, which is the closest link whatever its size, and then the narrowest group.
     named_groups = dict.fromkeys([*(group for group in common if group.level is Level.FABRIC), common[-1]])
-    groups = ", ".join(f"{count} of {group.size} on {_WORDS[group.level]} {group.name}" for group in named_groups)
+    groups = ", ".join(f"{count} of {group.size} on {_LEVEL_NAMES[group.level]} {group.name}" for group in named_groups)
     return f"{devices} ({groups})"
 
 
-_WORDS: Mapping[Level, str] = {
+_LEVEL_NAMES: Mapping[Level, str] = {
     Level.FABRIC: "fabric",
     Level.NODE: "NUMA node",
     Level.SWITCH: "PCIe switch",
@@ -118,35 +118,35 @@ _WORDS: Mapping[Level, str] = {
 }
 
 
-def _common(pools: Sequence[Pool]) -> list[Group]:
+def _common_groups(pools: Sequence[Pool]) -> list[Group]:
     """Return the groups that all pools share, widest first. Omit groups of a single device."""
     shared = set.intersection(*({(group.level, group.name) for group in pool.groups} for pool in pools))
     groups = (Group(*place, size) for place, size in _sizes(pools).items() if place in shared and size > 1)
     return sorted(groups, key=lambda group: LEVELS.index(group.level))
 
 
-def _sizes(pools: Iterable[Pool]) -> Counter[_Place]:
+def _sizes(pools: Iterable[Pool]) -> Counter[_GroupKey]:
     """Count the free and used devices of these pools' kinds in each group. ``Group.size`` covers only one kind."""
     by_kind = {(group.level, group.name, pool.kind): group.size for pool in pools for group in pool.groups}
-    sizes: Counter[_Place] = Counter()
+    sizes: Counter[_GroupKey] = Counter()
     for (level, name, _), size in by_kind.items():
         sizes[level, name] += size
     return sizes
 
 
-def _by_place(pools: Iterable[tuple[Pool, int]]) -> Counter[_Place]:
+def _count_by_group(pools: Iterable[tuple[Pool, int]]) -> Counter[_GroupKey]:
     """Sum (pool, count) pairs by group."""
-    found: Counter[_Place] = Counter()
+    found: Counter[_GroupKey] = Counter()
     for pool, count in pools:
         for level, name, _ in pool.groups:
             found[level, name] += count
     return found
 
 
-_Place = tuple[Level, str]
+_GroupKey = tuple[Level, str]
 _Option = tuple[int, tuple[tuple[Candidates, int], ...]]
 """A price, and the (candidates, number to take) pairs that it pays for."""
-_NOTHING: _Option = (0, ())
+_EMPTY_OPTION: _Option = (0, ())
 
 
 class _Prices:
@@ -156,49 +156,50 @@ class _Prices:
         kinds = {candidate.pool.kind for candidate in candidates}
         alike = [(pool, left) for pool, left in free if pool.kind in kinds]
         self._sizes = _sizes(pool for pool, _ in alike)
-        self.free = _by_place(alike)
-        offered = _by_place((candidate.pool, candidate.count) for candidate in candidates)
-        self._holding = {level for (level, _), number in offered.items() if number >= count}
-        self._taken = _by_place((candidate.pool, candidate.count) for candidate in taken)
+        self.free = _count_by_group(alike)
+        offered = _count_by_group((candidate.pool, candidate.count) for candidate in candidates)
+        self._levels_that_fit = {level for (level, _), number in offered.items() if number >= count}
+        self._taken = _count_by_group((candidate.pool, candidate.count) for candidate in taken)
 
-    def more(self, place: _Place, number: int) -> int:
+    def extra_price(self, place: _GroupKey, number: int) -> int:
         """Return the extra price of taking ``number`` more devices from the group."""
         taken = self._taken[place]
         return self._price(place, taken + number) - (self._price(place, taken) if taken else 0)
 
-    def _price(self, place: _Place, taken: int) -> int:
+    def _price(self, place: _GroupKey, taken: int) -> int:
         """Price ``taken`` devices of a group. Each device after the first, and a partly used group, earn a discount."""
         level, free = place[0], self.free[place]
-        price = _LEFT[level] * (free - taken) - _TOGETHER[level] * (taken - 1)
+        price = _LEFTOVER_PRICE[level] * (free - taken) - _SAME_GROUP_DISCOUNT[level] * (taken - 1)
         if free < self._sizes[place]:
-            return price - (_BEGUN if level in self._holding else _BROKEN)
-        return price + _BREAKING if taken < free else price
+            return price - (_REUSE_DISCOUNT if level in self._levels_that_fit else _SPANNING_REUSE_DISCOUNT)
+        return price + _SPLIT_GROUP_PRICE if taken < free else price
 
 
 def _pick(candidates: Candidates, count: int, prices: _Prices) -> list[Candidate]:
-    levels = _nested([candidate.pool.places for candidate in candidates])
+    levels = _nesting_order([candidate.pool.places for candidate in candidates])
     _, parts = _options(candidates, count, levels, prices)[count]
-    return [candidate for members, taken in parts for candidate in _first(members, taken)]
+    return [candidate for members, taken in parts for candidate in _take_first(members, taken)]
 
 
 def _options(candidates: Candidates, limit: int, levels: Sequence[Level], prices: _Prices) -> list[_Option]:
     """Return the cheapest option for each device count from 0 to ``limit``."""
     if not levels:
-        return [_NOTHING, *((0, ((candidates, taken),)) for taken in range(1, min(limit, total(candidates)) + 1))]
+        return [_EMPTY_OPTION, *((0, ((candidates, taken),)) for taken in range(1, min(limit, total(candidates)) + 1))]
     level, *narrower = levels
     groups: dict[str | None, list[Candidate]] = {}
     for candidate in candidates:
         groups.setdefault(candidate.pool.places.get(level), []).append(candidate)
     # On a tie, use larger groups first and ungrouped devices last.
     largest_first = sorted(groups.items(), key=lambda group: 1 if group[0] is None else -prices.free[level, group[0]])
-    cheapest = [_NOTHING]
+    cheapest = [_EMPTY_OPTION]
     for name, members in reversed(largest_first):
         _, *options = _options(members, limit, narrower, prices)
         if name is not None:
             options = [
-                (price + prices.more((level, name), taken), parts) for taken, (price, parts) in enumerate(options, 1)
+                (price + prices.extra_price((level, name), taken), parts)
+                for taken, (price, parts) in enumerate(options, 1)
             ]
-        cheapest = _merged([_NOTHING, *options], cheapest, limit)
+        cheapest = _merged([_EMPTY_OPTION, *options], cheapest, limit)
     return cheapest
 
 
@@ -213,7 +214,7 @@ def _merged(some: Sequence[_Option], others: Sequence[_Option], limit: int) -> l
     return merged
 
 
-def _nested(places: Sequence[Mapping[Level, str]]) -> list[Level]:
+def _nesting_order(places: Sequence[Mapping[Level, str]]) -> list[Level]:
     """Return the levels that have groups, outermost first.
 
     The order depends on the host: a fabric may span NUMA nodes, or only bridge two cards within a node.
@@ -236,7 +237,7 @@ def _within(places: Sequence[Mapping[Level, str]], inner: Level, outer: Level) -
     return len(pairs) == len({name for name, _ in pairs})
 
 
-def _first(candidates: Candidates, count: int) -> list[Candidate]:
+def _take_first(candidates: Candidates, count: int) -> list[Candidate]:
     taken: list[Candidate] = []
     for candidate in candidates:
         if count > 0:

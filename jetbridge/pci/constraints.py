@@ -46,7 +46,7 @@ def _with_whole_cards(pools: Sequence[Pool], fit: Fitter) -> Choice | Refusal:
             companions = [each for take in takes if take.pool.wiring for each in take.pool.wiring.companions]
             result = _with_extras(result, request_id, companions, free)
         taken = _by_address([take.pool for take in result.taken])
-        unusable = {address: reason for address, pool in taken.items() if (reason := _lacks(pool, taken))}
+        unusable = {address: reason for address, pool in taken.items() if (reason := _missing_dependency(pool, taken))}
         if not unusable:
             return result
         reasons += unusable.values()
@@ -54,7 +54,7 @@ def _with_whole_cards(pools: Sequence[Pool], fit: Fitter) -> Choice | Refusal:
     return Refusal((reasons[0],)) if reasons else result
 
 
-def _lacks(pool: Pool, taken: Mapping[str, Pool]) -> Reason | None:
+def _missing_dependency(pool: Pool, taken: Mapping[str, Pool]) -> Reason | None:
     wiring = pool.wiring
     if wiring is None:
         return None

@@ -121,7 +121,8 @@ def parse_device_specs(
     """
     lines = [line for value in values for line in _lines(value)]
     return tuple(
-        _parse_line_named(line, position, facts, report_in_placement) for position, line in enumerate(lines, start=1)
+        _parse_line_with_context(line, position, facts, report_in_placement)
+        for position, line in enumerate(lines, start=1)
     )
 
 
@@ -160,7 +161,9 @@ def _lines(value: str) -> list[dict[str, Any]]:
     return lines
 
 
-def _parse_line_named(line: dict[str, Any], position: int, facts: HostFacts, report_in_placement: bool) -> DeviceSpec:
+def _parse_line_with_context(
+    line: dict[str, Any], position: int, facts: HostFacts, report_in_placement: bool
+) -> DeviceSpec:
     try:
         return _parse_line(line, position, facts, report_in_placement)
     except JetbridgeError as error:

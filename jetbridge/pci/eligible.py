@@ -17,7 +17,7 @@ NOT_COMPARED = frozenset({"resource_class", "traits", "rp_uuid", "rp_uuids"})
 EXPLICIT_TYPES = frozenset({DeviceType.PF, DeviceType.VDPA})
 """Types that a request must name explicitly: a PF blocks all its VFs, and a vDPA device is not a plain PCI device."""
 
-_POOL_FACTS = frozenset({"vendor_id", "product_id", "numa_node", "dev_type", "address", "parent_ifname"})
+_POOL_ATTRIBUTES = frozenset({"vendor_id", "product_id", "numa_node", "dev_type", "address", "parent_ifname"})
 
 
 @dataclass(frozen=True)
@@ -77,14 +77,14 @@ def mismatches(pool: Pool, properties: Properties, *, from_port: bool) -> list[s
             continue
         missing = from_port and name == "physical_network" and name not in pool.tags
         value = pool_value(pool, name)
-        if missing or (wanted != value and _folded(wanted) != _folded(value)):
+        if missing or (wanted != value and _lowercase(wanted) != _lowercase(value)):
             wrong.append(name)
     return wrong
 
 
 def pool_value(pool: Pool, name: str) -> str | None:
     """Return the pool's value of a property, or None if it has none."""
-    value = getattr(pool, name) if name in _POOL_FACTS else pool.tags.get(name)
+    value = getattr(pool, name) if name in _POOL_ATTRIBUTES else pool.tags.get(name)
     return None if value is None else str(value)
 
 
@@ -166,7 +166,7 @@ def of_providers(situation: FitContext, candidates: Candidates) -> Candidates:
     ]
 
 
-def together(situation: FitContext, candidates: Candidates) -> Candidates:
+def without_conflicting_pfs(situation: FitContext, candidates: Candidates) -> Candidates:
     """Drop each PF whose VFs are candidates too. They exclude each other, and the VFs are at least as many."""
     with_vfs = {candidate.pool.address for candidate in candidates if candidate.pool.dev_type in VIRTUAL}
     return [
@@ -176,7 +176,7 @@ def together(situation: FitContext, candidates: Candidates) -> Candidates:
     ]
 
 
-def near(situation: FitContext, candidates: Candidates) -> Candidates:
+def by_numa_policy(situation: FitContext, candidates: Candidates) -> Candidates:
     if situation.cells is None:
         return candidates
     return allowed_by(situation.request.policy, candidates, situation.cells, situation.request.count)
@@ -239,5 +239,5 @@ def _names_remote_managed(request: PciRequest) -> bool:
     return any(lenient_bool(properties.get("remote_managed")) for properties in request.spec)
 
 
-def _folded(value: str | None) -> str | None:
+def _lowercase(value: str | None) -> str | None:
     return None if value is None else value.lower()

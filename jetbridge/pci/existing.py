@@ -46,7 +46,7 @@ def withheld_note(device: PciDevice) -> str | None:
     return None
 
 
-def in_all(
+def describe_totals(
     requests: Sequence[PciRequest],
     existing: Callable[[], Sequence[Existing]],
     classes: Mapping[str, str] | None = None,
@@ -60,16 +60,22 @@ def in_all(
     texts: dict[str, str | None] = {}
     for request, matching, exposed in _by_request(requests, existing, classes or {}):
         alias, named = str(request.alias_name), " or ".join(sorted(_types(request)))
-        texts[alias] = _counted(alias, exposed) if exposed else _withheld(alias, matching, named) if matching else None
+        texts[alias] = (
+            _describe_counts(alias, exposed)
+            if exposed
+            else _describe_type_mismatch(alias, matching, named)
+            if matching
+            else None
+        )
     return texts
 
 
-def with_devices(
+def aliases_with_devices(
     requests: Sequence[PciRequest],
     existing: Callable[[], Sequence[Existing]],
     classes: Mapping[str, str] | None = None,
 ) -> frozenset[str]:
-    """Return the aliases that select existing devices, free or not. The arguments are those of ``in_all``."""
+    """Return the aliases that select existing devices, free or not. The arguments are those of ``describe_totals``."""
     found = _by_request(requests, existing, classes or {})
     return frozenset(str(request.alias_name) for request, _, exposed in found if exposed)
 
@@ -82,7 +88,9 @@ def _by_request(
     kinds = existing() if aliased else ()
     for request in aliased:
         wanted, named = classes.get(request.request_id), _types(request)
-        matching = [kind for kind in kinds if any(_is_of(kind, alternative, wanted) for alternative in request.spec)]
+        matching = [
+            kind for kind in kinds if any(_matches_ids(kind, alternative, wanted) for alternative in request.spec)
+        ]
         yield (
             request,
             matching,
@@ -94,7 +102,7 @@ def _types(request: PciRequest) -> frozenset[str]:
     return frozenset(dev_type for alternative in request.spec if (dev_type := alternative.get("dev_type")))
 
 
-def _counted(alias: str, kinds: Sequence[Existing]) -> str:
+def _describe_counts(alias: str, kinds: Sequence[Existing]) -> str:
     free, cleaning, reserved = (sum(getattr(kind, name) for kind in kinds) for name in ("free", "cleaning", "reserved"))
     parts = [
         f"{counted(sum(kind.devices for kind in kinds), 'device')} of {alias} in all",
@@ -116,7 +124,7 @@ def _counted(alias: str, kinds: Sequence[Existing]) -> str:
     return ", ".join(parts)
 
 
-def _withheld(alias: str, kinds: Sequence[Existing], named: str) -> str:
+def _describe_type_mismatch(alias: str, kinds: Sequence[Existing], named: str) -> str:
     """Explain that the devices match the alias's ids but not its type, ``named`` (empty if it names none)."""
     devices: Counter[DeviceType] = Counter()
     for kind in kinds:
@@ -132,7 +140,7 @@ def _withheld(alias: str, kinds: Sequence[Existing], named: str) -> str:
     return f"{counted(number, 'device')} {match} {alias} but {are} {dev_type}{instead}: {advice}"
 
 
-def _is_of(kind: Existing, alternative: Properties, resource_class: str | None) -> bool:
+def _matches_ids(kind: Existing, alternative: Properties, resource_class: str | None) -> bool:
     """Return whether the ids and the resource class match, ignoring the device type."""
     if resource_class is not None and kind.resource_class != resource_class:
         return False

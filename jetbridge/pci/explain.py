@@ -64,7 +64,7 @@ def _too_few(situation: FitContext, candidates: Candidates, wanted: str) -> Reas
     if not candidates:
         return _reason("pci.count", situation, candidates, (), f"the host has no free device for {name}", None)
     found = total(candidates)
-    of_class = _class_alone(situation.request)
+    of_class = _class_only_request(situation.request)
     if of_class is not None:  # only Placement evaluates resource classes
         text = f"the host has {_devices(found, 'free')} of any resource class, {count} of {of_class} wanted for {name}"
         return _reason("pci.count", situation, candidates, (), text, None)
@@ -100,30 +100,30 @@ def remote_managed(situation: FitContext, before: Candidates, after: Candidates)
 
 
 def taken(situation: FitContext, before: Candidates, after: Candidates) -> Reason:
-    blockers = _taking(situation.blockers, before)
-    takers = _taking(situation.takers, before)
+    blockers = _takers_phrase(situation.blockers, before)
+    takers = _takers_phrase(situation.takers, before)
     lost, count = total(before) - total(after), total(before)
     subject = f"{_devices(count, 'free')} {_verb(count, 'match')} {label(situation.request)}"
     if blockers:
         text = (
             f"{subject}, {situation.request.count} wanted, but {lost} can't be given: a PF and its VFs exclude each"
-            f" other, and the server's {blockers} their {_opposite(situation, before)}"
+            f" other, and the server's {blockers} their {_blocking_kind(situation, before)}"
         )
         return _reason(
             "pci.dependency", situation, before, after, text, "the server needs devices of two cards, or of one kind"
         )
-    kept_apart = _kept_apart(situation, before)
-    text = f"{subject}, but the server's {takers} {lost - kept_apart}"
+    isolated = _count_isolated(situation, before)
+    text = f"{subject}, but the server's {takers} {lost - isolated}"
     fewer = "ask for fewer" if situation.request.from_port else "ask for fewer, or widen one of the aliases"
     hint = f"all requests of a server are served from different devices: {fewer}"
-    if kept_apart:
+    if isolated:
         text += ", and group_policy isolate allows only one device per provider"
-        if total(after) + kept_apart >= situation.request.count:
+        if total(after) + isolated >= situation.request.count:
             hint = "set group_policy=none in the flavor to allow several devices from one provider"
     return _reason("pci.taken", situation, before, after, text, hint)
 
 
-def _kept_apart(situation: FitContext, candidates: Candidates) -> int:
+def _count_isolated(situation: FitContext, candidates: Candidates) -> int:
     """Count the free devices excluded because group_policy isolate allows only one device per provider."""
     return sum(
         candidate.count - 1
@@ -134,13 +134,15 @@ def _kept_apart(situation: FitContext, candidates: Candidates) -> int:
 
 def allowed(situation: FitContext, before: Candidates, after: Candidates) -> Reason:
     count = total(before)
-    of_class = _class_alone(situation.request)
+    of_class = _class_only_request(situation.request)
     pools = Counter(candidate.pool.rp_uuid for candidate in before)
-    doubled = sorted(name for name, kinds in pools.items() if kinds > 1 and name in (situation.allowed or ()) and name)
-    if doubled:
+    ambiguous = sorted(
+        name for name, kinds in pools.items() if kinds > 1 and name in (situation.allowed or ()) and name
+    )
+    if ambiguous:
         text = (
             f"{_devices(count)} {_verb(count, 'match')} {label(situation.request)}, but of different kinds on one"
-            f" card, for which Placement has one provider ({', '.join(doubled)}): it can't tell them apart"
+            f" card, for which Placement has one provider ({', '.join(ambiguous)}): it can't tell them apart"
         )
         hint = "give all VFs of a card the same tags in [pci]device_spec, or name the tag in the alias"
         return _reason("placement.eligible", situation, before, after, text, hint)
@@ -150,9 +152,9 @@ def allowed(situation: FitContext, before: Candidates, after: Candidates) -> Rea
         text = f"{_devices(total(after))} of {of_class} {_is(total(after))} free in Placement, {situation.request.count} wanted for {label(situation.request)}"
     if situation.apart:
         text += ", each from a different provider because of group_policy isolate"
-    wired = left_to_ports(situation.request, [candidate.pool for candidate in before])
-    if wired:
-        return _reason("placement.eligible", situation, before, after, f"{text}: {wired}", PHYSNET_ADVICE)
+    port_only_note = left_to_ports(situation.request, [candidate.pool for candidate in before])
+    if port_only_note:
+        return _reason("placement.eligible", situation, before, after, f"{text}: {port_only_note}", PHYSNET_ADVICE)
     hint = (
         "`jetbridge devices` names those that were used and wait to be cleaned, `openstack resource provider"
         " inventory list UUID` those that are reserved, and `openstack resource provider show --allocations UUID`"
@@ -181,12 +183,12 @@ def left_to_ports(request: PciRequest, pools: Iterable[Pool]) -> str:
 def providers(situation: FitContext, before: Candidates, after: Candidates) -> Reason:
     listed = Counter(situation.providers)
     pools = Counter(candidate.pool.rp_uuid for candidate in before if candidate.pool.rp_uuid in listed)
-    doubled = sorted(provider for provider, count in pools.items() if provider and count > 1)
+    ambiguous = sorted(provider for provider, count in pools.items() if provider and count > 1)
     unserved = sorted(set(listed) - {candidate.pool.rp_uuid for candidate in after})
     if listed.total() != situation.request.count:
         text = f"Placement's choice names {_devices(listed.total())}, {situation.request.count} wanted"
-    elif doubled:
-        text = f"provider {', '.join(doubled)} stands for devices of different kinds"
+    elif ambiguous:
+        text = f"provider {', '.join(ambiguous)} stands for devices of different kinds"
     elif not unserved:  # a later step refused what Placement chose
         text = f"Placement chose {total(after)} of the {_devices(total(before))} that match {label(situation.request)}"
         return _reason("pci.providers", situation, before, after, text, None)
@@ -301,7 +303,7 @@ def _described(alternative: Properties) -> str:
     return " ".join(words) or "any device"
 
 
-def _class_alone(request: PciRequest) -> str | None:
+def _class_only_request(request: PciRequest) -> str | None:
     """Return the resource class of an alias that has no properties to match against pools."""
     for alternative in request.spec:
         if alternative.get("resource_class") and not alternative.keys() - NOT_COMPARED:
@@ -322,7 +324,7 @@ def _reason(
     )
 
 
-def _taking(by_index: Mapping[int, Collection[str]], candidates: Candidates) -> str:
+def _takers_phrase(by_index: Mapping[int, Collection[str]], candidates: Candidates) -> str:
     """Return a phrase such as ``request GPU takes``, or "" if no request is listed for the candidates."""
     names = sorted({name for candidate in candidates for name in by_index.get(candidate.index, ())})
     if len(names) < 2:
@@ -330,7 +332,7 @@ def _taking(by_index: Mapping[int, Collection[str]], candidates: Candidates) -> 
     return f"requests {', '.join(names[:-1])} and {names[-1]} take"
 
 
-def _opposite(situation: FitContext, candidates: Candidates) -> str:
+def _blocking_kind(situation: FitContext, candidates: Candidates) -> str:
     blocked = [candidate for candidate in candidates if candidate.index in situation.blockers]
     return "VFs" if blocked[0].pool.dev_type is DeviceType.PF else "PF"
 

@@ -58,17 +58,17 @@ def fit(
     ``pci/choose.py`` selects among the eligible devices. If a later request is left with too few, it is moved to the
     front, and then other orders are tried. ``pci/pairing.py`` and ``pci/constraints.py`` refine the choice.
     """
-    jointly = partial(_jointly, requests=requests, cells=cells, providers=providers)
+    jointly = partial(_fit_all, requests=requests, cells=cells, providers=providers)
     cost = partial(_cost, cells=cells)
 
-    def in_pairs(among: Sequence[Pool]) -> Choice | Refusal:
+    def fit_with_pairing(among: Sequence[Pool]) -> Choice | Refusal:
         result = jointly(among)
         if len(requests) < 2 or isinstance(result, Refusal) or not unpaired(result):
             return result
         wanted = PoolMatcher(requests, providers)
         return paired(result, [pool for pool in among if wanted.users(pool)], jointly, cost)
 
-    return constrained(pools, in_pairs, cost) if any(pool.wiring for pool in pools) else in_pairs(pools)
+    return constrained(pools, fit_with_pairing, cost) if any(pool.wiring for pool in pools) else fit_with_pairing(pools)
 
 
 def _cost(choice: Choice, cells: AffinityCells | None) -> tuple[int, ...]:
@@ -79,7 +79,7 @@ def _cost(choice: Choice, cells: AffinityCells | None) -> tuple[int, ...]:
     return far, len(set(fabrics)) - len(fabrics), unpaired(choice)
 
 
-def _jointly(
+def _fit_all(
     pools: Sequence[Pool],
     requests: Sequence[PciRequest],
     cells: AffinityCells | None = None,
@@ -87,8 +87,8 @@ def _jointly(
 ) -> Choice | Refusal:
     request_groups = _identical_groups(requests, providers)
     if len(request_groups) == len(requests):
-        return _in_some_order(pools, requests, cells, providers)
-    result = _in_some_order(
+        return _fit_in_any_order(pools, requests, cells, providers)
+    result = _fit_in_any_order(
         pools, [replace(team[0], count=sum(each.count for each in team)) for team in request_groups], cells, providers
     )
     if isinstance(result, Choice):
@@ -136,7 +136,7 @@ def _distributed(choice: Choice, request_groups: Sequence[Sequence[PciRequest]])
     return Choice(takes)
 
 
-def _in_some_order(
+def _fit_in_any_order(
     pools: Sequence[Pool],
     requests: Sequence[PciRequest],
     cells: AffinityCells | None,
@@ -180,7 +180,7 @@ def refusal(pools: Sequence[Pool], requests: Sequence[PciRequest]) -> Refusal | 
     if any(pool.wiring for pool in pools):
         result = fit(pools, requests)
     else:
-        result = _alone(pools, requests[0]) if len(requests) == 1 else _jointly(pools, requests)
+        result = _candidates_for(pools, requests[0]) if len(requests) == 1 else _fit_all(pools, requests)
     return result if isinstance(result, Refusal) else None
 
 
@@ -200,13 +200,15 @@ def acceptable(
     pools: Sequence[Pool], request: PciRequest, cells: AffinityCells | None = None
 ) -> tuple[Pool, ...] | None:
     """Return the pools that could serve the request on its own, or None if it does not fit."""
-    kept = _alone(pools, request, cells)
+    kept = _candidates_for(pools, request, cells)
     return None if isinstance(kept, Refusal) else tuple(candidate.pool for candidate in kept)
 
 
-def _alone(pools: Sequence[Pool], request: PciRequest, cells: AffinityCells | None = None) -> Candidates | Refusal:
-    stock = _Stock(pools)
-    return _narrowed(FitContext(request, cells, (), stock.left, stock.takers, stock.blockers), stock.all)
+def _candidates_for(
+    pools: Sequence[Pool], request: PciRequest, cells: AffinityCells | None = None
+) -> Candidates | Refusal:
+    stock = _RemainingDevices(pools)
+    return _eligible_candidates(FitContext(request, cells, (), stock.left, stock.takers, stock.blockers), stock.all)
 
 
 def explained(requests: Sequence[PciRequest], choice: Choice) -> str:
@@ -266,7 +268,7 @@ def pick_devices(
 
 
 @dataclass(frozen=True)
-class _TooFew:
+class _FailedAttempt:
     """A failed attempt: the first ``served`` requests fitted, and the next one did not."""
 
     served: int
@@ -278,8 +280,8 @@ def _attempt(
     requests: Sequence[PciRequest],
     cells: AffinityCells | None,
     providers: ProviderChoice | None,
-) -> Choice | _TooFew:
-    stock = _Stock(pools)
+) -> Choice | _FailedAttempt:
+    stock = _RemainingDevices(pools)
     takes: dict[str, tuple[PoolPick, ...]] = {}
     for number, request in enumerate(requests, start=1):
         situation = FitContext(
@@ -295,7 +297,7 @@ def _attempt(
         tiers = _tiers(situation, stock, requests[number:], providers or ProviderChoice())
         outcome = _serve(situation, stock, tiers)
         if isinstance(outcome, Refusal):
-            return _TooFew(number - 1, outcome)
+            return _FailedAttempt(number - 1, outcome)
         stock.take(outcome, explain.label(request), apart=situation.apart)
         taken = tuple(PoolPick(pool=candidate.pool, count=candidate.count) for candidate in outcome)
         takes[request.request_id] = takes.get(request.request_id, ()) + taken
@@ -305,7 +307,7 @@ def _attempt(
 _NO_REQUESTS: frozenset[str] = frozenset()
 
 
-class _Stock:
+class _RemainingDevices:
     """The remaining devices of each pool while requests are served in turn."""
 
     def __init__(self, pools: Sequence[Pool]) -> None:
@@ -349,15 +351,17 @@ STEPS: tuple[tuple[_Keep, _Explain], ...] = (
     (eligible.left_over, explain.taken),
     (eligible.among_allowed, explain.allowed),
     (eligible.of_providers, explain.providers),
-    (eligible.together, explain.dependency),
-    (eligible.near, explain.numa),
+    (eligible.without_conflicting_pfs, explain.dependency),
+    (eligible.by_numa_policy, explain.numa),
 )
 
 
 _Tier = Callable[[Candidate], tuple[int, ...]]
 
 
-def _tiers(situation: FitContext, stock: _Stock, later: Sequence[PciRequest], providers: ProviderChoice) -> _Tier:
+def _tiers(
+    situation: FitContext, stock: _RemainingDevices, later: Sequence[PciRequest], providers: ProviderChoice
+) -> _Tier:
     """Return the sort key that outranks the closeness of devices to each other.
 
     It prefers devices on the guest's NUMA nodes, then those that no later request needs, then those that block the
@@ -365,27 +369,33 @@ def _tiers(situation: FitContext, stock: _Stock, later: Sequence[PciRequest], pr
     """
 
     def rivals(pool: Pool) -> int:
+        """Count the later requests that could use the pool."""
         return sum(eligible.could_serve(pool, request) and providers.allows(request, pool.rp_uuid) for request in later)
 
     def tier(candidate: Candidate) -> tuple[int, ...]:
         lost = (
             sum(rivals(stock.all[at].pool) * stock.left[at] for at in stock.relatives(candidate.pool)) if later else 0
         )
-        return eligible.is_far(situation, candidate), rivals(candidate.pool), lost, tag_count(candidate.pool)
+        return (
+            eligible.is_far(situation, candidate),
+            rivals(candidate.pool),
+            lost,
+            tag_count(candidate.pool),
+        )
 
     return tier
 
 
-def _serve(situation: FitContext, stock: _Stock, tier: _Tier) -> list[Candidate] | Refusal:
+def _serve(situation: FitContext, stock: _RemainingDevices, tier: _Tier) -> list[Candidate] | Refusal:
     """Select the devices of one request, as candidates with the number to take."""
-    kept = _narrowed(situation, stock.all)
+    kept = _eligible_candidates(situation, stock.all)
     if isinstance(kept, Refusal):
         return kept
     left = ((candidate.pool, stock.left[candidate.index]) for candidate in stock.all)
     return choose(kept, situation.request.count, tier, left)
 
 
-def _narrowed(situation: FitContext, candidates: Candidates) -> Candidates | Refusal:
+def _eligible_candidates(situation: FitContext, candidates: Candidates) -> Candidates | Refusal:
     """Return the eligible devices, or a refusal if there are fewer than requested."""
     count = situation.request.count
     if count < 1:

@@ -65,7 +65,7 @@ def companions_of(address: str, reports: Reports) -> list[str]:
     ]
 
 
-def wire(reports: Reports, allowed: Collection[str]) -> dict[str, Wiring]:
+def derive_wiring(reports: Reports, allowed: Collection[str]) -> dict[str, Wiring]:
     """Return the wiring of each allowed function that shares its group or card with another allowed function."""
     companions = {address: [each for each in companions_of(address, reports) if each in allowed] for address in allowed}
     primaries = {each: gpu for gpu, functions in companions.items() for each in functions}

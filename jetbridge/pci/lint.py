@@ -103,7 +103,7 @@ def _shadow(
         return None
     is_broader = earlier.address.covers(spec.address)
     if reports is None:
-        meet = is_broader and _ids_meet(spec, earlier)
+        meet = is_broader and _ids_overlap(spec, earlier)
         return _shadowed(spec, earlier, "comes after the broader", certain=False) if meet else None
     lost = tuple(address for address, taker in takers if taker is earlier)
     gets_none = all(taker is not spec for _, taker in takers)
@@ -121,10 +121,10 @@ def _is_exception(earlier: DeviceSpec, spec: DeviceSpec, reports: Sequence[Repor
     """
     if any(earlier.gives(report) and not spec.gives(report) for report in reports):
         return False
-    return not _is_for_one(spec) or _is_for_one(earlier)
+    return not _selects_one_function(spec) or _selects_one_function(earlier)
 
 
-def _is_for_one(spec: DeviceSpec) -> bool:
+def _selects_one_function(spec: DeviceSpec) -> bool:
     return spec.address is not None and spec.address.single is not None and not spec.pf_aware
 
 
@@ -151,6 +151,6 @@ def _covers(broad: DeviceSpec, narrow: DeviceSpec) -> bool:
     )
 
 
-def _ids_meet(one: DeviceSpec, other: DeviceSpec) -> bool:
+def _ids_overlap(one: DeviceSpec, other: DeviceSpec) -> bool:
     vendors, products = (one.vendor_id, other.vendor_id), (one.product_id, other.product_id)
     return all(ANY in pair or pair[0] == pair[1] for pair in (vendors, products))

@@ -10,13 +10,13 @@ from math import ceil
 from jetbridge.pci.choice import Choice, Fitter, PoolPick
 from jetbridge.pci.pool import Kind, Level, Pool, pool_key
 
-_Spread = dict[Kind, Counter[str | None]]
+_CountsBySwitch = dict[Kind, Counter[str | None]]
 """Device counts by kind and switch."""
 
 
 def unpaired(choice: Choice) -> int:
     """Count the devices below a switch from which the server gets no device of another kind."""
-    spread = _chosen(choice)
+    spread = _chosen_by_switch(choice)
     kinds = Counter(switch for counts in spread.values() for switch in counts)
     alone = (count for counts in spread.values() for switch, count in counts.items() if switch and kinds[switch] == 1)
     return sum(alone) if len(spread) > 1 else 0
@@ -29,8 +29,8 @@ def paired(choice: Choice, usable: Sequence[Pool], fit: Fitter, cost: Callable[[
 
 def _variants(choice: Choice, pools: Sequence[Pool], fit: Fitter) -> Iterator[Choice]:
     """Yield variants in which each kind leads in turn: as chosen, and limited to switches with partner devices."""
-    wanted = {kind: counts.total() for kind, counts in _chosen(choice).items()}
-    supply = _spread(PoolPick(pool, pool.count) for pool in pools)
+    wanted = {kind: counts.total() for kind, counts in _chosen_by_switch(choice).items()}
+    supply = _count_by_switch(PoolPick(pool, pool.count) for pool in pools)
     for leader, count in wanted.items():
         partners = [kind for kind in wanted if kind != leader and any(supply[kind].keys() & supply[leader].keys())]
         if not partners:
@@ -41,18 +41,18 @@ def _variants(choice: Choice, pools: Sequence[Pool], fit: Fitter) -> Iterator[Ch
                 for switch in filter(None, supply[leader])
             }
         )
-        for start in filter(None, (choice, _limited(pools, {leader: served}, fit))):
+        for start in filter(None, (choice, _fit_with_limits(pools, {leader: served}, fit))):
             yield start
-            led = _chosen(start).get(leader, Counter())
+            led = _chosen_by_switch(start).get(leader, Counter())
             limits = {
                 kind: Counter({switch: ceil(number * wanted[kind] / count) for switch, number in led.items()})
                 for kind in partners
             }
-            if (variant := _limited(pools, {leader: led, **limits}, fit)) is not None:
+            if (variant := _fit_with_limits(pools, {leader: led, **limits}, fit)) is not None:
                 yield variant
 
 
-def _limited(pools: Sequence[Pool], limits: Mapping[Kind, Counter[str | None]], fit: Fitter) -> Choice | None:
+def _fit_with_limits(pools: Sequence[Pool], limits: Mapping[Kind, Counter[str | None]], fit: Fitter) -> Choice | None:
     """Fit with a limit on the devices of a kind below each switch. Devices with other tags serve other requests."""
     offered: Counter[object] = Counter()
     kept = []
@@ -76,12 +76,12 @@ def _limited(pools: Sequence[Pool], limits: Mapping[Kind, Counter[str | None]], 
     )
 
 
-def _chosen(choice: Choice) -> _Spread:
-    return _spread(take for takes in choice.takes.values() for take in takes)
+def _chosen_by_switch(choice: Choice) -> _CountsBySwitch:
+    return _count_by_switch(take for takes in choice.takes.values() for take in takes)
 
 
-def _spread(takes: Iterable[PoolPick]) -> _Spread:
-    spread: _Spread = {}
+def _count_by_switch(takes: Iterable[PoolPick]) -> _CountsBySwitch:
+    spread: _CountsBySwitch = {}
     for take in takes:
         if not (take.pool.wiring and take.pool.wiring.primary):  # a companion is part of its GPU
             spread.setdefault(take.pool.kind, Counter())[take.pool.places.get(Level.SWITCH)] += take.count

@@ -115,7 +115,7 @@ def pools_of(devices: Iterable[PciDevice]) -> tuple[Pool, ...]:
     members: dict[Hashable, list[PciDevice]] = {}
     for device in devices:
         members.setdefault(pool_key(device), []).append(device)
-    return assembled(_part(family) for family in members.values())
+    return assembled(_part(same_key) for same_key in members.values())
 
 
 def assembled(parts: Iterable[Part]) -> tuple[Pool, ...]:

@@ -47,11 +47,11 @@ def new_address(address: str, parent: str | None, moves: Moves) -> str:
     slot = slot_of(parent or address)
     if slot not in moves:
         return address
-    number = _number(slot_of(address)) + _number(moves[slot]) - _number(slot)
+    number = _slot_number(slot_of(address)) + _slot_number(moves[slot]) - _slot_number(slot)
     return f"{number >> 13:04x}:{number >> 5 & 0xFF:02x}:{number & 0x1F:02x}.{address[-1]}"
 
 
-def _number(slot: str) -> int:
+def _slot_number(slot: str) -> int:
     domain, bus, device = (int(part, 16) for part in slot.split(":"))
     return domain << 13 | bus << 5 | device
 

@@ -12,7 +12,9 @@ from jetbridge.pci.device import DeviceType, PciDevice
 from jetbridge.pci.device_spec import DeviceSpec, card_serial
 
 _RECORD_FIELDS = frozenset(field.name for field in fields(PciDevice)) - {"managed"}
-_KEPT_FROM_REPORTS = frozenset({"id", "uuid", "compute_node_id", "status", "instance_uuid", "request_id", "extra_info"})
+_NOT_SET_BY_REPORTS = frozenset(
+    {"id", "uuid", "compute_node_id", "status", "instance_uuid", "request_id", "extra_info"}
+)
 _FROM_SPEC = frozenset({"pool_tags", "resource_class", "traits", "one_time_use", "serial", "condition", "stale_update"})
 _REPORTED_EXTRAS = frozenset(
     {
@@ -61,7 +63,7 @@ def update_device(device: PciDevice, report: Mapping[str, Any], spec: DeviceSpec
     extra_info = {name: value for name, value in device.extra_info.items() if name not in _REPORTED_EXTRAS}
     own: dict[str, Any] = {"parent_addr": None}
     for name, value in merged.items():
-        if name in _KEPT_FROM_REPORTS or name in _FROM_SPEC:
+        if name in _NOT_SET_BY_REPORTS or name in _FROM_SPEC:
             continue
         if name in _RECORD_FIELDS:
             own[name] = value

@@ -25,17 +25,17 @@ class Supply:
         self._counts = [request.count for request in requests]
         nodes = [None if cells is None else nodes_for(request.policy, cells) for request in requests]
         wanted = PoolMatcher(requests, providers)
-        shares = [
+        requests_by_pool = [
             (pool, {at for at in wanted.users(pool) if (near := nodes[at]) is None or pool.numa_node in near})
             for pool in pools
         ]
-        self._shares = [(pool, users) for pool, users in shares if users]
-        in_parts = {at for pool, users in self._shares if pool.dev_type in VIRTUAL for at in users}
-        self._whole = set(range(len(requests))) - in_parts
+        self._usable_pools = [(pool, users) for pool, users in requests_by_pool if users]
+        vf_requests = {at for pool, users in self._usable_pools if pool.dev_type in VIRTUAL for at in users}
+        self._whole_card_requests = set(range(len(requests))) - vf_requests
         parts = Counter[str]()
-        for pool, _ in self._shares:
+        for pool, _ in self._usable_pools:
             parts[pool.address] += pool.count if pool.dev_type in VIRTUAL else 0
-        self._most_parts = max(parts.values(), default=0)
+        self._max_vfs_per_card = max(parts.values(), default=0)
 
     def is_short_of(self, chosen: Collection[int]) -> bool:
         """Return whether the requests at these positions certainly cannot all be served.
@@ -43,17 +43,20 @@ class Supply:
         Demand and supply are compared twice: with a whole card weighted as one device, and as the largest number of VFs
         on any card.
         """
-        return any(self._worth(chosen, weight) < self._wanted(chosen, weight) for weight in {1, self._most_parts})
+        return any(
+            self._weighted_supply(chosen, weight) < self._weighted_demand(chosen, weight)
+            for weight in {1, self._max_vfs_per_card}
+        )
 
-    def _wanted(self, chosen: Collection[int], weight: int) -> int:
-        return sum(self._counts[at] * (weight if at in self._whole else 1) for at in chosen)
+    def _weighted_demand(self, chosen: Collection[int], weight: int) -> int:
+        return sum(self._counts[at] * (weight if at in self._whole_card_requests else 1) for at in chosen)
 
-    def _worth(self, chosen: Collection[int], weight: int) -> int:
+    def _weighted_supply(self, chosen: Collection[int], weight: int) -> int:
         """Sum the weighted supply, counting each card either whole or as VFs, whichever is more."""
         whole, parts = Counter[str](), Counter[str]()
-        for pool, users in self._shares:
+        for pool, users in self._usable_pools:
             requesters = users.intersection(chosen)
             if requesters:
                 counts = parts if pool.dev_type in VIRTUAL else whole
-                counts[pool.address] += pool.count * (1 if requesters.isdisjoint(self._whole) else weight)
+                counts[pool.address] += pool.count * (1 if requesters.isdisjoint(self._whole_card_requests) else weight)
         return sum((whole | parts).values())  # the maximum per card

@@ -10,7 +10,7 @@ from jetbridge.pci.assessment import Facts, undeliverable
 from jetbridge.pci.device import Devices, PciDevice, inseparable_devices, settled
 from jetbridge.pci.device_spec import DeviceSpec
 from jetbridge.pci.health import DeviceState, HealthRecord
-from jetbridge.pci.iommu import Reports, wire
+from jetbridge.pci.iommu import Reports, derive_wiring
 from jetbridge.pci.nvlink import Fabric
 from jetbridge.pci.problem import Problem
 from jetbridge.pci.sync import SyncResult
@@ -72,7 +72,7 @@ def _wiring(survey: Survey, devices: Devices) -> dict[str, Wiring]:
     vfio = {
         address for address, spec in survey.allowed.items() if not health.works_without_vfio(address, reports, spec)
     }
-    wiring = wire(reports, vfio)
+    wiring = derive_wiring(reports, vfio)
     for partition in survey.fabric.partitions:
         for gpu in partition.gpus:
             known = wiring.get(gpu, Wiring())
@@ -99,10 +99,10 @@ def _split_units(devices: Devices) -> dict[str, Problem]:
     return {
         address: Problem(
             "group_split",
-            f"{address} shares its IOMMU group or card with {mate.address}, which another server owns.",
+            f"{address} shares its IOMMU group or card with {other.address}, which another server owns.",
             "Stop one of the servers and run `jetbridge devices replace SERVER`.",
         )
         for address, device in devices.items()
-        for mate in inseparable_devices(devices, device)
-        if device.owned and mate.owned and mate.instance_uuid != device.instance_uuid
+        for other in inseparable_devices(devices, device)
+        if device.owned and other.owned and other.instance_uuid != device.instance_uuid
     }

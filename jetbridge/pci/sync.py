@@ -83,7 +83,7 @@ def synchronise(
     warnings: list[SyncWarning] = []
     for address, device in before.items():
         if address in matched:
-            after[address] = _follow(device, *matched[address])
+            after[address] = _apply_report(device, *matched[address])
             warning = _replaced_warning(device, matched[address][0])
         elif device.owned or device.instance_uuid is not None:
             after[address] = replace(device, condition=Condition.LOST)
@@ -169,30 +169,30 @@ def _matched(
     return reported, matched, tuple(skipped)
 
 
-def _follow(device: PciDevice, report: Report, spec: DeviceSpec) -> PciDevice:
+def _apply_report(device: PciDevice, report: Report, spec: DeviceSpec) -> PciDevice:
     # Keep the conditions that a host report cannot confirm or clear.
     kept = device.condition in (Condition.CLEANING, Condition.HELD, Condition.ACCELERATOR)
     known = replace(device, condition=device.condition if kept else Condition.OK)
     if not device.owned:
         return replace(update_device(known, report, spec), stale_update=None)
-    noted = _as_before_use(device, report)
-    would_be = update_device(known, noted, spec)
-    return replace(known, stale_update=None if would_be == known else noted)
+    completed = _with_host_driver_values(device, report)
+    would_be = update_device(known, completed, spec)
+    return replace(known, stale_update=None if would_be == known else completed)
 
 
-def _as_before_use(device: PciDevice, report: Report) -> Report:
+def _with_host_driver_values(device: PciDevice, report: Report) -> Report:
     """Fill in the report of a device in use with the values recorded under its host driver.
 
     Under VFIO, the network interface and the data read through it disappear. That is not a change of the device.
     """
-    noted = {name: value for name, value in report.items() if name != "driver"}
+    completed = {name: value for name, value in report.items() if name != "driver"}
     for name in ("driver", "mac_address", "parent_ifname"):
-        if name in device.extra_info and noted.get(name) is None:
-            noted[name] = device.extra_info[name]
+        if name in device.extra_info and completed.get(name) is None:
+            completed[name] = device.extra_info[name]
     recorded = json.loads(device.extra_info.get("capabilities", "{}"))
     if recorded:
-        noted["capabilities"] = {**recorded, **(report.get("capabilities") or {})}
-    return noted
+        completed["capabilities"] = {**recorded, **(report.get("capabilities") or {})}
+    return completed
 
 
 def _replaced_warning(device: PciDevice, report: Report) -> SyncWarning | None:

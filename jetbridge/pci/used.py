@@ -84,7 +84,7 @@ def reachable_functions(devices: Devices, address: str, parent: str | None) -> s
     return {
         address,
         parent or address,
-        *(mate.address for each in whole for mate in inseparable_devices(devices, each)),
+        *(other.address for each in whole for other in inseparable_devices(devices, each)),
     }
 
 

@@ -23,8 +23,8 @@ from jetbridge.quota.resources import (
     Allowance,
     Amounts,
     devices_of,
-    how_many,
     is_device_class,
+    max_fitting_count,
     require,
 )
 from jetbridge.quota.usage import project_usage
@@ -69,7 +69,7 @@ class Quotas:
         headroom = self.headroom(conn, spec.project_id, user_id)
         each = demand.of_server(spec, headroom.kinds)
         require(headroom.allowances, each, min_count)
-        fitting = how_many(headroom.allowances, each)
+        fitting = max_fitting_count(headroom.allowances, each)
         return max_count if fitting is None else min(fitting, max_count)
 
     def reserve(self, conn: Connection, server: Server, spec: RequestSpec, request_id: str) -> None:

@@ -53,7 +53,7 @@ class Allowance:
         )
 
 
-def how_many(allowances: Iterable[Allowance], each: Amounts) -> int | None:
+def max_fitting_count(allowances: Iterable[Allowance], each: Amounts) -> int | None:
     """Return how many times the request fits. None: no limit applies."""
     return min((one.left // each[one.resource] for one in allowances if each.get(one.resource)), default=None)
 

@@ -14,7 +14,7 @@ from jetbridge.findings import Finding, Severity
 from jetbridge.model.host_state import DeviceClass, HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import VerdictGroup
-from jetbridge.pci.existing import Existing, in_all, with_devices
+from jetbridge.pci.existing import Existing, aliases_with_devices, describe_totals
 from jetbridge.pci.explain import label
 from jetbridge.placement.groups import groups_of
 from jetbridge.placement.names import resource_class_name
@@ -74,7 +74,7 @@ class Explainer:
             outcome = _mark_not_built(outcome)
             message = refusal_message(outcome, specs, existing, dict(self._class_totals(spec)))
             return _without_wrong_hints(
-                outcome, with_devices(spec.pci_requests, existing, _classes_by_request(spec))
+                outcome, aliases_with_devices(spec.pci_requests, existing, _classes_by_request(spec))
             ), message
 
     def _recount(self) -> None:
@@ -154,7 +154,7 @@ def refusal_message(
         notes += ": a request is scheduled as a whole"
     if outcome.pending:
         notes += f". {counted(outcome.pending, 'server')} with pending builds counted"
-    totals = {**in_all(spec.pci_requests, existing, _classes_by_request(spec)), **(class_totals or {})}
+    totals = {**describe_totals(spec.pci_requests, existing, _classes_by_request(spec)), **(class_totals or {})}
     return which + summary(outcome.last_verdicts, totals, with_pending=bool(notes)) + notes
 
 

@@ -68,7 +68,7 @@
   changes: [min -> max, FloorDiv -> Mult, 1 -> 2]
   reason: nothing depends on exactly how much is tried before one gives up
 - file: jetbridge/numa/search.py
-  line: "and (not rest or not demands or any(map(open_to, further(placed, plain.classes))))"
+  line: "and (not rest or not demands or any(map(can_complete, extensions(placed, plain.classes))))"
   changes: [not removed]
   reason: without demands the matching has told already that there is a way on
 - file: jetbridge/numa/search.py
@@ -84,7 +84,7 @@
   changes: [True -> False]
   reason: there is one group per host, as many as fingerprints
 - file: jetbridge/numa/devices.py
-  line: "for weight in {1} if in_parts.issuperset(members) else heavy:"
+  line: "for weight in {1} if as_vfs.issuperset(members) else whole_card_weights:"
   changes: [1 -> 2]
   reason: it goes only to those who want no parts, and here there are none
 - file: jetbridge/numa/devices.py
@@ -100,27 +100,27 @@
   changes: [min -> max]
   reason: nothing depends on exactly how much is tried before one gives up
 - file: jetbridge/numa/devices.py
-  line: "for found, users in zip(worth, share.users, strict=True):"
+  line: "for found, users in zip(worth, supply.users, strict=True):"
   changes: [True -> False]
   reason: there are three of both
 - file: jetbridge/numa/devices.py
-  line: "teams.setdefault(tuple(at in users for share in shares for users in share.users), []).append(at)"
+  line: "groups.setdefault(tuple(at in users for supply in supplies for users in supply.users), []).append(at)"
   changes: [In -> NotIn]
   reason: the same requests are of one team
 - file: jetbridge/numa/devices.py
-  line: "heavy = {1, min(parts - {0}, default=1), max(parts, default=1)} - {0}"
+  line: "whole_card_weights = {1, min(parts - {0}, default=1), max(parts, default=1)} - {0}"
   changes: [min -> max, 0 -> 1, max -> min, 1 -> 2]
   reason: which sums are made decides only how soon the search ends
 - file: jetbridge/numa/devices.py
-  line: "for size in dict.fromkeys([1, len(teams), *range(2, min(MAX_TOGETHER, len(teams)) + 1)]):"
+  line: "for size in dict.fromkeys([1, len(groups), *range(2, min(MAX_TOGETHER, len(groups)) + 1)]):"
   changes: [2 -> 3, Add -> Sub, min -> max, 1 -> 2]
   reason: which sums are made decides only how soon the search ends
 - file: jetbridge/numa/devices.py
-  line: "yield {at: 1 if at in in_parts else weight for at in members}"
+  line: "yield {at: 1 if at in as_vfs else weight for at in members}"
   changes: [1 -> 2]
   reason: which sums are made decides only how soon the search ends
 - file: jetbridge/pci/supply.py
-  line: "self._most_parts = max(parts.values(), default=0)"
+  line: "self._max_vfs_per_card = max(parts.values(), default=0)"
   changes: [0 -> 1]
   reason: without devices nobody gets any, whatever one weighs
 - file: jetbridge/pci/supply.py
@@ -136,7 +136,7 @@
   changes: [2 -> 3, 40 -> 41]
   reason: every step that is greater than the number of devices does
 - file: jetbridge/pci/choose.py
-  line: "_TOGETHER = {Level.FABRIC: _STEP**10, Level.NODE: _STEP**9, Level.SWITCH: _STEP**8, Level.CARD: _STEP**6}"
+  line: "_SAME_GROUP_DISCOUNT = {Level.FABRIC: _STEP**10, Level.NODE: _STEP**9, Level.SWITCH: _STEP**8, Level.CARD: _STEP**6}"
   changes: [10 -> 11]
   reason: the highest price may be higher still
 - file: jetbridge/pci/choose.py
@@ -152,7 +152,7 @@
   changes: [0 -> 1, 1 -> 2]
   reason: no group has fewer free devices than what is of none, and any number above 0 is last
 - file: jetbridge/pci/choose.py
-  line: "_BEGUN = 1"
+  line: "_REUSE_DISCOUNT = 1"
   changes: [1 -> 2]
   reason: nothing costs less than the lowest price, so that it is only compared with itself
 - file: jetbridge/pci/choose.py

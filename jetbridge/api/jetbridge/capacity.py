@@ -64,7 +64,7 @@ def router(services: ApiServices) -> APIRouter:
 
 def _within_quota(fits: int, spec: RequestSpec, headroom: Headroom) -> dict[str, Any]:
     each = demand.of_server(spec, headroom.kinds)
-    allowed = resources.how_many(headroom.allowances, each)
+    allowed = resources.max_fitting_count(headroom.allowances, each)
     if allowed is None or allowed > fits:
         return {"limited_by": "hosts"}
     error = resources.refusal(headroom.allowances, each)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from jetbridge.pci.device import DeviceType
-from jetbridge.pci.existing import Existing, in_all
+from jetbridge.pci.existing import Existing, describe_totals
 from jetbridge.pci.request import PciRequest
 
 KINDS = [
@@ -17,7 +17,7 @@ KINDS = [
 
 def summary(*alternatives: dict[str, str | None], alias: str | None = "GPU") -> str | None:
     request = PciRequest("r", 1, alternatives, alias_name=alias, requester_id="port")
-    return in_all([request], lambda: KINDS).get("GPU")
+    return describe_totals([request], lambda: KINDS).get("GPU")
 
 
 def test_devices_are_counted_by_the_ids_and_type_of_the_alias() -> None:
@@ -40,7 +40,9 @@ def test_pfs_and_vdpa_devices_do_not_count_for_an_alias_without_device_type() ->
     vfs = Existing("10de", "2330", DeviceType.VF, 4, 0)
 
     def summary(*kinds: Existing) -> str:
-        return in_all([PciRequest("r", 1, ({"product_id": "2330"},), alias_name="H100")], lambda: kinds)["H100"]
+        return describe_totals([PciRequest("r", 1, ({"product_id": "2330"},), alias_name="H100")], lambda: kinds)[
+            "H100"
+        ]
 
     assert summary(*pfs) == "8 devices match H100 but are type-PF: set device_type to type-PF in the alias"
     assert summary(pfs[1], vdpa) == "1 device matches H100 but is type-PF: set device_type to type-PF in the alias"
@@ -92,7 +94,7 @@ def test_the_hint_for_an_alias_with_the_wrong_device_type_names_the_right_one(
     """All devices are allocated, so no host has a free pool that would reveal the type."""
     existing = [Existing("10de", "2330", DeviceType(dev_type), devices, 0) for dev_type, devices in kinds.items()]
     request = PciRequest("r", 1, ({"product_id": "2330", "dev_type": named},), alias_name="H100")
-    assert in_all([request], lambda: existing) == {"H100": words}
+    assert describe_totals([request], lambda: existing) == {"H100": words}
 
 
 def test_no_count_for_unknown_ids_requests_without_ids_or_ports() -> None:
@@ -104,12 +106,12 @@ def test_no_count_for_unknown_ids_requests_without_ids_or_ports() -> None:
 def test_cleaning_and_reserved_devices_are_mentioned() -> None:
     request = PciRequest("r", 1, ({"vendor_id": "10de"},), alias_name="GPU")
     one = [Existing("10de", "1eb8", DeviceType.PCI, 3, 0, cleaning=1, reserved=1)]
-    assert in_all([request], lambda: one)["GPU"] == (
+    assert describe_totals([request], lambda: one)["GPU"] == (
         "3 devices of GPU in all, none of them free, 1 waits for its cleaning (see jetbridge devices), "
         "1 is reserved in Placement (used one-time-use: jetbridge devices clean HOST ADDRESS)"
     )
     more = [*one, Existing("10de", "2235", DeviceType.VF, 3, 1, cleaning=1, reserved=1)]
-    summary = in_all([request], lambda: more)["GPU"]
+    summary = describe_totals([request], lambda: more)["GPU"]
     assert "1 of them free, 2 wait for their cleaning (" in summary
     assert ", 2 are reserved in Placement (" in summary
 
@@ -123,7 +125,7 @@ def test_a_resource_class_limits_the_count_to_its_devices() -> None:
 
     def summary(**properties: str) -> str | None:
         request = PciRequest("r", 1, (properties,), alias_name="GPU")
-        return in_all([request], lambda: kinds, {"r": "CUSTOM_B"})["GPU"]
+        return describe_totals([request], lambda: kinds, {"r": "CUSTOM_B"})["GPU"]
 
     assert summary(resource_class="b") == "1 device of GPU in all, 1 of them free"
     assert summary(resource_class="b", dev_type="type-PF") == "4 devices of GPU in all, 4 of them free"
