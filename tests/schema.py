@@ -30,7 +30,7 @@ def migrated() -> bytes:
         return path.read_bytes()
 
 
-def empty(conn: Connection) -> None:
+def delete_all_rows(conn: Connection) -> None:
     """Delete all rows from every table."""
     for table in metadata.sorted_tables:
         conn.execute(table.delete())

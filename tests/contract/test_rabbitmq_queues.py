@@ -28,11 +28,12 @@ def until(condition):
 
 
 def numbers(process, count):
+    """Wait for ``count`` messages, and return the number that each one carries."""
     return [process.arrived.get(timeout=WAIT)["number"] for _ in range(count)]
 
 
 def is_quorum(rabbit, name):
-    """RabbitMQ names the current type when it refuses another."""
+    """Declare the queue with another type, and read its real type from RabbitMQ's error."""
     with Broker(rabbit.url).connect() as connection, pytest.raises(connection.channel_errors) as refusal:
         connection.default_channel.queue_declare(
             name, durable=True, auto_delete=False, arguments={"x-queue-type": "stream"}
@@ -41,7 +42,7 @@ def is_quorum(rabbit, name):
 
 
 @pytest.fixture(autouse=True)
-def quick(monkeypatch):
+def short_delays(monkeypatch):
     monkeypatch.setattr(receiving, "SETTLE_SECONDS", 0.1)
     monkeypatch.setattr(queues, "RETIRE_SECONDS", 0.3)
 

@@ -18,10 +18,10 @@ from tests.unit.test_archive import export_bytes
 
 JETBRIDGE = Path(sys.executable).with_name("jetbridge")
 SIZE = {"ram": 128, "disk": 1, "OS-FLV-EXT-DATA:ephemeral": 1}
-MARKS = {"root.qcow2": "0x72", "ephemeral.qcow2": "0x65"}
+FILL_BYTES = {"root.qcow2": "0x72", "ephemeral.qcow2": "0x65"}
 
 
-def started(host):
+def running_cloud(host):
     cloud = RealCloud(host)
     cloud.deadline = 300
     cloud.start()
@@ -31,14 +31,14 @@ def started(host):
 
 
 @pytest.fixture(scope="module")
-def old(host):
-    yield from started(host)
+def source(host):
+    yield from running_cloud(host)
 
 
 @pytest.fixture(scope="module")
-def fresh():
+def destination():
     with private_host() as host:
-        yield from started(host)
+        yield from running_cloud(host)
 
 
 def jetbridge(cloud, words, fails=False):
@@ -66,62 +66,64 @@ def qemu(*command):
 
 
 @pytest.mark.parametrize("running", [False, True])
-def test_the_imported_disks_equal_the_exported_ones(old, fresh, tmp_path, running):
+def test_the_imported_disks_equal_the_exported_ones(source, destination, tmp_path, running):
     (raw := tmp_path / "raw").write_bytes(tiny_disk().ljust(4 << 20, b"i"))
     qemu("qemu-img", "convert", "-c", "-f", "raw", "-O", "qcow2", raw, tmp_path / "image")
-    image = upload(old, "qcow2", (tmp_path / "image").read_bytes(), os_shutdown_timeout="0")
-    server = old.wait(old.boot(old.small, imageRef=image), "ACTIVE")["id"]
-    power(old, server, "os-stop", "SHUTOFF")
-    for name, mark in MARKS.items():
-        qemu("qemu-io", "-c", f"write -P {mark} 900M 1M", "-c", "write -z 1M 1M", folder(old, server) / name)
-    (volume := Volume.create(old)).attach(Guest(old, server)).raise_for_status()
-    qemu("qemu-io", "-f", "raw", "-c", "write -P 0x76 500M 1M", volume_file(old, volume))
+    image = upload(source, "qcow2", (tmp_path / "image").read_bytes(), os_shutdown_timeout="0")
+    server = source.wait(source.boot(source.small, imageRef=image), "ACTIVE")["id"]
+    power(source, server, "os-stop", "SHUTOFF")
+    for name, mark in FILL_BYTES.items():
+        qemu("qemu-io", "-c", f"write -P {mark} 900M 1M", "-c", "write -z 1M 1M", folder(source, server) / name)
+    (volume := Volume.create(source)).attach(Guest(source, server)).raise_for_status()
+    qemu("qemu-io", "-f", "raw", "-c", "write -P 0x76 500M 1M", volume_file(source, volume))
     if running:
-        power(old, server, "os-start", "ACTIVE")
+        power(source, server, "os-start", "ACTIVE")
 
-    files = jetbridge(old, ["export", server, tmp_path / "vm.tar", "--volumes", "--json"])["files"]
+    files = jetbridge(source, ["export", server, tmp_path / "vm.tar", "--volumes", "--json"])["files"]
     assert [each["role"] for each in files] == ["base", "root", "ephemeral", "volume"][running:]
     assert files[-1]["size"] < 4 << 20
-    assert old.wait(server, "ACTIVE", "SHUTOFF")["status"] == ("ACTIVE" if running else "SHUTOFF")
-    copy = jetbridge(fresh, ["import", tmp_path / "vm.tar", "--json"])["id"]
-    log = folder(fresh, copy) / "console.log"
-    fresh.until(lambda: log.read_bytes(), "the imported guest boots")
-    for name in MARKS:
-        qemu("qemu-img", "compare", "--force-share", folder(old, server) / name, folder(fresh, copy) / name)
-    (restored,) = Volume.of(Guest(fresh, copy))
-    assert filecmp.cmp(volume_file(old, volume), volume_file(fresh, restored), shallow=False)
-    assert not list(folder(old, server).glob(".staging-*"))
-    fresh.remove({"id": copy})
-    fresh.until(lambda: not fresh.sql("SELECT * FROM imported_images"), "the images are deleted", back_off=True)
-    assert fresh.audit() == {}
+    assert source.wait(server, "ACTIVE", "SHUTOFF")["status"] == ("ACTIVE" if running else "SHUTOFF")
+    copy = jetbridge(destination, ["import", tmp_path / "vm.tar", "--json"])["id"]
+    log = folder(destination, copy) / "console.log"
+    destination.until(lambda: log.read_bytes(), "the imported guest boots")
+    for name in FILL_BYTES:
+        qemu("qemu-img", "compare", "--force-share", folder(source, server) / name, folder(destination, copy) / name)
+    (restored,) = Volume.of(Guest(destination, copy))
+    assert filecmp.cmp(volume_file(source, volume), volume_file(destination, restored), shallow=False)
+    assert not list(folder(source, server).glob(".staging-*"))
+    destination.remove({"id": copy})
+    destination.until(
+        lambda: not destination.sql("SELECT * FROM imported_images"), "the images are deleted", back_off=True
+    )
+    assert destination.audit() == {}
 
 
 @pytest.mark.parametrize(
     ("options", "reason"),
     [(("-b", "{secret}", "-F", "raw"), "backing file"), (("-o", "data_file={secret}.data"), "another file")],
 )
-def test_a_disk_that_names_a_file_of_the_host_is_refused(fresh, tmp_path, options, reason):
+def test_a_disk_that_names_a_file_of_the_host_is_refused(destination, tmp_path, options, reason):
     (secret := tmp_path / "secret").write_bytes(bytes(512))
     qemu(
         "qemu-img", "create", "-f", "qcow2", *(each.format(secret=secret) for each in options), tmp_path / "disk", "1M"
     )
     root = {"name": "root.qcow2", "role": "root", "disk_format": "qcow2"}
     (tmp_path / "vm.tar").write_bytes(export_bytes((root, (tmp_path / "disk").read_bytes())))
-    assert reason in jetbridge(fresh, ["import", tmp_path / "vm.tar"], fails=True)
-    assert fresh.sql("SELECT * FROM imported_images") == []
+    assert reason in jetbridge(destination, ["import", tmp_path / "vm.tar"], fails=True)
+    assert destination.sql("SELECT * FROM imported_images") == []
 
 
-def test_a_disk_that_is_larger_than_its_manifest_says_is_refused(fresh, tmp_path):
+def test_a_disk_that_is_larger_than_its_manifest_says_is_refused(destination, tmp_path):
     qemu("qemu-img", "create", "-f", "qcow2", tmp_path / "disk", "50G")
     root = {"name": "root.qcow2", "role": "root", "disk_format": "qcow2"}
     data = export_bytes(({"name": "base.raw", "role": "base"}, tiny_disk()), (root, (tmp_path / "disk").read_bytes()))
     (tmp_path / "vm.tar").write_bytes(data)
-    assert "has 50 GiB" in jetbridge(fresh, ["import", tmp_path / "vm.tar"], fails=True)
-    assert fresh.sql("SELECT uuid FROM instances WHERE deleted = 0") == []
+    assert "has 50 GiB" in jetbridge(destination, ["import", tmp_path / "vm.tar"], fails=True)
+    assert destination.sql("SELECT uuid FROM instances WHERE deleted = 0") == []
 
 
-def test_a_libvirt_guest_is_copied_with_its_firmware_state_and_left_untouched(old, tmp_path):
-    host = old.host
+def test_a_libvirt_guest_is_copied_with_its_firmware_state_and_left_untouched(source, tmp_path):
+    host = source.host
     (host.folder / "own.xml").write_text(
         f"""<domain type='qemu'><name>own</name><memory unit='MiB'>128</memory>
         <os firmware='efi'><type machine='q35'>hvm</type></os><features><acpi/></features><devices>
@@ -142,5 +144,5 @@ def test_a_libvirt_guest_is_copied_with_its_firmware_state_and_left_untouched(ol
     assert host.run(state) == before
     assert host.run("tar tf own.tar").split()[1:-1] == ["root.qcow2", "nvram.fd", "tpm.saved"]
     host.run("tar xf own.tar root.qcow2; qemu-img compare -f raw -F qcow2 own.raw root.qcow2")
-    copy = jetbridge(old, ["import", host.folder / "own.tar", "--flavor", old.small, "--json"])["id"]
+    copy = jetbridge(source, ["import", host.folder / "own.tar", "--flavor", source.small, "--json"])["id"]
     assert all(each in host.run(f"virsh dumpxml {copy}") for each in ("bus='sata'", "tpm-crb", "pflash"))

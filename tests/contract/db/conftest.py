@@ -9,7 +9,7 @@ import pytest
 
 from jetbridge.db.engine import Database
 from tests.conftest import DatabaseServers
-from tests.schema import empty, new_database
+from tests.schema import delete_all_rows, new_database
 from tests.servers.databases import SERVERS, DatabaseServer
 
 SQLITE = "sqlite"
@@ -50,7 +50,7 @@ def database(kind: str, migrated_url: Callable[[str], str], tmp_path: Path) -> I
         return
     opened = Database(migrated_url(kind))
     yield opened
-    opened.write(empty)
+    opened.write(delete_all_rows)
     opened.close()
 
 

@@ -14,7 +14,7 @@ from jetbridge.model.span import Span
 from tests.unit.journey.spans import START_TIME, span
 
 
-def stored(database: Database, *values: Span) -> None:
+def insert_spans(database: Database, *values: Span) -> None:
     database.write(lambda conn: spans.insert(conn, values))
 
 
@@ -28,20 +28,20 @@ def test_a_span_is_read_as_it_was_stored(database: Database) -> None:
         essentials={"host": "gpu001", "reason": "é ☃"},
         error="NoValidHost: nö",
     )
-    stored(database, whole, span("c" * 16, request_id="req-2"))
+    insert_spans(database, whole, span("c" * 16, request_id="req-2"))
     with database.read() as conn:
         assert spans.of_requests(conn, ["req-1"]) == (whole,)
 
 
 def test_spans_come_in_the_order_they_began(database: Database) -> None:
-    stored(database, span("c", at=2), span("a", at=0.000002), span("b", at=0.000001, request_id="req-2"))
+    insert_spans(database, span("c", at=2), span("a", at=0.000002), span("b", at=0.000001, request_id="req-2"))
     with database.read() as conn:
         found = spans.of_requests(conn, ["req-1", "req-2"])
     assert [each.span_id for each in found] == ["b", "a", "c"]
 
 
 def test_unstorable_text_is_truncated_or_replaced_without_losing_the_batch(database: Database) -> None:
-    stored(database, span("a", what="x" * 300, target="y" * 300, error="a\x00b"), span("b", at=1))
+    insert_spans(database, span("a", what="x" * 300, target="y" * 300, error="a\x00b"), span("b", at=1))
     with database.read() as conn:
         first, second = spans.of_requests(conn, ["req-1"])
     assert (first.what, first.target, first.error) == ("x" * 255, "y" * 255, "a�b")
@@ -49,7 +49,7 @@ def test_unstorable_text_is_truncated_or_replaced_without_losing_the_batch(datab
 
 
 def test_a_servers_requests_are_listed_newest_first(database: Database) -> None:
-    stored(
+    insert_spans(
         database,
         span("a", server="s1"),
         span("b", server="s1", request_id="req-2", at=5),
@@ -62,7 +62,7 @@ def test_a_servers_requests_are_listed_newest_first(database: Database) -> None:
 
 
 def test_old_spans_are_purged(database: Database) -> None:
-    stored(database, span("a"), span("b", at=10))
+    insert_spans(database, span("a"), span("b", at=10))
     assert database.write(lambda conn: spans.purge(conn, START_TIME + timedelta(seconds=10))) == 1
     with database.read() as conn:
         assert [each.span_id for each in spans.of_requests(conn, ["req-1"])] == ["b"]

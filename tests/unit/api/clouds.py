@@ -32,7 +32,7 @@ from jetbridge.rpc.bus import Bus
 from jetbridge.rpc.inprocess import InProcessBus
 from tests.placed import place
 from tests.records import end_operation, set_states
-from tests.schema import empty, new_database
+from tests.schema import delete_all_rows, new_database
 
 URL = "http://127.0.0.1:8774"
 ALIASES = ('{"name": "GPU", "vendor_id": "10de", "product_id": "1eb8", "device_type": "type-PCI"}',)
@@ -101,7 +101,7 @@ class Cloud:
         for path in self.services.images.folder.iterdir():
             path.unlink()
         _register_handlers(self.services.bus, self.inbox, self.hosts)
-        self.database.write(empty)
+        self.database.write(delete_all_rows)
         _add_hosts_and_image(self.services, self.hosts)
 
     @property
