@@ -26,6 +26,7 @@ def check_one_owner(host: str, mechanisms: Sequence[Claims]) -> None:
 
 
 def pci_claims(specs: Sequence[DeviceSpec], reports: Sequence[Report]) -> Claims:
+    """Return the ``[pci]device_spec`` line that exposes each function, by address."""
     return {
         str(report["address"]): f"[pci]device_spec line {spec.position} {spec.text}"
         for report in reports
@@ -34,4 +35,5 @@ def pci_claims(specs: Sequence[DeviceSpec], reports: Sequence[Report]) -> Claims
 
 
 def accelerator_claims(specs: Sequence[AcceleratorSpec], reports: Sequence[Report]) -> Claims:
+    """Return the ``[accelerator]device_spec`` line that exposes each function, by address."""
     return {str(report["address"]): spec.text for report in reports if (spec := first_match(specs, report)) is not None}

@@ -38,7 +38,7 @@ TOPIC = "compute"
 MAX_WAITING_EVENTS = 1000
 """Further events are dropped. The periodic pass finds what they reported."""
 SCAN_SECONDS = 1.0
-"""A joined host's events cause one scan in this time at most, because the scans run in the control plane."""
+"""The minimum interval between event-triggered scans of a joined host. These scans run in the control plane."""
 
 Later = Callable[[str, float, Callable[[], None]], None]
 """Runs a piece of work once, after some seconds. It replaces waiting work of the same name."""
@@ -69,8 +69,8 @@ class ComputeAgent:
         self._run_long_work = cleaning or background
         self._run_later = later
         self._reports = reports or ReportQueue(background)
-        self._waits = power.StopWaits()
-        runner = workflow_runner(host, self._waits, self.refresh_host, self.providers.run)
+        self._stop_waits = power.StopWaits()
+        runner = workflow_runner(host, self._stop_waits, self.refresh_host, self.providers.run)
         self._runner = replace(runner, stopping=lambda: self._retired)
         self._event_lock = threading.Lock()
         self._unrecorded_stops: set[str] = set()  # domains that stopped while their server was busy
@@ -309,11 +309,11 @@ class ComputeAgent:
             return
         if event.kind == "domain-stopped":
             with self._event_lock:
-                if event.name in self._waits.ignored:
+                if event.name in self._stop_waits.ignored:
                     return
                 if len(self._waiting_events) < MAX_WAITING_EVENTS:
                     self._unrecorded_stops.add(event.name)
-            self._waits.stopped(event.name)
+            self._stop_waits.stopped(event.name)
             self._queue_event(("stop", event.name), partial(self._handle_domain_stop, event.name))
         elif event.kind == "domain-io-error":
             # Resuming at once would spin if the guest's disk is on another file system than the one measured.

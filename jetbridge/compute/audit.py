@@ -243,7 +243,7 @@ def _provider_findings(
 
 
 def audit_message(host: AgentHost) -> replies.Audit:
-    """Return the RPC response. A side that cannot be read becomes a finding."""
+    """Return the RPC response. If libvirt or Placement cannot be read, that error is the only finding."""
     try:
         return {"findings": [finding.to_json() for finding in audit(host)]}
     except JetbridgeError as error:

@@ -135,7 +135,7 @@ def _copy(
         if file.name not in copied and not (links and disks.link(file, target)):
             base = _local_base_image(host, context, file, allowed=[server.image_ref] if untrusted else None)
             merged = file.base is not None and base is None  # the disk and its base are both copied, then merged
-            if untrusted and merged:  # by naming this host's storage, it would have its base read from any path here
+            if untrusted and merged:  # a forged storage ID would let the source choose any local file as the base
                 file = replace(file, storage_id="")
             disks.clear_staging(target)
             needed = 2 * (file.size + (file.base_size or 0)) if merged else file.size
@@ -227,7 +227,7 @@ def _require_own_files(host: AgentHost, storage: str, files: Iterable[DiskExport
 
 
 def _require_plausible_snapshot(host: AgentHost, server: Server, snapshot: ImageFile) -> None:
-    """A joined host must not fill the image store. The factor allows for qcow2's own tables."""
+    """Refuse an oversized snapshot, so that a joined host cannot fill the image store. 10% is for qcow2 metadata."""
     max_bytes = int(1.1 * server.flavor.root_gb * GIB) or IMAGE_BYTES.maximum
     if snapshot.disk_format not in ("qcow2", "raw") or not 0 <= snapshot.size <= max_bytes:
         offered = f"{snapshot.size} bytes in the format {snapshot.disk_format[:20]!a}"

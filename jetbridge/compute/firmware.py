@@ -77,9 +77,9 @@ def install(host: AgentHost, claim: Claim, xml: str) -> None:
 
 
 def load_from_folder(host: AgentHost, claim: Claim) -> None:
-    """Load parked TPM state back into libvirt before a start.
+    """Load the TPM state that ``save_to_folder`` saved back into libvirt before a start.
 
-    A restored database may not record that the state was parked. The parked copy would then become stale.
+    A restored database may not record that the state was saved. The saved copy would then become stale.
     """
     if _wants_tpm(claim) and (definition := _definition(host, claim.server.uuid)) and has_tpm(definition.xml):
         host.connection.firmware.install_tpm(definition.folder)

@@ -48,7 +48,7 @@ def unrecorded_folders(host: AgentHost, owners: Mapping[str, str | None]) -> dic
 
 
 def known_guests(host: AgentHost, uuids: Iterable[str]) -> frozenset[str]:
-    """Return those domain UUIDs that a record puts on this host: a claim, a failed build, or the server's deletion.
+    """Return the domain UUIDs that the database accounts for: by a claim on this host, a failed build or a deletion.
 
     Only these may be removed. Any other guest is newer than a restored database, or from a host that was removed or renamed.
     """

@@ -1,4 +1,4 @@
-"""Lets the destination of a move outlast a short loss of the link to its source."""
+"""Retries a move's calls to the source host if that host briefly loses its link to the control plane."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ POLL_SECONDS = 0.5
 
 
 def retry_after_lost_link(host: AgentHost, context: RequestContext, peer: str | None, attempt: Callable[[], T]) -> T:
-    """Run ``attempt``, which needs the host ``peer``. If a joined peer's link broke it, repeat it once the peer is back."""
+    """Run ``attempt``, which needs the host ``peer``. If the peer's link was lost, retry after it reconnects."""
     if peer is None or peer == host.name:
         return attempt()
     for _ in range(RETRIES):
@@ -38,7 +38,7 @@ def retry_after_lost_link(host: AgentHost, context: RequestContext, peer: str | 
 
 
 def _wait_for(host: AgentHost, context: RequestContext, peer: str) -> services.Service | None:
-    """Return the peer's service once it responds, or None if it is down. Each session is another owner."""
+    """Return the peer's service once it responds, or None if it is down. Each new session changes its ``owner``."""
     down_time = host.settings.service_down_time
     deadline = time.monotonic() + down_time
     while True:

@@ -24,6 +24,7 @@ logger = logging.getLogger(__name__)
 
 
 def problems(host: AgentHost) -> dict[str, Problem]:
+    """Return the health problem of each unusable PCI function, by address."""
     node = store.node(host)
     with host.database.read() as conn:
         return device_health.problems(conn, node.id)

@@ -1,4 +1,4 @@
-"""Finds the files of the host's local volumes, and never mistakes an unmounted disk for an empty folder."""
+"""Finds the files of the host's local volumes, and detects a volume folder whose disk is not mounted."""
 
 from __future__ import annotations
 
@@ -95,7 +95,7 @@ def note_of(host: AgentHost, volume: LocalVolume) -> str:
 
 
 def is_authentic(host: AgentHost, note: str) -> bool:
-    """A joined host could otherwise invent volumes in any project, or take those that have no host yet."""
+    """Verify the signature of a joined host's note, so that it cannot forge volumes or claim unassigned ones."""
     if not host.joined:
         return True
     fields = json.loads(note)

@@ -28,7 +28,7 @@ from jetbridge.volume.volumes import Volumes
 logger = logging.getLogger(__name__)
 
 Commit = Callable[[Callable[[Connection], object]], None]
-"""Runs a transaction, unless the caller has lost its right to change the server's rows."""
+"""Runs a transaction. Raises if the caller's step was interrupted or the server has changed meanwhile."""
 
 _STABLE_STATUSES = (VolumeStatus.AVAILABLE, VolumeStatus.ERROR, VolumeStatus.DELETING)
 
@@ -175,8 +175,8 @@ def reconcile(
             logger.warning(text, device.volume_id, server.uuid, error, extra=fields)
 
 
-def settle_idle_servers(database: Database, volumes: Volumes) -> None:
-    """Settle the rows that operations left pending, because Block Storage or the server's host was down."""
+def reconcile_idle_servers(database: Database, volumes: Volumes) -> None:
+    """Reconcile the rows that operations left pending, because Block Storage or the server's host was down."""
     with database.read() as conn:
         found = [ServerView.read(conn, uuid) for uuid in block_devices.unsettled_servers(conn)]
     for view in (each for each in found if not each.busy):

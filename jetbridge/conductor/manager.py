@@ -95,24 +95,24 @@ class Conductor:
     def reconcile(self, dead_owners: Collection[str], *, starting: bool = False) -> None:
         """Resume operations whose message was lost or whose process died, enforce deadlines, and remove orphans."""
         database, down_time = self.database, self.settings.service_down_time
-        self.divert()
+        self.skip_blocked_steps()
         deadlines.confirm_overdue(database, self.settings.resize_confirm_window, down_time)
         for operation in self._runner.pending():
             self._runner.resume(operation, dead_owners)
         orphans.delete_arqs(database, self.bindings)
         orphans.delete_images(database, self.snapshots, self.started_at)
         orphans.release_ports(database, self.ports)
-        attachments.settle_idle_servers(database, self.volumes)
+        attachments.reconcile_idle_servers(database, self.volumes)
         orphans.delete_allocations(database, self.placement)
         if not starting:
             self.enforce_ends()
 
     def enforce_ends(self) -> None:
-        """Take the devices from servers whose reservation or time limit has ended."""
+        """Release or shelve the servers whose reservation or time limit has ended."""
         reservation_ends.release_servers(self.database, self.bus, self.settings, "conductor")
         deadlines.shelve_expired(self.database, self.bus, utcnow(), self.settings.service_down_time)
 
-    def divert(self) -> None:
+    def skip_blocked_steps(self) -> None:
         """Redirect the operations whose server is being deleted or whose host is down."""
         down_time = self.settings.service_down_time
         with self.database.read() as conn:
@@ -121,7 +121,7 @@ class Conductor:
             loaded = (workflows.lock(conn, each.instance_uuid, each.id) for each in active)
             stuck = [each for server, each in loaded if workflows.fallback_step(conn, server, each, down_time)]
         for seen in stuck:
-            operation = self.database.write(partial(workflows.divert, seen=seen, down_time=down_time))
+            operation = self.database.write(partial(workflows.skip_blocked_steps, seen=seen, down_time=down_time))
             self._runner.send(RequestContext.from_message(operation.details["context"]), operation)
 
     def _delete_without_host(self, job: Job) -> None:

@@ -81,8 +81,8 @@ def delete_arqs(database: Database, bindings: ServerBindings) -> int:
 def delete_images(database: Database, snapshots: Snapshots, running_since: datetime | None = None) -> None:
     """Delete the shelve images and imported images that no server needs.
 
-    An import without a heartbeat is abandoned only if the conductor ran for the whole timeout. After a restore of the database, its
-    image may be under a guest that the hosts have yet to report.
+    An import without a heartbeat counts as abandoned only if the conductor ran for the whole timeout. After a restore of the database, its
+    image may back a guest that the hosts have yet to report.
     """
     heartbeat_cutoff = utcnow() - IMPORT_TIMEOUT
     with database.read() as conn:

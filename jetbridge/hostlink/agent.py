@@ -113,9 +113,9 @@ class HostAgent:
         asyncio.run_coroutine_threadsafe(start(), self._loop).result()
 
     async def _connect(self, address: str, path: str, secret: str, max_size: int) -> ClientConnection:
-        """A controller that accepts the connection but does not finish the handshake gets twice the time next.
+        """Open a WebSocket. If the controller accepts the connection but the handshake times out, double that timeout.
 
-        It may be busy with all other hosts. If they all gave up and tried again, none would ever finish.
+        The controller may be busy with many hosts' handshakes. With a fixed timeout, all of them would retry for ever.
         """
         deadline, handshake_seconds = asyncio.timeout(CONNECT_SECONDS), self._handshake_seconds
 
@@ -124,7 +124,7 @@ class HostAgent:
             self._handshake_seconds = min(2 * handshake_seconds, wire.HANDSHAKE_SECONDS)
             return ClientConnection(*positional, **named)
 
-        # A stream's reader may pause for long, and then reads no pong either.
+        # Streams are not pinged: a reader that pauses would miss the pong.
         pings = wire.PING_SECONDS if path == wire.SESSION_PATH else None
         connecting = connect(
             f"wss://{address}{path}",
@@ -218,7 +218,7 @@ class HostAgent:
                 self._loop.call_soon_threadsafe(broadcast, [session.websocket], message.encode())
 
     def _start_task(self, work: Any) -> None:
-        """Run a coroutine, and hold its task, because the loop does not."""
+        """Run a coroutine, and keep a reference to its task, because the loop keeps only a weak one."""
         self._tasks.add(task := asyncio.create_task(work))
         task.add_done_callback(self._tasks.discard)
 
@@ -231,4 +231,5 @@ class HostAgent:
 
 
 def outdated(host: str, call: str) -> NotSupported:
+    """Return the error for a call that the host's agent does not support."""
     return NotSupported(f"The agent on host {host} is too old for this action ({call}). Upgrade Jetbridge on {host}.")

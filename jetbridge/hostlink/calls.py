@@ -98,7 +98,7 @@ _REPLY_LIMIT_OVERRIDES = {
     "connection.networks": 256 << 10,
     "disks.facts": 256 << 10,
 }
-"""The control plane keeps these results, in its database or in a cache."""
+"""Lower size limits for the results that the control plane stores or caches."""
 
 _LOCAL_METHODS = ("connection.close", "connection.subscribe", "folders.path")
 _LONG_CALLS = frozenset(
@@ -109,12 +109,12 @@ _LONG_CALLS = frozenset(
         *("volumes.create", "volumes.copy", "volumes.delete"),
     )
 )
-"""Their duration grows with the guest's disks or memory."""
+"""The calls with a long timeout. Their duration grows with the guest's disks or memory."""
 _BASE64 = ConfigDict(ser_json_bytes="base64", val_json_bytes="base64")
 
 
 class OversizedReply(ValueError):
-    """An honest host may send one too, so it fails only its call."""
+    """A reply exceeds its limit. A healthy host can cause this, so the call fails but the link stays up."""
 
 
 @dataclass(frozen=True)

@@ -65,7 +65,7 @@ class JoinToken(BaseModel):
 
 
 class Credential(BaseModel):
-    """All that a joined host holds. ``certificate`` is the only one that it accepts from a controller."""
+    """A joined host's login data. ``certificate`` is the pinned certificate of the controllers."""
 
     host: str
     addresses: Addresses

@@ -1,4 +1,4 @@
-"""A WebSocket extension that changes no frame, and fails a connection that floods the listener below the messages.
+"""A WebSocket extension that rate-limits pings and pongs and rejects fragmented messages. It changes no frame.
 
 The library answers pings and collects fragments before any limit on messages applies, on the thread that all hosts share.
 """
@@ -15,7 +15,7 @@ from websockets.typing import ExtensionName, ExtensionParameter
 
 NAME = ExtensionName("x-jetbridge-limits")
 CONTROL_FRAMES = 100
-"""So many pings and pongs may arrive at once, and after that one each second."""
+"""The burst limit for pings and pongs. The sustained limit is one per second."""
 
 
 class FrameLimits(Extension):

@@ -36,13 +36,13 @@ CLEANUP_SECONDS = 10.0
 BURST, PER_SECOND = 500, 50
 """A host's events and reports of progress are read at this rate at most."""
 REPLY_UNIT = 128 << 10
-"""So many bytes of replies count as one event, which limits the time spent on parsing them."""
+"""The number of reply bytes that count as one event in that rate limit. This bounds the time spent on parsing."""
 _MAX_NOTIFICATION_BYTES = 512
 
 
 @dataclass
 class Ticket:
-    """The right of one host to open one stream. ``serve`` gets the control plane's end, in a thread of its own."""
+    """A one-time token that lets one host open one stream. ``serve`` gets the control plane's end, in a thread of its own."""
 
     link: Link
     serve: Callable[[socket.socket], None]

@@ -29,7 +29,7 @@ from jetbridge.virt.relay import keep_alive
 
 logger = logging.getLogger(__name__)
 _library_log = logging.getLogger(f"{__name__}.websockets")
-_library_log.setLevel(logging.CRITICAL)  # it would log a traceback for every stranger that connects
+_library_log.setLevel(logging.CRITICAL)  # it would log a traceback for every unknown client
 
 
 class Credentials(Protocol):
@@ -157,7 +157,7 @@ class Listener:
 
 
 async def _ping(connection: ServerConnection, link: Link) -> None:
-    """Only sessions are pinged. A stream's reader may pause for long, and then reads no pong either."""
+    """Ping a session until it ends. Streams are not pinged: a reader that pauses would miss the pong."""
     with suppress(ConnectionClosed):
         while True:
             await asyncio.sleep(wire.PING_SECONDS)

@@ -24,7 +24,7 @@ DIGEST_HEADER = "X-Jetbridge-Credential-Digest"
 PING_SECONDS = 10.0
 """A connection is dropped if a ping, sent at this interval, has no answer within twice this time."""
 HANDSHAKE_SECONDS = 80.0
-"""The longest wait for a handshake. When all hosts connect at once, theirs share one thread and end only together."""
+"""The maximum handshake timeout. It is long because the handshakes of all hosts share one thread."""
 HELLO_BYTES = 1 << 20
 ERROR_CHARACTERS = 4096
 

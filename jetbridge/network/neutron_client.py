@@ -88,7 +88,7 @@ class NeutronClient:
             filters["marker"] = found[-1]["id"]
 
     def require_roles(self) -> None:
-        """Name a role that the service user lacks. Call it only after a symptom, because Neutron's policy may differ."""
+        """Raise if the service user lacks a role. Call it only after a request failed: Neutron's policy may need fewer."""
         access = self._auth.auth_ref if isinstance(self._auth, identity.Password) else None
         for role in ROLES:
             if access is not None and role not in (access.role_names or ()):

@@ -49,7 +49,7 @@ class InProcessBus:
         self._last_seconds = grace_seconds
         self._handlers: dict[tuple[str, str | None], Mapping[str, Handler]] = {}
         self._condition = threading.Condition()
-        self._accepted = 0  # casts that were accepted and have not ended
+        self._pending_casts = 0  # casts that were accepted and have not ended
         self._stopping = False
         self._dropping = False
         self._handler_state = threading.local()
@@ -76,7 +76,7 @@ class InProcessBus:
         message = plain_message(payload, f"{topic}.{method}")
         with self._condition:
             self._refuse_when_stopping(topic, method)
-            self._accepted += 1
+            self._pending_casts += 1
         with sent(self._hops, HopKind.CAST, context, target_name(topic, server), method, message, source) as hop:
             try:
                 self._executor.submit(self._run_cast, handler, context, topic, method, message, server, hop.traceparent)
@@ -126,13 +126,13 @@ class InProcessBus:
         """
         with self._condition:
             self._stopping = True
-            if self._condition.wait_for(lambda: self._accepted == 0, self._drain_seconds):
+            if self._condition.wait_for(lambda: self._pending_casts == 0, self._drain_seconds):
                 return
             self._dropping = True
             logger.warning(
-                "Stopping with %d messages unfinished: those that wait for a worker are dropped", self._accepted
+                "Stopping with %d messages unfinished: those that wait for a worker are dropped", self._pending_casts
             )
-            self._condition.wait_for(lambda: self._accepted == 0, self._last_seconds)
+            self._condition.wait_for(lambda: self._pending_casts == 0, self._last_seconds)
 
     def _handler(self, topic: str, method: str, server: str | None) -> Handler:
         with self._condition:
@@ -182,6 +182,6 @@ class InProcessBus:
 
     def _cast_ended(self) -> None:
         with self._condition:
-            self._accepted -= 1
-            if self._accepted == 0:
+            self._pending_casts -= 1
+            if self._pending_casts == 0:
                 self._condition.notify_all()

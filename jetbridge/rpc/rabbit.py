@@ -186,7 +186,7 @@ class Receiver:
                 with suppress(TimeoutError):
                     self._connection.drain_events(timeout=POLL_SECONDS)
                 self._connection.heartbeat_check()
-            except Exception as error:  # noqa: BLE001 - the process is deaf without this thread
+            except Exception as error:  # noqa: BLE001 - this thread must survive, or no message would arrive
                 logger.warning("The connection to RabbitMQ failed; reconnecting: %r", error)
                 self._connection.collect()
                 self._ending.wait(RECONNECT_SECONDS)

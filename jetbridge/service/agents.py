@@ -233,7 +233,7 @@ class Agents:
         # Use separate threads: the bus's workers may have hundreds of builds queued.
         threads = ThreadPoolExecutor(min(len(new_agents), settings.workers), thread_name_prefix="start")
         unresumed = {}
-        with resources.reports.held():
+        with resources.reports.paused():
             try:
                 for name, outcome in [
                     (name, threads.submit(agent.start, dead, replaces_agent=name in self._served))
@@ -276,7 +276,7 @@ class Agents:
 
     def settle_reports(self, seconds: float) -> bool:
         """Wait until each host's report to Placement has succeeded or failed. Return False on timeout."""
-        return self._resources.reports.settle(seconds)
+        return self._resources.reports.wait_until_idle(seconds)
 
     def remove(self, name: str) -> None:
         """Stop serving a host. Its connection stays open, because operations continue and the host may return."""

@@ -1,4 +1,4 @@
-"""Bounds the API's connections in number, and in the time that they keep the server waiting.
+"""Limits the number of API connections, and closes those whose client stalls.
 
 uvicorn has a timeout only between requests. A client that sends nothing, stalls in a request or stops reading would keep
 its file descriptor, and the agents in the same process need descriptors too.

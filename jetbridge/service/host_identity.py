@@ -17,7 +17,7 @@ from jetbridge.virt.connection import HypervisorConnection
 
 
 def host_name(database: Database, folder: Path, name: str, *, configured: bool, inferred: Iterable[str] = ()) -> str:
-    """Return the host that the machine with this state folder is in the database, or ``name`` for a new machine.
+    """Return the host name under which the database knows this machine, or ``name`` for a new machine.
 
     ``inferred`` is read only if the folder names no known host, as after an upgrade or a restore.
     Raises ``InvalidConfiguration`` if the operator has ``configured`` another name.

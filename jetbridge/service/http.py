@@ -24,7 +24,7 @@ from jetbridge.service.connections import Connections, reserve_descriptors
 logger = logging.getLogger(__name__)
 
 RENEWAL_PERIOD = timedelta(days=21)
-"""How long before its expiry a certificate is due. ACME clients renew earlier."""
+"""How long before its expiry a certificate causes a warning. ACME clients renew earlier."""
 START_SECONDS = 30.0
 STOP_SECONDS = 5
 HEAD_LIMIT = 64 * 1024

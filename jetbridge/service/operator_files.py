@@ -20,7 +20,7 @@ AUTHORITY = "TLS authority"
 
 
 def named_by(settings: Settings) -> dict[Path, str]:
-    """Return the purpose of each file."""
+    """Return the files that the settings name, each with its purpose."""
     named = [
         *((origin, CONFIGURATION) for origin in settings.origins.values() if Path(origin).is_file()),
         (settings.http_basic_auth_user_file, USERS),

@@ -133,7 +133,7 @@ class Job:
 class Runner:
     """``host`` is None for the conductor. ``owner`` names the process.
 
-    A host runs one operation of a server at a time. The conductor only keeps two threads out of the same operation.
+    A host runs one operation of a server at a time. The conductor locks only the operation, not the server.
     """
 
     database: Database
@@ -159,7 +159,7 @@ class Runner:
     def resume(self, operation: Operation, dead_owners: Collection[str]) -> None:
         """Run a step whose message was lost, whose process died, or that is to be retried.
 
-        A host runs all of the server's operations, oldest first, because this thread's lock keeps the others out.
+        A host runs all of the server's operations, oldest first, because this thread holds the server's lock.
         """
         uuid = operation.instance_uuid
         with self.locks.try_hold(uuid if self.host else str(operation.id)) as free:

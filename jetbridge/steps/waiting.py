@@ -18,7 +18,7 @@ logger = logging.getLogger(__name__)
 
 
 def must_wait(job: Job, error: JetbridgeError) -> bool:
-    """Return whether the scheduler's error leaves the request in the queue. An outage does not cost it its place."""
+    """Return whether the scheduler's error leaves the request in the queue. A scheduler outage keeps it queued too."""
     return isinstance(error, WaitsForDevices) or (job.details.waited and isinstance(error, ServiceUnavailable))
 
 

@@ -137,6 +137,7 @@ def require_idle(conn: Connection, server: Server, kind: str) -> None:
 
 
 def refuse_data_loss(kind: str, spec: RequestSpec) -> None:
+    """Raise ``Conflict`` if an operation of this kind would delete the server's ephemeral disk."""
     uuid = spec.instance_uuid
     if kind == "shelve" and spec.flavor.ephemeral_gb:
         raise Conflict(
@@ -271,14 +272,14 @@ def fallback_step(
 
 
 def after_fallbacks(conn: Connection, server: Server | None, operation: Operation, down_time: int) -> Operation:
-    """Follow all detours. The caller stores the operation."""
+    """Apply ``fallback_step`` until the operation is at a step that can run. The caller stores the operation."""
     while found := fallback_step(conn, server, operation, down_time):
         details = replace(Details(**operation.details), error=found[1])
         operation = replace(at_step(conn, server, operation, details, found[0]), heartbeat=utcnow())
     return operation
 
 
-def divert(conn: Connection, seen: Operation, down_time: int) -> Operation:
+def skip_blocked_steps(conn: Connection, seen: Operation, down_time: int) -> Operation:
     """Skip the steps that cannot run."""
     server, operation = load(conn, seen)
     after = after_fallbacks(conn, server, operation, down_time)

@@ -33,7 +33,7 @@ def choose(conn: Connection, size_gb: int, service_down_time: int, *, blank: boo
 
 @contextmanager
 def admitting(conn: Connection, host: str | None, size_gb: int) -> Iterator[None]:
-    """Wrap the change that stores this much more on a host. Raises ``Conflict`` and ``HostNotFound``."""
+    """Check that ``size_gb`` more fits on the host, run the block, and update the host's reserved disk space. Raises ``Conflict`` and ``HostNotFound``."""
     if host is None:
         yield
         return

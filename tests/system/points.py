@@ -136,7 +136,7 @@ def discovered() -> dict[str, tuple[Point, ...]]:
             for flow in FLOWS:
                 now[0] = found[flow] = set()
                 run_flow(cloud, flow, flavors[flow])
-                cloud.until(lambda: bus._accepted == 0, "the last handler ended")
+                cloud.until(lambda: bus._pending_casts == 0, "the last handler ended")
         finally:
             cloud.stop()
     points: dict[str, tuple[Point, ...]] = {}

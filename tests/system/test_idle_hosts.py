@@ -39,7 +39,7 @@ def run_periodic(bench: Bench, name: str) -> list[str]:
     bench.cloud.events.clear()
     agent = agent_of(bench, name)
     agent.periodic()
-    assert agent._reports.settle(30)
+    assert agent._reports.wait_until_idle(30)
     return [
         event.what for event in bench.cloud.events if (event.source, event.target) == (f"compute:{name}", "placement")
     ]

@@ -308,7 +308,7 @@ def test_a_session_that_waits_for_a_guest_to_shut_down_ends_with_its_link(cloud,
     cloud.wait_connected("h2")
     guest = Guest.boot(cloud, {}, on="h2")
     cloud.act(guest.id, "os-stop")
-    cloud.until(lambda: cloud.agent("h2")._waits._waits and asked.is_set(), "the guest ignores the request")
+    cloud.until(lambda: cloud.agent("h2")._stop_waits._waits and asked.is_set(), "the guest ignores the request")
     time.sleep(0.2)
     session = cloud.service.joined.sessions["h2"]
     session.link.close("the test cuts it")

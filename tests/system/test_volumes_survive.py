@@ -8,7 +8,7 @@ from dataclasses import replace
 
 import pytest
 
-from jetbridge.conductor.attachments import settle_idle_servers
+from jetbridge.conductor.attachments import reconcile_idle_servers
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.settings import Settings
 from jetbridge.service.backup import write_backup
@@ -154,7 +154,9 @@ def test_the_volume_of_a_server_that_is_deleted_on_an_unreachable_host_waits_for
     cloud.reload(fleet(hosts()["hosts"][1]))
     cloud.delete(guest.id)
     cloud.wait_gone(guest.id)
-    settle_idle_servers(cloud.service.database, volumes_for(cloud.service.database, cloud.service.bus, cloud.settings))
+    reconcile_idle_servers(
+        cloud.service.database, volumes_for(cloud.service.database, cloud.service.bus, cloud.settings)
+    )
     assert (volume.status, guest.running_on) == ("in-use", ["h1"])
     cloud.reload(hosts())
     volume.wait("available")

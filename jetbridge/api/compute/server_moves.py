@@ -121,7 +121,7 @@ def _confirm_or_revert(call: Call, server_id: str, transition: states.Transition
         require_up(
             call, conn, server, operation.details["source_host" if transition is states.REVERT else "target_host"]
         )
-        return workflows.divert(conn, operation, call.services.settings.service_down_time)
+        return workflows.skip_blocked_steps(conn, operation, call.services.settings.service_down_time)
 
     workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)
 

@@ -169,7 +169,7 @@ def delete(server_id: str, call: ComputeCall) -> Response:
             return unfinished
         operation = workflows.begin(conn, context, server, "delete")
         return [
-            *(workflows.divert(conn, each, call.services.settings.service_down_time) for each in earlier),
+            *(workflows.skip_blocked_steps(conn, each, call.services.settings.service_down_time) for each in earlier),
             operation,
         ]
 

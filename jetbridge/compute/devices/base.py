@@ -204,7 +204,7 @@ class DeviceDriver:
         return {}
 
     def vacate(self, context: RequestContext, claim: Claim, after: Claim) -> None:
-        """Like ``teardown``, for the devices that the claim loses when its server is released. ``after`` is the rest."""
+        """Like ``teardown``, for the devices that the claim loses when its server is released. ``after`` is the reduced claim."""
         self.teardown(context, claim)
 
     def shrink(self, tx: HostTransaction, claim: Claim, after: Claim) -> None:
@@ -235,7 +235,7 @@ class DiscoversDevices(Protocol):
     """A lower number runs ``examine`` later and ``discover`` earlier, so its devices are known to the others."""
 
     def configured(self, reports: Sequence[Report]) -> Mapping[str, str]:
-        """At start: check the kind's options, and return the option that exposes each PCI function to guests."""
+        """Check the kind's options at start. Return a map from PCI address to the option that exposes it to guests."""
         return {}
 
     def examine(self, scan: Scan) -> Scan:

@@ -26,6 +26,6 @@ def device_reports(
 
 
 def function_facts(host: AgentHost, context: RequestContext, claim: Claim, functions: Mapping[str, str]) -> Facts:
-    """Describe the place and size of ``DeviceDriver.functions``. An mdev counts as large as its parent."""
+    """Return the ``DeviceFacts`` of each entry of ``DeviceDriver.functions``. An mdev gets those of its parent."""
     reports = device_reports(host, context, claim.server.uuid, only=set(functions.values()))
     return {key: DeviceFacts.of(reports[address]) for key, address in functions.items() if address in reports}

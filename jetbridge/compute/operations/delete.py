@@ -51,7 +51,7 @@ def delete(host: AgentHost, job: Job, waits: StopWaits, report: Callable[[], Non
 
 
 def _free_devices(host: AgentHost, job: Job, claim: Claim, report: Callable[[], None]) -> None:
-    """A user who sees the server disappear must be able to boot on its devices at once."""
+    """Free the devices before the server is deleted, so that a new server can use them immediately afterwards."""
     drivers = host.drivers_of(claim)
     for driver in (each for each in reversed(drivers) if each.step):
         with job.part(str(driver.step)):

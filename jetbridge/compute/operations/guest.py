@@ -69,6 +69,7 @@ def power_off(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
 
 
 def shut_down(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
+    """Stop the source guest of a move or shelve, and unbind its ports and accelerators."""
     if job.operation.kind not in ("evacuation", "recovery"):
         ownership.require_folder(host, job.server)
         manual_edits.require_folder_replaceable(host, job.source)
@@ -118,9 +119,10 @@ def spawn(host: AgentHost, job: Job) -> None:
 
 
 def clean(host: AgentHost, job: Job) -> None:
+    """Remove the server's released claims on this host, with their guests and files."""
     for claim in job.claims.values():
         if claim.role is Role.RELEASED and claim.host == host.name:
-            # A new folder can have been in service only if the database was restored from the middle of the operation.
+            # Keep a new folder that a guest has used. That happens only after a restore from a mid-operation backup.
             new = claim.uuid == job.details.target and not job.details.swapped and not claim.server.deleted
             used = new and host.connection.folders.was_in_service(claim.server.folder)
             claims.drop(host, job.context, replace(claim, keep_disk=True) if used else claim)

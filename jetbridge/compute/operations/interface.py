@@ -237,7 +237,7 @@ def _remove_marked_nics_of(host: AgentHost, context: RequestContext | None, serv
 
 
 def _require_original_request(job: Job) -> None:
-    """Refuse an attach whose caller got no response and may have retried. Its permissions also need the user's token."""
+    """Refuse to resume an interrupted attach. The caller may have retried, and permission checks need its token."""
     if job.resumed or (job.details.has_token and not job.context.token):
         raise InterfaceAttachFailed(server=job.server.uuid, reason="the request was interrupted. Retry it.")
 

@@ -19,6 +19,7 @@ from jetbridge.steps.runner import Job
 
 
 def reserve(host: AgentHost, job: Job) -> None:
+    """Claim the destination host's resources for the server."""
     details, uuid = job.details, str(job.details.target)
     if uuid in job.claims:
         return
@@ -82,6 +83,7 @@ def check_disk(host: AgentHost, job: Job) -> None:
 
 
 def switch(host: AgentHost, job: Job) -> None:
+    """Make the target claim the server's current one."""
     _make_current(host, job, job.target)
 
 

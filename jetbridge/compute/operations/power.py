@@ -139,7 +139,7 @@ def _warn_of_old_definition(context: RequestContext, claim: Claim, error: Jetbri
 
 @contextmanager
 def _recording_domain_state(host: AgentHost, job: Job) -> Iterator[Claim]:
-    """Yield the server's claim. Afterwards, the domain's state gives the operation's result, even after a failure."""
+    """Yield the server's claim. On exit, set the operation's result from the domain's state, even after a failure."""
     mismatch = False
     try:
         yield job.current or store.current_claim(host, job.server.uuid)

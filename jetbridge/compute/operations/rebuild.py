@@ -33,6 +33,7 @@ def create_disks(host: AgentHost, job: Job) -> None:
 
 
 def swap_disks(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
+    """Stop the guest, and switch the server to the new disks."""
     if not job.details.swapped:
         manual_edits.report_losses(host, job.context, job.source, manual_edits.Scope.FOLDER)
         guest.power_off(host, job, waits)
@@ -52,6 +53,7 @@ def _preserve_ephemeral(host: AgentHost, job: Job) -> None:
 
 
 def swap_back(host: AgentHost, job: Job) -> None:
+    """Undo ``swap_disks``."""
     if job.details.swapped:
         guest.abandon(host, job)
         _swap(job)

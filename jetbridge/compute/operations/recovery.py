@@ -35,6 +35,7 @@ def set_aside(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
 
 
 def take_disk(host: AgentHost, job: Job) -> None:
+    """Fill the new claim's folder from the recovered folder or shelve image."""
     details, server = job.details, job.target.server
     if details.disk_folder is None:
         shelve.download(host, job)

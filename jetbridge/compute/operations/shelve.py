@@ -20,6 +20,7 @@ def check_space(host: AgentHost, job: Job) -> None:
 
 
 def upload(host: AgentHost, job: Job) -> None:
+    """Upload the root disk to the operation's image. A shelve also saves the firmware state."""
     image_id, server = str(job.details.image_id), job.server
     if server.flavor.volume_backed:  # there is no image, so the firmware state is stored under the server's UUID
         _save_firmware(host, job, server.uuid)

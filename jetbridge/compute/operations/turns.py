@@ -69,6 +69,7 @@ def release_resources(host: AgentHost, job: Job, report: Callable[[], None]) -> 
 
 
 def claim_again(host: AgentHost, job: Job) -> None:
+    """Grow the released server's claim to the resources that the scheduler selected."""
     details = job.details
     selection = replace(Selection.from_message(details.selection), allocation=details.allocations[str(details.target)])
     wanted = replace(job.source, spec=request_specs.from_json(details.spec))

@@ -21,7 +21,7 @@ from jetbridge.steps.runner import Interrupted, Job
 def create(host: AgentHost, job: Job) -> None:
     volume = _load(host, job.operation.instance_uuid)
     folder_id = volume_files.prepare(host, volume)
-    if host.connection.volumes.size_gb(volume.id) is None:  # a file gets its name only when it is complete
+    if host.connection.volumes.size_gb(volume.id) is None:  # an incomplete file has a temporary name
         _write(host, job, volume)
     _finish(host, job, status=VolumeStatus.AVAILABLE, folder_id=folder_id)
 

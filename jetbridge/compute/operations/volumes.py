@@ -89,7 +89,7 @@ def remove_guest(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
         for device in (each for each in job.server.volumes if each.volume_id in possibly_detached):
             block_devices.save(conn, replace(device, delete_on_termination=False), "delete_on_termination")
 
-    if possibly_detached:  # before the domain goes, because a repeat of this step could no longer tell
+    if possibly_detached:  # record this first: without the domain, a repeated step cannot detect them
         job.commit(preserve)
     with waits.ignoring(job.server.domain_name):
         ownership.destroy_domain(host, job.context, uuid)

@@ -48,7 +48,7 @@ class ReportQueue:
         self._submit(items)
 
     @contextmanager
-    def held(self) -> Iterator[None]:
+    def paused(self) -> Iterator[None]:
         """Start no reports inside this block, so that a large fleet finishes starting sooner. Requests stay queued."""
         with self._lock:
             self._pause_count += 1
@@ -60,7 +60,7 @@ class ReportQueue:
                 items = self._take_ready()
             self._submit(items)
 
-    def settle(self, timeout: float | None = None) -> bool:
+    def wait_until_idle(self, timeout: float | None = None) -> bool:
         """Wait until the queue is idle. Return False on timeout."""
         with self._idle:
             return self._idle.wait_for(lambda: not self._waiting and not self._running, timeout)

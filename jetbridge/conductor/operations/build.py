@@ -36,7 +36,7 @@ class BuildSteps:
     bindings: ServerBindings
 
     def select_host(self, job: Job) -> None:
-        """Select a host for this build and its followers, or another host after a failure."""
+        """Select a host for this build and its followers (the other builds of the same request), or reschedule it."""
         failure, job.notes["error"] = job.details.error, None  # any error below includes it
         excluded = self._hosts_to_exclude(job, str(failure)) if job.details.target_host else job.details.failed_hosts
         group = [job.server]

@@ -104,6 +104,7 @@ class MoveSteps:
         self.snapshots.create(job.context, replace(image, protected=True))
 
     def offload(self, job: Job) -> None:
+        """Take the shelved server off its host."""
         job.commit(lambda conn: claims.switch(conn, job.current, None))
 
     def switch_back(self, job: Job) -> None:
@@ -134,6 +135,7 @@ class MoveSteps:
         job.commit(write, released_host=claim.host)
 
     def finish(self, job: Job) -> None:
+        """Set the final allocations, and delete the images that the operation no longer needs."""
         details, server = job.details, job.server
         if details.attempts or job.current is None:
             self.allocate(job)

@@ -1,4 +1,4 @@
-"""The bus as one joined host's agent sees it: its handlers run on the session's own threads."""
+"""A bus wrapper that runs the handlers of one joined host on the threads of its session."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ from jetbridge.rpc.bus import Bus, Handler, Payload, reply_timeout
 logger = logging.getLogger(__name__)
 
 MAX_CALLERS, CALLER_WAIT_SECONDS = 4, 5.0
-"""How many shared threads may wait for one host's replies, and how long another waits for its turn."""
+"""How many shared threads may wait for one host's replies, and how long a further caller waits for a free slot."""
 
 
 class SessionBus:
-    """Implements ``Bus``. Calls have their own lane, so that they do not wait behind builds."""
+    """Implements ``Bus``. Calls have their own threads, so that they do not wait behind builds."""
 
     def __init__(self, bus: Bus, host: str, casts: Executor, calls: Executor) -> None:
         self._bus, self._host, self._casts, self._calls = bus, host, casts, calls

@@ -32,17 +32,17 @@ from jetbridge.rpc import payloads, replies
 from jetbridge.service.addresses import machine_addresses
 from jetbridge.service.agents import AgentResources
 from jetbridge.service.joined.database import SharedDatabase
-from jetbridge.service.joined.lane import Lane
+from jetbridge.service.joined.lane import BoundedExecutor
 from jetbridge.service.joined.session import Session
 from jetbridge.service.open_files import raise_limit
 
 logger = logging.getLogger(__name__)
 
 STARTS_AT_ONCE, START_SECONDS = 8, 5.0
-"""How many agents start at a time. One that takes longer gives up its place, so a slow host delays no other."""
+"""How many agents start at a time. One that takes longer frees its slot, so that a slow host delays no other."""
 REPORTS_AT_ONCE = 4
 SESSION_SECONDS = 1.0
-"""The least time between the starts of a host's sessions, which limits the cost of one that reconnects in a loop."""
+"""The minimum time between the starts of a host's sessions, which limits the cost of one that reconnects in a loop."""
 STOP_SECONDS = 30.0
 
 
@@ -74,7 +74,9 @@ class JoinedHosts:
         self._newest_links: dict[str, Link] = {}  # the newest link of each host that has a thread
         self._registrations, self._starts = threading.Semaphore(STARTS_AT_ONCE), threading.Semaphore(STARTS_AT_ONCE)
         database: Any = SharedDatabase(shared.database)
-        self._session_resources = replace(shared, database=database, reporting=Lane(REPORTS_AT_ONCE, "host-report"))
+        self._session_resources = replace(
+            shared, database=database, reporting=BoundedExecutor(REPORTS_AT_ONCE, "host-report")
+        )
         self._lock, self._opening = threading.Lock(), threading.Lock()
         self._listener: Listener | None = None
         self._stopped = False

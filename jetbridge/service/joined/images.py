@@ -63,7 +63,7 @@ class JoinedImages:
         self.link.call(CALLS["transfers.prune"], cached, in_use)
 
     def _transfer(self, call: str, serve: Callable[[socket.socket], None], argument: object) -> Any:
-        """An error of the store explains the host's own, which only says that the stream ended."""
+        """Run a host call with a stream. Prefer the image store's error, because the host sees only a closed stream."""
         with self.link.ticket(serve) as ticket:
             try:
                 result = self.link.call(CALLS[call], ticket.secret, argument)

@@ -12,16 +12,16 @@ from typing import Any, TypeVar
 T = TypeVar("T")
 
 
-class Lane(Executor):
+class BoundedExecutor(Executor):
     """Runs work on at most ``limit`` threads. Unlike a pool it keeps no idle thread, which matters with many hosts.
 
-    With ``within``, it borrows the threads of that executor. That suits only work that never waits for the host.
+    With ``parent``, it borrows the threads of that executor. That suits only work that never waits for the host.
     """
 
-    def __init__(self, limit: int, name: str, within: Executor | None = None) -> None:
-        self._limit, self._name, self._parent = limit, name, within
+    def __init__(self, limit: int, name: str, parent: Executor | None = None) -> None:
+        self._limit, self._name, self._parent = limit, name, parent
         self._queue: deque[tuple[Future[Any], Callable[[], Any]]] = deque()
-        self._threads = 0  # this includes those that ``within`` has yet to provide
+        self._threads = 0  # this includes those that ``parent`` has yet to provide
         self._running = 0
         self._closed = False
         self._changed = threading.Condition()

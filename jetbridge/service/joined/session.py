@@ -26,7 +26,7 @@ from jetbridge.service.agents import AgentResources, Agents, HostParts
 from jetbridge.service.fleet_agents import check_host_options
 from jetbridge.service.joined.bus import MAX_CALLERS, SessionBus
 from jetbridge.service.joined.images import JoinedImages
-from jetbridge.service.joined.lane import Lane
+from jetbridge.service.joined.lane import BoundedExecutor
 from jetbridge.service.liveness import dead_owners, new_owner, refuse_served
 
 logger = logging.getLogger(__name__)
@@ -42,8 +42,8 @@ class Session:
         self.finished = threading.Event()
         self._settings, self._images = settings, images
         name, limits = f"host-{link.host}", (settings.workers, settings.workers, MAX_CALLERS)
-        work, copies, calls = (Lane(limit, name) for limit in limits)
-        reports = Lane(1, name, within=shared.reporting)  # a report asks only the database and Placement
+        work, copies, calls = (BoundedExecutor(limit, name) for limit in limits)
+        reports = BoundedExecutor(1, name, parent=shared.reporting)  # a report never calls the host
         self._executors = (work, copies, calls, reports)
         self._resources = replace(
             shared,
@@ -88,7 +88,7 @@ class Session:
         """
         try:
             self._agents.remove(self.link.host)
-            self._resources.bus.withdraw("compute", server=self.link.host)  # a start that failed may have served
+            self._resources.bus.withdraw("compute", server=self.link.host)  # a failed start may have left handlers
             for wait in (False, True):
                 for lane in self._executors:
                     lane.shutdown(wait)

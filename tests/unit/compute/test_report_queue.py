@@ -40,7 +40,7 @@ def test_concurrent_reports_are_limited() -> None:
     assert len(pool.tasks) == 2
     pool.do_all()
     assert done == [0, 1, 2, 3, 4]
-    assert queue.settle(timeout=0)
+    assert queue.wait_until_idle(timeout=0)
 
 
 def test_a_waiting_key_is_replaced_and_a_running_key_runs_once_more() -> None:
@@ -93,8 +93,8 @@ def test_no_report_starts_while_the_queue_is_held() -> None:
     pool, done = ManualPool(), list[str]()
     queue = ReportQueue(pool, at_once=2)
     queue.submit("before", lambda: done.append("before"))
-    with queue.held():
-        with queue.held():
+    with queue.paused():
+        with queue.paused():
             for name in ("a", "b", "c"):
                 queue.submit(name, lambda name=name: done.append(name))
         pool.do_all()
@@ -102,4 +102,4 @@ def test_no_report_starts_while_the_queue_is_held() -> None:
     assert len(pool.tasks) == 2
     pool.do_all()
     assert done == ["before", "a", "b", "c"]
-    assert queue.settle(timeout=0)
+    assert queue.wait_until_idle(timeout=0)

@@ -120,9 +120,9 @@ def test_creating_a_reserved_vgpu_on_a_full_card_raises_placement_outdated(bench
     host = bench(devices=[VFIO_CARD], settings=settings("nvidia-558"))
     reserving = [claim(host, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))[0] for _ in range(3)]
     for server in reserving[:2]:
-        vgpus.make_new(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
+        vgpus.create_for_new_claim(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
     with pytest.raises(PlacementOutdated, match=r"carries no more vGPUs of type nvidia-558: .*Input/output error"):
-        vgpus.make_new(host.host, CONTEXT, store.current_claim(host.host, reserving[2].uuid))
+        vgpus.create_for_new_claim(host.host, CONTEXT, store.current_claim(host.host, reserving[2].uuid))
 
 
 def test_a_vf_that_has_its_type_keeps_it_when_its_server_is_started_again(bench: MakeBench) -> None:

@@ -197,7 +197,7 @@ class Harness:
 
     def delete(self, server: str) -> None:
         self.begin(server, "delete")
-        self.conductor.divert()
+        self.conductor.skip_blocked_steps()
 
     def boot(self) -> str:
         """Create a server and deliver all messages."""

@@ -3,13 +3,13 @@
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
-from jetbridge.service.joined.lane import Lane
+from jetbridge.service.joined.lane import BoundedExecutor
 
 
 def test_lanes_within_one_pool_share_its_threads_and_shut_down_without_waiting_for_a_free_thread():
     release = threading.Event()
     with ThreadPoolExecutor(1) as pool:
-        first, ended, last = (Lane(1, "host", within=pool) for _ in range(3))
+        first, ended, last = (BoundedExecutor(1, "host", parent=pool) for _ in range(3))
         busy = first.submit(lambda: release.wait(60) and threading.get_ident())
         dropped, kept = ended.submit(threading.get_ident), last.submit(threading.get_ident)
         ended.shutdown(wait=True)

@@ -17,6 +17,7 @@ KIND = "accelerator"
 
 
 def contribute(host: AgentHost, node: ComputeNode, observed: Mapping[str, ObservedProvider] | None) -> Contribution:
+    """Return the providers of the host's accelerators, and the allocations that their owners lack."""
     with host.database.read() as conn:
         found = accelerators.of_host(conn, node.id)
         devices = pci_devices.of_host(conn, node.id) if found else []

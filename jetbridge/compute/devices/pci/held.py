@@ -59,7 +59,7 @@ def mark_held_devices(host: AgentHost, node_id: int, *, starting: bool = False) 
 
 
 def changed_conditions(devices: Sequence[PciDevice], held: Holders) -> tuple[PciDevice, ...]:
-    """Return the devices whose condition changes. A held VF also holds its PF, and the reverse."""
+    """Return the devices whose condition changes. If a VF is held, its PF is marked too, and the reverse."""
     foreign = {device.address for device in devices if _is_used_by_other_guest(device, held)}
     cards = {device.parent_addr for device in devices if device.address in foreign and device.parent_addr}
     in_foreign_guests = foreign | (held.keys() - {device.address for device in devices})

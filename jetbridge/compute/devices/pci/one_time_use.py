@@ -25,7 +25,7 @@ def after_report(device: PciDevice, reserved: int, *, one_time_use: bool, cleane
 def after_renumbering(device: PciDevice) -> PciDevice:
     """Reset the mark to USED.
 
-    The new address's provider is not reserved yet, which would look like an operator's cleaning.
+    The provider of the new address is not reserved yet. With the mark RESERVED, that would mean that an operator cleaned it.
     """
     return marked(device, USED) if device.extra_info.get(MARK) == RESERVED else device
 

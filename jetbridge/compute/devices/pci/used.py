@@ -179,7 +179,7 @@ def _unrecorded_accelerators(host: AgentHost, conn: Connection, functions: Funct
 
 
 def orphaned(conn: Connection, node_id: int, functions: Functions) -> list[Use]:
-    """Return as released the records whose claim ended without releasing them, as when the host was removed."""
+    """Return the records whose claim is gone, marked as released. Removing a host can leave such records."""
     assigned = functions.assigned()
     unreleased = [use for use in functions.uses.values() if not use.released and use.address not in assigned]
     known = {claim.uuid for claim in claims.of_node(conn, node_id) if claim.live} if unreleased else ()

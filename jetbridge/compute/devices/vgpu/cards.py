@@ -142,6 +142,7 @@ def _warn_of_unused_options(host: AgentHost, config: VgpuConfig, cards: Sequence
 
 
 def contribute(host: AgentHost, node: ComputeNode, observed: Mapping[str, ObservedProvider] | None) -> Contribution:
+    """Return the providers of the host's vGPU cards, and the allocations that their vGPUs need."""
     with host.database.read() as conn:
         cards = vgpu_cards.of_node(conn, node.id)
         consumers = claims.consumers_of_node(conn, node.id)

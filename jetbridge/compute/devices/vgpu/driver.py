@@ -118,7 +118,7 @@ class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation,
 
     def prepare(self, context: RequestContext, claim: Claim, check_cancelled: Callable[[], None]) -> None:
         reused = all(vgpu.state is State.READY for vgpu in self._vgpus(claim))
-        lifecycle.make_new(self.host, context, claim)
+        lifecycle.create_for_new_claim(self.host, context, claim)
         if not reused:  # a card can be full with fewer vGPUs than its functions advertised
             self.host.follow_ups.add(FollowUp.INVENTORY)
 

@@ -107,8 +107,8 @@ def create_missing(host: AgentHost, context: RequestContext | None, claim: Claim
     return owned
 
 
-def make_new(host: AgentHost, context: RequestContext, claim: Claim) -> None:
-    """Run ``create_missing``. Raises ``PlacementOutdated`` if the card is full, which some drivers reveal only by refusing."""
+def create_for_new_claim(host: AgentHost, context: RequestContext, claim: Claim) -> None:
+    """Run ``create_missing``. Raises ``PlacementOutdated`` if it fails because the card is full."""
     try:
         create_missing(host, context, claim)
     except HypervisorError as error:
