@@ -1,6 +1,6 @@
 """The file that ``jetbridge export`` writes: a tar archive with a manifest, the files that it lists, and their checksums.
 
-Both directions stream. The reader trusts nothing, and accepts only the layout that the writer produces.
+Both directions stream. The reader validates all input, and accepts only the layout that the writer produces.
 """
 
 from __future__ import annotations
@@ -145,7 +145,7 @@ def chunks_of(file: BinaryIO) -> Iterator[bytes]:
 def with_backing(qcow2: Iterable[bytes], name: str) -> Iterator[bytes]:
     """Rename a qcow2 overlay's backing file, or with an empty name remove it.
 
-    An export names the base beside it, so that QEMU can open the unpacked disk. An import must follow no name at all.
+    An export names the base beside it, so that QEMU can open the unpacked disk. An import removes the name, so that QEMU opens no other file.
     """
     chunks, head = iter(qcow2), bytearray()
     while len(head) < CHUNK and (chunk := next(chunks, None)) is not None:

@@ -13,7 +13,8 @@ from typing import BinaryIO
 _MAGIC = b"QFI\xfb"
 _HEADER = struct.Struct(">4sIQIIQIIQ24xQ")
 _OFFSET = 0x00FF_FFFF_FFFF_FE00
-_COMPRESSED, _ZERO, _DIRTY, _ZSTD = 1 << 62, 1, 1, 8
+_COMPRESSED, _ZERO = 1 << 62, 1  # flags of an L2 table entry
+_DIRTY, _ZSTD = 1, 8  # the header's incompatible feature bits
 
 
 def backing_file(path: Path) -> Path | None:

@@ -69,7 +69,7 @@ def after_failed_start(host: AgentHost, claim: Claim, error: str) -> list[str]:
     for driver in host.drivers_of(claim):
         functions = driver.functions(claim)
         named += [address for key, address in functions.items() if key in error]
-        blamed = [functions[key] for key in health.blamed(error, functions)]
+        blamed = [functions[key] for key in health.faulty_devices_in(error, functions)]
         if blamed and (len(functions) == 1 or driver.independent_devices):
             _change_holds(host, blamed, lambda address, hold: hold or health.start_failed(host.name, address, error))
     return named

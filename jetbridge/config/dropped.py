@@ -83,7 +83,7 @@ def _is_known(entry: Entry) -> bool:
 
 def _unread_sections(entries: Sequence[Entry]) -> Finding:
     known = _join_unique(
-        entry.label for entry in entries if entry.section not in options.SECTIONS_OF_FILES_ALONE and _is_known(entry)
+        entry.label for entry in entries if entry.section not in options.CONFIG_FILE_ONLY_SECTIONS and _is_known(entry)
     )
     sections = _join_unique(f"[{entry.section}]" for entry in entries)
     cause = f"its sections {sections} are not read by Jetbridge, because the file is not named {OUR_FILES}"

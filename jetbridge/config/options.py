@@ -19,7 +19,7 @@ SETTINGS = settings_of(Settings)
 SECTIONS_WITHOUT_OPTIONS_YET: tuple[str, ...] = ()
 """Sections of features that this version lacks. Their options have no effect."""
 
-SECTIONS_OF_FILES_ALONE = (
+CONFIG_FILE_ONLY_SECTIONS = (
     auth_options.KEYSTONE,
     "database",
     "cyborg",
@@ -31,12 +31,13 @@ SECTIONS_OF_FILES_ALONE = (
 )
 """Sections that fleet files must not set, and that Jetbridge never suggests copying from another system's file."""
 
-OF_HOSTS = frozenset({("neutron", "physnets")})
+PER_HOST_OPTIONS = frozenset({("neutron", "physnets")})
 """Options in those sections that a fleet file may still set, because they describe a host, not a service."""
 
-OF_AGENTS = frozenset(setting.field for setting in SETTINGS if setting.read_by_agent)
+AGENT_FIELDS = frozenset(setting.field for setting in SETTINGS if setting.read_by_agent)
 """The ``Settings`` fields that agents read. A fleet reload applies them, while other fields need a restart."""
 
+# Nova's options that are accepted and have no effect.
 NO_EFFECT_YET = (
     frozenset({("scheduler", "max_placement_results"), ("DEFAULT", "migrate_max_retries")}) | neutron_options.NO_EFFECT
 )

@@ -49,7 +49,7 @@ def without_outside_services(settings: Settings) -> Settings:
     defaults = {
         setting.field: setting.default
         for setting in options.SETTINGS
-        if setting.group in sections and (setting.group, setting.name) not in options.OF_HOSTS
+        if setting.group in sections and (setting.group, setting.name) not in options.PER_HOST_OPTIONS
     }
     return replace(settings, **defaults, otlp_endpoint=None)
 

@@ -31,8 +31,10 @@ def apply_overrides(settings: Settings, overrides: Mapping[str, Mapping[str, Any
             raise InvalidConfiguration(
                 reason=f"{origin}: config: section {group!r} is not supported by this version of Jetbridge; remove it"
             )
-        of_host = isinstance(values, Mapping) and options.OF_HOSTS.issuperset((section, name) for name in values)
-        if section in options.SECTIONS_OF_FILES_ALONE and not of_host:
+        of_host = isinstance(values, Mapping) and options.PER_HOST_OPTIONS.issuperset(
+            (section, name) for name in values
+        )
+        if section in options.CONFIG_FILE_ONLY_SECTIONS and not of_host:
             raise InvalidConfiguration(
                 reason=(
                     f"{origin}: config: section {group!r} is not for fleet files; write it into a jetbridge.conf, and"

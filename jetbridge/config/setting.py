@@ -23,6 +23,7 @@ from jetbridge.numa.cpulist import parse_cpu_list
 T = TypeVar("T")
 
 MAX_INT = 2**31 - 1
+# Common ``expects`` texts.
 TRUTH = "true or false"
 PEM = "the path of a PEM file"
 

@@ -1,4 +1,4 @@
-"""Says which side of a joined host's link each option belongs to, and carries a host's own options across."""
+"""Classifies each option as the control plane's or a joined host's, and applies a host's options on the controller."""
 
 from __future__ import annotations
 

@@ -54,6 +54,7 @@ def check_platform(machine: Machine, probe: Probe, folders: Folders | None) -> d
 
 
 def unchecked(machine: Machine, what: str, fix: str) -> str:
+    """Report that a check was skipped, and return the result to display."""
     machine.report("host.unchecked", INFO, machine.name, f"{NOT_CHECKED}: {what}", fix)
     return NOT_CHECKED
 

@@ -1,4 +1,4 @@
-"""Find legal values that mean something other than they seem to."""
+"""Find valid configuration values that probably do not do what the operator intended."""
 
 from __future__ import annotations
 

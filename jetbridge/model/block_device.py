@@ -51,7 +51,7 @@ class BlockDevice:
     RELEASE_FIELDS: ClassVar = ("state", "pending", "delete_on_termination")
 
     def detached(self) -> BlockDevice:
-        """Return the row once the volume has left a server that lives on. The volume is kept."""
+        """Return the row once the volume has left a server that still exists. The volume is kept."""
         return replace(self, state=BlockDeviceState.RELEASED, pending=True, delete_on_termination=False)
 
     def terminated(self) -> BlockDevice:
@@ -61,6 +61,7 @@ class BlockDevice:
 
     @property
     def boots(self) -> bool:
+        """Whether this is the boot volume."""
         return self.slot is None
 
     def connection_on(self, compute_node_id: int | None) -> VolumeConnection | None:

@@ -38,6 +38,7 @@ class RequestContext:
         return None if self.is_admin else self.project
 
     def sees(self, project: str) -> bool:
+        """Return whether the caller can look up the project's objects."""
         return self.project_scope in (None, project)
 
     def to_message(self) -> dict[str, object]:

@@ -99,11 +99,10 @@ class VgpuTypeSpec:
 
 @dataclass(frozen=True)
 class FleetDevice:
-    """One PCI function. Addresses are canonical text (``0000:3b:00.0``; the domain may have up to eight digits), ids
-    four
-    lower-case hexadecimal digits. ``switch`` is the address of the PCIe switch above it, ``fabric`` the name of its
-    NVLink (or similar) group, ``bar_mb`` the size of its largest BAR in MiB. Without ``iommu_group``, it gets its own
-    group."""
+    """One PCI function. Addresses are canonical text (``0000:3b:00.0``; the domain may have up to eight digits), and
+    ids are four lower-case hexadecimal digits. ``switch`` is the address of the PCIe switch above it, ``fabric`` the
+    name of its NVLink (or similar) group, ``bar_mb`` the size of its largest BAR in MiB. Without ``iommu_group``, it
+    gets its own group."""
 
     address: str
     vendor_id: str
@@ -153,9 +152,8 @@ class SimulateSpec:
 @dataclass(frozen=True)
 class FleetHost:
     """A host of a fleet. ``devices`` includes those of the ``hardware`` templates; ``nodedevs`` is the absolute path of
-    a
-    folder of node-device documents. ``config`` overrides the file's options for this host, by group and option. Without
-    ``numa``, the host has no NUMA nodes, and ``vcpus`` and ``memory_mb`` give its size."""
+    a folder of node-device documents. ``config`` overrides the file's options for this host, by group and option.
+    Without ``numa``, the host has no NUMA nodes, and ``vcpus`` and ``memory_mb`` give its size."""
 
     name: str
     vcpus: int

@@ -157,7 +157,7 @@ class Server:
 
     @property
     def is_released(self) -> bool:
-        """Whether it has given back its GPUs, CPUs and memory."""
+        """Whether it has released its GPUs, CPUs and memory."""
         return self.footprint is Footprint.DISKS_ONLY
 
     @property

@@ -129,7 +129,7 @@ def observed(
 
 
 def settled(server: Server, *, failed: bool) -> VmState:
-    """Return the server's state at the end of a workflow."""
+    """Return the final ``vm_state`` of a server whose workflow has ended."""
     if server.host is None:
         return VmState.SHELVED_OFFLOADED
     if failed and server.vm_state is VmState.ERROR:

@@ -146,14 +146,14 @@ def is_deleting(server: Server | None) -> bool:
 _CONDUCTOR, _SOURCE, _TARGET, _step = Site.CONDUCTOR, Site.SOURCE, Site.TARGET, WorkflowStep
 
 SELECT_HOST = "select-host"
-FOLLOW = "follow"
+FOLLOW = "follow"  # wait until the first build of the request has been scheduled
 CLAIM = "claim"
 FAIL = "fail"
 RELEASE = "release"
-HALT = "halt"
+HALT = "halt"  # stop the guest on the target host, to roll back or revert
 WAIT = "wait"
 CONNECT = "connect-volumes"
-SETTLE = "settle-volumes"
+SETTLE = "settle-volumes"  # delete the volume attachments that the server no longer needs
 EXTEND_VOLUME = "extend-volume"
 DELETE_EVENT = "compute_terminate_instance"
 STOP_AND_RELEASE = "stop-and-release"
@@ -203,7 +203,7 @@ _BUILD = {
     "roll-back": _step(_TARGET, SELECT_HOST, if_down="abandon", always=True),
     # The guest may be running on a host that is down, so the server fails rather than move.
     "abandon": _step(_CONDUCTOR, "roll-back-later", always=True),
-    # It waits for the host. After a delete, reconciliation removes the guest instead.
+    # This step waits until the host is back. After a delete, reconciliation removes the guest instead.
     "roll-back-later": _step(_TARGET, FAIL, when=lambda server, details: bool(server.host) and not is_deleting(server)),
     FAIL: _step(_CONDUCTOR, SETTLE, always=True),
     SETTLE: _settle_volumes_step(),
@@ -236,7 +236,7 @@ _STOP_AND_RELEASE = {
     UPDATE_ALLOCATION: _step(_CONDUCTOR, "requeue", always=True),
     "requeue": _step(_CONDUCTOR, when=lambda server, details: details.preempted and server.is_released),
 }
-# A start that fails gives back what it has claimed.
+# A start that fails releases the resources that it claimed.
 _CLAIM_AND_START = {
     "schedule": _step(_CONDUCTOR, "claim-again", on_error=UPDATE_ALLOCATION),
     WAIT: _step(Site.QUEUE, "schedule", on_error=UPDATE_ALLOCATION),

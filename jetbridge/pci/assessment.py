@@ -41,7 +41,7 @@ _REMEDIES = {
 
 
 class Concern(NamedTuple):
-    """``caution`` completes "offer this device ...". If it is set, the device is not proposed."""
+    """A problem with a device. ``caution`` completes the phrase "offer this device ..."; if set, ``scan`` omits it."""
 
     severity: Severity
     problem: Problem
@@ -73,7 +73,9 @@ def assess(
     holds: Mapping[str, Problem] | None = None,
 ) -> dict[str, tuple[Concern, ...]]:
     """Return the concerns of each selected function, an error first. ``holds`` are disabled and quarantined devices."""
-    errors = health.inherited({**undeliverable(facts, allowed, accelerators), **(holds or {})}, facts.reports, allowed)
+    errors = health.with_inherited_problems(
+        {**undeliverable(facts, allowed, accelerators), **(holds or {})}, facts.reports, allowed
+    )
     concerns = {}
     for address in sorted({*allowed, *accelerators}):
         found = (

@@ -160,33 +160,33 @@ def _all_to(target: Status, sources: Iterable[Status]) -> dict[Status, Status]:
     return dict.fromkeys(sources, target)
 
 
-_A, _U, _N = Status.AVAILABLE, Status.UNCLAIMABLE, Status.UNAVAILABLE
+_AVAILABLE, _UNCLAIMABLE, _UNAVAILABLE = Status.AVAILABLE, Status.UNCLAIMABLE, Status.UNAVAILABLE
 
 TRANSITIONS: Mapping[str, Transition] = {
     "claim": Transition(
-        sources=frozenset({_A}),
+        sources=frozenset({_AVAILABLE}),
         target=Status.CLAIMED,
         # Tolerate a blocked VF of an available PF, which a manual edit can leave. Freeing the PF repairs it.
-        children=frozenset({_A, _U, _N}),
-        children_become=_all_to(_U, (_A, _N)),
-        parent=frozenset({_A, _U, _N}),
-        parent_becomes=_all_to(_U, (_A,)),
+        children=frozenset({_AVAILABLE, _UNCLAIMABLE, _UNAVAILABLE}),
+        children_become=_all_to(_UNCLAIMABLE, (_AVAILABLE, _UNAVAILABLE)),
+        parent=frozenset({_AVAILABLE, _UNCLAIMABLE, _UNAVAILABLE}),
+        parent_becomes=_all_to(_UNCLAIMABLE, (_AVAILABLE,)),
     ),
     "allocate": Transition(
-        sources=frozenset({_A, Status.CLAIMED}),
+        sources=frozenset({_AVAILABLE, Status.CLAIMED}),
         target=Status.ALLOCATED,
-        children=frozenset({_A, _U}),
-        children_become=_all_to(_N, (_A, _U)),
-        parent=frozenset({_A, _U, _N}),
-        parent_becomes=_all_to(_N, (_A, _U)),
+        children=frozenset({_AVAILABLE, _UNCLAIMABLE}),
+        children_become=_all_to(_UNAVAILABLE, (_AVAILABLE, _UNCLAIMABLE)),
+        parent=frozenset({_AVAILABLE, _UNCLAIMABLE, _UNAVAILABLE}),
+        parent_becomes=_all_to(_UNAVAILABLE, (_AVAILABLE, _UNCLAIMABLE)),
     ),
     "free": Transition(
         sources=OWNED,
-        target=_A,
-        children_become=_all_to(_A, BLOCKED),
-        parent_becomes=_all_to(_A, BLOCKED),  # only once every other child is available, see free()
+        target=_AVAILABLE,
+        children_become=_all_to(_AVAILABLE, BLOCKED),
+        parent_becomes=_all_to(_AVAILABLE, BLOCKED),  # only once every other child is available, see free()
     ),
-    "remove": Transition(sources=frozenset({_A, _U, _N}), target=Status.REMOVED),
+    "remove": Transition(sources=frozenset({_AVAILABLE, _UNCLAIMABLE, _UNAVAILABLE}), target=Status.REMOVED),
 }
 
 
@@ -199,9 +199,9 @@ def claim(devices: Devices, address: str, instance_uuid: str, request_id: str | 
     device = _get(devices, address)
     if reserved_for(devices, device, instance_uuid):
         device = replace(device, status=Status.AVAILABLE)
-    moved = _move("claim", devices, device)
-    moved[address] = replace(moved[address], instance_uuid=instance_uuid, request_id=request_id)
-    return moved
+    changed = _apply_transition("claim", devices, device)
+    changed[address] = replace(changed[address], instance_uuid=instance_uuid, request_id=request_id)
+    return changed
 
 
 def allocate(devices: Devices, address: str, instance_uuid: str) -> dict[str, PciDevice]:
@@ -212,9 +212,9 @@ def allocate(devices: Devices, address: str, instance_uuid: str) -> dict[str, Pc
     device = _get(devices, address)
     if device.status is Status.CLAIMED:
         _check_owner(device, instance_uuid)
-    moved = _move("allocate", devices, device)
-    moved[address] = replace(moved[address], instance_uuid=instance_uuid)
-    return moved
+    changed = _apply_transition("allocate", devices, device)
+    changed[address] = replace(changed[address], instance_uuid=instance_uuid)
+    return changed
 
 
 def free(devices: Devices, address: str, instance_uuid: str | None = None) -> dict[str, PciDevice]:
@@ -227,16 +227,16 @@ def free(devices: Devices, address: str, instance_uuid: str | None = None) -> di
     device = _get(devices, address)
     if instance_uuid is not None and device.owned:
         _check_owner(device, instance_uuid)
-    moved = _move("free", devices, device)
+    changed = _apply_transition("free", devices, device)
     parent = _parent(devices, device)
     if parent is not None and any(
         child.status is not Status.AVAILABLE for child in children_of(devices, parent) if child.address != address
     ):
-        moved.pop(parent.address, None)
-    moved[address] = replace(moved[address], instance_uuid=None, request_id=None, claim_uuid=None)
+        changed.pop(parent.address, None)
+    changed[address] = replace(changed[address], instance_uuid=None, request_id=None, claim_uuid=None)
     if device.unit is not None:
-        moved.update(settled({**devices, **moved}))
-    return moved
+        changed.update(corrected_statuses({**devices, **changed}))
+    return changed
 
 
 def remove(devices: Devices, address: str) -> dict[str, PciDevice]:
@@ -247,9 +247,9 @@ def remove(devices: Devices, address: str) -> dict[str, PciDevice]:
     device = _get(devices, address)
     _check_status("remove", device)
     _check_owner(device, None)
-    moved = _move("remove", devices, device)
-    moved[address] = replace(moved[address], instance_uuid=None, request_id=None, claim_uuid=None)
-    return moved
+    changed = _apply_transition("remove", devices, device)
+    changed[address] = replace(changed[address], instance_uuid=None, request_id=None, claim_uuid=None)
+    return changed
 
 
 def children_of(devices: Devices, parent: PciDevice) -> list[PciDevice]:
@@ -272,13 +272,13 @@ def inseparable_devices(devices: Devices, device: PciDevice) -> list[PciDevice]:
 
 def reserved_for(devices: Devices, device: PciDevice, instance_uuid: str) -> bool:
     """Return whether the device is blocked only because this server owns part of its unit."""
-    owners = {mate.instance_uuid for mate in inseparable_devices(devices, device) if mate.owned}
+    owners = {other.instance_uuid for other in inseparable_devices(devices, device) if other.owned}
     if not device.blocked or owners != {instance_uuid}:
         return False
     return not any(each and each.owned for each in (_parent(devices, device), *children_of(devices, device)))
 
 
-def settled(devices: Devices) -> dict[str, PciDevice]:
+def corrected_statuses(devices: Devices) -> dict[str, PciDevice]:
     """Return corrected copies of the devices whose blocked status disagrees with their relatives.
 
     An unowned device is blocked exactly if a relative is owned. Host reports can break this rule by adding, moving or
@@ -295,14 +295,14 @@ def settled(devices: Devices) -> dict[str, PciDevice]:
         parent = _parent(devices, device)
         owners = [parent.status] if parent is not None and parent.owned else []
         owners += owned_children.get(address, [])
-        owners += [mate.status for mate in inseparable_devices(devices, device) if mate.owned]
-        status = _settled_status(device, owners)
+        owners += [other.status for other in inseparable_devices(devices, device) if other.owned]
+        status = _corrected_status(device, owners)
         if status is not device.status:
             changed[address] = replace(device, status=status)
     return changed
 
 
-def _settled_status(device: PciDevice, owners: list[Status]) -> Status:
+def _corrected_status(device: PciDevice, owners: list[Status]) -> Status:
     if not owners:
         return Status.AVAILABLE
     if device.blocked:
@@ -342,7 +342,7 @@ def _check_owner(device: PciDevice, wanted: str | None) -> None:
         )
 
 
-def _move(action: str, devices: Devices, device: PciDevice) -> dict[str, PciDevice]:
+def _apply_transition(action: str, devices: Devices, device: PciDevice) -> dict[str, PciDevice]:
     """Apply ``action``. Return the changed relatives, followed by the device."""
     transition = TRANSITIONS[action]
     _check_status(action, device)
@@ -367,17 +367,17 @@ def _move(action: str, devices: Devices, device: PciDevice) -> dict[str, PciDevi
             status=parent.status,
             wanted=_status_list(transition.parent),
         )
-    moved = {child.address: _with_mapped_status(child, transition.children_become) for child in children}
+    changed = {child.address: _with_mapped_status(child, transition.children_become) for child in children}
     if parent is not None:
-        moved[parent.address] = _with_mapped_status(parent, transition.parent_becomes)
+        changed[parent.address] = _with_mapped_status(parent, transition.parent_becomes)
     if transition.target in OWNED:  # the rest of the unit is blocked as a PF would be
-        moved |= {
-            mate.address: _with_mapped_status(mate, transition.parent_becomes)
-            for mate in inseparable_devices(devices, device)
+        changed |= {
+            other.address: _with_mapped_status(other, transition.parent_becomes)
+            for other in inseparable_devices(devices, device)
         }
-    moved = {address: new for address, new in moved.items() if new != devices[address]}
-    moved[device.address] = replace(device, status=transition.target)
-    return moved
+    changed = {address: new for address, new in changed.items() if new != devices[address]}
+    changed[device.address] = replace(device, status=transition.target)
+    return changed
 
 
 def _with_mapped_status(relative: PciDevice, becomes: Mapping[Status, Status] | None) -> PciDevice:

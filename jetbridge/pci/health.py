@@ -156,7 +156,9 @@ def accelerator_problems(reports: Reports, accelerators: Collection[str], pci: C
     return problems
 
 
-def inherited(problems: Mapping[str, Problem], reports: Reports, allowed: Collection[str]) -> dict[str, Problem]:
+def with_inherited_problems(
+    problems: Mapping[str, Problem], reports: Reports, allowed: Collection[str]
+) -> dict[str, Problem]:
     """Extend problems from a PF to its VFs, and from an allowed companion function to its GPU."""
     found = dict(problems)
     for address, report in reports.items() if problems else ():
@@ -181,25 +183,27 @@ def next_record(record: HealthRecord | None, report: Report, state: DeviceState,
     hold, address = record.hold, report["address"]
     if hold is None and state.fatal_errors > record.fatal_errors:
         cause = f"{address} has new fatal PCIe (AER) errors: {state.fatal_errors - record.fatal_errors}."
-        hold = Problem(FATAL_ERRORS, cause, f"Check the kernel log and the card, then run {_enable(host, address)}.")
+        hold = Problem(
+            FATAL_ERRORS, cause, f"Check the kernel log and the card, then run {_enable_command(host, address)}."
+        )
     return replace(record, serial=serial or record.serial, fatal_errors=state.fatal_errors, hold=hold)
 
 
 def disabled(host: str, address: str, reason: str | None) -> Problem:
     cause = f"{address} was disabled: {reason.rstrip('.')}." if reason else f"{address} was disabled."
-    return Problem(DISABLED, cause, f"To offer it again, run {_enable(host, address)}.")
+    return Problem(DISABLED, cause, f"To offer it again, run {_enable_command(host, address)}.")
 
 
 def start_failed(host: str, address: str, error: str) -> Problem:
     cause = f"A guest failed to start with {address}: {' '.join(error.split()).rstrip('.')}."
-    return Problem(START_FAILED, cause, f"Reset or repair the device, then run {_enable(host, address)}.")
+    return Problem(START_FAILED, cause, f"Reset or repair the device, then run {_enable_command(host, address)}.")
 
 
-def _enable(host: str, address: str) -> str:
+def _enable_command(host: str, address: str) -> str:
     return f"`jetbridge devices enable {host} {address}`"
 
 
-def blamed(error: str, devices: Iterable[str]) -> list[str]:
+def faulty_devices_in(error: str, devices: Iterable[str]) -> list[str]:
     """Return the PCI addresses or mdev UUIDs that a start error identifies as faulty."""
     return [
         device

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from jetbridge.pci import health
 from jetbridge.pci.assessment import Facts, undeliverable
-from jetbridge.pci.device import Devices, PciDevice, inseparable_devices, settled
+from jetbridge.pci.device import Devices, PciDevice, corrected_statuses, inseparable_devices
 from jetbridge.pci.device_spec import DeviceSpec
 from jetbridge.pci.health import DeviceState, HealthRecord
 from jetbridge.pci.iommu import Reports, derive_wiring
@@ -49,7 +49,7 @@ def apply_survey(
     }
     problems = _problems(survey, devices, current)
     devices = {address: replace(device, problem=problems.get(address)) for address, device in devices.items()}
-    devices |= settled(devices)
+    devices |= corrected_statuses(devices)
     result = replace(
         result,
         created=tuple(device for address, device in devices.items() if address not in before),
@@ -91,7 +91,7 @@ def _problems(survey: Survey, devices: Devices, records: Records) -> dict[str, P
     for address, state in survey.states.items():
         if problem := records[address].hold or health.not_responding(address, state):
             problems[address] = problem
-    return health.inherited(problems, reports, survey.allowed)
+    return health.with_inherited_problems(problems, reports, survey.allowed)
 
 
 def _split_units(devices: Devices) -> dict[str, Problem]:

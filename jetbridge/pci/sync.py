@@ -95,7 +95,7 @@ def synchronise(
             warnings.append(warning)
     for address in sorted(matched.keys() - before.keys()):
         after[address] = create_device(*matched[address], compute_node_id, new_uuid)
-    after.update(device_states.settled(after))
+    after.update(device_states.corrected_statuses(after))
     return SyncResult(
         created=tuple(device for address, device in after.items() if address not in before),
         updated=tuple(
@@ -134,7 +134,7 @@ def after_free(
             else:
                 changed[address] = replace(update_device(device, stale, spec), stale_update=None)
         current.update(changed)
-    settled = device_states.settled(current)
+    settled = device_states.corrected_statuses(current)
     return {**changed, **settled}
 
 

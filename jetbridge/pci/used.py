@@ -71,6 +71,7 @@ def suspected_use(report: Report) -> Use:
 
 
 def suspected(use: Use, pci_class: str | None) -> Use:
+    """Return the record as released and in need of cleaning. Only an admin can clear a drive."""
     return replace(use, clearance=Clearance.ADMIN if is_drive(pci_class) else Clearance.CLEANER, claim_uuid=None)
 
 
@@ -129,5 +130,6 @@ def problem_of(use: Use, host: str, failure: str | None) -> Problem | None:
 
 
 def marked(device: PciDevice, mark: str | None) -> PciDevice:
+    """Return the device with its ``MARK`` entry set, or removed for None."""
     extra = {name: value for name, value in device.extra_info.items() if name != MARK}
     return replace(device, extra_info=extra if mark is None else {**extra, MARK: mark})

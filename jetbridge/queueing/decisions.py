@@ -45,7 +45,7 @@ class Preemption(NamedTuple):
 class Plan(NamedTuple):
     """What to do now.
 
-    ``protect`` are requests that a smaller one has passed. The caller stores the time as ``Request.protected``.
+    ``protect`` are requests that a smaller one has overtaken. The caller stores the time as ``Request.protected``.
     ``review_at`` is when time alone can next change the plan.
     """
 
@@ -78,7 +78,7 @@ class Grant(NamedTuple):
     cause: Cause | None = None
 
 
-class Standing(NamedTuple):
+class ReservationPlacement(NamedTuple):
     """A reservation's hosts after replacing lost capacity. It is at risk if ``missing`` servers have no place."""
 
     hosts: tuple[str, ...]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from jetbridge.queueing.calendar import Booking, Calendar
-from jetbridge.queueing.decisions import Cause, Grant, Standing
+from jetbridge.queueing.decisions import Cause, Grant, ReservationPlacement
 from jetbridge.queueing.planner import Planner
 from jetbridge.queueing.policy import shortage
 from jetbridge.queueing.state import Demand, Shape, State
@@ -56,9 +56,9 @@ def _count_fitting(calendar: Calendar, demand: Demand, start: float, length: flo
     return count
 
 
-def review(state: State) -> dict[str, Standing]:
+def review(state: State) -> dict[str, ReservationPlacement]:
     """Return the hosts and the risk of each current reservation. The caller stores the hosts to keep them stable."""
     return {
-        name: Standing(tuple(sorted(slot.host for slot in slots)), sum(slot.missing for slot in slots))
+        name: ReservationPlacement(tuple(sorted(slot.host for slot in slots)), sum(slot.missing for slot in slots))
         for name, slots in Timetable(state).slots.items()
     }

@@ -116,7 +116,7 @@ class Reservation(NamedTuple):
 class Rules(NamedTuple):
     """A holder's devices are free ``grace_seconds`` and ``cleaning_seconds`` after its end.
 
-    The first ``depth`` requests that cannot start get a promise, and so does the first for other devices.
+    The first ``depth`` requests that cannot start get a promise. So does the first that competes with none of them.
     """
 
     grace_seconds: int = 60

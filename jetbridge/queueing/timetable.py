@@ -62,7 +62,7 @@ class Timetable:
     def free_at(self, holder: Holder) -> float:
         """Return when the holder's devices will be free and clean.
 
-        An overdue shutdown is assumed to take as long again.
+        An overdue shutdown is assumed to need one more turnover.
         """
         end = inf if holder.ends is None else self.seconds(holder.ends)
         if holder.reservation is not None:
@@ -73,12 +73,14 @@ class Timetable:
         return end + self.turnover if end + self.turnover > 0 else self.turnover + 1
 
     def firm(self, host: str) -> Calendar:
+        """Return the host's calendar without preemptible servers."""
         if host not in self._firm:
             holds = (each for each in self._holds.get(host, ()) if not each.holder.preemptible)
             self._firm[host] = Calendar(self.hosts[host], holds)
         return self._firm[host]
 
     def actual(self, host: str) -> Calendar:
+        """Return the host's calendar with all running servers."""
         if host not in self._actual:
             self._actual[host] = Calendar(self.hosts[host], self._holds.get(host, ()))
         return self._actual[host]
@@ -95,6 +97,7 @@ class Timetable:
             self._firm[holder.host] = self.firm(holder.host).with_hold(Hold(holder, until))
 
     def vacate(self, host: str, servers: tuple[str, ...], time: float) -> None:
+        """Free the resources of these servers at ``time``, in both calendars."""
         self._actual[host] = self.actual(host).with_leaving(servers, time)
         self._firm[host] = self.firm(host).with_leaving(servers, time)
 

@@ -49,7 +49,7 @@ class DeviceCount(NamedTuple):
 
 
 def is_auxiliary(pool: Pool) -> bool:
-    """Return whether the devices are VFs or NICs, which usually accompany a server rather than define it."""
+    """Return whether the devices are VFs or NICs. Servers usually request these in addition to a GPU."""
     return pool.dev_type in VIRTUAL or "physical_network" in pool.tags
 
 

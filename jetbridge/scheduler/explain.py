@@ -119,7 +119,7 @@ def _mark_not_built(outcome: Outcome) -> Outcome:
 
 
 def _without_wrong_hints(outcome: Outcome, aliases: Collection[str]) -> Outcome:
-    """Drop the hints about other devices for ``aliases``. They match existing devices, so they are correct."""
+    """Drop the hints that suggest correcting one of ``aliases``. These aliases match existing devices."""
     return _reworded(
         outcome,
         lambda reason: (

@@ -22,6 +22,7 @@ from jetbridge.placement.records import ConsumerAllocations, ProviderRecord, Res
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.fleet import Fleet
 
+# The reasons for the hosts that a move excludes.
 LEAVING_OR_FAILED = Reason("host.tried", "the server is leaving it, or the move already failed there")
 LEAVING_FAILED_OR_UNFIT = Reason(
     "host.tried",

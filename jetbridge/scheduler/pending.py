@@ -11,7 +11,7 @@ from jetbridge.db import compute_nodes, pci_devices
 from jetbridge.db.connection import Connection
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.pci.device import Status, settled
+from jetbridge.pci.device import Status, corrected_statuses
 from jetbridge.pci.pool import pools_of
 from jetbridge.scheduler.consume import NO_CHOICE, Providers, consumed
 from jetbridge.scheduler.fleet import Fleet
@@ -107,7 +107,7 @@ def after_deletes(conn: Connection, fleet: Fleet, deleted: Mapping[str, int]) ->
             else device
             for device in pci_devices.of_host(conn, state.compute_node_id)
         }
-        devices |= settled(devices)  # also free the PFs and VFs that these devices blocked
+        devices |= corrected_statuses(devices)  # also free the PFs and VFs that these devices blocked
         return replace(
             state,
             pools=None if state.pools is None else pools_of(devices.values()),

@@ -124,7 +124,7 @@ class ProviderChooser:
     # --- queries ---
 
     def _query(self, group: RequestGroup) -> Sequence[str]:
-        """Return the providers that can serve the group. The fullest card comes first, which keeps the others whole."""
+        """Return the providers that can serve the group. The fullest card comes first, which leaves other cards unused."""
         try:
             found = self._client.eligible(group, self._state.uuid)
         except PlacementUnknownName as error:

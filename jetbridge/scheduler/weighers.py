@@ -217,8 +217,8 @@ def scores(weights: Sequence[Weight], options: WeigherOptions) -> Sequence[Score
 def _pack_score(devices: DeviceWeight, stranded: int, memory_mb: int, vcpus: float) -> PackScore:
     """Score a host for a server with devices. ``stranded`` counts the devices that the server would strand."""
     # Starting on an empty host keeps large requests off it, and stranded devices are lost to every request. Adding the
-    # two opens a
-    # small host to save many devices, but never opens a host of the same size as one that is in use.
+    # two lets a server start on a small empty host to avoid stranding many devices, but never on an empty host of the
+    # same size as one that is in use.
     opened = devices.free - devices.taken if devices.taken and devices.free == devices.total else 0
     return PackScore(
         numa_locality=-devices.far,

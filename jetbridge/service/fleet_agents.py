@@ -14,7 +14,7 @@ from jetbridge.compute.agent import ComputeAgent
 from jetbridge.compute.inventory import offered
 from jetbridge.config.device_options import read_nvlink_options
 from jetbridge.config.fleet import Fleet, load_fleet
-from jetbridge.config.options import OF_AGENTS, SETTINGS
+from jetbridge.config.options import AGENT_FIELDS, SETTINGS
 from jetbridge.config.overrides import apply_overrides
 from jetbridge.config.settings import Settings, naming_origin
 from jetbridge.db import hosts, services
@@ -164,7 +164,7 @@ class FleetAgents:
         return [
             setting.label
             for setting in SETTINGS
-            if setting.field not in OF_AGENTS and getattr(before, setting.field) != getattr(now, setting.field)
+            if setting.field not in AGENT_FIELDS and getattr(before, setting.field) != getattr(now, setting.field)
         ]
 
     def _open(self, host: FleetHost) -> ComputeAgent:

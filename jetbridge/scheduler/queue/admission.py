@@ -44,6 +44,8 @@ NEVER_FITS = "The request does not wait, because it would not fit on any host ev
 
 @dataclass(frozen=True)
 class Admissions:
+    """Admission control: decides whether a request starts now, waits in the queue or is refused."""
+
     database: Database
     settings: Settings
     reader: StateReader
@@ -202,7 +204,7 @@ def _record_if_no_promises(request: Request, selections: Sequence[Selection], co
 
 
 def _store(conn: Connection, request: Request, selections: Sequence[Selection], used: Sequence[str | None]) -> None:
-    """``used`` has the reservation of each server."""
+    """Record each server's chosen host as a promise. ``used`` has the reservation of each server."""
     for spec, selection, reservation in zip(request.specs, selections, used, strict=True):
         uuid, excluded = spec.instance_uuid, request.limits.excluded
         if (operation := _operation_awaiting_host(conn, uuid)) is None:
@@ -214,7 +216,7 @@ def _store(conn: Connection, request: Request, selections: Sequence[Selection], 
             claim_uuid=request.move.claim if request.move else None,
         )
         queue.save(conn, entry, spec, excluded)
-        if WAIT in WORKFLOWS[operation.kind].steps:  # a move stays in its reservation, or outside all
+        if WAIT in WORKFLOWS[operation.kind].steps:  # a move does not change the server's reservation
             reservations.enter(conn, uuid, reservation)
 
 

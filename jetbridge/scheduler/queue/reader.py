@@ -49,7 +49,7 @@ class RequestKind(NamedTuple):
 
 
 class QueueView(NamedTuple):
-    """One snapshot. ``asked`` has the kinds of the caller's request specs, and ``kinds`` those of ``entries`` too.
+    """One snapshot. ``asked`` has the kind of each request spec that the caller passed. ``kinds`` also covers ``entries``.
 
     ``entries`` are by server, ``kinds`` by shape key, and ``models`` by host name. ``running`` are the servers that
     hold their flavor's resources, so that a request for one is a move.

@@ -18,7 +18,7 @@ from jetbridge.errors import Conflict, LimitReached
 from jetbridge.model.context import RequestContext
 from jetbridge.model.reservation import Reservation
 from jetbridge.model.time_limit import format_duration
-from jetbridge.queueing.decisions import Cause, Grant, Standing
+from jetbridge.queueing.decisions import Cause, Grant, ReservationPlacement
 from jetbridge.queueing.policy import latest_end
 from jetbridge.queueing.reservations import grant, review
 from jetbridge.quota.reserved import require_within
@@ -102,7 +102,7 @@ def _refusal(decided: Grant) -> replies.Grant:
     return {"granted": False, "earliest": None, "reason": REASONS[decided.cause or Cause.BUSY]}
 
 
-def _changed_placements(conn: Connection, view: QueueView) -> dict[str, Standing]:
+def _changed_placements(conn: Connection, view: QueueView) -> dict[str, ReservationPlacement]:
     stored = {each.id: (tuple(sorted(each.hosts)), each.missing) for each in reservations.current(conn, view.state.now)}
     return {uuid: standing for uuid, standing in review(view.state).items() if stored.get(uuid, standing) != standing}
 

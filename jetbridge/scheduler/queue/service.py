@@ -50,7 +50,7 @@ REFUSAL_PERIOD = timedelta(minutes=1)
 
 
 class QueueService:
-    """``on_pass`` are called with each view, outside any transaction. Thread-safe."""
+    """Starts waiting requests. Each pass calls the ``on_pass`` hooks with its view, outside any transaction. Thread-safe."""
 
     def __init__(self, database: Database, reader: StateReader, options: SelectionOptions) -> None:
         self._database = database
@@ -101,7 +101,9 @@ class QueueService:
         times = [plan.review_at, *(each.expires_at for each in parked), *(until for _, until in self._refused.values())]
         self._review_at = min([self._review_at, *(time for time in times if time is not None and time > now)])
         if due or plan.starts or plan.preemptions or plan.protect:
-            self._review_at = min(self._review_at, now + timedelta(seconds=1))  # a victim may be busy
+            self._review_at = min(
+                self._review_at, now + timedelta(seconds=1)
+            )  # a server to preempt may be busy, so retry soon
             for operation in self._reader.locked(self._apply):
                 assert self._bus is not None
                 workflows.announce(

@@ -77,7 +77,7 @@ class ShapeBuilder:
         return Shape(demands)
 
     def forget(self, keep: Collection[str], *, traits: bool = False) -> None:
-        """Drop the cache of all other shapes. With ``traits``, or when they are old, drop Placement's answers too."""
+        """Drop the cache of all other shapes. With ``traits``, or when they are old, drop the cached traits and aggregates too."""
         if self._members and (traits or time.monotonic() - self._members_at > TRAITS_SECONDS):
             self._members, keep = {}, ()
         self._demands = {key: self._demands[key] for key in keep if key in self._demands}

@@ -105,4 +105,4 @@ def test_sections_of_vgpu_types_are_replaced_option_by_option() -> None:
 
 def test_reloadable_fields_are_all_options() -> None:
     """With a misspelt name, a reload would wrongly report that the option needs a restart."""
-    assert {setting.field for setting in options.SETTINGS} >= options.OF_AGENTS
+    assert {setting.field for setting in options.SETTINGS} >= options.AGENT_FIELDS

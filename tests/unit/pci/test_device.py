@@ -10,7 +10,7 @@ import pytest
 
 from jetbridge import errors
 from jetbridge.pci import device as device_states
-from jetbridge.pci.device import DeviceType, PciDevice, Status, claim, free, settled
+from jetbridge.pci.device import DeviceType, PciDevice, Status, claim, corrected_statuses, free
 from tests.unit.pci.build import by_address, cases, device
 
 ACTIONS = {
@@ -131,15 +131,18 @@ def test_only_a_cards_own_vfs_are_its_children() -> None:
     ],
 )
 def test_settled_makes_blocking_agree_with_the_relatives(start: dict[str, str], then: dict[str, str]) -> None:
-    changed = settled(pf_vfs_and_nic(statuses=start))
+    changed = corrected_statuses(pf_vfs_and_nic(statuses=start))
     assert {name: describe(one) for name, one in changed.items()} == then
 
 
 def test_settled_blocks_the_vfs_of_a_card_that_is_in_use_as_a_plain_function() -> None:
     """SR-IOV was enabled after the card was allocated. Its record stays type-PCI until the server releases it."""
     devices = pf_vfs_and_nic(types={"pf": "type-PCI"}, statuses={"pf": "allocated:A"})
-    assert {name: describe(one) for name, one in settled(devices).items()} == {"v1": "unavailable", "v2": "unavailable"}
-    devices.update(settled(devices))
+    assert {name: describe(one) for name, one in corrected_statuses(devices).items()} == {
+        "v1": "unavailable",
+        "v2": "unavailable",
+    }
+    devices.update(corrected_statuses(devices))
     assert {name: describe(one) for name, one in free(devices, "pf", "A").items()} == dict.fromkeys(
         ("v1", "v2", "pf"), "available"
     )
@@ -147,7 +150,7 @@ def test_settled_blocks_the_vfs_of_a_card_that_is_in_use_as_a_plain_function() -
 
 def test_settled_doesnt_need_parents() -> None:
     devices = by_address(device("v1", DeviceType.VF, status=Status.CLAIMED), device("v2", DeviceType.VF))
-    assert settled(devices) == {}
+    assert corrected_statuses(devices) == {}
 
 
 def test_identity_includes_ids_and_serial() -> None:

@@ -15,7 +15,7 @@ from jetbridge.cli.main import run
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.pci.device import DeviceType, PciDevice
 from jetbridge.pci.fit import fit, pick_devices
-from jetbridge.pci.health import DeviceState, HealthRecord, blamed, next_record
+from jetbridge.pci.health import DeviceState, HealthRecord, faulty_devices_in, next_record
 from jetbridge.pci.nvlink import managed_fabric, parse_groups, parse_module_ids
 from jetbridge.pci.pool import pools_of
 from jetbridge.pci.renumber import find_moves, new_address
@@ -47,7 +47,7 @@ QEMU_ERROR_PREFIX = f'qemu-system-x86_64: -device {{"driver":"vfio-pci","host":"
     ],
 )
 def test_only_errors_of_the_device_are_blamed_on_it(error, is_blamed):
-    assert blamed(error, [GPU, "0000:11:00.0"]) == [GPU] * is_blamed
+    assert faulty_devices_in(error, [GPU, "0000:11:00.0"]) == [GPU] * is_blamed
 
 
 def devices_on_switch(switch, product, count, **extra):

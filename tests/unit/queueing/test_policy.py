@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from jetbridge.queueing.decisions import Cause, Grant, Preemption, Standing, Start, Wait
+from jetbridge.queueing.decisions import Cause, Grant, Preemption, ReservationPlacement, Start, Wait
 from jetbridge.queueing.fair_share import decayed_hours
 from jetbridge.queueing.policy import admit, can_ever_fit, forecast, latest_end, plan, with_started
 from jetbridge.queueing.reservations import grant, review
@@ -181,10 +181,10 @@ def test_a_reservation_does_not_delay_a_waiting_request():
 
 def test_a_failed_card_is_replaced_or_the_newer_reservation_is_at_risk():
     booked = [reservation(1, 2, name="old"), reservation(1, 2, name="new")]
-    assert review(state(reservations=booked, hosts=[host(failed=1), host("b")]))["new"] == Standing(("b",))
+    assert review(state(reservations=booked, hosts=[host(failed=1), host("b")]))["new"] == ReservationPlacement(("b",))
     assert review(state(reservations=booked, hosts=[host(failed=1)])) == {
-        "old": Standing(("a",)),
-        "new": Standing(("a",), missing=1),
+        "old": ReservationPlacement(("a",)),
+        "new": ReservationPlacement(("a",), missing=1),
     }
 
 
