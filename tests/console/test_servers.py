@@ -4,7 +4,7 @@ from playwright.sync_api import expect
 
 from tests.console.steps import act, boot_as, button, link, sign_in, submit, visit
 from tests.system.cloud import fleet, host, running
-from tests.system.test_paused_on_full_disk import STUCK
+from tests.system.test_paused_on_full_disk import RESUME_FAILS
 
 
 def test_a_server_is_launched_followed_live_stopped_started_and_deleted(page, cloud):
@@ -45,7 +45,7 @@ def test_the_launch_form_says_beforehand_whether_the_servers_fit(page, cloud):
 
 
 def test_a_server_that_a_full_disk_paused_shows_the_cause(page, tmp_path):
-    with running(tmp_path, fleet(host("h1", [], simulate=STUCK))) as cloud:
+    with running(tmp_path, fleet(host("h1", [], simulate=RESUME_FAILS))) as cloud:
         server = cloud.wait(cloud.boot(cloud.flavor("f", {})), "ACTIVE")
         cloud.service.agents["h1"].host.connection.guest_write_fails(server["OS-EXT-SRV-ATTR:instance_name"])
         visit(page, cloud, f"servers/{server['id']}")

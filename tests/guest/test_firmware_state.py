@@ -26,7 +26,7 @@ from tests.servers.ports import free_port
 from tests.servers.ssh import ssh_command
 from tests.system.cloud import Cloud
 from tests.system.moves import Guest, post
-from tests.system.test_guest_state import notices
+from tests.system.test_guest_state import audit_text
 
 OWNER, INDEX, PASSWORD_SESSION = "40000001", "01000001", "00000009 40000009 0000 00 0000"
 
@@ -132,10 +132,10 @@ def test_tpm_and_uefi_variables_survive_a_host_rename_a_move_a_shelve_and_a_rest
     boot = next_boot(guest, "")
 
     pair.start("node7.example.org")
-    assert (guest.host, first.run(f"virsh domstate {guest.id}").strip(), notices(cloud)) == ("node7", "running", "")
+    assert (guest.host, first.run(f"virsh domstate {guest.id}").strip(), audit_text(cloud)) == ("node7", "running", "")
 
     first.run(f"truncate -s 1M data.img; virsh attach-disk {guest.id} $PWD/data.img vdb --config")
-    assert "data.img, added by hand" in notices(cloud)
+    assert "data.img, added by hand" in audit_text(cloud)
     assert (guest.attempt("migrate"), guest.host) == ("VERIFY_RESIZE", "h2"), guest.message
     assert "data.img" in guest.message
     boot = next_boot(guest, boot)
@@ -163,7 +163,7 @@ def test_tpm_and_uefi_variables_survive_a_host_rename_a_move_a_shelve_and_a_rest
     pair.start("spare")
     assert (guest.do("os-start"), guest.host) == ("ACTIVE", "node7")
     next_boot(guest, boot)
-    assert notices(cloud) == ""
+    assert audit_text(cloud) == ""
 
 
 @pytest.mark.timeout(900)
@@ -172,16 +172,16 @@ def test_changes_made_with_virsh_are_kept_or_named_before_and_when_they_are_drop
     cloud, host = pair.cloud, pair.hosts[0]
     image = upload(cloud, "raw", bytes(1024**2), os_shutdown_timeout="0")
     guest = Guest(cloud, cloud.boot(cloud.flavor("plain", {}), imageRef=image, host="node7"))
-    assert (guest.wait_stable(), notices(cloud)) == ("ACTIVE", "")
+    assert (guest.wait_stable(), audit_text(cloud)) == ("ACTIVE", "")
 
     host.run(f"truncate -s 1M live.img; virsh attach-disk {guest.id} $PWD/live.img vdb")
-    assert "dropped when the guest stops" in notices(cloud)
+    assert "dropped when the guest stops" in audit_text(cloud)
     guest.do("os-stop")
     assert "live.img" in guest.message
 
     host.run(f"virsh snapshot-create-as {guest.id} monday; virsh attach-disk {guest.id} $PWD/live.img vdb --config")
     guest.do("reboot", {"type": "HARD"})
-    assert (guest.message, "libvirt snapshot monday" in notices(cloud)) == ("", True)
+    assert (guest.message, "libvirt snapshot monday" in audit_text(cloud)) == ("", True)
     guest.do("rebuild", {"imageRef": image})
-    assert ("libvirt snapshot monday" in guest.message, "monday" in notices(cloud)) == (True, False)
+    assert ("libvirt snapshot monday" in guest.message, "monday" in audit_text(cloud)) == (True, False)
     assert "live.img" in host.run(f"virsh domblklist {guest.id}")

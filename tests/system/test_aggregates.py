@@ -16,7 +16,7 @@ FILTERS = "ComputeFilter,AggregateMultiTenancyIsolation,AggregateIoOpsFilter,Pci
 
 
 @pytest.fixture(scope="module")
-def started(tmp_path_factory):
+def shared_teams(tmp_path_factory):
     folder = tmp_path_factory.mktemp("aggregates")
     with running(folder, fleet(*HOSTS, filter_scheduler={"enabled_filters": FILTERS}), with_users(folder)) as cloud:
         teams = Teams(cloud)
@@ -25,13 +25,13 @@ def started(tmp_path_factory):
 
 
 @pytest.fixture
-def teams(started):
-    yield started
-    started.delete_all()
-    for one in started.ok("GET", "/os-aggregates")["aggregates"]:
+def teams(shared_teams):
+    yield shared_teams
+    shared_teams.delete_all()
+    for one in shared_teams.ok("GET", "/os-aggregates")["aggregates"]:
         for name in one["hosts"]:
-            act(started, one, remove_host={"host": name}).raise_for_status()
-        started.ok("DELETE", f"/os-aggregates/{one['id']}")
+            act(shared_teams, one, remove_host={"host": name}).raise_for_status()
+        shared_teams.ok("DELETE", f"/os-aggregates/{one['id']}")
 
 
 def act(teams, target, **body):

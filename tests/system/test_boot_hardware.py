@@ -118,7 +118,7 @@ def test_another_card_at_the_address_stops_the_start_and_names_both(launch: Laun
     cloud.wait(server_id, "ACTIVE")
 
 
-def test_a_device_that_vanishes_in_use_is_held_until_its_server_goes(launch: Launch) -> None:
+def test_a_device_that_vanishes_in_use_stays_assigned_until_its_server_is_deleted(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1), gpu(2)])))
     server_id = boot(cloud)
     assert cloud.owned_addresses(server_id) == ["0000:01:00.0"]

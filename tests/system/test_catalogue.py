@@ -50,8 +50,11 @@ def statuses(servers: list[dict[str, Any]]) -> list[str]:
 def test_a_card_and_its_virtual_functions_exclude_each_other(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [CARD]), pci=BY_ALIAS))
     pf, vf = (cloud.flavor(name, {"pci_passthrough:alias": f"{name}:1"}) for name in ("pf", "vf"))
-    of_pf, of_vf = ["allocated", "unavailable", "unavailable"], ["allocated", "available", "unavailable"]
-    for first, second, devices in ((pf, vf, of_pf), (vf, pf, of_vf), (pf, vf, of_pf)):
+    with_pf_assigned, with_vf_assigned = (
+        ["allocated", "unavailable", "unavailable"],
+        ["allocated", "available", "unavailable"],
+    )
+    for first, second, devices in ((pf, vf, with_pf_assigned), (vf, pf, with_vf_assigned), (pf, vf, with_pf_assigned)):
         servers = boot(cloud, first)
         assert cloud.statuses() == devices
         servers += boot(cloud, second)

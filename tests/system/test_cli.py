@@ -26,7 +26,7 @@ from tests.system.forked_services import ForkedService
 pytestmark = pytest.mark.slow
 
 JETBRIDGE = [sys.executable, "-m", "jetbridge.cli.main"]
-SECONDS = 60
+EXIT_SECONDS = 60
 
 
 @pytest.fixture
@@ -37,7 +37,7 @@ def cloud(launch: Launch, monkeypatch: pytest.MonkeyPatch) -> Cloud:
     return cloud
 
 
-def lines(capsys: pytest.CaptureFixture[str], *arguments: str) -> list[str]:
+def output_lines(capsys: pytest.CaptureFixture[str], *arguments: str) -> list[str]:
     assert run(list(arguments)) == 0
     return capsys.readouterr().out.splitlines()
 
@@ -57,16 +57,16 @@ def test_every_inspection_command_shows_a_booted_server(cloud: Cloud, capsys: py
         ("h1", "0000:3c:00.0", "allocated"),
     ]
     assert len(json_output(capsys, "devices")) == 3
-    assert all("Tesla T4" in lines(capsys, command)[1] for command in ("devices", "pools"))
+    assert all("Tesla T4" in output_lines(capsys, command)[1] for command in ("devices", "pools"))
     assert len(json_output(capsys, "devices", "--status", "available")) == 1
-    assert [line.split()[0] for line in lines(capsys, "devices", "--host", "h2")] == ["HOST", "h2"]
+    assert [line.split()[0] for line in output_lines(capsys, "devices", "--host", "h2")] == ["HOST", "h2"]
     assert [(each["host"], each["count"]) for each in json_output(capsys, "pools")] == [("h2", 1)]
     assert json_output(capsys, "pools", "--host", "h1") == []
     hosts = {each["host"]: each for each in json_output(capsys, "hosts")}
     assert (hosts["h1"]["servers"], hosts["h1"]["devices"]) == (1, {"allocated": 2})
     (listed,) = json_output(capsys, "servers")
     assert (listed["id"], listed["host"], len(listed["devices"])) == (server, "h1", 2)
-    document = "\n".join(lines(capsys, "xml", "followed"))
+    document = "\n".join(output_lines(capsys, "xml", "followed"))
     assert document.count("<hostdev") == 2
     assert json_output(capsys, "xml", server)["domain"] == "instance-00000001"
     explained = json_output(capsys, "explain", "followed")
@@ -94,12 +94,12 @@ def test_a_device_shows_that_its_server_was_deleted_while_the_host_is_down(
     cloud.reload({**whole, "hosts": whole["hosts"][1:]})
     cloud.delete(server)
     cloud.wait_gone(server)
-    shown = lines(capsys, "devices", "--host", "h1")
+    shown = output_lines(capsys, "devices", "--host", "h1")
     assert sum("left (deleted)" in line for line in shown) == 2
     assert f"h1 0000:3b:00.0: its server {server} is deleted; it is released when host h1 is back" in shown
     cloud.reload(whole)
     assert {each["status"] for each in json_output(capsys, "devices")} == {"available"}
-    assert "deleted" not in " ".join(lines(capsys, "devices"))
+    assert "deleted" not in " ".join(output_lines(capsys, "devices"))
 
 
 READ_ONLY_CALLS = {
@@ -181,13 +181,13 @@ def test_a_server_that_no_host_took_has_no_xml_but_an_explanation(
     cloud.wait(server, "ERROR")
     assert run(["xml", "big"]) == 1
     assert "jetbridge explain" in capsys.readouterr().err
-    output = "\n".join(lines(capsys, "explain", "big"))
+    output = "\n".join(output_lines(capsys, "explain", "big"))
     assert "refused by PciPassthroughFilter" in output
     assert "fault: " in output
 
 
 def test_scan_of_a_host_prints_lines_that_work(cloud: Cloud, capsys: pytest.CaptureFixture[str]) -> None:
-    printed = lines(capsys, "scan", "--host", "h1")
+    printed = output_lines(capsys, "scan", "--host", "h1")
     specs = [line for line in printed if line.startswith("device_spec = ")]
     assert json.loads(specs[0].removeprefix("device_spec = "))["address"] == "0000:3b:00.0"
     (alias,) = [line for line in printed if line.startswith("alias = ")]
@@ -198,7 +198,7 @@ def test_scan_of_a_host_prints_lines_that_work(cloud: Cloud, capsys: pytest.Capt
 
 @pytest.mark.direct_hosts("tests the fleet file")
 def test_fleet_reload_brings_new_hardware(cloud: Cloud, capsys: pytest.CaptureFixture[str]) -> None:
-    assert lines(capsys, "fleet", "reload") == ["nothing has changed"]
+    assert output_lines(capsys, "fleet", "reload") == ["nothing has changed"]
     cloud.write_fleet(fleet(host("h1", [gpu(0x3B, 0), gpu(0x3C, 1), gpu(0x3D, 1)]), host("h2", [gpu(0x3B)])))
     assert json_output(capsys, "fleet", "reload")["changed"] == ["h1"]
     assert len(json_output(capsys, "devices", "--host", "h1")) == 3
@@ -216,7 +216,7 @@ def clean_environment() -> dict[str, str]:
     return {key: value for key, value in os.environ.items() if not key.startswith("JETBRIDGE_")}
 
 
-class Up:
+class UpProcess:
     """``jetbridge up`` in a forked process. test_stop.py and test_pages.py run it in a new interpreter."""
 
     def __init__(self, folder: Path, *arguments: str) -> None:
@@ -238,7 +238,7 @@ class Up:
         return self.end()
 
     def end(self) -> tuple[int, str]:
-        code = self.process.wait(SECONDS)
+        code = self.process.wait(EXIT_SECONDS)
         return code, self.errors.read_text()
 
 
@@ -250,8 +250,8 @@ def small_fleet(tmp_path: Path) -> Path:
 
 
 @pytest.fixture
-def ups() -> Iterator[list[Up]]:
-    started: list[Up] = []
+def up_processes() -> Iterator[list[UpProcess]]:
+    started: list[UpProcess] = []
     yield started
     for up in started:
         with contextlib.suppress(ProcessLookupError):
@@ -262,64 +262,70 @@ def ups() -> Iterator[list[Up]]:
 def test_up_prints_its_address_keeps_its_state_and_stops_cleanly(
     tmp_path: Path,
     small_fleet: Path,
-    ups: list[Up],
+    up_processes: list[UpProcess],
     number: signal.Signals,
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
 ) -> None:
-    first = Up(tmp_path, "--fleet", str(small_fleet), "--port", "0")
-    ups.append(first)
+    first = UpProcess(tmp_path, "--fleet", str(small_fleet), "--port", "0")
+    up_processes.append(first)
     export, url = first.ready()
     assert export == f"export OS_CLIENT_CONFIG_FILE={first.state / 'clouds.yaml'} OS_CLOUD=jetbridge"
     for variable in export.split()[1:]:
         monkeypatch.setenv(*variable.split("="))
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path / "of-another-service"))
-    assert lines(capsys, "sql", "SELECT host FROM compute_nodes")[-1] == "h1"
+    assert output_lines(capsys, "sql", "SELECT host FROM compute_nodes")[-1] == "h1"
     assert [each["host"] for each in json_output(capsys, "hosts")] == ["h1"]
     created = httpx.post(f"{url}/image/v2/images", json={"name": "kept", "disk_format": "raw"})
     assert created.status_code == 201
     assert first.stop(number) == (0, STOPPED.format(url))
 
-    again = Up(tmp_path, "--fleet", str(small_fleet), "--port", "0")
-    ups.append(again)
+    again = UpProcess(tmp_path, "--fleet", str(small_fleet), "--port", "0")
+    up_processes.append(again)
     _, url = again.ready()
     names = [image["name"] for image in httpx.get(f"{url}/image/v2/images").json()["images"]]
     assert sorted(names) == ["kept", "tiny"]
     assert again.stop() == (0, STOPPED.format(url))
 
 
-@pytest.mark.parametrize("overruled", [False, True])
+@pytest.mark.parametrize("overridden", [False, True])
 def test_sql_finds_the_database_through_the_services_config_file(
-    tmp_path: Path, small_fleet: Path, ups: list[Up], capsys: pytest.CaptureFixture[str], overruled: bool
+    tmp_path: Path,
+    small_fleet: Path,
+    up_processes: list[UpProcess],
+    capsys: pytest.CaptureFixture[str],
+    overridden: bool,
 ) -> None:
     """If --database overrode the file, sql must not open the file's database, which has none of the data."""
     file = tmp_path / "jetbridge.conf"
     file.write_text(f"[database]\nconnection = sqlite:///{tmp_path}/elsewhere.sqlite3\n")
-    other = ["--database", f"sqlite:///{tmp_path}/other.sqlite3"] if overruled else []
-    up = Up(tmp_path, "--fleet", str(small_fleet), "--port", "0", "--config-file", str(file), *other)
-    ups.append(up)
+    other = ["--database", f"sqlite:///{tmp_path}/other.sqlite3"] if overridden else []
+    up = UpProcess(tmp_path, "--fleet", str(small_fleet), "--port", "0", "--config-file", str(file), *other)
+    up_processes.append(up)
     up.ready()
     code = run(["sql", "SELECT host FROM compute_nodes", "--state-dir", str(up.state)])
     printed = capsys.readouterr()
-    if overruled:
+    if overridden:
         assert (code, printed.out) == (3, "")
         assert f"keeps its data in sqlite:///{tmp_path}/other.sqlite3" in printed.err
     else:
         assert (code, printed.out.splitlines()[-1]) == (0, "h1")
 
 
-def test_two_services_do_not_share_a_state_folder(tmp_path: Path, small_fleet: Path, ups: list[Up]) -> None:
-    first = Up(tmp_path, "--fleet", str(small_fleet), "--port", "0")
-    ups.append(first)
+def test_two_services_do_not_share_a_state_folder(
+    tmp_path: Path, small_fleet: Path, up_processes: list[UpProcess]
+) -> None:
+    first = UpProcess(tmp_path, "--fleet", str(small_fleet), "--port", "0")
+    up_processes.append(first)
     _, url = first.ready()
-    second = Up(tmp_path, "--fleet", str(small_fleet), "--port", "0")
-    ups.append(second)
+    second = UpProcess(tmp_path, "--fleet", str(small_fleet), "--port", "0")
+    up_processes.append(second)
     code, errors = second.end()
     assert code == 1
     assert errors.startswith("error: ")
     assert str(first.state) in errors
-    port_taken = Up(tmp_path / "other", "--fleet", str(small_fleet), "--port", url.rpartition(":")[2])
-    ups.append(port_taken)
+    port_taken = UpProcess(tmp_path / "other", "--fleet", str(small_fleet), "--port", url.rpartition(":")[2])
+    up_processes.append(port_taken)
     code, errors = port_taken.end()
     assert code == 1
     assert "--port" in errors
@@ -353,12 +359,12 @@ def test_two_services_do_not_share_a_state_folder(tmp_path: Path, small_fleet: P
     ],
 )
 def test_up_refuses_to_start_with_one_line_that_says_why(
-    tmp_path: Path, ups: list[Up], arguments: list[str], config: dict[str, Any], words: list[str]
+    tmp_path: Path, up_processes: list[UpProcess], arguments: list[str], config: dict[str, Any], words: list[str]
 ) -> None:
     path = tmp_path / "fleet.yaml"
     path.write_text(yaml.safe_dump(fleet(host("h1", [gpu(0x3B)]), **config)))
-    up = Up(tmp_path, "--fleet", str(path), "--port", "0", *arguments)
-    ups.append(up)
+    up = UpProcess(tmp_path, "--fleet", str(path), "--port", "0", *arguments)
+    up_processes.append(up)
     code, errors = up.end()
     assert code == 1
     assert errors.startswith("error: ")
@@ -374,7 +380,7 @@ def demo(folder: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
     errors = folder / "demo.stderr"
     process = ForkedService(["demo", *arguments], clean_environment(), Path.cwd(), errors)
     out = process.stdout.read()
-    code = process.wait(SECONDS)
+    code = process.wait(EXIT_SECONDS)
     return subprocess.CompletedProcess(arguments, code, out, errors.read_text())
 
 
@@ -418,7 +424,7 @@ def test_demo_traces_a_device_into_a_guest_and_back(tmp_path: Path) -> None:
 
 def test_piped_demo_output_is_plain_text() -> None:
     # It starts the service up to three times.
-    done = subprocess.run([*JETBRIDGE, "demo"], capture_output=True, text=True, timeout=4 * SECONDS)
+    done = subprocess.run([*JETBRIDGE, "demo"], capture_output=True, text=True, timeout=4 * EXIT_SECONDS)
     assert done.returncode == 0, done.stderr
     assert done.stderr == ""
     assert "\x1b" not in done.stdout

@@ -34,7 +34,7 @@ def set_user(teams, name, role=None, line=None):
     return line
 
 
-def url_of(teams, server, user):
+def console_url(teams, server, user):
     return teams.ok("POST", f"/servers/{server}/remote-consoles", SERIAL, user)["remote_console"]["url"]
 
 
@@ -46,7 +46,7 @@ def refusal(url):
         return bytes(error.response.body).decode()
 
 
-def opened(teams, url):
+def connect_when_free(teams, url):
     """Wait until the API has seen the previous session close."""
 
     def attempt():
@@ -59,23 +59,23 @@ def opened(teams, url):
 
 
 def test_sessions_are_limited_by_server_and_by_user(teams):
-    urls = [url_of(teams, server, "ana") for server in teams.ids]
+    urls = [console_url(teams, server, "ana") for server in teams.ids]
     with ExitStack() as stack:
-        first, second = (stack.enter_context(opened(teams, url)) for url in urls[:2])
-        assert "max_sessions_per_server" in refusal(url_of(teams, teams.ids[0], "ali"))
+        first, second = (stack.enter_context(connect_when_free(teams, url)) for url in urls[:2])
+        assert "max_sessions_per_server" in refusal(console_url(teams, teams.ids[0], "ali"))
         assert "max_sessions_per_user" in refusal(urls[2])
         second.send(b"\r")
         assert b"login:" in second.recv(60)
         first.close()
-        stack.enter_context(opened(teams, urls[2]))
+        stack.enter_context(connect_when_free(teams, urls[2]))
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("change", ["removal", "password", "role"])
 def test_a_session_and_its_ticket_end_with_the_users_access(teams, change):
     line = set_user(teams, "cy", "member")
-    url = url_of(teams, teams.ids[0], "cy")
-    with opened(teams, url) as session:
+    url = console_url(teams, teams.ids[0], "cy")
+    with connect_when_free(teams, url) as session:
         if change == "removal":
             assert run(["user", "remove", "cy", "--file", str(teams.cloud.settings.http_basic_auth_user_file)]) == 0
         else:

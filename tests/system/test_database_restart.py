@@ -28,20 +28,20 @@ def test_boots_and_deletes_continue_after_the_database_server_restarts(
     hosts = [host(f"h{number}", [gpu(bus) for bus in range(1, 6)]) for number in range(2)]
     cloud = launch(fleet(*hosts))
     flavor = cloud.flavor("gpu1", {"pci_passthrough:alias": "GPU:1"})
-    happened = threading.Semaphore(0)
+    requests_accepted = threading.Semaphore(0)
 
     def boot(number: int) -> str:
         server_id = cloud.boot(flavor, f"s{number}")
-        happened.release()
+        requests_accepted.release()
         return server_id
 
     def delete(server_id: str) -> None:
         cloud.delete(server_id)
-        happened.release()
+        requests_accepted.release()
 
     def restart_in_the_middle() -> None:
         for _ in range(5):
-            assert happened.acquire(timeout=60)
+            assert requests_accepted.acquire(timeout=60)
         server.restart(crash=crash)
 
     with ThreadPoolExecutor(SERVERS_WANTED) as pool:
@@ -55,7 +55,7 @@ def test_boots_and_deletes_continue_after_the_database_server_restarts(
                 assert "No valid host" in each["fault"]["message"]
         assert cloud.statuses() == ["allocated"] * DEVICES
 
-        while happened.acquire(blocking=False):
+        while requests_accepted.acquire(blocking=False):
             pass
         deletes = [pool.submit(delete, server_id) for server_id in ids]
         restart_in_the_middle()

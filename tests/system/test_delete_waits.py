@@ -48,7 +48,7 @@ def test_resources_allocated_after_a_delete_are_released_at_once(tmp_path: Path)
             chosen = client_of(cloud).allocations(server_id)
             cloud.delete(server_id)
             cloud.wait_gone(server_id)
-            cloud.until(lambda: not consumers(cloud), "its delete took back what it had")
+            cloud.until(lambda: not consumers(cloud), "the delete has removed its allocations")
             client_of(cloud).put_allocations(server_id, chosen.by_provider, str(chosen.project), str(chosen.user))
             deleted.append(server_id)
 

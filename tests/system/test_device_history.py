@@ -19,7 +19,7 @@ EVERY_KIND = fleet(
     devices={"enabled_mdev_types": ["nvidia-566"]},
     accelerator={"device_spec": [{**V100, "type": "GPU"}]},
 )
-OPEN = (
+OPEN_HOLDINGS = (
     "SELECT kind, model, resource_class, address, device_key, host, instance_uuid, server_name, project_id, user_id"
     " FROM device_holdings WHERE ended_at IS NULL ORDER BY kind"
 )
@@ -51,7 +51,7 @@ def check_console_data(cloud, server):
     assert 'jetbridge_boots_total{outcome="active",rule=""} 1' in cloud.client.get(f"{cloud.url}/metrics").text
 
 
-def migrate_again(cloud):
+def rerun_holdings_migration(cloud):
     (path,) = Path(versions.__file__).parent.glob("*_device_holdings.py")
     engine = sa.create_engine(cloud.database_url)
     with engine.begin() as conn, Operations.context(MigrationContext.configure(conn)) as op:
@@ -64,7 +64,7 @@ def migrate_again(cloud):
 def test_a_holding_lasts_from_claim_to_delete_and_the_upgrade_backfills_the_same_rows(launch):
     cloud = launch(EVERY_KIND)
     server = boot_with_every_kind(cloud)
-    recorded = cloud.sql(OPEN)
+    recorded = cloud.sql(OPEN_HOLDINGS)
     assert [row[:3] for row in recorded] == [
         ("accelerator", "Tesla V100 PCIe 32GB", "PGPU"),
         ("pci", "Tesla T4", "CUSTOM_PCI_10DE_1EB8"),
@@ -74,12 +74,12 @@ def test_a_holding_lasts_from_claim_to_delete_and_the_upgrade_backfills_the_same
     check_console_data(cloud, server)
     cloud.act(server, "os-stop")
     cloud.wait(server, "SHUTOFF")
-    assert cloud.sql(OPEN) == recorded
+    assert cloud.sql(OPEN_HOLDINGS) == recorded
 
-    migrate_again(cloud)
-    assert cloud.sql(OPEN) == recorded
+    rerun_holdings_migration(cloud)
+    assert cloud.sql(OPEN_HOLDINGS) == recorded
 
     cloud.delete(server)
     cloud.wait_gone(server)
-    assert cloud.sql(OPEN) == []
+    assert cloud.sql(OPEN_HOLDINGS) == []
     assert cloud.sql("SELECT count(*) FROM device_holdings WHERE ended_at > started_at") == [(4,)]

@@ -74,13 +74,13 @@ def held(tmp_path):
         yield held
 
 
-def command(held, *options):
+def drain_command(held, *options):
     return ["hosts", "drain", "h1", "--yes", "--url", held.cloud.url, *options]
 
 
 def interrupt_client(held, number):
     """Send the signal to a client during the first move. Return its exit code and its stderr."""
-    arguments = [sys.executable, "-m", "jetbridge.cli.main", *command(held)]
+    arguments = [sys.executable, "-m", "jetbridge.cli.main", *drain_command(held)]
     arguments = ["env", "--default-signal=INT", *arguments]  # a background job's children inherit an ignored SIGINT
     with subprocess.Popen(arguments, stdin=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as client:
         held.wait_until_held()
@@ -102,12 +102,12 @@ def test_ctrl_c_stops_a_drain_after_it_has_confirmed_the_current_move(held):
 
 
 def test_a_running_drain_is_listed_and_watched_again_but_not_started_twice(held, capsys):
-    assert run(command(held, "--status")) == 3
-    assert run(command(held, "--no-wait", "--json")) == 0
+    assert run(drain_command(held, "--status")) == 3
+    assert run(drain_command(held, "--no-wait", "--json")) == 0
     started = json.loads(capsys.readouterr().out)
     held.wait_until_held()
     assert held.cloud.client.post(held.url, json={}).status_code == 409
-    assert run(["status", "--url", held.cloud.url]) == run(command(held, "--status")) == 0
+    assert run(["status", "--url", held.cloud.url]) == run(drain_command(held, "--status")) == 0
     output = capsys.readouterr().out
     assert all(text in output for text in ("drain    h1: 0 of 2 servers moved", "is running", "moving", "waiting"))
 
@@ -118,18 +118,18 @@ def test_a_running_drain_is_listed_and_watched_again_but_not_started_twice(held,
             return super().write(text)
 
     with redirect_stderr(ReleasingOutput()):
-        assert run(command(held, "--json")) == 0
+        assert run(drain_command(held, "--json")) == 0
     result = json.loads(capsys.readouterr().out)
     assert (result["id"], result["remaining"]) == (started["id"], 0)
     assert [server["moved"] for server in result["servers"]] == [True, True]
 
 
 def test_a_cancelled_drain_can_be_repeated(held, capsys):
-    assert run(command(held, "--no-wait")) == 0
+    assert run(drain_command(held, "--no-wait")) == 0
     held.wait_until_held()
-    assert run(command(held, "--cancel")) == 0
+    assert run(drain_command(held, "--cancel")) == 0
     assert held.finish() == [("ACTIVE", "h2"), ("ACTIVE", "h1")]
-    assert run(command(held)) == 0
+    assert run(drain_command(held)) == 0
     assert capsys.readouterr().out.endswith("h1 is empty\n")
 
 

@@ -79,7 +79,7 @@ def test_a_busy_server_begins_no_task_after_its_reservation(client):
     with client.attaching(server) as volume:
         client.set_times(reservation, end_at=utcnow())
         assert all("end of its reservation" in text for text in client.refused_tasks(server, volume))
-    client.released(server)
+    client.wait_released(server)
     client.ok("POST", f"/servers/{server}/action", {"os-start": None}, "ana")
     client.active(server)
 
@@ -109,7 +109,7 @@ def test_a_preemption_aborts_an_export(client):
 def test_a_server_that_ran_without_its_gpus_returns_to_the_queue_without_them(client):
     spot = client.run(client.flavor(gpus(1) | PREEMPTIBLE | RELEASE, ram=200_000))
     client.act(spot, "os-stop")
-    client.released(spot)
+    client.wait_released(spot)
     client.act(spot, "jetbridge:startWithoutGpus")
     client.active(spot)
     regular = client.run(client.flavor({}, ram=200_000), "bo")
@@ -135,7 +135,7 @@ def test_a_guest_that_powers_off_during_an_attachment_is_released_afterwards(cli
     volume.wait("in-use")
     client.audit()
     client.cloud.update_resources("h1")
-    client.released(server)
+    client.wait_released(server)
 
 
 def test_an_images_shutdown_timeout_is_cut_short_only_if_the_server_can_be_evicted(client):

@@ -17,7 +17,7 @@ from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import Guest, flavor
 from tests.system.teams import Teams, with_users
-from tests.system.test_guest_state import EPHEMERAL, TPM, boot_uefi, state
+from tests.system.test_guest_state import EPHEMERAL, TPM, boot_uefi, firmware_state
 from tests.system.volumes import Volume, boot, new
 from tests.unit.test_archive import ROOT, export_bytes
 
@@ -53,13 +53,13 @@ def run(cloud, capsys, tmp_path, monkeypatch):
     return command
 
 
-def clean_up(cloud, running_since=None):
+def delete_orphaned_images(cloud, running_since=None):
     images = cloud.service.images
     orphans.delete_images(images.database, Snapshots(cloud.settings, images), running_since)
 
 
 def assert_nothing_is_left(cloud):
-    clean_up(cloud)
+    delete_orphaned_images(cloud)
     assert cloud.sql("SELECT name FROM images WHERE name LIKE '%imported%'") == []
     assert cloud.sql("SELECT * FROM imported_images") == cloud.sql("SELECT name FROM shelved_firmware") == []
     assert [*cloud.state.glob("images/*.uploading"), *cloud.state.glob("sim/*/guests/*/.staging-*")] == []
@@ -81,10 +81,15 @@ def test_an_import_has_the_disks_firmware_state_and_description_of_the_export(cl
 
     other = flavor(cloud, GPU, **EPHEMERAL)  # it has no TPM of its own
     copy = Guest(cloud, run("import", "vm.tar", "--flavor", other, "--json", user="ana")["id"])
-    assert (copy.wait_stable(), copy.read(), state(copy), len(copy.devices)) == ("ACTIVE", "results", state(guest), 1)
+    assert (copy.wait_stable(), copy.read(), firmware_state(copy), len(copy.devices)) == (
+        "ACTIVE",
+        "results",
+        firmware_state(guest),
+        1,
+    )
     assert read_data(copy.disk.with_name("ephemeral.qcow2")) == "scratch"
     assert cloud.show(copy.id)["metadata"] == {"job": "train"}
-    clean_up(cloud)
+    delete_orphaned_images(cloud)
     assert cloud.sql("SELECT id FROM images WHERE name LIKE '%imported%'") == [(cloud.show(copy.id)["image"]["id"],)]
     assert cloud.sql("SELECT name FROM shelved_firmware") == []
     assert cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()["findings"] == []
@@ -118,7 +123,7 @@ def test_an_existing_file_is_replaced_only_by_a_complete_export(cloud, run, tmp_
     assert tarfile.is_tarfile(tmp_path / "vm.tar")
 
 
-def test_a_stopped_server_cannot_start_during_its_download_and_is_free_after_a_lost_one(cloud, teams):
+def test_a_stopped_server_cannot_start_during_its_download_but_can_after_an_aborted_download(cloud, teams):
     guest = Guest.boot(cloud, {})
     guest.write("x" * (32 << 20))  # more than the sockets hold
     guest.do("os-stop")
@@ -173,7 +178,7 @@ def test_the_manifest_cannot_name_other_images_or_publish_its_own(cloud, teams):
     assert (image["visibility"], image["os_type"], "kernel_id" in image) == ("private", "linux", False)
 
 
-def test_an_upload_that_goes_silent_is_cleaned_up_by_the_conductor(cloud):
+def test_a_stalled_upload_is_cleaned_up_by_the_conductor(cloud):
     data = export_bytes(({"name": "root.raw", "role": "root"}, bytes(16 << 20)))
     head = f"POST {IMPORTS}?flavor={flavor(cloud, {})} HTTP/1.1\r\nHost: localhost\r\nContent-Length: {len(data)}\r\n"
     with socket.create_connection(("127.0.0.1", cloud.client.base_url.port)) as client:
@@ -181,9 +186,9 @@ def test_an_upload_that_goes_silent_is_cleaned_up_by_the_conductor(cloud):
         cloud.until(lambda: cloud.sql("SELECT id FROM images WHERE status = 'saving'"), "the upload has begun")
         long_ago = utcnow() - timedelta(hours=1)
         cloud.execute_sql("UPDATE imported_images SET heartbeat = :time", time=str(long_ago))
-        clean_up(cloud, running_since=utcnow())
+        delete_orphaned_images(cloud, running_since=utcnow())
         assert cloud.sql("SELECT count(*) FROM imported_images") == [(1,)]
-        clean_up(cloud, running_since=long_ago)
+        delete_orphaned_images(cloud, running_since=long_ago)
         assert cloud.sql("SELECT name FROM images WHERE name LIKE '%imported%'") == []
     cloud.until(lambda: not list(cloud.state.glob("images/*.uploading")), "the partial file is gone")
 
@@ -225,9 +230,9 @@ def test_a_server_that_boots_from_a_volume_needs_its_volumes(cloud, teams, run):
 
 def test_a_released_server_is_exported_without_taking_its_gpu(cloud, run):
     guest = boot_uefi(cloud, {**TPM, **GPU, "jetbridge:release_on_stop": "true"})
-    before = state(guest)
+    before = firmware_state(guest)
     guest.do("os-stop")
     assert "passed-through devices" in run("export", guest.id, "vm.tar")
     assert (guest.wait_stable(), cloud.owned_addresses(guest.id)) == ("SHUTOFF", [])
-    assert state(Guest(cloud, run("import", "vm.tar", "--json")["id"])) == before
+    assert firmware_state(Guest(cloud, run("import", "vm.tar", "--json")["id"])) == before
     assert guest.do("os-start") == "ACTIVE"

@@ -11,7 +11,7 @@ CARD = {**T4, "resource_class": "card"}
 ALIAS = "pci_passthrough:alias"
 
 
-def every_kind(launch):
+def launch_with_every_kind(launch):
     cloud = launch(
         fleet(
             host("h1", [gpu(1), gpu(2, **A10), gpu(3, **V100), gpu(4, product_id="20b0"), A40]),
@@ -30,7 +30,7 @@ def every_kind(launch):
 
 
 def test_boot_resize_dry_run_and_capacity_name_the_key_that_attaches_the_device(launch):
-    cloud = every_kind(launch)
+    cloud = launch_with_every_kind(launch)
     profile = [{"name": "v100", "groups": [{"resources:PGPU": "1"}]}]
     cloud.client.post(f"{cloud.url}/accelerator/v2/device_profiles", json=profile).raise_for_status()
     plain = cloud.wait(cloud.boot(cloud.flavor("plain", {"resources:CUSTOM_CARD": "0"})), "ACTIVE")["id"]
@@ -61,7 +61,7 @@ def test_boot_resize_dry_run_and_capacity_name_the_key_that_attaches_the_device(
 
 @pytest.mark.parametrize("key", ["resources:VGPU", "resources1:VGPU"])
 def test_a_class_that_vgpus_and_pci_devices_share_gives_only_vgpus(launch, key):
-    cloud = every_kind(launch)
+    cloud = launch_with_every_kind(launch)
     flavor = cloud.flavor("vgpu", {key: "1"})
     server = cloud.wait(cloud.boot(flavor), "ACTIVE")
     assert len(cloud.domains("h1")[server["OS-EXT-SRV-ATTR:instance_name"]]["mdevs"]) == 1
@@ -70,7 +70,7 @@ def test_a_class_that_vgpus_and_pci_devices_share_gives_only_vgpus(launch, key):
 
 @pytest.mark.slow
 def test_an_existing_server_with_such_a_flavor_keeps_working_until_it_is_resized(launch):
-    cloud = every_kind(launch)
+    cloud = launch_with_every_kind(launch)
     # Earlier releases accepted the flavor, and did not record the class.
     cloud.execute_sql("UPDATE placement_providers SET device_class = NULL")
     server = cloud.wait(cloud.boot(cloud.flavor("old", {"resources:CUSTOM_CARD": "1"})), "ACTIVE")["id"]

@@ -22,43 +22,50 @@ HOSTS = (host("h1", [gpu(1)]), host("h2", [gpu(1)]))
 
 
 @pytest.fixture
-def full(launch):
+def full_cloud(launch):
     """A cloud whose reserve is larger than its disk."""
     return launch(fleet(*HOSTS), Settings(min_free_disk_mb=2**30))
 
 
 def test_copies_without_disk_space_are_refused_before_the_guest_stops(launch):
-    full = launch(fleet(*HOSTS))
-    guest = Guest.boot(full, {"pci_passthrough:alias": "GPU:1"})
-    full.stop()
-    full.settings = replace(full.settings, min_free_disk_mb=2**30)
-    full.start()
-    full.events.clear()
-    actions = {"shelve": None, "migrate": None, "resize": {"flavorRef": flavor(full, {})}, "createImage": {"name": "x"}}
+    full_cloud = launch(fleet(*HOSTS))
+    guest = Guest.boot(full_cloud, {"pci_passthrough:alias": "GPU:1"})
+    full_cloud.stop()
+    full_cloud.settings = replace(full_cloud.settings, min_free_disk_mb=2**30)
+    full_cloud.start()
+    full_cloud.events.clear()
+    actions = {
+        "shelve": None,
+        "migrate": None,
+        "resize": {"flavorRef": flavor(full_cloud, {})},
+        "createImage": {"name": "x"},
+    }
     for action, argument in actions.items():
         assert guest.attempt(action, argument) == "ACTIVE"
         assert "min_free_disk_mb" in guest.message, action
-    assert not {"shutdown_domain", "destroy_domain", "start_domain"} & {event.what for event in full.events}
-    assert full.sql("SELECT name FROM images") == [("tiny",)]
-    check_agreement(full)
+    assert not {"shutdown_domain", "destroy_domain", "start_domain"} & {event.what for event in full_cloud.events}
+    assert full_cloud.sql("SELECT name FROM images") == [("tiny",)]
+    check_agreement(full_cloud)
 
 
-def test_an_upload_is_refused_and_every_view_shows_the_low_disk(full, capsys):
-    image = post(full, "/image/v2/images", {"disk_format": "raw", "container_format": "bare"})["id"]
+def test_an_upload_is_refused_and_every_view_shows_the_low_disk(full_cloud, capsys):
+    image = post(full_cloud, "/image/v2/images", {"disk_format": "raw", "container_format": "bare"})["id"]
     headers = {"Content-Type": "application/octet-stream"}
-    refusal = full.client.put(f"{full.url}/image/v2/images/{image}/file", content=b"x", headers=headers)
+    refusal = full_cloud.client.put(f"{full_cloud.url}/image/v2/images/{image}/file", content=b"x", headers=headers)
     assert (refusal.status_code, "keeps a reserve" in refusal.text) == (413, True)
-    full.update_resources("h1")
+    full_cloud.update_resources("h1")
     for arguments in (["status"], ["hosts"], ["doctor", "--host", "h1", "--json"]):
-        run([*arguments, "--url", full.url])
+        run([*arguments, "--url", full_cloud.url])
         assert "below the reserve" in " ".join(capsys.readouterr().out.split()), arguments
-    assert 'jetbridge_disk_free_bytes{host="h1",use="guests"}' in full.client.get(f"{full.url}/metrics").text
+    assert (
+        'jetbridge_disk_free_bytes{host="h1",use="guests"}' in full_cloud.client.get(f"{full_cloud.url}/metrics").text
+    )
 
 
-def test_a_backup_with_images_leaves_the_reserve(full, tmp_path, capsys):
+def test_a_backup_with_images_leaves_the_reserve(full_cloud, tmp_path, capsys):
     (config := tmp_path / "jetbridge.conf").write_text(f"[jetbridge]\nmin_free_disk_mb = {2**30}\n")
     (folder := tmp_path / "backups").mkdir()
-    backup = ["backup", str(folder / "b.tar.gz"), "--state-dir", str(full.state), "--config-file", str(config)]
+    backup = ["backup", str(folder / "b.tar.gz"), "--state-dir", str(full_cloud.state), "--config-file", str(config)]
     assert run([*backup, "--with-images"]) == 1
     assert ("another file system" in " ".join(capsys.readouterr().err.split()), list(folder.iterdir())) == (True, [])
     assert run(backup) == 0

@@ -51,7 +51,7 @@ def tpm_file(guest):
     return guest.cloud.state / "sim" / guest.host / "swtpm" / guest.id / "tpm2/tpm2-00.permall"
 
 
-def state(guest):
+def firmware_state(guest):
     """The simulator gives every new TPM and variable store random content."""
     return guest.disk.with_name("nvram.fd").read_text(), tpm_file(guest).read_text()
 
@@ -62,9 +62,9 @@ def rebuild(guest, **more):
 
 def test_firmware_state_survives_moves_and_shelving_and_is_in_no_image(cloud):
     guest = boot_uefi(cloud)
-    before = state(guest)
+    before = firmware_state(guest)
     assert (guest.do("migrate"), guest.do("confirmResize"), guest.host) == ("VERIFY_RESIZE", "ACTIVE", "h2")
-    assert state(guest) == before
+    assert firmware_state(guest) == before
     guest.do("createImage", {"name": "snapshot"})
     assert guest.do("shelve") == "SHELVED_OFFLOADED"
     assert list(cloud.state.glob("sim/*/swtpm/*")) == []
@@ -72,7 +72,7 @@ def test_firmware_state_survives_moves_and_shelving_and_is_in_no_image(cloud):
     assert len(images) > 2
     assert not any(word in data for data in images for word in (b"permall", *map(str.encode, before)))
     assert guest.do("unshelve", {"host": "h1"}) == "ACTIVE"
-    assert state(guest) == before
+    assert firmware_state(guest) == before
 
 
 def test_deleting_a_shelved_server_erases_its_firmware_state(cloud):
@@ -103,21 +103,21 @@ def test_unshelving_erases_the_image_and_the_firmware_state_through_the_image_ap
 
 def test_a_revert_returns_to_the_tpm_state_of_the_old_disk(cloud):
     guest = boot_uefi(cloud)
-    before = state(guest)
+    before = firmware_state(guest)
     guest.resize(TPM, ram=1024)
-    assert (guest.host, state(guest)) == ("h1", before)
+    assert (guest.host, firmware_state(guest)) == ("h1", before)
     tpm_file(guest).write_text("sealed to the new disk")
     guest.do("revertResize")
-    assert state(guest) == before
+    assert firmware_state(guest) == before
 
 
 def test_the_tpm_returns_after_a_flavor_without_one(cloud):
     guest = boot_uefi(cloud)
-    before = state(guest)
+    before = firmware_state(guest)
     for specs in ({}, TPM):
         guest.resize(specs)
         guest.do("confirmResize")
-    assert state(guest) == before
+    assert firmware_state(guest) == before
 
 
 def test_a_hard_reboot_keeps_tpm_state_that_is_newer_than_its_copy(cloud):
@@ -125,21 +125,21 @@ def test_a_hard_reboot_keeps_tpm_state_that_is_newer_than_its_copy(cloud):
     cloud.update_resources("h1")
     tpm_file(guest).write_text("newer")
     guest.do("reboot", {"type": "HARD"})
-    assert state(guest)[1] == "newer"
+    assert firmware_state(guest)[1] == "newer"
 
 
 def test_a_start_defines_a_missing_domain_with_the_state_in_its_folder(cloud):
     guest = boot_uefi(cloud)
-    before = state(guest)
+    before = firmware_state(guest)
     guest.do("os-stop")
     [name] = cloud.domains("h1")
     hypervisor(cloud, "h1").undefine_domain(name, keep_nvram=True)
     assert not tpm_file(guest).exists()
     assert guest.do("os-start") == "ACTIVE"
-    assert state(guest) == before
+    assert firmware_state(guest) == before
 
 
-def restored_from_before(cloud, operation):
+def run_then_restore_backup(cloud, operation):
     archive = cloud.folder / "backup.tar.gz"
     write_backup(archive, cloud.state, {}, None, print, 30)
     operation()
@@ -154,23 +154,23 @@ def test_tpm_state_written_after_a_restore_from_before_a_move_survives_a_hard_re
     with running(tmp_path, FLEET) as cloud:
         guest = boot_uefi(cloud)
         guest.do("os-stop")
-        restored_from_before(cloud, lambda: guest.do("migrate"))
+        run_then_restore_backup(cloud, lambda: guest.do("migrate"))
         assert guest.do("os-start") == "ACTIVE"
         tpm_file(guest).write_text("newer")
         guest.do("reboot", {"type": "HARD"})
-        assert state(guest)[1] == "newer"
+        assert firmware_state(guest)[1] == "newer"
 
 
 @pytest.mark.slow
 def test_each_disk_keeps_its_own_tpm_state_after_a_restore_from_before_a_resize(tmp_path):
     with running(tmp_path, FLEET) as cloud:
         guest = boot_uefi(cloud)
-        before = state(guest)
-        restored_from_before(cloud, lambda: guest.resize(TPM, ram=1024))
+        before = firmware_state(guest)
+        run_then_restore_backup(cloud, lambda: guest.resize(TPM, ram=1024))
         newer = guest.disk.parent
         tpm_file(guest).write_text("newer")
         guest.do("reboot", {"type": "HARD"})
-        assert state(guest) == before
+        assert firmware_state(guest) == before
         assert b64encode(b"newer").decode() in (newer / "tpm.saved").read_text()
 
 
@@ -180,10 +180,10 @@ def test_a_revert_after_a_restore_from_before_the_confirmation_keeps_the_only_di
         guest = Guest.boot(cloud, {})
         guest.do("migrate")
         disk = guest.disk
-        restored_from_before(cloud, lambda: guest.do("confirmResize"))
+        run_then_restore_backup(cloud, lambda: guest.do("confirmResize"))
         guest.attempt("revertResize")
         cloud.update_resources("h2")
-        assert (read_data(disk), str(disk.parent) in notices(cloud)) == (guest.id, True)
+        assert (read_data(disk), str(disk.parent) in audit_text(cloud)) == (guest.id, True)
 
 
 def test_variables_that_libvirt_keeps_for_an_old_guest_are_copied_into_its_folder(cloud):
@@ -201,7 +201,7 @@ def test_variables_that_libvirt_keeps_for_an_old_guest_are_copied_into_its_folde
 
 def test_a_disk_left_by_an_evacuation_keeps_its_firmware_state(cloud):
     guest = boot_uefi(cloud)
-    folder, before = guest.disk.parent, state(guest)
+    folder, before = guest.disk.parent, firmware_state(guest)
     force_down(cloud, "h1")
     guest.do("evacuate", {})
     assert cloud.domains("h1") == {}
@@ -215,21 +215,21 @@ def test_an_evacuation_on_shared_storage_takes_the_tpm_state_along(tmp_path):
         shutil.rmtree(cloud.state / "sim/h2/guests", ignore_errors=True)
         (cloud.state / "sim/h2/guests").symlink_to("../h1/guests")
         cloud.update_resources("h1")
-        before = state(guest)
+        before = firmware_state(guest)
         cloud.reload(fleet(FLEET["hosts"][1]))
         force_down(cloud, "h1")
         guest.do("evacuate", {})
-        assert (guest.do("os-start"), guest.host, state(guest)) == ("ACTIVE", "h2", before)
+        assert (guest.do("os-start"), guest.host, firmware_state(guest)) == ("ACTIVE", "h2", before)
 
 
 def test_a_rebuild_erases_ephemeral_data_and_the_tpm_unless_told_to_preserve_them(cloud):
     guest = boot_uefi(cloud, **EPHEMERAL)
-    _, tpm = state(guest)
+    _, tpm = firmware_state(guest)
     guest.write("system")
     write_data(guest.disk.with_name("ephemeral.qcow2"), "dataset")
 
     def contents():
-        return guest.read(), read_data(guest.disk.with_name("ephemeral.qcow2")), state(guest)[1] == tpm
+        return guest.read(), read_data(guest.disk.with_name("ephemeral.qcow2")), firmware_state(guest)[1] == tpm
 
     assert (rebuild(guest, preserve_ephemeral=True), contents()) == ("ACTIVE", ("", "dataset", True))
     assert (rebuild(guest), contents()) == ("ACTIVE", ("", "", False))
@@ -245,11 +245,11 @@ def attach_disk(guest, path):
     attach(guest, f"<disk type='file' device='disk'><source file='{path}'/><target dev='vdb' bus='virtio'/></disk>")
 
 
-def notices(cloud):
+def audit_text(cloud):
     return " ".join(each["text"] for each in cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()["findings"])
 
 
-def events(guest):
+def last_action_details(guest):
     actions = f"/servers/{guest.id}/os-instance-actions"
     request = guest.cloud.client.get(actions).json()["instanceActions"][0]["request_id"]
     found = guest.cloud.client.get(f"{actions}/{request}").json()["instanceAction"]["events"]
@@ -258,17 +258,17 @@ def events(guest):
 
 def test_a_disk_and_a_folder_added_by_hand_stay_on_the_host_and_are_named_when_the_server_leaves(cloud, tmp_path):
     guest, added = Guest.boot(cloud, {}), (f"{tmp_path}/data.img", f"{tmp_path}/shared")
-    assert notices(cloud) == ""
+    assert audit_text(cloud) == ""
     attach_disk(guest, added[0])
     attach(guest, f"<filesystem type='mount'><source dir='{added[1]}'/><target dir='shared'/></filesystem>")
-    assert all(path in notices(cloud) for path in added)
+    assert all(path in audit_text(cloud) for path in added)
     guest.do("reboot", {"type": "HARD"})
     guest.resize({}, **EPHEMERAL)  # its ephemeral disk takes the name vdb
     guest.do("confirmResize")
-    assert (rebuild(guest), events(guest).strip()) == ("ACTIVE", "")
+    assert (rebuild(guest), last_action_details(guest).strip()) == ("ACTIVE", "")
     assert [guest.xml.count(text) for text in (*added, '"vdb"', '"vdc"')] == [1, 1, 1, 1]
     guest.do("migrate")
-    assert all(path in events(guest) for path in added)
+    assert all(path in last_action_details(guest) for path in added)
     assert Path(added[0]).exists()
 
 
@@ -277,10 +277,10 @@ def test_a_changed_setting_is_named_before_and_when_a_hard_reboot_drops_it(cloud
     [name] = cloud.domains("h1")
     libvirt = hypervisor(cloud, "h1")
     libvirt.define_domain(libvirt.domain_xml(name, defined=True).replace("<acpi/>", "<acpi/><pae/>"))
-    assert "<features>" in notices(cloud)
+    assert "<features>" in audit_text(cloud)
     guest.do("reboot", {"type": "HARD"})
-    assert "<features>" in events(guest)
-    assert notices(cloud) == ""
+    assert "<features>" in last_action_details(guest)
+    assert audit_text(cloud) == ""
 
 
 @pytest.mark.parametrize("action", ["shelve", "migrate", "rebuild"])

@@ -11,7 +11,7 @@ from tests.system.cloud import fleet, gpu, host, running
 
 pytestmark = pytest.mark.all_in_one
 
-GROWING = (
+GROWING_TABLES = (
     *("instances", "instance_extra", "instance_actions", "instance_actions_events", "instance_faults"),
     *("builds", "request_specs", "verdicts", "spans", "server_arqs", "virtual_interfaces"),
 )
@@ -24,7 +24,7 @@ def test_boot_delete_and_periodic_passes_never_scan_a_growing_table(
     statements: set[str] = set()
     with running(tmp_path, fleet(host("one", [gpu(0x17)]))) as cloud:
         if cloud.database_url.get_backend_name() != "sqlite":
-            pytest.skip("SQLite tells its plans without statistics")
+            pytest.skip("only SQLite gives reliable query plans without table statistics")
         flavor = cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"})
         assert cloud.service is not None
         with cloud.service.database.statement_hook(statements.add):
@@ -45,7 +45,11 @@ def test_boot_delete_and_periodic_passes_never_scan_a_growing_table(
             }
         engine.dispose()
     assert len(plans) > 40
-    walks = [
-        (step, text) for text, steps in plans.items() for step in steps for name in GROWING if step == f"SCAN {name}"
+    table_scans = [
+        (step, text)
+        for text, steps in plans.items()
+        for step in steps
+        for name in GROWING_TABLES
+        if step == f"SCAN {name}"
     ]
-    assert not walks, walks
+    assert not table_scans, table_scans

@@ -45,7 +45,7 @@ def run_periodic(bench: Bench, name: str) -> list[str]:
     ]
 
 
-def idle(bench: Bench, name: str, *, report: bool = True) -> None:
+def add_idle_host(bench: Bench, name: str, *, report: bool = True) -> None:
     """Add a host and run passes until it is idle. ``report`` puts its devices into Placement."""
     bench.host(name, [gpu(0x17), gpu(0x18)], [T4], report=report)
     for _ in range(3):
@@ -53,12 +53,12 @@ def idle(bench: Bench, name: str, *, report: bool = True) -> None:
 
 
 def test_a_pass_over_an_idle_host_makes_two_reads_in_placement(bench: Bench) -> None:
-    idle(bench, "quiet")
+    add_idle_host(bench, "quiet")
     assert [request.split()[0] for request in run_periodic(bench, "quiet")] == ["GET", "GET"]
 
 
 def test_a_root_inventory_deleted_after_a_boot_and_delete_is_restored_by_the_next_pass(bench: Bench) -> None:
-    idle(bench, "both", report=False)
+    add_idle_host(bench, "both", report=False)
     bench.delete(bench.boot("both", "GPU"))
     root = bench.providers.tree("both")["both"]
     before = bench.providers.inventory(root)
@@ -68,7 +68,7 @@ def test_a_root_inventory_deleted_after_a_boot_and_delete_is_restored_by_the_nex
 
 
 def test_a_deleted_device_inventory_is_restored_by_the_next_pass(bench: Bench) -> None:
-    idle(bench, "changed")
+    add_idle_host(bench, "changed")
     provider = bench.providers.tree("changed")["changed_0000:17:00.0"]
     bench.providers.ok("resource", "provider", "inventory", "delete", provider)
     assert bench.providers.inventory(provider) == {}
@@ -77,7 +77,7 @@ def test_a_deleted_device_inventory_is_restored_by_the_next_pass(bench: Bench) -
 
 
 def test_a_deleted_provider_is_recreated_by_the_next_pass(bench: Bench) -> None:
-    idle(bench, "gone")
+    add_idle_host(bench, "gone")
     bench.providers.ok("resource", "provider", "delete", bench.providers.tree("gone")["gone_0000:18:00.0"])
     run_periodic(bench, "gone")
     assert bench.totals("gone") == {f"gone_0000:{bus}:00.0": {T4_CLASS: 1} for bus in (17, 18)}
@@ -86,7 +86,7 @@ def test_a_deleted_provider_is_recreated_by_the_next_pass(bench: Bench) -> None:
 @pytest.mark.parametrize("of_root", [True, False], ids=["all", "a device alone"])
 def test_an_orphaned_allocation_is_deleted_by_the_next_pass(bench: Bench, of_root: bool) -> None:
     name = f"stray{int(of_root)}"
-    idle(bench, name)
+    add_idle_host(bench, name)
     server = bench.boot(name, "GPU")
     stale = stored_allocation(bench, server)
     bench.delete(server)
@@ -101,8 +101,8 @@ def test_an_orphaned_allocation_is_deleted_by_the_next_pass(bench: Bench, of_roo
     assert audit(bench, name) == []
 
 
-def test_devices_come_and_go_with_the_next_pass(bench: Bench) -> None:
-    idle(bench, "hands")
+def test_added_and_removed_devices_reach_placement_in_the_next_pass(bench: Bench) -> None:
+    add_idle_host(bench, "hands")
     agent = agent_of(bench, "hands")
     agent._retired = True  # so that it ignores events
     bench.hosts["hands"]["devices"] = [gpu(0x18), gpu(0x19)]
@@ -113,7 +113,7 @@ def test_devices_come_and_go_with_the_next_pass(bench: Bench) -> None:
 
 
 def test_a_claimed_device_without_a_build_is_freed_by_the_next_pass(bench: Bench) -> None:
-    idle(bench, "claimed")
+    add_idle_host(bench, "claimed")
     bench.cloud.execute_sql(
         "UPDATE pci_devices SET status = 'claimed', instance_uuid = :id WHERE address LIKE '%17%' AND compute_node_id ="
         " (SELECT id FROM compute_nodes WHERE host = 'claimed')",
@@ -125,7 +125,7 @@ def test_a_claimed_device_without_a_build_is_freed_by_the_next_pass(bench: Bench
 
 
 def test_the_next_pass_clears_a_failed_placement_report(bench: Bench) -> None:
-    idle(bench, "away")
+    add_idle_host(bench, "away")
     agent = agent_of(bench, "away")
     agent.providers.record_failure("Placement is away")
     assert len(run_periodic(bench, "away")) == 2
@@ -134,7 +134,7 @@ def test_the_next_pass_clears_a_failed_placement_report(bench: Bench) -> None:
 
 def test_a_host_with_an_unknown_consumer_is_checked_in_every_pass(bench: Bench) -> None:
     """The consumer may be identifiable in a later pass."""
-    idle(bench, "unknown")
+    add_idle_host(bench, "unknown")
     root = bench.providers.tree("unknown")["unknown"]
     body = {
         "allocations": {root: {"resources": {"VCPU": 1}}},

@@ -84,7 +84,7 @@ def test_a_host_sends_nothing_to_a_controller_with_another_certificate(cloud):
 
 
 @pytest.fixture
-def scripted(cloud):
+def restart_h2(cloud):
     """Restart the agent of h2 with a change, and restore it afterwards."""
 
     def restart(change):
@@ -105,8 +105,8 @@ def with_hello(**changes):
     return change
 
 
-def test_an_older_agent_serves_everything_but_the_call_that_it_lacks(cloud, scripted):
-    scripted(with_hello(calls=lambda hello: hello.calls - {"connection.pause_domain"}, version=lambda hello: "0.1"))
+def test_an_older_agent_serves_everything_but_the_call_that_it_lacks(cloud, restart_h2):
+    restart_h2(with_hello(calls=lambda hello: hello.calls - {"connection.pause_domain"}, version=lambda hello: "0.1"))
     cloud.wait_connected("h2")
     guest = Guest.boot(cloud, {}, on="h2")
     assert guest.attempt("pause") == "ACTIVE"
@@ -126,16 +126,16 @@ def test_an_older_agent_serves_everything_but_the_call_that_it_lacks(cloud, scri
         ({"compute": {"cpu_shared_set": ",".join(["0-65535"] * 100)}}, "overlap too often"),
     ],
 )
-def test_a_host_reports_only_its_own_options(cloud, scripted, options, reason):
-    agent = scripted(with_hello(options=lambda hello: options))
+def test_a_host_reports_only_its_own_options(cloud, restart_h2, options, reason):
+    agent = restart_h2(with_hello(options=lambda hello: options))
     cloud.until(lambda: reason in agent.state, "the host is told why it is refused", lambda: agent.state)
     cloud.until(lambda: reason in cloud.client.get(f"{cloud.url}/jetbridge/v1/status").text, "status says so too")
 
 
 @pytest.mark.slow
-def test_a_host_that_stalls_and_floods_holds_up_no_other_host(cloud, scripted):
+def test_a_host_that_stalls_and_floods_blocks_no_other_host(cloud, restart_h2):
     answer, size = threading.Event(), flavor(cloud, {}, ram=16, disk=1)
-    agent = scripted(lambda agent: None)
+    agent = restart_h2(lambda agent: None)
     cloud.wait_connected("h2")
     create = (connection := agent._parts["connection"]).create_root_disk
     connection.create_root_disk = lambda disk: answer.wait(300) and create(disk)
@@ -149,7 +149,7 @@ def test_a_host_that_stalls_and_floods_holds_up_no_other_host(cloud, scripted):
         answer.set()
 
 
-def test_a_host_that_lies_changes_no_other_hosts_records(cloud, scripted):
+def test_a_host_that_lies_changes_no_other_hosts_records(cloud, restart_h2):
     victim = Guest.boot(cloud, EVERYTHING, on="h1")
     name = cloud.show(victim.id)["OS-EXT-SRV-ATTR:instance_name"]
     before = cloud.owned_addresses(victim.id), cloud.show(victim.id)
@@ -159,7 +159,7 @@ def test_a_host_that_lies_changes_no_other_hosts_records(cloud, scripted):
         connection = agent._parts["connection"]
         connection.domains, connection.domain_by_uuid = lambda: [lie], lambda uuid: lie
 
-    agent = scripted(claim_the_guest)
+    agent = restart_h2(claim_the_guest)
     cloud.wait_connected("h2")
     agent.notify(HypervisorEvent("domain-stopped", name))
     cloud.update_resources("h2")
@@ -169,37 +169,47 @@ def test_a_host_that_lies_changes_no_other_hosts_records(cloud, scripted):
     cloud.until(session.link.ended.is_set, "a reply that nobody awaits ends the session")
 
 
-def replying(interface, method, lie):
+def with_altered_reply(interface, method, lie):
     """Return a change that passes each result of a call through ``lie``."""
 
     def change(agent):
-        honest = getattr(agent._parts[interface], method)
-        object.__setattr__(agent._parts[interface], method, lambda *values, **named: lie(honest(*values, **named)))
+        original = getattr(agent._parts[interface], method)
+        object.__setattr__(agent._parts[interface], method, lambda *values, **named: lie(original(*values, **named)))
 
     return change
 
 
-def capabilities(host_xml):
-    return replying("connection", "capabilities", lambda xml: f"<capabilities><host>{host_xml}</host></capabilities>")
+def with_capabilities(host_xml):
+    return with_altered_reply(
+        "connection", "capabilities", lambda xml: f"<capabilities><host>{host_xml}</host></capabilities>"
+    )
 
 
-def cells(xml):
-    return capabilities(f"<topology><cells>{xml}</cells></topology>")
+def with_numa_cells(xml):
+    return with_capabilities(f"<topology><cells>{xml}</cells></topology>")
 
 
-ABSURD = {
-    "cpus": (capabilities("<cpu><topology sockets='99999999999'/></cpu>"), "more than 8192 CPUs"),
-    "numa-nodes": (cells("<cell id='0'/>" * 5000), "more than 128 NUMA nodes"),
-    "threads": (cells("<cell id='0'><cpus><cpu id='0' siblings='0-65535'/></cpus></cell>"), "threads per CPU core"),
-    "bytes": (capabilities(" " * (5 << 20)), "the reply has more than 4194304 bytes"),
-    "devices": (replying("connection", "node_devices", lambda found: ["<device/>"] * 10_001), "more than 10000 items"),
+OVERSIZED_INVENTORIES = {
+    "cpus": (with_capabilities("<cpu><topology sockets='99999999999'/></cpu>"), "more than 8192 CPUs"),
+    "numa-nodes": (with_numa_cells("<cell id='0'/>" * 5000), "more than 128 NUMA nodes"),
+    "threads": (
+        with_numa_cells("<cell id='0'><cpus><cpu id='0' siblings='0-65535'/></cpus></cell>"),
+        "threads per CPU core",
+    ),
+    "bytes": (with_capabilities(" " * (5 << 20)), "the reply has more than 4194304 bytes"),
+    "devices": (
+        with_altered_reply("connection", "node_devices", lambda found: ["<device/>"] * 10_001),
+        "more than 10000 items",
+    ),
 }
 
 
-@pytest.mark.parametrize("case", ["cpus", *(pytest.param(each, marks=pytest.mark.slow) for each in list(ABSURD)[1:])])
-def test_an_absurd_inventory_fails_only_that_hosts_discovery(cloud, scripted, case):
-    change, reason = ABSURD[case]
-    scripted(change)
+@pytest.mark.parametrize(
+    "case", ["cpus", *(pytest.param(each, marks=pytest.mark.slow) for each in list(OVERSIZED_INVENTORIES)[1:])]
+)
+def test_an_oversized_inventory_fails_only_that_hosts_discovery(cloud, restart_h2, case):
+    change, reason = OVERSIZED_INVENTORIES[case]
+    restart_h2(change)
     cloud.wait_connected("h2")
     errors = dict(cloud.sql("SELECT host, probe_error FROM compute_nodes"))
     assert (reason in errors["h2"], errors["h1"]) == (True, None)
@@ -207,15 +217,17 @@ def test_an_absurd_inventory_fails_only_that_hosts_discovery(cloud, scripted, ca
 
 
 @pytest.mark.slow
-def test_a_host_that_offers_endless_vgpus_and_refuses_every_name_fails_only_its_own_build(cloud, scripted):
+def test_a_host_that_offers_endless_vgpus_and_refuses_every_name_fails_only_its_own_build(cloud, restart_h2):
     def endless(documents):
         return [re.sub(r"<availableInstances>\d+", "<availableInstances>2000000000", each) for each in documents]
 
     def change(agent):
-        replying("connection", "node_devices", endless)(agent)
-        replying("connection", "domain_by_name", lambda found: DomainInfo("taken", str(uuid4()), "shutoff"))(agent)
+        with_altered_reply("connection", "node_devices", endless)(agent)
+        with_altered_reply("connection", "domain_by_name", lambda found: DomainInfo("taken", str(uuid4()), "shutoff"))(
+            agent
+        )
 
-    scripted(change)
+    restart_h2(change)
     cloud.wait_connected("h2")
     failed = cloud.wait(cloud.boot(flavor(cloud, KINDS["vgpu"]), host="h2"), "ERROR")
     assert "refused 100 names" in failed["fault"]["message"]
@@ -231,8 +243,8 @@ def test_a_host_that_offers_endless_vgpus_and_refuses_every_name_fails_only_its_
     ],
     ids=["more-than-declared", "more-than-the-disk", "another-format"],
 )
-def test_a_false_snapshot_is_not_stored(cloud, scripted, lie, reason):
-    scripted(replying("disks", "snapshot", lie))
+def test_a_misdescribed_snapshot_is_not_stored(cloud, restart_h2, lie, reason):
+    restart_h2(with_altered_reply("disks", "snapshot", lie))
     cloud.wait_connected("h2")
     guest, images = Guest.boot(cloud, {}, on="h2"), set((cloud.state / "images").iterdir())
     assert guest.attempt("createImage", {"name": "false"}) == "ACTIVE"
@@ -241,16 +253,18 @@ def test_a_false_snapshot_is_not_stored(cloud, scripted, lie, reason):
 
 
 @pytest.mark.slow
-def test_a_source_cannot_make_a_move_copy_another_servers_disk(cloud, scripted):
+def test_a_source_cannot_make_a_move_copy_another_servers_disk(cloud, restart_h2):
     victim = Guest.boot(cloud, {}, on="h1")
-    scripted(replying("disks", "export", lambda files: [replace(each, path=str(victim.disk)) for each in files]))
+    restart_h2(
+        with_altered_reply("disks", "export", lambda files: [replace(each, path=str(victim.disk)) for each in files])
+    )
     cloud.wait_connected("h2")
     guest = Guest.boot(cloud, {}, on="h2")
     assert (guest.attempt("migrate"), guest.host, guest.read()) == ("ACTIVE", "h2", guest.id)
     assert "not a file of this server" in guest.message
 
 
-def test_a_host_can_bring_back_its_own_volumes_but_cannot_invent_or_take_any(cloud):
+def test_a_host_can_restore_its_own_volume_records_but_cannot_forge_others(cloud):
     storage, guest = BlockStorage(cloud), Guest.boot(cloud, {}, on="h2")
     (own := Volume.attached_with_marker(guest)).detach(guest)
     file, unplaced = storage.file(own.id), storage.create()
@@ -267,9 +281,11 @@ def test_a_host_can_bring_back_its_own_volumes_but_cannot_invent_or_take_any(clo
     delete_all(cloud)
 
 
-def test_a_flood_of_events_causes_few_scans(cloud, scripted):
+def test_a_flood_of_events_causes_few_scans(cloud, restart_h2):
     scans = []
-    agent = scripted(replying("connection", "networks", lambda found: scans.append(time.monotonic()) or found))
+    agent = restart_h2(
+        with_altered_reply("connection", "networks", lambda found: scans.append(time.monotonic()) or found)
+    )
     cloud.wait_connected("h2")
     began, before = time.monotonic(), len(scans)
     while len(scans) < 3 + before:
@@ -302,9 +318,9 @@ def test_a_second_conductor_of_a_machine_issues_tokens_for_the_port_of_the_first
             JoinedHosts(first._shared, taken, first._images, lambda host: False).listen()
 
 
-def test_a_session_that_waits_for_a_guest_to_shut_down_ends_with_its_link(cloud, scripted):
+def test_a_session_that_waits_for_a_guest_to_shut_down_ends_with_its_link(cloud, restart_h2):
     asked = threading.Event()
-    scripted(lambda agent: setattr(agent._parts["connection"], "shutdown_domain", lambda name: asked.set()))
+    restart_h2(lambda agent: setattr(agent._parts["connection"], "shutdown_domain", lambda name: asked.set()))
     cloud.wait_connected("h2")
     guest = Guest.boot(cloud, {}, on="h2")
     cloud.act(guest.id, "os-stop")
@@ -313,7 +329,7 @@ def test_a_session_that_waits_for_a_guest_to_shut_down_ends_with_its_link(cloud,
     session = cloud.service.joined.sessions["h2"]
     session.link.close("the test cuts it")
     assert session.finished.wait(cloud.agent("h1").host.shutdown_seconds / 2)
-    scripted(lambda agent: None)
+    restart_h2(lambda agent: None)
     assert guest.wait_stable() == "SHUTOFF"
 
 
@@ -372,7 +388,7 @@ def test_a_host_receives_no_secret_and_nothing_of_another_hosts_servers(tmp_path
     assert [each for each in secrets if each in text] == []
 
 
-def test_revoking_a_host_ends_its_session(cloud, scripted, capsys):
+def test_revoking_a_host_ends_its_session(cloud, restart_h2, capsys):
     agent = cloud.agents["h2"]
     assert run(["hosts", "revoke", "h2", "--url", cloud.url]) == 0
     cloud.service.joined.tick()

@@ -1,4 +1,4 @@
-"""What keeps many joined hosts cheap. The tests count calls, threads and connections; benchmarks/joined_hosts.py measures."""
+"""The cost of many joined hosts, counted in calls, threads and connections. benchmarks/joined_hosts.py measures time."""
 
 import resource
 import socket
@@ -21,18 +21,18 @@ from tests.system.joined import JoinedCloud
 
 pytestmark = pytest.mark.all_in_one
 
-CARDS = "/sys/bus/pci/devices"
+PCI_DEVICES_PATH = "/sys/bus/pci/devices"
 NAMES = [f"h{number}" for number in range(hosts.STARTS_AT_ONCE + 1)]
 
 
-def hardware(cards):
+def fleet_with_gpus(cards):
     return fleet(*(host(name, [gpu(0x10 + at) for at in range(cards)]) for name in NAMES))
 
 
 @pytest.fixture(scope="module")
 def cloud(tmp_path_factory):
     cloud = JoinedCloud(tmp_path_factory.mktemp("state"))
-    cloud.write_fleet(hardware(2))
+    cloud.write_fleet(fleet_with_gpus(2))
     try:
         cloud.start()
         yield cloud
@@ -58,7 +58,7 @@ def test_the_calls_of_an_inventory_do_not_grow_with_the_hosts_devices(cloud):
         return calls_during(cloud, "h0", cloud.agent("h0").inventory)
 
     few = calls()
-    cloud.reload(hardware(8))
+    cloud.reload(fleet_with_gpus(8))
     assert calls() == few
     assert "batch.read" in few
 
@@ -68,12 +68,16 @@ def test_each_scan_reads_afresh_and_an_agent_without_batches_serves_it_too(cloud
 
     def scan():
         snapshot = read_ahead(files, "test")
-        return [each for each in snapshot.list_dir(CARDS) if snapshot.read_text(f"{CARDS}/{each}/vendor")]
+        return [
+            each
+            for each in snapshot.list_dir(PCI_DEVICES_PATH)
+            if snapshot.read_text(f"{PCI_DEVICES_PATH}/{each}/vendor")
+        ]
 
-    cloud.reload(hardware(3))
+    cloud.reload(fleet_with_gpus(3))
     before = scan()
     assert calls_during(cloud, "h1", scan) == ["batch.read"]
-    cloud.reload(hardware(4))
+    cloud.reload(fleet_with_gpus(4))
     assert set(after := scan()) - set(before) == {"0000:13:00.0"}
     hello, link.hello = link.hello, link.hello.model_copy(update={"calls": link.hello.calls - {"batch.read"}})
     assert scan() == after

@@ -190,7 +190,7 @@ def test_an_agent_that_uses_the_database_joins_while_its_guest_runs(launch, tmp_
 
 
 @contextmanager
-def started(command, **options):
+def running_process(command, **options):
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, **options) as process:
         try:
             yield next(line for line in process.stdout if line.startswith("ready"))
@@ -211,10 +211,12 @@ def test_the_guides_commands_for_simulated_hosts(tmp_path):
     program, shell = Path(sys.executable).with_name("jetbridge"), Shell(tmp_path, variables)
     with ExitStack() as stack:
         stack.callback(shell.close)
-        stack.enter_context(started([program, *up.split()], cwd=tmp_path, env=variables))
+        stack.enter_context(running_process([program, *up.split()], cwd=tmp_path, env=variables))
         for command in (*commands_of(GUIDE, "console second-terminal"), *commands_of(GUIDE, "console third-terminal")):
             if command.text.startswith("jetbridge compute"):
-                output = stack.enter_context(started([program, *command.text.split()[1:]], cwd=tmp_path, env=variables))
+                output = stack.enter_context(
+                    running_process([program, *command.text.split()[1:]], cwd=tmp_path, env=variables)
+                )
                 Cloud(tmp_path).until(lambda: "gpu2" in shell.run("openstack resource provider list"), "gpu2 reports")
             else:
                 output = shell.run(command.text)

@@ -56,7 +56,7 @@ def parents(spans: Spans) -> dict[str, str | None]:
     return {name_of(span): names.get(span["parent_id"]) for span in spans}
 
 
-def shown(span: Mapping[str, Any]) -> tuple[str, str, str, str]:
+def span_summary(span: Mapping[str, Any]) -> tuple[str, str, str, str]:
     return span["seam"], span["from"], span["to"], name_of(span)
 
 
@@ -68,27 +68,27 @@ def test_a_boot_is_one_trace_from_the_api_to_the_hypervisor(launch: Launch) -> N
     cloud.wait(server, "ACTIVE")
     spans = wait_for_spans(cloud, server, "start_domain", f"PUT /allocations/{server}")
     assert len({span["trace_id"] for span in spans}) == 1
-    assert [shown(span) for span in spans if span["seam"] != "LIBRARY"] == [
+    assert [span_summary(span) for span in spans if span["seam"] != "LIBRARY"] == [
         ("REST", "client", "api", "POST /compute/v2.1/servers"),
         ("CAST", "api", "conductor", "select-host"),
         ("CALL", "conductor", "scheduler", "select_destinations"),
         ("REST", "scheduler", "placement", f"PUT /allocations/{server}"),
         ("CAST", "conductor", "compute:h1", "claim"),
     ]
-    led = parents(spans)
-    assert led["POST /compute/v2.1/servers"] is None
-    assert led["select-host"] == "POST /compute/v2.1/servers"
-    assert led["select_destinations"] == led["claim"] == "select-host"
-    assert led[f"PUT /allocations/{server}"] == "select_destinations"
+    parent_of = parents(spans)
+    assert parent_of["POST /compute/v2.1/servers"] is None
+    assert parent_of["select-host"] == "POST /compute/v2.1/servers"
+    assert parent_of["select_destinations"] == parent_of["claim"] == "select-host"
+    assert parent_of[f"PUT /allocations/{server}"] == "select_destinations"
     library = [span for span in spans if span["seam"] == "LIBRARY"]
     assert {"define_domain", "start_domain"} <= {span["what"] for span in library}
-    assert {led[span["what"]] for span in library} == {"claim"}
+    assert {parent_of[span["what"]] for span in library} == {"claim"}
     assert all(span["essentials"]["host"] == "h1" and span["seconds"] > 0 for span in library)
 
     cloud.delete(server)
     cloud.wait_gone(server)
     spans = wait_for_spans(cloud, server, "undefine_domain")
-    assert shown(spans[0]) == ("REST", "client", "api", "DELETE /compute/v2.1/servers/{server_id}")
+    assert span_summary(spans[0]) == ("REST", "client", "api", "DELETE /compute/v2.1/servers/{server_id}")
     assert parents(spans)["undefine_domain"] == "stop"
     assert len(requests_of(cloud, server)) == 2
     assert requests_of(cloud, server)[0]["spans"][0]["what"] == "POST /compute/v2.1/servers"
@@ -126,7 +126,7 @@ def test_a_read_is_traced_only_if_it_calls_another_service(launch: Launch) -> No
     requests_of(cloud, server)  # flushes the pending spans
     assert cloud.sql("SELECT count(*) FROM spans WHERE what LIKE 'GET %'") == [(0,)]
     assert cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{server}/xml").status_code == 200
-    assert [shown(span) for span in requests_of(cloud, server)[-1]["spans"]] == [
+    assert [span_summary(span) for span in requests_of(cloud, server)[-1]["spans"]] == [
         ("REST", "client", "api", "GET /jetbridge/v1/servers/{key}/xml"),
         ("CALL", "api", "compute:h1", "domain_xml"),
         ("LIBRARY", "compute:h1", "libvirt", "domain_xml"),

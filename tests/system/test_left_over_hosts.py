@@ -18,12 +18,12 @@ SECOND = fleet(host("b1", [gpu(1)]))
 SETTINGS = replace(Settings(), update_resources_interval=1, pci_report_in_placement=True)
 
 
-def removed(cloud: Cloud, name: str) -> httpx.Response:
+def delete_service(cloud: Cloud, name: str) -> httpx.Response:
     (found,) = cloud.client.get(f"/os-services?host={name}&binary=nova-compute").json()["services"]
     return cloud.client.delete(f"/os-services/{found['id']}")
 
 
-def restarted(cloud: Cloud, content: dict[str, Any]) -> None:
+def restart_with_fleet(cloud: Cloud, content: dict[str, Any]) -> None:
     cloud.stop()
     cloud.write_fleet(content)
     cloud.start()
@@ -54,21 +54,21 @@ def test_a_host_of_another_fleet_is_logged_at_start_and_removed_with_its_service
         assert cloud.wait(server_id, "ACTIVE", "ERROR")["status"] == "ACTIVE"  # on a2: no other has two
         assert "in the database but missing from the fleet" not in cloud.log()
 
-        restarted(cloud, SECOND)
+        restart_with_fleet(cloud, SECOND)
         assert "in the database but missing from the fleet: a1, a2. They count as down" in cloud.log()
-        assert removed(cloud, "b1").status_code == 409  # it is up
-        refused = removed(cloud, "a2")
+        assert delete_service(cloud, "b1").status_code == 409  # it is up
+        refused = delete_service(cloud, "a2")
         assert (refused.status_code, server_id in refused.text) == (409, True)
         assert leftovers(cloud, "a2")
-        assert removed(cloud, "a1").status_code == 204
+        assert delete_service(cloud, "a1").status_code == 204
         cloud.until(lambda: not leftovers(cloud, "a1"), "nothing is left of a1", lambda: leftovers(cloud, "a1"))
 
         cloud.delete(server_id)
         cloud.wait_gone(server_id)
-        assert removed(cloud, "a2").status_code == 204
+        assert delete_service(cloud, "a2").status_code == 204
         cloud.until(lambda: not leftovers(cloud, "a2"), "nothing is left of a2", lambda: leftovers(cloud, "a2"))
 
-        restarted(cloud, FIRST)  # back again, as new hosts
+        restart_with_fleet(cloud, FIRST)  # back again, as new hosts
         cloud.until(lambda: "a2_0000:02:00.0" in str(provider_names(cloud)).lower(), "a2 is reported again")
         assert cloud.statuses("a2") == ["available", "available"]
 
@@ -78,15 +78,15 @@ def test_deleting_a_hosts_service_deletes_its_providers(tmp_path: Any) -> None:
     """The providers are deleted at once, without a periodic pass."""
     with running(tmp_path, FIRST, replace(SETTINGS, update_resources_interval=3600)) as cloud:
         cloud.until(lambda: "a1" in provider_names(cloud), "a1 is reported")
-        restarted(cloud, SECOND)
-        assert removed(cloud, "a1").status_code == 204
+        restart_with_fleet(cloud, SECOND)
+        assert delete_service(cloud, "a1").status_code == 204
         cloud.until(lambda: not leftovers(cloud, "a1"), "nothing is left of a1", lambda: leftovers(cloud, "a1"))
 
 
 def test_a_periodic_pass_deletes_the_leftover_providers_of_a_removed_host(tmp_path: Any) -> None:
     with running(tmp_path, FIRST, SETTINGS) as cloud:
         cloud.until(lambda: "a1" in provider_names(cloud), "a1 is reported")
-        restarted(cloud, SECOND)
+        restart_with_fleet(cloud, SECOND)
         # Simulate a crash between the database update and the Placement update.
         for table in ("compute_nodes", "services"):
             cloud.execute_sql(f"UPDATE {table} SET deleted = id WHERE host = 'a1'")

@@ -18,7 +18,7 @@ from tests.system.test_restore import copy_databases
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 DEVICES = {"pci_passthrough:alias": "GPU:1", "resources:VGPU": "1"}
-OCTETS = {"Content-Type": "application/octet-stream"}
+OCTET_STREAM = {"Content-Type": "application/octet-stream"}
 PATCH = {"Content-Type": "application/openstack-images-v2.1-json-patch"}
 
 
@@ -43,7 +43,9 @@ def image_url(cloud, image):
 def upload(cloud, **fields):
     body = {"name": "mine", "disk_format": "raw", "container_format": "bare", **fields}
     image = post(cloud, "/image/v2/images", body)["id"]
-    assert cloud.client.put(f"{image_url(cloud, image)}/file", content=b"x" * 512, headers=OCTETS).status_code == 204
+    assert (
+        cloud.client.put(f"{image_url(cloud, image)}/file", content=b"x" * 512, headers=OCTET_STREAM).status_code == 204
+    )
     return image
 
 
@@ -54,7 +56,7 @@ def boot_from(cloud, image, **more):
     return guest
 
 
-def unused(cloud):
+def unused_disks(cloud):
     return cloud.client.get(f"{cloud.url}/jetbridge/v1/disks").json()["disks"]
 
 
@@ -82,7 +84,7 @@ def test_a_shelved_disk_cannot_be_deleted_or_unprotected_and_has_no_size_limit(c
     proxy = cloud.client.delete(f"/images/{url[-36:]}", headers={"OpenStack-API-Version": "compute 2.1"})
     for response in (cloud.client.patch(url, content=unprotect, headers=PATCH), cloud.client.delete(url), proxy):
         assert (response.status_code, guest.id in response.text, "unset" in response.text) == (409, True, False)
-    assert (guest.do("unshelve"), guest.read(), unused(cloud)) == ("ACTIVE", guest.id, [])
+    assert (guest.do("unshelve"), guest.read(), unused_disks(cloud)) == ("ACTIVE", guest.id, [])
 
 
 def test_the_image_of_a_running_shelve_refuses_uploads_and_deletes(cloud):
@@ -97,7 +99,7 @@ def test_the_image_of_a_running_shelve_refuses_uploads_and_deletes(cloud):
             ]
             cloud.client.patch(url, content=json.dumps(formats), headers=PATCH)
             responses.extend(
-                [cloud.client.put(f"{url}/file", content=b"junk", headers=OCTETS), cloud.client.delete(url)]
+                [cloud.client.put(f"{url}/file", content=b"junk", headers=OCTET_STREAM), cloud.client.delete(url)]
             )
 
     cloud.stop()
@@ -133,11 +135,11 @@ def test_a_guest_that_the_restore_forgot_keeps_its_image_and_becomes_a_server_ag
     restore()
     refusal = cloud.client.delete(image_url(cloud, image))
     assert (refusal.status_code, f"train ({guest.id})" in refusal.text) == (409, True)
-    [disk] = unused(cloud)
+    [disk] = unused_disks(cloud)
     assert f"jetbridge disks recover {disk['id']}" in audit(cloud)
     done = command(cloud, "disks", "recover", disk["id"])
     assert (done.returncode, done.stdout) == (0, f"server train has disk {disk['id']} and is ACTIVE\n"), done.stderr
-    assert (guest.read(), len(guest.devices), unused(cloud)) == ("newest", 2, [])
+    assert (guest.read(), len(guest.devices), unused_disks(cloud)) == ("newest", 2, [])
     assert cloud.sql("SELECT address FROM virtual_interfaces") == addresses
     check_agreement(cloud)
 
@@ -164,10 +166,10 @@ def test_a_disk_from_after_the_backup_is_listed_and_recovered(cloud, change):
         guest.write("newest")
     before = cloud.show(guest.id)
     restore()
-    [disk] = [each for each in unused(cloud) if each["server"] == guest.id]
+    [disk] = [each for each in unused_disks(cloud) if each["server"] == guest.id]
     assert f"jetbridge disks recover {disk['id']}" in audit(cloud)
     recover(cloud, disk)
-    assert (guest.message, guest.read(), unused(cloud)) == ("", "newest", [])
+    assert (guest.message, guest.read(), unused_disks(cloud)) == ("", "newest", [])
     after = cloud.show(guest.id)
     assert (after["flavor"], after["image"]["id"]) == (before["flavor"], before["image"]["id"])
     assert cloud.sql("SELECT id FROM images WHERE protected") == []
@@ -180,12 +182,12 @@ def test_a_failed_recovery_keeps_the_disk_and_can_be_repeated(cloud):
     restore = back_up(cloud)
     guest = boot_from(cloud, cloud.image(), host="h1")
     restore()
-    [disk] = unused(cloud)
+    [disk] = unused_disks(cloud)
     flavor_id = cloud.flavor("huge", {"pci_passthrough:alias": "GPU:9"})
     assert recover(cloud, disk, flavor=flavor_id).message.startswith("Error")
     assert cloud.client.post(f"/servers/{guest.id}/action", json={"unshelve": None}).status_code == 409
     recover(cloud, disk, to_host="h2")
-    assert (guest.host, guest.read(), unused(cloud)) == ("h2", "newest", [])
+    assert (guest.host, guest.read(), unused_disks(cloud)) == ("h2", "newest", [])
 
 
 def test_a_running_lost_guest_is_discarded_only_by_force(cloud):
@@ -198,7 +200,7 @@ def test_a_running_lost_guest_is_discarded_only_by_force(cloud):
     assert command(cloud, "disks", "discard", folder.name, "--force").returncode == 2
     assert command(cloud, "disks", "discard", folder.name, "--force", "--yes").returncode == 0
     assert cloud.client.delete(f"{url}/{image}").status_code == 200
-    assert (folder.exists(), (cloud.state / "images" / image).exists(), unused(cloud)) == (False, False, [])
+    assert (folder.exists(), (cloud.state / "images" / image).exists(), unused_disks(cloud)) == (False, False, [])
 
 
 def test_an_image_from_after_the_backup_returns_with_its_properties(cloud):
@@ -224,7 +226,7 @@ def test_a_drain_names_the_disk_that_an_evacuation_left(cloud, decision):
     if decision == "recover":
         new = guest.disk
         recover(cloud, {"id": old.parent.name}, to_host="h2")
-        assert (guest.read(), read_data(new), [each["id"] for each in unused(cloud)]) == (
+        assert (guest.read(), read_data(new), [each["id"] for each in unused_disks(cloud)]) == (
             guest.id,
             "",
             [new.parent.name],

@@ -49,7 +49,7 @@ TUTORIAL = (
     "truncate -s 1M debian.raw && openstack image create --public --file debian.raw debian",
     boot("vm"),
 )
-SITUATIONS = {
+PAGE_SETUP = {
     "recover-a-disk.md": (
         "jetbridge backup monday.tar.gz --state-dir /var/lib/jetbridge",
         boot("train"),
@@ -120,7 +120,7 @@ class Machine:
 def machine(tmp_path: Path, page: str) -> Iterator[Machine]:
     machine = Machine(tmp_path)
     try:
-        for command in (*TUTORIAL, *SITUATIONS.get(page, ())):
+        for command in (*TUTORIAL, *PAGE_SETUP.get(page, ())):
             output = machine.run(command if command.startswith("systemctl") else f"{command} || echo FAILED")
             assert "FAILED" not in output, f"$ {command}\n{output}"
         yield machine

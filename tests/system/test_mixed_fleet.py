@@ -9,12 +9,12 @@ import pytest
 from tests.system.cloud import Cloud, fleet, gpu, host
 from tests.system.conftest import deployed
 from tests.system.test_accelerators import Accelerators, accelerator_host
-from tests.system.test_vgpu import card, offering, types
+from tests.system.test_vgpu import available_mdevs, card, vgpu_config
 
 HOSTS = fleet(
     *(host(f"cpu{number}", [], vcpus=256, memory_mb=1048576) for number in range(4)),
     *(
-        host(f"vgpu{number}", [card(0x3B, mdev_types=types(nvidia_222=2))], config=offering("nvidia-222"))
+        host(f"vgpu{number}", [card(0x3B, mdev_types=available_mdevs(nvidia_222=2))], config=vgpu_config("nvidia-222"))
         for number in range(5)
     ),
     *(accelerator_host(f"accelerator{number}", gpu(1), gpu(2)) for number in range(2)),

@@ -14,10 +14,10 @@ from tests.system.cloud import T4, T4_ALIAS, VF_CARD, VF_SPEC, Cloud, fleet, gpu
 from tests.system.conftest import Launch
 
 VLAN = {"provider:network_type": "vlan", "provider:physical_network": "n1", "provider:segmentation_id": 42}
-NEAR = {"hw:numa_nodes": "1"}
+ONE_NUMA_NODE = {"hw:numa_nodes": "1"}
 
 
-def wired(**numa_nodes: list[int]) -> dict[str, Any]:
+def fleet_with_physnet(**numa_nodes: list[int]) -> dict[str, Any]:
     """Return a fleet of one host with two NUMA nodes. The T4 is on node 0, and the VFs have no known node."""
     return fleet(
         {
@@ -40,14 +40,14 @@ def host_nodes(cloud: Cloud, server_id: str) -> list[int]:
 
 
 def test_a_guest_is_placed_on_the_numa_node_of_its_ports_network(launch: Launch) -> None:
-    cloud = launch(wired(neutron_physnet_n1=[1]))
+    cloud = launch(fleet_with_physnet(neutron_physnet_n1=[1]))
     api = f"{cloud.url}/network/v2.0"
     network = cloud.client.post(f"{api}/networks", json={"network": {"name": "data", **VLAN}}).json()["network"]["id"]
     port_fields = {"network_id": network, "binding:vnic_type": "direct"}
     ports = [cloud.client.post(f"{api}/ports", json={"port": port_fields}).json()["port"]["id"] for _ in range(2)]
-    flavor = cloud.flavor("near", NEAR)
+    flavor = cloud.flavor("near", ONE_NUMA_NODE)
     assert host_nodes(cloud, cloud.boot(flavor, networks=[{"port": ports[0]}])) == [1]
-    strict = cloud.flavor("strict", {**NEAR, "pci_passthrough:alias": "GPU:1"})
+    strict = cloud.flavor("strict", {**ONE_NUMA_NODE, "pci_passthrough:alias": "GPU:1"})
     fault = cloud.wait(cloud.boot(strict, networks=[{"port": ports[1]}]), "ERROR")["fault"]["message"]
     assert "one guest NUMA node must be on host node 1, which has the NICs of" in fault
     wide = cloud.flavor("wide", {"hw:numa_nodes": "2", "pci_passthrough:alias": "GPU:1"}, vcpus=2)
@@ -58,9 +58,10 @@ def test_a_guest_is_placed_on_the_numa_node_of_its_ports_network(launch: Launch)
 def test_networks_of_a_network_service_count_for_every_kind_of_port(launch: Launch, cell: int) -> None:
     with neutron() as (service, url):
         cloud = launch(
-            wired(neutron_physnet_n1=[cell], neutron_tunnel=[1 - cell]), Settings(neutron_endpoint_override=url)
+            fleet_with_physnet(neutron_physnet_n1=[cell], neutron_tunnel=[1 - cell]),
+            Settings(neutron_endpoint_override=url),
         )
-        flavor = cloud.flavor("near", NEAR)
+        flavor = cloud.flavor("near", ONE_NUMA_NODE)
         for provider, expected in ((VLAN, cell), ({"provider:network_type": "geneve"}, 1 - cell)):
             network = service.network(f"net-{expected}", **provider)
             assert host_nodes(cloud, cloud.boot(flavor, networks=[{"uuid": network}])) == [expected]
@@ -78,4 +79,4 @@ def test_numa_nodes_that_are_not_there_stop_the_start(
     launch: Launch, numa_nodes: dict[str, list[int]], words: str
 ) -> None:
     with pytest.raises(InvalidConfiguration, match=words):
-        launch(wired(**numa_nodes))
+        launch(fleet_with_physnet(**numa_nodes))

@@ -40,7 +40,7 @@ def cloud(tmp_path_factory: pytest.TempPathFactory, service: tuple[Neutron, str]
 
 
 @pytest.fixture(scope="module")
-def data(service: tuple[Neutron, str]) -> str:
+def data_network(service: tuple[Neutron, str]) -> str:
     provider = {"provider:network_type": "vlan", "provider:physical_network": "n1", "provider:segmentation_id": 42}
     return service[0].network("data", **provider)
 
@@ -51,10 +51,10 @@ def nics(cloud: Cloud, server: dict[str, Any]) -> list[etree._Element]:
 
 
 def test_a_server_boots_with_ports_of_an_external_neutron(
-    cloud: Cloud, service: tuple[Neutron, str], data: str
+    cloud: Cloud, service: tuple[Neutron, str], data_network: str
 ) -> None:
-    port = service[0].port(data, **{"binding:vnic_type": "direct"})
-    server_id = cloud.boot(cloud.flavor("f", {}), networks=[{"port": port["id"]}, {"uuid": data}])
+    port = service[0].port(data_network, **{"binding:vnic_type": "direct"})
+    server_id = cloud.boot(cloud.flavor("f", {}), networks=[{"port": port["id"]}, {"uuid": data_network}])
     server = cloud.wait(server_id, "ACTIVE", "ERROR")
     assert server["status"] == "ACTIVE", server["fault"]
     existing, created = service[0].ports.values()
@@ -66,7 +66,7 @@ def test_a_server_boots_with_ports_of_an_external_neutron(
     assert normal.find("virtualport/parameters").get("interfaceid") == created["id"]
     path = f"/servers/{server_id}/os-interface"
     assert cloud.client.delete(f"{path}/{existing['id']}").status_code == 202
-    cloud.until(lambda: cloud.owned_addresses(server_id) == [], "the port is out")
+    cloud.until(lambda: cloud.owned_addresses(server_id) == [], "the port is detached")
     assert cloud.client.post(path, json={"interfaceAttachment": {"port_id": existing["id"]}}).status_code == 200
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
@@ -81,9 +81,9 @@ def test_a_server_boots_with_ports_of_an_external_neutron(
 
 
 def test_a_port_that_can_not_be_bound_on_one_host_is_bound_on_another(
-    cloud: Cloud, service: tuple[Neutron, str], data: str
+    cloud: Cloud, service: tuple[Neutron, str], data_network: str
 ) -> None:
-    port = service[0].port(data, **{"binding:vnic_type": "direct"})
+    port = service[0].port(data_network, **{"binding:vnic_type": "direct"})
     service[0].dead.add("h1")
     server_id = cloud.boot(cloud.flavor("g", {}), networks=[{"port": port["id"]}])
     server = cloud.wait(server_id, "ACTIVE", "ERROR")
@@ -96,9 +96,9 @@ def test_a_port_that_can_not_be_bound_on_one_host_is_bound_on_another(
 
 
 def test_an_attach_whose_binding_fails_leaves_the_device_free(
-    cloud: Cloud, service: tuple[Neutron, str], data: str
+    cloud: Cloud, service: tuple[Neutron, str], data_network: str
 ) -> None:
-    port = service[0].port(data, **{"binding:vnic_type": "direct"})
+    port = service[0].port(data_network, **{"binding:vnic_type": "direct"})
     server_id = cloud.boot(cloud.flavor("i", {}))
     host_name = cloud.wait(server_id, "ACTIVE")["OS-EXT-SRV-ATTR:host"]
     service[0].dead.add(host_name)
@@ -117,10 +117,10 @@ def test_an_attach_whose_binding_fails_leaves_the_device_free(
 
 
 def test_changing_the_vnic_type_of_a_bound_port_does_not_affect_its_server(
-    cloud: Cloud, service: tuple[Neutron, str], data: str
+    cloud: Cloud, service: tuple[Neutron, str], data_network: str
 ) -> None:
     """The server keeps the port's original VNIC type, and the change is logged."""
-    port = service[0].port(data, **{"binding:vnic_type": "direct"})
+    port = service[0].port(data_network, **{"binding:vnic_type": "direct"})
     server_id = cloud.boot(cloud.flavor("h", {}), networks=[{"port": port["id"]}])
     before = cloud.wait(server_id, "ACTIVE", "ERROR")
     assert before["status"] == "ACTIVE", before["fault"]
@@ -131,7 +131,7 @@ def test_changing_the_vnic_type_of_a_bound_port_does_not_affect_its_server(
     expected = (
         f"Port {port['id']} of server {server_id} on host {before['OS-EXT-SRV-ATTR:host']} was of VNIC type direct when"
     )
-    cloud.until(lambda: expected in cloud.log(), "the change is told")
+    cloud.until(lambda: expected in cloud.log(), "the change is logged")
     cloud.act(server_id, "reboot", {"type": "HARD"})
     server = cloud.wait(server_id, "ACTIVE")
     assert [nic.get("type") for nic in nics(cloud, server)] == ["hostdev"]

@@ -10,12 +10,12 @@ from jetbridge.cli.main import run
 from tests.system.cloud import Cloud, fleet, gpu, host
 from tests.system.conftest import Launch
 from tests.system.test_accelerators import Accelerators, accelerator_host
-from tests.system.test_vgpu import card, offering, types
+from tests.system.test_vgpu import available_mdevs, card, vgpu_config
 
 pytestmark = pytest.mark.slow
 
 GIB = 1024
-EIGHT = [gpu(bus) for bus in range(1, 9)]
+EIGHT_GPUS = [gpu(bus) for bus in range(1, 9)]
 
 
 def host_of(cloud: Cloud, server: str) -> str:
@@ -25,7 +25,9 @@ def host_of(cloud: Cloud, server: str) -> str:
 def test_a_small_server_leaves_the_large_host_free_and_explain_says_so(
     launch: Launch, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    cloud = launch(fleet(host("large", EIGHT, memory_mb=768 * GIB), host("small", EIGHT, memory_mb=384 * GIB)))
+    cloud = launch(
+        fleet(host("large", EIGHT_GPUS, memory_mb=768 * GIB), host("small", EIGHT_GPUS, memory_mb=384 * GIB))
+    )
     cloud.wait_hosts_reported()
     monkeypatch.setenv("JETBRIDGE_STATE_DIR", str(cloud.state))
     monkeypatch.delenv("JETBRIDGE_URL", raising=False)
@@ -47,7 +49,7 @@ def test_a_small_server_leaves_the_large_host_free_and_explain_says_so(
 
 
 def test_servers_with_one_accelerator_leave_a_host_for_eight(launch: Launch) -> None:
-    cloud = launch(fleet(*(accelerator_host(f"h{at}", *EIGHT) for at in range(10))))
+    cloud = launch(fleet(*(accelerator_host(f"h{at}", *EIGHT_GPUS) for at in range(10))))
     accelerators = Accelerators(cloud)
     accelerators.prepare()
     accelerators.api("POST", "/device_profiles", [{"name": "eight", "groups": [{"resources:PGPU": "1"}] * 8}])
@@ -58,7 +60,7 @@ def test_servers_with_one_accelerator_leave_a_host_for_eight(launch: Launch) -> 
 
 
 def test_servers_without_devices_go_to_the_plain_host(launch: Launch) -> None:
-    vgpus = host("vgpu", [card(0x3B, mdev_types=types(nvidia_222=8))], config=offering("nvidia-222"))
+    vgpus = host("vgpu", [card(0x3B, mdev_types=available_mdevs(nvidia_222=8))], config=vgpu_config("nvidia-222"))
     cloud = launch(fleet(host("alias", [gpu(1)]), vgpus, accelerator_host("cyborg", gpu(1)), host("plain", [])))
     Accelerators(cloud).prepare()
     cloud.wait_hosts_reported()

@@ -18,13 +18,13 @@ from tests.system.transcript import Shell, commands_of, matches
 pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[2]
-ALWAYS = ("concepts/pipeline.md", "how-to/trace-a-request.md")
+DEFAULT_PAGES = ("concepts/pipeline.md", "how-to/trace-a-request.md")
 """The pages that run without --long."""
 PAGES = sorted(str(page.relative_to(ROOT / "docs")) for page in (ROOT / "docs").glob("*/*.md") if commands_of(page))
 """The pages with transcripts. Each names its service's command and state folder."""
 
 
-def start_of(page: str) -> tuple[list[str], str]:
+def up_arguments(page: str) -> tuple[list[str], str]:
     """Return the page's `jetbridge up` arguments, and its state folder relative to the home folder."""
     found = re.search(r"jetbridge (up [^\n`]*) --state-dir ~/(\S+?)`?\)?;?\n", (ROOT / "docs" / page).read_text())
     assert found, f"docs/{page} starts no service in a folder of its own"
@@ -32,14 +32,14 @@ def start_of(page: str) -> tuple[list[str], str]:
 
 
 def test_each_page_has_its_own_state_folder() -> None:
-    folders = [start_of(page)[1] for page in PAGES]
+    folders = [up_arguments(page)[1] for page in PAGES]
     assert len(set(folders)) == len(PAGES)
 
 
 @pytest.fixture
 def environment(tmp_path: Path, page: str) -> Iterator[dict[str, str]]:
     """Start the page's service, and yield a shell environment with a private home folder."""
-    command, folder = start_of(page)
+    command, folder = up_arguments(page)
     state = tmp_path / folder
     environment = {
         "HOME": str(tmp_path),
@@ -68,7 +68,7 @@ def environment(tmp_path: Path, page: str) -> Iterator[dict[str, str]]:
 
 @pytest.mark.timeout(600)
 @pytest.mark.parametrize(
-    "page", [pytest.param(page, marks=() if page in ALWAYS else pytest.mark.long_only) for page in PAGES]
+    "page", [pytest.param(page, marks=() if page in DEFAULT_PAGES else pytest.mark.long_only) for page in PAGES]
 )
 def test_every_command_of_a_page_shows_what_the_page_says(page: str, environment: dict[str, str]) -> None:
     shell = Shell(ROOT, environment)

@@ -9,7 +9,7 @@ from jetbridge.virt.simulated import open_fleet_host
 from tests.system.cloud import fleet, host, running
 
 pytestmark = pytest.mark.all_in_one
-STUCK = {"fail": {"resume_domain": {"error": "cannot acquire state change lock"}}}
+RESUME_FAILS = {"fail": {"resume_domain": {"error": "cannot acquire state change lock"}}}
 
 
 @pytest.fixture(scope="module")
@@ -22,7 +22,7 @@ def cloud(tmp_path_factory):
 @pytest.fixture
 def paused(cloud):
     """This machine's disk has space, so the simulator refuses the resume until a test allows it."""
-    cloud.reload(fleet(host("h1", [], simulate=STUCK)))
+    cloud.reload(fleet(host("h1", [], simulate=RESUME_FAILS)))
     server = cloud.wait(cloud.boot(cloud.size), "ACTIVE")
     cloud.hypervisor("h1").guest_write_fails(server["OS-EXT-SRV-ATTR:instance_name"])
     yield cloud.wait(server["id"], "PAUSED")
@@ -40,7 +40,7 @@ def test_commands_show_the_cause(cloud, paused, command, capsys):
     assert "disk is full" in " ".join(capsys.readouterr().out.split())
 
 
-def test_the_guest_resumes_by_itself_and_the_cause_goes(cloud, paused):
+def test_the_guest_resumes_by_itself_and_its_fault_is_cleared(cloud, paused):
     assert (paused["fault"]["code"], paused["fault"]["message"]) == (507, FULL_DISK)
     allow_resume(cloud)
     cloud.agent("h1").periodic()
@@ -50,7 +50,7 @@ def test_the_guest_resumes_by_itself_and_the_cause_goes(cloud, paused):
 
 @pytest.mark.slow
 def test_a_host_reboot_starts_it_like_a_running_guest(launch):
-    cloud = launch(fleet(host("h1", [], simulate=STUCK), DEFAULT={"resume_guests_state_on_host_boot": True}))
+    cloud = launch(fleet(host("h1", [], simulate=RESUME_FAILS), DEFAULT={"resume_guests_state_on_host_boot": True}))
     server = cloud.wait(cloud.boot(cloud.flavor("f", {})), "ACTIVE")
     cloud.hypervisor("h1").guest_write_fails(server["OS-EXT-SRV-ATTR:instance_name"])
     cloud.wait(server["id"], "PAUSED")

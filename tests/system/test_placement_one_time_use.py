@@ -14,7 +14,7 @@ from tests.system.placement_bench import MANAGED, T4_CLASS, Bench, open_bench
 
 pytestmark = pytest.mark.slow
 
-ONCE = [{**T4, "one_time_use": True}]
+ONE_TIME_USE = [{**T4, "one_time_use": True}]
 
 
 @pytest.fixture(scope="module", params=[False, True], ids=["by-pools", "by-placement"])
@@ -40,7 +40,7 @@ def shown_state(bench: Bench, name: str) -> tuple[str, str | None]:
 def test_a_one_time_use_device_stays_reserved_until_an_operator_releases_it(
     request: pytest.FixtureRequest, bench: Bench
 ) -> None:
-    bench.host("once", [gpu(0x17)], ONCE)
+    bench.host("once", [gpu(0x17)], ONE_TIME_USE)
     card = bench.providers.tree("once")["once_0000:17:00.0"]
     assert bench.providers.inventory(card) == {T4_CLASS: (1, 0)}
     assert bench.providers.traits(card) == MANAGED | {"HW_PCI_ONE_TIME_USE"}
@@ -74,7 +74,7 @@ def test_a_cleaner_makes_one_time_use_devices_available_again(bench: Bench, tmp_
     script = tmp_path / "wipe"
     script.write_text(f"#!/bin/sh\necho wiped $1 >>{log}\necho cannot wipe\ntest ! -e {fails}\n")
     script.chmod(0o755)
-    bench.host("wiped", [gpu(0x17)], ONCE, cleaner=str(script))
+    bench.host("wiped", [gpu(0x17)], ONE_TIME_USE, cleaner=str(script))
     card = bench.providers.tree("wiped")["wiped_0000:17:00.0"]
     fails.touch()
     bench.delete(bench.boot("wiped", "GPU"))
@@ -100,14 +100,19 @@ def test_a_cleaner_makes_one_time_use_devices_available_again(bench: Bench, tmp_
 
 def test_a_used_device_that_disappears_is_still_reserved_when_it_returns(bench: Bench) -> None:
     """This holds if it vanished while assigned, and if no device_spec matched it for a while."""
-    bench.host("away", [gpu(0x17)], ONCE)
+    bench.host("away", [gpu(0x17)], ONE_TIME_USE)
     server = bench.boot("away", "GPU")
     bench.update_resources("away")
-    bench.host("away", [], ONCE)
+    bench.host("away", [], ONE_TIME_USE)
     bench.delete(server)
     bench.update_resources("away")
     assert bench.totals("away") == {}
-    for devices, specs in (([gpu(0x17)], ONCE), ([gpu(0x17)], []), ([], ONCE), ([gpu(0x17)], ONCE)):
+    for devices, specs in (
+        ([gpu(0x17)], ONE_TIME_USE),
+        ([gpu(0x17)], []),
+        ([], ONE_TIME_USE),
+        ([gpu(0x17)], ONE_TIME_USE),
+    ):
         bench.host("away", devices, specs)
     card = bench.providers.tree("away")["away_0000:17:00.0"]
     assert bench.providers.inventory(card) == {T4_CLASS: (1, 1)}
@@ -124,7 +129,7 @@ def test_one_time_use_can_be_enabled_while_a_server_has_the_device(bench: Bench)
     bench.host("later", [gpu(0x17)], [T4])
     card = bench.providers.tree("later")["later_0000:17:00.0"]
     server = bench.boot("later", "GPU")
-    bench.host("later", [gpu(0x17)], ONCE)
+    bench.host("later", [gpu(0x17)], ONE_TIME_USE)
     assert bench.providers.inventory(card) == {T4_CLASS: (1, 1)}
     assert bench.devices(server, "later") == {"later_0000:17:00.0": {T4_CLASS: 1}}
     bench.delete(server)
@@ -134,9 +139,9 @@ def test_one_time_use_can_be_enabled_while_a_server_has_the_device(bench: Bench)
 
 
 def test_an_operators_earlier_reservation_is_kept(bench: Bench) -> None:
-    bench.host("before", [gpu(0x17)], ONCE)
+    bench.host("before", [gpu(0x17)], ONE_TIME_USE)
     card = bench.providers.tree("before")["before_0000:17:00.0"]
     bench.providers.set_reserved(card, T4_CLASS, 1)
     bench.update_resources("before")
-    bench.host("before", [gpu(0x17)], [{**ONCE[0], "traits": "new"}])
+    bench.host("before", [gpu(0x17)], [{**ONE_TIME_USE[0], "traits": "new"}])
     assert bench.providers.inventory(card) == {T4_CLASS: (1, 1)}

@@ -89,10 +89,10 @@ def external(database_server: DatabaseServers, tmp_path: Path) -> Iterator[Exter
         external.stop()
 
 
-def check_healed(cloud: Cloud, *living: str) -> None:
-    """Run a resource update, and check that only the ``living`` servers have allocations."""
+def check_recovered(cloud: Cloud, *allocated: str) -> None:
+    """Run a resource update, and check that only the ``allocated`` servers have allocations."""
     cloud.update_resources("gpu1")
-    cloud.until(lambda: consumers(cloud) == set(living), "only servers that live have allocations")
+    cloud.until(lambda: consumers(cloud) == set(allocated), "only the expected servers have allocations")
     check_at_rest(cloud)
 
 
@@ -107,7 +107,7 @@ def test_an_embedded_placement_killed_before_the_allocation_only_delays_the_buil
         server = cloud.boot(flavor)
         cloud.wait(server, "ACTIVE")
         assert events.happened
-        check_healed(cloud, server)
+        check_recovered(cloud, server)
 
 
 def test_an_outage_between_query_and_allocation_fails_the_build(tmp_path: Path, external: ExternalPlacement) -> None:
@@ -119,10 +119,10 @@ def test_an_outage_between_query_and_allocation_fails_the_build(tmp_path: Path, 
         assert events.happened
         assert cloud.statuses() == ["available"] * 2
         external.start()
-        check_healed(cloud)
+        check_recovered(cloud)
         after = cloud.boot(flavor)
         cloud.wait(after, "ACTIVE")
-        check_healed(cloud, after)
+        check_recovered(cloud, after)
 
 
 def test_a_build_on_its_host_succeeds_during_an_outage(tmp_path: Path, external: ExternalPlacement) -> None:
@@ -133,7 +133,7 @@ def test_a_build_on_its_host_succeeds_during_an_outage(tmp_path: Path, external:
         cloud.wait(server, "ACTIVE")
         assert events.happened
         external.start()
-        check_healed(cloud, server)
+        check_recovered(cloud, server)
 
 
 def test_a_build_that_fails_during_an_outage_leaks_nothing(tmp_path: Path, external: ExternalPlacement) -> None:
@@ -148,9 +148,9 @@ def test_a_build_that_fails_during_an_outage_leaks_nothing(tmp_path: Path, exter
         assert cloud.statuses() == ["available"] * 2
         external.start()
         assert consumers(cloud) == {server}
-        check_healed(cloud)
+        check_recovered(cloud)
         cloud.delete(server)
         cloud.wait_gone(server)
         again = cloud.boot(flavor)
         cloud.wait(again, "ACTIVE")
-        check_healed(cloud, again)
+        check_recovered(cloud, again)

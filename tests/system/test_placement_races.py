@@ -46,7 +46,7 @@ def settings_of(placement: str, external: External) -> Settings:
     return Settings() if placement == EMBEDDED else Settings(placement_endpoint_override=external(placement).url)
 
 
-def settled(cloud: Cloud, servers: list[dict[str, object]]) -> list[str]:
+def check_active_allocations(cloud: Cloud, servers: list[dict[str, object]]) -> list[str]:
     """Check that only ACTIVE servers have allocations and that these match their devices. Return their ids."""
     active = [str(server["id"]) for server in servers if server["status"] == "ACTIVE"]
     check_allocations(cloud, active)
@@ -69,13 +69,13 @@ def test_concurrent_boots_get_distinct_devices_and_only_one_gets_the_last(
     flavor = cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"})
     servers = boot_at_once(cloud, flavor, 8)
     assert [server["status"] for server in servers] == ["ACTIVE"] * 8
-    assert len(settled(cloud, servers)) == 8
+    assert len(check_active_allocations(cloud, servers)) == 8
     cloud.delete(str(servers[0]["id"]))
     cloud.wait_gone(str(servers[0]["id"]))
     racers = boot_at_once(cloud, flavor, 4)
     assert sum(server["status"] == "ACTIVE" for server in racers) == 1
     assert all("No valid host" in str(server["fault"]) for server in racers if server["status"] == "ERROR")
-    settled(cloud, [*servers[1:], *racers])
+    check_active_allocations(cloud, [*servers[1:], *racers])
 
 
 @pytest.mark.parametrize("placement", [EMBEDDED, "postgresql"])
@@ -85,7 +85,7 @@ def test_two_schedulers_race_for_the_last_devices(launch: Launch, external: Exte
     cloud = launch(in_placement(*hosts), settings_of(placement, external))
     flavor = cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"})
     servers = boot_at_once(cloud, flavor, 8)
-    assert len(settled(cloud, servers)) == 3
+    assert len(check_active_allocations(cloud, servers)) == 3
     assert cloud.statuses() == ["allocated"] * 3
 
 
@@ -104,7 +104,7 @@ def test_an_unreachable_placement_fails_builds_cleanly_and_blocks_no_delete(laun
     assert cloud.statuses() == ["available"] * 2
     placement.start()
     cloud.update_resources("gpu1")
-    settled(cloud, [])
+    check_active_allocations(cloud, [])
     after = cloud.boot(flavor, "after")
     cloud.wait(after, "ACTIVE")
-    settled(cloud, [cloud.show(after)])
+    check_active_allocations(cloud, [cloud.show(after)])

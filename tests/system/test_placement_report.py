@@ -386,9 +386,9 @@ def test_traits_written_by_a_partly_failed_report_still_follow_the_device_spec(b
     bench.hosts["half"] = host("half", [gpu(0x17), gpu(0x18)], config={"pci": pci})
     bench.cloud.reload(bench.content())
     first = "half_0000:17:00.0"
-    bench.cloud.until(lambda: first in bench.providers.ok("resource", "provider", "list"), "the first is there")
+    bench.cloud.until(lambda: first in bench.providers.ok("resource", "provider", "list"), "the first provider exists")
     card = bench.providers.tree("half")["half_0000:17:00.0"]
-    bench.cloud.until(lambda: bench.providers.traits(card) == MANAGED | {"CUSTOM_RED"}, "and its traits are")
+    bench.cloud.until(lambda: bench.providers.traits(card) == MANAGED | {"CUSTOM_RED"}, "its traits are written")
     bench.providers.ok("resource", "provider", "delete", bench.providers.named("half_0000:18:00.0"))
     bench.host("half", [gpu(0x17), gpu(0x18)], [{**lines[0], "traits": "blue"}, T4])
     assert bench.providers.traits(card) == MANAGED | {"CUSTOM_BLUE"}

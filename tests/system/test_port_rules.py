@@ -72,7 +72,7 @@ def openstack(cloud: Cloud) -> Iterator[OpenStack]:
 
 
 @pytest.fixture(autouse=True)
-def leaves_nothing(cloud: Cloud) -> Iterator[None]:
+def clean_up(cloud: Cloud) -> Iterator[None]:
     yield
     for (server_id,) in cloud.sql("SELECT uuid FROM instances WHERE deleted = 0"):
         cloud.delete(server_id)
@@ -178,7 +178,7 @@ def test_a_guest_that_ignores_the_unplug_keeps_its_port_across_a_hard_reboot(
     for times in (1, 2):
         openstack.ok("server", "remove", "port", server["id"], port)
         log = f"The detach of server {server['id']} has ended: failed"
-        cloud.until(lambda n=times, log=log: cloud.log().count(log) == n, "the guest does not let go")  # type: ignore[misc]
+        cloud.until(lambda n=times, log=log: cloud.log().count(log) == n, "the detach has failed")  # type: ignore[misc]
     assert "did not release it" in cloud.log()
     cloud.act(server["id"], "reboot", {"type": "HARD"})
     cloud.wait(server["id"], "ACTIVE")

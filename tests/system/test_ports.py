@@ -43,19 +43,19 @@ def reload(cloud: Cloud, **host_keys: Any) -> None:
     cloud.reload({**FLEET, "hosts": [{**FLEET["hosts"][0], **host_keys}]})
 
 
-def offered(address: str, product: str, **tags: Any) -> dict[str, Any]:
+def device_spec_line(address: str, product: str, **tags: Any) -> dict[str, Any]:
     return {"vendor_id": "15b3", "product_id": product, "address": address, **tags}
 
 
 SPEC = [
     T4,
-    offered("0000:a1:00.0", VF, physical_network="n1"),
-    offered("0000:a1:00.1", VF, physical_network="n1"),
-    offered("0000:c1:00.0", VF, physical_network=None, remote_managed="true"),
-    offered("0000:d1:00.0", VF, physical_network="n2", trusted="true"),
-    offered("0000:d1:00.0", PF, physical_network="n2"),
-    offered("0000:e1:00.0", VF),  # for aliases, not for networks
-    offered("0000:f1:00.0", VF, physical_network="n3", live_migratable="yes"),
+    device_spec_line("0000:a1:00.0", VF, physical_network="n1"),
+    device_spec_line("0000:a1:00.1", VF, physical_network="n1"),
+    device_spec_line("0000:c1:00.0", VF, physical_network=None, remote_managed="true"),
+    device_spec_line("0000:d1:00.0", VF, physical_network="n2", trusted="true"),
+    device_spec_line("0000:d1:00.0", PF, physical_network="n2"),
+    device_spec_line("0000:e1:00.0", VF),  # for aliases, not for networks
+    device_spec_line("0000:f1:00.0", VF, physical_network="n3", live_migratable="yes"),
 ]
 ALIASES = [
     T4_ALIAS,
@@ -105,7 +105,7 @@ def sdk(cloud: Cloud) -> Connection:
 
 
 @pytest.fixture(autouse=True)
-def leaves_nothing(cloud: Cloud) -> Iterator[None]:
+def clean_up(cloud: Cloud) -> Iterator[None]:
     """Delete all servers and ports after each test, and check that all devices are free."""
     yield
     for (server_id,) in cloud.sql("SELECT uuid FROM instances WHERE deleted = 0"):
@@ -180,7 +180,7 @@ KINDS = {
         },
     ),
 }
-WRITTEN = {name for _, profile in KINDS.values() for name in profile}
+PROFILE_KEYS = {name for _, profile in KINDS.values() for name in profile}
 
 
 @pytest.mark.parametrize("kind", KINDS)
@@ -280,12 +280,12 @@ def test_live_migratable_is_matched_on_a_device_with_a_physical_network(openstac
     assert cloud.owned_addresses(server["id"]) == ["0000:f1:00.1"]
 
 
-ATTACHED = {kind: case for kind, case in KINDS.items() if kind != "virtio-forwarder"}
+ATTACHABLE_KINDS = {kind: case for kind, case in KINDS.items() if kind != "virtio-forwarder"}
 
 
-@pytest.mark.parametrize("kind", ATTACHED)
+@pytest.mark.parametrize("kind", ATTACHABLE_KINDS)
 def test_a_port_is_attached_to_a_running_server_and_detached(openstack: OpenStack, cloud: Cloud, kind: str) -> None:
-    network, profile = ATTACHED[kind]
+    network, profile = ATTACHABLE_KINDS[kind]
     server = boot(openstack, cloud, "--nic", "none", flavor="gpu")
     port = make_port(openstack, kind, network)
     openstack.ok("server", "add", "port", server["id"], port["id"])
@@ -437,7 +437,7 @@ def test_a_second_nic_with_the_same_mac_address_is_refused(openstack: OpenStack,
     assert cloud.devices()[("net1", "0000:f1:00.1")] == ("available", None)
 
 
-def attached(sdk: Connection, server_id: str, port_id: str) -> bool:
+def try_attach(sdk: Connection, server_id: str, port_id: str) -> bool:
     """Try to attach the port, and return False if no VF is left."""
     response = sdk.compute.post(
         f"/servers/{server_id}/os-interface", json={"interfaceAttachment": {"port_id": port_id}}
@@ -453,7 +453,7 @@ def test_an_attach_that_races_a_boot_for_the_last_vf(openstack: OpenStack, cloud
     flavor = sdk.compute.find_flavor("plain").id
     for _ in range(4):
         with ThreadPoolExecutor(1) as pool:
-            attaching = pool.submit(attached, sdk, server["id"], mine["id"])
+            attaching = pool.submit(try_attach, sdk, server["id"], mine["id"])
             racer = cloud.boot(flavor, networks=[{"port": other["id"]}])
         booted = cloud.wait(racer, "ACTIVE", "ERROR")["status"] == "ACTIVE"
         assert attaching.result() is not booted

@@ -11,7 +11,7 @@ NUMA = {"cells": 2, "cpus_per_cell": 8, "memory_mb_per_cell": 8192}
 
 
 @pytest.fixture(scope="module")
-def started(tmp_path_factory):
+def shared_queue(tmp_path_factory):
     content = fleet(host("h1", [gpu(bus) for bus in range(1, 5)], disk_gb=100))
     with running(tmp_path_factory.mktemp("preemption"), content, Settings(reservations_enabled=True)) as cloud:
         queue = Queue(cloud)
@@ -22,11 +22,11 @@ def started(tmp_path_factory):
 
 
 @pytest.fixture
-def queue(started):
-    yield started
-    for server in started.listed():
-        started.remove(server)
-    started.delete_all()
+def queue(shared_queue):
+    yield shared_queue
+    for server in shared_queue.listed():
+        shared_queue.remove(server)
+    shared_queue.delete_all()
 
 
 def actions(queue, server):

@@ -21,7 +21,7 @@ def cloud(tmp_path_factory):
         yield started
 
 
-def deleted(cloud, server):
+def delete_and_wait(cloud, server):
     cloud.wait(server, "ACTIVE", "ERROR")
     cloud.delete(server)
     cloud.wait_gone(server)
@@ -36,7 +36,7 @@ def test_a_backup_has_no_user_data_or_password_of_a_deleted_server(cloud, tmp_pa
     rebuild = {"imageRef": cloud.image(), "user_data": second, "adminPass": "second-password"}
     cloud.act(server, "rebuild", rebuild)
     assert cloud.wait(server, "ACTIVE")["OS-EXT-SRV-ATTR:user_data"] == second
-    deleted(cloud, server)
+    delete_and_wait(cloud, server)
     snapshot(cloud.state / "jetbridge.sqlite3", tmp_path / "copy")
     stored = (tmp_path / "copy").read_bytes()
     assert [text for text in (first[:40], second[:40], "-password") if text.encode() in stored] == []
@@ -48,7 +48,7 @@ def test_a_purge_keeps_usage_living_servers_and_servers_in_cleanup(cloud, capsys
         return json.loads(capsys.readouterr().out)
 
     def with_actions():
-        return {uuid for (uuid,) in cloud.sql("SELECT instance_uuid FROM instance_actions")} & {*old, recent, living}
+        return {uuid for (uuid,) in cloud.sql("SELECT instance_uuid FROM instance_actions")} & {*old, recent, live}
 
     def usage():
         period = "start=2000-01-01T00:00:00&end=2100-01-01T00:00:00"
@@ -56,9 +56,9 @@ def test_a_purge_keeps_usage_living_servers_and_servers_in_cleanup(cloud, capsys
         ended = [each for each in project["server_usages"] if each["ended_at"]]
         return ended, cloud.sql("SELECT * FROM device_holdings")
 
-    old = ran, refused, unclean = [deleted(cloud, cloud.boot(flavor)) for flavor in ("gpu", "nine", "gpu")]
-    recent, living = deleted(cloud, cloud.boot("gpu")), cloud.boot("gpu")
-    cloud.wait(living, "ACTIVE")
+    old = ran, refused, unclean = [delete_and_wait(cloud, cloud.boot(flavor)) for flavor in ("gpu", "nine", "gpu")]
+    recent, live = delete_and_wait(cloud, cloud.boot("gpu")), cloud.boot("gpu")
+    cloud.wait(live, "ACTIVE")
     for server in old:
         cloud.execute_sql("UPDATE instances SET deleted_at = '2020-01-01 00:00:00' WHERE uuid = :id", id=server)
     cloud.execute_sql(
@@ -68,9 +68,9 @@ def test_a_purge_keeps_usage_living_servers_and_servers_in_cleanup(cloud, capsys
     )
     before, planned = usage(), purge("--dry-run")
     assert (planned["servers"], planned["skipped"], planned["rows"]["instances"]) == (2, 1, 1)
-    assert with_actions() == {*old, recent, living}
+    assert with_actions() == {*old, recent, live}
     assert purge() == planned | {"dry_run": False}
-    assert with_actions() == {unclean, recent, living}
+    assert with_actions() == {unclean, recent, live}
     assert usage() == before
     assert purge()["servers"] == 0
     listed = {each["id"] for each in cloud.client.get("/servers/detail?deleted=true").json()["servers"]}

@@ -1,4 +1,4 @@
-"""Requests wait for devices, take their turns, and keep what the queue has promised them."""
+"""Requests wait for devices and are served in order. Devices promised to a waiting request go to no other."""
 
 import json
 from datetime import datetime, timedelta
@@ -29,7 +29,7 @@ FLAVORS = {
 
 
 @pytest.fixture(scope="module")
-def started(tmp_path_factory):
+def shared_queue(tmp_path_factory):
     folder = tmp_path_factory.mktemp("queue")
     with running(folder, fleet(host("h1", [gpu(1), gpu(2)])), with_users(folder)) as cloud:
         queue = Queue(cloud)
@@ -39,13 +39,13 @@ def started(tmp_path_factory):
 
 
 @pytest.fixture
-def queue(started):
-    yield started
-    for server in started.listed():
-        started.remove(server)
-    started.delete_all()
+def queue(shared_queue):
+    yield shared_queue
+    for server in shared_queue.listed():
+        shared_queue.remove(server)
+    shared_queue.delete_all()
     for table in "quotas", "device_holdings":
-        started.cloud.execute_sql(f"DELETE FROM {table}")
+        shared_queue.cloud.execute_sql(f"DELETE FROM {table}")
 
 
 def command(queue, capsys, *arguments, user="ana"):
@@ -179,7 +179,7 @@ def test_the_servers_of_one_request_take_their_turns_one_by_one(queue):
     queue.active(second)
 
 
-def test_a_small_request_passes_a_large_one_only_if_it_ends_in_time(queue):
+def test_a_small_request_overtakes_a_large_one_only_if_it_ends_in_time(queue):
     holder = queue.run("one-8h")
     large = queue.join("wait-two")
     too_long = queue.join("wait-one-9h")
@@ -217,7 +217,7 @@ def test_no_request_that_does_not_wait_takes_a_promised_device(queue):
     queue.active(large)
 
 
-def test_a_time_limit_is_not_extended_into_a_promise(queue):
+def test_a_time_limit_is_not_extended_while_its_device_is_promised(queue):
     holder = queue.run("one-8h")
     other = queue.run("one-8h")
     path = f"/jetbridge/v1/servers/{holder}/deadline"

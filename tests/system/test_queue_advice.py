@@ -21,7 +21,7 @@ FLAVORS = {
 
 
 @pytest.fixture(scope="module")
-def started(tmp_path_factory):
+def shared_queue(tmp_path_factory):
     folder = tmp_path_factory.mktemp("advice")
     with running(folder, fleet(host("h1", [gpu(1)])), replace(with_users(folder), reservations_enabled=True)) as cloud:
         queue = Queue(cloud)
@@ -31,11 +31,11 @@ def started(tmp_path_factory):
 
 
 @pytest.fixture
-def queue(started):
-    yield started
-    for server in started.listed():
-        started.remove(server)
-    started.delete_all()
+def queue(shared_queue):
+    yield shared_queue
+    for server in shared_queue.listed():
+        shared_queue.remove(server)
+    shared_queue.delete_all()
 
 
 @pytest.fixture

@@ -41,7 +41,7 @@ FLAVORS = {
 
 
 @pytest.fixture(scope="module")
-def started(tmp_path_factory):
+def shared_teams(tmp_path_factory):
     folder = tmp_path_factory.mktemp("quotas")
     with running(folder, FLEET, with_users(folder)) as cloud:
         teams = Teams(cloud)
@@ -52,11 +52,11 @@ def started(tmp_path_factory):
 
 
 @pytest.fixture
-def teams(started):
-    yield started
-    started.delete_all()
+def teams(shared_teams):
+    yield shared_teams
+    shared_teams.delete_all()
     for table in ("quotas", "quota_classes"):
-        started.cloud.execute_sql(f"DELETE FROM {table}")
+        shared_teams.cloud.execute_sql(f"DELETE FROM {table}")
 
 
 def refusal(response):

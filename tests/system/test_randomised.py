@@ -37,7 +37,7 @@ def test_every_input_gives_a_clear_error_or_a_correct_result(request: pytest.Fix
     fuzzer = Fuzzer(seed)
     fuzzer.run(INPUTS)
     assert not fuzzer.findings, summary(fuzzer, seed)
-    assert all(count > INPUTS // 500 for count in fuzzer.accepted.values()), "it tries nothing that is right"
+    assert all(count > INPUTS // 500 for count in fuzzer.accepted.values()), "the fuzzer generates too few valid inputs"
 
 
 @pytest.mark.filterwarnings("ignore:Do not use the `random` module")

@@ -27,7 +27,7 @@ from tests.system.moves import (
 
 pytestmark = pytest.mark.all_in_one
 
-RELEASING = {"jetbridge:release_on_stop": "true"}
+RELEASE_ON_STOP = {"jetbridge:release_on_stop": "true"}
 RELEASE, WITHOUT_GPUS = "jetbridge:release", "jetbridge:startWithoutGpus"
 
 
@@ -55,7 +55,7 @@ def allocated(guest):
 
 @pytest.mark.parametrize("port", ["port", "accelerator-port"])
 def test_a_stop_releases_every_kind_of_gpu_and_keeps_the_port_and_the_disk(cloud, port):
-    guest = Guest.boot(cloud, EVERYTHING | RELEASING, port)
+    guest = Guest.boot(cloud, EVERYTHING | RELEASE_ON_STOP, port)
     before, disk, devices = allocated(guest), guest.disk, guest.devices
     [(profile,)] = cloud.sql("SELECT profile FROM ports WHERE device_id = :id", id=guest.id)
 
@@ -86,8 +86,8 @@ def test_the_release_action_releases_a_stopped_server_of_any_flavor(cloud):
     assert (guest.do("os-start"), len(guest.devices)) == ("ACTIVE", 1)
 
 
-def released(cloud, specs=KINDS["pci"], port=None, **size):
-    guest = Guest.boot(cloud, specs | RELEASING, port, **size)
+def boot_and_release(cloud, specs=KINDS["pci"], port=None, **size):
+    guest = Guest.boot(cloud, specs | RELEASE_ON_STOP, port, **size)
     guest.do("os-stop")
     return guest
 
@@ -110,8 +110,8 @@ def domain(guest):
     "specs", [{"pci_passthrough:alias": "GPU:4"}, {"resources:VGPU": "2"}, KINDS["accelerator"]], ids=str
 )
 def test_two_servers_take_turns_and_a_start_says_at_once_that_the_devices_are_busy(cloud, specs):
-    mine = released(cloud, specs)
-    yours = Guest.boot(cloud, specs | RELEASING)
+    mine = boot_and_release(cloud, specs)
+    yours = Guest.boot(cloud, specs | RELEASE_ON_STOP)
     assert f"openstack server stop {yours.id}" in refusal(mine, "os-start"), "the other host does not count"
     assert f"jetbridge start --without-gpus {mine.id}" in refusal(mine, "reboot", {"type": "HARD"})
     yours.do("os-stop")
@@ -121,19 +121,23 @@ def test_two_servers_take_turns_and_a_start_says_at_once_that_the_devices_are_bu
 
 
 def test_a_guest_that_powers_itself_off_is_released_and_one_that_crashes_is_not(cloud):
-    polite, crashed = (Guest.boot(cloud, KINDS["pci"] | RELEASING) for _ in range(2))
+    powered_off, crashed = (Guest.boot(cloud, KINDS["pci"] | RELEASE_ON_STOP) for _ in range(2))
     hypervisor(cloud).destroy_domain(domain(crashed))
-    hypervisor(cloud).guest_poweroff(domain(polite))
-    for guest in (polite, crashed):
+    hypervisor(cloud).guest_poweroff(domain(powered_off))
+    for guest in (powered_off, crashed):
         cloud.wait(guest.id, "SHUTOFF")
-    assert (footprint(polite), cloud.owned_addresses(polite.id), polite.devices) == ("disks_only", [], set())
+    assert (footprint(powered_off), cloud.owned_addresses(powered_off.id), powered_off.devices) == (
+        "disks_only",
+        [],
+        set(),
+    )
     assert (footprint(crashed), len(cloud.owned_addresses(crashed.id))) == ("full", 1)
 
 
 def test_a_stop_inside_another_operation_releases_nothing(cloud):
-    guest = Guest.boot(cloud, KINDS["pci"] | RELEASING)
+    guest = Guest.boot(cloud, KINDS["pci"] | RELEASE_ON_STOP)
     guest.do("reboot", {"type": "HARD"})
-    guest.resize(KINDS["pci"] | RELEASING, ram=1024)
+    guest.resize(KINDS["pci"] | RELEASE_ON_STOP, ram=1024)
     guest.do("revertResize")
     guest.do("rebuild", {"imageRef": cloud.image()})
     assert (guest.wait_stable(), footprint(guest)) == ("ACTIVE", "full")
@@ -148,7 +152,7 @@ def test_actions_that_need_another_state_say_what_to_do(cloud):
 
 
 def test_a_released_server_stays_released_through_other_operations(cloud):
-    guest = released(cloud, EVERYTHING, "port")
+    guest = boot_and_release(cloud, EVERYTHING, "port")
     others = [Guest.boot(cloud, {"pci_passthrough:alias": "GPU:4"}, on=name) for name in HOSTS]
 
     def check(host):
@@ -176,7 +180,7 @@ def test_a_released_server_stays_released_through_other_operations(cloud):
 
 
 def test_a_drain_moves_a_released_server_although_all_gpus_are_busy(cloud):
-    guest = released(cloud)
+    guest = boot_and_release(cloud)
     Guest.boot(cloud, {"pci_passthrough:alias": "GPU:4"}, on="h2")
     try:
         assert run(["hosts", "drain", "h1", "--yes", "--url", cloud.url]) == 0
@@ -186,13 +190,13 @@ def test_a_drain_moves_a_released_server_although_all_gpus_are_busy(cloud):
 
 
 def test_an_unshelve_claims_the_whole_flavor(cloud):
-    guest = released(cloud, EVERYTHING)
+    guest = boot_and_release(cloud, EVERYTHING)
     guest.do("shelve")
     assert (guest.do("unshelve"), footprint(guest), len(guest.devices), guest.read()) == ("ACTIVE", "full", 3, guest.id)
 
 
 def test_a_port_that_was_attached_while_released_is_there_after_the_start(cloud):
-    guest, port = released(cloud), new_port(cloud)
+    guest, port = boot_and_release(cloud), new_port(cloud)
     post(cloud, f"/compute/v2.1/servers/{guest.id}/os-interface", {"interfaceAttachment": {"port_id": port}})
     [function] = guest.devices
     guest.do("os-start")
@@ -200,8 +204,8 @@ def test_a_port_that_was_attached_while_released_is_there_after_the_start(cloud)
     check_agreement(cloud)
 
 
-def test_a_start_that_fails_gives_everything_back(cloud):
-    guest = released(cloud, EVERYTHING)
+def test_a_failed_start_releases_everything_again(cloud):
+    guest = boot_and_release(cloud, EVERYTHING)
     cloud.reload(every_kind(fail={"h1": "start_domain"}))
     assert (guest.attempt("os-start"), footprint(guest), guest.devices) == ("SHUTOFF", "disks_only", set())
     assert "No space left" in guest.message
@@ -211,7 +215,7 @@ def test_a_start_that_fails_gives_everything_back(cloud):
 
 
 def test_the_domain_of_a_released_server_cannot_take_its_old_device(cloud):
-    guest = Guest.boot(cloud, KINDS["pci"] | RELEASING)
+    guest = Guest.boot(cloud, KINDS["pci"] | RELEASE_ON_STOP)
     with_device = hypervisor(cloud).domain_xml(domain(guest), defined=True)
     guest.do("os-stop")
     hypervisor(cloud).define_domain(with_device)  # as after the restore of an older database
@@ -236,7 +240,7 @@ def test_the_commands_release_and_start(cloud, capsys):
 
 
 def test_of_two_starts_at_once_only_one_gets_the_devices(cloud):
-    guests = [released(cloud, {"pci_passthrough:alias": "GPU:4"}) for _ in range(2)]
+    guests = [boot_and_release(cloud, {"pci_passthrough:alias": "GPU:4"}) for _ in range(2)]
     with ThreadPoolExecutor() as pool:
         statuses = list(pool.map(lambda guest: guest.attempt("os-start"), guests))
     assert sorted(statuses) == ["ACTIVE", "SHUTOFF"]
@@ -247,7 +251,9 @@ def test_of_two_starts_at_once_only_one_gets_the_devices(cloud):
 
 @pytest.mark.parametrize("action", ["os-stop", "os-start"])
 def test_a_delete_during_a_release_or_a_start_leaves_nothing(cloud, action):
-    guest = released(cloud, EVERYTHING) if action == "os-start" else Guest.boot(cloud, EVERYTHING | RELEASING)
+    guest = (
+        boot_and_release(cloud, EVERYTHING) if action == "os-start" else Guest.boot(cloud, EVERYTHING | RELEASE_ON_STOP)
+    )
     cloud.act(guest.id, action)
     delete_all(cloud)
     check_allocations(cloud, ())

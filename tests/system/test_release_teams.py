@@ -15,13 +15,18 @@ from tests.system.teams import Teams, with_users
 from tests.system.test_quotas import T4_CLASS
 
 GPU = {"pci_passthrough:alias": "GPU:1"}
-TURNS = GPU | {"jetbridge:release_on_stop": "true"}
-FLAVORS = {"plain": {}, "gpu": GPU, "turns": TURNS, "turns-8h": TURNS | {"jetbridge:time_limit": "8h"}}
+GPU_RELEASED_ON_STOP = GPU | {"jetbridge:release_on_stop": "true"}
+FLAVORS = {
+    "plain": {},
+    "gpu": GPU,
+    "turns": GPU_RELEASED_ON_STOP,
+    "turns-8h": GPU_RELEASED_ON_STOP | {"jetbridge:time_limit": "8h"},
+}
 STABLE = ("ACTIVE", "SHUTOFF", "SHELVED_OFFLOADED")
 
 
 @pytest.fixture(scope="module")
-def started(tmp_path_factory):
+def shared_teams(tmp_path_factory):
     folder = tmp_path_factory.mktemp("turns")
     with running(folder, fleet(host("gpu-host", [gpu(1)])), with_users(folder)) as cloud:
         teams = Teams(cloud)
@@ -31,17 +36,17 @@ def started(tmp_path_factory):
 
 
 @pytest.fixture
-def teams(started):
-    yield started
-    started.delete_all()
-    started.cloud.execute_sql("DELETE FROM quotas")
+def teams(shared_teams):
+    yield shared_teams
+    shared_teams.delete_all()
+    shared_teams.cloud.execute_sql("DELETE FROM quotas")
 
 
 def act(teams, server, action, argument=None, user="ana"):
     return teams.send("POST", f"/servers/{server}/action", {action: argument}, user)
 
 
-def do(teams, server, action, user="ana"):
+def act_and_wait(teams, server, action, user="ana"):
     act(teams, server, action, user=user).raise_for_status()
     return teams.cloud.wait(server, *STABLE)["status"]
 
@@ -52,15 +57,15 @@ def refusal(teams, server, action="os-start", argument=None, user="ana"):
     return response.json()["conflictingRequest"]["message"]
 
 
-def released(teams):
+def boot_and_release(teams):
     server = teams.boot("turns", name="mine")["id"]
-    do(teams, server, "os-stop")
+    act_and_wait(teams, server, "os-stop")
     return server
 
 
 def test_a_released_server_counts_only_as_an_instance_and_its_start_checks_the_quota(teams):
     teams.limit(cores=1, **{T4_CLASS: 1})
-    server = released(teams)
+    server = boot_and_release(teams)
     assert [teams.used()[name] for name in ("instances", "cores", "ram", T4_CLASS)] == [1, 0, 0, 0]
     history = "SELECT id FROM device_holdings WHERE instance_uuid = :id AND ended_at IS NULL"
     assert teams.cloud.sql(history, id=server) == [], "its device-hours have ended"
@@ -71,7 +76,7 @@ def test_a_released_server_counts_only_as_an_instance_and_its_start_checks_the_q
     teams.delete(other)
     teams.limit(**{T4_CLASS: 0})
     assert act(teams, server, "os-start").status_code == 403
-    assert do(teams, server, "jetbridge:startWithoutGpus") == "ACTIVE"
+    assert act_and_wait(teams, server, "jetbridge:startWithoutGpus") == "ACTIVE"
     assert [teams.used()[name] for name in ("cores", T4_CLASS)] == [1, 0]
 
 
@@ -82,17 +87,17 @@ def test_a_time_limit_releases_instead_of_shelving_and_a_start_begins_a_new_peri
     shelve_expired(cloud.service.database, cloud.service.bus, utcnow() + timedelta(hours=9), service_down_time=10**7)
     assert (cloud.wait(server, "SHUTOFF")["jetbridge:footprint"], cloud.owned_addresses(server)) == ("disks_only", [])
     assert teams.ok("GET", "/jetbridge/v1/deadlines")["deadlines"] == []
-    do(teams, server, "os-start")
+    act_and_wait(teams, server, "os-start")
     assert cloud.sql("SELECT started_at FROM time_limits WHERE instance_uuid = :id", id=server) > [first]
 
 
 def test_a_refusal_offers_the_commands_that_free_a_colleagues_device(teams):
-    server, holder = released(teams), teams.boot("gpu", "ali", name="theirs")["id"]
+    server, holder = boot_and_release(teams), teams.boot("gpu", "ali", name="theirs")["id"]
     assert (
         f"Server theirs is using such resources: free them with `openstack server stop {holder}` and then"
         in refusal(teams, server)
     )
-    do(teams, holder, "os-stop")
+    act_and_wait(teams, holder, "os-stop")
     text = refusal(teams, server)
     assert "Server theirs is stopped and still holds" in text
     assert [each in text for each in (f"jetbridge release {holder}", f"server shelve {holder}", "wait")] == [True] * 3
@@ -102,9 +107,9 @@ def test_a_refusal_offers_the_commands_that_free_a_colleagues_device(teams):
 
 
 def test_a_member_learns_nothing_about_other_projects_and_gets_no_admin_commands(teams):
-    server, holder = released(teams), teams.boot("gpu", "bo", name="secret-model")
+    server, holder = boot_and_release(teams), teams.boot("gpu", "bo", name="secret-model")
     assert "Another project is using such resources" in refusal(teams, server)
-    do(teams, holder["id"], "os-stop", "bo")
+    act_and_wait(teams, holder["id"], "os-stop", "bo")
     failed = teams.boot("gpu")["id"]
     texts = [refusal(teams, server), teams.ok("GET", f"/servers/{failed}", user="ana")["server"]["fault"]["message"]]
     for text in texts:
@@ -131,7 +136,7 @@ def test_the_openstack_client_fails_at_once_instead_of_waiting_or_printing_compl
     cloud.wait(shelved, "SHELVED_OFFLOADED")
     holder, small = (
         cloud.wait(cloud.boot(each), "ACTIVE")["id"]
-        for each in (cloud.flavor("turns", TURNS), cloud.flavor("plain", {}))
+        for each in (cloud.flavor("turns", GPU_RELEASED_ON_STOP), cloud.flavor("plain", {}))
     )
     with openstack_client(cloud) as openstack:
         for words in (("resize", "--flavor", "gpu", small), ("unshelve", shelved), ("migrate", small)):

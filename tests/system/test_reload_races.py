@@ -18,7 +18,7 @@ pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 GPU = {"pci_passthrough:alias": "GPU:1"}
 
 
-def six_builds(cloud: Cloud) -> list[str]:
+def start_six_builds(cloud: Cloud) -> list[str]:
     """Send six builds to h1 and return the server ids. With two workers, a task queued now waits for five of them."""
     cloud.boot(cloud.flavor("gpu", GPU), min_count=6, max_count=6)
     sent = "SELECT count(*) FROM builds WHERE host = 'h1'"
@@ -26,7 +26,7 @@ def six_builds(cloud: Cloud) -> list[str]:
     return [server_id for (server_id,) in cloud.sql("SELECT uuid FROM instances WHERE deleted = 0")]
 
 
-def in_build(cloud: Cloud, ids: list[str]) -> int:
+def count_building(cloud: Cloud, ids: list[str]) -> int:
     return sum(cloud.show(server_id)["status"] == "BUILD" for server_id in ids)
 
 
@@ -36,12 +36,12 @@ def test_a_reload_of_host_options_neither_waits_for_nor_fails_queued_builds(laun
         return fleet(host("h1", [gpu(number) for number in range(6)], **slow))
 
     cloud = launch(content(T4), Settings(workers=2))
-    ids = six_builds(cloud)
+    ids = start_six_builds(cloud)
     began = time.monotonic()
     response = cloud.reload(content(T4, {"vendor_id": "8086", "product_id": "1572"}))
     took = time.monotonic() - began
     assert response["changed"] == ["h1"]
-    assert in_build(cloud, ids) > 1, f"a reload waits for no build that waits for a worker: {took} s"
+    assert count_building(cloud, ids) > 1, f"the reload must not wait for queued builds: {took} s"
     ends = [cloud.wait(server_id, "ACTIVE", "ERROR") for server_id in ids]
     assert [server.get("fault") for server in ends] == [None] * 6
     assert cloud.statuses() == ["allocated"] * 6
@@ -61,18 +61,18 @@ def test_boots_succeed_while_a_hosts_options_are_reloaded(launch: Launch) -> Non
             ids.append(cloud.boot(flavor, f"s{len(ids)}"))
             time.sleep(0.1)
         assert reload.result()["changed"] == ["h1"]
-    assert len(ids) > 1, "some were asked for while it changed"
+    assert len(ids) > 1, "some boots must overlap the reload"
     assert [cloud.wait(server_id, "ACTIVE", "ERROR").get("fault") for server_id in ids] == [None] * len(ids)
 
 
 def test_a_host_added_during_builds_is_usable_before_they_end(launch: Launch) -> None:
     slow = host("h1", [gpu(number) for number in range(6)], simulate={"delay": {"start_domain": 4}})
     cloud = launch(fleet(slow), Settings(workers=2))
-    ids = six_builds(cloud)
+    ids = start_six_builds(cloud)
     cloud.reload(fleet(slow, host("h2", [gpu(1)])))
     reported = "SELECT reported FROM compute_nodes WHERE host = 'h2' AND deleted = 0"
     cloud.until(lambda: [bool(each) for (each,) in cloud.sql(reported)] == [True], "h2 is in Placement")
-    assert in_build(cloud, ids) > 1, "its report waits for no build that waits for one of the two workers"
+    assert count_building(cloud, ids) > 1, "the report of h2 must not wait for queued builds"
     for server_id in ids:
         cloud.wait(server_id, "ACTIVE")
 
@@ -107,13 +107,13 @@ def test_a_host_that_is_removed_and_added_during_builds_loses_no_guest(launch: L
     flavor = cloud.flavor("gpu", GPU)
     ids = []
 
-    def leaves_under_a_build() -> None:
+    def remove_host_during_build() -> None:
         ids.append(cloud.boot(flavor, f"s{len(ids)}"))
         starts = "SELECT 1 FROM builds WHERE state = 'running' AND step = 'start' AND instance_uuid = :uuid"
         cloud.until(lambda: cloud.sql(starts, uuid=ids[-1]), "its guest is about to start")
         assert cloud.reload(fleet(other))["kept"] == ["h1"]
 
-    def all_run() -> None:
+    def check_all_active() -> None:
         ends = [cloud.wait(server_id, "ACTIVE", "ERROR") for server_id in ids]
         assert [server.get("fault") for server in ends] == [None] * len(ids)
         cloud.update_resources("h1")
@@ -122,12 +122,12 @@ def test_a_host_that_is_removed_and_added_during_builds_loses_no_guest(launch: L
         assert running == {server["OS-EXT-SRV-ATTR:instance_name"] for server in ends}
 
     for _ in range(2):
-        leaves_under_a_build()
+        remove_host_during_build()
         assert cloud.reload(whole)["added"] == ["h1"]
     ids.append(cloud.boot(flavor, "while they start"))
-    all_run()
-    leaves_under_a_build()
+    check_all_active()
+    remove_host_during_build()
     cloud.stop()
     cloud.write_fleet(whole)
     cloud.start()
-    all_run()
+    check_all_active()

@@ -21,7 +21,9 @@ from tests.system.cloud import Cloud, fleet, gpu, host
 pytestmark = [pytest.mark.slow, pytest.mark.all_in_one]
 
 ADDRESS = "127.0.0.2"
-MINE = "# my clouds\nclouds:\n    work:  # do not touch\n        auth: {auth_url: 'https://work.example/v3'}\n"
+EXISTING_CLOUDS_YAML = (
+    "# my clouds\nclouds:\n    work:  # do not touch\n        auth: {auth_url: 'https://work.example/v3'}\n"
+)
 
 
 @pytest.fixture(scope="module")
@@ -55,7 +57,7 @@ def clouds(tmp_path, monkeypatch):
     monkeypatch.setenv("XDG_CONFIG_HOME", str(tmp_path))
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     (tmp_path / "openstack").mkdir()
-    (tmp_path / "openstack/clouds.yaml").write_text(MINE)
+    (tmp_path / "openstack/clouds.yaml").write_text(EXISTING_CLOUDS_YAML)
     return tmp_path / "openstack/clouds.yaml"
 
 
@@ -75,7 +77,7 @@ def as_root(machine, jetbridge):
     return lambda *words, **more: jetbridge("user", *words, "--config-file", machine.root / CONFIG, **more).strip()
 
 
-def entries(clouds):
+def cloud_entries(clouds):
     return yaml.safe_load(clouds.read_text())["clouds"]
 
 
@@ -83,7 +85,7 @@ def test_an_invited_member_works_with_both_clients_and_changes_the_password(mach
     invitation = as_root("add", "ann", "--project", "research", "--invite")
     assert invitation.startswith(f"https://{ADDRESS}:")
     assert "logged in as ann of project research" in jetbridge("login", invitation)
-    assert (clouds.read_text().startswith(MINE), clouds.stat().st_mode & 0o077) == (True, 0)
+    assert (clouds.read_text().startswith(EXISTING_CLOUDS_YAML), clouds.stat().st_mode & 0o077) == (True, 0)
     assert "add --user" in jetbridge("login", invitation, code=3)
     assert "needs the role admin" in jetbridge("user", "list", code=1)
     assert "also in" in jetbridge("user", "passwd", typed="second secret\n")
@@ -98,7 +100,7 @@ def test_an_invited_member_works_with_both_clients_and_changes_the_password(mach
     assert "refused the credentials" in jetbridge("servers", code=1)
     assert "refused the password" in jetbridge("login", machine.url, typed="wrong\n", code=1)
     jetbridge("login", machine.url, typed="third secret\n")
-    assert ("vm" in jetbridge("servers"), list(entries(clouds))) == (True, ["work", "jetbridge"])
+    assert ("vm" in jetbridge("servers"), list(cloud_entries(clouds))) == (True, ["work", "jetbridge"])
     as_root("remove", "ann")
     assert "refused the credentials" in jetbridge("servers", code=1)
 
@@ -106,12 +108,12 @@ def test_an_invited_member_works_with_both_clients_and_changes_the_password(mach
 def test_an_admin_manages_users_from_the_laptop(clouds, jetbridge, as_root):
     invitation = as_root("add", "boss", "--role", "admin", "--invite")
     jetbridge("login", invitation, "--password-stdin", typed="chosen secret\n")
-    assert entries(clouds)["jetbridge"]["auth"]["password"] == "chosen secret"
+    assert cloud_entries(clouds)["jetbridge"]["auth"]["password"] == "chosen secret"
     jetbridge("user", "add", "cem", "--invite")
     assert "invited" in jetbridge("user", "list")
     assert "project lab as reader" in jetbridge("user", "set", "cem", "--project", "lab", "--role", "reader")
     second = json.loads(jetbridge("login", jetbridge("user", "invite", "cem"), "--json"))
-    assert (second["cloud"], entries(clouds)["jetbridge"]["auth"]["username"]) == ("jetbridge-2", "boss")
+    assert (second["cloud"], cloud_entries(clouds)["jetbridge"]["auth"]["username"]) == ("jetbridge-2", "boss")
     jetbridge("user", "passwd", "cem", typed="reset secret\n")
     jetbridge("login", invitation, "--user", "cem", "--cloud", "other", typed="reset secret\n")
     assert json.loads(jetbridge("user", "remove", "cem", "--json")) == {"removed": "cem"}
@@ -124,7 +126,7 @@ def test_a_failed_login_does_not_use_up_the_invitation(clouds, jetbridge, as_roo
     assert "TLS to" in jetbridge("login", invitation[:-53], code=4)
     assert "not a whole invitation" in jetbridge("login", invitation[:-3], code=1)
     assert "at least 8" in jetbridge("login", invitation, "--password-stdin", typed="short\n", code=1)
-    assert clouds.read_text() == MINE
+    assert clouds.read_text() == EXISTING_CLOUDS_YAML
     clouds.write_text("clouds: [")
     assert "not valid YAML" in jetbridge("login", invitation, code=1)
     clouds.unlink()
@@ -141,7 +143,7 @@ def test_a_second_computer_is_told_how_to_follow_a_new_password(machine, clouds,
     assert f"run `jetbridge login {machine.url}`" in jetbridge("servers", code=1)
     for address in (f"{machine.url}/ui/", f"{machine.url}/ui/#/servers", machine.url.removeprefix("https://")):
         assert "logged in as eve" in jetbridge("login", address, "--password-stdin", typed="changed elsewhere\n")
-    assert list(entries(clouds)) == ["work", "jetbridge"]
+    assert list(cloud_entries(clouds)) == ["work", "jetbridge"]
 
 
 def test_a_loopback_address_is_not_advertised_to_other_computers(tmp_path, jetbridge):
@@ -173,7 +175,7 @@ def test_the_client_commands_need_no_libvirt(clouds, as_root):
     environment = {"XDG_CONFIG_HOME": str(clouds.parents[1]), "HOME": str(clouds.parents[1]), "PATH": ""}
     command = [sys.executable, "-c", program, as_root("add", "finn", "--invite")]
     subprocess.run(command, env=environment, input=b"new secret\n", check=True)
-    assert entries(clouds)["jetbridge"]["auth"]["password"] == "new secret"
+    assert cloud_entries(clouds)["jetbridge"]["auth"]["password"] == "new secret"
 
 
 def test_root_is_only_warned_of_a_short_password(tmp_path, monkeypatch, capsys):

@@ -26,23 +26,23 @@ def in_hours(hours):
     return f"{utcnow() + timedelta(hours=hours):%Y-%m-%dT%H:%M:%SZ}"
 
 
-def parsed(text):
+def parse_time(text):
     return datetime.fromisoformat(text).replace(tzinfo=None)
 
 
 class ReservationClient(Queue):
     """Sends reservation requests as a user, and moves reservations in time."""
 
-    def ask(self, flavor, user="ana", **fields):
+    def post_reservation(self, flavor, user="ana", **fields):
         return self.send("POST", PATH, {"reservation": {"flavor": flavor, "duration": "2h", **fields}}, user)
 
     def reserve(self, *arguments, **fields):
-        response = self.ask(*arguments, **fields)
+        response = self.post_reservation(*arguments, **fields)
         assert response.status_code == 201, response.text
         return response.json()["reservation"]
 
     def refused(self, status, *arguments, **fields):
-        response = self.ask(*arguments, **fields)
+        response = self.post_reservation(*arguments, **fields)
         assert response.status_code == status, response.text
         return response.json()["error"]
 
@@ -61,7 +61,7 @@ class ReservationClient(Queue):
             statement = f"UPDATE reservations SET {column} = :time WHERE uuid = :id"
             self.cloud.execute_sql(statement, time=f"{time:%Y-%m-%d %H:%M:%S.%f}", id=reservation["id"])
 
-    def released(self, server):
+    def wait_released(self, server):
         assert self.cloud.wait(server, "SHUTOFF")["jetbridge:footprint"] == "disks_only"
 
     def set_device(self, host_name, bus, action):
@@ -109,7 +109,7 @@ def test_a_reserved_device_is_kept_for_its_project_and_released_at_the_end(tmp_p
         for flavor, reservation in zip(flavors, reservations, strict=True):
             assert "promised to a reservation" in teams.refusal(flavor, "bo")
             earliest = teams.refused(409, flavor, "bo", start=in_hours(2))["earliest"]
-            assert parsed(earliest) == parsed(reservation["end"]) + TURNOVER
+            assert parse_time(earliest) == parse_time(reservation["end"]) + TURNOVER
             teams.set_times(reservation, start_at=utcnow())
             guests.append(guest := Guest(cloud, teams.run(flavor, "ali")))
             guest.write("results")
@@ -117,7 +117,7 @@ def test_a_reserved_device_is_kept_for_its_project_and_released_at_the_end(tmp_p
         for reservation in reservations:
             teams.set_times(reservation, end_at=utcnow())
         for flavor, reservation, guest in zip(flavors, reservations, guests, strict=True):
-            teams.released(guest.id)
+            teams.wait_released(guest.id)
             assert (teams.shown(reservation)["status"], guest.read()) == ("ended", "results")
             teams.run(flavor, "bo")
         teams.audit()
@@ -161,7 +161,7 @@ def test_reservations_are_off_by_default(tmp_path):
         assert teams.ok("GET", PATH)["enabled"] is False
 
 
-def test_a_grant_counts_on_time_limits_only_and_names_the_earliest_start(teams):
+def test_a_reservation_relies_only_on_time_limits_to_free_devices_and_names_the_earliest_start(teams):
     plain, limited = teams.flavor(gpus(1)), teams.flavor(gpus(1) | limit("4h"))
     teams.run(plain, "bo", name="their-secret")
     server = teams.run(limited, "bo", name="their-secret")
@@ -171,7 +171,7 @@ def test_a_grant_counts_on_time_limits_only_and_names_the_earliest_start(teams):
     assert (never["earliest"], "without a time limit" in never["message"]) == (None, True)
     assert "even if they were empty" in teams.refused(409, plain, count=3)["message"]
     later = teams.refused(409, plain)
-    assert timedelta() <= parsed(later["earliest"]) - parsed(deadline) - TURNOVER <= timedelta(seconds=1)
+    assert timedelta() <= parse_time(later["earliest"]) - parse_time(deadline) - TURNOVER <= timedelta(seconds=1)
     assert later["earliest"] in later["message"]
     assert not any(word in json.dumps([never, later]) for word in ("their-secret", "speech", "h1", "h2", server))
 
@@ -200,7 +200,7 @@ def test_the_cpus_and_memory_of_a_reserved_server_are_kept_too(teams):
 def test_a_failed_card_is_replaced_or_the_owner_sees_the_risk(teams, capsys):
     reservation = teams.reserve(teams.flavor(gpus(1)), start=in_hours(1), name="demo")
 
-    def standing(hosts, missing):
+    def wait_for_placement(hosts, missing):
         def check():
             shown = teams.shown(reservation, "admin")
             return (shown["hosts"], shown["missing"]) == (hosts, missing)
@@ -211,9 +211,9 @@ def test_a_failed_card_is_replaced_or_the_owner_sees_the_risk(teams, capsys):
     teams.run(teams.flavor(gpus(1) | limit("30m")), "admin", availability_zone="nova:h1")  # it fails while in use
     teams.set_device("h1", 1, "disable")
     try:
-        standing(["h2"], 0)
+        wait_for_placement(["h2"], 0)
         teams.set_device("h2", 1, "disable")
-        standing(["h2"], 1)
+        wait_for_placement(["h2"], 1)
         assert teams.command("list") == 0
         output = capsys.readouterr()
         assert ("scheduled, at risk" in output.out, "demo is at risk" in output.err) == (True, True)
@@ -229,7 +229,7 @@ def test_a_released_server_starts_into_a_reservation_on_its_own_host(teams):
     first, server = teams.run(flavor), teams.run(flavor)
     teams.remove(first)
     teams.act(server, "os-stop")
-    teams.released(server)
+    teams.wait_released(server)
     reservation = teams.reserve(None, server=server)
     assert teams.shown(reservation, "admin")["hosts"] == [host_of(teams.cloud.show(server))]
     teams.run(flavor, "bo")
@@ -239,7 +239,7 @@ def test_a_released_server_starts_into_a_reservation_on_its_own_host(teams):
     assert teams.servers_in(reservation) == {server}
 
     teams.cancel(reservation)
-    teams.released(server)
+    teams.wait_released(server)
     assert teams.shown(reservation)["status"] == "cancelled"
     teams.act(server, "os-start")
     teams.active(server)
@@ -304,7 +304,7 @@ def test_the_commands_create_list_show_and_cancel(teams, capsys):
     asked = "create", "--flavor", flavor, "--count", "2", "--duration", "2h"
     assert teams.command(*asked, "--name", "work/shop", "--json") == 0
     created = json.loads(capsys.readouterr().out)
-    assert (created["count"], parsed(created["end"]) - parsed(created["start"])) == (2, timedelta(hours=2))
+    assert (created["count"], parse_time(created["end"]) - parse_time(created["start"])) == (2, timedelta(hours=2))
     assert teams.command(*asked, "--start", "+1h", user="bo") != 0
     assert "The earliest start is" in capsys.readouterr().err
 
@@ -315,7 +315,7 @@ def test_the_commands_create_list_show_and_cancel(teams, capsys):
     assert teams.command("delete", "work/shop") != 0
     assert "--yes" in capsys.readouterr().err
     assert teams.command("delete", "work/shop", "--yes") == 0
-    teams.released(server)
+    teams.wait_released(server)
     assert teams.command("list", "--json") == 0
     assert json.loads(capsys.readouterr().out) == []
     assert teams.command("list", "--ended") == 0

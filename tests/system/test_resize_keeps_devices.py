@@ -9,7 +9,7 @@ from tests.system.test_used_devices import Cleaner, wait_clean
 pytestmark = pytest.mark.all_in_one
 
 
-def many_of_each(in_placement, **pci):
+def fleet_with_spare_devices(in_placement, **pci):
     cards = [
         gpu(bus, product_id="1db6", driver="nvidia", mdev_types={"nvidia-222": {"available": 2}}) for bus in (8, 9)
     ]
@@ -32,7 +32,7 @@ def many_of_each(in_placement, **pci):
 
 @pytest.fixture(scope="module", params=[False, pytest.param(True, marks=pytest.mark.slow)], ids=["alias", "placement"])
 def shared(request, tmp_path_factory):
-    with running(tmp_path_factory.mktemp("keep"), many_of_each(request.param)) as started:
+    with running(tmp_path_factory.mktemp("keep"), fleet_with_spare_devices(request.param)) as started:
         prepare(started)
         profile = {"name": "two", "groups": [{"resources:PGPU": "1"}, {"resources:PGPU": "1"}]}
         post(started, "/accelerator/v2/device_profiles", [profile])
@@ -45,7 +45,7 @@ def cloud(shared):
     delete_all(shared)
 
 
-def second_of_two(cloud, specs, port=None):
+def boot_two_keep_second(cloud, specs, port=None):
     """Boot two servers and delete the first, so that a new fit would choose the first's devices."""
     first, second = Guest.boot(cloud, specs, port), Guest.boot(cloud, specs, port)
     cloud.delete(first.id)
@@ -61,7 +61,7 @@ def devices_after_resize(guest, specs):
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_more_cpus_leave_the_devices_as_they_are(cloud, kind):
-    guest = second_of_two(cloud, KINDS[kind], kind if kind.endswith("port") else None)
+    guest = boot_two_keep_second(cloud, KINDS[kind], kind if kind.endswith("port") else None)
     before = guest.devices
     assert len(before) == 1
     assert devices_after_resize(guest, KINDS[kind]) == before
@@ -71,11 +71,11 @@ def test_more_cpus_leave_the_devices_as_they_are(cloud, kind):
 def test_the_cleaner_does_not_run_on_a_device_that_a_resize_keeps(tmp_path):
     cleaner = Cleaner(tmp_path)
     cleaner.repair()
-    with running(tmp_path, many_of_each(True, cleaner=cleaner.command)) as cloud:
+    with running(tmp_path, fleet_with_spare_devices(True, cleaner=cleaner.command)) as cloud:
         prepare(cloud)
         kept = set()
         for kind in ("pci", "accelerator", "port", "accelerator-port"):
-            guest = second_of_two(cloud, KINDS[kind], kind if kind.endswith("port") else None)
+            guest = boot_two_keep_second(cloud, KINDS[kind], kind if kind.endswith("port") else None)
             before = guest.devices
             kept |= before
             wait_clean(cloud, left=sorted(kept))
@@ -97,7 +97,7 @@ def test_the_cleaner_does_not_run_on_a_device_that_a_resize_keeps(tmp_path):
     ],
 )
 def test_growing_adds_devices_and_shrinking_only_removes_some(cloud, small, large):
-    guest = second_of_two(cloud, small)
+    guest = boot_two_keep_second(cloud, small)
     before = guest.devices
     grown = devices_after_resize(guest, large)
     assert before < grown

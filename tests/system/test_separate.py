@@ -1,4 +1,4 @@
-"""Separate services: races between them, the death of one, and RabbitMQ and database outages."""
+"""Separate services: races between them, a killed service, and RabbitMQ and database outages."""
 
 from __future__ import annotations
 
@@ -25,11 +25,11 @@ from tests.system.test_boot_races import boot_at_once, check_journals, delete_al
 QUICK = Settings(service_down_time=15, report_interval=1, update_resources_interval=2)
 """Settings that detect a dead service quickly."""
 
-Begin = Callable[..., SeparateCloud]
+LaunchSeparate = Callable[..., SeparateCloud]
 
 
 @pytest.fixture
-def begin(tmp_path: Path, rabbit: RabbitNode, database: str | None) -> Iterator[Begin]:
+def launch_separate(tmp_path: Path, rabbit: RabbitNode, database: str | None) -> Iterator[LaunchSeparate]:
     with ExitStack() as stack:
 
         def start(content: dict[str, Any], settings: Settings | None = None, *, in_pairs: bool = True) -> SeparateCloud:
@@ -47,9 +47,11 @@ def begin(tmp_path: Path, rabbit: RabbitNode, database: str | None) -> Iterator[
 
 @pytest.mark.timeout(600)
 @pytest.mark.parametrize("database", ["postgresql"], indirect=True)
-def test_all_services_stop_promptly_during_a_database_outage(begin: Begin, database_server: DatabaseServers) -> None:
+def test_all_services_stop_promptly_during_a_database_outage(
+    launch_separate: LaunchSeparate, database_server: DatabaseServers
+) -> None:
     """Heartbeats, spans and other writes must not each wait a minute for the database in turn."""
-    cloud = begin(fleet(host("h1", [gpu(1)])), in_pairs=False)
+    cloud = launch_separate(fleet(host("h1", [gpu(1)])), in_pairs=False)
     server = database_server("postgresql")
     server.stop()
     try:
@@ -61,8 +63,12 @@ def test_all_services_stop_promptly_during_a_database_outage(begin: Begin, datab
 
 @pytest.mark.timeout(600)
 @pytest.mark.parametrize("database", ["postgresql"], indirect=True)
-def test_ten_of_forty_concurrent_boots_get_the_ten_gpus_with_duplicated_services(begin: Begin) -> None:
-    cloud = begin(fleet(host("h1", [gpu(bus) for bus in range(5)]), host("h2", [gpu(bus) for bus in range(5)])))
+def test_ten_of_forty_concurrent_boots_get_the_ten_gpus_with_duplicated_services(
+    launch_separate: LaunchSeparate,
+) -> None:
+    cloud = launch_separate(
+        fleet(host("h1", [gpu(bus) for bus in range(5)]), host("h2", [gpu(bus) for bus in range(5)]))
+    )
     flavor = cloud.flavor("gpu1", {"pci_passthrough:alias": "GPU:1"})
     servers = boot_at_once(cloud, flavor, 40)
     assert sorted(str(server["status"]) for server in servers) == ["ACTIVE"] * 10 + ["ERROR"] * 30
@@ -81,9 +87,9 @@ def test_ten_of_forty_concurrent_boots_get_the_ten_gpus_with_duplicated_services
 
 
 @pytest.mark.timeout(600)
-def test_rabbitmq_restarts_in_the_middle_of_twenty_boots(begin: Begin, rabbit: RabbitNode) -> None:
+def test_rabbitmq_restarts_in_the_middle_of_twenty_boots(launch_separate: LaunchSeparate, rabbit: RabbitNode) -> None:
     slow = {"simulate": {"delay": {"create_root_disk": 0.5}}}
-    cloud = begin(
+    cloud = launch_separate(
         fleet(host("h1", [gpu(bus) for bus in range(8)], **slow), host("h2", [gpu(bus) for bus in range(8)], **slow)),
         replace(QUICK, service_down_time=60),
     )
@@ -128,23 +134,23 @@ def test_rabbitmq_restarts_in_the_middle_of_twenty_boots(begin: Begin, rabbit: R
 
 
 @pytest.mark.timeout(600)
-def test_a_dead_computes_build_fails_and_is_cleaned_up_when_it_returns(begin: Begin) -> None:
+def test_a_dead_computes_build_fails_and_is_cleaned_up_when_it_returns(launch_separate: LaunchSeparate) -> None:
     slow = {"simulate": {"delay": {"start_domain": 30.0}}}
-    cloud = begin(fleet(host("h1", [gpu(1)], **slow), host("h2", [gpu(1)])), QUICK)
+    cloud = launch_separate(fleet(host("h1", [gpu(1)], **slow), host("h2", [gpu(1)])), QUICK)
     flavor = cloud.flavor("gpu1", {"pci_passthrough:alias": "GPU:1"})
     ids = [cloud.boot(flavor, f"s{number}") for number in range(2)]
     starting = "SELECT instance_uuid FROM builds WHERE host = 'h1' AND step = 'start'"
     [(on_h1,)] = cloud.until(lambda: cloud.sql(starting), "the guest of h1 is being started")
     [other] = set(ids) - {on_h1}
     assert cloud.wait(other, "ACTIVE", "ERROR")["status"] == "ACTIVE"
-    assert cloud.sql(starting), "h1 is still at it"
+    assert cloud.sql(starting), "h1 is still starting the guest"
     command = cloud.kill("compute")
     for conductor in ("conductor", "conductor-2"):
         cloud.start_service(conductor + "-again", cloud.kill(conductor))
         cloud.wait_ready(conductor + "-again")
     server = cloud.wait(on_h1, "ERROR")  # without waiting for its host to return
     assert "Host h1 went down in step start" in server["fault"]["message"]
-    assert cloud.statuses("h1") == ["claimed"], "nothing is freed before the host can tell what runs there"
+    assert cloud.statuses("h1") == ["claimed"], "nothing is freed until the host reports its guests"
     cloud.delete(on_h1)
     cloud.wait_gone(on_h1)
     cloud.start_service("compute", command)
@@ -155,8 +161,10 @@ def test_a_dead_computes_build_fails_and_is_cleaned_up_when_it_returns(begin: Be
 
 
 @pytest.mark.timeout(600)
-def test_status_lists_services_invalid_agents_are_refused_and_a_reload_reaches_every_agent(begin: Begin) -> None:
-    cloud = begin(fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)])), QUICK)
+def test_status_lists_services_invalid_agents_are_refused_and_a_reload_reaches_every_agent(
+    launch_separate: LaunchSeparate,
+) -> None:
+    cloud = launch_separate(fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)])), QUICK)
     status = cloud.client.get(f"{cloud.url}/jetbridge/v1/status").json()
     up = {service["binary"]: 0 for service in status["services"]}
     for service in status["services"]:
@@ -181,7 +189,7 @@ def test_status_lists_services_invalid_agents_are_refused_and_a_reload_reaches_e
     twice = [{**T4, "name": "GPU", "device_type": word} for word in ("type-PF", "type-VF")]
     cloud.write_fleet(fleet(host("h1", []), host("h2", [], config={"pci": {"alias": twice}})))
     refused = cloud.client.post(f"{cloud.url}/jetbridge/v1/fleet/reload")
-    assert (refused.status_code, len(cloud.devices())) == (400, 2), "what one refuses changes nothing of the other"
+    assert (refused.status_code, len(cloud.devices())) == (400, 2), "h2's invalid options must leave h1 unchanged"
     cloud.write_fleet(more)
     cloud.kill("conductor-2")
     down = cloud.until(
@@ -190,7 +198,7 @@ def test_status_lists_services_invalid_agents_are_refused_and_a_reload_reaches_e
             for service in cloud.client.get(f"{cloud.url}/jetbridge/v1/status").json()["services"]
             if service["state"] == "down"
         ],
-        "the killed conductor is told",
+        "the killed conductor is shown as down",
     )
     assert [service["binary"] for service in down] == ["nova-conductor"]
 
@@ -199,10 +207,10 @@ FAILING_DEFINE = {"fail": {"define_domain": {"error": "internal error: no"}}, "d
 
 
 @pytest.mark.timeout(600)
-def test_accelerator_requests_are_released_after_an_outage_of_the_api(begin: Begin) -> None:
+def test_accelerator_requests_are_released_after_an_outage_of_the_api(launch_separate: LaunchSeparate) -> None:
     """All processes share one config file, in which the API recognises its own endpoint. Builds on h1 fail."""
     content = fleet(accelerator_host("h1", gpu(1)), accelerator_host("h2", gpu(2)))
-    cloud = begin(
+    cloud = launch_separate(
         {**content, "hosts": [{**content["hosts"][0], "simulate": FAILING_DEFINE}, content["hosts"][1]]}, QUICK
     )
     accelerators = Accelerators(cloud)

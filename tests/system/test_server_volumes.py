@@ -76,7 +76,7 @@ def test_an_attachment_has_the_fields_of_its_microversion(cloud):
     assert old["os-extended-volumes:volumes_attached"] == [{"id": volume.id}]
 
 
-def test_only_volumes_that_are_set_so_are_deleted_with_their_server(cloud):
+def test_only_volumes_with_delete_on_termination_are_deleted_with_their_server(cloud):
     guest = Guest.boot(cloud, {})
     kept, doomed, changed = (
         Volume.attached_with_marker(guest, delete_on_termination=flag) for flag in (False, True, False)
@@ -94,7 +94,7 @@ def test_only_volumes_that_are_set_so_are_deleted_with_their_server(cloud):
     assert read_data(kept.file) == kept.id
 
 
-def test_volumes_that_are_attached_at_once_share_one_controller_and_keep_their_places(cloud):
+def test_volumes_that_are_attached_at_once_share_one_controller_and_keep_their_addresses(cloud):
     guest, volumes = Guest.boot(cloud, GPU), [Volume.create(cloud) for _ in range(8)]
     with ThreadPoolExecutor(4) as pool:
         assert {each.status_code for each in pool.map(lambda volume: volume.attach(guest), volumes)} == {200}

@@ -16,9 +16,9 @@ from jetbridge.virt.simulated.connection import open_fleet_host
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.teams import Teams, host_of, with_users
 
-SET = {"path": "/data/set", "projects": "*", "description": "<b>Images</b>"}
+DATASET = {"path": "/data/set", "projects": "*", "description": "<b>Images</b>"}
 RESULTS = {"path": "/data/results", "projects": "vision", "writable": True}
-BOTH = {"set": (LAUNCHERS[False], "/data/set"), "results": (LAUNCHERS[True], "/data/results")}
+EXPECTED_MOUNTS = {"set": (LAUNCHERS[False], "/data/set"), "results": (LAUNCHERS[True], "/data/results")}
 
 
 def hosts(**shares):
@@ -28,10 +28,10 @@ def hosts(**shares):
 
 
 @pytest.fixture(scope="module")
-def started(tmp_path_factory):
+def shared_teams(tmp_path_factory):
     folder = tmp_path_factory.mktemp("shares")
     with running(
-        folder, hosts(set=SET, results=RESULTS), replace(with_users(folder), resume_guests_state_on_host_boot=True)
+        folder, hosts(set=DATASET, results=RESULTS), replace(with_users(folder), resume_guests_state_on_host_boot=True)
     ) as cloud:
         teams = Teams(cloud)
         teams.small, teams.large = cloud.flavor("small", {}), cloud.flavor("large", {}, vcpus=2)
@@ -39,10 +39,10 @@ def started(tmp_path_factory):
 
 
 @pytest.fixture
-def teams(started):
-    yield started
-    started.delete_all()
-    started.cloud.reload(hosts(set=SET, results=RESULTS))
+def teams(shared_teams):
+    yield shared_teams
+    shared_teams.delete_all()
+    shared_teams.cloud.reload(hosts(set=DATASET, results=RESULTS))
 
 
 def boot(teams, **more):
@@ -106,7 +106,7 @@ def test_an_import_gets_only_the_shares_that_it_asks_for(teams, tmp_path, capsys
     file = str(tmp_path / "vm.tar")
     assert "import with --share results" in jetbridge("export", boot(teams), file)[1]
     copy = json.loads(jetbridge("import", file, "--share", "set", "--json")[1])["id"]
-    assert shares_of(teams, copy) == {"set": BOTH["set"]}
+    assert shares_of(teams, copy) == {"set": EXPECTED_MOUNTS["set"]}
     code, text = jetbridge("import", file, "--share", "results", user="bo")
     assert (code, "no such share. Use one of: set." in text) == (1, True)
 
@@ -118,7 +118,7 @@ def test_the_number_of_shares_is_limited(teams):
 def test_the_guest_gets_its_shares_beside_its_own_user_data(teams):
     user_data = b"#cloud-config\nmounts: [[/dev/vdb, /data]]\n"
     server = boot(teams, user_data=base64.b64encode(user_data).decode())
-    assert shares_of(teams, server) == BOTH
+    assert shares_of(teams, server) == EXPECTED_MOUNTS
     assert domain(teams, server).memory_access == "shared"
     files = config_drive(teams, server)
     assert files["user_data"] == user_data
@@ -140,12 +140,12 @@ def test_every_operation_keeps_the_shares_and_a_host_that_has_them(teams):
         for step in steps:
             shown = do(teams, server, *step)
         assert host_of(shown) != "h1"
-        assert shares_of(teams, server) == BOTH
+        assert shares_of(teams, server) == EXPECTED_MOUNTS
         assert b"/shares/results" in config_drive(teams, server)["vendor_data.json"]
 
 
 def test_the_scheduler_names_a_missing_share(teams):
-    teams.cloud.reload(hosts(set={**SET, "projects": "admin"}))
+    teams.cloud.reload(hosts(set={**DATASET, "projects": "admin"}))
     failed = teams.boot(teams.small, "admin", hints={"share": "set"}, availability_zone="nova", host="h1")
     assert "does not offer the share set" in json.dumps(
         teams.ok("GET", f"/jetbridge/v1/servers/{failed['id']}/verdicts")
@@ -155,21 +155,21 @@ def test_the_scheduler_names_a_missing_share(teams):
 @pytest.mark.parametrize("changed", [{}, {"results": {**RESULTS, "projects": "other"}}], ids=["share", "project"])
 def test_a_withdrawn_share_is_reported_and_gone_at_the_next_start(teams, changed):
     server = boot(teams)
-    teams.cloud.reload(hosts(set=SET, **changed))
+    teams.cloud.reload(hosts(set=DATASET, **changed))
     assert "still has share results" in audit(teams)
     listed = teams.ok("GET", f"/jetbridge/v1/servers/{server}/shares", user="ana")["shares"]
     assert {each["name"]: each["available"] for each in listed} == {"set": True, "results": False}
 
     do(teams, server, "os-stop", status="SHUTOFF")
     do(teams, server, "os-start")
-    assert shares_of(teams, server) == {"set": BOTH["set"]}
+    assert shares_of(teams, server) == {"set": EXPECTED_MOUNTS["set"]}
     assert "still has share" not in audit(teams)
     action = teams.ok("GET", f"/servers/{server}/os-instance-actions", user="ana")["instanceActions"][0]
     assert "no longer offers to the project: results" in action["message"]
 
     do(teams, server, "shelve", status="SHELVED_OFFLOADED")
     do(teams, server, "unshelve")
-    assert shares_of(teams, server) == {"set": BOTH["set"]}
+    assert shares_of(teams, server) == {"set": EXPECTED_MOUNTS["set"]}
 
 
 def test_after_a_host_reboot_a_share_that_became_read_only_is_read_only(teams):
@@ -178,7 +178,7 @@ def test_after_a_host_reboot_a_share_that_became_read_only_is_read_only(teams):
     cloud.stop()
     (machine,) = (each for each in load_fleet(cloud.fleet_file).hosts if each.name == name)
     open_fleet_host(machine, cloud.state / "sim")[0].reboot_host()
-    cloud.write_fleet(hosts(set=SET, results={**RESULTS, "writable": False}))
+    cloud.write_fleet(hosts(set=DATASET, results={**RESULTS, "writable": False}))
     cloud.start()
     cloud.client.auth = ("admin", "secret")
     cloud.wait(server, "ACTIVE")

@@ -42,7 +42,7 @@ def boot(cloud: Cloud) -> str:
     return server_id
 
 
-def starts(cloud: Cloud) -> list[bool]:
+def start_results(cloud: Cloud) -> list[bool]:
     """Return whether each guest start succeeded, in order."""
     lines = (cloud.state / "sim" / "h1" / "journal.jsonl").read_text().splitlines()
     return [entry["ok"] for entry in map(json.loads, lines) if entry["call"] == "start_domain"]
@@ -74,7 +74,7 @@ def test_a_hard_reboot_retries_the_start_once_if_the_iommu_group_is_busy(launch:
     held = cloud.sql("SELECT uuid, instance_uuid FROM vgpus")
     cloud.reload(fleet_with_vgpu(**failing(GROUP_BUSY, 1)))
     assert run_action(cloud, server_id, "reboot", HARD)["status"] == "ACTIVE"
-    assert starts(cloud) == [True, False, True]
+    assert start_results(cloud) == [True, False, True]
     assert last_action(cloud, server_id)["events"][0]["result"] == "Success"
     assert cloud.sql("SELECT uuid, instance_uuid FROM vgpus") == held
     assert cloud.owned_addresses(server_id) == ["0000:01:00.0"]
@@ -102,15 +102,15 @@ def test_a_start_is_retried_only_if_the_iommu_group_is_busy(launch: Launch) -> N
     assert run_action(cloud, server_id, "os-stop")["status"] == "SHUTOFF"
     cloud.reload(fleet_with_vgpu(**failing(GROUP_BUSY, 2)))
     assert run_action(cloud, server_id, "os-start")["status"] == "SHUTOFF"
-    assert starts(cloud) == [True, False, False]
+    assert start_results(cloud) == [True, False, False]
     [event] = last_action(cloud, server_id)["events"]
     assert (event["result"], "error getting device from group 12" in event["details"]) == ("Error", True)
     cloud.reload(fleet_with_vgpu(**failing("internal error: qemu unexpectedly closed the monitor", 1)))
     assert run_action(cloud, server_id, "os-start")["status"] == "SHUTOFF"
-    assert starts(cloud) == [True, False, False, False]
+    assert start_results(cloud) == [True, False, False, False]
     cloud.reload(fleet_with_vgpu(**failing(GROUP_BUSY, 1)))
     assert run_action(cloud, server_id, "os-start")["status"] == "ACTIVE"
-    assert starts(cloud) == [True, False, False, False, False, True]
+    assert start_results(cloud) == [True, False, False, False, False, True]
     assert cloud.sql("SELECT uuid, instance_uuid FROM vgpus") == held
 
 
@@ -125,7 +125,7 @@ def test_a_start_that_needs_an_operators_fix_is_not_retried(launch: Launch) -> N
     server_id = boot(cloud)
     cloud.reload(driven_by("snd_hda_intel"))
     assert run_action(cloud, server_id, "reboot", HARD)["status"] == "SHUTOFF"
-    assert starts(cloud) == [True, False]
+    assert start_results(cloud) == [True, False]
     [event] = last_action(cloud, server_id)["events"]
     assert "also holds 0000:01:00.1 [10de:10f0] on driver snd_hda_intel" in event["details"]
 
@@ -133,4 +133,4 @@ def test_a_start_that_needs_an_operators_fix_is_not_retried(launch: Launch) -> N
 def test_a_build_does_not_retry_a_busy_iommu_group_on_the_same_host(launch: Launch) -> None:
     cloud = launch(fleet_with_vgpu(**failing(GROUP_BUSY, 1)))
     server = cloud.wait(cloud.boot(cloud.flavor("g", {"pci_passthrough:alias": "GPU:1"})), "ACTIVE", "ERROR")
-    assert (server["status"], starts(cloud)) == ("ERROR", [False])
+    assert (server["status"], start_results(cloud)) == ("ERROR", [False])

@@ -22,12 +22,12 @@ def aliases(*changes):
     return {"pci": {"alias": [T4_ALIAS | change for change in changes]}}
 
 
-def reported(*lines):
+def report_in_placement(*lines):
     return {"pci": {"report_in_placement": True, "device_spec": [T4, *lines]}}
 
 
-def vfs(key, *values):
-    return reported(*({"address": f"0000:a1:00.{n}", key: value} for n, value in enumerate(values, start=1)))
+def vf_specs(key, *values):
+    return report_in_placement(*({"address": f"0000:a1:00.{n}", key: value} for n, value in enumerate(values, start=1)))
 
 
 IN_PLACEMENT = {"filter_scheduler": {"pci_in_placement": True}}
@@ -57,15 +57,15 @@ MISTAKES = {
         aliases({"numa_policy": "legacy"}),
         ONE_GPU | {"hw:numa_nodes": "1"},
     ),
-    "VF traits differ": (vfs("traits", "a", "b"), "same", vfs("traits", "a", "a"), ONE_GPU),
-    "VF classes differ": (vfs("resource_class", "a", "b"), "same", vfs("resource_class", "a", "a"), ONE_GPU),
+    "VF traits differ": (vf_specs("traits", "a", "b"), "same", vf_specs("traits", "a", "a"), ONE_GPU),
+    "VF classes differ": (vf_specs("resource_class", "a", "b"), "same", vf_specs("resource_class", "a", "a"), ONE_GPU),
     "devname in Placement": (
-        reported({"devname": "p0v0"}),
+        report_in_placement({"devname": "p0v0"}),
         "write the device's address",
-        reported({"address": "0000:a1:00.1"}),
+        report_in_placement({"address": "0000:a1:00.1"}),
         ONE_GPU,
     ),
-    "device not reported": (IN_PLACEMENT, "report_in_placement = true", IN_PLACEMENT | reported(), ONE_GPU),
+    "device not reported": (IN_PLACEMENT, "report_in_placement = true", IN_PLACEMENT | report_in_placement(), ONE_GPU),
     "vGPU type drifted": (
         {"devices": {"enabled_mdev_types": "nvidia-1"}},
         "enable one of nvidia-566",
@@ -110,11 +110,11 @@ def test_the_suggested_fix_makes_the_same_request_succeed(tmp_path, name):
 @pytest.mark.slow
 def test_reporting_cannot_be_switched_off_and_the_error_says_to_switch_it_on(tmp_path):
     cloud = Cloud(tmp_path)
-    attempt(cloud, reported(), {})
+    attempt(cloud, report_in_placement(), {})
     status, (error,) = attempt(cloud, {}, {})
     assert status == "no start"
     assert "report_in_placement" in error
-    assert attempt(cloud, reported(), {})[0] == "ACTIVE"
+    assert attempt(cloud, report_in_placement(), {})[0] == "ACTIVE"
 
 
 def test_an_agent_examines_its_host_and_the_record_shows_the_same_problem(launch, tmp_path, capsys):

@@ -13,21 +13,21 @@ from tests.system.teams import Teams, host_of, with_users
 from tests.system.test_quotas import T4_CLASS, T4S, refusal
 
 SHELVED = "SHELVED_OFFLOADED"
-ONE, TWO = ({"pci_passthrough:alias": f"GPU:{count}"} for count in (1, 2))
+ONE_GPU, TWO_GPUS = ({"pci_passthrough:alias": f"GPU:{count}"} for count in (1, 2))
 LIMITED = {"jetbridge:time_limit": "8h", "jetbridge:time_limit_max": "10h"}
 MONTH = {"jetbridge:time_limit": "1d", "jetbridge:time_limit_max": "30d"}
 FLAVORS = {
-    "one-month": ONE | MONTH,
+    "one-month": ONE_GPU | MONTH,
     "eight": {"pci_passthrough:alias": "GPU:8"},
-    "one": ONE,
-    "two": TWO,
-    "one-8h": ONE | LIMITED,
-    "two-8h": TWO | LIMITED,
+    "one": ONE_GPU,
+    "two": TWO_GPUS,
+    "one-8h": ONE_GPU | LIMITED,
+    "two-8h": TWO_GPUS | LIMITED,
 }
 
 
 @pytest.fixture(scope="module")
-def started(tmp_path_factory):
+def shared_teams(tmp_path_factory):
     folder = tmp_path_factory.mktemp("time-limits")
     with running(folder, fleet(host("h1", T4S), host("h2", T4S)), with_users(folder)) as cloud:
         teams = Teams(cloud)
@@ -37,13 +37,13 @@ def started(tmp_path_factory):
 
 
 @pytest.fixture
-def teams(started):
-    yield started
-    started.delete_all()
-    started.cloud.execute_sql("DELETE FROM quotas")
+def teams(shared_teams):
+    yield shared_teams
+    shared_teams.delete_all()
+    shared_teams.cloud.execute_sql("DELETE FROM quotas")
 
 
-def after(teams, server, hours):
+def status_after_hours(teams, server, hours):
     """Run the conductor's check as if this much time had passed, and return the server's status."""
     service = teams.cloud.service
     shelve_expired(service.database, service.bus, utcnow() + timedelta(hours=hours), service_down_time=10**7)
@@ -72,7 +72,7 @@ def hours_left(teams, server):
 def test_the_periodic_pass_shelves_an_expired_server(launch):
     cloud = launch(fleet(host("h1", T4S), DEFAULT={"update_resources_interval": 1}))
     cloud.wait_hosts_reported()
-    server = cloud.boot(cloud.flavor("brief", {**ONE, "jetbridge:time_limit": "1s"}))
+    server = cloud.boot(cloud.flavor("brief", {**ONE_GPU, "jetbridge:time_limit": "1s"}))
     cloud.wait(server, SHELVED)
     assert cloud.owned_addresses(server) == []
 
@@ -81,7 +81,7 @@ def test_the_periodic_pass_shelves_an_expired_server(launch):
 def test_a_server_with_a_disk_above_the_image_size_limit_is_shelved_at_its_deadline(launch):
     cloud = launch(fleet(host("h1", T4S, disk_gb=2000)))
     cloud.wait_hosts_reported()
-    server = cloud.boot(cloud.flavor("large", ONE | LIMITED, disk=1500))
+    server = cloud.boot(cloud.flavor("large", ONE_GPU | LIMITED, disk=1500))
     cloud.wait(server, "ACTIVE")
     shelve_expired(cloud.service.database, cloud.service.bus, utcnow() + timedelta(hours=9), service_down_time=10**7)
     cloud.wait(server, SHELVED)
@@ -93,8 +93,8 @@ def test_neither_a_lock_nor_a_full_image_quota_prevents_the_shelve(teams):
     server, unlimited = (teams.boot(flavor)["id"] for flavor in ("one-8h", "one"))
     teams.limit(image_size_total=0)
     act(teams, server, "lock")
-    assert [after(teams, server, hours) for hours in (7.9, 8.1)] == ["ACTIVE", SHELVED]
-    assert after(teams, unlimited, 100) == "ACTIVE"
+    assert [status_after_hours(teams, server, hours) for hours in (7.9, 8.1)] == ["ACTIVE", SHELVED]
+    assert status_after_hours(teams, unlimited, 100) == "ACTIVE"
     latest = teams.ok("GET", f"/servers/{server}/os-instance-actions", user="ana")["instanceActions"][0]
     assert (latest["action"], latest["user_id"]) == ("shelve", "time-limit")
 
@@ -113,7 +113,7 @@ def test_the_owner_extends_up_to_the_flavors_maximum_and_unshelve_starts_again(t
         200,
     ]
     assert teams.ok("GET", "/jetbridge/v1/deadlines", user="bo") == {"deadlines": []}
-    assert [after(teams, server, hours) for hours in (11.4, 11.6)] == ["ACTIVE", SHELVED]
+    assert [status_after_hours(teams, server, hours) for hours in (11.4, 11.6)] == ["ACTIVE", SHELVED]
     assert (hours_left(teams, server), extend(teams, server, "1m").status_code) == (None, 409)
     act(teams, server, "unshelve")
     teams.cloud.wait(server, "ACTIVE")
@@ -125,7 +125,7 @@ def test_a_resize_keeps_the_timer_and_is_confirmed_at_the_deadline(teams):
     extend(teams, server, "1h")
     resize(teams, server, "two-8h")
     assert hours_left(teams, server) == 9
-    assert [after(teams, server, 9.1) for _ in range(2)] == ["ACTIVE", SHELVED]
+    assert [status_after_hours(teams, server, 9.1) for _ in range(2)] == ["ACTIVE", SHELVED]
 
 
 def test_an_extension_ends_at_the_new_flavors_maximum_and_returns_with_a_revert(teams):
@@ -138,29 +138,29 @@ def test_an_extension_ends_at_the_new_flavors_maximum_and_returns_with_a_revert(
     assert hours_left(teams, server) == 30 * 24
 
 
-def has_run(teams, hours):
+def backdate_start(teams, hours):
     teams.cloud.execute_sql("UPDATE time_limits SET started_at = :at", at=str(utcnow() - timedelta(hours=hours)))
 
 
 def test_a_resize_to_a_limit_that_has_already_ended_is_refused(teams):
     server = teams.boot("one-month")["id"]
-    has_run(teams, hours=9)
+    backdate_start(teams, hours=9)
     response = act(teams, server, "resize", {"flavorRef": "two-8h"})
     assert (response.status_code, "Shelve and unshelve" in response.text) == (409, True)
 
 
 def test_an_owner_cannot_postpone_the_shelve_by_keeping_the_server_busy(teams):
     server = teams.boot("one-8h")["id"]
-    has_run(teams, hours=9)
+    backdate_start(teams, hours=9)
     tasks = {"reboot": {"type": "HARD"}, "createImage": {"name": "i"}, "resize": {"flavorRef": "one"}, "pause": None}
     assert {act(teams, server, *task).status_code for task in tasks.items()} == {409}
-    assert after(teams, server, 0) == SHELVED
+    assert status_after_hours(teams, server, 0) == SHELVED
 
 
 def test_an_unconfirmed_resize_to_an_unlimited_flavor_frees_the_old_devices_at_the_deadline(teams):
     server = teams.boot("two-8h")["id"]
     resize(teams, server, "one")
-    assert [after(teams, server, hours) for hours in (7, 9, 9)] == ["VERIFY_RESIZE", "ACTIVE", "ACTIVE"]
+    assert [status_after_hours(teams, server, hours) for hours in (7, 9, 9)] == ["VERIFY_RESIZE", "ACTIVE", "ACTIVE"]
     assert len(teams.cloud.owned_addresses(server)) == 1
 
 
@@ -169,7 +169,7 @@ def test_a_stopped_or_failed_server_is_shelved_too(teams, action, argument):
     server = teams.boot("one-8h")["id"]
     teams.cloud.act(server, action, argument)
     teams.cloud.wait(server, "SHUTOFF", "ERROR")
-    assert after(teams, server, 9) == SHELVED
+    assert status_after_hours(teams, server, 9) == SHELVED
 
 
 def test_a_time_limit_that_cannot_be_kept_is_refused(teams):

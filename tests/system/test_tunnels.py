@@ -250,23 +250,23 @@ class TestAntiSpoofing:
         (port,) = teams.ok("GET", f"/network/v2.0/ports?device_id={server}")["ports"]
         return server, port
 
-    def held_to(self, teams, server, *, reboot=True):
+    def allowed_address(self, teams, server, *, reboot=True):
         if reboot:
             teams.cloud.act(server, "reboot", {"type": "HARD"})
             teams.cloud.wait(server, "ACTIVE")
         (nic,) = parse_domain(teams.ok("GET", f"/jetbridge/v1/servers/{server}/xml")["xml"]).interfaces
         return nic.filter_address
 
-    def test_a_new_guest_is_held_to_its_address_until_an_admin_lifts_that(self, teams, guest):
+    def test_a_new_guest_is_restricted_to_its_address_until_an_admin_disables_port_security(self, teams, guest):
         server, port = guest
         assert port["port_security_enabled"]
-        assert self.held_to(teams, server, reboot=False) == port["fixed_ips"][0]["ip_address"]
+        assert self.allowed_address(teams, server, reboot=False) == port["fixed_ips"][0]["ip_address"]
         path, body = f"/network/v2.0/ports/{port['id']}", {"port": {"port_security_enabled": False}}
         assert teams.send("PUT", path, body, "ana").status_code == 403
         new = {"port": {**body["port"], "network_id": port["network_id"]}}
         assert teams.send("POST", "/network/v2.0/ports", new, "ana").status_code == 403
         assert not teams.ok("PUT", path, body)["port"]["port_security_enabled"]
-        assert self.held_to(teams, server) is None
+        assert self.allowed_address(teams, server) is None
 
     def test_the_filter_follows_an_address_that_the_host_had_to_change(self, teams, guest):
         server, port = guest
@@ -278,10 +278,10 @@ class TestAntiSpoofing:
         teams.cloud.update_resources("h1")
         teams.cloud.act(server, "os-start")
         (new,) = teams.cloud.wait(server, "ACTIVE")["addresses"]["default"]
-        assert self.held_to(teams, server, reboot=False) == new["addr"] != old
+        assert self.allowed_address(teams, server, reboot=False) == new["addr"] != old
 
     def test_a_guest_from_before_the_filter_gets_none(self, teams, guest):
         server, port = guest
         teams.cloud.execute_sql("update ports set port_security = null where id = :id", id=port["id"])
-        assert self.held_to(teams, server) is None
+        assert self.allowed_address(teams, server) is None
         assert not teams.ok("GET", f"/network/v2.0/ports/{port['id']}")["port"]["port_security_enabled"]

@@ -52,7 +52,7 @@ def delete(cloud, server):
     cloud.wait_gone(server["id"])
 
 
-def problems(cloud):
+def unhealthy_devices(cloud):
     return {
         each["address"]: each for each in cloud.client.get(f"{cloud.url}/jetbridge/v1/device-health").json()["devices"]
     }
@@ -60,11 +60,13 @@ def problems(cloud):
 
 def wait_failed(cloud, address):
     cloud.until(
-        lambda: "exit code 1" in str(problems(cloud).get(address)), "the cleaner fails", lambda: problems(cloud)
+        lambda: "exit code 1" in str(unhealthy_devices(cloud).get(address)),
+        "the cleaner fails",
+        lambda: unhealthy_devices(cloud),
     )
 
 
-def clean(cloud, address, name="h1", **body):
+def request_cleaning(cloud, address, name="h1", **body):
     return cloud.client.post(f"{cloud.url}/jetbridge/v1/hosts/{name}/devices/{address}/clean", json=body)
 
 
@@ -76,18 +78,20 @@ def wait_clean(cloud, name="h1", left=()):
     cloud.update_resources(name)
 
 
-def profile(cloud, resource="PGPU"):
+def create_profile(cloud, resource="PGPU"):
     Accelerators(cloud).api("POST", "/device_profiles", [{"name": "one", "groups": [{f"resources:{resource}": "1"}]}])
 
 
 @pytest.mark.parametrize(
-    "meanwhile", [host("h1", [gpu(1)], simulate={"discovery": "raise"}), host("h1", [])], ids=["unknown", "lost"]
+    "undiscoverable_host",
+    [host("h1", [gpu(1)], simulate={"discovery": "raise"}), host("h1", [])],
+    ids=["unknown", "lost"],
 )
-def test_a_device_released_while_undiscoverable_is_withheld(launch, cleaner, meanwhile):
+def test_a_device_released_while_undiscoverable_is_withheld(launch, cleaner, undiscoverable_host):
     options = {"cleaner": cleaner.command}
     cloud = launch(fleet(host("h1", [gpu(1)]), pci=options))
     server = boot(cloud, GPU)
-    cloud.reload(fleet(meanwhile, pci=options))
+    cloud.reload(fleet(undiscoverable_host, pci=options))
     cloud.update_resources("h1")
     delete(cloud, server)
     cloud.reload(fleet(host("h1", [gpu(1)]), pci=options))
@@ -109,12 +113,12 @@ def test_a_used_card_without_a_serial_number_is_withheld_at_its_new_address(laun
 
 def test_a_whole_accelerator_is_withheld_until_it_is_clean(launch, cleaner):
     cloud = launch(fleet(accelerator_host("h1", gpu(1)), pci={"cleaner": cleaner.command}))
-    profile(cloud)
+    create_profile(cloud)
     delete(cloud, boot(cloud, PROFILE))
     wait_failed(cloud, ADDRESS)
     assert boot(cloud, PROFILE)["status"] == "ERROR"
     cleaner.repair()
-    assert clean(cloud, ADDRESS).json() == {"state": "running"}
+    assert request_cleaning(cloud, ADDRESS).json() == {"state": "running"}
     wait_clean(cloud)
     assert boot(cloud, PROFILE)["status"] == "ACTIVE"
     assert cleaner.calls == [ADDRESS, ADDRESS]
@@ -125,7 +129,7 @@ def test_an_accelerator_is_not_cleaned_while_its_server_may_return_to_it(launch,
     cloud = launch(
         fleet(accelerator_host("h1", gpu(1)), accelerator_host("h2", gpu(2)), pci={"cleaner": cleaner.command})
     )
-    profile(cloud)
+    create_profile(cloud)
     guest = Guest.boot(cloud, PROFILE)
     assert guest.do("migrate") == "VERIFY_RESIZE"
     assert guest.do("revertResize") == "ACTIVE"
@@ -136,13 +140,13 @@ def test_an_accelerator_is_not_cleaned_while_its_server_may_return_to_it(launch,
 @pytest.mark.parametrize("first", ["card", "slice"])
 def test_a_card_and_its_functions_withhold_each_other_across_models(launch, cleaner, first):
     cloud = launch(fleet(SRIOV_HOST, pci={"alias": ALIASES, "cleaner": cleaner.command}))
-    profile(cloud, "CUSTOM_SLICE")
+    create_profile(cloud, "CUSTOM_SLICE")
     kinds = {"card": {"pci_passthrough:alias": "CARD:1"}, "slice": PROFILE}
     delete(cloud, boot(cloud, kinds.pop(first)))
     (other,) = kinds.values()
     wait_failed(cloud, cloud.until(lambda: cleaner.calls, "the cleaner runs", list)[0])
     assert boot(cloud, other)["status"] == "ERROR"
-    assert clean(cloud, cleaner.calls[0], "h3", by_hand=True).json() == {"state": "done"}
+    assert request_cleaning(cloud, cleaner.calls[0], "h3", by_hand=True).json() == {"state": "done"}
     wait_clean(cloud, "h3")
     assert boot(cloud, other)["status"] == "ACTIVE"
 
@@ -151,7 +155,7 @@ def test_a_card_is_not_cleaned_while_a_server_has_one_of_its_functions(launch, c
     options = {"device_spec": [CARD, SLICE], "alias": [{"name": "VF", **SLICE, "device_type": "type-VF"}]}
     cloud = launch(fleet(host("h1", [SRIOV_CARD]), pci={**options, "cleaner": cleaner.command}))
     assert boot(cloud, {"pci_passthrough:alias": "VF:1"})["status"] == "ACTIVE"
-    refused = clean(cloud, SRIOV_CARD["address"])
+    refused = request_cleaning(cloud, SRIOV_CARD["address"])
     assert (refused.status_code, cleaner.calls) == (409, [])
 
 
@@ -185,9 +189,9 @@ def test_a_restore_cleans_free_gpus_and_leaves_drives_to_an_admin(launch, cleane
     cloud.start()
     wait_clean(cloud, left=[DRIVE["address"]])
     assert sorted(cleaner.calls) == [ADDRESS, "0000:02:00.0"]
-    assert "may hold a guest's data" in str(problems(cloud)[DRIVE["address"]])
+    assert "may hold a guest's data" in str(unhealthy_devices(cloud)[DRIVE["address"]])
     assert boot(cloud, {"pci_passthrough:alias": "DRIVE:1"})["status"] == "ERROR"
-    assert clean(cloud, DRIVE["address"]).status_code == 200
+    assert request_cleaning(cloud, DRIVE["address"]).status_code == 200
     wait_clean(cloud)
     assert boot(cloud, {"pci_passthrough:alias": "DRIVE:1"})["status"] == "ACTIVE"
 
@@ -231,4 +235,6 @@ def test_status_and_health_lead_to_a_failed_cleaner(launch, cleaner, capsys):
     wait_failed(cloud, ADDRESS)
     run(["status", "--url", cloud.url])
     assert "not offered: cleaning=1" in capsys.readouterr().out
-    assert "`jetbridge devices --host h1` shows the cleaner's output" in problems(cloud)[ADDRESS]["health"]["fix"]
+    assert (
+        "`jetbridge devices --host h1` shows the cleaner's output" in unhealthy_devices(cloud)[ADDRESS]["health"]["fix"]
+    )

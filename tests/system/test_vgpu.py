@@ -17,7 +17,7 @@ from tests.system.cloud import Cloud, host, running
 from tests.system.conftest import Launch
 
 A40 = {"vendor_id": "10de", "product_id": "2235", "driver": "nvidia"}
-ONE, TWO, FOUR = {"resources:VGPU": "1"}, {"resources:VGPU": "2"}, {"resources:VGPU": "4"}
+ONE_VGPU, TWO_VGPUS, FOUR_VGPUS = {"resources:VGPU": "1"}, {"resources:VGPU": "2"}, {"resources:VGPU": "4"}
 FOREIGN = "c0ffee00-0000-4000-8000-000000000001"
 
 
@@ -25,23 +25,23 @@ def card(bus: int, **more: Any) -> dict[str, Any]:
     return {"address": f"0000:{bus:02x}:00.0", **A40, **more}
 
 
-def types(**available: int) -> dict[str, Any]:
+def available_mdevs(**available: int) -> dict[str, Any]:
     return {name.replace("_", "-"): {"available": str(number)} for name, number in available.items()}
 
 
-def offering(*enabled: str, **sections: dict[str, Any]) -> dict[str, Any]:
+def vgpu_config(*enabled: str, **sections: dict[str, Any]) -> dict[str, Any]:
     return {"devices": {"enabled_mdev_types": list(enabled)}} | {
         f"mdev_{name.replace('_', '-')}": options for name, options in sections.items()
     }
 
 
 HOSTS = [
-    host("busy", [card(0x3B, mdev_types=types(nvidia_222=8))], config=offering("nvidia-222")),
-    host("whole", [card(0x3B, mdev_types=types(nvidia_222=16))], config=offering("nvidia-222")),
+    host("busy", [card(0x3B, mdev_types=available_mdevs(nvidia_222=8))], config=vgpu_config("nvidia-222")),
+    host("whole", [card(0x3B, mdev_types=available_mdevs(nvidia_222=16))], config=vgpu_config("nvidia-222")),
     host(
         "two",
-        [card(0x3B, mdev_types=types(nvidia_222=4)), card(0x5E, mdev_types=types(nvidia_223=2))],
-        config=offering(
+        [card(0x3B, mdev_types=available_mdevs(nvidia_222=4)), card(0x5E, mdev_types=available_mdevs(nvidia_223=2))],
+        config=vgpu_config(
             "nvidia-222",
             "nvidia-223",
             nvidia_222={"device_addresses": ["0000:3b:00.0"]},
@@ -57,28 +57,28 @@ HOSTS = [
                 mdev_types={"nvidia-712": {"available": "1", "max_instance": "4"}},
             )
         ],
-        config=offering("nvidia-712"),
+        config=vgpu_config("nvidia-712"),
     ),
     host(
         "vendor",
         [card(0x65, pf={"vfs": 4, "max_vfs": 4}, vgpu_types={"558": {"name": "L40S-4Q", "max_instance": "2"}})],
-        config=offering("nvidia-558", nvidia_558={"max_instances": 2}),
+        config=vgpu_config("nvidia-558", nvidia_558={"max_instances": 2}),
     ),
     host(
         "pair",
-        [card(0x3B, mdev_types=types(nvidia_222=4)), card(0x5E, mdev_types=types(nvidia_222=4))],
-        config=offering("nvidia-222"),
+        [card(0x3B, mdev_types=available_mdevs(nvidia_222=4)), card(0x5E, mdev_types=available_mdevs(nvidia_222=4))],
+        config=vgpu_config("nvidia-222"),
     ),
     host(
         "capped",
-        [card(0x3B, mdev_types=types(nvidia_222=16)), card(0x5E, mdev_types=types(nvidia_222=16))],
-        config=offering("nvidia-222", nvidia_222={"max_instances": 10}),
+        [card(0x3B, mdev_types=available_mdevs(nvidia_222=16)), card(0x5E, mdev_types=available_mdevs(nvidia_222=16))],
+        config=vgpu_config("nvidia-222", nvidia_222={"max_instances": 10}),
     ),
-    host("leaving", [card(0x3B, mdev_types=types(nvidia_222=2))], config=offering("nvidia-222")),
+    host("leaving", [card(0x3B, mdev_types=available_mdevs(nvidia_222=2))], config=vgpu_config("nvidia-222")),
     host(
         "mixed",
-        [card(0x65, pf={"vfs": 3, "max_vfs": 3}, mdev_types=types(nvidia_712=1, nvidia_713=1))],
-        config=offering(
+        [card(0x65, pf={"vfs": 3, "max_vfs": 3}, mdev_types=available_mdevs(nvidia_712=1, nvidia_713=1))],
+        config=vgpu_config(
             "nvidia-712",
             "nvidia-713",
             nvidia_712={"device_addresses": ["0000:65:00.0"]},
@@ -89,15 +89,16 @@ HOSTS = [
 
 
 @pytest.fixture(scope="module")
-def cloud(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cloud]:
+def shared_cloud(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cloud]:
     with running(tmp_path_factory.mktemp("vgpu"), {"hosts": HOSTS}) as cloud:
         cloud.until(lambda: len(usages(cloud)) == 11, "all cards are in Placement", lambda: usages(cloud))
         yield cloud
 
 
 @pytest.fixture
-def clean(cloud: Cloud) -> Iterator[Cloud]:
+def cloud(shared_cloud: Cloud) -> Iterator[Cloud]:
     """Yield the module's cloud. Afterwards, delete all servers and check that no vGPU is in use."""
+    cloud = shared_cloud
     yield cloud
     for server_id in [row[0] for row in cloud.sql("SELECT uuid FROM instances WHERE deleted = 0")]:
         cloud.delete(server_id)
@@ -143,19 +144,19 @@ def statuses(servers: list[dict[str, Any]]) -> list[str]:
     return sorted(server["status"] for server in servers)
 
 
-def held(cloud: Cloud, server_id: str) -> list[tuple[str, str, str]]:
+def vgpus_of(cloud: Cloud, server_id: str) -> list[tuple[str, str, str]]:
     """Return the card, type and UUID of each of a server's vGPUs, in guest order."""
     return cloud.sql(  # type: ignore[return-value]
         "SELECT card, type, uuid FROM vgpus WHERE instance_uuid = :server ORDER BY id", server=server_id
     )
 
 
-def guest(cloud: Cloud, server: dict[str, Any]) -> str:
+def live_xml(cloud: Cloud, server: dict[str, Any]) -> str:
     name = server["OS-EXT-SRV-ATTR:instance_name"]
     return str(cloud.domains(server["OS-EXT-SRV-ATTR:host"])[name]["live_xml"])
 
 
-def simulated(cloud: Cloud, name: str) -> SimulatedConnection:
+def hypervisor(cloud: Cloud, name: str) -> SimulatedConnection:
     assert cloud.service is not None
     connection = cloud.hypervisor(name)
     assert isinstance(connection, SimulatedConnection)
@@ -163,128 +164,128 @@ def simulated(cloud: Cloud, name: str) -> SimulatedConnection:
 
 
 def active_mdevs(cloud: Cloud, name: str) -> set[str]:
-    return {str(record.uuid) for record in simulated(cloud, name)._machine.state.mdevs.values() if record.active}
+    return {str(record.uuid) for record in hypervisor(cloud, name)._machine.state.mdevs.values() if record.active}
 
 
-def test_one_card_boots_sixteen_servers_and_explains_the_next_refusal(clean: Cloud) -> None:
-    servers = boot(clean, "whole", ONE, 17)
+def test_one_card_boots_sixteen_servers_and_explains_the_next_refusal(cloud: Cloud) -> None:
+    servers = boot(cloud, "whole", ONE_VGPU, 17)
     assert statuses(servers) == ["ACTIVE"] * 16 + ["ERROR"]
     assert "the host has no free VGPU: card pci_0000_3b_00_0 has 0 of 16 VGPU free" in refusal(servers)
-    assert usages(clean)["whole_pci_0000_3b_00_0"] == (16, 16)
+    assert usages(cloud)["whole_pci_0000_3b_00_0"] == (16, 16)
     for server in servers:
         if server["status"] == "ACTIVE":
-            [(_, _, uuid)] = held(clean, server["id"])
-            assert mdevs_of(guest(clean, server)) == (uuid,)
+            [(_, _, uuid)] = vgpus_of(cloud, server["id"])
+            assert mdevs_of(live_xml(cloud, server)) == (uuid,)
 
 
-def test_cards_of_two_types_are_requested_by_class(clean: Cloud) -> None:
-    small, big = boot(clean, "two", ONE, 5), boot(clean, "two", {"resources:CUSTOM_BIG": "1"}, 3)
+def test_cards_of_two_types_are_requested_by_class(cloud: Cloud) -> None:
+    small, big = boot(cloud, "two", ONE_VGPU, 5), boot(cloud, "two", {"resources:CUSTOM_BIG": "1"}, 3)
     assert statuses(small) == ["ACTIVE"] * 4 + ["ERROR"]
     assert statuses(big) == ["ACTIVE"] * 2 + ["ERROR"]
     # Each refusal names only the card of the requested class.
     assert "no free VGPU: card pci_0000_3b_00_0 has 0 of 4 VGPU free)" in refusal(small)
     assert "no free CUSTOM_BIG: card pci_0000_5e_00_0 has 0 of 2 CUSTOM_BIG free)" in refusal(big)
-    kinds = {held(clean, server["id"])[0][:2] for server in small if server["status"] == "ACTIVE"}
+    kinds = {vgpus_of(cloud, server["id"])[0][:2] for server in small if server["status"] == "ACTIVE"}
     assert kinds == {("pci_0000_3b_00_0", "nvidia-222")}
-    kinds = {held(clean, server["id"])[0][:2] for server in big if server["status"] == "ACTIVE"}
+    kinds = {vgpus_of(cloud, server["id"])[0][:2] for server in big if server["status"] == "ACTIVE"}
     assert kinds == {("pci_0000_5e_00_0", "nvidia-223")}
 
 
-def test_a_card_of_sixteen_vfs_boots_the_four_that_fit(clean: Cloud) -> None:
-    assert usages(clean)["sliced_pci_0000_65_00_0"] == (0, 4)
-    servers = boot(clean, "sliced", ONE, 5)
+def test_a_card_of_sixteen_vfs_boots_the_four_that_fit(cloud: Cloud) -> None:
+    assert usages(cloud)["sliced_pci_0000_65_00_0"] == (0, 4)
+    servers = boot(cloud, "sliced", ONE_VGPU, 5)
     assert statuses(servers) == ["ACTIVE"] * 4 + ["ERROR"]
     assert "no free VGPU: card pci_0000_65_00_0 has 0 of 4 VGPU free" in refusal(servers)
-    assert usages(clean)["sliced_pci_0000_65_00_0"] == (4, 4)
-    assert [name for name in usages(clean) if name.startswith("sliced")] == ["sliced_pci_0000_65_00_0"]
+    assert usages(cloud)["sliced_pci_0000_65_00_0"] == (4, 4)
+    assert [name for name in usages(cloud) if name.startswith("sliced")] == ["sliced_pci_0000_65_00_0"]
 
 
-def test_a_vendor_vfio_card_sets_a_vfs_type_at_boot_and_clears_it_at_delete(clean: Cloud) -> None:
-    servers = boot(clean, "vendor", ONE, 3)
+def test_a_vendor_vfio_card_sets_a_vfs_type_at_boot_and_clears_it_at_delete(cloud: Cloud) -> None:
+    servers = boot(cloud, "vendor", ONE_VGPU, 3)
     assert statuses(servers) == ["ACTIVE", "ACTIVE", "ERROR"]
     assert "no free VGPU: card pci_0000_65_00_0 has 0 of 2 VGPU free" in refusal(servers)
     running_ = [server for server in servers if server["status"] == "ACTIVE"]
-    addresses = {address for server in running_ for address in hostdevs_of(guest(clean, server))}
+    addresses = {address for server in running_ for address in hostdevs_of(live_xml(cloud, server))}
     assert addresses == {"0000:65:00.1", "0000:65:00.2"}
-    assert "managed='no'" in guest(clean, running_[0]).replace('"', "'")
-    files = simulated(clean, "vendor")._machine
+    assert "managed='no'" in live_xml(cloud, running_[0]).replace('"', "'")
+    files = hypervisor(cloud, "vendor")._machine
     assert {files.vendor_type(address) for address in addresses} == {"558"}
     for server in running_:
-        clean.delete(server["id"])
-        clean.wait_gone(server["id"])
+        cloud.delete(server["id"])
+        cloud.wait_gone(server["id"])
     assert {files.vendor_type(address) for address in addresses} == {"0"}
-    assert statuses(boot(clean, "vendor", ONE, 2)) == ["ACTIVE", "ACTIVE"]
+    assert statuses(boot(cloud, "vendor", ONE_VGPU, 2)) == ["ACTIVE", "ACTIVE"]
 
 
-def test_two_servers_with_four_vgpus_each_fill_two_cards_in_one_request(clean: Cloud) -> None:
-    flavor_id = flavor(clean, FOUR)
-    clean.boot(flavor_id, name="m", min_count=2, max_count=2, availability_zone="nova:pair")
-    created = [row[0] for row in clean.sql("SELECT uuid FROM instances WHERE deleted = 0")]
-    servers = [clean.wait(server_id, "ACTIVE", "ERROR") for server_id in created]
+def test_two_servers_with_four_vgpus_each_fill_two_cards_in_one_request(cloud: Cloud) -> None:
+    flavor_id = flavor(cloud, FOUR_VGPUS)
+    cloud.boot(flavor_id, name="m", min_count=2, max_count=2, availability_zone="nova:pair")
+    created = [row[0] for row in cloud.sql("SELECT uuid FROM instances WHERE deleted = 0")]
+    servers = [cloud.wait(server_id, "ACTIVE", "ERROR") for server_id in created]
     assert statuses(servers) == ["ACTIVE", "ACTIVE"]
-    assert usages(clean)["pair_pci_0000_3b_00_0"] == usages(clean)["pair_pci_0000_5e_00_0"] == (4, 4)
+    assert usages(cloud)["pair_pci_0000_3b_00_0"] == usages(cloud)["pair_pci_0000_5e_00_0"] == (4, 4)
     expected = "no free VGPU: card pci_0000_3b_00_0 has 0 of 4 VGPU free, card pci_0000_5e_00_0 has 0 of 4 VGPU free"
-    assert expected in refusal(boot(clean, "pair", ONE))
+    assert expected in refusal(boot(cloud, "pair", ONE_VGPU))
 
 
-def test_one_group_of_two_vgpus_can_span_two_cards(clean: Cloud) -> None:
-    [first, second] = boot(clean, "pair", {"resources:VGPU": "3"}, 2)
+def test_one_group_of_two_vgpus_can_span_two_cards(cloud: Cloud) -> None:
+    [first, second] = boot(cloud, "pair", {"resources:VGPU": "3"}, 2)
     assert {first["status"], second["status"]} == {"ACTIVE"}
-    [split] = boot(clean, "pair", TWO)
+    [split] = boot(cloud, "pair", TWO_VGPUS)
     assert split["status"] == "ACTIVE"
-    assert {kept for kept, _, _ in held(clean, split["id"])} == {"pci_0000_3b_00_0", "pci_0000_5e_00_0"}
-    assert mdevs_of(guest(clean, split)) == tuple(uuid for _, _, uuid in held(clean, split["id"]))
-    assert "no free VGPU: card pci_0000_3b_00_0" in refusal(boot(clean, "pair", ONE))
+    assert {kept for kept, _, _ in vgpus_of(cloud, split["id"])} == {"pci_0000_3b_00_0", "pci_0000_5e_00_0"}
+    assert mdevs_of(live_xml(cloud, split)) == tuple(uuid for _, _, uuid in vgpus_of(cloud, split["id"]))
+    assert "no free VGPU: card pci_0000_3b_00_0" in refusal(boot(cloud, "pair", ONE_VGPU))
 
 
-def test_isolated_groups_need_two_cards(clean: Cloud) -> None:
+def test_isolated_groups_need_two_cards(cloud: Cloud) -> None:
     apart = {"resources1:VGPU": "1", "resources2:VGPU": "1", "group_policy": "isolate"}
-    [server] = boot(clean, "pair", apart)
+    [server] = boot(cloud, "pair", apart)
     assert server["status"] == "ACTIVE"
-    assert {kept for kept, _, _ in held(clean, server["id"])} == {"pci_0000_3b_00_0", "pci_0000_5e_00_0"}
-    [refused] = boot(clean, "whole", apart)
+    assert {kept for kept, _, _ in vgpus_of(cloud, server["id"])} == {"pci_0000_3b_00_0", "pci_0000_5e_00_0"}
+    [refused] = boot(cloud, "whole", apart)
     assert "isolate asks: card pci_0000_3b_00_0 has 16 of 16 VGPU free" in refusal([refused])
-    [together] = boot(clean, "whole", {**apart, "group_policy": "none"})
+    [together] = boot(cloud, "whole", {**apart, "group_policy": "none"})
     assert together["status"] == "ACTIVE"
 
 
-def test_max_instances_fills_one_card_and_leaves_the_other_without_a_provider(clean: Cloud) -> None:
-    shown = {name: total for name, (_, total) in usages(clean).items() if name.startswith("capped")}
+def test_max_instances_fills_one_card_and_leaves_the_other_without_a_provider(cloud: Cloud) -> None:
+    shown = {name: total for name, (_, total) in usages(cloud).items() if name.startswith("capped")}
     assert shown == {"capped_pci_0000_3b_00_0": 10}
-    assert statuses(boot(clean, "capped", {"resources:VGPU": "10"})) == ["ACTIVE"]
-    clean.update_resources("capped")
-    assert "no free VGPU: card pci_0000_3b_00_0 has 0 of 10 VGPU free" in refusal(boot(clean, "capped", ONE))
-    shown = {name: total for name, (_, total) in usages(clean).items() if name.startswith("capped")}
+    assert statuses(boot(cloud, "capped", {"resources:VGPU": "10"})) == ["ACTIVE"]
+    cloud.update_resources("capped")
+    assert "no free VGPU: card pci_0000_3b_00_0 has 0 of 10 VGPU free" in refusal(boot(cloud, "capped", ONE_VGPU))
+    shown = {name: total for name, (_, total) in usages(cloud).items() if name.startswith("capped")}
     assert shown == {"capped_pci_0000_3b_00_0": 10}
 
 
-def test_one_card_can_serve_groups_of_two_classes(clean: Cloud) -> None:
+def test_one_card_can_serve_groups_of_two_classes(cloud: Cloud) -> None:
     both = {"resources1:VGPU": "2", "resources2:CUSTOM_BIG": "1", "group_policy": "none"}
-    [server] = boot(clean, "mixed", both)
+    [server] = boot(cloud, "mixed", both)
     assert server["status"] == "ACTIVE"
-    assert sorted(kind for _, kind, _ in held(clean, server["id"])) == ["nvidia-712", "nvidia-712", "nvidia-713"]
-    assert "the host has no free CUSTOM_BIG" in refusal(boot(clean, "mixed", both))
+    assert sorted(kind for _, kind, _ in vgpus_of(cloud, server["id"])) == ["nvidia-712", "nvidia-712", "nvidia-713"]
+    assert "the host has no free CUSTOM_BIG" in refusal(boot(cloud, "mixed", both))
 
 
-def test_groups_of_different_sizes_fit_on_one_card_or_two(clean: Cloud) -> None:
-    [one] = boot(clean, "busy", {"resources1:VGPU": "5", "resources2:VGPU": "1", "group_policy": "none"})
-    assert (one["status"], len(held(clean, one["id"]))) == ("ACTIVE", 6)
-    [two] = boot(clean, "pair", {"resources:VGPU": "4", "resources1:VGPU": "4"})
-    assert (two["status"], len(held(clean, two["id"]))) == ("ACTIVE", 8)
+def test_groups_of_different_sizes_fit_on_one_card_or_two(cloud: Cloud) -> None:
+    [one] = boot(cloud, "busy", {"resources1:VGPU": "5", "resources2:VGPU": "1", "group_policy": "none"})
+    assert (one["status"], len(vgpus_of(cloud, one["id"]))) == ("ACTIVE", 6)
+    [two] = boot(cloud, "pair", {"resources:VGPU": "4", "resources1:VGPU": "4"})
+    assert (two["status"], len(vgpus_of(cloud, two["id"]))) == ("ACTIVE", 8)
 
 
-def test_an_operators_trait_selects_its_card_and_survives_a_report(clean: Cloud) -> None:
-    client = client_of(clean)
+def test_an_operators_trait_selects_its_card_and_survives_a_report(cloud: Cloud) -> None:
+    client = client_of(cloud)
     [chosen] = [one for one in client.providers() if one.name == "pair_pci_0000_5e_00_0"]
     client.ensure_trait("CUSTOM_FAST")
     generation, traits = client.traits(chosen.uuid)
     client.set_traits(chosen.uuid, generation, traits | {"CUSTOM_FAST"})
-    fast = {**ONE, "trait:CUSTOM_FAST": "required"}
-    servers = boot(clean, "pair", fast, 5)
+    fast = {**ONE_VGPU, "trait:CUSTOM_FAST": "required"}
+    servers = boot(cloud, "pair", fast, 5)
     assert statuses(servers) == ["ACTIVE"] * 4 + ["ERROR"]
-    cards = {held(clean, server["id"])[0][0] for server in servers if server["status"] == "ACTIVE"}
+    cards = {vgpus_of(cloud, server["id"])[0][0] for server in servers if server["status"] == "ACTIVE"}
     assert cards == {"pci_0000_5e_00_0"}
-    clean.update_resources("pair")
+    cloud.update_resources("pair")
     assert client.traits(chosen.uuid)[1] == {"OWNER_NOVA", "CUSTOM_FAST"}
     expected = (
         "pci_0000_3b_00_0 has 4 of 4 VGPU free and lacks trait CUSTOM_FAST, card pci_0000_5e_00_0 has 0 of 4 VGPU free"
@@ -293,9 +294,9 @@ def test_an_operators_trait_selects_its_card_and_survives_a_report(clean: Cloud)
 
 
 def test_the_commands_list_types_and_vgpus_with_their_servers(
-    clean: Cloud, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    cloud: Cloud, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setenv("JETBRIDGE_STATE_DIR", str(clean.state))
+    monkeypatch.setenv("JETBRIDGE_STATE_DIR", str(cloud.state))
     monkeypatch.delenv("JETBRIDGE_URL", raising=False)
 
     def json_output(*arguments: str) -> list[dict[str, Any]]:
@@ -303,7 +304,7 @@ def test_the_commands_list_types_and_vgpus_with_their_servers(
         found: list[dict[str, Any]] = json.loads(capsys.readouterr().out)
         return found
 
-    [server] = boot(clean, "two", {"resources:CUSTOM_BIG": "1"})
+    [server] = boot(cloud, "two", {"resources:CUSTOM_BIG": "1"})
     offered = {
         (one["parent"], one["type"]): (one["resource_class"], one["used"], one["total"])
         for one in json_output("vgpu", "types", "--host", "two")
@@ -313,7 +314,7 @@ def test_the_commands_list_types_and_vgpus_with_their_servers(
         ("pci_0000_5e_00_0", "nvidia-223"): ("CUSTOM_BIG", 1, 2),
     }
     assert {one["host"] for one in json_output("vgpu", "types")} == {each["name"] for each in HOSTS}
-    [(card, kind, uuid)] = held(clean, server["id"])
+    [(card, kind, uuid)] = vgpus_of(cloud, server["id"])
     [mine] = [one for one in json_output("vgpu", "list", "--host", "two") if one["instance_uuid"]]
     assert (mine["uuid"], mine["parent"], mine["type"], mine["instance_uuid"]) == (uuid, card, kind, server["id"])
     assert run(["vgpu", "list", "--host", "two"]) == 0
@@ -327,22 +328,22 @@ def test_the_commands_list_types_and_vgpus_with_their_servers(
     assert uuid in next(line for line in capsys.readouterr().out.splitlines() if server["id"] in line)
 
 
-def test_the_audit_compares_vgpus_with_guests_and_placement(clean: Cloud) -> None:
+def test_the_audit_compares_vgpus_with_guests_and_placement(cloud: Cloud) -> None:
     def found() -> list[tuple[str, str, str]]:
-        response = clean.client.get(f"{clean.url}/jetbridge/v1/audit", params={"host": "two"}).json()
+        response = cloud.client.get(f"{cloud.url}/jetbridge/v1/audit", params={"host": "two"}).json()
         assert response["unseen"] == {}
         return [(each["ledger"], each["subject"], each["text"]) for each in response["findings"]]
 
-    [server] = boot(clean, "two", ONE)
+    [server] = boot(cloud, "two", ONE_VGPU)
     name, mine = server["OS-EXT-SRV-ATTR:instance_name"], server["id"]
-    [(_, _, uuid)] = held(clean, mine)
+    [(_, _, uuid)] = vgpus_of(cloud, mine)
     assert found() == []
     provider = "two_pci_0000_3b_00_0"
     lacking = ("allocations", provider, f"server {mine} owns 0 of its vGPUs and has 1 of it allocated")
     own = "UPDATE vgpus SET instance_uuid = :owner WHERE uuid = :uuid"
-    clean.execute_sql(own, owner=None, uuid=uuid)
+    cloud.execute_sql(own, owner=None, uuid=uuid)
     assert found() == [("domains", uuid, f"is owned by no server, and domain {name} runs with it"), lacking]
-    clean.execute_sql(own, owner=FOREIGN, uuid=uuid)
+    cloud.execute_sql(own, owner=FOREIGN, uuid=uuid)
     assert found() == [
         ("vgpus", uuid, f"is held by server {FOREIGN}, which is not on this host"),
         ("domains", uuid, f"is owned by server {FOREIGN}, and domain {name} runs with it"),
@@ -350,126 +351,126 @@ def test_the_audit_compares_vgpus_with_guests_and_placement(clean: Cloud) -> Non
             [lacking, ("allocations", provider, f"server {FOREIGN} owns 1 of its vGPUs and has 0 of it allocated")]
         ),
     ]
-    clean.execute_sql(own, owner=mine, uuid=uuid)
-    clean.act(mine, "os-stop")
-    clean.wait(mine, "SHUTOFF")
-    with clean.agent("two").host.locks.hold(mine):  # otherwise discovery recreates the vGPU at once
-        simulated(clean, "two").destroy_mdev(f"mdev_{uuid.replace('-', '_')}_0000_3b_00_0")
+    cloud.execute_sql(own, owner=mine, uuid=uuid)
+    cloud.act(mine, "os-stop")
+    cloud.wait(mine, "SHUTOFF")
+    with cloud.agent("two").host.locks.hold(mine):  # otherwise discovery recreates the vGPU at once
+        hypervisor(cloud, "two").destroy_mdev(f"mdev_{uuid.replace('-', '_')}_0000_3b_00_0")
         assert found() == [("vgpus", uuid, "(nvidia-222) is not on pci_0000_3b_00_0")]
-    clean.update_resources("two")
+    cloud.update_resources("two")
     assert found() == []
 
 
-def test_unsupported_actions_with_a_vgpu_are_refused_and_the_guest_keeps_running(clean: Cloud) -> None:
-    [server] = boot(clean, "whole", ONE)
-    kept = held(clean, server["id"])
+def test_unsupported_actions_with_a_vgpu_are_refused_and_the_guest_keeps_running(cloud: Cloud) -> None:
+    [server] = boot(cloud, "whole", ONE_VGPU)
+    kept = vgpus_of(cloud, server["id"])
     for action in ("suspend", "os-migrateLive", "rescue"):
-        response = clean.client.post(f"/servers/{server['id']}/action", json={action: None})
+        response = cloud.client.post(f"/servers/{server['id']}/action", json={action: None})
         assert response.status_code == 400, action
         assert "is not supported" in response.json()["badRequest"]["message"]
     [(_, _, uuid)] = kept
-    assert mdevs_of(guest(clean, server)) == (uuid,)
-    assert (clean.show(server["id"])["status"], held(clean, server["id"])) == ("ACTIVE", kept)
+    assert mdevs_of(live_xml(cloud, server)) == (uuid,)
+    assert (cloud.show(server["id"])["status"], vgpus_of(cloud, server["id"])) == ("ACTIVE", kept)
 
 
 @pytest.mark.slow
 def test_repeated_boots_and_deletes_leak_no_mdev_and_touch_no_foreign_one(
-    clean: Cloud, request: pytest.FixtureRequest
+    cloud: Cloud, request: pytest.FixtureRequest
 ) -> None:
     """Boot and delete 20 servers, or 100 with ``--long``."""
     xml = (
         "<device><parent>pci_0000_3b_00_0</parent><capability type='mdev'><type id='nvidia-222'/>"
         f"<uuid>{FOREIGN}</uuid></capability></device>"
     )
-    name = simulated(clean, "busy").create_mdev(xml)
-    clean.update_resources("busy")
-    before = active_mdevs(clean, "busy")
-    flavor_id = flavor(clean, ONE)
+    name = hypervisor(cloud, "busy").create_mdev(xml)
+    cloud.update_resources("busy")
+    before = active_mdevs(cloud, "busy")
+    flavor_id = flavor(cloud, ONE_VGPU)
 
     def boot_and_delete(_: int) -> None:
-        server_id = clean.boot(flavor_id, availability_zone="nova:busy")
-        assert clean.wait(server_id, "ACTIVE", "ERROR")["status"] == "ACTIVE"
-        clean.delete(server_id)
-        clean.wait_gone(server_id)
+        server_id = cloud.boot(flavor_id, availability_zone="nova:busy")
+        assert cloud.wait(server_id, "ACTIVE", "ERROR")["status"] == "ACTIVE"
+        cloud.delete(server_id)
+        cloud.wait_gone(server_id)
 
     with ThreadPoolExecutor(4) as pool:
         list(pool.map(boot_and_delete, range(100 if request.config.getoption("--long") else 20)))
-    created = active_mdevs(clean, "busy")
+    created = active_mdevs(cloud, "busy")
     assert created >= before
     assert len(created - before) <= 4
     assert FOREIGN in created
     ours = {
         row[0]
-        for row in clean.sql(
+        for row in cloud.sql(
             "SELECT v.uuid FROM vgpus v JOIN compute_nodes n ON n.id = v.compute_node_id WHERE n.host = 'busy'"
         )
     }
     assert ours == created - {FOREIGN}
-    journal = simulated(clean, "busy").journal_path.read_text()
+    journal = hypervisor(cloud, "busy").journal_path.read_text()
     assert "destroy_mdev" not in journal
-    simulated(clean, "busy").destroy_mdev(name)
-    clean.update_resources("busy")
+    hypervisor(cloud, "busy").destroy_mdev(name)
+    cloud.update_resources("busy")
 
 
-def test_a_stopped_server_keeps_its_vgpu_through_a_restart_of_its_host(clean: Cloud) -> None:
-    [server] = boot(clean, "vendor", ONE)
-    [mdev] = boot(clean, "two", ONE)
-    kept = held(clean, mdev["id"])
+def test_a_stopped_server_keeps_its_vgpu_through_a_restart_of_its_host(cloud: Cloud) -> None:
+    [server] = boot(cloud, "vendor", ONE_VGPU)
+    [mdev] = boot(cloud, "two", ONE_VGPU)
+    kept = vgpus_of(cloud, mdev["id"])
     for one in (server, mdev):
-        clean.act(one["id"], "os-stop")
-        clean.wait(one["id"], "SHUTOFF")
+        cloud.act(one["id"], "os-stop")
+        cloud.wait(one["id"], "SHUTOFF")
     for name in ("vendor", "two"):
-        simulated(clean, name).reboot_host()
-        clean.update_resources(name)
-    assert usages(clean)["two_pci_0000_3b_00_0"] == (1, 4)
+        hypervisor(cloud, name).reboot_host()
+        cloud.update_resources(name)
+    assert usages(cloud)["two_pci_0000_3b_00_0"] == (1, 4)
     for one in (server, mdev):
-        clean.act(one["id"], "os-start")
-        assert clean.wait(one["id"], "ACTIVE", "ERROR")["status"] == "ACTIVE"
-    assert held(clean, mdev["id"]) == kept
-    [address] = hostdevs_of(guest(clean, server))
-    assert simulated(clean, "vendor")._machine.vendor_type(address) == "558"
+        cloud.act(one["id"], "os-start")
+        assert cloud.wait(one["id"], "ACTIVE", "ERROR")["status"] == "ACTIVE"
+    assert vgpus_of(cloud, mdev["id"]) == kept
+    [address] = hostdevs_of(live_xml(cloud, server))
+    assert hypervisor(cloud, "vendor")._machine.vendor_type(address) == "558"
 
 
-def test_a_hard_reboot_defines_a_lost_guest_again_with_the_vgpu_it_has(clean: Cloud) -> None:
-    [server] = boot(clean, "two", ONE)
-    [(_, _, uuid)] = held(clean, server["id"])
-    connection = simulated(clean, "two")
+def test_a_hard_reboot_defines_a_lost_guest_again_with_the_vgpu_it_has(cloud: Cloud) -> None:
+    [server] = boot(cloud, "two", ONE_VGPU)
+    [(_, _, uuid)] = vgpus_of(cloud, server["id"])
+    connection = hypervisor(cloud, "two")
     connection.destroy_domain(server["OS-EXT-SRV-ATTR:instance_name"])
     connection.undefine_domain(server["OS-EXT-SRV-ATTR:instance_name"])
-    clean.update_resources("two")
-    assert clean.wait(server["id"], "SHUTOFF")["status"] == "SHUTOFF"
-    clean.act(server["id"], "reboot", {"type": "HARD"})
-    clean.wait(server["id"], "ACTIVE")
-    assert mdevs_of(guest(clean, server)) == (uuid,)
+    cloud.update_resources("two")
+    assert cloud.wait(server["id"], "SHUTOFF")["status"] == "SHUTOFF"
+    cloud.act(server["id"], "reboot", {"type": "HARD"})
+    cloud.wait(server["id"], "ACTIVE")
+    assert mdevs_of(live_xml(cloud, server)) == (uuid,)
 
 
-def test_a_failed_mdev_creation_leaks_no_capacity(clean: Cloud) -> None:
+def test_a_failed_mdev_creation_leaks_no_capacity(cloud: Cloud) -> None:
     [failing] = [one for one in HOSTS if one["name"] == "sliced"]
     broken = {**failing, "simulate": {"fail": {"create_mdev": {"times": 1, "error": "no room for mdevs"}}}}
-    clean.reload({"hosts": [broken if one is failing else one for one in HOSTS]})
-    clean.execute_sql("DELETE FROM vgpus WHERE compute_node_id = (SELECT id FROM compute_nodes WHERE host = 'sliced')")
-    for name in [record.name for record in simulated(clean, "sliced")._machine.state.mdevs.values()]:
-        simulated(clean, "sliced").destroy_mdev(name)
-    [server] = boot(clean, "sliced", ONE)
+    cloud.reload({"hosts": [broken if one is failing else one for one in HOSTS]})
+    cloud.execute_sql("DELETE FROM vgpus WHERE compute_node_id = (SELECT id FROM compute_nodes WHERE host = 'sliced')")
+    for name in [record.name for record in hypervisor(cloud, "sliced")._machine.state.mdevs.values()]:
+        hypervisor(cloud, "sliced").destroy_mdev(name)
+    [server] = boot(cloud, "sliced", ONE_VGPU)
     assert server["status"] == "ERROR"
     assert "no room for mdevs" in server["fault"]["message"]
-    clean.update_resources("sliced")
-    assert usages(clean)["sliced_pci_0000_65_00_0"] == (0, 4)
-    clean.reload({"hosts": HOSTS})
-    assert statuses(boot(clean, "sliced", ONE)) == ["ACTIVE"]
+    cloud.update_resources("sliced")
+    assert usages(cloud)["sliced_pci_0000_65_00_0"] == (0, 4)
+    cloud.reload({"hosts": HOSTS})
+    assert statuses(boot(cloud, "sliced", ONE_VGPU)) == ["ACTIVE"]
 
 
-def test_a_removed_host_leaves_no_rows_and_its_mdevs_are_foreign_when_it_returns(clean: Cloud) -> None:
-    [server] = boot(clean, "leaving", ONE)
-    clean.delete(server["id"])
-    clean.wait_gone(server["id"])
-    clean.reload({"hosts": [one for one in HOSTS if one["name"] != "leaving"]})
+def test_a_removed_host_leaves_no_rows_and_its_mdevs_are_foreign_when_it_returns(cloud: Cloud) -> None:
+    [server] = boot(cloud, "leaving", ONE_VGPU)
+    cloud.delete(server["id"])
+    cloud.wait_gone(server["id"])
+    cloud.reload({"hosts": [one for one in HOSTS if one["name"] != "leaving"]})
     for table in ("vgpus", "vgpu_cards"):
-        living = "SELECT id FROM compute_nodes WHERE deleted = 0"
-        assert clean.sql(f"SELECT * FROM {table} WHERE compute_node_id NOT IN ({living})") == []
-    clean.reload({"hosts": HOSTS})
-    clean.until(
-        lambda: usages(clean).get("leaving_pci_0000_3b_00_0") == (0, 1),
+        live_nodes = "SELECT id FROM compute_nodes WHERE deleted = 0"
+        assert cloud.sql(f"SELECT * FROM {table} WHERE compute_node_id NOT IN ({live_nodes})") == []
+    cloud.reload({"hosts": HOSTS})
+    cloud.until(
+        lambda: usages(cloud).get("leaving_pci_0000_3b_00_0") == (0, 1),
         "its old mdev counts as foreign, so one slot is left",
     )
 
@@ -477,10 +478,10 @@ def test_a_removed_host_leaves_no_rows_and_its_mdevs_are_foreign_when_it_returns
 @pytest.mark.slow
 def test_concurrent_requests_for_a_full_card_are_each_scheduled_once(launch: Launch) -> None:
     """Requests must not wait for each other and keep querying Placement, which would take the workers from deletes."""
-    full = host("full", [card(0x3B, mdev_types=types(nvidia_222=1))], config=offering("nvidia-222"))
+    full = host("full", [card(0x3B, mdev_types=available_mdevs(nvidia_222=1))], config=vgpu_config("nvidia-222"))
     cloud = launch({"hosts": [full, host("plain", [])]})
     cloud.until(lambda: len(usages(cloud)) == 1, "the card is in Placement")
-    flavor_id = flavor(cloud, ONE)
+    flavor_id = flavor(cloud, ONE_VGPU)
     cloud.wait(cloud.boot(flavor_id), "ACTIVE")
     with ThreadPoolExecutor(8) as pool:
         servers = list(pool.map(lambda _: cloud.boot(flavor_id), range(16)))

@@ -95,7 +95,7 @@ def test_the_scheduler_explains_that_a_local_volume_keeps_its_server_on_the_host
     assert (guest.do("unshelve"), guest.host) == ("ACTIVE", "h2")
 
 
-def test_a_server_that_has_released_its_gpu_takes_and_gives_volumes(cloud):
+def test_a_server_that_has_released_its_gpu_can_attach_and_detach_volumes(cloud):
     guest = Guest.boot(cloud, GPU)
     first = Volume.attached_with_marker(guest)
     guest.do("os-stop")
