@@ -105,9 +105,9 @@ class Conductor:
         attachments.reconcile_idle_servers(database, self.volumes)
         orphans.delete_allocations(database, self.placement)
         if not starting:
-            self.enforce_ends()
+            self.enforce_deadlines()
 
-    def enforce_ends(self) -> None:
+    def enforce_deadlines(self) -> None:
         """Release or shelve the servers whose reservation or time limit has ended."""
         reservation_ends.release_servers(self.database, self.bus, self.settings, "conductor")
         deadlines.shelve_expired(self.database, self.bus, utcnow(), self.settings.service_down_time)

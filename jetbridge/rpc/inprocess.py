@@ -23,7 +23,7 @@ from jetbridge.rpc.messages import log_fields, plain_message, sent, target_name,
 logger = logging.getLogger(__name__)
 
 DRAIN_SECONDS = 30.0
-LAST_SECONDS = 5.0
+GRACE_SECONDS = 5.0
 """How long running handlers get after ``DRAIN_SECONDS``. One that waits for another service could take minutes."""
 
 
@@ -41,7 +41,7 @@ class InProcessBus:
         hops: HopTracer = HopTracer(),
         *,
         drain_seconds: float = DRAIN_SECONDS,
-        grace_seconds: float = LAST_SECONDS,
+        grace_seconds: float = GRACE_SECONDS,
     ) -> None:
         self._executor = executor
         self._hops = hops

@@ -74,7 +74,7 @@ class HostParts:
 class AgentResources:
     """The resources that all agents of a process share.
 
-    ``hold`` reserves the named hosts for this process, and raises if another process serves one of them.
+    ``lock_hosts`` reserves the named hosts for this process, and raises if another process serves one of them.
 
     ``reporting`` runs the reports to Placement. On ``executor`` they would wait behind hundreds of builds, and a new
     host would get none of those builds. ``cleaning`` runs the operator's cleaner, which can take minutes per device and
@@ -97,7 +97,7 @@ class AgentResources:
     reporting: Executor
     cleaning: Executor
     stopping: threading.Event
-    hold: Callable[[Collection[str]], None] = lambda hosts: None
+    lock_hosts: Callable[[Collection[str]], None] = lambda hosts: None
     neutron: Ports | None = None
 
     def agent(
@@ -214,7 +214,7 @@ class Agents:
     def register(self, hosts: Sequence[str]) -> None:
         """Take over the hosts' services, so that this owner's heartbeats keep them up. ``start`` includes this."""
         resources = self._resources
-        resources.hold(hosts)
+        resources.lock_hosts(hosts)
         resources.database.write(
             lambda conn: services.register(
                 conn, hosts, COMPUTE, "compute", resources.owner, resources.new_id, now=resources.now()

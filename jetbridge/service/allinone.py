@@ -106,7 +106,7 @@ class AllInOne(Process):
         self._open_accelerators(server.port)
         self._open_bus(lambda executor: InProcessBus(executor, self.hops))
         scheduler, conductor = self._start_control_plane()
-        self._open_agents(hold=lambda hosts: None, part=lambda fleet: fleet)
+        self._open_agents(lock_hosts=lambda hosts: None, select_hosts=lambda fleet: fleet)
         self._warn_of_unserved_hosts()
         self.ticker.add("ballast", ballast.CHECK_SECONDS, lambda: ballast.adjust(self.state.path))
         self._start_heartbeat()
@@ -116,7 +116,7 @@ class AllInOne(Process):
             except JetbridgeError:
                 self._ending.set()  # stop the running host reports from retrying
                 raise
-        self._settle_reports()
+        self._wait_for_reports()
         conductor.reconcile(starting=True)  # only now: a resumed build needs the hosts in Placement
         self._schedule_conductor_tasks(conductor)
         self._serve_queue(scheduler.queue)

@@ -48,8 +48,8 @@ class ComputeProcess(SeparateProcess):
     def _start(self) -> str:
         self._open()
         self._start_heartbeat()  # before the agents: a fleet starts slowly, and its heartbeat must not time out meanwhile
-        self._fleet_agents = self._open_agents(hold=self._lock_hosts, part=self._select_hosts)
-        self._settle_reports()
+        self._fleet_agents = self._open_agents(lock_hosts=self._lock_hosts, select_hosts=self._select_hosts)
+        self._wait_for_reports()
         return self.name
 
     def reload(self) -> None:

@@ -25,7 +25,7 @@ from jetbridge.steps.observer import Observer
 
 logger = logging.getLogger(__name__)
 
-ENDS_SECONDS = 3.0
+DEADLINE_CHECK_SECONDS = 3.0
 """How often time limits and the ends of reservations are checked while reservations are allowed."""
 
 
@@ -86,8 +86,8 @@ class ConductorTasks:
         except JetbridgeError as error:
             logger.warning("Could not delete the providers of removed hosts from Placement; will retry: %s", error)
 
-    def enforce_ends(self) -> None:
-        self._conductor.enforce_ends()
+    def enforce_deadlines(self) -> None:
+        self._conductor.enforce_deadlines()
 
     def reconcile(self, *, starting: bool = False) -> None:
         """Run one periodic pass. With ``starting``, only recover."""

@@ -76,7 +76,7 @@ class _Machine:
 class FleetAgents:
     """The agents of a fleet file.
 
-    ``base`` holds the settings that the file overrides. ``part`` selects the hosts that this process serves.
+    ``base`` holds the settings that the file overrides. ``select_hosts`` selects the hosts that this process serves.
     """
 
     def __init__(
@@ -87,14 +87,14 @@ class FleetAgents:
         base: Settings,
         state_dir: Path,
         *,
-        part: Callable[[Fleet], Fleet] = lambda fleet: fleet,
+        select_hosts: Callable[[Fleet], Fleet] = lambda fleet: fleet,
     ) -> None:
         self._agents = agents
         self._resources = resources
         self._base = base
         self._folder = state_dir / "sim"
-        self._select_hosts = part
-        self._fleet = part(fleet)
+        self._select_hosts = select_hosts
+        self._fleet = select_hosts(fleet)
         self._startup_settings = fleet_settings(base, fleet)
         self._hosts: dict[str, FleetHost] = {}
         self._machines: dict[str, _Machine] = {}  # includes hosts that left the fleet

@@ -19,7 +19,7 @@ from fastapi import FastAPI
 from jetbridge.accelerator.bindings import ServerBindings
 from jetbridge.accelerator.service import AcceleratorService
 from jetbridge.accelerator.session import NEEDS_ENDPOINT
-from jetbridge.compute.reporting.report_queue import AT_ONCE
+from jetbridge.compute.reporting.report_queue import MAX_CONCURRENT_REPORTS
 from jetbridge.config.fleet import Fleet
 from jetbridge.config.settings import Settings
 from jetbridge.db import commits, operations, queue, services, spans, used_devices, verdicts
@@ -40,11 +40,11 @@ from jetbridge.placement.session import Endpoint, placement_adapter
 from jetbridge.placement.transport import Transport
 from jetbridge.rpc.bus import Bus
 from jetbridge.rpc.checked import CheckedBus
-from jetbridge.rpc.inprocess import LAST_SECONDS
+from jetbridge.rpc.inprocess import GRACE_SECONDS
 from jetbridge.scheduler.queue.service import REVIEW_INTERVAL, QueueService
 from jetbridge.service.accelerators import LoopbackServer, embedded_service, external_client
 from jetbridge.service.agents import AgentResources, Agents, image_store, local_agent
-from jetbridge.service.conductor_tasks import ENDS_SECONDS, ConductorTasks
+from jetbridge.service.conductor_tasks import DEADLINE_CHECK_SECONDS, ConductorTasks
 from jetbridge.service.fleet_agents import FleetAgents, fleet_settings
 from jetbridge.service.http import leads_to
 from jetbridge.service.joined.hosts import JoinedHosts
@@ -52,7 +52,7 @@ from jetbridge.service.liveness import dead_owners, new_owner, refuse_served
 from jetbridge.service.logs import log_to_file, stop_logging
 from jetbridge.service.placement import EmbeddedPlacement
 from jetbridge.service.statedir import StateDir, writing
-from jetbridge.service.ticker import Ticker, ended_in_time
+from jetbridge.service.ticker import Ticker, shut_down_within
 from jetbridge.sessions import is_configured
 from jetbridge.steps.observer import Observer, no_observer
 
@@ -199,7 +199,7 @@ class Process:
         if self.state.restored.exists():
             self.database.write(used_devices.record_restore)
             self.state.restored.unlink(missing_ok=True)
-        self.state.note_database(url, self.database.shown_url, self.settings.origins.get(("database", "connection")))
+        self.state.record_database(url, self.database.shown_url, self.settings.origins.get(("database", "connection")))
         self.images = ImageDirectory(
             self.database,
             self.settings.image_dir or self.state.path / "images",
@@ -241,13 +241,13 @@ class Process:
     def _open_bus(self, make: Callable[[Executor], Bus]) -> None:
         """Create the workers, tickers and bus. At shutdown the bus stops first, so that no new work arrives."""
         self._executor = ThreadPoolExecutor(self.settings.workers, thread_name_prefix="worker")
-        self._undo.callback(self._end, self._executor, "worker")
-        self._reporting = ThreadPoolExecutor(AT_ONCE, thread_name_prefix="report")
-        self._undo.callback(self._end, self._reporting, "report")
+        self._undo.callback(self._shut_down_pool, self._executor, "worker")
+        self._reporting = ThreadPoolExecutor(MAX_CONCURRENT_REPORTS, thread_name_prefix="report")
+        self._undo.callback(self._shut_down_pool, self._reporting, "report")
         self._cleaning = ThreadPoolExecutor(self.settings.workers, thread_name_prefix="clean")
         self._stopping = threading.Event()
-        self._undo.callback(self._end_cleanings)
-        self._undo.callback(self._withdraw)
+        self._undo.callback(self._stop_cleaning)
+        self._undo.callback(self._withdraw_services)
         self._undo.callback(self._stop_agents)
         self.bus = CheckedBus(make(self._executor))
         self.ticker = Ticker(self._submit)
@@ -288,16 +288,16 @@ class Process:
         return True
 
     def _open_agents(
-        self, hold: Callable[[Collection[str]], None], part: Callable[[Fleet], Fleet]
+        self, lock_hosts: Callable[[Collection[str]], None], select_hosts: Callable[[Fleet], Fleet]
     ) -> FleetAgents | None:
-        """Start the agents. ``hold`` locks hosts before they are touched, and ``part`` selects the fleet's hosts."""
-        resources = self._agent_resources(hold)
+        """Start the agents. ``lock_hosts`` locks hosts before they are touched, and ``select_hosts`` selects the fleet's hosts."""
+        resources = self._agent_resources(lock_hosts)
         self.agents = Agents(resources)
         if self._fleet is None:
             if self._runs_guests:
                 self.agents.start([local_agent(resources, self.settings, self.state.path)])
             return None
-        fleet = FleetAgents(self.agents, resources, self._fleet, self._base, self.state.path, part=part)
+        fleet = FleetAgents(self.agents, resources, self._fleet, self._base, self.state.path, select_hosts=select_hosts)
         fleet.start()
         return fleet
 
@@ -311,7 +311,7 @@ class Process:
         self._heartbeat_ticker.add("joined hosts", max(self.settings.report_interval, 1), self.joined.tick, after=0)
         self.bus.serve("conductor", {**conductor.handlers(), "accept_hosts": self.joined.accept})
 
-    def _agent_resources(self, hold: Callable[[Collection[str]], None]) -> AgentResources:
+    def _agent_resources(self, lock_hosts: Callable[[Collection[str]], None]) -> AgentResources:
         return AgentResources(
             database=self.database,
             bus=self.bus,
@@ -329,7 +329,7 @@ class Process:
             reporting=self._reporting,
             cleaning=self._cleaning,
             stopping=self._stopping,
-            hold=hold,
+            lock_hosts=lock_hosts,
             neutron=self.neutron,
         )
 
@@ -351,7 +351,7 @@ class Process:
             hops=self.hops,
         )
 
-    def _settle_reports(self) -> None:
+    def _wait_for_reports(self) -> None:
         """Wait for a small fleet to reach Placement, so that its hosts are usable once the process reports ready."""
         if self.agents is None:
             return
@@ -364,7 +364,7 @@ class Process:
         """Schedule the periodic tasks that at least one conductor must run."""
         self.ticker.add("requests", max(self.settings.update_resources_interval, 1), conductor.reconcile)
         if self.settings.reservations_enabled:  # the next reservation may follow after only the grace and cleaning time
-            self.ticker.add("ends", ENDS_SECONDS, conductor.enforce_ends)
+            self.ticker.add("ends", DEADLINE_CHECK_SECONDS, conductor.enforce_deadlines)
         self.ticker.add("purge", HOUR, self._purge, after=60)
 
     def _serve_queue(self, service: QueueService) -> None:
@@ -403,19 +403,19 @@ class Process:
         if self.agents is not None:
             self.agents.stop()
 
-    def _end_cleanings(self) -> None:
+    def _stop_cleaning(self) -> None:
         """End the running cleaners. Queued cleanings are recorded in the database, so the next start runs them."""
         self._stopping.set()
         self._cleaning.shutdown(cancel_futures=True)
 
-    def _end(self, pool: ThreadPoolExecutor, name: str) -> None:
+    def _shut_down_pool(self, pool: ThreadPoolExecutor, name: str) -> None:
         """Shut a pool down. The wait is short, because stopping the bus has already given its work time to finish."""
         self._ending.set()
-        if not ended_in_time(pool, LAST_SECONDS):
+        if not shut_down_within(pool, GRACE_SECONDS):
             self.left_behind = True
             logger.warning("Stopping while a %s still waits for another service; the next start will recover it", name)
 
-    def _withdraw(self) -> None:
+    def _withdraw_services(self) -> None:
         try:
             self.database.write(lambda conn: services.withdraw(conn, self._owner))
         except JetbridgeError as error:

@@ -37,7 +37,7 @@ class StateDir:
     def database_url(self) -> str:
         return f"sqlite:///{self.path / 'jetbridge.sqlite3'}"
 
-    def note_database(self, url: str, shown_url: str, named_in: str | None = None) -> None:
+    def record_database(self, url: str, shown_url: str, named_in: str | None = None) -> None:
         """Record an external database's URL, without its password, and the configuration file that names it.
 
         Commands that look for the database in this folder read the note.

@@ -172,7 +172,7 @@ class Ticker:
                 self._schedule(self._monotonic() + task.seconds, task)
 
 
-def ended_in_time(pool: ThreadPoolExecutor, seconds: float) -> bool:
+def shut_down_within(pool: ThreadPoolExecutor, seconds: float) -> bool:
     """Shut the pool down and wait up to ``seconds`` for its work. On timeout, cancel queued work and return False."""
     ending = threading.Thread(target=pool.shutdown, name="ending", daemon=True)
     ending.start()

@@ -19,7 +19,7 @@ from jetbridge.model.time_limit import limit_seconds
 from jetbridge.model.waiting import is_preemptible
 
 PREEMPTION_NOTICE = timedelta(seconds=30)
-"""How long ``Server.preempted_at`` counts. The scheduler renews it for as long as it needs the devices."""
+"""How long ``Server.preempted_at`` stays valid. The scheduler renews it for as long as it needs the devices."""
 
 
 class Eviction(enum.StrEnum):
@@ -48,7 +48,7 @@ CAUSES = {
 
 
 def overdue(conn: Connection, server: Server, now: datetime) -> Eviction | None:
-    """Return why the server should have given back its devices by now, if it should."""
+    """Return the reason why the server must release its devices now, or None."""
     if server.host is None or server.is_released:
         return None
     if server.preempted_at is not None and now - server.preempted_at < PREEMPTION_NOTICE:
@@ -58,7 +58,7 @@ def overdue(conn: Connection, server: Server, now: datetime) -> Eviction | None:
 
 
 def promised_from(conn: Connection, server: Server, now: datetime) -> datetime | None:
-    """Return the time from which other servers may count on this one's devices, or None if they cannot."""
+    """Return the time from which the scheduler may have promised this server's devices to other requests, or None."""
     if is_preemptible(server.flavor):
         return now
     deadline = _deadline(conn, server)

@@ -14,7 +14,7 @@ logger = logging.getLogger(__name__)
 
 _Item = tuple[str, Callable[[], None]]
 
-AT_ONCE = 2
+MAX_CONCURRENT_REPORTS = 2
 PROGRESS_LINES = 10
 """The number of progress lines logged when at least ``MIN_HOSTS_FOR_PROGRESS`` hosts report at once."""
 MIN_HOSTS_FOR_PROGRESS = 20
@@ -23,7 +23,7 @@ MIN_HOSTS_FOR_PROGRESS = 20
 class ReportQueue:
     """A queue with at most one waiting report per key. ``background`` runs a task on the process's pool."""
 
-    def __init__(self, background: Callable[[Callable[[], None]], None], at_once: int = AT_ONCE) -> None:
+    def __init__(self, background: Callable[[Callable[[], None]], None], at_once: int = MAX_CONCURRENT_REPORTS) -> None:
         self._background = background
         self._max_concurrent = at_once
         self._lock = threading.Lock()

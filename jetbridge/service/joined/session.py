@@ -55,7 +55,7 @@ class Session:
             owner=self.owner,
             dead_owners=partial(dead_owners, shared.database, self.owner, settings.service_down_time),
             stopping=link.ended,
-            hold=self._refuse_served,
+            lock_hosts=self._refuse_served,
         )
         self._agents = Agents(self._resources)
 

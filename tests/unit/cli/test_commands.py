@@ -267,13 +267,13 @@ def test_an_external_database_without_its_config_file_is_named_in_the_error(
 ) -> None:
     folder = StateDir(state)
     assert run(["db", "upgrade"]) == 0
-    folder.note_database("postgresql://jetbridge:secret@db/jetbridge", "postgresql://jetbridge:***@db/jetbridge")
+    folder.record_database("postgresql://jetbridge:secret@db/jetbridge", "postgresql://jetbridge:***@db/jetbridge")
     capsys.readouterr()
     for command in (["sql", "SELECT 1"], ["db", "upgrade"]):
         assert run(command) == 3
         printed = capsys.readouterr().err
         assert "keeps its data in postgresql://jetbridge:***@db/jetbridge: give the --config-file" in printed
-    folder.note_database(folder.database_url, folder.database_url)
+    folder.record_database(folder.database_url, folder.database_url)
     assert run(["sql", "SELECT 1"]) == 0
 
 
@@ -299,7 +299,7 @@ def test_the_database_of_a_service_is_found_by_the_file_that_named_it(
 ) -> None:
     assert run(["db", "upgrade", "--config-file", str(config_file)]) == 0
     state.mkdir()
-    StateDir(state).note_database("sqlite:///elsewhere", "sqlite:///elsewhere", str(config_file))
+    StateDir(state).record_database("sqlite:///elsewhere", "sqlite:///elsewhere", str(config_file))
     capsys.readouterr()
     assert run(["sql", "SELECT count(*) AS servers FROM instances", "--json"]) == 0
     assert json.loads(capsys.readouterr().out) == [{"servers": 0}]
