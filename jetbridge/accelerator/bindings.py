@@ -103,7 +103,7 @@ class ServerBindings:
 
         def record(conn: Connection) -> None:
             for uuid, binding in bindings.items():
-                server_arqs.bound_to(conn, uuid, hostname, binding.device_rp_uuid, now=self.now())
+                server_arqs.record_binding(conn, uuid, hostname, binding.device_rp_uuid, now=self.now())
 
         self.database.write(record)
         self.require_client().bind(bindings)
@@ -144,7 +144,9 @@ class ServerBindings:
 
     def guest_gone(self, server: str, *, keep_ports: bool = False) -> None:
         """Record that the server's guest is gone, so that its accelerators can be released."""
-        self.database.write(lambda conn: server_arqs.note_returned(conn, server, now=self.now(), keep_ports=keep_ports))
+        self.database.write(
+            lambda conn: server_arqs.record_detached(conn, server, now=self.now(), keep_ports=keep_ports)
+        )
 
     def _delete(self, server: str, rows: Sequence[ServerArq], *, are_all: bool) -> list[ServerArq]:
         """Delete the ARQs, and return the rows of those that no longer exist."""
@@ -169,7 +171,7 @@ class ServerBindings:
         candidates = client.unbound()
         profiles = {intent.profile for intent in intents}
         with self.database.read() as conn:
-            rows = server_arqs.everything(conn)
+            rows = server_arqs.listing(conn)
         intent_ids = {intent.id for intent in intents}
         if any(row.arq_uuid is None and row.profile in profiles and row.id not in intent_ids for row in rows):
             return False

@@ -334,9 +334,9 @@ def _assign_handle(conn: Connection, uuid: str) -> str | None:
     last = holdings.last_accelerator_holders(conn, arq.hostname) if len(free) > 1 else {}
     ranks = {key: -1 if holder == arq.instance_uuid else 1 for key, holder in last.items()}
     for handle in sorted(free, key=lambda each: ranks.get(each.uuid) or ranks.get(each.address, 0)):
-        if accelerators.take(conn, handle.id, uuid):
+        if accelerators.assign_handle(conn, handle.id, uuid):
             arqs.change(conn, uuid, ArqState.BOUND)
-            accelerators.mark_relatives(conn, accelerator.compute_node_id)
+            accelerators.block_conflicting_devices(conn, accelerator.compute_node_id)
             return None
     arqs.change(conn, uuid, ArqState.BIND_FAILED)
     return why or f"all of {accelerator.name} is taken"
@@ -400,4 +400,4 @@ def _release_handle(conn: Connection, arq: Arq, host: int | None) -> None:
         return
     accelerators.release_handle(conn, arq.uuid, now=utcnow())
     if host is not None:
-        accelerators.mark_relatives(conn, host)
+        accelerators.block_conflicting_devices(conn, host)

@@ -32,7 +32,7 @@ from jetbridge.virt.guest.manual import keep_devices
 from jetbridge.virt.guest.regenerate import keep_layout
 from jetbridge.virt.guest.vacate import vacated
 from jetbridge.virt.storage import HostPath, ImageFile
-from jetbridge.virt.vfio import still_held
+from jetbridge.virt.vfio import is_group_busy
 from jetbridge.virt.xml import passthrough_elements
 
 logger = logging.getLogger(__name__)
@@ -243,7 +243,7 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -
                 raise HypervisorError(operation="start_domain", host=host.name, reason=reason) from error
             # A device that its previous guest has not released yet must not be quarantined at the first attempt.
             suspected = attempt == 1 and any(key in error.message for key in host.functions_of(claim))
-            if (attempt >= tries and not suspected) or not still_held(error.message):
+            if (attempt >= tries and not suspected) or not is_group_busy(error.message):
                 raise
             logger.warning(
                 "Server %s could not be started on host %s, and is tried again: %s",

@@ -11,7 +11,7 @@ from jetbridge.errors import DomainNotFound, HypervisorError
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.claim import Claim
 from jetbridge.virt.guest.definition import folder_of, has_tpm, nvram_of
-from jetbridge.virt.storage import BLANK, TPM_SAVED
+from jetbridge.virt.storage import EMPTY_TPM_STATE, TPM_SAVED
 
 logger = logging.getLogger(__name__)
 
@@ -72,7 +72,7 @@ def install(host: AgentHost, claim: Claim, xml: str) -> None:
         _save_to_folder(host, present)
         firmware.seal(folder)
         if TPM_SAVED not in firmware.files(folder):
-            firmware.put(folder, {TPM_SAVED: BLANK})
+            firmware.put(folder, {TPM_SAVED: EMPTY_TPM_STATE})
     (firmware.install_tpm if has_tpm(xml) else firmware.uninstall_tpm)(folder)
 
 

@@ -178,7 +178,7 @@ def reconcile(
 def reconcile_idle_servers(database: Database, volumes: Volumes) -> None:
     """Reconcile the rows that operations left pending, because Block Storage or the server's host was down."""
     with database.read() as conn:
-        found = [ServerView.read(conn, uuid) for uuid in block_devices.unsettled_servers(conn)]
+        found = [ServerView.read(conn, uuid) for uuid in block_devices.servers_to_reconcile(conn)]
     for view in (each for each in found if not each.busy):
         server = view.server
         attachments = Attachments(volumes, None, server.uuid, partial(_commit_if_unchanged, database, view))

@@ -53,7 +53,7 @@ def shelve_expired(database: Database, bus: Bus, now: datetime, service_down_tim
     """Shelve or release the servers whose time limit has ended. A failed attempt is retried in a later pass."""
     with database.read() as conn:
         expired = [server for server, timer in time_limits.running(conn) if _is_expired(conn, server, timer, now)]
-        up = services.up(conn, now, service_down_time) if expired else ()
+        up = services.live_hosts(conn, now, service_down_time) if expired else ()
     for server in expired:
         if server.host not in up:
             continue

@@ -93,7 +93,7 @@ def handle(conn: Connection, uuid: str) -> AttachHandle | None:
     return None if row is None else _handle(row)
 
 
-def take(conn: Connection, handle_id: int, arq_uuid: str, *, now: datetime | None = None) -> bool:
+def assign_handle(conn: Connection, handle_id: int, arq_uuid: str, *, now: datetime | None = None) -> bool:
     """Assign a handle to a request. Return False if it is already assigned."""
     query = attach_handles.update().where(_h.id == handle_id, _h.arq_uuid.is_(None))
     return conn.execute(query.values(arq_uuid=arq_uuid, updated_at=now or utcnow())).rowcount == 1
@@ -162,7 +162,7 @@ def remove_handles(conn: Connection, handles: Sequence[AttachHandle]) -> None:
         conn.execute(attach_handles.delete().where(_h.id.in_(ids), _h.arq_uuid.is_(None)))
 
 
-def any_known(conn: Connection, compute_node_id: int) -> bool:
+def has_ok_handle(conn: Connection, compute_node_id: int) -> bool:
     """Return whether the host has a handle in the condition ``ok``."""
     ids = sa.select(_t.id).where(_t.compute_node_id == compute_node_id)
     known = _h.condition == AcceleratorCondition.OK.value
@@ -183,7 +183,7 @@ def remove_host(conn: Connection, compute_node_id: int) -> None:
     conn.execute(accelerators.delete().where(_t.compute_node_id == compute_node_id))
 
 
-def mark_relatives(conn: Connection, compute_node_id: int) -> None:
+def block_conflicting_devices(conn: Connection, compute_node_id: int) -> None:
     """Set or clear the condition ``accelerator`` on the host's ``pci_devices`` rows.
 
     A device cannot be assigned while an accelerator request holds a conflicting function of its card. Lock the host

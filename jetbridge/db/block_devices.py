@@ -65,7 +65,7 @@ def volume_hosts(conn: Connection, server_uuid: str) -> dict[str, str | None]:
     return {row.host: row.volume_id for row in conn.execute(_HOSTS, {"server": server_uuid})}
 
 
-def unsettled_servers(conn: Connection) -> list[str]:
+def servers_to_reconcile(conn: Connection) -> list[str]:
     """Return the servers whose attachments may have to be changed: deleted ones, and those with a pending row."""
     query = sa.select(_t.instance_uuid).join_from(block_devices, instances, instances.c.uuid == _t.instance_uuid)
     return list(conn.scalars(query.where(sa.or_(_t.pending, instances.c.deleted != 0)).distinct()))

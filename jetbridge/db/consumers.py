@@ -19,7 +19,7 @@ from jetbridge.model.server import TaskState
 _c = placement_consumers.c
 
 
-def note(conn: Connection, instance_uuid: str, *, now: datetime | None = None) -> None:
+def record(conn: Connection, instance_uuid: str, *, now: datetime | None = None) -> None:
     """Record that the server may have an allocation. Idempotent."""
     conn.execute(_INSERT_IF_MISSING, {"server": instance_uuid, "at": now or utcnow()})
 

@@ -99,7 +99,7 @@ def of_host(conn: Connection, host: str) -> Mapping[str, tuple[NetworkRequest, .
     return {uuid: tuple(nics) for uuid, nics in found.items()}
 
 
-def unsettled(conn: Connection) -> frozenset[str]:
+def servers_with_pending_nics(conn: Connection) -> frozenset[str]:
     """Return the servers that have a NIC being attached or detached."""
     return frozenset(conn.execute(_WITH_PENDING_TASK).scalars())
 

@@ -79,7 +79,7 @@ def cancel(conn: Connection, uuid: str, now: datetime) -> None:
     conn.execute(ended.values(end_at=now, cancelled=True, updated_at=now))
 
 
-def enter(conn: Connection, server_uuid: str, reservation_uuid: str | None) -> None:
+def set_membership(conn: Connection, server_uuid: str, reservation_uuid: str | None) -> None:
     """Record the reservation in which a server is about to start, or with None that it is in none."""
     conn.execute(_DELETE_MEMBERSHIP, {"server": server_uuid})
     if reservation_uuid is not None:

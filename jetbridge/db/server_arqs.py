@@ -67,7 +67,7 @@ def count_by_provider(conn: Connection, compute_node_ids: Collection[int] | None
     return dict(_CLAIMED.rows(conn, compute_node_ids))
 
 
-def everything(conn: Connection) -> tuple[ServerArq, ...]:
+def listing(conn: Connection) -> tuple[ServerArq, ...]:
     return tuple(_arq(row) for row in conn.execute(sa.select(server_arqs).order_by(_t.id)))
 
 
@@ -81,7 +81,9 @@ def of_unplaced_servers(conn: Connection) -> set[str]:
     return {server for server, _ in rows} - {server for server, is_bound in rows if is_bound}
 
 
-def bound_to(conn: Connection, arq_uuid: str, hostname: str, rp_uuid: str, *, now: datetime | None = None) -> None:
+def record_binding(
+    conn: Connection, arq_uuid: str, hostname: str, rp_uuid: str, *, now: datetime | None = None
+) -> None:
     """Record the host and provider that the request is about to be bound to."""
     conn.execute(_UPDATE, {"arq": arq_uuid, "hostname": hostname, "rp_uuid": rp_uuid, "updated_at": now or utcnow()})
 
@@ -99,7 +101,7 @@ def record_event(
     return None if row is None else _arq(row)
 
 
-def note_attached(
+def record_attached(
     conn: Connection,
     arq_uuid: str,
     attach_type: str,
@@ -116,7 +118,7 @@ def note_attached(
         _HISTORY.sync(conn, now or utcnow(), server=server)
 
 
-def note_returned(
+def record_detached(
     conn: Connection, instance_uuid: str, *, now: datetime | None = None, keep_ports: bool = False
 ) -> None:
     """Record that the server's guest is gone and holds none of its devices. The mediated device's UUID is kept."""

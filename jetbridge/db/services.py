@@ -84,7 +84,7 @@ def heartbeat(conn: Connection, *owners: str, now: datetime | None = None) -> in
     return sum(conn.execute(query.where(_t.owner.in_(batch))).rowcount for batch in batches(owners))
 
 
-def excuse_silence(conn: Connection, hosts: Sequence[str], now: datetime) -> None:
+def extend_heartbeats(conn: Connection, hosts: Sequence[str], now: datetime) -> None:
     """Set the last heartbeat of these hosts' agents to ``now``, so that they stay up for another ``service_down_time``."""
     for batch in batches(hosts):
         query = services.update().where(_t.binary == COMPUTE, _t.host.in_(batch), _t.deleted == 0)
@@ -117,7 +117,7 @@ def computes(conn: Connection, hosts: Collection[str] | None = None) -> dict[str
     return {row.host: _service(row) for row in found if hosts is None or row.host in hosts}
 
 
-def up(conn: Connection, now: datetime, service_down_time: int) -> frozenset[str]:
+def live_hosts(conn: Connection, now: datetime, service_down_time: int) -> frozenset[str]:
     """Return the hosts whose agents are alive."""
     return frozenset(host for host, agent in computes(conn).items() if agent.is_alive(now, service_down_time))
 

@@ -27,7 +27,7 @@ from jetbridge.install.shipped import DEFAULT_STATE, program
 from jetbridge.model.flavor import Flavor
 from jetbridge.service.host_process import own_credential
 from jetbridge.service.statedir import StateDir, make_state_dir
-from jetbridge.virt.folders import closed_folder
+from jetbridge.virt.folders import untraversable_parent
 
 NO_LOGIN = "/usr/sbin/nologin"
 _GIB = 1024**3
@@ -68,7 +68,7 @@ def obstacles(runs_guests: bool = True) -> Iterator[str]:
     if runs_guests and importlib.util.find_spec("libvirt") is None:
         yield "libvirt's Python binding is missing. Install Jetbridge with the extra [libvirt]"
     for path in (program(), Path(sys.executable).resolve()):
-        if closed_folder(path) or any(path.is_relative_to(folder) for folder in _HIDDEN_FROM_UNITS):
+        if untraversable_parent(path) or any(path.is_relative_to(folder) for folder in _HIDDEN_FROM_UNITS):
             yield f"the service cannot read {path}: its unit hides /home, /root and /tmp, and it is not root. Install Jetbridge into /opt/jetbridge with the system's Python"
             return
     if runs_guests and program().stat().st_uid != 0:
@@ -133,7 +133,7 @@ def check_state(state: Path, root: Path, unit: str = "jetbridge.service") -> Non
         problem = f"differs from {installed} in {root / UNITS}/{unit}, and the folder cannot move. Leave it out"
     elif not (is_unused(folder) or (folder / ("instances" if unit == HOST_UNIT else "jetbridge.sqlite3")).exists()):
         problem = f"holds other files. Use a new folder, such as {state / 'jetbridge'}"
-    elif root == Path("/") and (closed := closed_folder(state)):
+    elif root == Path("/") and (closed := untraversable_parent(state)):
         problem = f"is inside {closed}, which the service and QEMU cannot enter. Use another folder"
     else:
         return

@@ -59,9 +59,9 @@ def _begin(uuid: str, settings: Settings, conn: Connection) -> Operation | None:
     if end is None or end > now or (server.task_state is not None and not server.deleted):
         return None
     if server.deleted or not holds_resources(server):
-        reservations.enter(conn, uuid, None)
+        reservations.set_membership(conn, uuid, None)
         return None
-    if server.launched_at is None or server.host not in services.up(conn, now, settings.service_down_time):
+    if server.launched_at is None or server.host not in services.live_hosts(conn, now, settings.service_down_time):
         return None
     if Eviction.RESERVATION.failed_within(conn, server, RETRY_AFTER, now):
         return None

@@ -92,7 +92,7 @@ def begin_builds(
     Servers that ``may_wait`` in the queue are scheduled one by one instead.
     """
     for server in created:
-        consumers.note(conn, server.uuid)
+        consumers.record(conn, server.uuid)
     if may_wait:
         return [begin(conn, context, each, "build", **details) for each in created]
     followers = [begin(conn, context, each, "build", step=FOLLOW, **details) for each in created[1:]]

@@ -23,7 +23,7 @@ from jetbridge.errors import HypervisorError
 from jetbridge.virt.disks import publish
 from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.helper import Helper, regain_access
-from jetbridge.virt.storage import BLANK, NVRAM, TPM_SAVED, HostPath
+from jetbridge.virt.storage import EMPTY_TPM_STATE, NVRAM, TPM_SAVED, HostPath
 
 TPM_COPY = "tpm.copy"
 LIBVIRT_FOLDER = Path("/var/lib/libvirt")
@@ -101,7 +101,7 @@ class Firmware:
         """Refresh the copy of the TPM state. The domain must use this folder, and may be running."""
         path = self.folders.path(folder)
         with self._errors("saving the TPM state of", folder):
-            if not (path / TPM_SAVED).exists() and (state := self._read_tpm(folder)) != BLANK:
+            if not (path / TPM_SAVED).exists() and (state := self._read_tpm(folder)) != EMPTY_TPM_STATE:
                 _write(path / TPM_COPY, state)
 
     def seal(self, folder: str) -> None:
@@ -117,7 +117,7 @@ class Firmware:
             if saved.exists():
                 self._write_tpm(folder, saved)
                 publish(saved, copy, replace=True)
-            elif copy.exists() and self._read_tpm(folder) == BLANK:
+            elif copy.exists() and self._read_tpm(folder) == EMPTY_TPM_STATE:
                 self._write_tpm(folder, copy)
 
     def uninstall_tpm(self, folder: str) -> None:
@@ -170,7 +170,7 @@ class Firmware:
 
     def _write_tpm(self, folder: str, source: Path | None) -> None:
         if self.helper is None:
-            self.libvirt.write_tpm(str(self.folders.owner(folder)), source.read_bytes() if source else BLANK)
+            self.libvirt.write_tpm(str(self.folders.owner(folder)), source.read_bytes() if source else EMPTY_TPM_STATE)
         else:  # by name, because the helper logs its requests
             self.helper.call("write_tpm", folder=folder, name=source.name if source else "")
 

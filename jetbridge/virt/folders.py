@@ -141,7 +141,7 @@ class GuestFolders:
 
     def closed_parent(self) -> HostPath | None:
         """Return the folder above the guest folders that QEMU's user cannot enter, if there is one."""
-        return HostPath(closed) if (closed := closed_folder(self.root)) else None
+        return HostPath(closed) if (closed := untraversable_parent(self.root)) else None
 
     def remove(self, name: str) -> None:
         """Delete the folder, if it exists."""
@@ -163,7 +163,7 @@ class GuestFolders:
             raise HypervisorError(operation=operation, host=self.host, reason=str(error)) from error
 
 
-def closed_folder(path: Path) -> Path | None:
+def untraversable_parent(path: Path) -> Path | None:
     """Return the topmost folder above ``path`` that other users cannot traverse, or None.
 
     QEMU runs as its own user. libvirt changes the owner of the guest's files (``dynamic_ownership``), but not of the

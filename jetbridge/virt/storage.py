@@ -18,7 +18,7 @@ Progress = Callable[[int], None]
 
 EPHEMERAL_DISK = "ephemeral.qcow2"
 NVRAM, TPM_SAVED = "nvram.fd", "tpm.saved"
-BLANK = b"{}"
+EMPTY_TPM_STATE = b"{}"
 """The state of a TPM that has never run."""
 
 

@@ -17,7 +17,7 @@ _GROUP_BUSY = re.compile(
 )
 
 
-def still_held(refusal: str) -> bool:
+def is_group_busy(refusal: str) -> bool:
     """Return whether a start failed on an unavailable IOMMU group. A retry may succeed once its last user releases it."""
     return _GROUP_BUSY.search(refusal) is not None
 

@@ -190,7 +190,7 @@ class EmbeddedVolumes:
         self._announce(context, self.database.write(write))
 
     def _is_unavailable(self, conn: Connection, volume: LocalVolume) -> bool:
-        up = services.up(conn, utcnow(), self.settings.service_down_time)
+        up = services.live_hosts(conn, utcnow(), self.settings.service_down_time)
         return volume.host not in up or volume_space.folder(conn, str(volume.host)).problem is not None
 
     def reserve(

@@ -29,7 +29,7 @@ def router(services: ApiServices) -> APIRouter:
             if host is not None:
                 compute_nodes.of_host(conn, host)
             cards = vgpu_cards.listing(conn, host)
-            up = service_rows.up(conn, utcnow(), services.settings.service_down_time)
+            up = service_rows.live_hosts(conn, utcnow(), services.settings.service_down_time)
             used = Counter(
                 (one.host, one.vgpu.card, one.vgpu.type)
                 for one in vgpus.listing(conn, host)

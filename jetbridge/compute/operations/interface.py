@@ -210,7 +210,7 @@ def remove_marked_nics(host: AgentHost, view: HostView) -> bool:
     """Remove the NICs that an operation left behind, and those whose port was deleted. Return whether there were any."""
     found = False
     with host.database.read() as conn:
-        unsettled = interfaces.unsettled(conn)
+        unsettled = interfaces.servers_with_pending_nics(conn)
     for uuid in sorted((unsettled & view.servers.keys()) - view.busy):
         with host.locks.try_hold(uuid) as free:
             server = store.server(host, uuid) if free and not store.is_busy(host, uuid) else None

@@ -31,7 +31,7 @@ def move_servers(job: Job) -> None:
 
     def write(conn: Connection) -> Operation | None:
         _, stored = job.check(conn)  # locks the drain, so a cancellation comes before or after the start of a move
-        details, hosts_up = Details(**stored.details), services.up(conn, utcnow(), job.runner.service_down_time)
+        details, hosts_up = Details(**stored.details), services.live_hosts(conn, utcnow(), job.runner.service_down_time)
         moves = [Move(**each) for each in details.moves]
         queued = _Drain(conn, context, stored.id, details, hosts_up).advance(moves)
         job.complete(

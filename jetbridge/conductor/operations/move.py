@@ -42,7 +42,7 @@ class MoveSteps:
 
         def note_consumers(conn: Connection) -> None:
             for consumer in filter(None, (uuid, details.source, target)):
-                consumers.note(conn, consumer)
+                consumers.record(conn, consumer)
 
         job.commit(note_consumers, target=target, target_host=None, attempts=details.attempts + 1)
         excluded_source = [details.source_host] if details.source_host and job.operation.kind not in MAY_STAY else []

@@ -217,7 +217,7 @@ def _store(conn: Connection, request: Request, selections: Sequence[Selection], 
         )
         queue.save(conn, entry, spec, excluded)
         if WAIT in WORKFLOWS[operation.kind].steps:  # a move does not change the server's reservation
-            reservations.enter(conn, uuid, reservation)
+            reservations.set_membership(conn, uuid, reservation)
 
 
 class NeverFits(Exception):

@@ -118,7 +118,7 @@ class QueueService:
         for start in plan.starts:
             entry = view.entries[start.server]
             queue.grant(conn, start.server, view.models[start.host].state.compute_node_id, now)
-            reservations.enter(conn, start.server, start.reservation)
+            reservations.set_membership(conn, start.server, start.reservation)
             logger.info(
                 "Server %s leaves the queue for host %s", start.server, start.host, extra={"server": start.server}
             )

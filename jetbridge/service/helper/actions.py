@@ -31,7 +31,7 @@ from jetbridge.virt.hostfacts import SysfsFacts
 from jetbridge.virt.libvirt.shares import install_launchers
 from jetbridge.virt.nodedev import host_report
 from jetbridge.virt.open_devices import DEVICE_FILE
-from jetbridge.virt.storage import BLANK, TPM_SAVED
+from jetbridge.virt.storage import EMPTY_TPM_STATE, TPM_SAVED
 from jetbridge.virt.switch import Switch
 from jetbridge.virt.sysfs_documents import pci_documents
 from jetbridge.virt.volume_folder import DEFAULT_FOLDER
@@ -141,7 +141,7 @@ def write_tpm(machine: Machine, caller: Caller, *, folder: str, name: str) -> No
     """Replace that state with a file in the guest folder. Without ``name``, remove it."""
     if name not in ("", TPM_SAVED, TPM_COPY):
         raise Forbidden(f"{name!r} is not a file with TPM state")
-    state = _read_guest_file(machine, caller, folder, name) if name else BLANK
+    state = _read_guest_file(machine, caller, folder, name) if name else EMPTY_TPM_STATE
     machine.firmware.write_tpm(_owner(machine, caller, folder), state)
 
 

@@ -126,7 +126,7 @@ class JoinedHosts:
             agents = services.computes(conn, set(joined)).values()
             last = max((each.last_seen_up for each in agents if each.last_seen_up), default=None)
             if last and any(each.state in IN_PROGRESS for each in operations.unfinished(conn)):
-                services.excuse_silence(
+                services.extend_heartbeats(
                     conn, [each.host for each in agents if each.is_alive(last, down_time)], utcnow()
                 )
 

@@ -23,7 +23,7 @@ from jetbridge.virt.connection import (
 )
 from jetbridge.virt.device_state import DeadFunctions
 from jetbridge.virt.firmware import Firmware, LibvirtFirmware
-from jetbridge.virt.folders import CONSOLE_LOG, GuestFolders, closed_folder
+from jetbridge.virt.folders import CONSOLE_LOG, GuestFolders, untraversable_parent
 from jetbridge.virt.guest.volumes import target_of
 from jetbridge.virt.helper import Helper, regain_access
 from jetbridge.virt.libvirt import guest_support
@@ -340,7 +340,7 @@ class LibvirtConnection:
         path = self.disks.root_disk(disk.domain)
         guest_files.create_root_disk(disk, path, host=self._host)
         self.disks.record_base(path)
-        closed = closed_folder(path)
+        closed = untraversable_parent(path)
         if closed is not None:
             logger.warning(
                 "host %s: %s is not accessible to other users: if QEMU doesn't run as root, %s won't start; `chmod o+x %s`",

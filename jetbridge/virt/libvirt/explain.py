@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from jetbridge.virt.apparmor import Denial
-from jetbridge.virt.folders import closed_folder
+from jetbridge.virt.folders import untraversable_parent
 from jetbridge.virt.libvirt import anti_spoofing
 
 
@@ -14,7 +14,7 @@ def explain_start_failure(text: str, state_dir: Path, denials: Sequence[Denial] 
     """Put the likely cause and its fix before ``text``, because a fault's message is truncated."""
     if "firmware" in text and "efi" in text:
         return _with_advice(text, ["The image asks for UEFI (hw_firmware_type=uefi): install ovmf on the host"])
-    if "Permission denied" in text and (folder := closed_folder(state_dir / "x")) is not None:
+    if "Permission denied" in text and (folder := untraversable_parent(state_dir / "x")) is not None:
         fix = f"{folder} is not accessible to QEMU's user: `chmod o+x {folder}`, or use another --state-dir"
         return _with_advice(text, [fix])
     if any(word in text for word in ("nwfilter", "ebtables", "NWFilter")):

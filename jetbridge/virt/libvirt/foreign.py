@@ -20,7 +20,7 @@ from jetbridge.model.space import GIB
 from jetbridge.space import measure
 from jetbridge.virt.firmware import LibvirtFirmware
 from jetbridge.virt.guest.definition import has_tpm, nvram_of
-from jetbridge.virt.storage import BLANK
+from jetbridge.virt.storage import EMPTY_TPM_STATE
 from jetbridge.virt.xml import Element, parse_xml
 
 _IS_UEFI = "os[@firmware='efi' or loader/@type='pflash']"
@@ -117,7 +117,10 @@ class ForeignGuest:
         try:
             if (nvram := _nvram(self.xml)) and not _is_outdated_nvram(nvram):
                 state["nvram"] = nvram.read_bytes()
-            if has_tpm(self.xml) and (tpm := _libvirt_firmware().read_tpm(_text(parse_xml(self.xml), "uuid"))) != BLANK:
+            if (
+                has_tpm(self.xml)
+                and (tpm := _libvirt_firmware().read_tpm(_text(parse_xml(self.xml), "uuid"))) != EMPTY_TPM_STATE
+            ):
                 state["tpm"] = tpm
         except (OSError, ValueError) as error:
             raise Invalid(f"Cannot read the firmware state of {self.name}: {error}. Run the command as root.") from None

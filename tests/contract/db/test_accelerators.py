@@ -77,17 +77,17 @@ def test_an_accelerator_is_read_as_it_was_stored(database: Database) -> None:
 def test_a_handle_has_one_owner(database: Database) -> None:
     first, second = store_accelerator(database).handles
     one, other = new_id(), new_id()
-    assert database.write(lambda conn: accelerators.take(conn, first.id, one))
-    assert not database.write(lambda conn: accelerators.take(conn, first.id, other))
+    assert database.write(lambda conn: accelerators.assign_handle(conn, first.id, one))
+    assert not database.write(lambda conn: accelerators.assign_handle(conn, first.id, other))
     with pytest.raises(sa.exc.IntegrityError):  # a request cannot have two handles either
-        database.write(lambda conn: accelerators.take(conn, second.id, one))
+        database.write(lambda conn: accelerators.assign_handle(conn, second.id, one))
     database.write(lambda conn: accelerators.release_handle(conn, one))
-    assert database.write(lambda conn: accelerators.take(conn, first.id, other))
+    assert database.write(lambda conn: accelerators.assign_handle(conn, first.id, other))
 
 
 def test_saving_again_leaves_owner_and_provider_alone(database: Database) -> None:
     card = store_accelerator(database)
-    database.write(lambda conn: accelerators.take(conn, card.handles[0].id, "a"))
+    database.write(lambda conn: accelerators.assign_handle(conn, card.handles[0].id, "a"))
     database.write(lambda conn: accelerators.set_provider(conn, card.id, "rp"))
     database.write(lambda conn: accelerators.save(conn, [card]))
     with database.read() as conn:
@@ -98,7 +98,7 @@ def test_saving_again_leaves_owner_and_provider_alone(database: Database) -> Non
 
 def test_a_lost_handle_is_deleted_when_it_is_released(database: Database) -> None:
     card = store_accelerator(database, handles=1)
-    database.write(lambda conn: accelerators.take(conn, card.handles[0].id, "a"))
+    database.write(lambda conn: accelerators.assign_handle(conn, card.handles[0].id, "a"))
 
     database.write(lambda conn: conn.execute(attach_handles.update().values(condition=AcceleratorCondition.LOST.value)))
     database.write(lambda conn: accelerators.release_handle(conn, "a"))
@@ -155,7 +155,7 @@ def test_a_servers_accelerator_requests_are_recorded_before_they_are_created(dat
     database.write(lambda conn: server_arqs.insert(conn, [known]))
     uuid = known.arq_uuid
     assert uuid is not None
-    database.write(lambda conn: server_arqs.bound_to(conn, uuid, "gpu1", "rp"))
+    database.write(lambda conn: server_arqs.record_binding(conn, uuid, "gpu1", "rp"))
     assert database.write(lambda conn: server_arqs.record_event(conn, "other", uuid, "completed")) is None
     noted = database.write(lambda conn: server_arqs.record_event(conn, "server", uuid, "completed"))
     assert noted is not None
@@ -165,4 +165,4 @@ def test_a_servers_accelerator_requests_are_recorded_before_they_are_created(dat
     assert [row.arq_uuid for row in rows] == [None, None, uuid]
     database.write(lambda conn: server_arqs.forget(conn, [row.id for row in rows[:2]]))
     with database.read() as conn:
-        assert server_arqs.everything(conn) == (noted,)
+        assert server_arqs.listing(conn) == (noted,)

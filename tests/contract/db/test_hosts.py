@@ -71,7 +71,7 @@ def a_free_vgpu(conn: Connection, compute_node: ComputeNode) -> None:
 
 def an_accelerator_request(conn: Connection, compute_node: ComputeNode) -> None:
     server_arqs.insert(conn, [ServerArq("server", 7, "infer", "p", arq_uuid="arq")])
-    server_arqs.bound_to(conn, "arq", compute_node.hypervisor_hostname, "rp")
+    server_arqs.record_binding(conn, "arq", compute_node.hypervisor_hostname, "rp")
 
 
 IN_USE: tuple[AddRows, ...] = (

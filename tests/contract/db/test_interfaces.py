@@ -32,14 +32,14 @@ def test_nics_are_kept_in_order_and_changed_one_by_one(database: Database) -> No
         assert (first, second) == (VF, PLAIN)
         assert interfaces.of_host(conn, "h1") == {stored.uuid: (VF,)}
         assert interfaces.holder(conn, "p1") == stored.uuid
-        assert interfaces.unsettled(conn) == frozenset()
+        assert interfaces.servers_with_pending_nics(conn) == frozenset()
     database.write(
         lambda conn: interfaces.update(conn, second.id, task="attach", port_id="p2", mac="fa:16:3e:00:00:03")
     )
     with database.read() as conn:
         assert servers.get(conn, stored.uuid).networks == (VF,)  # a NIC that is being attached is not listed yet
         assert interfaces.of_server(conn, stored.uuid)[1].port_id == "p2"
-        assert interfaces.unsettled(conn) == {stored.uuid}
+        assert interfaces.servers_with_pending_nics(conn) == {stored.uuid}
     database.write(lambda conn: servers.soft_delete(conn, stored.uuid, now=NOW))
     with database.read() as conn:
         assert interfaces.of_server(conn, stored.uuid) == (VF,)  # its host still has to release it

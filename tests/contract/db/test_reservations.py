@@ -37,8 +37,8 @@ def test_a_reservation_follows_the_rename_and_the_removal_of_its_host(database: 
 def test_a_purge_keeps_a_reservation_until_its_servers_are_released(database: Database) -> None:
     reservation, server, later = store_reservation(database), new_id(), END + timedelta(days=1)
     assert purge(database, NOW, dry_run=False).rows["reservations"] == 0
-    database.write(lambda conn: reservations.enter(conn, server, reservation.id))
+    database.write(lambda conn: reservations.set_membership(conn, server, reservation.id))
     assert purge(database, later, dry_run=False).rows["reservations"] == 0
-    database.write(lambda conn: reservations.enter(conn, server, None))
+    database.write(lambda conn: reservations.set_membership(conn, server, None))
     counts = [purge(database, later, dry_run=dry_run).rows["reservations"] for dry_run in (True, False, False)]
     assert counts == [1, 1, 0]

@@ -31,7 +31,7 @@ class Harness:
         """Create a server with a running build and an allocation. Return its UUID and the build's id."""
         server = self.database.write(lambda conn: servers.create(conn, rows.server())).uuid
         build = self.database.write(lambda conn: running_operation(conn, server, "conductor"))
-        self.database.write(lambda conn: consumers.note(conn, server))
+        self.database.write(lambda conn: consumers.record(conn, server))
         self.allocate(server)
         return server, build.id
 

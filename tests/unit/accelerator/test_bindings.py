@@ -52,7 +52,7 @@ class Harness:
 
     def rows(self) -> tuple[ServerArq, ...]:
         with self.database.read() as conn:
-            return server_arqs.everything(conn)
+            return server_arqs.listing(conn)
 
     def nothing_left(self) -> bool:
         owned = [handle for card in self.service.devices() for handle in card.handles if handle.arq_uuid]
@@ -118,7 +118,7 @@ def test_drop_keeps_requests_until_the_guest_is_gone(harness: Harness) -> None:
     harness.bindings.bind(server, "gpu1", {"device_profile_0": [one], "device_profile_1": [two]})
     assert row.arq_uuid is not None
     arq_uuid = row.arq_uuid
-    harness.database.write(lambda conn: server_arqs.note_attached(conn, arq_uuid, "PCI", {}, new_id(), None))
+    harness.database.write(lambda conn: server_arqs.record_attached(conn, arq_uuid, "PCI", {}, new_id(), None))
     assert not harness.bindings.drop(server)
     assert {arq.state.value for arq in harness.service.list(OWNER)} == {"Bound"}
     harness.bindings.guest_gone(server)

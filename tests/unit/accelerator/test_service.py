@@ -268,7 +268,7 @@ def attached_arq(harness: Harness, task: TaskState | None) -> tuple[Arq, str]:
 
     uuid_ = harness.database.write(boot)
     harness.bind([arq], [card.rp_uuid], uuid_)
-    harness.database.write(lambda conn: server_arqs.note_attached(conn, arq.uuid, "PCI", {}, new_id(), None))
+    harness.database.write(lambda conn: server_arqs.record_attached(conn, arq.uuid, "PCI", {}, new_id(), None))
     return arq, uuid_
 
 
@@ -284,7 +284,7 @@ def test_attached_request_cannot_be_deleted_or_unbound(harness: Harness, task: T
         with pytest.raises(Conflict, match="delete the server"):
             take()
     assert harness.state(arq) == "Bound"
-    harness.database.write(lambda conn: server_arqs.note_returned(conn, uuid_))
+    harness.database.write(lambda conn: server_arqs.record_detached(conn, uuid_))
     harness.service.delete_of_server(SERVICE, uuid_)
     assert harness.service.list(ADMIN) == ()
 

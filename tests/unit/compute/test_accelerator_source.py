@@ -74,7 +74,7 @@ def test_only_a_placed_server_without_an_allocation_is_healed(host: Bench) -> No
     def bind(conn: Connection) -> None:
         arqs.create(conn, [arq])
         arqs.change(conn, arq.uuid, ArqState.BIND_STARTED, hostname="h1", instance_uuid=server.uuid)
-        accelerators.take(conn, card.handles[0].id, arq.uuid)
+        accelerators.assign_handle(conn, card.handles[0].id, arq.uuid)
 
     host.host.database.write(bind)
     assert contribution(host, {NAME: ObservedProvider()}).heal == ()  # not placed yet: its build allocates

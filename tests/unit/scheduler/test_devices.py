@@ -55,7 +55,7 @@ def test_free_and_total_devices_of_every_kind_come_from_the_rows(cloud: Cloud) -
         used = Vgpu(new_id(), Kind.MDEV, "a40", "a40", "nvidia-566", "VGPU", server=server, state=State.READY)
         vgpus.save(conn, node.id, [used, replace(used, uuid=new_id(), server=None)])
         accelerators.save(conn, [Accelerator(*names, CYBORG, handles=tuple(handles))])
-        accelerators.take(conn, accelerators.of_host(conn, node.id)[0].handles[1].id, new_id())
+        accelerators.assign_handle(conn, accelerators.of_host(conn, node.id)[0].handles[1].id, new_id())
 
     cloud.database.write(store)
     (host,) = SnapshotCache(cloud.database, service_down_time=60, with_pools=True).hosts()

@@ -11,7 +11,7 @@ from jetbridge.service.logs import log_to_file, stop_logging
 from jetbridge.service.placement import spawn_process
 from jetbridge.service.placement_config import ChildConfig
 from jetbridge.service.statedir import StateDir
-from jetbridge.virt.folders import closed_folder
+from jetbridge.virt.folders import untraversable_parent
 
 
 def _mode(path: Path) -> int:
@@ -23,7 +23,7 @@ def test_qemu_can_traverse_a_new_folder_but_other_users_cannot_list_it(tmp_path:
     state.take()
     state.release()
     disk = state.path / "instances" / "instance-00000001" / "root.qcow2"
-    assert not str(closed_folder(disk) or "").startswith(str(state.path))
+    assert not str(untraversable_parent(disk) or "").startswith(str(state.path))
     for folder in (state.path, state.path / "images", state.path / "instances"):
         assert _mode(folder) & stat.S_IROTH == 0
     for file in (state.path / "jetbridge.sqlite3", state.log):

@@ -12,7 +12,7 @@ import pytest
 from jetbridge.errors import HypervisorError
 from jetbridge.virt.connection import DiskRequest
 from jetbridge.virt.files import create_root_disk
-from jetbridge.virt.folders import closed_folder
+from jetbridge.virt.folders import untraversable_parent
 
 GIB = 1024**3
 
@@ -83,6 +83,6 @@ def test_a_folder_that_qemu_cannot_enter_is_found(tmp_path: Path) -> None:
     (closed / "open").mkdir(parents=True)
     (closed / "open").chmod(0o755)
     closed.chmod(0o750)
-    found = closed_folder(closed / "open" / "root.qcow2")
+    found = untraversable_parent(closed / "open" / "root.qcow2")
     assert found is not None
     assert found == closed or found in closed.parents  # the temporary folder itself may be inaccessible

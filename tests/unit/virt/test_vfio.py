@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from jetbridge.virt.vfio import still_held
+from jetbridge.virt.vfio import is_group_busy
 
 QEMU = "internal error: qemu unexpectedly closed the monitor: qemu-system-x86_64: -device vfio-pci: vfio 0000:01:00.0: "
 
@@ -23,4 +23,4 @@ QEMU = "internal error: qemu unexpectedly closed the monitor: qemu-system-x86_64
     ],
 )
 def test_still_held_recognises_busy_group_errors(refusal: str, held: bool) -> None:
-    assert still_held(refusal) is held
+    assert is_group_busy(refusal) is held

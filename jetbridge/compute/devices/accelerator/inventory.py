@@ -65,7 +65,7 @@ def store_accelerators(host: AgentHost, node: ComputeNode, reports: Reports | No
         return change
 
     with host.database.read() as conn:
-        unchanged = not wanted(conn).any and (reports is not None or not accelerators.any_known(conn, node.id))
+        unchanged = not wanted(conn).any and (reports is not None or not accelerators.has_ok_handle(conn, node.id))
     if unchanged:
         return
     change = host.database.write(write)

@@ -173,7 +173,7 @@ def _record_attached(
             _refuse_uncleaned(conn, node_id, use)
             if handle is not None and arq.attach_type == AttachType.PCI and host.settings.pci_cleaner is not None:
                 used_devices.change(conn, node_id, save=[use])
-        server_arqs.note_attached(
+        server_arqs.record_attached(
             conn, arq.uuid, str(arq.attach_type), arq.attach_info, arq.handle_uuid, identity, now=host.now()
         )
 

@@ -115,7 +115,7 @@ def store_devices(host: AgentHost, node_id: int, survey: Survey | None, *, start
         device_health.replace(conn, node_id, after)
         if survey:
             used.apply_update(conn, node_id, used.plan_update(host, conn, node_id, survey, before))
-        accelerators.mark_relatives(conn, node_id)
+        accelerators.block_conflicting_devices(conn, node_id)
         return result, before, after
 
     if survey is not None:
