@@ -274,7 +274,7 @@ class Agents:
         agent.periodic(self._resources.dead_owners)
         prune_image_cache(agent.host)
 
-    def settle_reports(self, seconds: float) -> bool:
+    def wait_for_reports(self, seconds: float) -> bool:
         """Wait until each host's report to Placement has succeeded or failed. Return False on timeout."""
         return self._resources.reports.wait_until_idle(seconds)
 

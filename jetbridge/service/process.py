@@ -355,7 +355,7 @@ class Process:
         """Wait for a small fleet to reach Placement, so that its hosts are usable once the process reports ready."""
         if self.agents is None:
             return
-        if not self.agents.settle_reports(FIRST_REPORTS_SECONDS if len(self.agents) <= FEW_HOSTS else 0):
+        if not self.agents.wait_for_reports(FIRST_REPORTS_SECONDS if len(self.agents) <= FEW_HOSTS else 0):
             logger.info("Hosts are still being reported to Placement: each takes servers as soon as it is there")
 
     # --- periodic tasks ---

@@ -230,11 +230,11 @@ class Cloud:
 
         assert self.service is not None
         context = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), "req-test")
-        self.settle_reports(10)  # the pass skips a server that a running report has locked
+        self.wait_for_reports(10)  # the pass skips a server that a running report has locked
         self.service.bus.call(context, "compute", "update_resources", {}, source="test", server=host_name)
 
-    def settle_reports(self, seconds: float) -> bool:
-        return self.service.agents.settle_reports(seconds)
+    def wait_for_reports(self, seconds: float) -> bool:
+        return self.service.agents.wait_for_reports(seconds)
 
     # --- inspection ---
 

@@ -53,7 +53,7 @@ class JoinedCloud(Cloud):
         except BaseException:
             self.stop()
             raise
-        self.settle_reports(60)
+        self.wait_for_reports(60)
 
     def stop(self):
         super().stop()  # first, because it waits for running operations
@@ -124,8 +124,8 @@ class JoinedCloud(Cloud):
             self.reload(content)
         return refusal.value.message
 
-    def settle_reports(self, seconds):
-        return all(each._agents.settle_reports(seconds) for each in list(self.service.joined.sessions.values()))
+    def wait_for_reports(self, seconds):
+        return all(each._agents.wait_for_reports(seconds) for each in list(self.service.joined.sessions.values()))
 
     def agent(self, host_name):
         return self.service.joined.sessions[host_name].agent

@@ -23,7 +23,7 @@ def clouds(tmp_path_factory):
             cloud = stack.enter_context(running(tmp_path_factory.mktemp("fleet"), content))
             cloud.wait_hosts_reported()
             cloud.service.ticker.stop()
-            cloud.settle_reports(cloud.deadline)
+            cloud.wait_for_reports(cloud.deadline)
             cloud.client.get(f"{cloud.url}/metrics").raise_for_status()
             one, nine = (cloud.flavor(f"g{n}", {"pci_passthrough:alias": f"GPU:{n}"}) for n in (1, 9))
             for name in ("h00", "h01"):
@@ -32,7 +32,7 @@ def clouds(tmp_path_factory):
                 cloud.wait(cloud.boot(nine), "ERROR")
             # A host's first pass makes other queries than later ones, and the ticker may or may not have run it.
             cloud.agent("h00").periodic()
-            cloud.settle_reports(cloud.deadline)
+            cloud.wait_for_reports(cloud.deadline)
             started.append(cloud)
         yield started
 
@@ -43,7 +43,7 @@ def cost(cloud, work):
     before = len(cloud.events)
     with cloud.service.database.statement_hook(statements.append):
         work(cloud)
-        cloud.settle_reports(cloud.deadline)
+        cloud.wait_for_reports(cloud.deadline)
     calls = sorted(event.target for event in cloud.events[before:])
     return sum(text.startswith("SELECT") for text in statements), calls
 

@@ -146,7 +146,7 @@ def test_a_device_spec_conflict_that_arises_at_runtime_is_logged_and_changes_not
     assert bench.totals("grown") == before
     expected = "The report of host grown to Placement failed: Failed to report PCI devices to Placement: [pci]device_spec offers 0000:3b:00.1"
     bench.cloud.agent("grown").periodic()
-    assert bench.cloud.settle_reports(60)
+    assert bench.cloud.wait_for_reports(60)
     assert expected in bench.cloud.log()
     server = bench.boot("grown", "GPU")
     bench.host("grown", [nic(0), gpu(0x17)], lines)
@@ -416,7 +416,7 @@ def test_an_unchanged_restart_sends_one_placement_query_per_host(tmp_path: Path)
         cloud.events.clear()
         cloud.start()
         assert cloud.service is not None
-        assert cloud.settle_reports(60)
+        assert cloud.wait_for_reports(60)
         requests = [
             event for event in cloud.events if event.target == "placement" and event.source.startswith("compute:")
         ]

@@ -51,7 +51,7 @@ def test_vgpus_are_restored_after_a_host_reboot(bench: MakeBench) -> None:
     server, [mdev, vendor] = boot(host, ONE_VGPU, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
     simulated(host).reboot_host()
     assert (list(active_mdevs(host)), vf_type(host, 1)) == ([mdev.uuid], "0")
-    vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
+    vgpus.create_missing(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
     assert vf_type(host, 1) == "558"
     assert vendor.address == "0000:65:00.1"
 
@@ -66,7 +66,7 @@ def test_an_mdev_created_and_released_during_reconciliation_is_not_leaked(
 
     def domains() -> list[DomainInfo]:
         if waiting:  # the pass has scanned the host, but has not yet reread the records
-            vgpus.make(host.host, CONTEXT, store.current_claim(host.host, waiting[0].uuid))
+            vgpus.create_missing(host.host, CONTEXT, store.current_claim(host.host, waiting[0].uuid))
             delete(host, waiting.pop())
         return listed()
 
@@ -288,7 +288,7 @@ def test_a_vgpu_claimed_during_reconciliation_is_not_removed(bench: MakeBench) -
     assert [(vgpu.uuid, vgpu.server) for vgpu in recorded_vgpus(host) if vgpu.card != CARD_NAME] == [
         (reserved.uuid, server.uuid)
     ]
-    assert [vgpu.uuid for vgpu in vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))] == [
-        reserved.uuid
-    ]
+    assert [
+        vgpu.uuid for vgpu in vgpus.create_missing(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
+    ] == [reserved.uuid]
     assert active_mdevs(host)[reserved.uuid] == "pci_0000_5e_00_0"

@@ -72,7 +72,7 @@ def test_concurrent_builds_get_distinct_vgpus(bench: MakeBench) -> None:
     def build(server: Server) -> str | None:
         try:
             claim(host, ONE_VGPU, server=server)
-            [assigned] = vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
+            [assigned] = vgpus.create_missing(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
         except ComputeResourcesUnavailable:
             return None
         return assigned.uuid
@@ -128,9 +128,9 @@ def test_creating_a_reserved_vgpu_on_a_full_card_raises_placement_outdated(bench
 def test_a_vf_that_has_its_type_keeps_it_when_its_server_is_started_again(bench: MakeBench) -> None:
     host = bench(devices=[VFIO_CARD], settings=settings("nvidia-558"))
     server, assigned = boot(host, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
-    assert [vgpu.uuid for vgpu in vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))] == [
-        vgpu.uuid for vgpu in assigned
-    ]
+    assert [
+        vgpu.uuid for vgpu in vgpus.create_missing(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
+    ] == [vgpu.uuid for vgpu in assigned]
     assert vf_type(host, 1) == "558"
 
 
@@ -150,7 +150,7 @@ def test_a_vf_that_was_taken_meanwhile_is_not_overwritten(bench: MakeBench) -> N
     server, _ = claim(host, VgpuRequest("pci_0000_65_00_0", "VGPU", 1))
     host.host.files.write_text("/sys/bus/pci/devices/0000:65:00.1/nvidia/current_vgpu_type", "559")
     with pytest.raises(HypervisorError, match="it carries nvidia-559, which was set outside Jetbridge"):
-        vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
+        vgpus.create_missing(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
     vgpus.clear_vendor_types(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
     assert vf_type(host, 1) == "559"
 
@@ -206,5 +206,5 @@ def test_a_failed_mdev_creation_raises_and_can_be_retried(bench: MakeBench) -> N
     )
     server, _ = claim(host, ONE_VGPU)
     with pytest.raises(JetbridgeError, match="create_mdev failed on h1: no"):
-        vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
-    assert len(vgpus.make(host.host, CONTEXT, store.current_claim(host.host, server.uuid))) == 1
+        vgpus.create_missing(host.host, CONTEXT, store.current_claim(host.host, server.uuid))
+    assert len(vgpus.create_missing(host.host, CONTEXT, store.current_claim(host.host, server.uuid))) == 1

@@ -78,7 +78,7 @@ def claim(bench: Bench, *wanted: VgpuRequest, server: Server | None = None) -> t
 def boot(bench: Bench, *wanted: VgpuRequest) -> tuple[Server, tuple[Vgpu, ...]]:
     """Claim and create the vGPUs and set the server ACTIVE, without defining a domain."""
     server, _ = claim(bench, *wanted)
-    created = vgpus.make(bench.host, CONTEXT, store.current_claim(bench.host, server.uuid))
+    created = vgpus.create_missing(bench.host, CONTEXT, store.current_claim(bench.host, server.uuid))
     now = bench.host.now()
     bench.host.database.write(
         lambda conn: set_states(conn, server.uuid, vm_state=VmState.ACTIVE, task_state=None, launched_at=now, now=now)
