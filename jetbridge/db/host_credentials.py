@@ -73,7 +73,7 @@ def revoke(conn: Connection, host: str) -> bool:
     return bool(conn.execute(update.values(token=None, token_expires_at=None, credential=None)).rowcount)
 
 
-def note_session(conn: Connection, host: str, version: str, problem: str | None) -> None:
+def record_session(conn: Connection, host: str, version: str, problem: str | None) -> None:
     """Record the agent's version, and why its session was refused, if it was."""
     conn.execute(host_credentials.update().where(_t.host == host).values(agent_version=version, problem=problem))
 

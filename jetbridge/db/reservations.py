@@ -91,7 +91,7 @@ def members(conn: Connection) -> dict[str, str]:
     return {row.instance_uuid: row.reservation_uuid for row in conn.execute(_MEMBERS)}
 
 
-def ends(conn: Connection, server_uuid: str | None = None) -> dict[str, datetime]:
+def end_times(conn: Connection, server_uuid: str | None = None) -> dict[str, datetime]:
     """Return the end of the reservation of each of the ``members``, or of one."""
     query = sa.select(_m.instance_uuid, _t.end_at).where(_t.uuid == _m.reservation_uuid)
     rows = conn.execute(query if server_uuid is None else query.where(_m.instance_uuid == server_uuid))

@@ -91,12 +91,12 @@ def extend_heartbeats(conn: Connection, hosts: Sequence[str], now: datetime) -> 
         conn.execute(query.values(last_seen_up=now))
 
 
-def disown(conn: Connection, owner: str) -> None:
+def clear_owner(conn: Connection, owner: str) -> None:
     """Clear the services' owner, so that another process can take them over at once. Their last heartbeat stays."""
     conn.execute(services.update().where(_t.owner == owner, _t.deleted == 0).values(owner=None))
 
 
-def withdraw(conn: Connection, owner: str, hosts: Sequence[str] | None = None) -> None:
+def mark_down(conn: Connection, owner: str, hosts: Sequence[str] | None = None) -> None:
     """Mark the services of ``owner``, or only those on ``hosts``, as down without waiting for the heartbeat timeout."""
     query = services.update().where(_t.owner == owner, _t.deleted == 0).values(owner=None, last_seen_up=None)
     conn.execute(query if hosts is None else query.where(_t.host.in_(list(hosts))))

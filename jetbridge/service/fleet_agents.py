@@ -227,7 +227,7 @@ class FleetAgents:
         owner, now = self._resources.owner, self._resources.now()
 
         def forget(conn: Connection) -> bool:
-            services.withdraw(conn, owner, [name])
+            services.mark_down(conn, owner, [name])
             try:
                 hosts.forget(conn, name, now=now)
             except HostInUse:

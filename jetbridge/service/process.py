@@ -417,7 +417,7 @@ class Process:
 
     def _withdraw_services(self) -> None:
         try:
-            self.database.write(lambda conn: services.withdraw(conn, self._owner))
+            self.database.write(lambda conn: services.mark_down(conn, self._owner))
         except JetbridgeError as error:
             logger.warning(
                 "Could not record the shutdown; the heartbeat will time out in %d s: %s",

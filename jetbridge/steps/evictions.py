@@ -73,4 +73,4 @@ def _deadline(conn: Connection, server: Server) -> datetime | None:
 
 
 def _reservation_end(conn: Connection, server: Server) -> datetime | None:
-    return reservations.ends(conn, server.uuid).get(server.uuid) if server.footprint is Footprint.FULL else None
+    return reservations.end_times(conn, server.uuid).get(server.uuid) if server.footprint is Footprint.FULL else None

@@ -37,7 +37,7 @@ def release_servers(database: Database, bus: Bus, settings: Settings, source: st
     """Begin the releases that are due. A server that is busy, or whose host is down, is left for a later call."""
     now = utcnow()
     with database.read() as conn:
-        due = [uuid for uuid, end in reservations.ends(conn).items() if end <= now]
+        due = [uuid for uuid, end in reservations.end_times(conn).items() if end <= now]
     for uuid in due:
         try:
             operation = database.write(partial(_begin, uuid, settings))
@@ -55,7 +55,7 @@ def _begin(uuid: str, settings: Settings, conn: Connection) -> Operation | None:
     Check under the server's row lock, because a start or another conductor may have come first.
     """
     server, now = servers.get(conn, uuid, deleted_too=True), utcnow()
-    end = reservations.ends(conn, uuid).get(uuid)
+    end = reservations.end_times(conn, uuid).get(uuid)
     if end is None or end > now or (server.task_state is not None and not server.deleted):
         return None
     if server.deleted or not holds_resources(server):

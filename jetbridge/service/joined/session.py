@@ -93,7 +93,7 @@ class Session:
                 for lane in self._executors:
                     lane.shutdown(wait)
             with suppress(JetbridgeError):
-                self._resources.database.write(partial(services.disown, owner=self.owner))
+                self._resources.database.write(partial(services.clear_owner, owner=self.owner))
         finally:
             self.finished.set()
 
@@ -113,7 +113,7 @@ class Session:
         link = self.link
         with suppress(JetbridgeError):
             self._resources.database.write(
-                partial(host_credentials.note_session, host=link.host, version=link.hello.version, problem=problem)
+                partial(host_credentials.record_session, host=link.host, version=link.hello.version, problem=problem)
             )
 
     def _agent(self) -> ComputeAgent:

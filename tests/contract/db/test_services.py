@@ -77,11 +77,11 @@ def test_forced_down_overrides_heartbeats(database: Database) -> None:
 
 def test_a_process_that_ends_is_down_at_once(database: Database) -> None:
     register(database, *HOSTS)
-    database.write(lambda conn: services.withdraw(conn, "process-1", ["gpu002"]))
+    database.write(lambda conn: services.mark_down(conn, "process-1", ["gpu002"]))
     assert [host for host, each in read_with(database, services.computes).items() if not each.is_alive(NOW, 60)] == [
         "gpu002"
     ]
-    database.write(lambda conn: services.withdraw(conn, "process-1"))
+    database.write(lambda conn: services.mark_down(conn, "process-1"))
     assert not any(each.is_alive(NOW, 60) for each in read_with(database, services.listing))
 
 

@@ -152,7 +152,7 @@ def test_a_service_is_disabled_enabled_and_forced_down_by_host_before_2_53(cloud
 def test_only_dead_services_can_be_deleted(cloud: Cloud) -> None:
     path = f"/os-services/{service(cloud)['id']}"
     assert cloud.request("DELETE", path, version="2.53").status_code == 409
-    cloud.database.write(lambda conn: service_rows.withdraw(conn, "test"))
+    cloud.database.write(lambda conn: service_rows.mark_down(conn, "test"))
     assert cloud.request("DELETE", path, version="2.53").status_code == 204
     assert cloud.request("DELETE", path, version="2.53").status_code == 404
     assert cloud.request("DELETE", "/os-services/nope").status_code == 404

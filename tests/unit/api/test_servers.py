@@ -99,7 +99,7 @@ def test_host_status_follows_the_agent(cloud: Cloud) -> None:
     change(service_rows.set_forced_down, True)
     assert status() == "DOWN"
     change(service_rows.set_forced_down, False)
-    cloud.database.write(lambda conn: service_rows.withdraw(conn, "test"))
+    cloud.database.write(lambda conn: service_rows.mark_down(conn, "test"))
     assert status() == "UNKNOWN"
 
 
