@@ -28,7 +28,7 @@ RETRY_SECONDS = 10.0
 PAUSE_SECONDS = 0.2
 TARGET = "placement"
 
-T = TypeVar("Taken")
+T = TypeVar("T")
 
 
 @dataclass(frozen=True)
