@@ -45,18 +45,20 @@ def reload(
 
 
 def reload_lines(result: Mapping[str, Sequence[str]]) -> list[str]:
-    kept = result.get("kept", ())
-    shown = {**result, "removed": [name for name in result["removed"] if name not in kept]}
-    lines = [f"{what}: {some(shown[what], MAX_NAMED)}" for what in ("added", "removed", "changed") if shown.get(what)]
-    lines += [f"{name} left the fleet but has servers: counts as down" for name in kept]
+    removed_with_servers = result.get("kept", ())
+    shown = {**result, "removed": [name for name in result["removed"] if name not in removed_with_servers]}
+    lines = [
+        f"{change}: {some(shown[change], MAX_NAMED)}" for change in ("added", "removed", "changed") if shown.get(change)
+    ]
+    lines += [f"{name} left the fleet but has servers: counts as down" for name in removed_with_servers]
     if result.get("waiting"):
         lines.append(f"waiting: {', '.join(result['waiting'])} (restart the service to apply these options)")
-    moved = bool(lines)
+    changed = bool(lines)
     if result.get("unserved"):
         lines.append(
             f"unserved: {', '.join(result['unserved'])} (no running jetbridge compute selects them with --host)"
         )
-    return lines if moved else [*lines, "nothing has changed"]
+    return lines if changed else [*lines, "nothing has changed"]
 
 
 @fleet.command()

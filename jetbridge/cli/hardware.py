@@ -141,7 +141,7 @@ def health(
         print_json(found)
     else:
         first: dict[tuple[str, str], dict[str, Any]] = {}
-        for each in found:  # the VFs and companions of a card repeat its problem
+        for each in found:  # the VFs and companion functions (such as audio) of a card repeat its problem
             first.setdefault((each["host"], str(each["health"])), {**each, "addresses": []})["addresses"].append(
                 each["address"]
             )

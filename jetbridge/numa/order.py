@@ -10,7 +10,7 @@ from jetbridge.pci.fit import Choice, Effect
 from jetbridge.pci.pool import Pool, free_cards
 
 ScoredChoice = tuple[Effect, Choice]
-"""A choice of devices, preceded by its ``effect``."""
+"""A choice of devices, preceded by its score from ``pci.fit.effect``. A lower score is better."""
 
 
 def ordered_cells(
@@ -28,25 +28,25 @@ def ordered_cells(
 
     A guest without devices avoids nodes that have devices. A guest with devices prefers the nodes with the most of
     those it requests, regardless of ``packing``. For a single-node guest, nodes that serve every request rank by
-    ``effect``: closest devices, then fewest groups split. Ties go to the node with the fewest free devices.
+    score: closest devices, then fewest device groups split. Ties go to the node with the fewest free devices.
     """
     if len(host.cells) <= len(guest.cells):
         return host.cells
-    shared = guest.cpu_policy in (None, CpuPolicy.SHARED)
-    serving = {id(pool) for _, matching in wanted for pool in matching}
-    here = {cell.id: [pool for pool in pools if pool.numa_node == cell.id] for cell in host.cells}
-    has = {cell.id: _count_requested_devices(cell.id, wanted) for cell in host.cells}
+    shared_cpus = guest.cpu_policy in (None, CpuPolicy.SHARED)
+    candidate_pool_ids = {id(pool) for _, matching in wanted for pool in matching}
+    pools_by_node = {cell.id: [pool for pool in pools if pool.numa_node == cell.id] for cell in host.cells}
+    device_counts = {cell.id: _count_requested_devices(cell.id, wanted) for cell in host.cells}
 
-    alone = [cell.id for cell in host.cells if has[cell.id]] if len(guest.cells) == 1 else []
-    effects = {cell: found[0] for cell in alone if (found := fit_on_nodes(frozenset({cell}))) is not None}
+    single_nodes = [cell.id for cell in host.cells if device_counts[cell.id]] if len(guest.cells) == 1 else []
+    scores = {cell: found[0] for cell in single_nodes if (found := fit_on_nodes(frozenset({cell}))) is not None}
 
     def rank(cell: HostCell) -> tuple[float, ...]:
         free_memory = cell.memory_mb - cell.memory_usage_mb
-        free_cpus = -cell.cpu_usage if shared else len(cell.pinnable - cell.pinned)
+        free_cpus = -cell.cpu_usage if shared_cpus else len(cell.pinnable - cell.pinned)
         free = (free_cpus, free_memory) if packing else (-free_cpus, -free_memory)
-        requested = free_cards(pool for pool in here[cell.id] if id(pool) in serving)
-        first = effects.get(cell.id) or (inf, -has[cell.id])
-        return (*first, *requested, *free_cards(here[cell.id]), *free)
+        requested = free_cards(pool for pool in pools_by_node[cell.id] if id(pool) in candidate_pool_ids)
+        score = scores.get(cell.id) or (inf, -device_counts[cell.id])
+        return (*score, *requested, *free_cards(pools_by_node[cell.id]), *free)
 
     return tuple(sorted(host.cells, key=rank))
 

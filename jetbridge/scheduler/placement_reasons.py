@@ -19,7 +19,7 @@ from jetbridge.placement.names import CUSTOM, is_trait
 from jetbridge.reasons import Reason, counted
 
 CONFLICT = "placement.room"
-"""The rule of a refusal that a retry may fix: a concurrent request took the resources after the query."""
+"""The rule ID for insufficient capacity at allocation: a concurrent request took the resources. A retry may succeed."""
 
 MAX_CARDS_SHOWN = 4
 """The number of cards per host whose usage a refusal shows. Reading it from Placement costs two or three requests."""
@@ -38,7 +38,7 @@ class CardUsage:
     amounts: Mapping[str, tuple[int, int]] = field(default_factory=dict)
     missing_traits: Collection[str] = ()
     forbidden_traits: Collection[str] = ()
-    withheld: str | None = None  # as in DeviceInventory
+    withheld: str | None = None  # why the card is not offered, as in DeviceInventory
 
     def __str__(self) -> str:
         if self.withheld == NO_INSTANCES:
@@ -84,6 +84,7 @@ def none_free(
     """Return the reason for a group that no provider can serve.
 
     ``reserved`` counts the alias's devices that are free in the database but reserved in Placement.
+    ``left_to_ports`` is a message about matching devices that a ``physical_network`` tag restricts to SR-IOV ports.
     """
     text = f"Placement has no free {describe_group(group)}{describe_cards(cards)}"
     if reserved:
@@ -117,7 +118,7 @@ def _candidate_list_hint(group: RequestGroup) -> str:
 
 
 def unknown(error: PlacementUnknownName, left_to_ports: str = "") -> Reason:
-    """Return the reason for a trait or class that Placement does not know."""
+    """Return the reason for a trait or class that Placement does not know. ``left_to_ports`` is as in ``none_free``."""
     cause = "no host has ever reported it"
     hint = "compare the name with the resource_class and traits of [pci]device_spec"
     if left_to_ports:

@@ -7,11 +7,11 @@ from collections.abc import Callable
 
 
 class Moment(enum.StrEnum):
-    """Where a process can die around a step."""
+    """The points around a step at which a test can inject a failure or a crash."""
 
     BEFORE_RECORD = "before-record"  # the previous step has ended, and this one has not begun
-    RECORDED = "recorded"
-    CHANGED = "changed"
+    RECORDED = "recorded"  # the step is recorded as running, and its function or part is about to run
+    CHANGED = "changed"  # the function or part has made its changes and returned
 
 
 Observer = Callable[[str, Moment], None]

@@ -1,4 +1,4 @@
-"""jetbridge uninstall below a folder, with libvirt's in-memory driver. tests/stock runs it under systemd."""
+"""jetbridge uninstall with a temporary --root, and libvirt's in-memory driver. tests/stock runs it under systemd."""
 
 import json
 import shutil

@@ -1,4 +1,4 @@
-"""Administrator tasks of the random operations, done as the manual says: images, backups, renames and cleaning."""
+"""Administrator actions for the randomised long-running tests: images, backups, renames and cleaning."""
 
 import json
 import shutil

@@ -41,7 +41,7 @@ objects.register_all()
 logging.disable(logging.CRITICAL)
 
 
-# --- values -----------------------------------------------------------------------------------
+# --- Nova objects -----------------------------------------------------------------------------
 
 
 def host_topology(cells):
@@ -96,7 +96,7 @@ def guest_topology(guest):
 def requests_of(wanted):
     found = []
     for one in wanted:
-        facts = {"numa_policy": one["numa_policy"]} if one.get("numa_policy") else {}
+        fields = {"numa_policy": one["numa_policy"]} if one.get("numa_policy") else {}
         found.append(
             objects.InstancePCIRequest(
                 count=one["count"],
@@ -104,24 +104,24 @@ def requests_of(wanted):
                 alias_name=one["alias_name"],
                 request_id=one["request_id"],
                 requester_id=one.get("requester_id"),
-                **facts,
+                **fields,
             )
         )
     return found
 
 
 def device_of(row):
-    facts = {
+    fields = {
         key: row.get(key) for key in ("address", "vendor_id", "product_id", "dev_type", "numa_node", "parent_addr")
     }
     return objects.PciDevice(
-        compute_node_id=1, dev_id="d", label="l", status="available", request_id=None, extra_info={}, **facts
+        compute_node_id=1, dev_id="d", label="l", status="available", request_id=None, extra_info={}, **fields
     )
 
 
 def pci_stats_of(rows, specs, topology):
     """Build pools from the free devices, with PFs and VFs linked, as Nova's PCI tracker does."""
-    summary = stats.PciDeviceStats(topology, dev_filter=whitelist.Whitelist(specs))
+    device_stats = stats.PciDeviceStats(topology, dev_filter=whitelist.Whitelist(specs))
     devices = [device_of(row) for row in rows]
     known = {device.address: device for device in devices}
     for device in devices:
@@ -132,11 +132,11 @@ def pci_stats_of(rows, specs, topology):
             device.parent_device.child_devices.append(device)
     for device, row in zip(devices, rows, strict=True):
         if row.get("free", True):
-            summary.add_device(device)
-    return summary
+            device_stats.add_device(device)
+    return device_stats
 
 
-# --- questions --------------------------------------------------------------------------------
+# --- queries ----------------------------------------------------------------------------------
 
 
 def ask_version():
@@ -145,10 +145,10 @@ def ask_version():
 
 def ask_match(specs, devices):
     """Return the tags of each device's matching device_spec, or None if none matches."""
-    lines = whitelist.Whitelist(specs)
+    device_specs = whitelist.Whitelist(specs)
     found = []
     for device in devices:
-        spec = lines.get_devspec(device_of(device))
+        spec = device_specs.get_devspec(device_of(device))
         found.append(None if spec is None else spec.get_tags())
     return found
 
@@ -168,37 +168,40 @@ def ask_fit(specs, devices, requests, cells, topology):
     chosen = None
     if cells is not None:
         chosen = [objects.InstanceNUMACell(id=cell, cpuset=set(), pcpuset=set(), memory=1) for cell in cells]
-    alone = []
+    candidates_per_request = []
     for request in requests_of(requests):
-        summary = pci_stats_of(devices, specs, numa)
-        pools = summary._filter_pools(summary.pools, request, chosen, [])
-        alone.append(None if pools is None else sorted(device.address for pool in pools for device in pool["devices"]))
+        device_stats = pci_stats_of(devices, specs, numa)
+        pools = device_stats._filter_pools(device_stats.pools, request, chosen, [])
+        candidates_per_request.append(
+            None if pools is None else sorted(device.address for pool in pools for device in pool["devices"])
+        )
     try:
         taken = pci_stats_of(devices, specs, numa).consume_requests(requests_of(requests), chosen)
     except nova.exception.PciDeviceRequestFailed:
         taken = None
-    return {"fits": taken is not None, "alone": alone}
+    return {"fits": taken is not None, "alone": candidates_per_request}
 
 
 def ask_numa(host, guest, specs, devices, requests, limits):
     """Return whether a guest and its devices fit on the host's NUMA nodes."""
     topology = host_topology(host)
-    summary = pci_stats_of(devices, specs, topology)
+    device_stats = pci_stats_of(devices, specs, topology)
     bounds = None
     if limits:
         bounds = objects.NUMATopologyLimits(
             cpu_allocation_ratio=limits[0], ram_allocation_ratio=limits[1], network_metadata=networks_of(guest)
         )
     fitted = hardware.numa_fit_instance_to_host(
-        topology, guest_topology(guest), None, limits=bounds, pci_requests=requests_of(requests), pci_stats=summary
+        topology, guest_topology(guest), None, limits=bounds, pci_requests=requests_of(requests), pci_stats=device_stats
     )
     return bool(fitted)
 
 
-# --- figures ----------------------------------------------------------------------------------
+# --- benchmarks -------------------------------------------------------------------------------
 
 
 def _cpu(work, repeat):
+    """Return the median CPU time of ``work``, in seconds."""
     taken = []
     for _ in range(repeat):
         gc.collect()
@@ -212,9 +215,11 @@ def time_filter_pass(states, requests, repeat):
     """Time one pass of PciPassthroughFilter over hosts given as ``[pools, cells]``."""
     hosts = []
     for number, (pools, cells) in enumerate(states):
-        summary = stats.PciDeviceStats(host_topology(cells), stats=pci_device_pool.from_pci_stats(copy.deepcopy(pools)))
+        device_stats = stats.PciDeviceStats(
+            host_topology(cells), stats=pci_device_pool.from_pci_stats(copy.deepcopy(pools))
+        )
         host = host_manager.HostState(f"h{number}", f"h{number}", "cell1")
-        host.pci_stats, host.numa_topology = summary, summary.numa_topology
+        host.pci_stats, host.numa_topology = device_stats, device_stats.numa_topology
         hosts.append(host)
     spec = objects.RequestSpec(
         pci_requests=objects.InstancePCIRequests(instance_uuid=str(uuid.uuid4()), requests=requests_of(requests)),
@@ -238,23 +243,23 @@ def time_pools(specs, devices):
     created = []
 
     def once():
-        summary = stats.PciDeviceStats(objects.NUMATopology(cells=[]), dev_filter=whitelist.Whitelist(specs))
+        device_stats = stats.PciDeviceStats(objects.NUMATopology(cells=[]), dev_filter=whitelist.Whitelist(specs))
         for row in rows:
-            summary.add_device(row)
-        created[:] = [len(summary.pools)]
+            device_stats.add_device(row)
+        created[:] = [len(device_stats.pools)]
 
     return {"seconds": _cpu(once, 1), "pools": created[0]}
 
 
 def time_numa(host, guest, specs, devices, requests, repeat):
     topology = host_topology(host)
-    summary = pci_stats_of(devices, specs, topology)
+    device_stats = pci_stats_of(devices, specs, topology)
     wanted, requested, fitted = guest_topology(guest), requests_of(requests), []
 
     def once():
         fitted[:] = [
             hardware.numa_fit_instance_to_host(
-                topology, copy.deepcopy(wanted), None, limits=None, pci_requests=requested, pci_stats=summary
+                topology, copy.deepcopy(wanted), None, limits=None, pci_requests=requested, pci_stats=device_stats
             )
         ]
 
@@ -263,13 +268,13 @@ def time_numa(host, guest, specs, devices, requests, repeat):
 
 def time_claim(specs, devices, requests, repeat):
     """Time claiming devices from the pools and releasing them."""
-    summary = pci_stats_of(devices, specs, objects.NUMATopology(cells=[]))
+    device_stats = pci_stats_of(devices, specs, objects.NUMATopology(cells=[]))
     requested = requests_of(requests)
 
     def once():
         for _ in range(repeat):
-            for device in summary.consume_requests(requested, None):
-                summary.add_device(device)
+            for device in device_stats.consume_requests(requested, None):
+                device_stats.add_device(device)
 
     return {"seconds": _cpu(once, 5) / repeat}
 
@@ -304,6 +309,7 @@ def ask_guest_settings(vcpus, specs, properties):
     }
 
 
+# The query handlers, by name.
 QUESTIONS = {
     name: function for name, function in itertools.chain(globals().items()) if name.startswith(("ask_", "time_"))
 }
@@ -313,9 +319,9 @@ def main():
     replies = os.fdopen(os.dup(1), "w")  # keep stray prints out of the replies
     os.dup2(2, 1)
     for line in sys.stdin:
-        question = json.loads(line)
+        query = json.loads(line)
         try:
-            result = {"answer": QUESTIONS[question.pop("ask")](**question)}
+            result = {"answer": QUESTIONS[query.pop("ask")](**query)}
         except Exception as error:
             result = {"raised": type(error).__name__, "text": str(error)}
         replies.write(json.dumps(result, default=str) + "\n")

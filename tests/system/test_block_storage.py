@@ -269,12 +269,12 @@ def test_a_host_with_volumes_stays_until_an_admin_force_deletes_them(launch):
 
 @pytest.mark.parametrize("mount_point_stays", [False, True])
 def test_nothing_is_created_or_forgotten_while_the_disk_is_not_mounted(launch, tmp_path, mount_point_stays):
-    folder, away = tmp_path / "disk", tmp_path / "unmounted"
+    folder, unmounted = tmp_path / "disk", tmp_path / "unmounted"
     folder.mkdir()
     cloud = launch(ONE_HOST, Settings(volume_dir=folder))
     storage = BlockStorage(cloud)
     kept, deleted = storage.create(), storage.create()
-    folder.rename(away)
+    folder.rename(unmounted)
     if mount_point_stays:
         folder.mkdir()
     failed = storage.ok("POST", "/volumes", {"volume": {"size": 1}})["volume"]["id"]
@@ -291,7 +291,7 @@ def test_nothing_is_created_or_forgotten_while_the_disk_is_not_mounted(launch, t
     assert cloud.wait(cloud.boot(cloud.flavor("f", {})), "ACTIVE")
     assert list(folder.glob("*")) == []
     assert folder.exists() == mount_point_stays
-    away.replace(folder)
+    unmounted.replace(folder)
     cloud.agent("h1").periodic()
     storage.wait_gone(deleted)
     assert [each.stem for each in folder.glob("*.raw")] == [kept]
@@ -319,8 +319,8 @@ def test_a_restore_loses_no_volume(launch, tmp_path):
     later = ana.create(2, name="later", metadata={"a": "b"})
     write_data(ana.file(later), "results")
     snapshot = ana.snapshot(later)
-    stranger = ana.file(later).with_stem(SERVER)
-    shutil.copy(ana.file(later), stranger)
+    unknown_file = ana.file(later).with_stem(SERVER)
+    shutil.copy(ana.file(later), unknown_file)
     cloud.stop()
     restore_backup(tmp_path / "backup", cloud.state, lambda text: None)
     cloud.start()
@@ -335,7 +335,7 @@ def test_a_restore_loses_no_volume(launch, tmp_path):
         f"{deleted} has no file",
     ]
     ana.delete(deleted)
-    assert stranger.exists()
+    assert unknown_file.exists()
 
 
 @pytest.mark.parametrize(

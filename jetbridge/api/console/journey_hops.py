@@ -1,4 +1,8 @@
-"""Explains a span: its purpose, the data it carried, and whether it caused or undid a failure. Pure."""
+"""Explains a span: its purpose, the data it carried, and whether it caused a failure or was part of a rollback. Pure.
+
+A journey is the trace of one request, and a hop is one of its spans. ``Span.what`` is the span's operation name, and
+``Span.essentials`` holds its attributes.
+"""
 
 from __future__ import annotations
 
@@ -59,7 +63,7 @@ HOPS = {
     "libvirt import_disk": ("Put an imported disk in place", "The disk of the export replaces the new guest's empty one."),
     "libvirt delete_guest_files": ("Delete the guest's disk", "The guest's files are removed from the host."),
 }  # fmt: skip
-"""Keyed by service and operation."""
+"""The title and explanation of a span, keyed by its target service and operation."""
 
 WORKFLOW_STEPS = {
     "select-host": ("Hand the build to the conductor", "The API has turned the flavor into a request spec. Every later step reads that stored copy."),
@@ -107,7 +111,7 @@ WORKFLOW_STEPS = {
     "clean": ("Clean up the host", "The host releases those devices and deletes those disks."),
     "finish": ("Finish the operation", "The conductor settles the allocation and the server's status."),
 }  # fmt: skip
-"""Keyed by the step of ``model.workflow`` that a message starts."""
+"""The title and explanation of a span, keyed by the step of ``model.workflow`` that a message starts."""
 
 RETURNED_BUILD = ("Return the failed build", "The host has undone its changes. The conductor tries another host or marks the server as failed.")  # fmt: skip
 LEFT_QUEUE = ("Leave the queue", "The wait has ended, and the scheduler hands the request back to the conductor.")
@@ -121,7 +125,11 @@ _UNDO_VERBS = ("destroy", "undefine", "delete", "release", "clear", "detach")
 
 @dataclass(frozen=True)
 class Facts:
-    """``devices`` were held at some time during the request. ``node`` is the server's present host."""
+    """The database records that explain a request's spans.
+
+    ``devices`` were assigned at some time during the request. ``verdicts`` are the scheduler's filter results.
+    ``node`` is the server's current host.
+    """
 
     server: Server
     spec: RequestSpec | None
@@ -165,7 +173,7 @@ def _leaves_queue(span: Span) -> bool:
 
 
 def request_forms(span: Span, facts: Facts) -> list[dict[str, str]]:
-    """Return the forms of the device request that appear in this hop: alias, request, pool, device or xml."""
+    """Return the representations of the device request in this span: alias, request, pool, device or xml."""
     service = service_of(span.target)
     found: dict[str, list[str]] = {"xml": span.essentials.get("xml", "").splitlines()}
     if service == "api" and facts.spec:
@@ -199,7 +207,7 @@ def _requests(spec: RequestSpec) -> Iterator[str]:
 
 
 def device_models(facts: Facts) -> list[str]:
-    """Return the device models that the request uses."""
+    """Return the request's device assignment methods, such as alias passthrough or vGPU."""
     spec = facts.spec
     if spec is None:
         return []
@@ -215,25 +223,27 @@ def device_models(facts: Facts) -> list[str]:
 
 
 def cause_of(trace: Sequence[Step]) -> int | None:
-    """Return the index of the hop at which a failed request first went wrong."""
-    failed = [at for at, step in enumerate(trace) if step.span.error or _returns_build(step.span)]
+    """Return the index of the span that caused the request to fail."""
+    failed = [index for index, step in enumerate(trace) if step.span.error or _returns_build(step.span)]
     if not failed:
-        # The error arose between two calls, so the last hop before the rollback is the closest.
+        # The error arose between two calls, so the last span before the rollback is the closest.
         rollback = (
-            at for at, step in enumerate(trace) if step.span.essentials.get("step") in (*_ROLLBACK_STEPS, "release")
+            index
+            for index, step in enumerate(trace)
+            if step.span.essentials.get("step") in (*_ROLLBACK_STEPS, "release")
         )
         return max(next(rollback, len(trace)) - 1, 0) if trace else None
-    resumed = max((at for at, step in enumerate(trace) if _leaves_queue(step.span)), default=0)
-    failed = [at for at in failed if at >= resumed] or failed  # the refusal that led to a wait is no failure
+    resumed = max((index for index, step in enumerate(trace) if _leaves_queue(step.span)), default=0)
+    failed = [index for index in failed if index >= resumed] or failed  # ignore the refusal that queued the request
     cause = failed[0]
-    for at in failed[1:]:  # an error passes up through the calls that wait for it
-        if trace[cause].span.error and trace[at].span.parent_id == trace[cause].span.span_id:
-            cause = at
+    for index in failed[1:]:  # errors propagate to parent spans, so take the innermost
+        if trace[cause].span.error and trace[index].span.parent_id == trace[cause].span.span_id:
+            cause = index
     return cause
 
 
 def is_undo(span: Span, action: str, after_failure: bool) -> bool:
-    """Whether a hop of a request with a failure reversed an earlier change. A boot removes things only to undo."""
+    """Return whether a span of a failed request is part of a rollback. In a server create, every removal is."""
     if span.essentials.get("step") in _ROLLBACK_STEPS:
         return after_failure
     removed = span.what.lower().startswith(_UNDO_VERBS) and not span.error and span.essentials.get("status") != "404"

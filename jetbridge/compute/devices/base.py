@@ -70,7 +70,7 @@ class Fit:
     predecessor: Claim | None = None
     """The server's current claim, in a resize on the same host. Its devices count as free."""
     shared: dict[str, str | None] = field(default_factory=dict)
-    """Drivers list here the predecessor's devices that the new claim reuses, with any note that ``exchange`` needs."""
+    """Drivers list here the predecessor's devices that the new claim reuses, with any driver data that ``exchange`` needs."""
 
 
 @dataclass(frozen=True)
@@ -82,9 +82,9 @@ class Scan:
     watched: frozenset[str] = frozenset()
     """The PCI functions whose health the drivers need."""
     whole: frozenset[str] = frozenset()
-    """The PCI functions that a kind other than PCI passthrough assigns undivided."""
+    """The PCI functions that a kind other than PCI passthrough assigns as whole devices, such as accelerators."""
     survey: Survey | None = None
-    """The health of the watched functions."""
+    """The health check results for the functions in ``watched``."""
 
 
 @dataclass(frozen=True)
@@ -125,7 +125,7 @@ class HostView:
 class AuditFinding:
     """One result of an audit.
 
-    - ``ledger`` is the category: ``devices``, ``vgpus``, ``domains`` or ``allocations``.
+    - ``ledger`` is the category of records that was compared: ``devices``, ``vgpus``, ``domains`` or ``allocations``.
     - ``subject`` names the device, vGPU, domain, server or provider.
     - ``notice`` marks a finding that is informational and not an inconsistency.
     """
@@ -165,10 +165,11 @@ class DeviceDriver:
     step: ClassVar[str | None] = None
     """The name of the step that runs ``prepare`` and ``teardown``. None if the driver has neither."""
     noun: ClassVar[str] = "devices"
+    """The plural name of the kind's devices in messages."""
     single_binding: ClassVar[bool] = False
     """Only one claim of a server can be prepared at a time, so a move tears down the source first."""
     independent_devices: ClassVar[bool] = True
-    """False if several devices of this kind can conflict in one guest. A failed start with several quarantines none."""
+    """False if several devices of this kind can conflict in one guest. If a start with several fails, none is quarantined."""
 
     def reserve(self, tx: HostTransaction, claim: Claim, fit: Fit) -> None:
         """Assign devices to the claim, in the database only. Raise ``ComputeResourcesUnavailable`` to refuse it."""
@@ -340,4 +341,7 @@ class CleansDevices(Protocol):
         """Start to clean the released devices."""
 
     def clean(self, address: str, background: Background, changed: Callable[[], None], *, by_hand: bool) -> str:
-        """Clean one device on request, and return the cleaning's state. Raise ``NotFound`` for another kind's."""
+        """Clean one device on request, and return the cleaning's state. Raise ``NotFound`` for a device of another kind.
+
+        ``by_hand`` marks the device as clean without running the cleaner.
+        """

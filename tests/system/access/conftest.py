@@ -1,3 +1,5 @@
+"""Collects the access-control test cases (``ROWS``), and starts the cloud that they share (``world``)."""
+
 import importlib
 import pkgutil
 from dataclasses import replace

@@ -22,7 +22,7 @@ Reports = Sequence[Mapping[str, Any]]
 
 
 def read_lines(host: AgentHost) -> tuple[AcceleratorSpec, ...]:
-    """Parse ``[accelerator]device_spec``. Raises ``InvalidConfiguration``."""
+    """Parse each line of ``[accelerator]device_spec``. Raises ``InvalidConfiguration``."""
     return parse_accelerator_specs(host.settings.accelerator_device_spec, SysfsFacts(host.files))
 
 
@@ -31,32 +31,32 @@ def store_accelerators(host: AgentHost, node: ComputeNode, reports: Reports | No
 
     Raises ``InvalidConfiguration``, and changes nothing, if device_spec contradicts the hardware.
     """
-    lines = read_lines(host)
-    held: Holders = {}
-    if lines and reports is not None:
+    specs = read_lines(host)
+    used_by_unknown_domains: Holders = {}
+    if specs and reports is not None:
         try:
-            held = unknown_holders(host)
+            used_by_unknown_domains = unknown_holders(host)
         except HypervisorError as error:
             logger.error(
                 "Accelerators of host %s are not offered until its domains can be listed: %s", host.name, error
             )
             reports = None
 
-    def wanted(conn: Connection) -> Changes:
+    def pending_changes(conn: Connection) -> Changes:
         known = accelerators.of_host(conn, node.id)
         if reports is None:
             return Changes()
-        present = declared(lines, reports, node.id, node.hypervisor_hostname, host.new_id)
+        present = declared(specs, reports, node.id, node.hypervisor_hostname, host.new_id)
         unusable = (
             {*device_health.problems(conn, node.id), *_renumbered_addresses(conn, node, reports)} if present else set()
         )
-        return changes(known, mark_held(present, known, held.keys() | unusable))
+        return changes(known, mark_held(present, known, used_by_unknown_domains.keys() | unusable))
 
     def write(conn: Connection) -> Changes:
         compute_nodes.lock(conn, node.id)
         if reports is None:
             accelerators.mark_unknown(conn, node.id)
-        change = wanted(conn)
+        change = pending_changes(conn)
         accelerators.remove_handles(conn, change.handles_removed)
         for gone in change.removed:
             accelerators.remove(conn, gone)
@@ -65,7 +65,9 @@ def store_accelerators(host: AgentHost, node: ComputeNode, reports: Reports | No
         return change
 
     with host.database.read() as conn:
-        unchanged = not wanted(conn).any and (reports is not None or not accelerators.has_ok_handle(conn, node.id))
+        unchanged = not pending_changes(conn).any and (
+            reports is not None or not accelerators.has_ok_handle(conn, node.id)
+        )
     if unchanged:
         return
     change = host.database.write(write)

@@ -1,4 +1,4 @@
-"""Discovers the cards that carry vGPUs, and reports one resource provider for each."""
+"""Discovers the vGPU-capable cards, and reports one resource provider for each."""
 
 from __future__ import annotations
 
@@ -146,12 +146,12 @@ def contribute(host: AgentHost, node: ComputeNode, observed: Mapping[str, Observ
     with host.database.read() as conn:
         cards = vgpu_cards.of_node(conn, node.id)
         consumers = claims.consumers_of_node(conn, node.id)
-        held = [vgpu for vgpu in vgpus.of_node(conn, node.id) if vgpu.server is not None]
-        empty = [card for card in cards if not card.totals]
-        unhealthy = device_health.problems(conn, node.id) if empty else {}
-        reported = {record.name for record in providers.of_node(conn, node.id)} if empty else set()
-    # Deleting the provider of a card that will return would lose the traits and aggregates that operators set.
-    paused = [card for card in empty if not card.functions or card.address in unhealthy]
+        assigned = [vgpu for vgpu in vgpus.of_node(conn, node.id) if vgpu.server is not None]
+        without_capacity = [card for card in cards if not card.totals]
+        unhealthy = device_health.problems(conn, node.id) if without_capacity else {}
+        reported = {record.name for record in providers.of_node(conn, node.id)} if without_capacity else set()
+    # Keep the provider of a temporarily unavailable card: deleting it would lose its operator-set traits and aggregates.
+    unavailable = [card for card in without_capacity if not card.functions or card.address in unhealthy]
     children = tuple(
         Provider(
             provider_name(node, card.name),
@@ -159,10 +159,10 @@ def contribute(host: AgentHost, node: ComputeNode, observed: Mapping[str, Observ
             frozenset({OWNER_TRAIT}),
         )
         for card in cards
-        if card.totals or (card in paused and provider_name(node, card.name) in reported)
+        if card.totals or (card in unavailable and provider_name(node, card.name) in reported)
     )
     amounts: dict[tuple[str, str, str], int] = {}
-    for vgpu in held:
+    for vgpu in assigned:
         key = (consumers.get(vgpu.claim_uuid, str(vgpu.server)), provider_name(node, vgpu.card), vgpu.resource_class)
         amounts[key] = amounts.get(key, 0) + 1
     return Contribution(
