@@ -13,7 +13,8 @@ _LIMITS = tuple(f"hw:cpu_max_{part}" for part in CPU_PARTS)
 def cpu_topology(settings: GuestSettings, vcpus: int, numa_nodes: int = 1) -> tuple[int, int, int]:
     """Return sockets, cores and threads. Raises ``NotSupported`` if no topology has ``vcpus`` CPUs.
 
-    An image's counts are preferences, as in Nova. After those, it prefers few threads, then one socket per NUMA node if there are several, then many sockets.
+    A flavor's counts are requirements, and an image's are preferences, as in Nova. Among the topologies that match the
+    image best, prefer few threads, then one socket per NUMA node if there are several, then many sockets.
     """
     counts = [name for name in _COUNTS if name in settings.entries]
     # An image's topology replaces the flavor's as a whole.

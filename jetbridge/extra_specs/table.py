@@ -186,6 +186,7 @@ BY_NAME = {key.name: key for key in KEYS}
 
 
 def _finder(keys: dict[str, Key]) -> Callable[[str], Key | None]:
+    """Return a function that looks up a key by spelling. ``*`` in a spelling matches any text, and ``#`` a number."""
     patterns = [
         (re.compile(re.escape(spelling).replace(r"\*", ".*").replace(r"\#", "[0-9]+")), key)
         for spelling, key in keys.items()

@@ -110,11 +110,11 @@ def _capacity(
 ) -> CardCapacity:
     first = parents[0]
     names = {parent.name for parent in parents}
-    here = [instance for instance in instances if instance.parent in names and instance.type == kind.id]
+    on_card = [instance for instance in instances if instance.parent in names and instance.type == kind.id]
     of_type = [vgpu for vgpu in ours if (vgpu.card, vgpu.type) == (first.card, kind.id)]
-    foreign = [instance for instance in here if instance.active and not any(vgpu.is_(instance) for vgpu in ours)]
+    foreign = [instance for instance in on_card if instance.active and not any(vgpu.is_(instance) for vgpu in ours)]
     missing = Counter(
-        vgpu.parent for vgpu in of_type if not any(instance.active and vgpu.is_(instance) for instance in here)
+        vgpu.parent for vgpu in of_type if not any(instance.active and vgpu.is_(instance) for instance in on_card)
     )
     free_slots: dict[str, int] = {}
     limit = None

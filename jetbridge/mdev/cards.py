@@ -1,4 +1,7 @@
-"""Summarises vGPU cards for display and for Placement."""
+"""Summarises vGPU cards for display and for Placement.
+
+``ours`` are the vGPUs that Jetbridge manages, and ``found`` is the result of ``capacity.capacities``.
+"""
 
 from __future__ import annotations
 
@@ -56,25 +59,25 @@ def cards_of(host: HostVgpus, found: Sequence[CardCapacity], ours: Sequence[Vgpu
 def with_history(
     cards: Sequence[Card], stored: Sequence[Card], present: Container[str], incomplete: Container[str]
 ) -> tuple[Card, ...]:
-    """Carry cards over a host reboot, by name.
+    """Merge the discovered cards with the ``stored`` ones, so that they survive a host reboot. Cards match by name.
 
     A ``present`` card stays while it has no VFs. An ``incomplete`` card lacks vGPUs that servers own, so its driver
     overstates the free capacity, and its totals may not grow.
     """
     before = {card.name: card for card in stored}
-    kept = []
+    capped = []
     for card in cards:
         old = before.get(card.name, card).totals if card.name in incomplete else card.totals
-        kept.append(
+        capped.append(
             replace(card, totals={name: min(total, old[name]) for name, total in card.totals.items() if name in old})
         )
     names = {card.name for card in cards}
-    waiting = (
+    awaiting_vfs = (
         Card(card.name, card.address, card.kind, 0)
         for card in stored
         if card.name in present and card.name not in names
     )
-    return (*kept, *waiting)
+    return (*capped, *awaiting_vfs)
 
 
 def _card(

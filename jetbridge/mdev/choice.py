@@ -1,4 +1,7 @@
-"""Selects vGPUs on a card, reusing free ones before creating new ones."""
+"""Selects vGPUs on a card, reusing free ones before creating new ones.
+
+``ours`` are the vGPUs that Jetbridge manages. A capacity's ``room`` counts the free slots of each parent device.
+"""
 
 from __future__ import annotations
 
@@ -38,15 +41,15 @@ def choose(
         raise PlacementOutdated(reason=_no_capacity(wanted, found))
     idle = sorted(idle_of(capacity, ours), key=lambda vgpu: (vgpu.state is not State.READY, vgpu.parent, vgpu.uuid))
     reused = [replace(vgpu, server=server, resource_class=wanted.resource_class) for vgpu in idle[: wanted.amount]]
-    places = [parent for parent, count in capacity.room.items() for _ in range(min(count, wanted.amount))]
-    new = places[: min(wanted.amount - len(reused), capacity.creatable)]
-    if len(reused) + len(new) < wanted.amount:
+    free_slots = [parent for parent, count in capacity.room.items() for _ in range(min(count, wanted.amount))]
+    new_parents = free_slots[: min(wanted.amount - len(reused), capacity.creatable)]
+    if len(reused) + len(new_parents) < wanted.amount:
         foreign = f", {capacity.foreign} created outside Jetbridge" if capacity.foreign else ""
         raise PlacementOutdated(
             reason=f"card {capacity.card} has {capacity.free} of {capacity.total} vGPUs of type {capacity.type.id} ({wanted.resource_class}) left,"
             f" {wanted.amount} wanted{foreign}"
         )
-    return (*reused, *(_new(capacity, parent, wanted.resource_class, server, new_uuid()) for parent in new))
+    return (*reused, *(_new(capacity, parent, wanted.resource_class, server, new_uuid()) for parent in new_parents))
 
 
 def _new(capacity: CardCapacity, parent: str, resource_class: str, server: str, uuid: str) -> Vgpu:

@@ -215,12 +215,12 @@ def _select_cpus(host: HostCell, need: CellNeed) -> Sequence[int] | Shortage:
     if packed is not None:
         return packed
     if need.thread_policy is ThreadPolicy.REQUIRE:
-        whole = sum(len(group) for group in groups if len(group) > 1)
+        usable_threads = sum(len(group) for group in groups if len(group) > 1)
         return Shortage(
             "numa.pinning",
             f"a guest NUMA node needs {_pinned_cpus_text(need)} on cores with at least two free threads",
-            f"the most of them free in one host node is {whole}",
-            whole,
+            f"the most of them free in one host node is {usable_threads}",
+            usable_threads,
         )
     return sorted(free)[:count]
 
@@ -236,12 +236,17 @@ def _one_of_each_core(host: HostCell, need: CellNeed, free: frozenset[int]) -> S
             "thread policy isolate doesn't fit on a host with hyper-threads and cpu_dedicated_set",
             "use a host without one of them, or hw:cpu_thread_policy=prefer or require",
         )
-    whole = sorted(min(core) for core in host.siblings if core <= free)
+    one_per_free_core = sorted(min(core) for core in host.siblings if core <= free)
     count = need.pinned + need.reserved
-    if count <= len(whole):
-        return whole[:count]
+    if count <= len(one_per_free_core):
+        return one_per_free_core[:count]
     text = f"a guest NUMA node needs {_pinned_cpus_text(need)}, each on a core of its own as thread policy isolate asks"
-    return Shortage("numa.cpu", text, f"the most cores that are free in one host node are {len(whole)}", len(whole))
+    return Shortage(
+        "numa.cpu",
+        text,
+        f"the most cores that are free in one host node are {len(one_per_free_core)}",
+        len(one_per_free_core),
+    )
 
 
 def _pinned_cpus_text(need: CellNeed) -> str:

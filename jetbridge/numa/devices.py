@@ -1,4 +1,7 @@
-"""Summarises a request's candidate devices for the NUMA search."""
+"""Summarises a request's candidate devices for the NUMA search.
+
+A pool's ``users`` are the indexes of the requests that could use it. A cell is a host NUMA node.
+"""
 
 from __future__ import annotations
 
@@ -30,8 +33,8 @@ class Devices:
     def __init__(self, pools: Sequence[Pool], requests: Sequence[PciRequest], providers: ProviderChoice | None) -> None:
         self._requests = requests
         self._providers = providers or ProviderChoice()
-        wanted = PoolMatcher(requests, providers)
-        self._users = [(pool, users) for pool in pools if (users := wanted.users(pool))]
+        matcher = PoolMatcher(requests, providers)
+        self._users = [(pool, users) for pool in pools if (users := matcher.users(pool))]
         self.pools = tuple(pool for pool, _ in self._users)
         self.order_free = self._is_order_free()
         self.orders = min(factorial(len(requests)), MAX_ORDERS)
@@ -49,8 +52,8 @@ class Devices:
     def by_request(self) -> list[tuple[int, Sequence[Pool]]]:
         """Return each request's device count and the pools that could serve it."""
         return [
-            (request.count, [pool for pool, users in self._users if at in users])
-            for at, request in enumerate(self._requests)
+            (request.count, [pool for pool, users in self._users if index in users])
+            for index, request in enumerate(self._requests)
         ]
 
     def _is_order_free(self) -> bool:
@@ -60,12 +63,12 @@ class Devices:
         candidate both as a PF and as VFs. Adding host nodes then never hurts, and nodes with equal devices are
         interchangeable.
         """
-        whole = {pool.address for pool in self.pools if pool.dev_type is DeviceType.PF}
+        as_pfs = {pool.address for pool in self.pools if pool.dev_type is DeviceType.PF}
         as_vfs = {pool.address for pool in self.pools if pool.dev_type in VIRTUAL}
         sharing = {users for _, users in self._users}
-        share_policy = all(len({self._requests[at].policy for at in users}) == 1 for users in sharing)
+        share_policy = all(len({self._requests[index].policy for index in users}) == 1 for users in sharing)
         share_all_or_none = sum(len(users) for users in sharing) == len(frozenset[int]().union(*sharing))
-        return whole.isdisjoint(as_vfs) and share_policy and share_all_or_none
+        return as_pfs.isdisjoint(as_vfs) and share_policy and share_all_or_none
 
     # --- equivalent NUMA nodes
 
@@ -104,23 +107,23 @@ class Devices:
             supply = _PoolSupply(pool.dev_type in VIRTUAL, pool.count, near_enough)
             cards.setdefault((pool.numa_node, pool.address), []).append(supply)
         kinds = Counter((node, tuple(card)) for (node, _), card in cards.items())
-        places = {cell.id: (at, cell.socket) for at, cell in enumerate(cells)}
+        places = {cell.id: (index, cell.socket) for index, cell in enumerate(cells)}
         demands = []
         for weights in islice(self._weights([card for _, card in kinds]), MAX_DEMANDS):
             worth = {card: _weighted_supply(card, weights) for _, card in kinds}
-            wanted = sum(weight * self._requests[at].count for at, weight in weights.items())
-            has = [0] * len(cells)
-            shared = Counter[int | None]()
+            wanted = sum(weight * self._requests[index].count for index, weight in weights.items())
+            node_supply = [0] * len(cells)
+            socket_supply = Counter[int | None]()
             for (node, card), count in kinds.items():
                 far, on_socket, near = worth[card]
                 wanted -= far * count
                 if node in places:
-                    at, socket = places[node]
-                    has[at] += (near - on_socket) * count
-                    shared[socket] += (on_socket - far) * count
+                    index, socket = places[node]
+                    node_supply[index] += (near - on_socket) * count
+                    socket_supply[socket] += (on_socket - far) * count
             if wanted > 0:  # otherwise every placement meets it
-                by_cell = tuple(shared[cell.socket] for cell in cells) if any(shared.values()) else ()
-                demands.append(Demand(wanted, tuple(has), by_cell))
+                by_cell = tuple(socket_supply[cell.socket] for cell in cells) if any(socket_supply.values()) else ()
+                demands.append(Demand(wanted, tuple(node_supply), by_cell))
         return demands
 
     def _requests_allowing_remote(self, pool: Pool, users: frozenset[int], *more: NumaPolicy) -> frozenset[int]:
@@ -155,18 +158,18 @@ class Devices:
         """
         first, last = [], []
         decisive = refusal.reasons[0]
-        for at, request in enumerate(self._requests):
-            usable = [pool for pool, users in self._users if at in users]
-            without = sorted(pool.address for pool in usable if pool.numa_node is None)
-            if request.policy is NumaPolicy.REQUIRED and without:
+        for index, request in enumerate(self._requests):
+            usable = [pool for pool, users in self._users if index in users]
+            without_node = sorted(pool.address for pool in usable if pool.numa_node is None)
+            if request.policy is NumaPolicy.REQUIRED and without_node:
                 name = request.alias_name or request.requester_id
                 reason = Reason(
                     "pci.numa",
-                    f"policy required refuses devices without a NUMA node: {', '.join(without)}",
+                    f"policy required refuses devices without a NUMA node: {', '.join(without_node)}",
                     request=name,
                     hint="use the policy legacy or preferred, or a firmware that reports the device's node",
                 )
-                if len(without) == len(usable) and (decisive.rule, decisive.request) == (reason.rule, name):
+                if len(without_node) == len(usable) and (decisive.rule, decisive.request) == (reason.rule, name):
                     first.append(replace(reason, before=decisive.before, after=decisive.after))
                 else:
                     last.append(reason)

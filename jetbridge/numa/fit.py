@@ -1,4 +1,8 @@
-"""Fits a guest topology and its devices on a host. The scheduler and the claim both use it."""
+"""Fits a guest topology and its devices on a host. The scheduler and the claim both use it.
+
+A cell is a NUMA node. A placement lists the index of the host node for each guest node, and ``fits[guest][host]`` says
+whether that host node has the CPUs and memory for that guest node.
+"""
 
 from __future__ import annotations
 
@@ -100,7 +104,7 @@ def _fit_cells(
         return (
             fit(pools, requests, None, providers)
             if chosen is None
-            else served(frozenset(cells[at].id for at in chosen))
+            else served(frozenset(cells[index].id for index in chosen))
         )
 
     networks = network_demands(cells, guest)
@@ -129,7 +133,7 @@ def _fit_cells(
         left_out = _excluded_node_reasons(cells, plans, {pool.numa_node for pool in devices.pools})
         return Refusal((found.reasons[0], *left_out, *found.reasons[1:]))
     placed, choice = found
-    return ServerFit(_placed(guest, [(cells[at], plans[row][at]) for row, at in enumerate(placed)]), choice)
+    return ServerFit(_placed(guest, [(cells[index], plans[row][index]) for row, index in enumerate(placed)]), choice)
 
 
 def _best_connected_placement(
@@ -144,19 +148,19 @@ def _best_connected_placement(
     Ties go to the earlier nodes. Return None if nothing fits, or if there are too many placements to compare.
     ``ordered_cells`` does this comparison for a single-node guest.
     """
-    usable = [at for at in range(len(cells)) if any(row[at] for row in fits)]
-    ways = comb(len(usable), len(fits))
-    if len(fits) == 1 or ways * devices.orders > MAX_COMPARED or not devices.partly_joined:
+    usable = [index for index in range(len(cells)) if any(row[index] for row in fits)]
+    placement_count = comb(len(usable), len(fits))
+    if len(fits) == 1 or placement_count * devices.orders > MAX_COMPARED or not devices.partly_joined:
         return None
 
     def fit_placement(placed: Sequence[int]) -> ScoredChoice | None:
-        return fit_on_nodes(frozenset(cells[at].id for at in placed))
+        return fit_on_nodes(frozenset(cells[index].id for index in placed))
 
-    near = [network.demand for network in networks]
+    demands = [network.demand for network in networks]
     best: tuple[Sequence[int], ScoredChoice] | None = None
     for chosen in combinations(usable, len(fits)):
-        here = [[works and at in chosen for at, works in enumerate(row)] for row in fits]
-        found = find_placement(here, [None] * len(cells), fit_placement, demands=near)
+        fits_on_chosen = [[works and index in chosen for index, works in enumerate(row)] for row in fits]
+        found = find_placement(fits_on_chosen, [None] * len(cells), fit_placement, demands=demands)
         if found is not None and (best is None or found[1][0] < best[1][0]):
             best = found
             if not any(found[1][0]):
@@ -176,17 +180,17 @@ def _first_placement(
     Return None if CPUs, memory and networks alone rule out every placement. ``serve`` fits the devices for a guest on
     the given indexes of ``cells``; with None it ignores NUMA affinity.
     """
-    near = [network.demand for network in networks]
+    network_needs = [network.demand for network in networks]
     found: tuple[Sequence[int], Choice | Refusal] | None
-    found = find_placement(fits, [None] * len(cells), serve, demands=near)
+    found = find_placement(fits, [None] * len(cells), serve, demands=network_needs)
     if found is None:
         return None
-    placed, first = found
-    if isinstance(first, Choice):
-        return placed, first
+    placed, first_result = found
+    if isinstance(first_result, Choice):
+        return placed, first_result
     if devices.order_free:
         # Fail early if the devices do not fit even without affinity, or with every usable node.
-        for chosen in (None, [at for at in range(len(cells)) if any(row[at] for row in fits)]):
+        for chosen in (None, [index for index in range(len(cells)) if any(row[index] for row in fits)]):
             anywhere = serve(chosen)
             if isinstance(anywhere, Refusal):
                 return devices.explained(anywhere)
@@ -196,11 +200,11 @@ def _first_placement(
         return result if isinstance(result, Choice) else None
 
     groups = [cell.socket for cell in cells] if devices.by_socket else None
-    demands = [*near, *devices.demands(cells)]
+    demands = [*network_needs, *devices.demands(cells)]
     limit = min(MAX_PLACEMENTS, MAX_TRIES // devices.orders)
     better = find_placement(fits, devices.fingerprints(cells), served, limit, groups=groups, demands=demands)
     if better is None:
-        return Refusal((*devices.explained(first).reasons, *far_networks(networks)))
+        return Refusal((*devices.explained(first_result).reasons, *far_networks(networks)))
     return better
 
 
@@ -249,18 +253,18 @@ def _excluded_node_reasons(
     cells: Sequence[HostCell], plans: Sequence[Sequence[CellPlan | Shortage]], among: Collection[int | None]
 ) -> tuple[Reason, ...]:
     """Explain why host nodes were excluded, such as having no shared CPUs. Report only the node ids in ``among``."""
-    out: dict[tuple[str, str], dict[int, Shortage]] = {}
+    shortages_by_reason: dict[tuple[str, str], dict[int, Shortage]] = {}
     for row in plans:
         for cell, plan in zip(cells, row, strict=True):
             if isinstance(plan, Shortage) and cell.id in among:
-                out.setdefault((plan.rule, plan.text), {})[cell.id] = plan
+                shortages_by_reason.setdefault((plan.rule, plan.text), {})[cell.id] = plan
     return tuple(
         Reason(
             rule,
-            f"host node{'s' if len(short) > 1 else ''} {', '.join(map(str, sorted(short)))} left out: {text}",
-            hint=(best := max(short.values(), key=lambda one: one.available)).there or best.hint,
+            f"host node{'s' if len(by_node) > 1 else ''} {', '.join(map(str, sorted(by_node)))} left out: {text}",
+            hint=(best := max(by_node.values(), key=lambda one: one.available)).there or best.hint,
         )
-        for (rule, text), short in out.items()
+        for (rule, text), by_node in shortages_by_reason.items()
     )
 
 

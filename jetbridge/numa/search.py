@@ -3,6 +3,8 @@
 Host nodes that fit the same guest nodes and have equivalent devices form a class. Success depends only on the number of
 nodes taken from each class, so a failed combination is tried once. Sockets with the same classes are interchangeable. A
 branch is pruned when the remaining nodes cannot hold the guest or supply its required devices.
+
+In this module, ``guest`` and ``host`` are indexes of NUMA nodes, and a group is a CPU socket.
 """
 
 from __future__ import annotations
@@ -85,6 +87,7 @@ def find_placement(
         (tuple(row[host] for row in fits), *((one.has[host], one.shared and one.shared[host]) for one in demands))
         for host in range(hosts)
     ]
+    # ``alike`` detects placements that ``accept`` cannot tell apart.
     alike = _Symmetry(groups, list(zip(classes, signatures, strict=True)))
     failed_states: set[Hashable] = set()
     # Coarser classes for pruning, based only on ``fits`` and the demands.

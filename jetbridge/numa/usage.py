@@ -15,18 +15,20 @@ def with_usage(topology: HostTopology, guests: Iterable[GuestTopology]) -> HostT
 
     Guest nodes that are not placed yet, or whose host node no longer exists, add nothing.
     """
-    held: dict[int, list[GuestCell]] = {}
+    guest_cells_by_host_cell: dict[int, list[GuestCell]] = {}
     isolated_cpus: set[int] = set()  # CPUs whose siblings stay idle
     for guest in guests:
         for cell in guest.cells:
             if cell.host_cell is not None:
-                held.setdefault(cell.host_cell, []).append(cell)
+                guest_cells_by_host_cell.setdefault(cell.host_cell, []).append(cell)
                 if guest.thread_policy is ThreadPolicy.ISOLATE:
                     isolated_cpus |= _pinned(cell)
-    if not held:
+    if not guest_cells_by_host_cell:
         return topology
     return HostTopology(
-        cells=tuple(_cell_with_usage(cell, held.get(cell.id, ()), isolated_cpus) for cell in topology.cells)
+        cells=tuple(
+            _cell_with_usage(cell, guest_cells_by_host_cell.get(cell.id, ()), isolated_cpus) for cell in topology.cells
+        )
     )
 
 

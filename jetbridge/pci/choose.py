@@ -82,19 +82,19 @@ def broken(pools: Sequence[Pool], taken: Sequence[tuple[Pool, int]]) -> tuple[in
 
     ``pools`` are all pools of the host. Each device kind forms its own groups.
     """
-    gone: Counter[tuple[Kind, Group]] = Counter()
+    taken_by_group: Counter[tuple[Kind, Group]] = Counter()
     for pool, took in taken:
         for group in pool.groups:
-            gone[pool.kind, group] += took
+            taken_by_group[pool.kind, group] += took
     free: Counter[tuple[Kind, Group]] = Counter()
     for pool in pools:
         for group in pool.groups:
             free[pool.kind, group] += pool.count
-    lost: dict[bool, set[_GroupKey]] = {False: set(), True: set()}
-    for (kind, group), took in gone.items():
+    split_groups: dict[bool, set[_GroupKey]] = {False: set(), True: set()}
+    for (kind, group), took in taken_by_group.items():
         if 0 < took < free[kind, group] == group.size:
-            lost[kind.dev_type in VIRTUAL].add(group[:2])
-    return len(lost[False]), len(lost[True])
+            split_groups[kind.dev_type in VIRTUAL].add(group[:2])
+    return len(split_groups[False]), len(split_groups[True])
 
 
 def described(taken: Sequence[tuple[Pool, int]]) -> str:
@@ -223,8 +223,8 @@ def _nesting_order(places: Sequence[Mapping[Level, str]]) -> list[Level]:
     for level in LEVELS:
         if any(level in place for place in places):
             inside = (
-                at
-                for at, other in enumerate(order)
+                index
+                for index, other in enumerate(order)
                 if _within(places, other, level) and not _within(places, level, other)
             )
             order.insert(next(inside, len(order)), level)

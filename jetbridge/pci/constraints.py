@@ -1,4 +1,8 @@
-"""Makes a choice of devices respect IOMMU groups, multi-function cards and NVLink partitions."""
+"""Makes a choice of devices respect IOMMU groups, multi-function cards and NVLink partitions.
+
+A pool's ``wiring`` lists these dependencies. Extras are devices that a server gets without requesting them, such as a
+GPU's audio function.
+"""
 
 from __future__ import annotations
 
@@ -21,20 +25,20 @@ def constrained(pools: Sequence[Pool], fit: Fitter, cost: Cost) -> Choice | Refu
     if not count:
         return result
     free = _by_address(pools)
-    known = list(dict.fromkeys(partition for pool in pools for partition in _partitions(pool)))
-    whole = [each for each in known if free.keys() >= {*each.gpus, *each.switches}]
+    all_partitions = list(dict.fromkeys(partition for pool in pools for partition in _partitions(pool)))
+    free_partitions = [each for each in all_partitions if free.keys() >= {*each.gpus, *each.switches}]
     options = []
-    for partition in (each for each in whole if len(each.gpus) == count):
+    for partition in (each for each in free_partitions if len(each.gpus) == count):
         inside = [pool for pool in pools if not _partitions(pool) or pool.address in partition.gpus]
         option = _with_whole_cards(inside, fit)
         if isinstance(option, Choice) and len(gpus := _partitioned_gpus(option)) == count:
             option = _with_extras(option, gpus[partition.gpus[0]], partition.switches, free)
-            broken = sum(not gpus.keys().isdisjoint(other.gpus) for other in whole)
+            broken = sum(not gpus.keys().isdisjoint(other.gpus) for other in free_partitions)
             options.append(((*cost(option), broken), option))
     if options:
         return min(options, key=lambda each: each[0])[1]
     outside = _with_whole_cards([pool for pool in pools if not _partitions(pool)], fit)
-    return outside if isinstance(outside, Choice) else Refusal((_no_partition(count, known, free),))
+    return outside if isinstance(outside, Choice) else Refusal((_no_partition(count, all_partitions, free),))
 
 
 def _with_whole_cards(pools: Sequence[Pool], fit: Fitter) -> Choice | Refusal:

@@ -168,8 +168,8 @@ def _parse_line_with_context(
         return _parse_line(line, position, facts, report_in_placement)
     except JetbridgeError as error:
         fix = "; write domain:bus:slot.function such as 0000:3b:00.0, where a field may be *"
-        what = error.message.rstrip(".") + (fix if isinstance(error, PciDeviceWrongAddressFormat) else "")
-        raise type(error)(f"{what}, in line {position}: {json.dumps(line)}") from None
+        message = error.message.rstrip(".") + (fix if isinstance(error, PciDeviceWrongAddressFormat) else "")
+        raise type(error)(f"{message}, in line {position}: {json.dumps(line)}") from None
 
 
 def _parse_line(line: dict[str, Any], position: int, facts: HostFacts, report_in_placement: bool) -> DeviceSpec:

@@ -58,12 +58,12 @@ def describe_totals(
     maps request ids to their Placement resource class; devices of other classes do not count.
     """
     texts: dict[str, str | None] = {}
-    for request, matching, exposed in _by_request(requests, existing, classes or {}):
-        alias, named = str(request.alias_name), " or ".join(sorted(_types(request)))
+    for request, matching, of_selected_type in _by_request(requests, existing, classes or {}):
+        alias, requested_types = str(request.alias_name), " or ".join(sorted(_types(request)))
         texts[alias] = (
-            _describe_counts(alias, exposed)
-            if exposed
-            else _describe_type_mismatch(alias, matching, named)
+            _describe_counts(alias, of_selected_type)
+            if of_selected_type
+            else _describe_type_mismatch(alias, matching, requested_types)
             if matching
             else None
         )
@@ -87,14 +87,20 @@ def _by_request(
     aliased = [request for request in requests if request.alias_name]
     kinds = existing() if aliased else ()
     for request in aliased:
-        wanted, named = classes.get(request.request_id), _types(request)
+        resource_class, requested_types = classes.get(request.request_id), _types(request)
         matching = [
-            kind for kind in kinds if any(_matches_ids(kind, alternative, wanted) for alternative in request.spec)
+            kind
+            for kind in kinds
+            if any(_matches_ids(kind, alternative, resource_class) for alternative in request.spec)
         ]
         yield (
             request,
             matching,
-            [kind for kind in matching if (kind.dev_type in named if named else kind.dev_type not in EXPLICIT_TYPES)],
+            [
+                kind
+                for kind in matching
+                if (kind.dev_type in requested_types if requested_types else kind.dev_type not in EXPLICIT_TYPES)
+            ],
         )
 
 

@@ -1,4 +1,7 @@
-"""Builds the refusal reason for each rule of the PCI fit."""
+"""Builds the refusal reason for each rule of the PCI fit.
+
+The function for a step of ``fit.STEPS`` receives the candidate devices ``before`` and ``after`` that step.
+"""
 
 from __future__ import annotations
 
@@ -169,7 +172,7 @@ PHYSNET_ADVICE = "to let aliases use them, remove physical_network from their li
 def left_to_ports(request: PciRequest, pools: Iterable[Pool]) -> str:
     """Explain that a ``physical_network`` tag keeps the alias's devices out of Placement.
 
-    Return "" if none is known to.
+    Return "" if no matching device is known to have that tag.
     """
     if any(alternative.get(name) for alternative in request.spec for name in NOT_COMPARED):
         return ""  # classes and traits cannot be checked for devices outside Placement

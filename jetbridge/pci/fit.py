@@ -58,15 +58,15 @@ def fit(
     ``pci/choose.py`` selects among the eligible devices. If a later request is left with too few, it is moved to the
     front, and then other orders are tried. ``pci/pairing.py`` and ``pci/constraints.py`` refine the choice.
     """
-    jointly = partial(_fit_all, requests=requests, cells=cells, providers=providers)
+    fit_together = partial(_fit_all, requests=requests, cells=cells, providers=providers)
     cost = partial(_cost, cells=cells)
 
     def fit_with_pairing(among: Sequence[Pool]) -> Choice | Refusal:
-        result = jointly(among)
+        result = fit_together(among)
         if len(requests) < 2 or isinstance(result, Refusal) or not unpaired(result):
             return result
-        wanted = PoolMatcher(requests, providers)
-        return paired(result, [pool for pool in among if wanted.users(pool)], jointly, cost)
+        matcher = PoolMatcher(requests, providers)
+        return paired(result, [pool for pool in among if matcher.users(pool)], fit_together, cost)
 
     return constrained(pools, fit_with_pairing, cost) if any(pool.wiring for pool in pools) else fit_with_pairing(pools)
 
@@ -89,12 +89,15 @@ def _fit_all(
     if len(request_groups) == len(requests):
         return _fit_in_any_order(pools, requests, cells, providers)
     result = _fit_in_any_order(
-        pools, [replace(team[0], count=sum(each.count for each in team)) for team in request_groups], cells, providers
+        pools,
+        [replace(group[0], count=sum(each.count for each in group)) for group in request_groups],
+        cells,
+        providers,
     )
     if isinstance(result, Choice):
         return _distributed(result, request_groups)
-    first = _attempt(pools, requests, cells, providers)  # names the one request that got too few
-    return first if isinstance(first, Choice) else first.refusal
+    ungrouped = _attempt(pools, requests, cells, providers)  # names the one request that got too few
+    return ungrouped if isinstance(ungrouped, Choice) else ungrouped.refusal
 
 
 def _identical_groups(requests: Sequence[PciRequest], providers: ProviderChoice | None) -> list[list[PciRequest]]:
@@ -102,11 +105,11 @@ def _identical_groups(requests: Sequence[PciRequest], providers: ProviderChoice 
 
     Fitted as one request, a group gets devices that are close together, and its internal order does not matter.
     """
-    bound = {} if providers is None else providers.by_request
+    chosen_providers = {} if providers is None else providers.by_request
     request_groups: dict[Hashable, list[PciRequest]] = {}
-    for at, request in enumerate(requests):
-        alone = request.count != 1 or request.request_id in bound
-        request_groups.setdefault(at if alone else _request_key(request, providers), []).append(request)
+    for index, request in enumerate(requests):
+        ungrouped = request.count != 1 or request.request_id in chosen_providers
+        request_groups.setdefault(index if ungrouped else _request_key(request, providers), []).append(request)
     return list(request_groups.values())
 
 
@@ -142,34 +145,35 @@ def _fit_in_any_order(
     cells: AffinityCells | None,
     providers: ProviderChoice | None,
 ) -> Choice | Refusal:
-    first = _attempt(pools, requests, cells, providers)
-    if isinstance(first, Choice):
-        return first
-    if not first.served:  # a request that fails when it is served first fails in every order
-        return first.refusal
-    last, order = first, tuple(range(len(requests)))
+    first_attempt = _attempt(pools, requests, cells, providers)
+    if isinstance(first_attempt, Choice):
+        return first_attempt
+    if not first_attempt.served:  # a request that fails when it is served first fails in every order
+        return first_attempt.refusal
+    last, order = first_attempt, tuple(range(len(requests)))
     supply = Supply(pools, requests, cells, providers or ProviderChoice())
     if supply.is_short_of(order):
-        return first.refusal
+        return first_attempt.refusal
     orders = islice(permutations(order), MAX_ORDERS)
     request_keys = [_request_key(request, providers) for request in requests]
     tried = {tuple(request_keys)}
     while last.served and len(tried) < MAX_ORDERS:
         if supply.is_short_of(order[: last.served + 1]):
             break
-        moved = (order[last.served], *order[: last.served], *order[last.served + 1 :])
-        following = next(
-            (one for one in chain([moved], orders) if tuple(request_keys[at] for at in one) not in tried), None
+        failed_first = (order[last.served], *order[: last.served], *order[last.served + 1 :])
+        next_order = next(
+            (one for one in chain([failed_first], orders) if tuple(request_keys[index] for index in one) not in tried),
+            None,
         )
-        if following is None:
+        if next_order is None:
             break
-        order = following
-        tried.add(tuple(request_keys[at] for at in order))
-        result = _attempt(pools, [requests[at] for at in order], cells, providers)
+        order = next_order
+        tried.add(tuple(request_keys[index] for index in order))
+        result = _attempt(pools, [requests[index] for index in order], cells, providers)
         if isinstance(result, Choice):
             return Choice({request.request_id: result.takes[request.request_id] for request in requests})
         last = result
-    return first.refusal
+    return first_attempt.refusal
 
 
 def refusal(pools: Sequence[Pool], requests: Sequence[PciRequest]) -> Refusal | None:
@@ -232,15 +236,19 @@ def effect(
     sum of the distances within each alias, plus the unpaired devices; the whole groups of physical devices that become
     partly used; and the same for groups of VFs. Repeated single-device terms of an alias count as one request.
     """
-    alike: dict[Hashable, list[tuple[Pool, int]]] = {}
+    takes_by_request: dict[Hashable, list[tuple[Pool, int]]] = {}
     for request in requests:
         key = (request.alias_name, _request_key(request, None)) if request.count == 1 else request.request_id
-        alike.setdefault(key, []).extend((take.pool, take.count) for take in choice.takes[request.request_id])
-    several = [[pool for pool, _ in each] for each in alike.values() if sum(count for _, count in each) > 1]
-    taken = [take for each in alike.values() for take in each]
+        takes_by_request.setdefault(key, []).extend(
+            (take.pool, take.count) for take in choice.takes[request.request_id]
+        )
+    multi_device_pools = [
+        [pool for pool, _ in each] for each in takes_by_request.values() if sum(count for _, count in each) > 1
+    ]
+    taken = [take for each in takes_by_request.values() for take in each]
     far = 0 if cells is None else sum(count for pool, count in taken if pool.numa_node not in cells)
-    alone = unpaired(choice) if len(requests) > 1 else 0
-    return far, sum(distance(each) for each in several) + alone, *broken(pools, taken)
+    unpaired_count = unpaired(choice) if len(requests) > 1 else 0
+    return far, sum(distance(each) for each in multi_device_pools) + unpaired_count, *broken(pools, taken)
 
 
 def pick_devices(
@@ -373,13 +381,13 @@ def _tiers(
         return sum(eligible.could_serve(pool, request) and providers.allows(request, pool.rp_uuid) for request in later)
 
     def tier(candidate: Candidate) -> tuple[int, ...]:
-        lost = (
+        blocked_for_later = (
             sum(rivals(stock.all[at].pool) * stock.left[at] for at in stock.relatives(candidate.pool)) if later else 0
         )
         return (
             eligible.is_far(situation, candidate),
             rivals(candidate.pool),
-            lost,
+            blocked_for_later,
             tag_count(candidate.pool),
         )
 

@@ -103,8 +103,8 @@ def _shadow(
         return None
     is_broader = earlier.address.covers(spec.address)
     if reports is None:
-        meet = is_broader and _ids_overlap(spec, earlier)
-        return _shadowed(spec, earlier, "comes after the broader", certain=False) if meet else None
+        may_overlap = is_broader and _ids_overlap(spec, earlier)
+        return _shadowed(spec, earlier, "comes after the broader", certain=False) if may_overlap else None
     lost = tuple(address for address, taker in takers if taker is earlier)
     gets_none = all(taker is not spec for _, taker in takers)
     if not lost or not (is_broader or (gets_none and not _is_exception(earlier, spec, reports))):

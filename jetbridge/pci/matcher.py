@@ -29,8 +29,8 @@ class PoolMatcher:
         )
         if kind not in self._known:
             self._known[kind] = frozenset(
-                at
-                for at, request in enumerate(self._requests)
+                index
+                for index, request in enumerate(self._requests)
                 if could_serve(pool, request) and self._providers.allows(request, pool.rp_uuid)
             )
         return self._known[kind]

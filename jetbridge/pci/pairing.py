@@ -16,10 +16,15 @@ _CountsBySwitch = dict[Kind, Counter[str | None]]
 
 def unpaired(choice: Choice) -> int:
     """Count the devices below a switch from which the server gets no device of another kind."""
-    spread = _chosen_by_switch(choice)
-    kinds = Counter(switch for counts in spread.values() for switch in counts)
-    alone = (count for counts in spread.values() for switch, count in counts.items() if switch and kinds[switch] == 1)
-    return sum(alone) if len(spread) > 1 else 0
+    by_kind = _chosen_by_switch(choice)
+    kinds_per_switch = Counter(switch for counts in by_kind.values() for switch in counts)
+    unpaired_counts = (
+        count
+        for counts in by_kind.values()
+        for switch, count in counts.items()
+        if switch and kinds_per_switch[switch] == 1
+    )
+    return sum(unpaired_counts) if len(by_kind) > 1 else 0
 
 
 def paired(choice: Choice, usable: Sequence[Pool], fit: Fitter, cost: Callable[[Choice], tuple[int, ...]]) -> Choice:
@@ -28,27 +33,35 @@ def paired(choice: Choice, usable: Sequence[Pool], fit: Fitter, cost: Callable[[
 
 
 def _variants(choice: Choice, pools: Sequence[Pool], fit: Fitter) -> Iterator[Choice]:
-    """Yield variants in which each kind leads in turn: as chosen, and limited to switches with partner devices."""
-    wanted = {kind: counts.total() for kind, counts in _chosen_by_switch(choice).items()}
+    """Yield alternative choices, taking each device kind in turn as the leader and the other kinds as its partners.
+
+    The leader's devices either stay as chosen, or are refitted on the switches that have partner devices. The partners
+    are then refitted on the leader's switches, in the requested proportion.
+    """
+    count_by_kind = {kind: counts.total() for kind, counts in _chosen_by_switch(choice).items()}
     supply = _count_by_switch(PoolPick(pool, pool.count) for pool in pools)
-    for leader, count in wanted.items():
-        partners = [kind for kind in wanted if kind != leader and any(supply[kind].keys() & supply[leader].keys())]
+    for leader, count in count_by_kind.items():
+        partners = [
+            kind for kind in count_by_kind if kind != leader and any(supply[kind].keys() & supply[leader].keys())
+        ]
         if not partners:
             continue
-        served: Counter[str | None] = Counter(
+        leader_limits: Counter[str | None] = Counter(
             {
-                switch: min(ceil(supply[kind][switch] * count / wanted[kind]) for kind in partners)
+                switch: min(ceil(supply[kind][switch] * count / count_by_kind[kind]) for kind in partners)
                 for switch in filter(None, supply[leader])
             }
         )
-        for start in filter(None, (choice, _fit_with_limits(pools, {leader: served}, fit))):
+        for start in filter(None, (choice, _fit_with_limits(pools, {leader: leader_limits}, fit))):
             yield start
-            led = _chosen_by_switch(start).get(leader, Counter())
+            leader_counts = _chosen_by_switch(start).get(leader, Counter())
             limits = {
-                kind: Counter({switch: ceil(number * wanted[kind] / count) for switch, number in led.items()})
+                kind: Counter(
+                    {switch: ceil(number * count_by_kind[kind] / count) for switch, number in leader_counts.items()}
+                )
                 for kind in partners
             }
-            if (variant := _fit_with_limits(pools, {leader: led, **limits}, fit)) is not None:
+            if (variant := _fit_with_limits(pools, {leader: leader_counts, **limits}, fit)) is not None:
                 yield variant
 
 

@@ -17,10 +17,10 @@ Moves = Mapping[str, str]
 
 def find_moves(records: Mapping[str, HealthRecord], devices: Sequence[PciDevice], reports: Reports) -> Moves:
     """Return the moves of all cards whose serial number is unique on the host."""
-    places: dict[tuple[str, str | None], set[str]] = {}
+    slots_by_card: dict[tuple[str, str | None], set[str]] = {}
     for address, report in reports.items():
         if report.get("serial") and len(address) == len("0000:00:00.0"):
-            places.setdefault((ids_of(report), report["serial"]), set()).add(
+            slots_by_card.setdefault((ids_of(report), report["serial"]), set()).add(
                 slot_of(report.get("parent_addr") or address)
             )
     # Owned rows come first: they keep their identity while another card is at their address.
@@ -32,10 +32,12 @@ def find_moves(records: Mapping[str, HealthRecord], devices: Sequence[PciDevice]
         ),
         *((address, record.ids, record.serial) for address, record in records.items()),
     ]
-    unmoved = {(ids, serial) for address, ids, serial in known if slot_of(address) in places.get((ids, serial), ())}
+    unmoved = {
+        (ids, serial) for address, ids, serial in known if slot_of(address) in slots_by_card.get((ids, serial), ())
+    }
     moves: dict[str, str] = {}
     for address, ids, serial in known:
-        slots = places.get((ids, serial), set())
+        slots = slots_by_card.get((ids, serial), set())
         if len(slots) == 1 and (ids, serial) not in unmoved and slots.isdisjoint(moves.values()):
             moves.setdefault(slot_of(address), min(slots))
     displaced, vacated = sorted(moves.values() - moves.keys()), sorted(moves.keys() - moves.values())
@@ -59,7 +61,7 @@ def _slot_number(slot: str) -> int:
 def renumbered(devices: Collection[PciDevice], moves: Moves, reports: Reports) -> list[PciDevice]:
     """Return the rows that move.
 
-    Providers are named by address, so an owned row gets its new one at the next report.
+    Providers are named by address, so an owned row has no provider until the next report to Placement.
     """
     providers = {device.address: device.extra_info.get("rp_uuid") for device in devices}
     moved = []
@@ -84,12 +86,12 @@ def renumbered(devices: Collection[PciDevice], moves: Moves, reports: Reports) -
                 extra_info={key: value for key, value in extra.items() if value is not None},
             )
         )
-    # VFs can reach beyond the slots that are exchanged. A free row there is outdated; an owned one is kept.
+    # A moved VF can land on the address of a row that does not move. Remove that row if it is free, or else skip the VF.
     staying = {device.address: device for device in devices if device.uuid not in {each.uuid for each in moved}}
     obstacles = [staying[each.address] for each in moved if each.address in staying]
-    kept = {each.address for each in obstacles if each.owned}
+    owned_addresses = {each.address for each in obstacles if each.owned}
     removed = (replace(each, status=Status.REMOVED) for each in obstacles if not each.owned)
-    return [*(each for each in moved if each.address not in kept), *removed]
+    return [*(each for each in moved if each.address not in owned_addresses), *removed]
 
 
 def renumbered_use(use: Use, moves: Moves) -> Use:

@@ -61,22 +61,22 @@ def update_device(device: PciDevice, report: Mapping[str, Any], spec: DeviceSpec
         if spec.tags.get(name) is not None:
             merged[name] = spec.tags[name]
     extra_info = {name: value for name, value in device.extra_info.items() if name not in _REPORTED_EXTRAS}
-    own: dict[str, Any] = {"parent_addr": None}
+    record_fields: dict[str, Any] = {"parent_addr": None}
     for name, value in merged.items():
         if name in _NOT_SET_BY_REPORTS or name in _FROM_SPEC:
             continue
         if name in _RECORD_FIELDS:
-            own[name] = value
+            record_fields[name] = value
         elif value is not None:
             extra_info[name] = value if isinstance(value, str) else json.dumps(value, sort_keys=True)
-    own["address"] = device.address
-    own["dev_type"] = DeviceType(own.get("dev_type", device.dev_type))
+    record_fields["address"] = device.address
+    record_fields["dev_type"] = DeviceType(record_fields.get("dev_type", device.dev_type))
     return replace(
         device,
-        **own,
+        **record_fields,
         extra_info=extra_info,
         managed=spec.tags.get("managed") != "false",
-        pool_tags=spec.pool_tags(own["dev_type"]),
+        pool_tags=spec.pool_tags(record_fields["dev_type"]),
         resource_class=spec.tags.get("resource_class"),
         traits=spec.tags.get("traits"),
         one_time_use=spec.tags.get("one_time_use") == "true",

@@ -1,4 +1,7 @@
-"""Computes an upper bound on the devices available to several requests together."""
+"""Computes an upper bound on the devices available to several requests together.
+
+A card is assigned either ``whole`` or as VFs (``parts``). A pool's ``users`` are the indexes of the requests it can serve.
+"""
 
 from __future__ import annotations
 
@@ -24,13 +27,20 @@ class Supply:
     ) -> None:
         self._counts = [request.count for request in requests]
         nodes = [None if cells is None else nodes_for(request.policy, cells) for request in requests]
-        wanted = PoolMatcher(requests, providers)
+        matcher = PoolMatcher(requests, providers)
         requests_by_pool = [
-            (pool, {at for at in wanted.users(pool) if (near := nodes[at]) is None or pool.numa_node in near})
+            (
+                pool,
+                {
+                    index
+                    for index in matcher.users(pool)
+                    if (allowed_nodes := nodes[index]) is None or pool.numa_node in allowed_nodes
+                },
+            )
             for pool in pools
         ]
         self._usable_pools = [(pool, users) for pool, users in requests_by_pool if users]
-        vf_requests = {at for pool, users in self._usable_pools if pool.dev_type in VIRTUAL for at in users}
+        vf_requests = {index for pool, users in self._usable_pools if pool.dev_type in VIRTUAL for index in users}
         self._whole_card_requests = set(range(len(requests))) - vf_requests
         parts = Counter[str]()
         for pool, _ in self._usable_pools:
@@ -49,7 +59,7 @@ class Supply:
         )
 
     def _weighted_demand(self, chosen: Collection[int], weight: int) -> int:
-        return sum(self._counts[at] * (weight if at in self._whole_card_requests else 1) for at in chosen)
+        return sum(self._counts[index] * (weight if index in self._whole_card_requests else 1) for index in chosen)
 
     def _weighted_supply(self, chosen: Collection[int], weight: int) -> int:
         """Sum the weighted supply, counting each card either whole or as VFs, whichever is more."""

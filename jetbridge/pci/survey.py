@@ -1,4 +1,8 @@
-"""Derives each device's wiring and health from one inventory of its host. Pure."""
+"""Derives each device's wiring and health from one inventory of its host. Pure.
+
+Wiring is a device's dependencies on its IOMMU group, card and NVLink partitions. A health record's ``hold`` is a problem
+that lasts until the device is enabled or replaced.
+"""
 
 from __future__ import annotations
 

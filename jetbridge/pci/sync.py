@@ -134,8 +134,8 @@ def after_free(
             else:
                 changed[address] = replace(update_device(device, stale, spec), stale_update=None)
         current.update(changed)
-    settled = device_states.corrected_statuses(current)
-    return {**changed, **settled}
+    corrected = device_states.corrected_statuses(current)
+    return {**changed, **corrected}
 
 
 def mark_unknown(devices: Iterable[PciDevice]) -> tuple[PciDevice, ...]:
@@ -171,8 +171,8 @@ def _matched(
 
 def _apply_report(device: PciDevice, report: Report, spec: DeviceSpec) -> PciDevice:
     # Keep the conditions that a host report cannot confirm or clear.
-    kept = device.condition in (Condition.CLEANING, Condition.HELD, Condition.ACCELERATOR)
-    known = replace(device, condition=device.condition if kept else Condition.OK)
+    keeps_condition = device.condition in (Condition.CLEANING, Condition.HELD, Condition.ACCELERATOR)
+    known = replace(device, condition=device.condition if keeps_condition else Condition.OK)
     if not device.owned:
         return replace(update_device(known, report, spec), stale_update=None)
     completed = _with_host_driver_values(device, report)

@@ -81,11 +81,11 @@ def is_drive(pci_class: str | None) -> bool:
 
 def reachable_functions(devices: Devices, address: str, parent: str | None) -> set[str]:
     """Return the function, its PF, and the other functions of its card and IOMMU group. Its VFs are not included."""
-    whole = [devices[each] for each in (address, parent) if each and each in devices]
+    function_and_pf = [devices[each] for each in (address, parent) if each and each in devices]
     return {
         address,
         parent or address,
-        *(other.address for each in whole for other in inseparable_devices(devices, each)),
+        *(other.address for each in function_and_pf for other in inseparable_devices(devices, each)),
     }
 
 
@@ -101,16 +101,16 @@ def with_conditions(devices: Devices, uses: Collection[Use]) -> list[PciDevice]:
     for device in devices.values():
         if device.owned or device.condition not in (Condition.OK, Condition.CLEANING):
             continue
-        causes, wanted = exposed_by(uses, devices, device.address, device.parent_addr), device
-        own = next((use for use in causes if use.address == device.address), None)
+        causes, updated = exposed_by(uses, devices, device.address, device.parent_addr), device
+        own_use = next((use for use in causes if use.address == device.address), None)
         mark = device.extra_info.get(MARK)
-        if own and device.one_time_use and mark not in (USED, RESERVED):
-            wanted = marked(device, USED)
-        elif own and mark == RESERVED and own.clearance is Clearance.PLACEMENT:
-            causes.remove(own)  # the device must be usable as soon as the operator lowers the reservation
-        wanted = replace(wanted, condition=Condition.CLEANING if causes else Condition.OK)
-        if wanted != device:
-            changed.append(wanted)
+        if own_use and device.one_time_use and mark not in (USED, RESERVED):
+            updated = marked(device, USED)
+        elif own_use and mark == RESERVED and own_use.clearance is Clearance.PLACEMENT:
+            causes.remove(own_use)  # the device must be usable as soon as the operator lowers the reservation
+        updated = replace(updated, condition=Condition.CLEANING if causes else Condition.OK)
+        if updated != device:
+            changed.append(updated)
     return changed
 
 

@@ -48,15 +48,15 @@ class _StepFunction:
 
     def add(self, amount: int, start: float, end: float) -> None:
         if amount:
-            for at in range(self._split(start), len(self.times) if end == inf else self._split(end)):
-                self.values[at] += amount
+            for index in range(self._split(start), len(self.times) if end == inf else self._split(end)):
+                self.values[index] += amount
 
     def _split(self, time: float) -> int:
-        at = bisect_left(self.times, time)
-        if at == len(self.times) or self.times[at] != time:
-            self.times.insert(at, time)
-            self.values.insert(at, self.values[at - 1])
-        return at
+        index = bisect_left(self.times, time)
+        if index == len(self.times) or self.times[index] != time:
+            self.times.insert(index, time)
+            self.values.insert(index, self.values[index - 1])
+        return index
 
 
 class Calendar:

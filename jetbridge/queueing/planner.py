@@ -1,7 +1,7 @@
 """One pass over the queue, with backfill.
 
 The pass starts the requests that fit now, and promises a host and a start time to the first ones that do not. The
-package's docstring defines the terms.
+package's docstring defines the terms, and ``Timetable`` its ``firm`` and ``actual`` calendars. Times are seconds from now.
 """
 
 from __future__ import annotations
@@ -58,8 +58,8 @@ class Planner:
                 if self._start(request, self.length(request)):
                     continue
                 too_long[kind] = seconds
-            first = limit is None and (every_kind or not self._competes_with_earlier(request))
-            if first or request.protected or promised < self.state.rules.depth:
+            first_of_kind = limit is None and (every_kind or not self._competes_with_earlier(request))
+            if first_of_kind or request.protected or promised < self.state.rules.depth:
                 promised += 1
                 self.promise(request, self.length(request))
         return reserved + ordered
@@ -187,18 +187,18 @@ class Planner:
 
     def soonest(self, request: Request, length: float, slot: Slot | None = None) -> Promise | None:
         """Return the earliest known start on any host. Among immediate starts, prefer the fewest preemptions."""
-        best, near = None, self.table.turnover + 1
+        best, immediate_until = None, self.table.turnover + 1
         if slot is not None and request.host is None:
             best = self.soonest(request._replace(host=slot.host), length, slot)
-            if best and best.start <= near:
+            if best and best.start <= immediate_until:
                 return best
         for host, demand in self.table.demands(request.shape, request.host):
             if slot is not None and host != slot.host and not self._may_move(slot, host):
                 continue
             found = self._soonest_on(
-                request, host, demand, length, slot, max(best.start, near + 1) if best else UNDATED
+                request, host, demand, length, slot, max(best.start, immediate_until + 1) if best else UNDATED
             )
-            if found and (best is None or _rank(found, near) < _rank(best, near)):
+            if found and (best is None or _rank(found, immediate_until) < _rank(best, immediate_until)):
                 best = found
         return best
 

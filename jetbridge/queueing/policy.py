@@ -38,7 +38,7 @@ def plan(state: State) -> Plan:
 
 def _overtaken_requests(planner: Planner, ordered: Sequence[Request]) -> tuple[str, ...]:
     """Return the requests that a smaller, newer one overtakes. Only a project's oldest for those devices counts."""
-    passed: dict[str, None] = {}
+    overtaken: dict[str, None] = {}
     waiting = [each for each in ordered if each.server not in planner.starts]
     shapes = {each.shape for each in waiting}
     for request in (each for each in ordered if each.server in planner.starts):
@@ -52,8 +52,8 @@ def _overtaken_requests(planner: Planner, ordered: Sequence[Request]) -> tuple[s
                 oldest[each.project] = each
         for each in oldest.values():
             if not each.protected and each.shape.demands[host].devices > demand.devices:
-                passed[each.server] = None
-    return tuple(passed)
+                overtaken[each.server] = None
+    return tuple(overtaken)
 
 
 def forecast(state: State) -> dict[str, Wait]:

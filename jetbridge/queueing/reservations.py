@@ -1,4 +1,7 @@
-"""Grants reservations, and checks that granted ones can still be kept."""
+"""Grants reservations, and checks that granted ones can still be kept.
+
+The package's docstring defines the terms. Times are seconds from now, and ``firm`` calendars omit preemptible servers.
+"""
 
 from __future__ import annotations
 

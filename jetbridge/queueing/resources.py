@@ -2,6 +2,7 @@
 
 Each set of pools that a request can use is one resource. The policy does not choose devices; the host does, at the
 claim. A server that has not claimed yet therefore counts against each such set with the most that it could take.
+A pool's ``withheld`` devices have failed or are disabled, and are not counted.
 """
 
 from __future__ import annotations

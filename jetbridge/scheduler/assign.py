@@ -22,13 +22,13 @@ def match_providers(eligible: Sequence[Sequence[str]], capacity: Mapping[str, in
             if provider in seen:
                 continue
             seen.add(provider)
-            held = holders.setdefault(provider, [])
-            if len(held) < capacity.get(provider, 0):
-                held.append(group)
+            assigned_groups = holders.setdefault(provider, [])
+            if len(assigned_groups) < capacity.get(provider, 0):
+                assigned_groups.append(group)
                 return True
-            for at, other in enumerate(held):
+            for index, other in enumerate(assigned_groups):
                 if assign(other, seen):
-                    held[at] = group
+                    assigned_groups[index] = group
                     return True
         return False
 
@@ -73,21 +73,21 @@ def pack_providers(
     chosen: dict[int, str] = {}
     failed_states: set[object] = set()
 
-    def assign(at: int) -> bool:
-        if at == len(order):
+    def assign(depth: int) -> bool:
+        if depth == len(order):
             return True
-        state = (at, frozenset((provider, frozenset(classes.items())) for provider, classes in left.items()))
+        state = (depth, frozenset((provider, frozenset(classes.items())) for provider, classes in left.items()))
         if state in failed_states or len(failed_states) >= MAX_DEAD_ENDS:
             return False
-        group = order[at]
+        group = order[depth]
         for provider in eligible[group]:
-            has = left.get(provider, {})
-            if any(has.get(name, 0) < amount for name, amount in wanted[group].items()):
+            available = left.get(provider, {})
+            if any(available.get(name, 0) < amount for name, amount in wanted[group].items()):
                 continue
-            before = dict(has)
-            left[provider] = {name: amount - wanted[group].get(name, 0) for name, amount in has.items()}
+            before = dict(available)
+            left[provider] = {name: amount - wanted[group].get(name, 0) for name, amount in available.items()}
             chosen[group] = provider
-            if assign(at + 1):
+            if assign(depth + 1):
                 return True
             left[provider] = before
         failed_states.add(state)

@@ -1,4 +1,7 @@
-"""Runs the filters and the weigher on a fleet, and caches the results for equivalent hosts and requests."""
+"""Runs the filters and the weigher on a fleet, and caches the results for equivalent hosts and requests.
+
+A set of hosts is an integer bit mask (see ``fleet.py``). A filter's ``sees`` method returns its cache key for a host.
+"""
 
 from __future__ import annotations
 
@@ -117,8 +120,8 @@ class FilterPass:
             reason = self._check_filter(one, sees, state)
             if reason is not None:
                 return self._interned.setdefault((one.name, reason), FilterResult(one.name, reason))
-        facts = self._weigher.weight(state), has_traits(state, self._device_groups)
-        return self._interned.setdefault(facts, FilterResult(None, None, *facts))
+        weight_and_traits = self._weigher.weight(state), has_traits(state, self._device_groups)
+        return self._interned.setdefault(weight_and_traits, FilterResult(None, None, *weight_and_traits))
 
     def _check_filter(
         self, one: HostFilter, sees: Callable[[HostState], Hashable | None] | None, state: HostState

@@ -1,4 +1,7 @@
-"""Counts how many more servers of a flavor fit, by placing them with the scheduler's rules on copies of the hosts."""
+"""Counts how many more servers of a flavor fit, by placing them with the scheduler's rules on copies of the hosts.
+
+A promise is capacity that is set aside for a waiting request or a reservation.
+"""
 
 from __future__ import annotations
 

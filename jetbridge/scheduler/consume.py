@@ -98,7 +98,7 @@ def with_placement_pools(state: HostState, stored: HostState) -> HostState:
     if state is stored or not stored.pools:
         return state
     left = {pool_key(pool): pool for pool in state.pools or ()}
-    # Placement does not know that a device blocks its IOMMU group.
+    # Pools that share an IOMMU group or card keep the prediction: Placement does not know that they block each other.
     found = [
         pool if pool.rp_uuid and not (pool.wiring and pool.wiring.unit) else left.get(pool_key(pool))
         for pool in stored.pools

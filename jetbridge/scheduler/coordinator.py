@@ -1,4 +1,7 @@
-"""Runs ``select_destinations`` for concurrent boots and moves, and retries refusals that may be temporary."""
+"""Runs ``select_destinations`` for concurrent boots and moves, and retries refusals that may be temporary.
+
+A pending server has been scheduled, but has not yet claimed its resources on the host.
+"""
 
 from __future__ import annotations
 
@@ -132,8 +135,8 @@ class Coordinator:
                 pending = self._pending.servers
                 # A batch may delete its allocations again, so Placement's refusals are not final while one runs.
                 batch = request.is_batch or any(other.is_batch for other in others.values())
-                final = 0 if batch else _refused_by_placement(outcome)
-                if (others or pending) and self._count_hosts(request, fleet) > final:
+                final_refusals = 0 if batch else _refused_by_placement(outcome)
+                if (others or pending) and self._count_hosts(request, fleet) > final_refusals:
                     outcome = replace(outcome, pending=len(pending))
                     if others and attempt < MAX_ATTEMPTS:
                         self._lock.wait_for(

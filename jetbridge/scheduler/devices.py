@@ -82,7 +82,7 @@ class DeviceMatcher:
         if not users or not any(self.pci_classes):
             return users
         name = resource_class_name(pool.resource_class, pool.vendor_id, pool.product_id)
-        return frozenset(at for at in users if (classes := self.pci_classes[at]) is None or name in classes)
+        return frozenset(index for index in users if (classes := self.pci_classes[index]) is None or name in classes)
 
 
 def device_groups(spec: RequestSpec) -> list[RequestGroup]:

@@ -1,4 +1,7 @@
-"""Dry runs and drain plans: scheduling that records and reserves nothing."""
+"""Dry runs and drain plans: scheduling that records and reserves nothing.
+
+``promised`` returns the hosts whose free resources are set aside for waiting requests or reservations.
+"""
 
 from __future__ import annotations
 
@@ -130,12 +133,12 @@ class DryRunner:
         if promised is not None:
             limits = limits._replace(promised=lambda spec, _: promised(spec, planned))
         for spec in sorted(specs, key=_size_key, reverse=True):
-            own = (
+            server_limits = (
                 limits._replace(excluded=[host, *unfit(spec)], reason=LEAVING_FAILED_OR_UNFIT)
                 if spec.omitted
                 else limits
             )
-            outcome = self._select(fleet, [spec], own, allocator)
+            outcome = self._select(fleet, [spec], server_limits, allocator)
             if outcome.selections is None:
                 yield spec.instance_uuid, None, self._explain(outcome, [spec])[1]
                 continue

@@ -185,15 +185,17 @@ def summary(
         parts.append(f"{count} {'' if parts else 'refused '}by {name} ({_describe_reasons(counts)})")
         reasons += [reason for reason, _ in counts[:MAX_REASONS]]
     known = {alias: words for alias, words in (totals or {}).items() if words is not None}
-    lacking = {reason.request for reason in reasons if reason.rule in SHORTAGE_RULES}
+    short_aliases = {reason.request for reason in reasons if reason.rule in SHORTAGE_RULES}
     only_devices = all(group.reason and group.reason.rule in SHORTAGE_RULES for group in groups)
     maxima = _per_host_maxima(groups) if only_devices and not with_pending else {}
     sentences = [f"{counted(sum(group.host_count for group in groups), 'host')} considered: {', '.join(parts)}"]
-    sentences += [words + maxima.get(alias, "") for alias, words in known.items() if alias in lacking]
-    if nowhere := [alias for alias in totals or {} if alias in lacking - known.keys()]:
-        sentences.append(f"No host offers a device of {' or '.join(nowhere)}: {_DEVICE_SPEC_ADVICE}")
-    if len(lacking & known.keys()) > 1 and only_devices:
-        sentences.append(f"No host has enough of {' and '.join(alias for alias in known if alias in lacking)} at once")
+    sentences += [words + maxima.get(alias, "") for alias, words in known.items() if alias in short_aliases]
+    if not_offered := [alias for alias in totals or {} if alias in short_aliases - known.keys()]:
+        sentences.append(f"No host offers a device of {' or '.join(not_offered)}: {_DEVICE_SPEC_ADVICE}")
+    if len(short_aliases & known.keys()) > 1 and only_devices:
+        sentences.append(
+            f"No host has enough of {' and '.join(alias for alias in known if alias in short_aliases)} at once"
+        )
     if hints := _hints(reasons, known):
         sentences.append(f"{'Hint' if len(hints) == 1 else 'Hints'}: {'; '.join(hints)}")
     text = ". ".join(sentences)

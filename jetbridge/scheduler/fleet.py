@@ -98,8 +98,8 @@ class Fleet:
 
     def changed(self, states: Iterable[HostState]) -> Fleet:
         """Return a fleet with these hosts replaced, or this fleet if none of them differs."""
-        at = {self._by_id[state.compute_node_id]: state for state in states}
-        new = {position: state for position, state in at.items() if state is not self[position]}
+        by_position = {self._by_id[state.compute_node_id]: state for state in states}
+        new = {position: state for position, state in by_position.items() if state is not self[position]}
         if not new:
             return self
         other = Fleet.__new__(Fleet)

@@ -1,4 +1,8 @@
-"""The scheduler service's message handlers. docs/development/scheduler.md describes how the modules fit together."""
+"""The scheduler service's message handlers. docs/development/scheduler.md describes how the modules fit together.
+
+A promise is capacity that is set aside for a waiting request or a reservation. Verdicts are the filter results that are
+stored with a server. ``spec.omitted`` is set if a server holds only part of its flavor, such as after releasing its GPUs.
+"""
 
 from __future__ import annotations
 
@@ -135,7 +139,7 @@ class SchedulerManager:
         if missing := [uuid for uuid in server_uuids if uuid not in stored]:
             raise ServerNotFound(server=missing[0])
         specs = [stored[uuid] for uuid in server_uuids]
-        # Recording their hosts sends the rest of a burst into the queue, instead of into a race for the same devices.
+        # Record the host of a server that may wait. The rest of a burst then queues, and does not race for its devices.
         may_wait = any(WAIT_KEY in spec.flavor.extra_specs for spec in specs[:1])
         return self._schedule(Request(context, specs, HostLimits(exclude_hosts)), has_promises or may_wait)
 
@@ -177,8 +181,8 @@ class SchedulerManager:
             source = claims.current(conn, servers.get(conn, spec.instance_uuid))
             owned = owned_by(pci_devices.of_claim(conn, source), source.uuid) if source else {}
             has_promises = self._admissions.has_promises(conn)
-        reason, starts = LEAVING_OR_FAILED, source is not None and source.spec.footprint is not spec.footprint
-        if spec.omitted is not None and not starts:  # its next start can use only the host that it moves to
+        reason, is_start = LEAVING_OR_FAILED, source is not None and source.spec.footprint is not spec.footprint
+        if spec.omitted is not None and not is_start:  # its next start can use only the host that it moves to
             reason, excluded = LEAVING_FAILED_OR_UNFIT, [*excluded, *self._admissions.unfit_hosts(spec)]
         limits = HostLimits(excluded, reason, source.host if source and source.host not in excluded else None)
         return Request(context, [spec], limits, Move(claim_uuid, held, owned)), has_promises

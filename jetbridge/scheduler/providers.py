@@ -200,14 +200,16 @@ class ProviderChooser:
         """Serve the suffixed groups that are not PCI requests, preferring what the server already holds."""
         groups = self._demand.not_pci
         wanted, eligible = [group.resources for group in groups], [self._eligible[group.key] for group in groups]
-        if stay := reuse_held_providers(
+        if reused := reuse_held_providers(
             wanted, eligible, surplus(self._held, plan.amounts), apart=self._demand.isolate
         ):
-            keeping = plan.copy()
-            for at, provider in stay.items():
-                keeping.take(groups[at], provider, wanted[at])
+            plan_with_reused = plan.copy()
+            for index, provider in reused.items():
+                plan_with_reused.take(groups[index], provider, wanted[index])
             with suppress(Refused):
-                return self._assign([group for at, group in enumerate(groups) if at not in stay], keeping)
+                return self._assign(
+                    [group for index, group in enumerate(groups) if index not in reused], plan_with_reused
+                )
         return self._assign(groups, plan)
 
     def _assign(self, groups: Sequence[RequestGroup], plan: Plan) -> Plan:
@@ -262,20 +264,27 @@ class ProviderChooser:
 
     def _keep_or_split(self, group: RequestGroup, name: str, amount: int, plan: Plan) -> dict[str, int]:
         """Take the amount from what the server already holds, and the rest from the same provider if it has enough."""
-        held = {provider: has[name] for provider, has in surplus(self._held, plan.amounts).items() if name in has}
+        held = {
+            provider: amounts[name]
+            for provider, amounts in surplus(self._held, plan.amounts).items()
+            if name in amounts
+        }
         usable = self._query(replace(group, resources={name: 1})) if held else ()
-        own = {provider: count for provider, count in held.items() if provider in usable}
-        if not own:
+        reusable = {provider: count for provider, count in held.items() if provider in usable}
+        if not reusable:
             return self._split(group, name, amount, plan)
-        if parts := split_amount(amount, own):
+        if parts := split_amount(amount, reusable):
             return parts
-        rest, plan = amount - sum(own.values()), plan.copy()
-        for provider, count in own.items():
+        rest, plan = amount - sum(reusable.values()), plan.copy()
+        for provider, count in reusable.items():
             plan.take(group, provider, {name: count})
-        same = next(
-            (provider for provider, left in self._free_after_plan(own, plan).items() if left[name] >= rest), None
+        provider_for_rest = next(
+            (provider for provider, left in self._free_after_plan(reusable, plan).items() if left[name] >= rest), None
         )
-        return dict(Counter(own) + Counter({same: rest} if same else self._split(group, name, rest, plan)))
+        return dict(
+            Counter(reusable)
+            + Counter({provider_for_rest: rest} if provider_for_rest else self._split(group, name, rest, plan))
+        )
 
     def _split(self, group: RequestGroup, name: str, amount: int, plan: Plan) -> dict[str, int]:
         whole = replace(group, resources={name: amount})

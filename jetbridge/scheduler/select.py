@@ -1,4 +1,7 @@
-"""The one scheduling path: filter, rank, allocate. Boots, moves, dry runs, drain plans and capacity all use it."""
+"""The one scheduling path: filter, rank, allocate. Boots, moves, dry runs, drain plans and capacity all use it.
+
+A set of hosts is an integer bit mask (see ``fleet.py``). A verdict is the filter result of a group of hosts.
+"""
 
 from __future__ import annotations
 
@@ -265,14 +268,14 @@ def _why_chosen(
 
 def _with_choice(groups: Sequence[VerdictGroup], host: str, why: Reason, spec: RequestSpec) -> tuple[VerdictGroup, ...]:
     """Split the chosen host off the group that passed."""
-    at, passed = next((at, group) for at, group in enumerate(groups) if group.passed)
+    index, passed = next((index, group) for index, group in enumerate(groups) if group.passed)
     split = [VerdictGroup(None, why, 1, (host,))]
     if passed.host_count > 1:
         others = tuple(each for each in passed.hosts if each != host)
         split.append(
             VerdictGroup(None, NOT_CHECKED_IN_PLACEMENT if spec.groups else None, passed.host_count - 1, others)
         )
-    return (*groups[:at], *split, *groups[at + 1 :])
+    return (*groups[:index], *split, *groups[index + 1 :])
 
 
 def _log(

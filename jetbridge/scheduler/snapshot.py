@@ -154,16 +154,18 @@ class SnapshotCache:
     def _load(
         self, conn: Connection, nodes: Collection[int], agents: _Agents, *, everything: bool
     ) -> dict[int, HostState]:
-        which = None if everything else nodes
-        usage = compute_nodes.usage(conn, which)
-        guests = compute_nodes.guest_topologies(conn, which) if any(used.fitted for used in usage.values()) else {}
-        names = networks.by_node(conn, which)
-        devices = pools.with_installed(conn, which) if self._with_pools else {}
-        inventories = kinds.inventories(conn, which)
-        bound = server_arqs.count_by_provider(conn, which) if self._external else {}
-        memberships = aggregates.memberships(conn, which)
+        node_filter = None if everything else nodes
+        usage = compute_nodes.usage(conn, node_filter)
+        guests = (
+            compute_nodes.guest_topologies(conn, node_filter) if any(used.fitted for used in usage.values()) else {}
+        )
+        network_names = networks.by_node(conn, node_filter)
+        devices = pools.with_installed(conn, node_filter) if self._with_pools else {}
+        inventories = kinds.inventories(conn, node_filter)
+        arq_counts = server_arqs.count_by_provider(conn, node_filter) if self._external else {}
+        memberships = aggregates.memberships(conn, node_filter)
         loaded = {}
-        for node in compute_nodes.listing(conn, which):
+        for node in compute_nodes.listing(conn, node_filter):
             if node.id in nodes:
                 free, installed = devices.get(node.id, pools.HostPools())
                 own, cards = inventories.get(node.id, ()), self._cards.get(node.uuid, ())
@@ -171,12 +173,15 @@ class SnapshotCache:
                     node,
                     usage.get(node.id, Usage()),
                     guests.get(node.id, ()),
-                    names.get(node.id, frozenset()),
+                    network_names.get(node.id, frozenset()),
                     free if self._with_pools else None,
                     agents.status(node.host),
                     memberships.get(node.id, NO_AGGREGATES),
                     installed,
-                    (*with_traits(own, cards), *(external_accelerators(own, cards, bound) if self._external else ())),
+                    (
+                        *with_traits(own, cards),
+                        *(external_accelerators(own, cards, arq_counts) if self._external else ()),
+                    ),
                 )
         logger.debug("Loaded %d of the hosts from the database", len(loaded))
         return loaded

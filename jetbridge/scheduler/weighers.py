@@ -164,9 +164,9 @@ class Weigher:
         if not spec.pci_requests:
             return None
         allowed = {
-            request.request_id: frozenset(str(pool.rp_uuid) for pool in pools if at in self._matcher.users(pool))
-            for at, request in enumerate(spec.pci_requests)
-            if self._matcher.pci_classes[at] is not None
+            request.request_id: frozenset(str(pool.rp_uuid) for pool in pools if index in self._matcher.users(pool))
+            for index, request in enumerate(spec.pci_requests)
+            if self._matcher.pci_classes[index] is not None
         }
         providers, limits = ProviderChoice(allowed=allowed), numa_limits(state, spec)
         fit = fit_server(state.numa, spec.numa_topology, pools, spec.pci_requests, providers, limits, self._packing)
@@ -262,7 +262,9 @@ def _free_capacity(weights: Sequence[Weight], options: WeigherOptions) -> list[f
     if not weights:
         return []
     configured = dict.fromkeys(MULTIPLIERS, 1.0) | dict(options.multipliers)
-    factors = {own: tuple((configured | dict(own)).values()) for own in {one.multipliers for one in weights}}
+    factors = {
+        overrides: tuple((configured | dict(overrides)).values()) for overrides in {one.multipliers for one in weights}
+    }
     memory = max([one.memory_mb for one in weights]) or 1
     vcpus = max([one.vcpus for one in weights]) or 1
     disk = max([one.disk_gb for one in weights]) or 1
@@ -309,6 +311,8 @@ def deciding_weigher(chosen: Score, other: Score) -> tuple[str, str]:
     if chosen < other:
         return "host_subset", "is better, but the scheduler picks at random among the best"
     names = chosen._fields if isinstance(chosen, PackScore) else SPREAD_WEIGHERS
-    ahead = [name for name, mine, its in zip(names, chosen, other, strict=True) if mine > its]
+    ahead = [
+        name for name, chosen_value, other_value in zip(names, chosen, other, strict=True) if chosen_value > other_value
+    ]
     name = _SCORE_COMPONENTS[ahead[0]] if _SCORE_COMPONENTS.get(ahead[0]) in ahead else ahead[0]
     return name, _DISADVANTAGES[name]

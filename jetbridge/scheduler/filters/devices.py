@@ -1,4 +1,7 @@
-"""The filters that refuse hosts without enough matching free devices."""
+"""The filters that refuse hosts without enough matching free devices.
+
+A filter's ``sees`` method returns its cache key for a host. A withheld card is out of service.
+"""
 
 from __future__ import annotations
 
@@ -102,7 +105,7 @@ def _shortage_reason(cards: Sequence[DeviceInventory], name: str, amount: int, f
         return None
     notable = [card for card in cards if card.total > 1 or card.withheld]  # the count says enough about whole cards
     usage = [
-        CardUsage(card.name, {name: (card.free, card.total)} if at < MAX_CARDS_SHOWN else {}, withheld=card.withheld)
-        for at, card in enumerate(notable)
+        CardUsage(card.name, {name: (card.free, card.total)} if index < MAX_CARDS_SHOWN else {}, withheld=card.withheld)
+        for index, card in enumerate(notable)
     ]
     return Reason(TOO_FEW_DEVICES, text + describe_cards(usage), request=name, before=total, after=free, hint=hint)

@@ -1,4 +1,7 @@
-"""The filters that every server needs: a host that is in Placement, has the capacity, and is in service."""
+"""The filters that every server needs: a host that is in Placement, has the capacity, and is in service.
+
+A filter's ``sees`` method returns its cache key for a host, or None if the result is not worth caching.
+"""
 
 from __future__ import annotations
 

@@ -69,8 +69,8 @@ class Admissions:
         if (granted := self._granted_entry(request)) is not None:
             return self._schedule_granted(request, granted, select)
         with self.database.read() as conn:
-            simple = not queue.has_promises(conn, utcnow()) and not wait_seconds(specs[0].flavor)
-        if simple:  # the queue's state is read only if a promise exists
+            bypasses_queue = not queue.has_promises(conn, utcnow()) and not wait_seconds(specs[0].flavor)
+        if bypasses_queue:  # the queue's state is read only if a promise exists
             outcome = select(request)
             if outcome.selections is None or self.database.write(
                 partial(_record_if_no_promises, request, outcome.selections)
@@ -176,13 +176,13 @@ class Admissions:
         """Store the chosen hosts as promises, unless one of them is now promised to another request."""
         guard = Guard(view, request.specs)
         placed: list[tuple[RequestSpec, str]] = []
-        used = []
+        reservation_ids = []
         for spec, selection in zip(request.specs, selections, strict=True):
             if any(selection.host in hosts for hosts in guard.refusals(spec, placed).values()):
                 return False
-            used.append(guard.admission(spec, placed).reservation if view.state.reservations else None)
+            reservation_ids.append(guard.admission(spec, placed).reservation if view.state.reservations else None)
             placed.append((spec, selection.host))
-        _store(conn, request, selections, used)
+        _store(conn, request, selections, reservation_ids)
         return True
 
 

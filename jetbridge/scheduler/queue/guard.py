@@ -1,6 +1,6 @@
 """Tells host selection which hosts it must skip, because they are promised to waiting requests or reservations.
 
-Pure.
+Pure. ``jetbridge.queueing`` defines the terms, such as shape, holder and promise.
 """
 
 from __future__ import annotations
@@ -94,9 +94,9 @@ class Guard:
         )  # its devices may be in cleaning
         if requests[0].preemptible or not any(self._has_disk(specs[0], host) for host in preemptible_hosts):
             return False
-        if len(specs) == 1 and (first := policy.admit(state, requests[0])).hosts:
+        if len(specs) == 1 and (single_admission := policy.admit(state, requests[0])).hosts:
             return False  # the filters refuse it for another reason
-        if len(specs) == 1 and first.cause is Cause.PREEMPTING:
+        if len(specs) == 1 and single_admission.cause is Cause.PREEMPTING:
             return True
         staying = [
             each

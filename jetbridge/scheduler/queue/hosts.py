@@ -1,4 +1,7 @@
-"""Describes one host in the policy's terms: its pools, its amounts, and what each claim holds of them."""
+"""Describes one host in the policy's terms: its pools, its amounts, and what each claim holds of them.
+
+Amounts are CPUs and memory. A withheld device is faulty or disabled, so it is not offered even when no server has it.
+"""
 
 from __future__ import annotations
 
@@ -67,14 +70,14 @@ def read_host(conn: Connection, state: HostState) -> HostModel:
         elif _awaits_cleaning(device):
             cleaning[name] += 1
 
-    missing = Counter({name: card.total - card.free for name, card in cards.items()})
+    not_free = Counter({name: card.total - card.free for name, card in cards.items()})
     for claim in sorted(live, key=lambda claim: claim.role is not Role.CURRENT):
-        held[claim.uuid].update(_claimed_card_pools(claim.spec, cards, missing))
-    if missing.total():
+        held[claim.uuid].update(_claimed_card_pools(claim.spec, cards, not_free))
+    if not_free.total():
         being_cleaned = _cleaning_by_card(conn, node)
         for name, card in cards.items():
-            cleaning[name] = min(missing[name], being_cleaned[card.kind, card.name])
-            (withheld if card.withheld else blocked)[name] = missing[name] - cleaning[name]
+            cleaning[name] = min(not_free[name], being_cleaned[card.kind, card.name])
+            (withheld if card.withheld else blocked)[name] = not_free[name] - cleaning[name]
 
     # A device that only another use of its card blocks comes back when that use ends.
     card_of = _physical_cards(pci, cards)

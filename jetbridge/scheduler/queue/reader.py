@@ -1,4 +1,7 @@
-"""Reads the policy's ``State`` from the database. Every decision about promises starts here."""
+"""Reads the policy's ``State`` from the database. Every decision about promises starts here.
+
+``jetbridge.queueing`` defines the terms, such as shape, holder and promise.
+"""
 
 from __future__ import annotations
 
@@ -44,8 +47,8 @@ class RequestKind(NamedTuple):
 
     def request(self, server: str, submitted: datetime, protected: datetime | None = None) -> Request:
         spec = self.spec
-        facts = self.seconds, spec.force_host, self.preemptible, self.flavor, protected
-        return Request(server, spec.project_id, self.shape, submitted, *facts)
+        optional_fields = self.seconds, spec.force_host, self.preemptible, self.flavor, protected
+        return Request(server, spec.project_id, self.shape, submitted, *optional_fields)
 
 
 class QueueView(NamedTuple):

@@ -1,6 +1,9 @@
 """Serves the queue: runs the policy when something has changed, and applies its plan.
 
-Every scheduler does this. They do not coordinate, apart from the lock under which a plan is made again and applied.
+Every scheduler does this. Each recomputes its plan and applies it under a shared database lock.
+
+A request is parked while its operation is suspended in the queue, and granted once the queue has assigned it a host.
+``jetbridge.queueing`` defines the other terms, such as shape, holder and promise.
 """
 
 from __future__ import annotations
@@ -80,10 +83,10 @@ class QueueService:
             return
         try:
             with self._database.read() as conn:
-                waits, checksums = queue.is_in_use(conn), (queue.checksum(conn), reservations.checksum(conn))
-            if waits:
+                queue_in_use, checksums = queue.is_in_use(conn), (queue.checksum(conn), reservations.checksum(conn))
+            if queue_in_use:
                 self._schedule_poll(POLL_SECONDS)
-            if waits or checksums[1]:
+            if queue_in_use or checksums[1]:
                 seen = checksums, self._reader.hosts()
                 if seen != self._seen or utcnow() >= self._review_at:
                     self._seen, self._review_at = seen, utcnow() + REVIEW_INTERVAL

@@ -1,4 +1,7 @@
-"""Finds the hosts on which a request would fit if they were empty, and what it would take of each."""
+"""Finds the hosts on which a request would fit if they were empty, and what it would take of each.
+
+The result is the request's shape: a ``Demand`` for each such host.
+"""
 
 from __future__ import annotations
 
@@ -119,17 +122,19 @@ class ShapeBuilder:
     def _allows(self, group: RequestGroup, provider: str | None, root: str) -> bool:
         """Check a group's traits and aggregates.
 
-        Providers inherit their host's, except for a suffixed group's traits.
+        A provider inherits its host's aggregates. It inherits the host's traits only for the unsuffixed group.
         """
         if self._placement is None:
             return True
-        both = {provider, root}
-        with_traits = {provider} if group.suffixed else both
+        provider_and_root = {provider, root}
+        with_traits = {provider} if group.suffixed else provider_and_root
         return (
             all(with_traits & self._members_of(name).providers for name in group.required - OWNERS)
             and not any(with_traits & self._members_of(name).providers for name in group.forbidden - OWNERS)
-            and all(both & self._members_of(name, aggregate=True).providers for name in group.member_of)
-            and not any(both & self._members_of(name, aggregate=True).providers for name in group.outside_of)
+            and all(provider_and_root & self._members_of(name, aggregate=True).providers for name in group.member_of)
+            and not any(
+                provider_and_root & self._members_of(name, aggregate=True).providers for name in group.outside_of
+            )
         )
 
     def _members_of(self, name: str, *, aggregate: bool = False) -> _Members:

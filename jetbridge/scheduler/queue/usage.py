@@ -17,7 +17,7 @@ REFRESH_INTERVAL = timedelta(minutes=10)
 
 
 class RecentUsage:
-    """Reads the history once in ``REFRESH_INTERVAL``, and otherwise only what is held or has ended since. Not thread-safe."""
+    """Caches the sum of older usage for ``REFRESH_INTERVAL``, and reads only newer usage each time. Not thread-safe."""
 
     def __init__(self, half_life: timedelta) -> None:
         self._half_life = half_life
