@@ -21,22 +21,22 @@ def disagreements(machines: Sequence[Machine]) -> Iterator[Finding]:
 
 
 def _alias_findings(machines: Sequence[Machine]) -> Iterator[Finding]:
-    first: dict[str, AliasLine] = {}
+    first_definitions: dict[str, AliasLine] = {}
     for machine in machines:
         for name, line in machine.aliases.items():
-            other = first.setdefault(name, line)
+            other = first_definitions.setdefault(name, line)
             if _comparison_key(other.alias) != _comparison_key(line.alias):
                 cause = f"alias {name} differs from its definition at {other.location}"
                 yield Finding("alias.differs", ERROR, line.location, cause, "use the same lines on every machine")
     if any(finding.code == "alias.invalid" for machine in machines for finding in machine.findings):
         return
     controllers = [machine for machine in machines if machine.controller]
-    for name, line in first.items():
+    for name, line in first_definitions.items():
         if controllers and not any(name in machine.aliases for machine in controllers):
             cause = f"alias {name} is missing in {controllers[0].name}, so the API rejects flavors that use it"
             yield Finding("alias.missing", ERROR, line.location, cause, f"copy the line to {controllers[0].name}")
     for machine in machines:
-        if first and machine.nova and not machine.aliases and _has_alias_devices(machine):
+        if first_definitions and machine.nova and not machine.aliases and _has_alias_devices(machine):
             cause = "the file has no [pci]alias, which nova-compute needs to resize a server"
             yield Finding("alias.missing", WARNING, machine.name, cause, "copy the alias lines from the controller")
 
@@ -52,48 +52,50 @@ def _has_alias_devices(machine: Machine) -> bool:
 
 
 def _placement_findings(machines: Sequence[Machine]) -> Iterator[Finding]:
-    enabled = next(
+    enabled_at = next(
         (machine.locate(*_IN_PLACEMENT_OPTION) for machine in machines if machine.settings.pci_in_placement), None
     )
-    enable = "set [filter_scheduler]pci_in_placement = true"
+    enable_fix = "set [filter_scheduler]pci_in_placement = true"
     for machine in machines:
-        if enabled and _has_alias_devices(machine) and not machine.settings.pci_report_in_placement:
-            cause = f"no alias can get these devices: {enabled} enables pci_in_placement, but they are not reported"
+        if enabled_at and _has_alias_devices(machine) and not machine.settings.pci_report_in_placement:
+            cause = f"no alias can get these devices: {enabled_at} enables pci_in_placement, but they are not reported"
             fix = "set [pci]report_in_placement = true"
             yield Finding("placement.not-reported", ERROR, machine.locate("pci", "device_spec", 0), cause, fix)
         if not machine.controller or machine.settings.pci_in_placement:
             continue
-        if enabled:
-            cause = f"pci_in_placement is off here and on at {enabled}"
-            yield Finding("placement.differs", ERROR, machine.locate(*_IN_PLACEMENT_OPTION), cause, enable)
+        if enabled_at:
+            cause = f"pci_in_placement is off here and on at {enabled_at}"
+            yield Finding("placement.differs", ERROR, machine.locate(*_IN_PLACEMENT_OPTION), cause, enable_fix)
         for line in machine.alias_lines:
             if keys := " and ".join(key for key in ("resource_class", "traits") if line.fields.get(key)):
                 cause = f"the scheduler ignores the {keys} of alias {line.alias.name}"
-                yield Finding("placement.ignored", WARNING, line.location, cause, enable)
+                yield Finding("placement.ignored", WARNING, line.location, cause, enable_fix)
 
 
 def _filter_findings(machines: Sequence[Machine]) -> Iterator[Finding]:
-    needed = {}
+    needed_filters = {}
     if any(machine.settings.pci_alias or machine.settings.pci_device_spec for machine in machines):
-        needed["PciPassthroughFilter"] = ERROR, "free devices"
+        needed_filters["PciPassthroughFilter"] = ERROR, "free devices"
     policies = {line.alias.numa_policy for machine in machines for line in machine.alias_lines}
     if policies & {NumaPolicy.REQUIRED, NumaPolicy.SOCKET} or any(each.settings.cpu_dedicated_set for each in machines):
-        needed["NUMATopologyFilter"] = WARNING, "a NUMA node that fits"
+        needed_filters["NUMATopologyFilter"] = WARNING, "a NUMA node that fits"
     schedulers = {machine.locate(*_FILTERS_OPTION): machine for machine in machines if machine.sets(*_FILTERS_OPTION)}
-    nova = max((machine for machine in machines if machine.nova), key=lambda each: each.controller, default=None)
-    for name, (severity, lacking) in needed.items():
+    nova_machine = max(
+        (machine for machine in machines if machine.nova), key=lambda each: each.controller, default=None
+    )
+    for name, (severity, lacking) in needed_filters.items():
         effect = f"so servers are sent to hosts without {lacking}"
         fix = f"add {name} to [filter_scheduler]enabled_filters of the scheduler"
         for location, machine in schedulers.items():
             if name not in machine.settings.enabled_filters:
                 yield Finding("filter.missing", severity, location, f"{name} is not enabled, {effect}", fix)
-        if nova and not schedulers:
+        if nova_machine and not schedulers:
             cause = f"no file given here sets enabled_filters, and Nova's default lacks {name}"
-            yield Finding("filter.missing", WARNING if nova.controller else INFO, nova.name, cause, fix)
+            yield Finding("filter.missing", WARNING if nova_machine.controller else INFO, nova_machine.name, cause, fix)
     for location, machine in schedulers.items():
         for name in missing_filters(machine.settings, installed_filters()):
-            if near := intended_filter(name):
-                yield Finding("filter.unknown", ERROR, location, f"there is no filter {name}", f"write {near}")
+            if suggested := intended_filter(name):
+                yield Finding("filter.unknown", ERROR, location, f"there is no filter {name}", f"write {suggested}")
             else:
                 fix = "to run Jetbridge without it, list it in [jetbridge]ignored_filters"
                 cause = f"Jetbridge does not support {name}"

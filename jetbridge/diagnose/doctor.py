@@ -64,8 +64,10 @@ def _assume_gpus(machine: Machine, reports: Reports) -> None:
         )
     elif not (settings.pci_device_spec or settings.enabled_mdev_types or settings.accelerator_device_spec):
         gpus = [address for address, each in reports.items() if is_for_compute(each) and not each.get("parent_addr")]
-        lines = tuple(json.dumps({"address": each}) for gpu in gpus for each in (gpu, *companions_of(gpu, reports)))
-        machine.settings = replace(settings, pci_device_spec=lines)
+        device_specs = tuple(
+            json.dumps({"address": each}) for gpu in gpus for each in (gpu, *companions_of(gpu, reports))
+        )
+        machine.settings = replace(settings, pci_device_spec=device_specs)
         result = f"checked the host's {counted(len(gpus), 'GPU')} instead" if gpus else "the host has no GPU"
         fix = "pass --config-file; `jetbridge scan` prints the lines for it"
         machine.report(

@@ -27,17 +27,19 @@ def link_findings(host: str, link: str) -> Iterator[Finding]:
 def old_credentials(files: Sequence[Path], state: Path) -> Iterator[Finding]:
     """Find what an agent with database access, or a controller, left in the configuration ``files`` and nearby."""
     entries = [each for parsed in map(read_entries, files) if not isinstance(parsed, Finding) for each in parsed]
-    keys: list[Path] = []
+    secret_files: list[Path] = []
     for entry in entries:
         if _SECRET_OPTION.fullmatch(entry.name) and entry.value.strip():
             cause = f"a joined host does not need {entry.label}"
             yield Finding("host.old-credential", WARNING, entry.location, cause, f"remove the line, {_UNLESS_SHARED}")
         elif entry.name == "migration_ssh_command":
-            keys += map(Path, _KEY_OPTION.findall(entry.value))
-    keys += (
+            secret_files += map(Path, _KEY_OPTION.findall(entry.value))
+    secret_files += (
         path for file in files for pattern in _CONTROLLER_SECRET_FILES for path in sorted(file.parent.glob(pattern))
     )
-    keys += (path for pattern in _STATE_SECRET_FILES for path in sorted(state.glob(pattern)) if path.suffix != ".pub")
-    for path in (each for each in dict.fromkeys(keys) if os.path.isfile(each) and os.path.getsize(each)):
+    secret_files += (
+        path for pattern in _STATE_SECRET_FILES for path in sorted(state.glob(pattern)) if path.suffix != ".pub"
+    )
+    for path in (each for each in dict.fromkeys(secret_files) if os.path.isfile(each) and os.path.getsize(each)):
         cause = "a joined host does not need this file, which holds keys or passwords"
         yield Finding("host.old-credential", WARNING, str(path), cause, f"delete it, {_UNLESS_SHARED}")

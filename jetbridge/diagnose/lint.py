@@ -43,8 +43,12 @@ def read_machine(paths: Sequence[Path]) -> Machine:
         or bool(settings.pci_alias and not (settings.pci_device_spec and (nova or settings.transport_url)))
     )
     # Nova accepts more authentication plug-ins than Jetbridge does.
-    plugins = {each[-1].location for (_, name), each in loaded.entries.items() if nova and name == "auth_type"}
-    findings = [replace(each, severity=INFO) if each.location in plugins else each for each in loaded.findings]
+    auth_type_locations = {
+        each[-1].location for (_, name), each in loaded.entries.items() if nova and name == "auth_type"
+    }
+    findings = [
+        replace(each, severity=INFO) if each.location in auth_type_locations else each for each in loaded.findings
+    ]
     findings += nova_findings(paths) if nova else []
     name = ", ".join(map(str, paths)) or "the configuration"
     return Machine(name, settings, loaded.entries, nova=nova, controller=controller, findings=findings)
@@ -68,25 +72,31 @@ def lint_fleet(machines: Sequence[Machine], fleet: Fleet) -> list[Finding]:
 
 
 def _fleet_machines(base: Machine, fleet: Fleet, state: Path) -> Iterator[Machine]:
-    kinds: dict[str, FleetHost] = {}
+    """Yield ``base`` on the hardware of each distinct fleet host. Hosts that differ only in name are checked once."""
+    distinct_hosts: dict[str, FleetHost] = {}
     for host in {(id(host.config), id(host.devices), host.nodedevs): host for host in reversed(fleet.hosts)}.values():
-        kinds[repr(replace(host, name=""))] = host  # the hosts of a range share these objects
-    for host in reversed(kinds.values()):
+        distinct_hosts[repr(replace(host, name=""))] = host  # the hosts of a range share these objects
+    for host in reversed(distinct_hosts.values()):
         with base.checking("config.value", str(fleet.path)):
-            own = {
-                group: {name: value for name, value in values.items() if (name, value) not in shared.items()}
+            host_overrides = {
+                group: {name: value for name, value in values.items() if (name, value) not in fleet_values.items()}
                 for group, values in host.config.items()
-                for shared in [fleet.config.get(group, {})]
+                for fleet_values in [fleet.config.get(group, {})]
             }
             settings = apply_overrides(base.settings, fleet.config, str(fleet.path))
-            settings = apply_overrides(settings, own, f"{fleet.path} (host {host.name})")
+            settings = apply_overrides(settings, host_overrides, f"{fleet.path} (host {host.name})")
             connection, files = open_fleet_host(replace(host, simulate=SimulateSpec()), state)
             hardware = Hardware(connection.node_devices(), files, connection.capabilities())
             yield replace(base, name=host.name, settings=settings, hardware=hardware, findings=[])
 
 
 def _check(machines: Sequence[Machine], unsatisfiable: Severity) -> list[Finding]:
+    """Run all checks. ``unsatisfiable`` is the severity of an alias that no checked host can serve."""
     for machine in machines:
         check_options(machine)
-    shared = [*unmatched_lines(machines), *unsatisfiable_aliases(machines, unsatisfiable), *disagreements(machines)]
-    return list(dict.fromkeys([*(finding for machine in machines for finding in machine.findings), *shared]))
+    cross_machine = [
+        *unmatched_lines(machines),
+        *unsatisfiable_aliases(machines, unsatisfiable),
+        *disagreements(machines),
+    ]
+    return list(dict.fromkeys([*(finding for machine in machines for finding in machine.findings), *cross_machine]))

@@ -75,8 +75,11 @@ class Assessment:
 
 @dataclass
 class Machine:
-    """Collects the ``findings`` about one machine. ``nova``: Nova reads the configuration, so its quirks apply.
-    ``controller``: the configuration is known to be that of an API or scheduler."""
+    """One machine's configuration, and the ``findings`` about it.
+
+    ``nova`` is True if Nova reads the configuration, so that its quirks apply. ``controller`` is True if the
+    configuration is known to be that of an API or scheduler.
+    """
 
     name: str
     settings: Settings
@@ -103,8 +106,8 @@ class Machine:
         """Report a message of the agent's rules. ``fix`` is used if the message does not end with its own."""
         # Those messages number the device_spec values, which would be mistaken for line numbers here.
         message = re.sub(r" line \d+:? (?=\{)", " ", message).removeprefix("Invalid configuration: ").rstrip(".")
-        cause, *own = _FIX_SEPARATOR.split(message, maxsplit=1)
-        self.report(code, severity, location, cause, own[0] if own else fix)
+        cause, *message_fix = _FIX_SEPARATOR.split(message, maxsplit=1)
+        self.report(code, severity, location, cause, message_fix[0] if message_fix else fix)
 
     @contextmanager
     def checking(self, code: str, location: str, fix: str = "correct the value") -> Iterator[None]:
@@ -142,15 +145,15 @@ class Machine:
     def alias_lines(self) -> list[AliasLine]:
         """The valid ``alias`` lines. Invalid ones are reported."""
         lines = []
-        values: dict[str, list[str]] = {}
+        values_by_name: dict[str, list[str]] = {}
         in_placement = self.settings.pci_in_placement
         for index, value in enumerate(self.settings.pci_alias):
             location = self.locate("pci", "alias", index)
             with self.checking("alias.invalid", location):
                 (name,) = parse_aliases([value], pci_in_placement=in_placement)
-                table = parse_aliases([*values.setdefault(name, []), value], pci_in_placement=in_placement)
-                values[name].append(value)
-                lines.append(AliasLine(table[name], json.loads(value), location))
+                merged = parse_aliases([*values_by_name.setdefault(name, []), value], pci_in_placement=in_placement)
+                values_by_name[name].append(value)
+                lines.append(AliasLine(merged[name], json.loads(value), location))
         return lines
 
     @property
@@ -182,10 +185,12 @@ class Machine:
             return Assessment(Facts({}, {}, {}), {})
         reports = {report["address"]: report for report in self.hardware.reports}
         allowed = allowed_by(self.specs, reports)
-        lines = {address: first_match(self.accelerator_specs, report) for address, report in reports.items()}
-        whole = [address for address, line in lines.items() if line and not line.mdev_type]
-        # No line can select a drive behind VMD. Assess those that a line aims at, so that the cause is reported.
-        whole += [
+        accelerator_matches = {
+            address: first_match(self.accelerator_specs, report) for address, report in reports.items()
+        }
+        whole_devices = [address for address, line in accelerator_matches.items() if line and not line.mdev_type]
+        # No line can select a drive behind VMD. Assess those that a line names anyway, so that the cause is reported.
+        whole_devices += [
             address
             for address, report in reports.items()
             if any(
@@ -194,8 +199,8 @@ class Machine:
             )
             or (is_behind_vmd(address) and any(address in text.lower() for text in self.settings.pci_device_spec))
         ]
-        facts = read_facts({*allowed, *whole}, reports, self.hardware.files)
-        return Assessment(facts, assess(facts, allowed, whole, self.holds))
+        facts = read_facts({*allowed, *whole_devices}, reports, self.hardware.files)
+        return Assessment(facts, assess(facts, allowed, whole_devices, self.holds))
 
 
 def targets_vmd_device(spec: DeviceSpec, report: Mapping[str, Any]) -> bool:

@@ -131,9 +131,9 @@ def _check_weighers(entries: Entries) -> Iterator[Finding]:
         by_name = {path.rpartition(".")[2]: path for path in WEIGHERS}
         for path in _items(entry):
             if path not in WEIGHERS and (path.startswith("nova.") or "." not in path):
-                near = by_name.get(nearest(path.rpartition(".")[2], by_name) or "", "a full class path")
+                suggested = by_name.get(nearest(path.rpartition(".")[2], by_name) or "", "a full class path")
                 yield _startup_failure(
-                    entry, "nova-scheduler", f"it cannot import the weigher {path!r}", f"write {near}"
+                    entry, "nova-scheduler", f"it cannot import the weigher {path!r}", f"write {suggested}"
                 )
             elif path == by_name["ImagePropertiesWeigher"]:
                 cause = "Nova 29 (2024.1) lacks ImagePropertiesWeigher, and its scheduler does not start"
@@ -154,12 +154,12 @@ def _check_values(entries: Entries) -> Iterator[Finding]:
 
 def _check_cpus(entries: Entries) -> Iterator[Finding]:
     dedicated, shared = (_effective_entry(entries, "compute", f"cpu_{kind}_set") for kind in ("dedicated", "shared"))
-    pinned, reserved = (_effective_entry(entries, "DEFAULT", name) for name in ("vcpu_pin_set", "reserved_host_cpus"))
-    if pinned and dedicated:
+    pin_set, reserved = (_effective_entry(entries, "DEFAULT", name) for name in ("vcpu_pin_set", "reserved_host_cpus"))
+    if pin_set and dedicated:
         yield _startup_failure(
-            pinned, "nova-compute", f"vcpu_pin_set conflicts with {dedicated.label}", "remove vcpu_pin_set"
+            pin_set, "nova-compute", f"vcpu_pin_set conflicts with {dedicated.label}", "remove vcpu_pin_set"
         )
-    if reserved and reserved.value.strip() != "0" and not pinned and (other := dedicated or shared):
+    if reserved and reserved.value.strip() != "0" and not pin_set and (other := dedicated or shared):
         fix = "remove reserved_host_cpus, and leave the host's CPUs out of the CPU sets"
         yield _startup_failure(reserved, "nova-compute", f"reserved_host_cpus conflicts with {other.label}", fix)
     mode = _effective_entry(entries, "libvirt", "cpu_mode")

@@ -78,12 +78,12 @@ def _check_placement(machine: Machine) -> None:
 
 
 def _check_topology(machine: Machine) -> None:
-    settings, before = machine.settings, len(machine.findings)
+    settings, finding_count = machine.settings, len(machine.findings)
     with machine.checking("config.conflict", machine.locate("compute", "cpu_dedicated_set")):
         parse_cpu_sets(settings.cpu_dedicated_set, settings.cpu_shared_set)
     with machine.checking("config.conflict", machine.locate("neutron", "physnets")):
         check_physnets(settings.neutron_physnets, settings.neutron_physnet_sections)
-    if len(machine.findings) == before and machine.hardware and machine.hardware.capabilities:
+    if len(machine.findings) == finding_count and machine.hardware and machine.hardware.capabilities:
         with machine.checking("config.conflict", machine.name, "name only CPUs and NUMA nodes that the host has"):
             offered(machine.hardware.capabilities, settings)
 
@@ -113,19 +113,21 @@ def _check_passthrough(machine: Machine) -> None:
 def _check_vgpu_cards(machine: Machine, hardware: Hardware) -> None:
     config, host = machine.vgpu_config, host_vgpus(hardware.documents, hardware.files)
     parents = {address for parent in host.parents for address in (parent.address, parent.card_address)}
-    enable = "load the vendor's vGPU driver and, on an SR-IOV card, enable its VFs"
+    enable_fix = "load the vendor's vGPU driver and, on an SR-IOV card, enable its VFs"
     for address, name in config.by_address.items():
         if address not in parents:
-            fix = f"list one of {some(parents)}" if parents else enable
+            fix = f"list one of {some(parents)}" if parents else enable_fix
             location = machine.locate(f"mdev_{name}", "device_addresses")
             machine.report("vgpu.no-card", ERROR, location, f"{machine.name} has no vGPU card at {address}", fix)
-    served = {each.type.id for each in capacities(config, host, (), {device.address for device in machine.devices})}
+    types_with_capacity = {
+        each.type.id for each in capacities(config, host, (), {device.address for device in machine.devices})
+    }
     supported = {offer.type for parent in host.parents for offer in parent.offers}
-    for name in sorted(config.types.keys() - served - _check_vgpu_supply(machine, host)):
+    for name in sorted(config.types.keys() - types_with_capacity - _check_vgpu_supply(machine, host)):
         if name in supported:
             fix = f"list a card that supports it in [mdev_{name}]device_addresses, and not in [pci]device_spec"
         else:
-            fix = f"enable one of {some(supported, 8)}" if supported else enable
+            fix = f"enable one of {some(supported, 8)}" if supported else enable_fix
         location = machine.locate("devices", "enabled_mdev_types")
         cause = f"{machine.name} offers no vGPU of type {name}"
         machine.report("vgpu.no-type", ERROR if supported else WARNING, location, cause, fix)
@@ -133,19 +135,21 @@ def _check_vgpu_cards(machine: Machine, hardware: Hardware) -> None:
 
 def _check_vgpu_supply(machine: Machine, host: HostVgpus) -> set[str]:
     """Report the cards that cannot create a type that is configured for them. Return those types."""
-    config, whole = machine.vgpu_config, machine.assessment.concerns
-    cards: dict[tuple[str, str], set[str]] = {}
+    config, passed_through = machine.vgpu_config, machine.assessment.concerns
+    types_by_card: dict[tuple[str, str], set[str]] = {}
     for parent in host.parents:
-        kind = config.type_of(parent)
+        vgpu_type = config.type_of(parent)
         # The default type applies only to cards that know it. A card in MIG mode may list no type at all.
-        applies = kind and (kind.id != config.default or parent.offer(kind.id) or not (parent.offers or host.instances))
-        if kind and applies and parent.address not in whole and parent.card_address not in whole:
-            cards.setdefault((parent.card, parent.card_address), set()).add(kind.id)
-    lacking: set[str] = set()
-    for (card, address), types in cards.items():
+        applies = vgpu_type and (
+            vgpu_type.id != config.default or parent.offer(vgpu_type.id) or not (parent.offers or host.instances)
+        )
+        if vgpu_type and applies and parent.address not in passed_through and parent.card_address not in passed_through:
+            types_by_card.setdefault((parent.card, parent.card_address), set()).add(vgpu_type.id)
+    unavailable_types: set[str] = set()
+    for (card, address), types in types_by_card.items():
         location = f"{machine.name} {address}"
         problems = {name: problem for name in sorted(types) if (problem := shortage(host, card, name))}
-        lacking.update(problems)
+        unavailable_types.update(problems)
         for problem in problems.values():
             code, severity = (
                 ("vgpu.mixed-size", WARNING) if problem.code == MIXED_SIZE else ("vgpu.no-instances", ERROR)
@@ -154,7 +158,7 @@ def _check_vgpu_supply(machine: Machine, host: HostVgpus) -> set[str]:
         if not problems and sum(name.startswith("nvidia-") for name in types) > 1:
             cause = f"the card is configured for the types {some(types)}"
             machine.report("vgpu.mixed-size", INFO, location, cause, mixed_size_advice(address))
-    return lacking
+    return unavailable_types
 
 
 def check_connections(machine: Machine) -> None:

@@ -134,8 +134,8 @@ def _firmware(machine: Machine, probe: Probe) -> str:
     if probe.version is None:
         return NOT_CHECKED
     if probe.domain_capabilities is None:
-        what = f"guest firmware (libvirt describes no {machine.settings.virt_type} guests)"
-        return unchecked(machine, what, "check that QEMU is installed and that its user can open /dev/kvm")
+        subject = f"guest firmware (libvirt describes no {machine.settings.virt_type} guests)"
+        return unchecked(machine, subject, "check that QEMU is installed and that its user can open /dev/kvm")
     if parse_xml(probe.domain_capabilities).find("os/enum[@name='firmware'][value='efi']") is not None:
         return "UEFI is available"
     cause = "libvirt has no UEFI firmware, which GPUs with large BARs need"

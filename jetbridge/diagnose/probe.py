@@ -18,9 +18,10 @@ from jetbridge.virt.sysfs_documents import host_documents
 
 @dataclass(frozen=True)
 class Probe:
-    """``error`` says why the devices were read from sysfs instead of libvirt. ``version`` None: libvirt did not respond.
+    """``error`` says why the devices were read from sysfs instead of libvirt.
 
-    ``paused`` has the UUIDs of the guests that QEMU paused on a full disk.
+    ``version`` is None if libvirt did not respond. ``paused`` has the UUIDs of the guests that QEMU paused on a full
+    disk.
     """
 
     hardware: Hardware
@@ -32,20 +33,31 @@ class Probe:
 
 
 def probe_through(connection: HypervisorConnection, files: HostFiles, settings: Settings) -> Probe:
-    version = capabilities = guests = None
+    version = capabilities = domain_capabilities = None
     paused: tuple[str, ...] = ()
-    shares = connection.shares.problems({name: str(share.path) for name, share in settings.shares.items()})
+    share_problems = connection.shares.problems({name: str(share.path) for name, share in settings.shares.items()})
     try:
         version, capabilities = connection.version(), connection.capabilities()
-        guests = connection.domain_capabilities(settings.virt_type)
+        domain_capabilities = connection.domain_capabilities(settings.virt_type)
         paused = tuple(info.uuid for info in connection.domains() if info.io_error)
         documents = connection.node_devices()
         check_complete(documents, files, host=connection.host)
     except JetbridgeError as error:
         return Probe(
-            Hardware(host_documents(files), files, capabilities), version, guests, error.message, paused, shares
+            Hardware(host_documents(files), files, capabilities),
+            version,
+            domain_capabilities,
+            error.message,
+            paused,
+            share_problems,
         )
-    return Probe(Hardware(documents, files, capabilities), version, guests, paused=paused, share_problems=shares)
+    return Probe(
+        Hardware(documents, files, capabilities),
+        version,
+        domain_capabilities,
+        paused=paused,
+        share_problems=share_problems,
+    )
 
 
 def probe_this_machine(name: str, settings: Settings, state_dir: Path) -> Probe:

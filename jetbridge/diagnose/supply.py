@@ -18,23 +18,26 @@ from jetbridge.placement.pci_tree import provider_traits
 from jetbridge.reasons import some
 
 Offer = tuple[DeviceSpec, str, str, DeviceType | None]
-"""A line, and the vendor id, product id and type of a device that it selects. Without hardware they can be unknown."""
+"""A ``device_spec``, and the vendor id, product id and type of a device that it selects.
+
+Without hardware, the ids can be wildcards and the type is None.
+"""
 
 
 def unmatched_lines(machines: Sequence[Machine]) -> Iterator[Finding]:
-    """Find lines that select nothing on any host. Hosts with different hardware often share one file."""
+    """Find ``device_spec`` lines that select nothing on any host. Hosts with different hardware often share one file."""
     lines, matched = {}, set()
     for machine in machines:
         if machine.hardware:
             reports = machine.hardware.reports
-            present = {(report["vendor_id"], report["product_id"]) for report in reports}
+            hardware_ids = {(report["vendor_id"], report["product_id"]) for report in reports}
             for line in machine.lines:
-                lines[line.location, line.spec.text] = line.spec, present
+                lines[line.location, line.spec.text] = line.spec, hardware_ids
                 if any(line.spec.gives(report) or targets_vmd_device(line.spec, report) for report in reports):
                     matched.add((line.location, line.spec.text))
-    for (location, text), (spec, present) in lines.items():
+    for (location, text), (spec, hardware_ids) in lines.items():
         if (location, text) not in matched:
-            products = [f"{vendor}:{product}" for vendor, product in present if vendor == spec.vendor_id]
+            products = [f"{vendor}:{product}" for vendor, product in hardware_ids if vendor == spec.vendor_id]
             cause = f"{text} matches no device" + (f" (the hardware has {some(products)})" if products else "")
             fix = "use a line that `jetbridge scan` prints; create the VFs first if it selects VFs"
             yield Finding("spec.no-device", WARNING if matched else ERROR, location, cause, fix)
@@ -55,10 +58,16 @@ def unsatisfiable_aliases(machines: Sequence[Machine], severity: Severity) -> It
     ]
     for line in aliases:
         if not any(_serves(offer, line.alias, in_placement) for offer in offers):
-            suspects = [offer for offer in unused if line.fields.get("vendor_id", offer[1]).lower() == offer[1]]
+            unused_of_same_vendor = [
+                offer for offer in unused if line.fields.get("vendor_id", offer[1]).lower() == offer[1]
+            ]
             cause = f"no device_spec selects a device that alias {line.alias.name} can use"
-            fix = _suggest_fix(line.alias, [*suspects, *offers], [*suspects, *unused], in_placement)
-            yield Finding("alias.unsatisfiable", ERROR if suspects else severity, line.location, cause, fix)
+            fix = _suggest_fix(
+                line.alias, [*unused_of_same_vendor, *offers], [*unused_of_same_vendor, *unused], in_placement
+            )
+            yield Finding(
+                "alias.unsatisfiable", ERROR if unused_of_same_vendor else severity, line.location, cause, fix
+            )
 
 
 def _offers(machine: Machine) -> Iterator[Offer]:

@@ -59,12 +59,12 @@ _MAX_NUMBER = 2**31 - 1
 
 def new_image(context: RequestContext, body: Mapping[str, Any], image_id: str) -> Image:
     """Build an image from a request body. ``image_id`` is the default id. Raises ``Invalid`` or ``Forbidden``."""
-    given = dict(body)
-    chosen = given.pop("id", image_id)
-    if not _is_uuid(chosen):
-        raise Invalid(reason=f"id={chosen!r} is not a UUID")
-    image = Image(id=chosen, owner=context.project, status=ImageStatus.QUEUED, created_at=datetime.min)
-    for name, value in given.items():
+    fields = dict(body)
+    new_id = fields.pop("id", image_id)
+    if not _is_uuid(new_id):
+        raise Invalid(reason=f"id={new_id!r} is not a UUID")
+    image = Image(id=new_id, owner=context.project, status=ImageStatus.QUEUED, created_at=datetime.min)
+    for name, value in fields.items():
         image = with_field(context, image, name, value)
     return image
 
@@ -182,10 +182,10 @@ def _boolean(name: str, value: Any) -> bool:
 
 def _one_of(name: str, value: Any, choices: Sequence[str]) -> str:
     if value not in choices:
-        more = ""
+        hint = ""
         if name == "disk_format" and isinstance(value, str):
-            more = " (convert others with `qemu-img convert -O qcow2 IN OUT`)"
-        raise Invalid(reason=f"{name}={value!r}: use {', '.join(choices)}{more}")
+            hint = " (convert others with `qemu-img convert -O qcow2 IN OUT`)"
+        raise Invalid(reason=f"{name}={value!r}: use {', '.join(choices)}{hint}")
     return str(value)
 
 

@@ -35,27 +35,31 @@ def firmware_of(path: Path, disk_format: str) -> Firmware | None:
 
 
 def _of_disk(read: Read) -> Firmware | None:
-    start = read(0, 1024)
-    if start[510:512] != b"\x55\xaa":
+    """Inspect the MBR in sector 0 and, if it is a protective MBR, the GPT that follows it."""
+    header = read(0, 1024)
+    if header[510:512] != b"\x55\xaa":
         return None
-    types, bios = start[450:510:16], any(start[:424])
-    uefi = _EFI in types
-    if _PROTECTIVE in types and start[512:520] == b"EFI PART":
-        sector, count, size = struct.unpack_from("<QII", start, 584)
-        if size not in (128, 256, 512):
+    partition_types, bios = header[450:510:16], any(header[:424])
+    uefi = _EFI in partition_types
+    if _PROTECTIVE in partition_types and header[512:520] == b"EFI PART":
+        sector, count, entry_size = struct.unpack_from("<QII", header, 584)
+        if entry_size not in (128, 256, 512):
             return None
-        table = read(sector * 512, min(count, _MAX_PARTITIONS) * size)
-        partitions = [(table[at : at + 16], table[at + 48]) for at in range(0, len(table), size)]
+        table = read(sector * 512, min(count, _MAX_PARTITIONS) * entry_size)
+        partitions = [(table[offset : offset + 16], table[offset + 48]) for offset in range(0, len(table), entry_size)]
         uefi = any(kind == _EFI_SYSTEM for kind, _ in partitions)
         # Windows writes boot code to every disk, although that code cannot boot from a GPT.
-        bios = bios and (not uefi or any(kind in _BIOS_LOADERS or bits & _LEGACY_BOOTABLE for kind, bits in partitions))
+        bios = bios and (
+            not uefi or any(kind in _BIOS_LOADERS or attributes & _LEGACY_BOOTABLE for kind, attributes in partitions)
+        )
     return "bios" if bios else "uefi" if uefi else None
 
 
 def _of_iso(read: Read) -> Firmware | None:
+    """Inspect the platform ids in the boot catalog: those of its validation entry and its section headers."""
     record = read(17 * 2048, 75)
     if not record.startswith(b"\0CD001\1EL TORITO"):
         return None
     catalog = read(int.from_bytes(record[71:75], "little") * 2048, 2048)
-    platforms = {catalog[at + 1] for at in range(0, 2048, 32) if at == 0 or catalog[at] in (0x90, 0x91)}
+    platforms = {catalog[offset + 1] for offset in range(0, 2048, 32) if offset == 0 or catalog[offset] in (0x90, 0x91)}
     return "bios" if 0 in platforms else "uefi" if _EFI in platforms else None

@@ -1,4 +1,4 @@
-"""The note next to each image file. It lets an image be recovered when a restored database has no record of it.
+"""The note (a JSON sidecar file) of each image. It lets an image be recovered when a restored database lacks it.
 
 Only the service can read a note, and no route serves it: it may hold TPM state.
 """

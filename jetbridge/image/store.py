@@ -1,7 +1,8 @@
 """The embedded image store: data in files named by image id, and metadata in the table ``images``.
 
 A file with an image's id is complete, inspected and immutable, because uploads use a temporary name until they end.
-Only a recorded delete removes it. Any process that can open the folder may therefore use ``path``.
+It is removed only after the database has recorded the delete. Any process that can open the folder may therefore use
+``path``. Each file has a note: a JSON copy of its record, for recovery (see ``notes``).
 """
 
 from __future__ import annotations
@@ -60,7 +61,7 @@ def utc_now() -> datetime:
 class ImageDirectory:
     """The stored images. ``folder`` is created if it is missing, and several processes can share it.
 
-    A ``project`` argument is the caller's: a refusal names only its servers. With None it names all.
+    A ``project`` argument is the caller's project: error messages name only that project's servers, or all with None.
     """
 
     def __init__(
@@ -205,8 +206,10 @@ class ImageDirectory:
         """
         path = self.path(image_id)
         note = notes.read(path)
-        unknown = Image(image_id, owner, ImageStatus.QUEUED, self.clock(), f"recovered-{image_id}", Visibility.PRIVATE)
-        image = _with_data(note.image if note else unknown, path)
+        placeholder = Image(
+            image_id, owner, ImageStatus.QUEUED, self.clock(), f"recovered-{image_id}", Visibility.PRIVATE
+        )
+        image = _with_data(note.image if note else placeholder, path)
 
         def record(conn: Connection) -> None:
             rows.insert(conn, replace(image, updated_at=self.clock()))
@@ -232,17 +235,19 @@ class ImageDirectory:
     def begin_upload(
         self, image_id: str, expected_bytes: int | None = None, *, project: str | None = None, claim: str | None = None
     ) -> Upload:
-        """``claim`` is given by a host that copies that claim's disk into the image.
+        """Start an upload. A host that uploads a server's disk passes the UUID of the server's resource ``claim``.
 
         Raises ``Conflict`` unless the image waits for this data, ``TooLarge``, ``OverQuota``, ``Invalid`` without formats.
         """
         with self.database.read() as conn:
-            described = rows.get(conn, image_id)
-            allowance = image_allowance(conn, described.owner, image_id)
-            owners = image_users.disk_owners(conn, image_id)
-            image_use.check_upload(image_id, owners, project, claim)
-            note = notes.describe(conn, described, next((each.server for each in owners if each.use is Use.DISK), None))
-        max_bytes = None if owners else self.max_bytes
+            record = rows.get(conn, image_id)
+            allowance = image_allowance(conn, record.owner, image_id)
+            disk_owners = image_users.disk_owners(conn, image_id)
+            image_use.check_upload(image_id, disk_owners, project, claim)
+            note = notes.describe(
+                conn, record, next((each.server for each in disk_owners if each.use is Use.DISK), None)
+            )
+        max_bytes = None if disk_owners else self.max_bytes
         _check_size(expected_bytes or 0, max_bytes)
         require_space(allowance, expected_bytes or 0)
         self._require_space(image_id, expected_bytes or 0)

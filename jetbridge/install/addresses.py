@@ -34,25 +34,27 @@ def resolve_addresses(listen: str, names: Sequence[str], before: str | None) -> 
 
     ``before`` is the host of the present ``[api]public_endpoint``.
     """
-    listen, given = _host("--listen", listen), [_host("--name", name) for name in names]
-    if wildcard := next((name for name in given if name in WILDCARDS), None):
+    listen, given_names = _host("--listen", listen), [_host("--name", name) for name in names]
+    if wildcard := next((name for name in given_names if name in WILDCARDS), None):
         raise Invalid(f"Clients cannot connect to --name {wildcard}. Give this machine's name or address.")
     if not _is_address(listen):
         bind = "127.0.0.1" if listen == "localhost" else "::" if _has_ipv6_address(listen) else "0.0.0.0"
-        return ApiAddresses(bind, (*given, listen))
+        return ApiAddresses(bind, (*given_names, listen))
     if listen not in WILDCARDS:
         if not leads_to(url_of(listen, 443), 443):
             raise Invalid(
                 f"--listen {listen} is not a usable address of this machine. `ip address` lists them. If a router"
                 f" forwards it to this machine, use --listen 0.0.0.0 --name {listen}"
             )
-        return ApiAddresses(listen, (*given, listen))
-    own = machine_addresses(ipv6=listen == "::")
-    kept = [before] if before and before not in LOOPBACK and (before in own or not _is_address(before)) else []
+        return ApiAddresses(listen, (*given_names, listen))
+    local_addresses = machine_addresses(ipv6=listen == "::")
+    previous_host = (
+        [before] if before and before not in LOOPBACK and (before in local_addresses or not _is_address(before)) else []
+    )
     host_name = [name for name in [socket.gethostname().lower()] if _DNS_NAME.fullmatch(name)]
-    if not (hosts := (*given, *kept, *own, *host_name)):
+    if not (hosts := (*given_names, *previous_host, *local_addresses, *host_name)):
         raise Invalid("This machine has no network address. Add --name with the name that clients will use.")
-    return ApiAddresses(listen, hosts, is_guess=not given)
+    return ApiAddresses(listen, hosts, is_guess=not given_names)
 
 
 def url_of(host: str, port: int) -> str:

@@ -36,8 +36,8 @@ def find_guests(connection: LibvirtConnection) -> tuple[list[Guest], dict[Path, 
     for domain in connection.domains():
         documents = {connection.domain_xml(domain.name, defined=defined) for defined in (False, True)}
         folder = definition.folder_of(xml := connection.domain_xml(domain.name))
-        inside = folder is not None and Path(folder).parent.resolve() == connection.folders.root.resolve()
-        if folder is None or not inside or connection.folders.owner(folder.name) != domain.uuid:
+        in_guest_folders = folder is not None and Path(folder).parent.resolve() == connection.folders.root.resolve()
+        if folder is None or not in_guest_folders or connection.folders.owner(folder.name) != domain.uuid:
             foreign |= {file: domain.name for each in documents for file in _files(each)}
             continue
         root = parse_xml(xml)
@@ -49,7 +49,11 @@ def find_guests(connection: LibvirtConnection) -> tuple[list[Guest], dict[Path, 
                 domain.uuid,
                 root.findtext("metadata/{*}server/{*}name") or domain.name,
                 domain.state,
-                tuple((a.get("network", ""), b.get("address", "")) for a, b in nics if a is not None and b is not None),
+                tuple(
+                    (source.get("network", ""), mac.get("address", ""))
+                    for source, mac in nics
+                    if source is not None and mac is not None
+                ),
                 tuple(each.get("uuid", "") for each in vgpus),
                 root.find("os/nvram") is not None,
             )
@@ -60,14 +64,14 @@ def find_guests(connection: LibvirtConnection) -> tuple[list[Guest], dict[Path, 
 def _files(xml: str) -> Iterator[Path]:
     """Yield every path in the document. A stopped domain's XML lacks the backing files, so read those from the disks."""
     texts = (text for element in parse_xml(xml).iter("*") for text in (element.text, *element.attrib.values()))
-    waiting, seen = [Path(text) for text in texts if isinstance(text, str) and text.startswith("/")], set()
-    while waiting:
+    pending, seen = [Path(text) for text in texts if isinstance(text, str) and text.startswith("/")], set()
+    while pending:
         with suppress(OSError, ValueError):
-            if (path := waiting.pop().resolve()) not in seen:
+            if (path := pending.pop().resolve()) not in seen:
                 seen.add(path)
                 yield path
                 if path.is_file() and (backing := backing_file(path)):
-                    waiting.append(backing)
+                    pending.append(backing)
 
 
 def remove_guest(connection: LibvirtConnection, guest: Guest) -> None:

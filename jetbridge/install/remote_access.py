@@ -64,9 +64,13 @@ class _Tls:
 
 def plan_remote_access(root: Path, request: Request, planned: Sequence[PlannedFile]) -> RemoteAccess:
     """``planned`` are the files that ``init`` is about to create. Raises ``Invalid`` and ``OSError``."""
-    new = {file.path: file for file in planned}
-    config, unit = (new.get(root / path) or _existing(root / path) for path in (CONFIG, UNIT))
-    settings = Settings(auth_strategy="http_basic") if config.path in new else read_settings([config.path]).settings
+    planned_by_path = {file.path: file for file in planned}
+    config, unit = (planned_by_path.get(root / path) or _existing(root / path) for path in (CONFIG, UNIT))
+    settings = (
+        Settings(auth_strategy="http_basic")
+        if config.path in planned_by_path
+        else read_settings([config.path]).settings
+    )
     if settings.auth_strategy == "none":
         raise Invalid(
             f"{config.path} does not require passwords, so anyone on the network would be an administrator. First set"
@@ -82,22 +86,22 @@ def plan_remote_access(root: Path, request: Request, planned: Sequence[PlannedFi
             " Comment that section out first. Afterwards, give it the https address, and the authority in cafile."
         )
     port, old_host = request.port or old_port, urlsplit(settings.api_public_endpoint or "").hostname
-    reach = addresses.resolve_addresses(request.listen, request.names, old_host)
-    tls = _tls(root / TLS, request, reach, settings)
+    api_addresses = addresses.resolve_addresses(request.listen, request.names, old_host)
+    tls = _tls(root / TLS, request, api_addresses, settings)
     url = url_of(tls.host, port)
     options = {"public_endpoint": url, "ssl_cert_file": tls.cert, "ssl_key_file": tls.key, "ssl_ca_file": tls.ca}
-    listening = _with_flag(_with_flag(command, "--listen", reach.bind), "--port", str(port))
+    new_command = _with_flag(_with_flag(command, "--listen", api_addresses.bind), "--port", str(port))
     files = [
         *tls.files,
         replace(config, text=with_api_options(config.text, options)),
-        replace(unit, text=unit.text.replace(command, listening)),
+        replace(unit, text=unit.text.replace(command, new_command)),
     ]
-    if root / CLOUDS in new or (root / CLOUDS).exists():
-        clouds = new.get(root / CLOUDS) or _existing(root / CLOUDS)
-        local = reachable_at(reach.bind, port, "https") if tls.covers_loopback else url
+    if root / CLOUDS in planned_by_path or (root / CLOUDS).exists():
+        clouds = planned_by_path.get(root / CLOUDS) or _existing(root / CLOUDS)
+        local_url = reachable_at(api_addresses.bind, port, "https") if tls.covers_loopback else url
         old_bind = re.findall(r" --listen[ =](\S+)", command)
-        files.append(_with_new_api_url(clouds, {*LOOPBACK, *old_bind, old_host or ""}, old_port, local, tls.ca))
-    return RemoteAccess(files, reach.bind, port, url, reach.is_guess and tls.covers_loopback)
+        files.append(_with_new_api_url(clouds, {*LOOPBACK, *old_bind, old_host or ""}, old_port, local_url, tls.ca))
+    return RemoteAccess(files, api_addresses.bind, port, url, api_addresses.is_guess and tls.covers_loopback)
 
 
 def _existing(path: Path) -> PlannedFile:
@@ -124,36 +128,38 @@ def _with_flag(command: str, flag: str, value: str) -> str:
 
 def with_api_options(text: str, options: Mapping[str, object | None]) -> str:
     """Set options of the section ``[api]``, or remove those that are None. All other lines stay."""
-    missing = {name: f"{name} = {value}".replace("$", "$$") for name, value in options.items() if value is not None}
-    wanted, section, end = dict(missing), "", None
+    lines_to_add = {
+        name: f"{name} = {value}".replace("$", "$$") for name, value in options.items() if value is not None
+    }
+    new_lines, section, section_end = dict(lines_to_add), "", None
     lines: list[str] = []
     for line in text.splitlines():
         if header := re.match(r"\[(.*)\]", line):
             section = header[1].lower()
         name = re.split("[=:]", line)[0].rstrip()
         if section == "api" and name in options:
-            missing.pop(name, None)
-            lines += [wanted[name]] if name in wanted else []
+            lines_to_add.pop(name, None)
+            lines += [new_lines[name]] if name in new_lines else []
         else:
             lines.append(line)
         if section == "api" and line.strip() and not line.lstrip().startswith(("#", ";")):
-            end = len(lines)
-    if end is None:
+            section_end = len(lines)
+    if section_end is None:
         lines += ["", "[api]"]
-        end = len(lines)
-    return "\n".join([*lines[:end], *missing.values(), *lines[end:]]) + "\n"
+        section_end = len(lines)
+    return "\n".join([*lines[:section_end], *lines_to_add.values(), *lines[section_end:]]) + "\n"
 
 
 def _with_new_api_url(clouds: PlannedFile, hosts: set[str], port: int, url: str, ca: Path | None) -> PlannedFile:
     """Point every URL that leads to the API at its new address."""
-    old = re.compile(rf"https?://\[?({'|'.join(map(re.escape, hosts))})\]?:{port}(?=/|$)")
+    old_url = re.compile(rf"https?://\[?({'|'.join(map(re.escape, hosts))})\]?:{port}(?=/|$)")
 
     def changes(values: Any) -> Iterator[tuple[str, Any]]:
         for key, value in values.items() if isinstance(values, Mapping) else ():
-            if isinstance(value, str) and old.match(value):
-                yield key, old.sub(url, value, 1)
-            elif below := dict(changes(value)):
-                yield key, below
+            if isinstance(value, str) and old_url.match(value):
+                yield key, old_url.sub(url, value, 1)
+            elif nested := dict(changes(value)):
+                yield key, nested
 
     try:
         entries = (yaml.safe_load(clouds.text) or {}).get("clouds") or {}
@@ -166,28 +172,28 @@ def _with_new_api_url(clouds: PlannedFile, hosts: set[str], port: int, url: str,
         raise Invalid(f"{clouds.path} is not a plain clouds.yaml. Correct it, or move it away.") from None
 
 
-def _tls(folder: Path, request: Request, reach: ApiAddresses, settings: Settings) -> _Tls:
+def _tls(folder: Path, request: Request, api_addresses: ApiAddresses, settings: Settings) -> _Tls:
     try:
         if request.cert:
-            return _copy_certificate(folder, request, reach)
+            return _copy_certificate(folder, request, api_addresses)
         if settings.api_ssl_cert_file in (None, str(folder / "server.pem")):
-            return _generate_certificate(folder, reach)
+            return _generate_certificate(folder, api_addresses)
         cert, ca = Path(settings.api_ssl_cert_file), settings.api_ssl_ca_file
         key, ca_file = Path(settings.api_ssl_key_file or cert), Path(ca) if ca else None
-        return _Tls([], cert, key, ca_file, _certified_host(cert, key, ca_file, request, reach), False)
+        return _Tls([], cert, key, ca_file, _certified_host(cert, key, ca_file, request, api_addresses), False)
     except ValueError as error:
         source = request.cert or settings.api_ssl_cert_file or folder
         raise Invalid(f"Cannot use the certificate or key in {source}: {error}. They must be in PEM format.") from None
 
 
-def _generate_certificate(folder: Path, reach: ApiAddresses) -> _Tls:
+def _generate_certificate(folder: Path, api_addresses: ApiAddresses) -> _Tls:
     """Keep the authority, because the clients trust it. Renew the server's certificate when necessary."""
     ca, ca_key, cert, key = (folder / name for name in ("ca.pem", "ca.key", "server.pem", "server.key"))
-    hosts, files = list(dict.fromkeys((*reach.hosts, *LOOPBACK))), []
+    hosts, files = list(dict.fromkeys((*api_addresses.hosts, *LOOPBACK))), []
     if ca.exists() and cert.exists() and key.exists():
-        present = certificates.load(_read(cert))
-        hosts = list(dict.fromkeys((*hosts, *certificates.hosts_of(present))))  # clients may still use these
-        is_fresh = present.not_valid_after_utc - datetime.now(UTC) > RENEWAL_PERIOD
+        current = certificates.load(_read(cert))
+        hosts = list(dict.fromkeys((*hosts, *certificates.hosts_of(current))))  # clients may still use these
+        is_fresh = current.not_valid_after_utc - datetime.now(UTC) > RENEWAL_PERIOD
         if is_fresh and not any(certificates.handshake_problem(cert, key, ca, host) for host in hosts):
             return _Tls([], cert, key, ca, hosts[0], True)
     if not ca.exists():
@@ -211,12 +217,12 @@ def _generate_certificate(folder: Path, reach: ApiAddresses) -> _Tls:
     return _Tls(files, cert, key, ca, hosts[0], True)
 
 
-def _copy_certificate(folder: Path, request: Request, reach: ApiAddresses) -> _Tls:
+def _copy_certificate(folder: Path, request: Request, api_addresses: ApiAddresses) -> _Tls:
     """Copy the operator's files, because the service can rarely read them where they are."""
     assert request.cert is not None
     source_key, leaf = request.key or request.cert, certificates.load(_read(request.cert))
     trusted = request.ca or (request.cert if certificates.is_issued_by(leaf, leaf) else None)
-    host = _certified_host(request.cert, source_key, trusted, request, reach)
+    host = _certified_host(request.cert, source_key, trusted, request, api_addresses)
     cert, key, ca = (folder / name for name in ("own.pem", "own.key", "own-ca.pem"))
     files = [
         PlannedFile(key, _read(source_key), 0o640, f"a copy of {source_key}"),
@@ -227,16 +233,20 @@ def _copy_certificate(folder: Path, request: Request, reach: ApiAddresses) -> _T
     return _Tls(files, cert, key, ca if trusted else None, host, False)
 
 
-def _certified_host(cert: Path, key: Path, ca: Path | None, request: Request, reach: ApiAddresses) -> str:
+def _certified_host(cert: Path, key: Path, ca: Path | None, request: Request, api_addresses: ApiAddresses) -> str:
     """Return the first host name for which the certificate is valid. A name that the operator gave must be valid."""
     in_certificate = [each for each in certificates.hosts_of(certificates.load(_read(cert))) if "*" not in each]
     trust = ca or Path(DEFAULT_CA_BUNDLE_PATH)
-    given = reach.hosts[: len(request.names)] if request.listen.strip("[]") == reach.bind else reach.hosts
+    required_hosts = (
+        api_addresses.hosts[: len(request.names)]
+        if request.listen.strip("[]") == api_addresses.bind
+        else api_addresses.hosts
+    )
     problems = {
-        host: certificates.handshake_problem(cert, key, trust, host) for host in (*reach.hosts, *in_certificate)
+        host: certificates.handshake_problem(cert, key, trust, host) for host in (*api_addresses.hosts, *in_certificate)
     }
     usable = [host for host, problem in problems.items() if problem is None]
-    if refused := [host for host in given if host not in usable] or ([] if usable else list(problems)):
+    if refused := [host for host in required_hosts if host not in usable] or ([] if usable else list(problems)):
         raise Invalid(
             f"Clients would refuse the certificate {cert} for {refused[0]}: {problems[refused[0]]}. Give a valid"
             " certificate for that name with --cert and --key, and a private authority with --ca."

@@ -46,7 +46,10 @@ _CONFIG_FILE = re.compile(
 
 @dataclass(frozen=True)
 class Purge:
-    """``paths`` are in the order of deletion: the records that prove ownership go last, so a purge can be repeated."""
+    """What ``uninstall --purge`` deletes. ``kept`` maps each path that stays to the reason.
+
+    ``paths`` are in the order of deletion: the records that prove ownership go last, so a purge can be repeated.
+    """
 
     guests: list[Guest]
     paths: list[Path]
@@ -113,26 +116,30 @@ class Installation:
 
     def plan_purge(self) -> Purge:
         """Raises ``Conflict`` if other machines or services may use the data."""
-        has_note = (self.state / DATABASE_NOTE).exists() and not self.is_joined  # it is from before the host joined
-        if self.settings.database_connection or has_note or self.separate_units():
+        has_database_url = (
+            self.state / DATABASE_NOTE
+        ).exists() and not self.is_joined  # it is from before the host joined
+        if self.settings.database_connection or has_database_url or self.separate_units():
             raise Conflict(
                 "Nothing was removed: this installation has its own [database]connection or separate services, so other"
                 " hosts may use its data. Delete its servers through the API, and uninstall without --purge."
             )
-        guests, foreign = self.guests()
+        guests, foreign_files = self.guests()
         kept = self._possibly_shared_paths(guests) if self.is_joined else {}
         paths = []
         for path in (each for each in self._our_paths() if each not in kept):
             real = path.resolve()
-            if user := next((name for file, name in foreign.items() if file.is_relative_to(real)), None):
-                kept[path] = f"the libvirt domain {user} uses it"
+            if domain := next((name for file, name in foreign_files.items() if file.is_relative_to(real)), None):
+                kept[path] = f"the libvirt domain {domain} uses it"
             elif path.is_mount() or (path.is_dir() and any(each.is_mount() for each in path.rglob("*"))):
                 kept[path] = "a file system is mounted there"
             else:
                 paths.append(path)
         known = {*paths, *kept, *self._folders()}
-        others = (entry for folder in self._folders() for entry in _entries(folder) if entry not in known)
-        kept |= {entry: "nothing shows that it is Jetbridge's" for entry in others if entry.name != "lost+found"}
+        unknown_entries = (entry for folder in self._folders() for entry in _entries(folder) if entry not in known)
+        kept |= {
+            entry: "nothing shows that it is Jetbridge's" for entry in unknown_entries if entry.name != "lost+found"
+        }
         return Purge(guests, paths, kept)
 
     def _possibly_shared_paths(self, guests: Iterable[Guest]) -> dict[Path, str]:
@@ -140,10 +147,16 @@ class Installation:
 
         A joined host has no database that could show who owns a folder without a local guest.
         """
-        own = {guest.uuid for guest in guests}
-        others = [self.folders.path(name) for name, owner in self.folders.owners().items() if owner not in own]
-        kept = dict.fromkeys(others, "no guest of this host uses it, so it may be another host's")
-        shared = _existing([self.folders.root / IMAGE_CACHE, self.folders.root / STORAGE_ID]) if others else []
+        local_uuids = {guest.uuid for guest in guests}
+        folders_without_guest = [
+            self.folders.path(name) for name, owner in self.folders.owners().items() if owner not in local_uuids
+        ]
+        kept = dict.fromkeys(folders_without_guest, "no guest of this host uses it, so it may be another host's")
+        shared = (
+            _existing([self.folders.root / IMAGE_CACHE, self.folders.root / STORAGE_ID])
+            if folders_without_guest
+            else []
+        )
         return kept | dict.fromkeys(shared, "the kept guest folders may need it")
 
     def _folders(self) -> list[Path]:
@@ -160,8 +173,8 @@ class Installation:
         )
         images = [self.images / image for image in owned.images]
         yield from _existing([*images, *map(notes.path_of, images), self.images / BUILTIN_MARKER])
-        noted = (each.stem for each in self.volumes.glob("*.json") if re.fullmatch(_UUID, each.stem))
-        volumes = sorted(noted) if self.is_joined else owned.volumes
+        described_volumes = (each.stem for each in self.volumes.glob("*.json") if re.fullmatch(_UUID, each.stem))
+        volumes = sorted(described_volumes) if self.is_joined else owned.volumes
         yield from _existing(self.volumes / f"{volume}.{kind}" for volume in volumes for kind in ("raw", "json"))
         if self.settings.volume_dir is None:
             yield from _existing([self.volumes / ".folder-id"])

@@ -27,7 +27,10 @@ _REQUEST = struct.pack("!HHHBBH", _ETH_P_ARP, 1, 0x0800, 6, 4, 1)
 
 
 def find_address(link: GuestLink, last: str) -> str | None:
-    """Try ``last``, then each address of the bridge's subnets. Raises ``OSError``, and ``Forbidden`` for no tap."""
+    """Probe the ``last`` known address, then each address of the bridge's subnets.
+
+    Raises ``OSError``, and ``Forbidden`` if the link is not a tap device on that bridge.
+    """
     if not re.fullmatch(r"[\w-][\w.-]{0,14}", link.tap) or not (NET / link.tap / "tun_flags").exists():
         raise Forbidden(f"{link.tap!r} is not a tap device")
     if (NET / link.tap / "brport/bridge").resolve().name != link.bridge:
@@ -35,19 +38,19 @@ def find_address(link: GuestLink, last: str) -> str | None:
     for subnet in subnets(Path("/proc/net/route").read_text(), link.bridge):
         if subnet.is_link_local or not 2 < subnet.num_addresses <= MAX_ADDRESSES:
             continue
-        with on_bridge(link.bridge, socket.SOCK_DGRAM) as unused:
-            unused.connect((str(subnet[1]), 1))  # sends nothing, and selects the host's own address
-            own = IPv4Address(unused.getsockname()[0])
-        known = last and IPv4Address(last) in subnet and _probe(link, own, [IPv4Address(last)])
-        found = known or _probe(link, own, (each for each in subnet.hosts() if each != own))
-        if found and found in subnet and found != own:
+        with on_bridge(link.bridge, socket.SOCK_DGRAM) as route_socket:
+            route_socket.connect((str(subnet[1]), 1))  # sends nothing, and selects the host's own address
+            host_address = IPv4Address(route_socket.getsockname()[0])
+        confirmed = last and IPv4Address(last) in subnet and _probe(link, host_address, [IPv4Address(last)])
+        found = confirmed or _probe(link, host_address, (each for each in subnet.hosts() if each != host_address))
+        if found and found in subnet and found != host_address:
             return str(found)
     return None
 
 
-def _probe(link: GuestLink, own: IPv4Address, candidates: Iterable[IPv4Address]) -> IPv4Address | None:
+def _probe(link: GuestLink, host_address: IPv4Address, candidates: Iterable[IPv4Address]) -> IPv4Address | None:
     host_mac = bytes.fromhex((NET / link.bridge / "address").read_text().replace(":", ""))
-    start = link.mac_bytes + host_mac + _REQUEST + host_mac + own.packed + bytes(6)
+    frame_prefix = link.mac_bytes + host_mac + _REQUEST + host_mac + host_address.packed + bytes(6)
     with (
         socket.socket(socket.AF_PACKET, socket.SOCK_RAW) as tap,
         socket.socket(socket.AF_PACKET, socket.SOCK_RAW) as bridge,
@@ -58,7 +61,7 @@ def _probe(link: GuestLink, own: IPv4Address, candidates: Iterable[IPv4Address])
         while batch := list(islice(remaining, _BATCH)):
             for candidate in batch:
                 with suppress(OSError):  # the queue of a guest that does not read is full
-                    tap.send(start + candidate.packed, socket.MSG_DONTWAIT)
+                    tap.send(frame_prefix + candidate.packed, socket.MSG_DONTWAIT)
             if found := _await_reply(link, bridge, _BATCH_SECONDS):
                 return found
         return _await_reply(link, bridge, REPLY_SECONDS)

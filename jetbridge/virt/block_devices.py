@@ -27,8 +27,8 @@ class BlockDevices:
 
     def uses(self, address: str, claimed: Container[str]) -> list[Use]:
         """``claimed`` are the device files that cannot be opened exclusively. Only that reveals a ZFS pool."""
-        if named := [use for name in self._devices_of(address) for use in self._uses(name)]:
-            return named
+        if known_uses := [use for name in self._devices_of(address) for use in self._uses(name)]:
+            return known_uses
         return [
             Use(UseKind.STORAGE, f"{path} is held exclusively, for example by a ZFS pool or a container's mount")
             for path in self.device_files(address)
@@ -37,8 +37,8 @@ class BlockDevices:
 
     def _uses(self, name: str) -> Iterator[Use]:
         path = f"/dev/{name}"
-        if place := self._mounts.get(self._read(name, "dev")) or self._mounts.get(path):
-            yield Use(UseKind.STORAGE, f"{path} is mounted at {place}")
+        if mount_point := self._mounts.get(self._read(name, "dev")) or self._mounts.get(path):
+            yield Use(UseKind.STORAGE, f"{path} is mounted at {mount_point}")
         elif name in self._btrfs:
             yield Use(UseKind.STORAGE, f"{path} is part of a mounted btrfs file system")
         if path in self._swap:
@@ -62,13 +62,13 @@ class BlockDevices:
         links = {
             name: (self._files.read_link(f"{BLOCK}/{name}") or "").split("/") for name in self._files.list_dir(BLOCK)
         }
-        paths: dict[str, list[str]] = {}
+        multipath_ancestors: dict[str, list[str]] = {}
         for name in list(links):
             if match := _NVME_PATH.fullmatch(name):
-                paths.setdefault(match[1] + match[2], []).extend(links.pop(name))
+                multipath_ancestors.setdefault(match[1] + match[2], []).extend(links.pop(name))
         found: dict[str, list[str]] = {}
         for name, parts in links.items():
-            for ancestor in {*parts, *(each for part in parts for each in paths.get(part, ()))}:
+            for ancestor in {*parts, *(each for part in parts for each in multipath_ancestors.get(part, ()))}:
                 found.setdefault(ancestor, []).append(name)
         return found
 
@@ -78,9 +78,11 @@ class BlockDevices:
         found: dict[str, str] = {}
         for process in ("1", "self"):
             text = self._files.read_text(f"/proc/{process}/mountinfo") or ""
-            for number, place, source in re.findall(r"^\d+ \d+ (\S+) \S+ (\S+) .*? - \S+ (\S*)", text, re.MULTILINE):
+            for number, mount_point, source in re.findall(
+                r"^\d+ \d+ (\S+) \S+ (\S+) .*? - \S+ (\S*)", text, re.MULTILINE
+            ):
                 for key in (number, source or number):
-                    found.setdefault(key, place.replace("\\040", " "))
+                    found.setdefault(key, mount_point.replace("\\040", " "))
         return found
 
     @cached_property

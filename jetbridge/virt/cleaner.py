@@ -71,26 +71,26 @@ class Cleaner:
                 return Outcome(
                     None, time.monotonic() - began, "", f"the cleaner {self.command!r} can't be run: {error}"
                 )
-            cut = False
+            interrupted = False
             if _wait_for_exit(process, self.timeout, cancel):
                 reason = (
                     None if process.returncode == 0 else f"the cleaner ended with {_describe_exit(process.returncode)}"
                 )
             else:
-                cut = cancel.is_set()
+                interrupted = cancel.is_set()
                 with contextlib.suppress(ProcessLookupError):
                     os.killpg(process.pid, signal.SIGKILL)
                 self.kill(mark)
                 process.wait()
-                reason = "the service stops" if cut else f"the cleaner timed out after {self.timeout:g} s"
-            return Outcome(process.returncode, time.monotonic() - began, _tail(output), reason, cut)
+                reason = "the service stops" if interrupted else f"the cleaner timed out after {self.timeout:g} s"
+            return Outcome(process.returncode, time.monotonic() - began, _tail(output), reason, interrupted)
 
     def kill(self, mark: str) -> None:
         """Kill every process that has this mark in its environment."""
-        wanted = f"{MARK}={mark}".encode()
+        variable = f"{MARK}={mark}".encode()
         for folder in Path("/proc").glob("[0-9]*"):
             with contextlib.suppress(OSError):
-                if wanted in (folder / "environ").read_bytes().split(b"\0"):
+                if variable in (folder / "environ").read_bytes().split(b"\0"):
                     os.kill(int(folder.name), signal.SIGKILL)
 
 

@@ -49,7 +49,7 @@ def _vendor_data(shares: Sequence[str]) -> dict[str, str]:
     A cloud-config would not do: ``mounts`` or ``bootcmd`` in the user data would replace it.
     """
     folders = {shlex.quote(name): shlex.quote(mount_point(name)) for name in shares}
-    lines = [f"mkdir -p {at} && mount -t virtiofs {tag} {at} || true" for tag, at in folders.items()]
+    lines = [f"mkdir -p {folder} && mount -t virtiofs {tag} {folder} || true" for tag, folder in folders.items()]
     return {"cloud-init": "\n".join(["#cloud-boothook", "#!/bin/sh", *lines, ""])} if shares else {}
 
 

@@ -19,15 +19,15 @@ class Subnet:
     leases: Mapping[str, str]
 
     def address_of(self, mac: str) -> str | None:
-        held = (*self.reservations.items(), *self.leases.items())
-        return next((address for address, holder in held if holder == mac), None)
+        assignments = (*self.reservations.items(), *self.leases.items())
+        return next((address for address, holder in assignments if holder == mac), None)
 
     def obstacle(self, address: str, mac: str) -> str | None:
         """Return why the NIC cannot have the address, or None if it can."""
-        network, wanted = self.gateway.network, ip_address(address)
-        if wanted not in network or wanted in (network.network_address, network.broadcast_address):
+        network, requested = self.gateway.network, ip_address(address)
+        if requested not in network or requested in (network.network_address, network.broadcast_address):
             return f"is not a host address of {network}"
-        if wanted == self.gateway.ip:
+        if requested == self.gateway.ip:
             return "belongs to the gateway"
         if {self.reservations.get(address, mac), self.leases.get(address, mac)} != {mac}:
             return "is already in use"

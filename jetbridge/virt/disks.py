@@ -215,7 +215,10 @@ class Disks(ABC):
         return None if base == Path(disk.name) else base
 
     def record_base(self, disk: Path) -> None:
-        """Link to a root disk's image, or to the disk itself if it has none. Only QEMU can read a running guest's disk."""
+        """Record a root disk's image in a symbolic link, because only QEMU can read a running guest's disk.
+
+        If the disk has no image, the link points to the disk itself.
+        """
         if disk.name == self.disk_name:
             with self.folders.errors(f"recording the image of {disk}"):
                 disk.with_name(_BASE_LINK).unlink(missing_ok=True)

@@ -116,10 +116,10 @@ class Exports(ABC):
         """Prepare the archive for one download under ``key``, and return its size. It replaces an earlier export."""
         for other in [name for name, each in list(self._offers.items()) if each.folder == request.folder]:
             self.withdraw(other)
-        state = self._firmware.current(request.folder, tpm=request.has_tpm)
+        firmware_state = self._firmware.current(request.folder, tpm=request.has_tpm)
 
         def require_same_firmware() -> None:
-            if self._firmware.current(request.folder, tpm=request.has_tpm) != state:
+            if self._firmware.current(request.folder, tpm=request.has_tpm) != firmware_state:
                 raise Conflict("The guest changed its UEFI variables or TPM just then. Export again, or stop it first")
 
         root = self._disks.root_disk(request.folder)
@@ -133,13 +133,13 @@ class Exports(ABC):
                 _member(each): opened.enter_context(each.path.open("rb")) for each in disks
             }
             for role, name in archive.FIRMWARE_FILES.items():
-                if name in state:
-                    files[Member(name=name, role=role, size=len(state[name]))] = opened.enter_context(
-                        BytesIO(state[name])
+                if name in firmware_state:
+                    files[Member(name=name, role=role, size=len(firmware_state[name]))] = opened.enter_context(
+                        BytesIO(firmware_state[name])
                     )
             manifest = request.manifest.model_copy(update={"files": tuple(files)})
-            named = {member.name: file for member, file in files.items()}
-            self._offers[key] = _PreparedExport(request.folder, manifest, named, opened.pop_all())
+            files_by_name = {member.name: file for member, file in files.items()}
+            self._offers[key] = _PreparedExport(request.folder, manifest, files_by_name, opened.pop_all())
         timer = threading.Timer(IDLE_SECONDS, self._expire, [key])
         timer.daemon = True
         timer.start()
@@ -185,8 +185,8 @@ class Exports(ABC):
 
     def _sources(self, request: ExportRequest) -> list[Source]:
         paths = self._disks.paths(request.folder)
-        own: Mapping[Role, HostPath | None] = {"root": paths.root_disk, "ephemeral": paths.ephemeral_disk}
-        return [Source(role, role, Path(path)) for role, path in own.items() if path] + [
+        guest_disks: Mapping[Role, HostPath | None] = {"root": paths.root_disk, "ephemeral": paths.ephemeral_disk}
+        return [Source(role, role, Path(path)) for role, path in guest_disks.items() if path] + [
             Source("volume", f"volume-{number}", Path(each.path) if each.path else None, each)
             for number, each in enumerate(request.volumes, 1)
         ]
@@ -208,7 +208,7 @@ class Exports(ABC):
 
 def _member(file: DiskFile) -> Member:
     volume = file.source.volume.volume if file.source.volume else None
-    if volume is not None:  # it may have been extended since the request, and an import needs room for the whole disk
+    if volume is not None:  # it may have been extended since the request, and an import needs space for the whole disk
         volume = volume.model_copy(update={"size_gb": max(volume.size_gb, -(-file.virtual_size // GIB))})
     return Member(
         name=f"{file.source.stem}.{file.disk_format}",

@@ -81,7 +81,7 @@ class LibvirtFirmware:
             staging.rename(folder)
 
     def read_nvram(self, name: str) -> bytes:
-        """Return the variables of a guest of the first release, or nothing if it has not run."""
+        """Return the variables of a guest created by Jetbridge's first release, or nothing if it has not run."""
         if not _OLD_NVRAM.fullmatch(name):
             raise ValueError(f"{name!r} is not the NVRAM file of a server")
         with suppress(FileNotFoundError):
@@ -139,7 +139,7 @@ class Firmware:
                 self.put(folder, {NVRAM: content})
 
     def files(self, folder: str) -> dict[str, bytes]:
-        """Return the firmware state in a sealed folder, by file name."""
+        """Return the folder's firmware state by file name. It includes the TPM state only after ``seal``."""
         paths = [self.folders.path(folder) / name for name in (NVRAM, TPM_SAVED)]
         with self._errors("reading the firmware state of", folder):
             for path in paths:

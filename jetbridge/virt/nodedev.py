@@ -82,17 +82,17 @@ def _pci(capability: Element) -> PciFunction:
     dev_type, parent_addr = DeviceType.PCI, None
     virt_functions: tuple[str, ...] | None = None
     max_vfs: int | None = None
-    decided = False
+    type_known = False
     for nested in capability.findall("capability"):
         kind = nested.get("type")
         addresses = tuple(_address(address) for address in nested.findall("address"))
         if kind == "virt_functions":
             virt_functions = addresses
             max_vfs = _attribute(nested, "maxCount")
-            if not decided:
-                dev_type, decided = DeviceType.PF, True
-        elif kind == "phys_function" and addresses and not decided:
-            dev_type, parent_addr, decided = DeviceType.VF, addresses[0], True
+            if not type_known:
+                dev_type, type_known = DeviceType.PF, True
+        elif kind == "phys_function" and addresses and not type_known:
+            dev_type, parent_addr, type_known = DeviceType.VF, addresses[0], True
     group = capability.find("iommuGroup")
     numa = capability.find("numa")
     return PciFunction(
@@ -226,8 +226,10 @@ def check_complete(documents: Sequence[str], files: HostFiles | None = None, *, 
         if device.parent and device.parent not in names:
             raise ProbeFailed(host=host, reason=f"{device.name} has the parent {device.parent}, which was not returned")
         if device.pci:
-            named = {*device.pci.iommu_members, *(device.pci.virt_functions or ()), device.pci.parent_addr} - {None}
-            if missing := {address for address in named if address and address not in described}:
+            referenced = {*device.pci.iommu_members, *(device.pci.virt_functions or ()), device.pci.parent_addr} - {
+                None
+            }
+            if missing := {address for address in referenced if address and address not in described}:
                 raise ProbeFailed(host=host, reason=f"{device.name} names {some(missing)}, which was not returned")
 
 
@@ -356,11 +358,11 @@ class _Report:
         """Return the bridges above the device, from the root down."""
         bridges: list[str] = []
         visited = {device.name}
-        above = self._by_name.get(device.parent or "")
-        while above and above.pci and above.name not in visited:
-            visited.add(above.name)
-            bridges.append(above.pci.address)
-            above = self._by_name.get(above.parent or "")
+        parent = self._by_name.get(device.parent or "")
+        while parent and parent.pci and parent.name not in visited:
+            visited.add(parent.name)
+            bridges.append(parent.pci.address)
+            parent = self._by_name.get(parent.parent or "")
         return bridges[::-1]
 
     def _group_cards_by_bridge(self) -> Mapping[str, set[str]]:

@@ -92,9 +92,9 @@ def copy_both_ways(one: socket.socket, other: socket.socket) -> None:
     while reading:
         poll = select.poll()
         for end in peer:
-            wanted = select.POLLIN * (end in reading and not unsent[peer[end]]) | select.POLLOUT * bool(unsent[end])
-            if wanted or end not in closed:  # an idle socket is watched for a reset
-                poll.register(end, wanted)
+            event_mask = select.POLLIN * (end in reading and not unsent[peer[end]]) | select.POLLOUT * bool(unsent[end])
+            if event_mask or end not in closed:  # an idle socket is watched for a reset
+                poll.register(end, event_mask)
         events = dict(poll.poll(DRAIN_SECONDS * 1000 if closed else None))
         if not events or any(event & select.POLLERR for event in events.values()):
             return

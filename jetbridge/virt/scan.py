@@ -96,12 +96,12 @@ def scan(documents: Sequence[str], files: HostFiles, *, host: str = "this host")
         pci = parse_node_device(document).pci
         if pci:
             names[pci.address] = _name(pci.vendor_id, pci.product_id, pci.vendor, pci.product)
-    passed = [address for address, row in rows.items() if row["class"].startswith(_PASSTHROUGH_CLASSES)]
-    cards = {address: (address, *companions_of(address, rows)) for address in passed}
+    candidates = [address for address, row in rows.items() if row["class"].startswith(_PASSTHROUGH_CLASSES)]
+    cards = {address: (address, *companions_of(address, rows)) for address in candidates}
     facts = read_facts({each for card in cards.values() for each in card}, rows, files)
-    (untagged,) = parse_device_specs(['{"vendor_id": "*"}'], SysfsFacts(files))
+    (match_all_spec,) = parse_device_specs(['{"vendor_id": "*"}'], SysfsFacts(files))
     return tuple(
-        _scanned(address, names[address], facts, dict.fromkeys(cards.get(address, ()), untagged))
+        _scanned(address, names[address], facts, dict.fromkeys(cards.get(address, ()), match_all_spec))
         for address in sorted(rows, key=_address_sort_key)
     )
 

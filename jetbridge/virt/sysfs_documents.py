@@ -99,10 +99,10 @@ def _document(files: HostFiles, address: str, names: PciNames) -> str:
     path = (files.read_link(folder) or "").lstrip("./")
     if path:
         _add_text(root, "path", f"/sys/{path}")
-    above = [part for part in path.split("/")[:-1] if _ADDRESS.fullmatch(part)]
+    bridges = [part for part in path.split("/")[:-1] if _ADDRESS.fullmatch(part)]
     # In libvirt, the parent of a function on a root bus is "computer". That document is not generated, so omit it.
-    if above:
-        _add_text(root, "parent", _node_name(above[-1]))
+    if bridges:
+        _add_text(root, "parent", _node_name(bridges[-1]))
     if driver := _link_name(files.read_link(f"{folder}/driver")):
         _add_text(etree.SubElement(root, "driver"), "name", driver)
     capability = etree.SubElement(root, "capability", type="pci")

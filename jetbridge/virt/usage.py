@@ -39,9 +39,9 @@ def read_usage(addresses: Iterable[str], files: HostFiles) -> dict[str, Usage]:
     """Return the usage of each function. A PF counts the uses of its VFs, which disappear with its driver."""
     files = read_ahead(files, "usage")
     disks, interfaces = BlockDevices(files), Interfaces(files)
-    wanted = {address: _Function(address, files, disks, interfaces) for address in addresses}
-    vfs = {vf for function in wanted.values() for vf in function.vfs} - wanted.keys()
-    functions = wanted | {address: _Function(address, files, disks, interfaces) for address in vfs}
+    requested = {address: _Function(address, files, disks, interfaces) for address in addresses}
+    vfs = {vf for function in requested.values() for vf in function.vfs} - requested.keys()
+    functions = requested | {address: _Function(address, files, disks, interfaces) for address in vfs}
     paths = sorted({path for function in functions.values() for path in function.device_files})
     try:
         users, error = files.device_users(paths) if paths else DeviceUsers(), None
@@ -50,7 +50,7 @@ def read_usage(addresses: Iterable[str], files: HostFiles) -> dict[str, Usage]:
     usage = {address: function.usage(users, error) for address, function in functions.items()}
     return {
         address: usage[address]._replace(uses=tuple(use for each in (address, *pf.vfs) for use in usage[each].uses))
-        for address, pf in wanted.items()
+        for address, pf in requested.items()
     }
 
 

@@ -39,7 +39,7 @@ def physical_functions_with_vfs(addresses: Iterable[str], files: HostFiles) -> l
 
 
 def iommu_address_bits(files: HostFiles) -> int | None:
-    """Return the width of the narrowest Intel IOMMU. None: there is none. AMD's are never narrower than the CPU."""
+    """Return the width of the narrowest Intel IOMMU, or None without one. AMD's are never narrower than the CPU."""
     registers = ((files.read_text(f"{_IOMMU}/{unit}/intel-iommu/cap") or "").strip() for unit in files.list_dir(_IOMMU))
     # Bits 21 to 16 of the capability register hold the maximum guest address width, less one.
     widths = [(int(text, 16) >> 16 & 0x3F) + 1 for text in registers if re.fullmatch(r"[0-9a-f]{6,16}", text)]

@@ -33,7 +33,10 @@ class VgpuFacts:
         self._files = files
 
     def is_virtual_parent(self, name: str) -> bool:
-        """Try each underscore as the slash: libvirt replaces the path's slashes, and names may have underscores too."""
+        """Return whether the node device name is that of a device in /sys/devices/virtual/DRIVER/ENTRY.
+
+        libvirt joins DRIVER and ENTRY with an underscore. Both may contain underscores, so every split is tried.
+        """
         parts = name.split("_")
         paths = [("_".join(parts[:cut]), "_".join(parts[cut:])) for cut in range(1, len(parts))]
         return any(entry in self._files.list_dir(f"/sys/devices/virtual/{driver}") for driver, entry in paths)

@@ -48,30 +48,30 @@ def _check_owners(cloud: NovaCloud, node: Node) -> Iterator[Finding]:
         if device["status"] not in _OWNED_STATUSES:
             continue
         owner, location = device["instance_uuid"], f"{node.host} {device['address']}"
-        server, held = cloud.servers.get(owner), f"{device['status']} for server {owner}"
+        server, ownership = cloud.servers.get(owner), f"{device['status']} for server {owner}"
         if server is None:
-            yield Finding("nova.owner-deleted", ERROR, location, f"{held}, which is deleted", fix)
+            yield Finding("nova.owner-deleted", ERROR, location, f"{ownership}, which is deleted", fix)
         elif _is_moving(cloud, owner, node):
             continue
         elif server["task_state"] or server["vm_state"] == "building":
             since = device["updated_at"]
             if device["status"] == "claimed" and since and utcnow() - since > CLAIM_TIMEOUT:
                 advice = f"find the stalled operation with `openstack server event list {owner}`"
-                yield Finding("nova.stuck-claim", WARNING, location, f"{held} since {since} UTC", advice)
+                yield Finding("nova.stuck-claim", WARNING, location, f"{ownership} since {since} UTC", advice)
         elif device["status"] == "claimed":
-            yield Finding("nova.stuck-claim", ERROR, location, f"{held}, which has no operation running", fix)
+            yield Finding("nova.stuck-claim", ERROR, location, f"{ownership}, which has no operation running", fix)
         elif server["host"] != node.host:
             yield Finding(
-                "nova.owner-moved", ERROR, location, f"{held}, which is on {server['host'] or 'no host'}", fix
+                "nova.owner-moved", ERROR, location, f"{ownership}, which is on {server['host'] or 'no host'}", fix
             )
 
 
 def _check_pools(node: Node) -> Iterator[Finding]:
-    kind = "{vendor_id}:{product_id} {dev_type} on NUMA node {numa_node}"
-    available = Counter(kind.format_map(row) for row in node.devices if row["status"] == "available")
+    pool_label = "{vendor_id}:{product_id} {dev_type} on NUMA node {numa_node}"
+    available = Counter(pool_label.format_map(row) for row in node.devices if row["status"] == "available")
     stored: Counter[str] = Counter()
     for pool in pools_of(node):
-        stored[kind.format_map(vars(pool))] += pool.count
+        stored[pool_label.format_map(vars(pool))] += pool.count
     for name in sorted({*available, *stored}):
         if available[name] != stored[name]:
             cause = f"the scheduler's pools count {stored[name]} free {name}, but pci_devices has {available[name]}"
@@ -85,23 +85,23 @@ def _check_allocations(cloud: NovaCloud, node: Node, provider: ProviderRecord) -
     devices = [
         row for row in node.devices if provider_name(name, row["parent_addr"] or row["address"]) == provider.name
     ]
-    owned = Counter(
+    device_counts = Counter(
         row["instance_uuid"] for row in devices if row["status"] in _OWNED_STATUSES and row["instance_uuid"]
     )
     allocated = {uuid: sum(each.values()) for uuid, each in cloud.placement.provider_allocations(provider.uuid).items()}
-    for consumer in sorted({*owned, *allocated} - cloud.migrations.keys()):
+    for consumer in sorted({*device_counts, *allocated} - cloud.migrations.keys()):
         server, amount = cloud.servers.get(consumer), allocated.get(consumer, 0)
         if server and (server["task_state"] or server["vm_state"] == "building" or _is_moving(cloud, consumer, node)):
             continue
-        is_here = server is not None and server["host"] == node.host
+        is_on_host = server is not None and server["host"] == node.host
         cause = f"Placement allocates {amount} to {consumer}"
         fix = (
             "if a second run shows the same: "
             f"openstack resource provider allocation unset --provider {provider.uuid} {consumer}"
         )
-        if amount and not is_here:
+        if amount and not is_on_host:
             yield Finding("nova.allocation", ERROR, provider.name, f"{cause}, which is no server on {node.host}", fix)
-        elif is_here and devices and amount != owned[consumer]:
-            fix = f"restart nova-compute on {node.host}, which heals the allocation" if owned[consumer] else fix
-            cause += f", which has {counted(owned[consumer], 'device')} of this provider"
+        elif is_on_host and devices and amount != device_counts[consumer]:
+            fix = f"restart nova-compute on {node.host}, which heals the allocation" if device_counts[consumer] else fix
+            cause += f", which has {counted(device_counts[consumer], 'device')} of this provider"
             yield Finding("nova.allocation", ERROR, provider.name, cause, fix)

@@ -26,8 +26,11 @@ from jetbridge.scheduler.select import PLACEMENT
 
 
 class Candidates:
-    """A host filter for one request. A host must serve one of the ``unsuffixed`` groups, from one of the aggregates of
-    the ``zone``. Raises ``PlacementUnavailable``."""
+    """A host filter that applies Placement's allocation candidates for one request. Raises ``PlacementUnavailable``.
+
+    ``unsuffixed`` are alternative request groups for CPUs, memory and disk, of which a host must satisfy one. ``zone``
+    has the UUIDs of the availability zone's aggregates.
+    """
 
     name = PLACEMENT
 
@@ -61,8 +64,8 @@ class Candidates:
     def pci_classes(self) -> set[str]:
         """Return the resource classes that only PCI devices offer."""
         providers = self._trees.by_uuid.values()
-        of_others = {name for each in providers if MANAGED not in each.traits for name in each.capacity}
-        return {name for each in providers for name in each.capacity} - of_others
+        non_pci_classes = {name for each in providers if MANAGED not in each.traits for name in each.capacity}
+        return {name for each in providers for name in each.capacity} - non_pci_classes
 
     def narrowed(self, state: HostState, spec: RequestSpec) -> HostState:
         """Keep only the pools of the providers that Placement offers for the aliases, and those of ports."""
@@ -107,9 +110,9 @@ class Candidates:
                 hint = "compare the traits with `openstack resource provider trait list UUID`"
                 text = f"no provider has a free {describe_group(group)}"
                 return _shortage(group, tree) or Reason("placement.traits", text, hint=hint)
-        kinds = some({describe_group(group) for group in groups})
+        described_groups = some({describe_group(group) for group in groups})
         providers = {uuid: 1 for choice in choices for uuid in choice}
-        text = f"{len(groups)} groups of {kinds} wanted, too many for the {counted(len(providers), 'free provider')}"
+        text = f"{len(groups)} groups of {described_groups} wanted, too many for the {counted(len(providers), 'free provider')}"
         if (
             pack_providers([group.resources for group in groups], choices, {each.uuid: each.free for each in tree})
             is None

@@ -65,8 +65,8 @@ class NovaConf:
         url = url or self.get("placement", "endpoint_override") or None
         section = self.get("placement", "auth_section").lower() or "placement"
         try:
-            if kind := self.get(section, "auth_type"):
-                loader: loading.BaseLoader[Any] = loading.get_plugin_loader(kind)
+            if auth_type := self.get(section, "auth_type"):
+                loader: loading.BaseLoader[Any] = loading.get_plugin_loader(auth_type)
                 auth = loader.load_from_options_getter(lambda option: self.get(section, option.dest) or None)
             elif url:
                 auth = token_endpoint.Token(url, "admin")  # Placement's noauth2 strategy

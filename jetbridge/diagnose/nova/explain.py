@@ -55,17 +55,22 @@ def explain(cloud: NovaCloud, key: str) -> Explanation:
     server, settings = cloud.find_server(key), cloud.conf.settings
     stored = objects.unwrap(server["spec"])
     spec = _request(cloud, stored)
-    zone = {row["uuid"] for row in cloud.aggregates if (row["key"], row["value"]) == (ZONE_KEY, spec.availability_zone)}
+    zone_aggregates = {
+        row["uuid"] for row in cloud.aggregates if (row["key"], row["value"]) == (ZONE_KEY, spec.availability_zone)
+    }
     # Nova turns these into parts of its Placement query. It ignores a zone that no aggregate defines.
-    before: list[HostFilter] = [*([AvailabilityZoneFilter()] if zone else []), *prefilters(settings)]
-    notes: list[Finding] = []
+    placement_filters: list[HostFilter] = [
+        *([AvailabilityZoneFilter()] if zone_aggregates else []),
+        *prefilters(settings),
+    ]
+    placement_findings: list[Finding] = []
     candidates = None
     try:
-        candidates = Candidates(cloud.placement, spec, _unsuffixed_queries(cloud, spec), zone)
-        before.append(candidates)
-        notes += _unattached_devices(spec, candidates.pci_classes())
+        candidates = Candidates(cloud.placement, spec, _unsuffixed_queries(cloud, spec), zone_aggregates)
+        placement_filters.append(candidates)
+        placement_findings += _unattached_devices(spec, candidates.pci_classes())
     except PlacementUnavailable as error:
-        notes.append(placement_unchecked(error))
+        placement_findings.append(placement_unchecked(error))
     filters = [
         IMPLEMENTED[name](settings) for name in settings.enabled_filters if name in IMPLEMENTED and not spec.force_host
     ]
@@ -75,21 +80,26 @@ def explain(cloud: NovaCloud, key: str) -> Explanation:
             return HostVerdict(
                 node.host, PLACEMENT, Reason("host.forced", f"the request forces host {spec.force_host}")
             )
-        for each in before:
+        for each in placement_filters:
             if reason := each.check(state, spec):
                 return HostVerdict(node.host, PLACEMENT, reason)
         state = candidates.narrowed(state, spec) if candidates else state
-        filtered = adapt_to_nova_filters(spec, node)
+        adapted_spec = adapt_to_nova_filters(spec, node)
         for each in filters:
-            if reason := each.check(state, filtered):
+            if reason := each.check(state, adapted_spec):
                 return HostVerdict(node.host, each.name, _with_device_states(reason, node, spec))
         return HostVerdict(node.host)
 
     verdicts = [verdict_of(node, state) for node, state in _host_states(cloud)]
     stages = [PLACEMENT, *(each.name for each in filters), None]
     verdicts.sort(key=lambda verdict: -stages.index(verdict.filter))
-    last = verdicts[0].filter
-    return Explanation(server, last, verdicts, [*_refusals(verdicts), *notes, *caveats(cloud.conf, server, spec, last)])
+    refused_by = verdicts[0].filter
+    return Explanation(
+        server,
+        refused_by,
+        verdicts,
+        [*_refusals(verdicts), *placement_findings, *caveats(cloud.conf, server, spec, refused_by)],
+    )
 
 
 def _unattached_devices(spec: RequestSpec, pci_classes: set[str]) -> Iterator[Finding]:
@@ -138,7 +148,7 @@ def _host_states(cloud: NovaCloud) -> Iterator[tuple[Node, HostState]]:
 
 
 def _with_device_states(reason: Reason, node: Node, spec: RequestSpec) -> Reason:
-    """Tell used devices from missing ones. The pools show only the free ones."""
+    """Add to a PCI refusal whether the devices are in use or absent. Nova's pools show only the free ones."""
     request = next((each for each in spec.pci_requests if each.alias_name == (reason.request or "")), None)
     if request is None or reason.rule not in (OTHER_DEVICES, "pci.count"):
         return reason
@@ -163,7 +173,7 @@ def _with_device_states(reason: Reason, node: Node, spec: RequestSpec) -> Reason
 
 
 def _refusals(verdicts: Sequence[HostVerdict]) -> Iterator[Finding]:
-    """Group equal refusals. Those of the last stage are the errors."""
+    """Yield one finding per distinct refusal. Only those of the filter that removed the last host are errors."""
     groups: dict[tuple[str | None, str], tuple[Reason, list[str]]] = {}
     for verdict in verdicts:
         if verdict.reason:

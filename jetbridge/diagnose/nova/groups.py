@@ -33,8 +33,8 @@ def nova_groups(spec: RequestSpec, *, pci_in_placement: bool, image_format: str 
     """Return the unsuffixed group, with CPUs, memory and disk, followed by the suffixed groups."""
     extra_specs = spec.flavor.extra_specs
     groups = flavor_groups({key: value for key, value in extra_specs.items() if not _is_skipped_key(key)})
-    own = next((group for group in groups if not group.suffixed), RequestGroup(""))
-    resources = {**server_resources(spec.flavor, spec.numa_topology), **own.resources}
+    flavor_unsuffixed = next((group for group in groups if not group.suffixed), RequestGroup(""))
+    resources = {**server_resources(spec.flavor, spec.numa_topology), **flavor_unsuffixed.resources}
     if spec.numa_topology and spec.numa_topology.emulator_isolate and "PCPU" in resources:
         resources["PCPU"] += 1
     resources |= {name: int(text) for name in SIZES if (text := extra_specs.get(f"resources:{name}", "")).isdecimal()}
@@ -47,14 +47,14 @@ def nova_groups(spec: RequestSpec, *, pci_in_placement: bool, image_format: str 
     unsuffixed = RequestGroup(
         "",
         {name: amount for name, amount in resources.items() if amount},
-        own.required | required | image_traits(spec.image_properties),
-        own.forbidden | forbidden,
+        flavor_unsuffixed.required | required | image_traits(spec.image_properties),
+        flavor_unsuffixed.forbidden | forbidden,
     )
-    devices = pci_groups(spec.pci_requests) if pci_in_placement else ()
+    device_groups = pci_groups(spec.pci_requests) if pci_in_placement else ()
     return (
         unsuffixed,
         *(group for group in groups if group.suffixed),
-        *(replace(group, required=group.required - OWNERS) for group in devices),
+        *(replace(group, required=group.required - OWNERS) for group in device_groups),
     )
 
 

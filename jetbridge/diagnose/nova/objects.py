@@ -122,7 +122,7 @@ def request_spec(stored: Fields) -> RequestSpec:
 
 
 def _guest_topology(topology: Fields) -> GuestTopology:
-    first, emulator = topology["cells"][0], topology.get("emulator_threads_policy")
+    first_cell, emulator_policy = topology["cells"][0], topology.get("emulator_threads_policy")
     return GuestTopology(
         cells=tuple(
             GuestCell(
@@ -134,8 +134,8 @@ def _guest_topology(topology: Fields) -> GuestTopology:
             )
             for number, cell in enumerate(topology["cells"])
         ),
-        cpu_policy=CpuPolicy(first["cpu_policy"]) if first.get("cpu_policy") else None,
-        thread_policy=ThreadPolicy(first["cpu_thread_policy"]) if first.get("cpu_thread_policy") else None,
-        emulator_isolate=emulator == "isolate",
-        emulator_share=emulator == "share",
+        cpu_policy=CpuPolicy(first_cell["cpu_policy"]) if first_cell.get("cpu_policy") else None,
+        thread_policy=ThreadPolicy(first_cell["cpu_thread_policy"]) if first_cell.get("cpu_thread_policy") else None,
+        emulator_isolate=emulator_policy == "isolate",
+        emulator_share=emulator_policy == "share",
     )

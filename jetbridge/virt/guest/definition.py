@@ -30,11 +30,11 @@ def has_tpm(xml: str) -> bool:
 def memory_of(xml: str) -> ForeignMemory:
     """Return the guest's memory. The maximum counts, because its balloon can deflate at any time."""
     root = parse_xml(xml)
-    memory, huge = root.find("memory"), root.find("memoryBacking/hugepages")
+    memory, hugepages = root.find("memory"), root.find("memoryBacking/hugepages")
     page, tuning = root.find("memoryBacking/hugepages/page"), root.find("numatune/memory[@nodeset]")
     return ForeignMemory(
         0 if memory is None else -(-_kib(memory, memory.text) // 1024),
-        None if huge is None else 0 if page is None else _kib(page, page.get("size")),
+        None if hugepages is None else 0 if page is None else _kib(page, page.get("size")),
         frozenset() if tuning is None else parse_cpu_list(tuning.get("nodeset", "")),
     )
 

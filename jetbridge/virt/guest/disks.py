@@ -58,8 +58,8 @@ def disks(
 def disk_controllers(drives: tuple[Disk, ...], settings: GuestSettings) -> tuple[Controller, ...]:
     if settings.text("hw_scsi_model") or any(drive.bus == "scsi" for drive in drives):
         first = Controller("scsi", 0, settings.text("hw_scsi_model", VIRTIO_SCSI))
-        second = any(drive.address and drive.address.controller for drive in drives)
-        return (first, Controller("scsi", 1, VIRTIO_SCSI)) if second else (first,)
+        needs_second = any(drive.address and drive.address.controller for drive in drives)
+        return (first, Controller("scsi", 1, VIRTIO_SCSI)) if needs_second else (first,)
     return ()
 
 

@@ -47,20 +47,20 @@ def manual_edits(xml: str, generated: str | None, assigned: Collection[str]) -> 
     ``assigned`` holds the server's MAC addresses, PCI addresses and mdev UUIDs.
     """
     root, folder = mapping.read(xml), folder_of(xml)
-    ours = {*assigned, *hostdevs_of(generated), *mdevs_of(generated)} if generated else set(assigned)
-    known = {_canonical(each) for each in _elements(mapping.read(generated))} if generated else None
+    our_device_ids = {*assigned, *hostdevs_of(generated), *mdevs_of(generated)} if generated else set(assigned)
+    generated_elements = {_canonical(each) for each in _elements(mapping.read(generated))} if generated else None
     disks = root.findall("devices/disk[@device='disk']")
     has_root = any(_source(disk) == f"{folder}/{name}" for disk in disks for name in _ROOT_DISKS)
     edits = []
     for element in _elements(root):
         if _is_portable(element, folder):
             replaces_root = not has_root and element in disks[:1]
-            inside = folder is not None and HostPath(_source(element)).is_relative_to(folder)
-            edits.append(Edit(_describe(element), element, True, inside or replaces_root, replaces_root))
+            in_guest_folder = folder is not None and HostPath(_source(element)).is_relative_to(folder)
+            edits.append(Edit(_describe(element), element, True, in_guest_folder or replaces_root, replaces_root))
         elif (key := _assigned_device_id(element)) is not None:
-            if key not in ours:
+            if key not in our_device_ids:
                 edits.append(Edit(f"{element.tag} {key}", element))
-        elif known is not None and _canonical(element) not in known:
+        elif generated_elements is not None and _canonical(element) not in generated_elements:
             edits.append(Edit(f"the changed element <{element.tag.rpartition('}')[2]}>", element))
     return edits
 
@@ -105,8 +105,8 @@ def _keep_prerequisites(new: Element, old: Element, added: Sequence[Element]) ->
             new.append(mapping.read("<memoryBacking/>"))
         backing = new.findall("memoryBacking")[0]
         _remove(backing, "access")
-        wanted = ["access"] if len(backing) else ["source", "access"]
-        backing.extend([deepcopy(each) for tag in wanted for each in old.findall(f"memoryBacking/{tag}")])
+        tags = ["access"] if len(backing) else ["source", "access"]
+        backing.extend([deepcopy(each) for tag in tags for each in old.findall(f"memoryBacking/{tag}")])
 
 
 def _elements(root: Element) -> Iterator[Element]:

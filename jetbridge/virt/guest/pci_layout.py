@@ -61,10 +61,10 @@ def with_pci_layout(guest: GuestSpec, facts: Facts) -> GuestSpec:
     if not groups:
         return guest
     # libvirt adds its spare hot-plug port only to domains that declare no PCI controller.
-    others = len(guest.disks) + len(guest.interfaces) + len(guest.hostdevs) + len(guest.mdevs)
-    placed = sum(len(card) for branches in groups.values() for branch in branches for card in branch)
+    device_count = len(guest.disks) + len(guest.interfaces) + len(guest.hostdevs) + len(guest.mdevs)
+    placed_count = sum(len(card) for branches in groups.values() for branch in branches for card in branch)
     declared = [each for each in guest.controllers if each.model != "pcie-root"]
-    for _ in range(others - placed + _BUILT_IN_DEVICES + 1 - sum(each.kind == "pci" for each in declared)):
+    for _ in range(device_count - placed_count + _BUILT_IN_DEVICES + 1 - sum(each.kind == "pci" for each in declared)):
         tree.add("pcie-root-port")
     for branch in groups.pop(None, ()):
         tree.add_branch(branch)
@@ -77,12 +77,12 @@ def with_pci_layout(guest: GuestSpec, facts: Facts) -> GuestSpec:
 def _by_expander(guest: GuestSpec, branches: Sequence[_Branch], facts: Facts) -> dict[_Expander | None, list[_Branch]]:
     """Group the branches that need a fixed place. Those under None are on the guest's root bus."""
     # The guest learns of an expander bus and its node from ACPI.
-    nodes = {node: cell.cell for cell in guest.cell_memory for node in cell.host_nodes} if guest.acpi else {}
+    guest_node_of = {node: cell.cell for cell in guest.cell_memory for node in cell.host_nodes} if guest.acpi else {}
     paired = guest.acpi and _pairs_by_root_complex([facts[card[0]] for branch in branches for card in branch])
     groups: dict[_Expander | None, list[_Branch]] = {}
     for branch in branches:
         device = facts[branch[0][0]]
-        node = None if device.numa_node is None else nodes.get(device.numa_node)
+        node = None if device.numa_node is None else guest_node_of.get(device.numa_node)
         if node is not None or (paired and device.root_complex):
             groups.setdefault((node, device.root_complex), []).append(branch)
         elif len(branch) > 1 or len(branch[0]) > 1:

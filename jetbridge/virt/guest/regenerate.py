@@ -32,7 +32,10 @@ def keep_layout(regenerated: str, previous: str) -> str:
 
 
 def _restored_hostdevs(new: Element, old: Element) -> dict[Element, Element]:
-    """Return the devices that a released server gets back and that need a fixed place, with their generated addresses."""
+    """Map each hostdev that the old definition lacks to its generated PCI address, if it has one.
+
+    This applies only if the number of hostdevs grew, as when a server that released its GPUs gets them back.
+    """
     present = [_identity(each) for each in old.findall("hostdev")]
     added = [each for each in new.findall("hostdev") if _identity(each) not in present]
     if len(new.findall("hostdev")) <= len(present):

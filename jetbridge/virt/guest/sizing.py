@@ -92,25 +92,25 @@ def _with_arguments(guest: GuestSpec, *arguments: str) -> GuestSpec:
 def _with_window(guest: GuestSpec, facts: Facts, options: GuestOptions) -> tuple[GuestSpec, tuple[str, ...]]:
     sizes = [facts[key].mmio64_mb for key in guest.vfio_devices if key in facts and facts[key].mmio64_mb]
     # A bridge window is aligned to its largest BAR, so a small second BAR doubles the space that a card takes.
-    needed = sum(map(_power_of_two, sizes)) + _GIB
-    if needed <= _DEFAULT_WINDOW:
+    needed_mb = sum(map(_power_of_two, sizes)) + _GIB
+    if needed_mb <= _DEFAULT_WINDOW:
         return guest, ()
-    window = _power_of_two(needed)
+    window_mb = _power_of_two(needed_mb)
     # Firmware aligns the window to its size, above the memory and the 32-bit hole.
-    end = (-(-(guest.memory_kib // 1024 + 4 * _GIB) // window) + 1) * window
-    bits = (end * 2**20 - 1).bit_length()
+    window_end_mb = (-(-(guest.memory_kib // 1024 + 4 * _GIB) // window_mb) + 1) * window_mb
+    bits = (window_end_mb * 2**20 - 1).bit_length()
     cpu = _with_address_width(guest.cpu or Cpu(), bits, options)
     subject = f"Server {guest.uuid} has {sum(sizes) // _GIB} GiB of PCI BARs"
-    part, available = "its CPU", cpu.address_bits or options.address_bits
-    if options.iommu_address_bits and options.iommu_address_bits < (available or bits):
-        part, available = "the host's IOMMU", options.iommu_address_bits
-    if available is not None and available < bits:
+    limited_by, available_bits = "its CPU", cpu.address_bits or options.address_bits
+    if options.iommu_address_bits and options.iommu_address_bits < (available_bits or bits):
+        limited_by, available_bits = "the host's IOMMU", options.iommu_address_bits
+    if available_bits is not None and available_bits < bits:
         # QEMU would refuse this window. The firmware's own, tighter layout may still fit.
         return guest, (
-            f"{subject}, which need {bits} address bits; {part} has {available}, so some devices may not work."
+            f"{subject}, which need {bits} address bits; {limited_by} has {available_bits}, so some devices may not work."
             " Use fewer devices, or raise hw:maxphysaddr_bits if the flavor or image sets it.",
         )
-    root = Controller("pci", 0, "pcie-root" if guest.pcie else "pci-root", window_kib=window * 1024)
+    root = Controller("pci", 0, "pcie-root" if guest.pcie else "pci-root", window_kib=window_mb * 1024)
     others = (each for each in guest.controllers if each.model != root.model)
     guest = replace(guest, cpu=cpu, controllers=(root, *others))
     if not guest.uefi:
@@ -118,7 +118,7 @@ def _with_window(guest: GuestSpec, facts: Facts, options: GuestOptions) -> tuple
             f"{subject} and boots with BIOS. GPU vendors require UEFI: set hw_firmware_type=uefi on the image.",
         )
     # OVMF ignores QEMU's window, and libvirt has no element for this setting.
-    return _with_arguments(guest, "-fw_cfg", f"name=opt/ovmf/X-PciMmio64Mb,string={window}"), ()
+    return _with_arguments(guest, "-fw_cfg", f"name=opt/ovmf/X-PciMmio64Mb,string={window_mb}"), ()
 
 
 def _with_address_width(cpu: Cpu, bits: int, options: GuestOptions) -> Cpu:

@@ -93,8 +93,8 @@ def guest_spec(
         raise PciDeviceUnsupportedHypervisor(type=options.virt_type)
     flavor = server.flavor
     settings = settings or guest_settings(flavor, image_properties)
-    elements = [tuned_element(nic, settings, flavor.vcpus) for nic in devices.nics]
-    shared = bool(devices.filesystems) or any(nic.shares_memory for nic in devices.nics)
+    nic_elements = [tuned_element(nic, settings, flavor.vcpus) for nic in devices.nics]
+    shares_memory = bool(devices.filesystems) or any(nic.shares_memory for nic in devices.nics)
     placed = _placement(topology, host, options)
     shape = CpuTopology(*cpu_topology(settings, flavor.vcpus, len(placed.cells)))
     machine = settings.text("hw:machine_type", _default_machine(options.arch))
@@ -107,8 +107,8 @@ def guest_spec(
         identity=_identity(server),
         memory_kib=flavor.memory_mb * 1024,
         hugepages=placed.hugepages,
-        memory_source="memfd" if shared else None,
-        memory_access="shared" if shared else None,
+        memory_source="memfd" if shares_memory else None,
+        memory_access="shared" if shares_memory else None,
         vcpus=flavor.vcpus,
         host_cpus=options.shared_cpus if topology is None else None,
         vcpu_pins=placed.vcpu_pins,
@@ -130,8 +130,8 @@ def guest_spec(
         ),
         disks=drives,
         controllers=(*disk_controllers(drives, settings), *_pcie_ports(options, machine)),
-        interfaces=tuple(element for element in elements if isinstance(element, Interface)),
-        hostdevs=(*devices.hostdevs, *(element for element in elements if isinstance(element, PciHostdev))),
+        interfaces=tuple(element for element in nic_elements if isinstance(element, Interface)),
+        hostdevs=(*devices.hostdevs, *(element for element in nic_elements if isinstance(element, PciHostdev))),
         mdevs=_with_one_ramfb(devices.mdevs),
         filesystems=devices.filesystems,
     )

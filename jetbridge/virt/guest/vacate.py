@@ -1,4 +1,4 @@
-"""Removes the devices and host bindings that a released server no longer holds from its domain XML."""
+"""Removes the devices and host bindings from the domain XML of a stopped server that has released them."""
 
 from __future__ import annotations
 

@@ -75,8 +75,8 @@ class LibvirtConnection:
         self._session = Session(uri, host, deadlines=deadlines, threads=threads)
         self.disks = QcowDisks(self.folders, self._session, helper)
         self.volumes = RawVolumes(self.disks, volume_dir)
-        stored = LibvirtFirmware.session() if "/session" in uri else LibvirtFirmware.system()
-        self.firmware = Firmware(self.folders, stored, helper)
+        libvirt_firmware = LibvirtFirmware.session() if "/session" in uri else LibvirtFirmware.system()
+        self.firmware = Firmware(self.folders, libvirt_firmware, helper)
         self.exports = QcowExports(self.disks, self.firmware)
         self._libvirt = self._session.libvirt
         self.dhcp = LibvirtDhcp(self._session)
@@ -143,14 +143,16 @@ class LibvirtConnection:
             )
             return [network for network in listed if network is not None]
 
-        known = self._session.call("networks", query, repeatable=True)
-        taken = {bridge for _, bridge in known} | {network.name for network, _ in known}
+        networks_with_bridges = self._session.call("networks", query, repeatable=True)
+        libvirt_names = {bridge for _, bridge in networks_with_bridges} | {
+            network.name for network, _ in networks_with_bridges
+        }
         bridges = [
             NetworkInfo(name, "bridge", mac=(self._files.read_text(f"{_NET}/{name}/address") or "").strip() or None)
             for name in self._files.list_dir(_NET)
-            if name not in taken and self._files.list_dir(f"{_NET}/{name}/bridge")
+            if name not in libvirt_names and self._files.list_dir(f"{_NET}/{name}/bridge")
         ]
-        return (*(network for network, _ in known), *bridges)
+        return (*(network for network, _ in networks_with_bridges), *bridges)
 
     def _describe(self, network: Any) -> Callable[[int], tuple[NetworkInfo, str | None]]:
         def query(_flags: int) -> tuple[NetworkInfo, str | None]:
@@ -340,11 +342,11 @@ class LibvirtConnection:
         path = self.disks.root_disk(disk.domain)
         guest_files.create_root_disk(disk, path, host=self._host)
         self.disks.record_base(path)
-        closed = untraversable_parent(path)
-        if closed is not None:
+        untraversable = untraversable_parent(path)
+        if untraversable is not None:
             logger.warning(
                 "host %s: %s is not accessible to other users: if QEMU doesn't run as root, %s won't start; `chmod o+x %s`",
-                self._host, closed, disk.domain, closed,
+                self._host, untraversable, disk.domain, untraversable,
             )  # fmt: skip
         return path
 

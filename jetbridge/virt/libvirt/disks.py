@@ -101,11 +101,13 @@ class QcowDisks(Disks):
 
     def _copy(self, source: DiskExport, remote: Remote, folder: Path, base: Path | None, progress: Progress) -> Path:
         path = Path(source.path)
-        local = self.root / path.parent.name / path.name
-        shared = source.storage_id == self.storage_id() and local.exists()  # cloned hosts also have equal IDs
+        local_path = self.root / path.parent.name / path.name
+        on_shared_storage = (
+            source.storage_id == self.storage_id() and local_path.exists()
+        )  # cloned hosts also have equal IDs
         copy, image = folder / "disk", base or folder / "base"
-        with copier(None if shared else remote) as transfer:
-            transfer(str(local if shared else path), copy, progress)
+        with copier(None if on_shared_storage else remote) as transfer:
+            transfer(str(local_path if on_shared_storage else path), copy, progress)
             if source.base is not None and base is None:
                 transfer(source.base, image, lambda _: progress(100))
         if path.suffix != ".qcow2":

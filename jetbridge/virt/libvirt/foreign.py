@@ -147,10 +147,10 @@ def _is_outdated_nvram(nvram: Path) -> bool:
 
 
 def _require_stopped(name: str) -> None:
-    facts = _virsh("dominfo", "--domain", name)
-    if not re.search(r"^State:\s+shut off$", facts, re.MULTILINE):
+    dominfo = _virsh("dominfo", "--domain", name)
+    if not re.search(r"^State:\s+shut off$", dominfo, re.MULTILINE):
         raise Conflict(f"The guest {name} is not shut off. Shut it down first, so that its disks are consistent.")
-    if re.search(r"^Managed save:\s+yes$", facts, re.MULTILINE):
+    if re.search(r"^Managed save:\s+yes$", dominfo, re.MULTILINE):
         raise Conflict(f"The guest {name} is saved with its memory. Start it, shut it down, and try again.")
 
 

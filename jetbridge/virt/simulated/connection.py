@@ -146,9 +146,9 @@ class SimulatedConnection:
         with self._call("define_domain"), self._machine.changing() as state:
             document = read_domain(xml)
             check_define(document, state.domains)
-            known = state.domains.get(document.name)
-            if known:
-                known.xml = xml
+            existing = state.domains.get(document.name)
+            if existing:
+                existing.xml = xml
             else:
                 state.domains[document.name] = Domain(document.name, document.uuid, xml)
 
@@ -291,14 +291,14 @@ class SimulatedConnection:
             live = found.running and not defined
             current = found.live_xml if live else found.xml
             assert current is not None
-            without = remove_device(current, xml)
-            if without is None:
-                what = f"host pci device {use.address}" if use else "matching network device"
-                raise Refused(f"device not found: {what} not found")
+            new_xml = remove_device(current, xml)
+            if new_xml is None:
+                device_text = f"host pci device {use.address}" if use else "matching network device"
+                raise Refused(f"device not found: {device_text} not found")
             if not live:
-                found.xml = without
+                found.xml = new_xml
             elif not self._machine.spec.simulate.deaf:
-                found.live_xml = without
+                found.live_xml = new_xml
                 if use and use.address in found.held:
                     self._release(state, found, [use.address])
 

@@ -45,18 +45,18 @@ def remove_device(xml: str, device_xml: str) -> str | None:
 
     As in libvirt, a PCI function is matched by its address, a disk by its target, and any other interface by its MAC.
     """
-    root, wanted = parse_xml(xml), parse_xml(device_xml)
-    place = ("target", "dev") if wanted.tag == "disk" else ("mac", "address")
-    key = child_attribute(wanted, *place)
+    root, unplugged = parse_xml(xml), parse_xml(device_xml)
+    key_location = ("target", "dev") if unplugged.tag == "disk" else ("mac", "address")
+    key = child_attribute(unplugged, *key_location)
     for device in root.findall("devices/*"):
-        if is_pci(wanted):
+        if is_pci(unplugged):
             same = (
                 device.tag in ("hostdev", "interface")
                 and is_pci(device)
-                and pci_use(device).address == pci_use(wanted).address
+                and pci_use(device).address == pci_use(unplugged).address
             )
         else:
-            same = device.tag == wanted.tag and key is not None and child_attribute(device, *place) == key
+            same = device.tag == unplugged.tag and key is not None and child_attribute(device, *key_location) == key
         parent = device.getparent()
         if same and parent is not None:
             parent.remove(device)
@@ -82,18 +82,20 @@ def boot_messages(document: DomainDocument, live: Element, parts: Mapping[str, P
         f"[    0.010000] smp: Brought up 1 node, {document.vcpus} CPUs",
     ]
     for device in _host_devices(live):
-        guest = device.find("address")
-        where = "0000:00:00.0"
-        if guest is not None:
-            bus, slot, function = (str(guest.get(key, "0x0")).removeprefix("0x") for key in ("bus", "slot", "function"))
-            where = f"0000:{bus}:{slot}.{function}"
+        address_element = device.find("address")
+        guest_address = "0000:00:00.0"
+        if address_element is not None:
+            bus, slot, function = (
+                str(address_element.get(key, "0x0")).removeprefix("0x") for key in ("bus", "slot", "function")
+            )
+            guest_address = f"0000:{bus}:{slot}.{function}"
         if is_pci(device):
             part = parts.get(pci_use(device).address)
             ids = f"[{part.pci.vendor_id}:{part.pci.product_id}]" if part else "[unknown]"
             kind = part.pci.class_code if part else "unknown"
-            lines.append(f"[    0.500000] pci {where}: {ids} type 00 class {kind}")
+            lines.append(f"[    0.500000] pci {guest_address}: {ids} type 00 class {kind}")
         else:
-            lines.append(f"[    0.500000] pci {where}: mediated device")
+            lines.append(f"[    0.500000] pci {guest_address}: mediated device")
     return "\n".join([*lines, "", "Simulated guest, serial console ttyS0", "", f"{document.name} login: ", ""])
 
 

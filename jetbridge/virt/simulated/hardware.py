@@ -85,18 +85,21 @@ class Hardware:
         ``drivers`` are the changed drivers by address, and ``mdevs`` the documents of created mdevs. ``available``
         holds the changed (type, count) pairs of mdev parents, by node device name.
         """
-        left = available or {}
-        found = [self._with_availability(document, parse_node_device(document).name, left) for document in self.others]
+        changed_counts = available or {}
+        found = [
+            self._with_availability(document, parse_node_device(document).name, changed_counts)
+            for document in self.others
+        ]
         for address, part in self.parts.items():
             driver = drivers.get(address, part.node.driver)
-            found.append(self._with_availability(self.document_of(address, driver), part.node.name, left))
+            found.append(self._with_availability(self.document_of(address, driver), part.node.name, changed_counts))
             if driver == part.node.driver:
                 found += part.children
         return [*found, *mdevs]
 
     @staticmethod
-    def _with_availability(document: str, name: str, left: Mapping[str, tuple[tuple[str, int], ...]]) -> str:
-        return with_available(document, left[name]) if name in left else document
+    def _with_availability(document: str, name: str, changed_counts: Mapping[str, tuple[tuple[str, int], ...]]) -> str:
+        return with_available(document, changed_counts[name]) if name in changed_counts else document
 
 
 @dataclass(frozen=True)
@@ -118,9 +121,10 @@ def hardware_of(host: FleetHost) -> Hardware:
 
 
 def _hardware(devices: tuple[FleetDevice, ...], recording: _Recording, folder: str, host: str, seed: str) -> Hardware:
+    """Add the host's own ``computer`` document to the shared parts. ``seed`` makes generated MAC addresses unique."""
     shared = _parts(devices, recording, folder, seed)
-    own = () if shared.has_computer else (computer_document(host, str(uuid.uuid5(uuid.NAMESPACE_DNS, host))),)
-    return Hardware(shared.parts, (*own, *shared.others), recording.capabilities, recording.domain_capabilities)
+    computer = () if shared.has_computer else (computer_document(host, str(uuid.uuid5(uuid.NAMESPACE_DNS, host))),)
+    return Hardware(shared.parts, (*computer, *shared.others), recording.capabilities, recording.domain_capabilities)
 
 
 @dataclass(frozen=True)
@@ -190,9 +194,9 @@ def _recorded_parts(recording: _Recording, folder: str) -> tuple[dict[str, Part]
     for node, text in nodes.values():
         if node.pci:
             parts[node.pci.address] = Part(node, node.pci, text, **recorded.get(node.pci.address, {}))
-    by_address = {part.node.name: address for address, part in parts.items()}
+    address_by_name = {part.node.name: address for address, part in parts.items()}
     for node, text in nodes.values():
-        owner = by_address.get(node.parent or "")
+        owner = address_by_name.get(node.parent or "")
         if owner and (node.net or node.vdpa is not None):
             part = parts[owner]
             net = node.net
@@ -270,17 +274,17 @@ def _drafts(devices: Sequence[FleetDevice]) -> list[_FunctionDraft]:
     for device in devices:
         pf = device.pf
         vfs = [vf_address(device.address, number, pf.vf_offset) for number in range(pf.vfs)] if pf else []
-        known = tuple(address for address in vfs if address)
+        vf_addresses = tuple(address for address in vfs if address)
         network = bool(device.interface or (pf and pf.vf_interface))
-        kind = device.class_code or default_class(device.vendor_id, device.product_id, network=network)
+        class_code = device.class_code or default_class(device.vendor_id, device.product_id, network=network)
         found[device.address] = _FunctionDraft(
-            device.address, device, kind, parent=device.switch, vfs=known if pf else None,
+            device.address, device, class_code, parent=device.switch, vfs=vf_addresses if pf else None,
             vendor_id=device.vendor_id, product_id=device.product_id,
         )  # fmt: skip
-        for number, address in enumerate(known):
+        for number, address in enumerate(vf_addresses):
             assert pf is not None
             found[address] = _FunctionDraft(
-                address, device, kind, parent=device.switch, vf=number,
+                address, device, class_code, parent=device.switch, vf=number,
                 vendor_id=device.vendor_id, product_id=pf.vf_product_id,
             )  # fmt: skip
         if device.switch and device.switch not in found:
@@ -303,20 +307,20 @@ def _root_port(switch: str, taken: set[str]) -> str | None:
 
 
 def _assign_iommu_groups(drafts: Mapping[str, _FunctionDraft], taken: set[int | None]) -> dict[str, int]:
-    given = {
+    configured = {
         address: draft.device.iommu_group for address, draft in drafts.items() if draft.vf is None and not draft.bridge
     }
-    used = taken | set(given.values())
+    used = taken | set(configured.values())
     groups: dict[str, int] = {}
     number = 0
     for address in sorted(drafts):
-        wanted = given.get(address)
-        if wanted is None:
+        group = configured.get(address)
+        if group is None:
             while number in used:
                 number += 1
             used.add(number)
-            wanted = number
-        groups[address] = wanted
+            group = number
+        groups[address] = group
     return groups
 
 
@@ -324,12 +328,12 @@ def _function(
     draft: _FunctionDraft, drafts: Mapping[str, _FunctionDraft], group: int, members: tuple[str, ...]
 ) -> Function:
     device = draft.device
-    above: list[str] = []
+    bridges: list[str] = []
     bridge = draft.parent
-    while bridge and bridge in drafts and bridge not in above:
-        above.insert(0, bridge)
+    while bridge and bridge in drafts and bridge not in bridges:
+        bridges.insert(0, bridge)
         bridge = drafts[bridge].parent
-    root_bus = (above[0] if above else draft.address).rsplit(":", 1)[0]
+    root_bus = (bridges[0] if bridges else draft.address).rsplit(":", 1)[0]
     driver = device.driver
     if draft.bridge:
         driver = "pcieport"
@@ -341,8 +345,8 @@ def _function(
         vendor_id=draft.vendor_id,
         product_id=draft.product_id,
         class_code=draft.class_code,
-        parent=pci_node_name(above[-1]) if above else "computer",
-        path="/".join([f"/sys/devices/pci{root_bus}", *above, draft.address]),
+        parent=pci_node_name(bridges[-1]) if bridges else "computer",
+        path="/".join([f"/sys/devices/pci{root_bus}", *bridges, draft.address]),
         numa_node=device.numa_node,
         iommu_group=group,
         iommu_members=members,

@@ -70,8 +70,8 @@ class SimulatedMachine:
 
     def capabilities(self) -> str:
         """Return the recorded capabilities, or generated ones if there are none or the fleet file sets ``numa``."""
-        given = self.hardware.capabilities if self.spec.numa is None else None
-        return given or capabilities_document(self.spec)
+        recorded = self.hardware.capabilities if self.spec.numa is None else None
+        return recorded or capabilities_document(self.spec)
 
     def iommu_address_bits(self) -> int | None:
         return self.spec.iommu_address_bits
@@ -122,12 +122,12 @@ class SimulatedMachine:
         """Switch to new hardware, networks and faults. Running domains keep their devices."""
         new = hardware_of(spec)
         with self.lock:
-            old, before = self.hardware, self._node_device_names()
-            held = {address for domain in self.state.domains.values() if domain.running for address in domain.held}
+            old, old_names = self.hardware, self._node_device_names()
+            in_use = {address for domain in self.state.domains.values() if domain.running for address in domain.held}
             # Another card at the address starts on its own driver.
             stale = [
                 address
-                for address in self.state.drivers.keys() - held
+                for address in self.state.drivers.keys() - in_use
                 if address not in new.parts or not _is_same_card(old.parts.get(address), new.parts[address])
             ]
             if stale:
@@ -138,9 +138,9 @@ class SimulatedMachine:
                 self.store.journal({"call": "apply_hardware", "devices": sorted(new.parts)})
             self.spec, self._hardware = spec, new
             self._stop_orphaned_mdevs()
-            after = self._node_device_names()
-        self.emit(*(HypervisorEvent("device-removed", name) for name in sorted(before - after)))
-        self.emit(*(HypervisorEvent("device-added", name) for name in sorted(after - before)))
+            new_names = self._node_device_names()
+        self.emit(*(HypervisorEvent("device-removed", name) for name in sorted(old_names - new_names)))
+        self.emit(*(HypervisorEvent("device-added", name) for name in sorted(new_names - old_names)))
 
     def _stop_orphaned_mdevs(self) -> None:
         """Stop the mdevs whose parent or driver is gone, as the kernel does. Their definitions stay."""
@@ -234,13 +234,13 @@ class SimulatedMachine:
             return
         if failure.times is not None:
             with self.changing() as state:
-                progress = state.failures.get(name)
-                # Restart the count if the configured failure has changed.
-                if progress is None or progress[:2] != [failure.error, failure.times]:
-                    progress = [failure.error, failure.times, 0]
-                if progress[2] >= failure.times:
+                counter = state.failures.get(name)
+                # The counter is [error, times, failures so far]. Restart it if the configured failure has changed.
+                if counter is None or counter[:2] != [failure.error, failure.times]:
+                    counter = [failure.error, failure.times, 0]
+                if counter[2] >= failure.times:
                     return
-                state.failures[name] = [failure.error, failure.times, progress[2] + 1]
+                state.failures[name] = [failure.error, failure.times, counter[2] + 1]
         raise HypervisorError(operation=name, host=self.host, reason=failure.error)
 
     def subscribe(self, listener: Callable[[HypervisorEvent], None]) -> None:

@@ -275,10 +275,10 @@ def check_resources(document: DomainDocument, networks: Iterable[str]) -> None:
 
 def check_devices(uses: Iterable[PciUse], name: str, domains: Mapping[str, Domain], machine: Machine) -> None:
     """Refuse PCI functions that domain ``name`` cannot get now, checking in the order of libvirt and QEMU."""
-    wanted = {use.address: use for use in uses}
+    requested = {use.address: use for use in uses}
     holders = {address: d.name for d in domains.values() if d.running and d.name != name for address in d.held}
     parts = machine.parts()
-    for use in wanted.values():
+    for use in requested.values():
         part = parts.get(use.address)
         if part is None:
             raise _device_not_found(use.address)
@@ -294,11 +294,11 @@ def check_devices(uses: Iterable[PciUse], name: str, domains: Mapping[str, Domai
                     f"internal error: qemu unexpectedly closed the monitor: vfio {use.address}: error getting device from group"
                     f" {part.pci.iommu_group}: No such device"
                 )
-    for use in wanted.values():
+    for use in requested.values():
         if use.host_backed:
             continue
         _check_without_vfs(parts[use.address], holders, machine)
-        _check_group(parts[use.address], wanted.keys(), machine)
+        _check_group(parts[use.address], requested.keys(), machine)
 
 
 def _check_endpoint(part: Part, use: PciUse) -> None:
@@ -334,16 +334,16 @@ def _device_not_found(address: str) -> Refused:
 def _check_without_vfs(part: Part, holders: Mapping[str, str], machine: Machine) -> None:
     """Refuse a PF that keeps its VFs. libvirt reports vfio-pci's refusal only as a missing file in /dev/vfio."""
     vfs = part.pci.virt_functions or ()
-    stay = machine.driver_of(part.pci.address) in DRIVERS_THAT_KEEP_VFS or any(vf in holders for vf in vfs)
-    if vfs and stay:
+    keeps_vfs = machine.driver_of(part.pci.address) in DRIVERS_THAT_KEEP_VFS or any(vf in holders for vf in vfs)
+    if vfs and keeps_vfs:
         raise Refused(f"Path '/dev/vfio/{part.pci.iommu_group}' is not accessible: No such file or directory")
 
 
-def _check_group(part: Part, wanted: Iterable[str], machine: Machine) -> None:
+def _check_group(part: Part, requested: Iterable[str], machine: Machine) -> None:
     """Refuse a group that is not viable. Every other member must be on VFIO, on a harmless driver, or on none."""
     present = machine.parts()
     for member in part.pci.iommu_members:
-        if member in wanted or member not in present:
+        if member in requested or member not in present:
             continue
         if blocks_group(machine.driver_of(member), is_bridge=present[member].pci.is_bridge):
             raise Refused(
@@ -356,12 +356,12 @@ def _check_group(part: Part, wanted: Iterable[str], machine: Machine) -> None:
 
 def check_mdevs(uuids: Iterable[str], name: str, domains: Mapping[str, Domain], present: Iterable[str]) -> None:
     known = set(present)
-    for wanted in uuids:
-        if wanted not in known:
-            raise Refused(f"device not found: mediated device '{wanted}' not found")
-        holder = next((d.name for d in domains.values() if d.running and d.name != name and wanted in d.mdevs), None)
+    for mdev_uuid in uuids:
+        if mdev_uuid not in known:
+            raise Refused(f"device not found: mediated device '{mdev_uuid}' not found")
+        holder = next((d.name for d in domains.values() if d.running and d.name != name and mdev_uuid in d.mdevs), None)
         if holder:
             raise Refused(
-                f"Requested operation is not valid: mediated device /sys/bus/mdev/devices/{wanted} is in use by driver QEMU,"
+                f"Requested operation is not valid: mediated device /sys/bus/mdev/devices/{mdev_uuid} is in use by driver QEMU,"
                 f" domain {holder}"
             )

@@ -90,9 +90,9 @@ def write(path: Path, flags: int, text: str) -> None:
         path.parent.mkdir(parents=True, exist_ok=True)
         descriptor = os.open(path, flags, 0o644)
     try:
-        left = text.encode()
-        while left:  # on a full disk, a partial write comes before the error
-            left = left[os.write(descriptor, left) :]
+        unwritten = text.encode()
+        while unwritten:  # on a full disk, a partial write comes before the error
+            unwritten = unwritten[os.write(descriptor, unwritten) :]
     finally:
         os.close(descriptor)
 
@@ -137,17 +137,17 @@ class Store:
     def save(self, state: MachineState) -> None:
         """Save without fsync. The state must survive this process, but not a crash of the machine."""
         line = json.dumps(state, default=vars) + "\n"  # json.dump and indented output use the slow Python encoder
-        before, self._bytes = self._bytes, MAX_BYTES  # if this save fails, the next one replaces the file
+        file_size, self._bytes = self._bytes, MAX_BYTES  # if this save fails, the next one replaces the file
         try:
-            if before + len(line) < MAX_BYTES:
+            if file_size + len(line) < MAX_BYTES:
                 write(self._state, os.O_APPEND, line)
             else:
-                before = 0
+                file_size = 0
                 write(self._temporary_file, os.O_TRUNC, line)
                 os.replace(self._temporary_file, self._state)
         except OSError as error:
             raise HypervisorError(operation="save", host=self._host, reason=str(error)) from error
-        self._bytes = before + len(line)
+        self._bytes = file_size + len(line)
 
     def journal(self, entry: Mapping[str, Any]) -> None:
         """Append one entry, with the Unix time."""

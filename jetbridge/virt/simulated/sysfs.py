@@ -161,11 +161,11 @@ class SimulatedHostFiles:
             )
 
     def _bind(self, path: str, verb: str, address: str) -> None:
-        found = self._real_path(path).split("/")  # ... drivers NAME bind
-        if address not in self._source.parts() or found[:-2] != ["", "sys", "bus", "pci", "drivers"]:
+        segments = self._real_path(path).split("/")  # ... drivers NAME bind
+        if address not in self._source.parts() or segments[:-2] != ["", "sys", "bus", "pci", "drivers"]:
             raise self._error(path, "No such device")
-        driver, present = found[-2], self._source.driver_of(address)
-        if (present is not None) if verb == "bind" else (present != driver):
+        driver, current_driver = segments[-2], self._source.driver_of(address)
+        if (current_driver is not None) if verb == "bind" else (current_driver != driver):
             raise self._error(path, "Device or resource busy" if verb == "bind" else "No such device")
         self._source.bind(address, driver if verb == "bind" else None)
 
@@ -180,21 +180,21 @@ class SimulatedHostFiles:
         return self._resolve(path, follow_last=follow_last)[1]
 
     def _resolve(self, path: str, *, follow_last: bool) -> tuple[str, _Node | None]:
-        rest = [part for part in path.split("/") if part]
+        remaining = [part for part in path.split("/") if part]
         node: _Node | None = self._root
-        done: list[str] = []
+        resolved: list[str] = []
         links = 0
-        while rest and node is not None:
-            part = rest.pop(0)
+        while remaining and node is not None:
+            part = remaining.pop(0)
             node = node.entry(part) if isinstance(node, _Folder) else None
-            done.append(part)
-            if isinstance(node, _Link) and (rest or follow_last):
+            resolved.append(part)
+            if isinstance(node, _Link) and (remaining or follow_last):
                 links += 1
                 if links > _MAX_LINKS:
                     return path, None
-                rest = [*(p for p in node.target.split("/") if p), *rest]
-                node, done = self._root, []
-        return "/" + "/".join([*done, *rest]), node
+                remaining = [*(p for p in node.target.split("/") if p), *remaining]
+                node, resolved = self._root, []
+        return "/" + "/".join([*resolved, *remaining]), node
 
     # --- the directory tree ---
 
@@ -295,9 +295,9 @@ class SimulatedHostFiles:
     def _virtual_driver(self, name: str) -> _Node | None:
         if name not in self._virtual_drivers():
             return None
-        above = f"/sys/devices/virtual/{name}/"
+        prefix = f"/sys/devices/virtual/{name}/"
         paths = [node.path or "" for node in self._mdev_parents().values()]
-        return _folder({path.removeprefix(above): _folder({}) for path in paths if path.startswith(above)})
+        return _folder({path.removeprefix(prefix): _folder({}) for path in paths if path.startswith(prefix)})
 
     def _groups(self) -> dict[str, list[str]]:
         found: dict[str, list[str]] = {}

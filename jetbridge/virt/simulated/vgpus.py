@@ -65,15 +65,17 @@ def creatable(hardware: Hardware, state: MachineState, part: Part) -> tuple[Vgpu
     )
 
 
-def _available_counts(part: Part, here: Counter[str], on_card: Counter[str]) -> tuple[tuple[str, int], ...]:
-    left = []
+def _available_counts(part: Part, on_function: Counter[str], on_card: Counter[str]) -> tuple[tuple[str, int], ...]:
+    counts = []
     for kind in part.mdev_types:
-        exclusive = on_card if part.equal_size else here
-        available = 0 if exclusive.total() > exclusive[kind.id] else max(0, kind.available - here[kind.id])
+        same_type_scope = on_card if part.equal_size else on_function
+        available = (
+            0 if same_type_scope.total() > same_type_scope[kind.id] else max(0, kind.available - on_function[kind.id])
+        )
         if kind.max_instance is not None:
             available = min(available, max(0, kind.max_instance - on_card[kind.id]))
-        left.append((kind.id, available))
-    return tuple(left)
+        counts.append((kind.id, available))
+    return tuple(counts)
 
 
 def _available_of_recorded(hardware: Hardware, name: str, in_use: Counter[str]) -> tuple[tuple[str, int], ...]:
