@@ -102,6 +102,7 @@ def size_of(manifest: Manifest) -> int:
     """Return the archive's length in bytes."""
     sums = _checksums((name, xxhash.xxh3_128()) for name in (MANIFEST, *(each.name for each in manifest.files)))
     sizes = (len(_encoded(manifest)), *(each.size for each in manifest.files), len(sums))
+    # Each file has a header block, and is padded to whole blocks.
     return sum(_BLOCK + size + -size % _BLOCK for size in sizes) + len(_END)
 
 
@@ -160,7 +161,7 @@ def with_backing(qcow2: Iterable[bytes], name: str) -> Iterator[bytes]:
 
 
 class Reader:
-    """Reads the manifest at once. Everything raises ``BadExport``."""
+    """Reads an export as a stream. The constructor reads the manifest. Every method can raise ``BadExport``."""
 
     def __init__(self, chunks: Iterable[bytes]) -> None:
         self._chunks = iter(chunks)
@@ -231,8 +232,10 @@ def _parsed(text: bytes) -> Manifest:
             raise BadExport(f"The export has format {version}, and this release reads {FORMAT}. Upgrade Jetbridge.")
         manifest = Manifest.model_validate_json(text)
     except ValidationError as error:
-        first = error.errors()[0]
-        raise _damaged(f"its manifest is invalid at {'.'.join(map(str, first['loc']))!a}: {first['msg']}") from None
+        first_error = error.errors()[0]
+        raise _damaged(
+            f"its manifest is invalid at {'.'.join(map(str, first_error['loc']))!a}: {first_error['msg']}"
+        ) from None
     files, root = manifest.files, manifest.file("root")
     roles = Counter(each.role for each in files if each.role != "volume")
     rules = {

@@ -79,11 +79,11 @@ def is_issued_by(certificate: x509.Certificate, issuer: x509.Certificate) -> boo
 def handshake_problem(cert_file: Path, key_file: Path, ca_file: Path, host: str) -> str | None:
     """Run a TLS handshake in memory, and return why a client that trusts ``ca_file`` would refuse ``host``."""
     try:
-        serving = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        serving.load_cert_chain(cert_file, key_file, password="")
+        server_context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        server_context.load_cert_chain(cert_file, key_file, password="")
         to_server, to_client = ssl.MemoryBIO(), ssl.MemoryBIO()
         client = ssl.create_default_context(cafile=ca_file).wrap_bio(to_client, to_server, server_hostname=host)
-        server = serving.wrap_bio(to_server, to_client, server_side=True)
+        server = server_context.wrap_bio(to_server, to_client, server_side=True)
         for side in (client, server) * 3:
             with suppress(ssl.SSLWantReadError):
                 side.do_handshake()

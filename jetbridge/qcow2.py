@@ -12,7 +12,7 @@ from typing import BinaryIO
 
 _MAGIC = b"QFI\xfb"
 _HEADER = struct.Struct(">4sIQIIQIIQ24xQ")
-_OFFSET = 0x00FF_FFFF_FFFF_FE00
+_OFFSET = 0x00FF_FFFF_FFFF_FE00  # masks the file offset in an L1 or L2 table entry
 _COMPRESSED, _ZERO = 1 << 62, 1  # flags of an L2 table entry
 _DIRTY, _ZSTD = 1, 8  # the header's incompatible feature bits
 
@@ -29,45 +29,47 @@ def read_disk(file: BinaryIO, disk_format: str, offset: int, size: int) -> bytes
     """Return what a guest would read. Raises ``ValueError`` for encryption, zstd, subclusters and damaged tables."""
     if disk_format != "qcow2":
         return _read_at(file, offset, size)
-    magic, version, _, _, bits, _, encryption, l1_size, l1_offset, features = _HEADER.unpack(
+    magic, version, _, _, cluster_bits, _, encryption, l1_size, l1_offset, features = _HEADER.unpack(
         _read_at(file, 0, _HEADER.size)
     )
-    if magic != _MAGIC or encryption or not 9 <= bits <= 21 or (version > 2 and features & ~_DIRTY):
+    if magic != _MAGIC or encryption or not 9 <= cluster_bits <= 21 or (version > 2 and features & ~_DIRTY):
         raise ValueError("this kind of qcow2 file is not supported")
-    first, data = offset >> bits, b""
-    for cluster in range(first, ((offset + size - 1) >> bits) + 1):
-        table, index = divmod(cluster, 1 << (bits - 3))
-        l2_offset = _read_u64(file, l1_offset + 8 * table) & _OFFSET if table < l1_size else 0
-        data += _read_cluster(file, _read_u64(file, l2_offset + 8 * index) if l2_offset else 0, bits)
-    return data[offset - (first << bits) :][:size]
+    first_cluster, data = offset >> cluster_bits, b""
+    for cluster in range(first_cluster, ((offset + size - 1) >> cluster_bits) + 1):
+        l1_index, l2_index = divmod(cluster, 1 << (cluster_bits - 3))
+        l2_offset = _read_u64(file, l1_offset + 8 * l1_index) & _OFFSET if l1_index < l1_size else 0
+        data += _read_cluster(file, _read_u64(file, l2_offset + 8 * l2_index) if l2_offset else 0, cluster_bits)
+    return data[offset - (first_cluster << cluster_bits) :][:size]
 
 
 def is_truncated(path: Path) -> bool:
     """Whether a table or cluster starts beyond the end of the file, where QEMU would silently read zeros."""
     size = path.stat().st_size
     with path.open("rb") as file:
-        magic, version, _, _, bits, _, _, l1_size, l1_offset, features = _HEADER.unpack(_read_at(file, 0, _HEADER.size))
-        if magic != _MAGIC or not 9 <= bits <= 21 or (version > 2 and features & ~(_DIRTY | _ZSTD)):
+        magic, version, _, _, cluster_bits, _, _, l1_size, l1_offset, features = _HEADER.unpack(
+            _read_at(file, 0, _HEADER.size)
+        )
+        if magic != _MAGIC or not 9 <= cluster_bits <= 21 or (version > 2 and features & ~(_DIRTY | _ZSTD)):
             return False
         if l1_size and l1_offset + 8 * l1_size > size:
             return True
-        for table in {entry & _OFFSET for entry in _read_u64s(file, l1_offset, 8 * l1_size)} - {0}:
-            if table >= size or any(
-                _cluster_offset(entry, bits) >= size for entry in _read_u64s(file, table, 1 << bits)
+        for l2_offset in {entry & _OFFSET for entry in _read_u64s(file, l1_offset, 8 * l1_size)} - {0}:
+            if l2_offset >= size or any(
+                _cluster_offset(entry, cluster_bits) >= size for entry in _read_u64s(file, l2_offset, 1 << cluster_bits)
             ):
                 return True
     return False
 
 
-def _cluster_offset(entry: int, bits: int) -> int:
+def _cluster_offset(entry: int, cluster_bits: int) -> int:
     """Return the offset of a cluster's data in the file, or 0 if the cluster reads as zeros."""
-    if entry & _COMPRESSED:
-        return entry & ((1 << (70 - bits)) - 1)
+    if entry & _COMPRESSED:  # the format gives the offset the low 62 - (cluster_bits - 8) bits
+        return entry & ((1 << (70 - cluster_bits)) - 1)
     return 0 if entry & _ZERO else entry & _OFFSET
 
 
-def _read_cluster(file: BinaryIO, entry: int, bits: int) -> bytes:
-    size, start = 1 << bits, _cluster_offset(entry, bits)
+def _read_cluster(file: BinaryIO, entry: int, cluster_bits: int) -> bytes:
+    size, start = 1 << cluster_bits, _cluster_offset(entry, cluster_bits)
     if not entry & _COMPRESSED:
         return _read_at(file, start, size) if start else bytes(size)
     try:

@@ -58,7 +58,10 @@ def audit(
 
 
 def _audit_in_pages(client: Client, host: str | None) -> dict[str, Any]:
-    """Merge the pages into one report. Progress goes to stderr: a bar on a terminal, otherwise a line per page."""
+    """Merge the pages into one report. Progress goes to stderr: a bar on a terminal, otherwise a line per page.
+
+    ``unseen`` maps each unreachable host to its error. A finding's ``ledger`` names the system whose record differs.
+    """
     from rich.console import Console
     from rich.progress import MofNCompleteColumn, Progress
 

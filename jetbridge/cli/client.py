@@ -50,6 +50,7 @@ class Client:
     """``base`` is a guess from the cloud's auth_url. If it is wrong, the catalog has the address."""
 
     def trust(self) -> ssl.SSLContext | bool:
+        """Return the ``verify`` argument for httpx: a TLS context with the trusted CAs, or False to skip the check."""
         import ssl
 
         if self.verify is False:
@@ -72,6 +73,7 @@ class Client:
         return httpx.create_ssl_context(self.trust()) if self.base.startswith("https:") else None
 
     def log_in(self, keystone_url: str | None = None) -> None:
+        """Get a Keystone token, and reconnect with it. The address may change to the one in the catalog."""
         assert self.login is not None
         (token, base), self.login = self.login(keystone_url), None
         self.close()
@@ -150,12 +152,15 @@ class Client:
                     " firewall. If the address has changed, run `jetbridge login https://HOST:PORT`",
                     UNREACHABLE,
                 ) from None
-            guess = other = ""
+            default_note = more_advice = ""
             if self.missing_clouds_file:
-                guess = f" (the default: {self.missing_clouds_file} does not exist)"
-                other = ", or give the --state-dir of the running service. For another machine, run `jetbridge login`"
+                default_note = f" (the default: {self.missing_clouds_file} does not exist)"
+                more_advice = (
+                    ", or give the --state-dir of the running service. For another machine, run `jetbridge login`"
+                )
             raise CliError(
-                f"nothing listens at {self.base}{guess}: start it with {START_COMMANDS}{other}", UNREACHABLE
+                f"nothing listens at {self.base}{default_note}: start it with {START_COMMANDS}{more_advice}",
+                UNREACHABLE,
             ) from None
         except httpx.TimeoutException:
             raise CliError(f"{self.base} did not answer within {self.seconds:.0f} s", UNREACHABLE) from None
@@ -244,10 +249,12 @@ def connect(url: str | None, state_dir: Path | None, user: str | None = None, pa
     default address.
     """
     path = clouds_to_query(state_dir)
-    name = selected_cloud(state_dir)
-    cloud = {} if url else read_cloud(path, name)
-    if cloud is None and name != DEFAULT_CLOUD:
-        raise CliError(f"no clouds.yaml defines the cloud {name!r}: correct or unset OS_CLOUD, or give --url", USAGE)
+    cloud_name = selected_cloud(state_dir)
+    cloud = {} if url else read_cloud(path, cloud_name)
+    if cloud is None and cloud_name != DEFAULT_CLOUD:
+        raise CliError(
+            f"no clouds.yaml defines the cloud {cloud_name!r}: correct or unset OS_CLOUD, or give --url", USAGE
+        )
     missing_clouds_file = path if cloud is None else None
     if missing_clouds_file and (state_dir or missing_clouds_file != state_dir_or_default(None) / "clouds.yaml"):
         source = "this --state-dir" if state_dir else "the folder that OS_CLIENT_CONFIG_FILE names"
@@ -261,18 +268,20 @@ def connect(url: str | None, state_dir: Path | None, user: str | None = None, pa
         auth = {}
     # OS_* may belong to another cloud, so use them only if this cloud needs credentials.
     environment = os.environ if cloud.get("auth_type") == "http_basic" or "auth_url" in auth else {}
-    override, auth_url = cloud.get("compute_endpoint_override"), str(auth.get("auth_url", DEFAULT_URL))
-    given = {key: value for key, value in (("username", user), ("password", password)) if value}
+    endpoint_override, auth_url = cloud.get("compute_endpoint_override"), str(auth.get("auth_url", DEFAULT_URL))
+    flag_credentials = {key: value for key, value in (("username", user), ("password", password)) if value}
     # The state folder gives the address. A Keystone login still uses the caller's own cloud.
-    own_cloud = state_dir and os.environ.get("OS_CLOUD", name) != name
+    logs_in_elsewhere = state_dir and os.environ.get("OS_CLOUD", cloud_name) != cloud_name
     client = Client(
-        base=(url or re.sub(r"(?<!/)/(compute|identity)(/.*)?$", "", str(override or auth_url))).rstrip("/"),
+        base=(url or re.sub(r"(?<!/)/(compute|identity)(/.*)?$", "", str(endpoint_override or auth_url))).rstrip("/"),
         user=user or auth.get("username") or environment.get("OS_USERNAME"),
         password=password or auth.get("password") or environment.get("OS_PASSWORD"),
         missing_clouds_file=missing_clouds_file,
         verify=cloud.get("verify") is not False and (cloud.get("cacert") or os.environ.get("OS_CACERT") or True),
-        login=Login(None, name, given) if own_cloud else Login(path if cloud else None, name, {**auth, **given}),
-        from_catalog="auth_url" in auth and not override,
+        login=Login(None, cloud_name, flag_credentials)
+        if logs_in_elsewhere
+        else Login(path if cloud else None, cloud_name, {**auth, **flag_credentials}),
+        from_catalog="auth_url" in auth and not endpoint_override,
     )
     if not user and environment.get("OS_USERNAME", client.user) != client.user:
         warn(f"OS_USERNAME is ignored, because {path} names the user {client.user}. Use --user or JETBRIDGE_USER")

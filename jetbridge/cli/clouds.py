@@ -48,7 +48,10 @@ def standard_file(name: str, folders: Sequence[Path] = ()) -> Path | None:
 
 @dataclass(frozen=True)
 class Login:
-    """``path`` None: use the OS_* variables alone. ``auth`` holds the cloud's credentials with the flags applied."""
+    """Logs in to Keystone with the cloud ``name`` of the clouds.yaml at ``path``, or else with the OS_* variables.
+
+    ``auth`` holds the cloud's credentials, overridden by --user and --password.
+    """
 
     path: Path | None
     name: str
@@ -84,13 +87,14 @@ class Login:
             ) from None
 
     def _completed(self, keystone_url: str | None) -> dict[str, Any]:
+        """Return ``auth``, with missing password-login fields filled from the OS_* variables and the defaults."""
         if any(name in self.auth for name in ("application_credential_id", "application_credential_name", "token")):
             return dict(self.auth)
         names = ("auth_url", "username", "password", "project_name", "user_domain_name", "project_domain_name")
         auth = {name: value for name in names if (value := os.environ.get(f"OS_{name.upper()}"))} | dict(self.auth)
         if keystone_url:
             auth.setdefault("auth_url", keystone_url)
-        for kind, named in (("user", "username"), ("project", "project_name")):
-            if named in auth and not auth.keys() & {f"{kind}_domain_id", "default_domain"}:
+        for kind, name_key in (("user", "username"), ("project", "project_name")):
+            if name_key in auth and not auth.keys() & {f"{kind}_domain_id", "default_domain"}:
                 auth.setdefault(f"{kind}_domain_name", "Default")
         return auth

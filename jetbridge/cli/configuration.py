@@ -61,14 +61,14 @@ def database_url(settings: Settings, folder: Path) -> str:
     """
     if settings.database_connection:
         return settings.database_connection
-    note = folder / DATABASE_NOTE
-    if note.is_file():
-        shown, *named_in = note.read_text(encoding="utf-8").splitlines()
-        url = load_settings([Path(file) for file in named_in]).settings.database_connection
+    note_file = folder / DATABASE_NOTE
+    if note_file.is_file():
+        shown_url, *config_files = note_file.read_text(encoding="utf-8").splitlines()
+        url = load_settings([Path(file) for file in config_files]).settings.database_connection
         if url:
             return url
         raise CliError(
-            f"the service of {folder} keeps its data in {shown}: give the --config-file that names it, "
+            f"the service of {folder} keeps its data in {shown_url}: give the --config-file that names it, "
             "or the URL in JETBRIDGE_DATABASE",
             NOT_FOUND,
         )

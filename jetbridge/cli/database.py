@@ -101,17 +101,17 @@ def upgrade(
             folder.mkdir(parents=True, exist_ok=True, mode=0o700)
         except OSError as error:
             raise CliError(f"{folder}: {error.strerror}") from None
-    opened = Database(url)
+    connection = Database(url)
     try:
-        changed = opened.upgrade()
+        changed = connection.upgrade()
         if restored:
-            opened.write(used_devices.record_restore)
+            connection.write(used_devices.record_restore)
     finally:
-        opened.close()
+        connection.close()
     if as_json:
-        print_json({"database": opened.shown_url, "upgraded": changed})
+        print_json({"database": connection.shown_url, "upgraded": changed})
     else:
-        name = opened.url.database if opened.is_sqlite else opened.shown_url
+        name = connection.url.database if connection.is_sqlite else connection.shown_url
         typer.echo(f"{name}: {'upgraded' if changed else 'is up to date'}")
 
 
@@ -146,13 +146,13 @@ def purge(
     from jetbridge.db.engine import Database
 
     with (
-        closing(Database(_existing_url(config_file, database, state_dir))) as opened,
+        closing(Database(_existing_url(config_file, database, state_dir))) as connection,
         Progress(console=Console(stderr=True), transient=True, disable=not sys.stderr.isatty()) as bar,
     ):
-        opened.check_schema()
+        connection.check_schema()
         task = bar.add_task("Counting" if dry_run else "Purging", total=None)
         result = history.purge(
-            opened,
+            connection,
             utcnow() - timedelta(days=older_than),
             dry_run=dry_run,
             progress=lambda done, total: bar.update(task, completed=done, total=total),

@@ -118,14 +118,14 @@ def cleaning_note(device: Mapping[str, Any]) -> str | None:
     """Describe the state of a device that awaits cleaning."""
     if device["condition"] != "cleaning" and not device["used"]:
         return None
-    clean = f"jetbridge devices clean {device['host']} {device['address']}"
+    clean_command = f"jetbridge devices clean {device['host']} {device['address']}"
     cleaning = device["cleaning"]
-    if cleaning is None or cleaning["state"] in ("done", "cut"):
-        return f"used, and not cleaned yet: {clean}"
+    if cleaning is None or cleaning["state"] in ("done", "cut"):  # "cut": the cleaner was interrupted
+        return f"used, and not cleaned yet: {clean_command}"
     if cleaning["state"] == "running":
         return f"cleaner running since {cleaning['started_at']}"
-    lines = f"; its last lines: {cleaning['output']}" if cleaning["output"] else ""
-    return f"{cleaning['reason']} (after {cleaning['seconds'] or 0:.1f} s){lines}; fix the cause, then run: {clean}"
+    output_note = f"; its last lines: {cleaning['output']}" if cleaning["output"] else ""
+    return f"{cleaning['reason']} (after {cleaning['seconds'] or 0:.1f} s){output_note}; fix the cause, then run: {clean_command}"
 
 
 def _empty_message(has_filter: object) -> str:

@@ -69,10 +69,10 @@ def doctor(
         machine, probe = _this_machine(files, folder)
         if machine.settings.hosts_controller_only:
             raise CliError("this machine runs no guests ([hosts]controller_only). Check a host with --host NAME")
-        link = _check_joined(machine, files, folder)
+        link_check = _check_joined(machine, files, folder)
         guests = GuestFolders(PosixPath(folder, "instances"), machine.name)
         result = examine(machine, probe, guests if state_dir or folder.is_dir() else None)
-        result["checks"] = {**result["checks"], **link}
+        result["checks"] = {**result["checks"], **link_check}
     else:
         from jetbridge.cli.client import connect, segment
 
@@ -122,7 +122,7 @@ def save_record(folder: Path, texts: Mapping[str, str], *, as_json: bool) -> Non
 
 
 def _state_folder(named: Path | None) -> Path:
-    """Prefer the installed service's folder to the caller's own, as the configuration file does."""
+    """Return --state-dir, else the installed service's state folder, else the user's default one."""
     from jetbridge.install.machine import state_of_host
 
     installed = state_of_host(Path("/"))
@@ -130,6 +130,7 @@ def _state_folder(named: Path | None) -> Path:
 
 
 def _files(named: Sequence[Path] | None) -> Sequence[Path]:
+    """Return the --config-file paths, or else the first of ``DEFAULT_FILES`` that exists."""
     files = named or [path for path in DEFAULT_FILES if os.path.exists(path)][:1]
     if files and not named:
         note(f"using {files[0]}")

@@ -69,15 +69,15 @@ def drain(
         remaining = sum(server["destination"] is None for server in servers)
     else:
         result = client.get(path)["drain"]
-        attach = result is not None and result["running"]
-        if attach:
+        already_running = result is not None and result["running"]
+        if already_running:
             note(f"{host} is already being drained" + (", so --reason is not applied" if reason else ""))
-        servers = [] if attach else _show_plan(client, path, as_json)
-        if sys.stdin.isatty() and not yes and not attach:
+        servers = [] if already_running else _show_plan(client, path, as_json)
+        if sys.stdin.isatty() and not yes and not already_running:
             restarts = counted(sum(server["restarts"] for server in servers), "server")
             typer.confirm(f"Disable {host} and restart {restarts}?", abort=True, err=True)
         with _cancel_on_interrupt(client, path, host):
-            if not attach:
+            if not already_running:
                 result = _start(client, path, servers, reason)
                 note(f"{host} is disabled. To undo: openstack compute service set --enable {host} nova-compute")
             if no_wait:
@@ -159,10 +159,10 @@ def _print_drain(host: str, drain: Mapping[str, Any] | None, as_json: bool) -> N
     if as_json:
         print_json(drain)
         return
-    running, ended = (
+    running_text, ended_text = (
         ("stops after its current move", "was cancelled") if drain["cancelled"] else ("is running", "has ended")
     )
-    print(f"the drain of {host} {running if drain['running'] else ended}")
+    print(f"the drain of {host} {running_text if drain['running'] else ended_text}")
     rows = [(server["name"], server["destination"], _outcome(server)) for server in drain["servers"]]
     print_table(("SERVER", "DESTINATION", "STATE"), rows, empty=f"{host} had no servers")
 

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from jetbridge.cli.client import Client
 
 _POLL_SECONDS = 0.05, 1.0  # the first and the longest pause
-_HEAD_BYTES = 2 << 20  # holds the largest manifest
+_HEAD_BYTES = 2 << 20  # the start of an export, long enough for the largest manifest
 _TAR = {"Content-Type": "application/x-tar"}
 
 Libvirt = Annotated[
@@ -161,7 +161,7 @@ def _download_export(client: Client, server: str, volumes: bool) -> Iterator[tup
                 break
             advance(found["progress"])
     yield found["size"], client.download(f"{path}/file")
-    next(None for _ in _polls() if not state()["busy"])
+    next(None for _ in _polls() if not state()["busy"])  # poll until the server's task has ended
 
 
 def _wait_for_build(client: Client, imported: Mapping[str, Any]) -> str:
@@ -182,13 +182,14 @@ def _wait_for_build(client: Client, imported: Mapping[str, Any]) -> str:
     if server["status"] != "ERROR":
         return str(server["status"])
     client.send("DELETE", path, {})
-    next(None for _ in _polls() if client.get_or_none(path, "server") is None)
+    next(None for _ in _polls() if client.get_or_none(path, "server") is None)  # poll until it is gone
     if imported["volumes"]:
         note("Volumes that were already imported may be left. Find them with `openstack volume list`, and delete them.")
     raise CliError(f"the imported server could not be started, and was deleted: {server['fault']['message']}", FAILURE)
 
 
 def _polls() -> Iterator[None]:
+    """Yield forever, with a growing pause between two yields."""
     pause, longest = _POLL_SECONDS
     while True:
         yield
@@ -223,6 +224,7 @@ def _atomic_output(file: Path, *, replace: bool) -> Iterator[BinaryIO]:
 
 @contextmanager
 def _open_export_file(file: Path, check: Callable[[bytes], None]) -> Iterator[tuple[int | None, Iterator[bytes]]]:
+    """Pass the file's start to ``check``, then yield its size (None for a pipe) and its data."""
     from jetbridge.archive import chunks_of
 
     try:

@@ -140,13 +140,13 @@ def health(
     if as_json:
         print_json(found)
     else:
-        first: dict[tuple[str, str], dict[str, Any]] = {}
+        by_problem: dict[tuple[str, str], dict[str, Any]] = {}
         for each in found:  # the VFs and companion functions (such as audio) of a card repeat its problem
-            first.setdefault((each["host"], str(each["health"])), {**each, "addresses": []})["addresses"].append(
+            by_problem.setdefault((each["host"], str(each["health"])), {**each, "addresses": []})["addresses"].append(
                 each["address"]
             )
         template = "{host} {0} {condition}: {health[reason]} {health[fix]}"
-        lines = [template.format(some(each["addresses"]), **each) for each in first.values()]
+        lines = [template.format(some(each["addresses"]), **each) for each in by_problem.values()]
         typer.echo("\n".join(lines) or "No device is held back.")
     if found:
         raise typer.Exit(FAILURE)

@@ -19,6 +19,7 @@ from jetbridge.cli.output import print_json, warn
 image = typer.Typer(no_args_is_help=True, help="Add images. `openstack image` lists, changes and deletes them.")
 
 _ARCHIVES = ((0, b"\x28\xb5\x2f\xfd", "unzstd"), (0, b"PK\3\4", "unzip"), (257, b"ustar", "tar -xf"))
+"""The offset and magic number of each archive format, and the command that unpacks it."""
 _IMAGES = "/image/v2/images"
 
 
@@ -72,22 +73,22 @@ def add(
     client = connect(url, state_dir, user, password)
     _refuse_taken(client, name)
     # Create the record first, so that a refusal comes before the download.
-    new = {"name": name, "container_format": "bare", **({"visibility": "public"} if public else {})}
-    path = f"{_IMAGES}/{client.post(_IMAGES, new)['id']}"
+    record = {"name": name, "container_format": "bare", **({"visibility": "public"} if public else {})}
+    path = f"{_IMAGES}/{client.post(_IMAGES, record)['id']}"
     try:
         with local_image(source, checksum) as file:
-            found = disk_format.value if disk_format else _format_of(file, source)
+            image_format = disk_format.value if disk_format else _format_of(file, source)
             if is_truncated(file):
                 raise CliError(f"{source} is incomplete: the qcow2 file ends before its data does. Download it again")
-            needed = firmware.value if firmware else firmware_of(file, found)
-            properties = {PROPERTY: needed} if firmware or needed == "uefi" else {}
-            _upload(client, path, file, {"disk_format": found, **properties})
+            boot_firmware = firmware.value if firmware else firmware_of(file, image_format)
+            properties = {PROPERTY: boot_firmware} if firmware or boot_firmware == "uefi" else {}
+            _upload(client, path, file, {"disk_format": image_format, **properties})
     except BaseException:
         with suppress(CliError):
             client.send("DELETE", path, {})
         raise
     added = client.get(path)
-    if needed is None:
+    if boot_firmware is None:
         warn(
             "could not detect the firmware, so BIOS is used. For UEFI: openstack image set --property"
             f" {PROPERTY}=uefi {added['id']}"
@@ -95,19 +96,21 @@ def add(
     if as_json:
         print_json(added)
     else:
-        typer.echo(f"added image {name}: {found}, boots with {(needed or 'bios').upper()}, id {added['id']}")
+        typer.echo(
+            f"added image {name}: {image_format}, boots with {(boot_firmware or 'bios').upper()}, id {added['id']}"
+        )
 
 
 def _refuse_taken(client: Client, name: str) -> None:
     """Refuse a name that is in use, because `openstack server create --image NAME` fails for a duplicate."""
     try:
-        same = client.get(_IMAGES, name=name)["images"]
+        duplicates = client.get(_IMAGES, name=name)["images"]
     except CliError as error:
         if error.code == NOT_FOUND and "Glance" in error.message:
             raise CliError("this service's images are in Glance: use `openstack image create`", USAGE) from None
         raise
-    if same:
-        raise CliError(f"an image named {name!r} exists already ({same[0]['id']}). Give another --name")
+    if duplicates:
+        raise CliError(f"an image named {name!r} exists already ({duplicates[0]['id']}). Give another --name")
 
 
 def _format_of(file: Path, source: str) -> str:

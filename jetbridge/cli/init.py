@@ -99,10 +99,11 @@ def init(
     if cert is None and (key or ca):
         raise CliError("--key and --ca need --cert FILE", USAGE)
     root = root.resolve()
+    # The state folder as the systemd units name it, without the --root prefix.
     state_in_units = state_dir.resolve() if state_dir else machine.installed_state(root) or SYSTEM / plan.STATE
-    if port and listen is None and (installed := machine.installed_port(root)) not in (None, str(port)):
+    if port and listen is None and (installed_port := machine.installed_port(root)) not in (None, str(port)):
         raise CliError(
-            f"--port {port} differs from the installed port {installed}. Leave it out, or add --listen ADDRESS, which"
+            f"--port {port} differs from the installed port {installed_port}. Leave it out, or add --listen ADDRESS, which"
             " changes the port and turns on TLS",
             USAGE,
         )
@@ -121,20 +122,20 @@ def init(
         )
         request = None if listen is None else Request(listen, name or (), port, cert, key, ca)
         remote = request and plan_remote_access(root, request, _missing(planned, root))
-        files, changes = show_files(planned, remote.files if remote else (), root)
-        restarts = bool(changes) and root == SYSTEM and machine.is_running("jetbridge")
-        if restarts:
+        files, changed_files = show_files(planned, remote.files if remote else (), root)
+        needs_restart = bool(changed_files) and root == SYSTEM and machine.is_running("jetbridge")
+        if needs_restart:
             typer.echo("restart the service jetbridge. Guests keep running")
-        # An existing configuration may lack the aliases.
-        configured = gpus if any(file.path == root / plan.CONFIG for file in files) else ()
-        sets_up = bool(_missing(planned, root))
-        flavors = _show_flavors(propose_flavors(configured, machine.host_size(state)), state) if sets_up else ()
+        # Propose GPU flavors only with a new configuration: an existing one may lack their aliases.
+        aliased_gpus = gpus if any(file.path == root / plan.CONFIG for file in files) else ()
+        creates_files = bool(_missing(planned, root))
+        flavors = _show_flavors(propose_flavors(aliased_gpus, machine.host_size(state)), state) if creates_files else ()
         needs_account = root == SYSTEM and machine.find_account() is None
         if needs_account:
             typer.echo(f"create the system user {plan.ACCOUNT}{', in the group libvirt' if runs_guests else ''}")
         if root == SYSTEM and runs_guests:
             check_programs(dry_run, "For a machine that only controls other hosts, add --controller-only")
-        if not (files or changes or needs_account):
+        if not (files or changed_files or needs_account):
             typer.echo("Nothing to do.")
             return
         if root == SYSTEM:
@@ -147,19 +148,21 @@ def init(
             machine.create_state(state, flavors, account)
         for file in files:
             machine.write_file(file, account)
-        for file in changes:
+        for file in changed_files:
             typer.echo(f"the previous {file.path.name} is {machine.replace_file(file)}")
-        if changes and root == SYSTEM and machine.has_systemd():
+        if changed_files and root == SYSTEM and machine.has_systemd():
             machine.systemctl("daemon-reload")
-        if restarts:
+        if needs_restart:
             machine.systemctl("restart", "jetbridge")
     except OSError as error:
         raise CliError(f"set-up failed: {error}. Correct this, or use sudo, and repeat the command") from None
-    by_hand = ["jetbridge", "up", f"--config-file={root / plan.CONFIG}", f"--state-dir={state}"]
-    by_hand += [f"--port={remote.port}", f"--listen={remote.bind}"] if remote else [f"--port={port or DEFAULT_PORT}"]
+    start_command = ["jetbridge", "up", f"--config-file={root / plan.CONFIG}", f"--state-dir={state}"]
+    start_command += (
+        [f"--port={remote.port}", f"--listen={remote.bind}"] if remote else [f"--port={port or DEFAULT_PORT}"]
+    )
     typer.echo("\nDone. Next:")
-    if not restarts:
-        typer.echo("  " + ("systemctl enable --now jetbridge" if root == SYSTEM else shlex.join(by_hand)))
+    if not needs_restart:
+        typer.echo("  " + ("systemctl enable --now jetbridge" if root == SYSTEM else shlex.join(start_command)))
     typer.echo(f"  export OS_CLIENT_CONFIG_FILE={shlex.quote(str(root / plan.CLOUDS))} OS_CLOUD=jetbridge")
     if not runs_guests:
         typer.echo("  jetbridge hosts token NAME")
@@ -178,7 +181,7 @@ def init(
 
 
 def _runs_guests(root: Path, controller_only: bool) -> bool:
-    """An existing configuration decides, because init keeps it. Refuses a joined host."""
+    """Return whether this machine will run guests. An existing configuration decides. Refuses a joined host."""
     from jetbridge.install import machine, plan
 
     if machine.joined_state(root):
@@ -216,31 +219,34 @@ def scan_gpus() -> Sequence[Gpu]:
 
 
 def _missing(planned: Sequence[PlannedFile], root: Path) -> list[PlannedFile]:
-    """Return the files to create. The admin's password is in two files, so both or neither are."""
+    """Return the files to create. Two files hold the admin's password, so neither is created if one exists."""
     from jetbridge.install.plan import CLOUDS, USERS
 
-    login = {root / CLOUDS, root / USERS}
-    skipped = login if any(map(os.path.lexists, login)) else set()
+    password_files = {root / CLOUDS, root / USERS}
+    skipped = password_files if any(map(os.path.lexists, password_files)) else set()
     return [file for file in planned if not os.path.lexists(file.path) and file.path not in skipped]
 
 
 def show_files(
     planned: Sequence[PlannedFile], remote: Sequence[PlannedFile], root: Path
 ) -> tuple[list[PlannedFile], list[PlannedFile]]:
-    """Print the plan for each file. Return the files to create, and those that ``remote`` changes."""
+    """Print the plan for each file. Return the files to create, and the existing files to change.
+
+    ``remote`` are the files for remote access (--listen). They replace the ``planned`` files of the same path.
+    """
     from jetbridge.install.plan import CONFIG
 
-    missing, final = {file.path for file in _missing(planned, root)}, {file.path: file for file in remote}
+    missing, remote_by_path = {file.path for file in _missing(planned, root)}, {file.path: file for file in remote}
     new, changed = [], []
-    for file in (*final.values(), *(each for each in planned if each.path not in final)):
-        if not os.path.lexists(file.path) and (file.path in missing or file.path in final):
+    for file in (*remote_by_path.values(), *(each for each in planned if each.path not in remote_by_path)):
+        if not os.path.lexists(file.path) and (file.path in missing or file.path in remote_by_path):
             new.append(file)
             typer.echo(f"write  {file.path}: {file.purpose}")
             if file.path == root / CONFIG:
                 typer.echo("\n" + textwrap.indent(file.text, " " * 7))
         elif not os.path.lexists(file.path):
             typer.echo(f"skip   {file.path}: a new password would not match the existing one. See `jetbridge user`")
-        elif file.path in final and (before := file.path.read_text("utf-8", "surrogateescape")) != file.text:
+        elif file.path in remote_by_path and (before := file.path.read_text("utf-8", "surrogateescape")) != file.text:
             changed.append(file)
             typer.echo(f"change {file.path}, and keep a copy: {file.purpose}")
             if file.path.suffix not in (".pem", ".key"):

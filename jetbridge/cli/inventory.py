@@ -114,8 +114,8 @@ def hosts(
 def _note(host: Mapping[str, Any]) -> str:
     """Return the host's NOTE column: why its devices are unknown, or why it takes no servers."""
     forced = "forced down" if host["forced_down"] else None
-    low = host["space"]["text"] if host.get("space") and host["space"]["low"] else None
-    notes = (low, host["probe_error"], _report_note(host), forced, host["disabled_reason"])
+    low_space = host["space"]["text"] if host.get("space") and host["space"]["low"] else None
+    notes = (low_space, host["probe_error"], _report_note(host), forced, host["disabled_reason"])
     return "; ".join(note for note in notes if note) or "-"
 
 

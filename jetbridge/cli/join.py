@@ -55,21 +55,23 @@ def join(
     from jetbridge.install import machine, plan
     from jetbridge.service.statedir import make_state_dir
 
-    issued, root = JoinToken.decode(sys.stdin.readline() if token == "-" else token), root.resolve()
-    in_units = state_dir.resolve() if state_dir else machine.state_of_host(root)
-    state, is_system = root / in_units.relative_to(SYSTEM), root == SYSTEM and not credential_only
+    join_token, root = JoinToken.decode(sys.stdin.readline() if token == "-" else token), root.resolve()
+    state_in_units = state_dir.resolve() if state_dir else machine.state_of_host(root)
+    state, installs_service = root / state_in_units.relative_to(SYSTEM), root == SYSTEM and not credential_only
     try:
         files: list[plan.PlannedFile] = []
         gpus: Sequence[Gpu] = ()
         if not credential_only:
-            _check_identity(issued.host, root, state)
+            _check_identity(join_token.host, root, state)
             if state_dir:
-                machine.check_state(in_units, root, plan.HOST_UNIT)
+                machine.check_state(state_in_units, root, plan.HOST_UNIT)
             gpus = scan_gpus()
-            files, _ = show_files(plan.plan_host_files(root, gpus, kvm=machine.has_kvm(), state=in_units), (), root)
-        credential = new_credential(issued)
-        typer.echo(f"join   as host {issued.host}, and store its credential in {state}")
-        if is_system:
+            files, _ = show_files(
+                plan.plan_host_files(root, gpus, kvm=machine.has_kvm(), state=state_in_units), (), root
+            )
+        credential = new_credential(join_token)
+        typer.echo(f"join   as host {join_token.host}, and store its credential in {state}")
+        if installs_service:
             typer.echo(f"start  {plan.HOST_UNIT}, as the system user {plan.ACCOUNT}. Guests keep running")
             check_programs(dry_run)
             check_machine(dry_run)
@@ -77,7 +79,7 @@ def join(
             return
         if not credential_only:
             confirm(yes, "nothing was written")
-        account = (machine.find_account() or machine.create_account(state)) if is_system else None
+        account = (machine.find_account() or machine.create_account(state)) if installs_service else None
         if not credential_only and machine.is_unused(state):
             machine.create_state(state, None, account)
         if account and state.stat().st_uid != account.pw_uid:
@@ -87,17 +89,17 @@ def join(
             )
         if not state.is_dir():  # in an existing folder, this would create files that root owns
             make_state_dir(state)
-        _redeem_token(issued, credential, state)
+        _redeem_token(join_token, credential, state)
         if not credential_only:
-            _record_host_name(state, issued.host)
+            _record_host_name(state, join_token.host)
         for file in files:
             machine.write_file(file, account)
     except OSError as error:
         raise CliError(f"joining failed: {error}. Correct this, or use sudo, and repeat the command") from None
     if not credential_only:
         _warn_of_old_credentials(root, state)
-    if is_system and machine.has_systemd():
-        _start(state, issued.host)
+    if installs_service and machine.has_systemd():
+        _start(state, join_token.host)
     else:
         typer.echo(
             f"\nJoined. Start or restart the agent with `jetbridge compute --state-dir {state}` and its configuration."
@@ -107,6 +109,7 @@ def join(
 
 
 def _check_identity(name: str, root: Path, state: Path) -> None:
+    """Refuse a machine that is an installation of its own, or that has guests under another host name."""
     from jetbridge.install.plan import UNITS
     from jetbridge.service.host_name_file import stored_host_name
 
@@ -147,21 +150,22 @@ def _redeem_token(token: JoinToken, credential: Credential, state: Path) -> None
     from jetbridge.hostlink.credentials import digest, redeem
     from jetbridge.service import host_process
 
-    pending = host_process.credential_path(state, token.host).with_suffix(f".{digest(token.secret)[:16]}")
-    if pending.exists():
-        credential = host_process.read_credential(pending)
+    pending_file = host_process.credential_path(state, token.host).with_suffix(f".{digest(token.secret)[:16]}")
+    if pending_file.exists():
+        credential = host_process.read_credential(pending_file)
     else:
-        host_process.write_credential(pending, credential)
+        host_process.write_credential(pending_file, credential)
     try:
         redeem(token, credential)
     except Forbidden:
-        pending.unlink()
+        pending_file.unlink()
         raise
     host_process.write_credential(host_process.credential_path(state, token.host), credential)
-    pending.unlink()
+    pending_file.unlink()
 
 
 def _start(state: Path, host: str) -> None:
+    """Restart the agent, and wait until it has connected to the controller."""
     from jetbridge.install import machine
     from jetbridge.install.plan import HOST_UNIT
     from jetbridge.service.host_process import NOT_RUNNING, link_state, link_state_path

@@ -55,7 +55,10 @@ def journey(
 
 
 def lines(result: Mapping[str, Any]) -> Sequence[Sequence[tuple[str, str]]]:
-    """Format the traces as lines of (text, style) pairs."""
+    """Format the traces as lines of (text, style) pairs.
+
+    A span's ``seam`` is the kind of hop, ``what`` its operation, ``at`` its start and ``essentials`` its attributes.
+    """
     from jetbridge.cli.output import HOP_STYLES
 
     shown: list[list[tuple[str, str]]] = [[(f"{result['name']} ({result['server']})", "bold")]]

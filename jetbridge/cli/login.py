@@ -76,27 +76,27 @@ def login(
     else:
         invitation = Invitation.parse(target)
         base = invitation.base_url
-    known = {} if invitation else _mapping(entries.get(cloud or DEFAULT_CLOUD))
+    stored_entry = {} if invitation else _mapping(entries.get(cloud or DEFAULT_CLOUD))
     if base.startswith("http:") and not is_loopback(urlsplit(base).hostname or ""):
         warn(f"{base} has no TLS, so your password crosses the network unencrypted")
-    ca_file = _pinned_authority(invitation, clouds) if invitation else known.get("cacert")
+    ca_file = _pinned_authority(invitation, clouds) if invitation else stored_entry.get("cacert")
     with closing(Client(base, verify=ca_file or os.environ.get("OS_CACERT") or True)) as client:
         if invitation and not user:
             name, project, password = _redeem(client, invitation, password_stdin)
         else:
-            name, project, password = _log_in(client, user, known, password_stdin)
+            name, project, password = _log_in(client, user, stored_entry, password_stdin)
     entry = _entry(base, name, project, password, ca_file)
-    chosen = _free_name(entries, cloud or DEFAULT_CLOUD, entry)
-    if _mapping(entries.get(chosen)).get("verify") is False:
+    cloud_name = _free_name(entries, cloud or DEFAULT_CLOUD, entry)
+    if _mapping(entries.get(cloud_name)).get("verify") is False:
         entry["verify"] = True
     if SYSTEM_CLOUDS.exists() and not clouds.path.exists():
         warn(f"`openstack` reads only the first clouds.yaml that it finds, so {clouds.path} hides {SYSTEM_CLOUDS}")
-    clouds.update(chosen, entry)
+    clouds.update(cloud_name, entry)
     if as_json:
-        print_json({"cloud": chosen, "file": str(clouds.path), "url": base, "user": name, "project": project})
+        print_json({"cloud": cloud_name, "file": str(clouds.path), "url": base, "user": name, "project": project})
         return
-    typer.echo(f"logged in as {name} of project {project}; the cloud {chosen} is in {clouds.path}")
-    typer.echo(f"The web console is at {base}/ui/. For the commands, run:\n  export OS_CLOUD={shlex.quote(chosen)}")
+    typer.echo(f"logged in as {name} of project {project}; the cloud {cloud_name} is in {clouds.path}")
+    typer.echo(f"The web console is at {base}/ui/. For the commands, run:\n  export OS_CLOUD={shlex.quote(cloud_name)}")
 
 
 def _pinned_authority(invitation: Invitation, clouds: OwnClouds) -> str | None:
@@ -117,8 +117,8 @@ def _pinned_authority(invitation: Invitation, clouds: OwnClouds) -> str | None:
 
 def _redeem(client: Client, invitation: Invitation, from_stdin: bool) -> tuple[str, str, str]:
     """Return the user, the project and the new password."""
-    is_chosen = from_stdin or sys.stdin.isatty()
-    password = read_password("Choose a password", new=True) if is_chosen else secrets.token_urlsafe(18)
+    user_chooses = from_stdin or sys.stdin.isatty()
+    password = read_password("Choose a password", new=True) if user_chooses else secrets.token_urlsafe(18)
     try:
         user = client.post("/jetbridge/v1/invitations/redeem", {"secret": invitation.secret, "password": password})
     except CliError as error:
@@ -127,14 +127,16 @@ def _redeem(client: Client, invitation: Invitation, from_stdin: bool) -> tuple[s
                 f"{error.message} If you have already chosen a password, add --user NAME", NOT_FOUND
             ) from None
         raise
-    if not is_chosen:
+    if not user_chooses:
         note("generated a password. `jetbridge user passwd` replaces it with one of your own")
     return user["user"]["name"], user["user"]["project"], password
 
 
-def _log_in(client: Client, user: str | None, known: Mapping[str, Any], from_stdin: bool) -> tuple[str, str, str]:
+def _log_in(
+    client: Client, user: str | None, stored_entry: Mapping[str, Any], from_stdin: bool
+) -> tuple[str, str, str]:
     """Check an existing password. Return the user, the project and the password."""
-    auth = _mapping(known.get("auth"))
+    auth = _mapping(stored_entry.get("auth"))
     if not (name := user or auth.get("username")):
         raise CliError(
             "the first login on a computer needs your invitation's whole URL. If it is already used, add --user NAME",
@@ -146,9 +148,11 @@ def _log_in(client: Client, user: str | None, known: Mapping[str, Any], from_std
         token = client.post("/identity/v3/auth/tokens", {"auth": {"identity": identity}})["token"]
         return name, token["project"]["name"], password
 
-    # The stored password goes only to a service that proves to be the same installation.
-    is_same = client.base.startswith("https:") and Path(known.get("cacert") or "").name.startswith("jetbridge-")
-    if is_same and not from_stdin and name == auth.get("username") and "password" in auth:
+    # The stored password goes only to a service whose certificate authority an invitation has pinned.
+    is_pinned = client.base.startswith("https:") and Path(stored_entry.get("cacert") or "").name.startswith(
+        "jetbridge-"
+    )
+    if is_pinned and not from_stdin and name == auth.get("username") and "password" in auth:
         with suppress(CliError):
             return attempt(str(auth["password"]))
     client.get("/jetbridge/v1/authority")  # report a wrong address or certificate before asking for the password

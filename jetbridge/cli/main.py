@@ -86,8 +86,8 @@ def with_plain_metavars(command: Any, parent: Any = None) -> Any:
         if parameter is not None and parameter.param_type_name == "option" and parameter.metavar is None:
             name = str(parameter.name)
             parameter.metavar = "" if parameter.is_flag else _METAVARS.get(name, name.upper())
-    for below in getattr(command, "commands", {}).values():
-        with_plain_metavars(below, context)
+    for subcommand in getattr(command, "commands", {}).values():
+        with_plain_metavars(subcommand, context)
     return command
 
 

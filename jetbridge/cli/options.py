@@ -39,13 +39,13 @@ def clouds_to_query(state_dir: Path | None) -> Path:
     It is the one in ``state_dir`` if that is given, else the OpenStack clients' file, which may describe a remote
     service, else the one in the default state folder, else the one to which ``jetbridge login`` added its cloud.
     """
-    in_state = state_dir_or_default(state_dir) / "clouds.yaml"
+    state_file = state_dir_or_default(state_dir) / "clouds.yaml"
     if state_dir:
-        return in_state
-    if of_clients := _clouds_of_clients():
-        return of_clients
-    own = standard_file(DEFAULT_CLOUD, [config_folder()])  # only OS_CLOUD selects a file in the current folder
-    return own if own and not in_state.exists() else in_state
+        return state_file
+    if clients_file := _clouds_of_clients():
+        return clients_file
+    login_file = standard_file(DEFAULT_CLOUD, [config_folder()])  # only OS_CLOUD selects a file in the current folder
+    return login_file if login_file and not state_file.exists() else state_file
 
 
 def selected_cloud(state_dir: Path | None) -> str:

@@ -74,7 +74,7 @@ def print_table(columns: Sequence[str], rows: Iterable[Sequence[Any]], *, empty:
 
 def plain_table(columns: Sequence[str], lines: Sequence[Sequence[str]]) -> str:
     """Format aligned columns, two spaces apart, with one line per row."""
-    widths = [max(len(line[at]) for line in [columns, *lines]) for at in range(len(columns))]
+    widths = [max(len(line[index]) for line in [columns, *lines]) for index in range(len(columns))]
     return "".join(
         "  ".join(text.ljust(width) for text, width in zip(line, widths, strict=True)).rstrip() + "\n"
         for line in [columns, *lines]

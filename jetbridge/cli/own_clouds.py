@@ -19,7 +19,7 @@ class OwnClouds:
     @classmethod
     def find(cls) -> OwnClouds:
         named = os.environ.get("OS_CLIENT_CONFIG_FILE")
-        # A service rewrites the file in its state folder at each start.
+        # Skip a file in a service's state folder, because the service rewrites it at each start.
         if named and not Path(named).with_name("jetbridge.sqlite3").exists():
             return cls(Path(named).absolute())
         usual, other = (config_folder() / name for name in ("clouds.yaml", "clouds.yml"))
@@ -29,6 +29,7 @@ class OwnClouds:
         """Return the clouds. Raises ``CliError`` if no cloud could be added to the file."""
         import yaml
 
+        # Try an edit and a write without keeping them, so that a failure shows before the caller changes anything.
         self._edited("\0probe", {"auth_type": "password"})
         self.write_beside(".jetbridge-probe", "").unlink()
         return (yaml.safe_load(self._text()) or {}).get("clouds") or {}

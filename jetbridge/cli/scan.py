@@ -159,7 +159,7 @@ def suggested_config_lines(functions: Iterable[Mapping[str, Any]]) -> list[str]:
     suggested = [function for function in functions if function["suggestion"]]
     if not suggested:
         return []
-    kinds: dict[str, Mapping[str, Any]] = {}
+    function_by_alias: dict[str, Mapping[str, Any]] = {}
     lines = [
         "",
         "# Add to the configuration of the host and the API. Omit devices that guests must not get:",
@@ -174,12 +174,13 @@ def suggested_config_lines(functions: Iterable[Mapping[str, Any]]) -> list[str]:
         else:
             lines += [f"# {function['address']} {function['name']}", suggestion["device_spec"]]
             lines += suggestion.get("companion_specs", ())
-            kinds.setdefault(suggestion["alias"], function)
-    lines += list(kinds)
-    if not kinds:
+            function_by_alias.setdefault(suggestion["alias"], function)
+    lines += list(function_by_alias)
+    if not function_by_alias:
         return lines
     lines += ["", "# Into a flavor, one of:"]
     lines += [
-        f"openstack flavor set FLAVOR --property {function['suggestion']['flavor']}" for function in kinds.values()
+        f"openstack flavor set FLAVOR --property {function['suggestion']['flavor']}"
+        for function in function_by_alias.values()
     ]
     return lines

@@ -154,13 +154,13 @@ def explanation(result: Mapping[str, Any]) -> Sequence[tuple[str, str]]:
         lines.append((f"fault: {result.get('details') or result['fault']}", "red"))  # the details are the whole message
     lines += [(f"warning: {text}", "yellow") for text in result.get("warnings", ())]
     attempt = None
-    passing = {verdict["attempt"] for verdict in result["verdicts"] if verdict["passed"]}
+    attempts_with_a_fit = {verdict["attempt"] for verdict in result["verdicts"] if verdict["passed"]}
     for verdict in result["verdicts"]:
         if verdict["attempt"] != attempt:
             attempt = verdict["attempt"]
             lines.append((f"attempt {attempt}, {verdict['created_at']}, {verdict['request_id']}", "dim"))
         # If some hosts passed, those that only have other kinds of devices need no advice.
-        lines += _verdict_lines(verdict, advised=verdict["rule"] != OTHER_DEVICES or attempt not in passing)
+        lines += _verdict_lines(verdict, advised=verdict["rule"] != OTHER_DEVICES or attempt not in attempts_with_a_fit)
     if any(verdict["hosts"] is None for verdict in result["verdicts"]):
         lines.append(("only administrators see host names", "dim"))
     if not result["verdicts"]:
@@ -175,6 +175,7 @@ def explanation(result: Mapping[str, Any]) -> Sequence[tuple[str, str]]:
 
 
 def _verdict_lines(verdict: Mapping[str, Any], *, advised: bool) -> list[tuple[str, str]]:
+    """Format one verdict: a group of hosts with the same filter result. ``advised`` includes its hint."""
     count = verdict["host_count"]
     hosts = "1 host" if count == 1 else f"{count} hosts"
     if verdict["rule"] == NOT_CHECKED_IN_PLACEMENT.rule:
@@ -184,12 +185,12 @@ def _verdict_lines(verdict: Mapping[str, Any], *, advised: bool) -> list[tuple[s
         lines = [(f"  {hosts} passed every filter{chosen}", "green")]
     else:
         request = f" [{verdict['request']}]" if verdict["request"] else ""
-        left = ""
+        candidate_counts = ""
         if verdict["after"] is not None and (verdict["before"] or 0) > verdict["after"]:
             candidates = "1 candidate" if verdict["before"] == 1 else f"{verdict['before']} candidates"
-            left = f" ({candidates} before this rule, {verdict['after']} after)"
+            candidate_counts = f" ({candidates} before this rule, {verdict['after']} after)"
         lines = [
-            (f"  {hosts} refused by {verdict['filter']}{request}: {verdict['text']}{left}", "yellow"),
+            (f"  {hosts} refused by {verdict['filter']}{request}: {verdict['text']}{candidate_counts}", "yellow"),
             (f"    rule {verdict['rule']}", "dim"),
         ]
         if verdict["hint"] and advised:

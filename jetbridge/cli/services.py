@@ -54,8 +54,8 @@ def api(
     stop = StopSignal()
     from jetbridge.service.api import ApiProcess
 
-    settings, loaded = _load(config_file, fleet)
-    _serve(ApiProcess(settings, loaded, state_dir_or_default(state_dir), listen, port), stop)
+    settings, simulated = _load(config_file, fleet)
+    _serve(ApiProcess(settings, simulated, state_dir_or_default(state_dir), listen, port), stop)
 
 
 def conductor(config_file: ConfigFile = None, fleet: FleetFile = None, state_dir: StateDir = None) -> None:
@@ -70,8 +70,8 @@ def conductor(config_file: ConfigFile = None, fleet: FleetFile = None, state_dir
     stop = StopSignal()
     from jetbridge.service.conductor import ConductorProcess
 
-    settings, loaded = _load(config_file, fleet)
-    _serve(ConductorProcess(settings, loaded, state_dir_or_default(state_dir)), stop)
+    settings, simulated = _load(config_file, fleet)
+    _serve(ConductorProcess(settings, simulated, state_dir_or_default(state_dir)), stop)
 
 
 def scheduler(config_file: ConfigFile = None, fleet: FleetFile = None, state_dir: StateDir = None) -> None:
@@ -86,8 +86,8 @@ def scheduler(config_file: ConfigFile = None, fleet: FleetFile = None, state_dir
     stop = StopSignal()
     from jetbridge.service.scheduler import SchedulerProcess
 
-    settings, loaded = _load(config_file, fleet)
-    _serve(SchedulerProcess(settings, loaded, state_dir_or_default(state_dir)), stop)
+    settings, simulated = _load(config_file, fleet)
+    _serve(SchedulerProcess(settings, simulated, state_dir_or_default(state_dir)), stop)
 
 
 def compute(
@@ -124,8 +124,8 @@ def compute(
         return
     from jetbridge.service.compute import ComputeProcess
 
-    settings, loaded = _load(config_file, fleet)
-    process = ComputeProcess(settings, loaded, state_dir_or_default(state_dir), host or ())
+    settings, simulated = _load(config_file, fleet)
+    process = ComputeProcess(settings, simulated, state_dir_or_default(state_dir), host or ())
     process.on_hangup.append(lambda: threading.Thread(target=process.reload, name="reload").start())
     _serve(process, stop)
 
@@ -197,10 +197,10 @@ def _serve(process: Process, stop: StopSignal) -> None:
     from jetbridge.cli.output import log_warnings_shown, note
 
     with log_warnings_shown(f"the logs in {process.state.path}"):
-        where = process.start()
+        location = process.start()
     try:
         memory.tune_gc()
-        typer.echo(f"ready {where}")
+        typer.echo(f"ready {location}")
         stop.wait(process.hangup)
         note(shutdown_message(process.running_operations()))
     finally:

@@ -64,10 +64,18 @@ def status(
             f"{service['binary']} on {service['host']}: {service['state']}{suffix}", style="red" if down else None
         )
     for name, count in report.get("versions", {}).items():
-        others = [f"{each['binary']} on {each['host']}" for each in report["other_versions"] if each["version"] == name]
-        advice = f", unlike the API: {some(others, 10)}. Install one version everywhere and restart" if others else ""
+        mismatched = [
+            f"{each['binary']} on {each['host']}" for each in report["other_versions"] if each["version"] == name
+        ]
+        advice = (
+            f", unlike the API: {some(mismatched, 10)}. Install one version everywhere and restart"
+            if mismatched
+            else ""
+        )
         out.print(
-            f"version  {name}: {counted(count, 'service')}{advice}", style="yellow" if others else None, markup=False
+            f"version  {name}: {counted(count, 'service')}{advice}",
+            style="yellow" if mismatched else None,
+            markup=False,
         )
     if report["version"] != __version__:
         out.print(f"version  {__version__}: this command. After an upgrade, restart the services", markup=False)
@@ -92,12 +100,15 @@ def status(
             )
     placement = report["placement"]
     reporting = f"{counted(placement['reported'], 'host')} reported, {placement['waiting']} waiting to be reported"
-    where = placement["error"] or (f"{placement['url']} answers" if placement["url"] else "not used by this service")
+    placement_state = placement["error"] or (
+        f"{placement['url']} answers" if placement["url"] else "not used by this service"
+    )
     unreachable = placement["answers"] is False
-    out.print(f"placement {where}; {reporting}", style="red" if unreachable else None, markup=False)
-    hidden = report["devices_of_down_hosts"]
+    out.print(f"placement {placement_state}; {reporting}", style="red" if unreachable else None, markup=False)
+    on_down_hosts = report["devices_of_down_hosts"]
     out.print(
-        f"devices  {cell(report['devices'])}" + (f"; {hidden} more on hosts that are down" if hidden else ""),
+        f"devices  {cell(report['devices'])}"
+        + (f"; {on_down_hosts} more on hosts that are down" if on_down_hosts else ""),
         markup=False,
     )
     for kind, counts in report.get("other_devices", {}).items():

@@ -34,6 +34,7 @@ class Tunnel:
         self._tls = client.websocket_tls()
 
     def _request(self) -> str:
+        """Request a ticket for the port, and return the WebSocket URL that contains it."""
         path = f"/jetbridge/v1/servers/{segment(self.server)}/tunnels"
         tunnel = self._client.post(path, {"port": self._port})["tunnel"]
         self.server = tunnel["server"]  # use the id, because a later server may reuse the name
@@ -87,7 +88,10 @@ async def carry_stdio(tunnel: Tunnel) -> None:
 
 
 async def _carry(remote: ClientConnection, source: int, target: int, half_close: Callable[[], None] | None) -> None:
-    """``source`` and ``target`` are non-blocking descriptors. Without ``half_close``, the end of the output ends all."""
+    """Copy ``source`` to the guest, and the guest's output to ``target``. Both are non-blocking descriptors.
+
+    When the output ends, call ``half_close`` and let the upload finish. Without ``half_close``, return at once.
+    """
     upload = asyncio.create_task(_upload(remote, source))
     try:
         while data := await remote.recv(decode=False):
@@ -147,7 +151,7 @@ async def _ready(
 
 
 async def _close(remote: ClientConnection) -> None:
-    """Discard unread messages meanwhile, or the API's answer to the close would wait behind them."""
+    """Close the WebSocket. Discard unread messages meanwhile, or the API's close frame would wait behind them."""
 
     async def discard() -> None:
         with suppress(ConnectionClosed):

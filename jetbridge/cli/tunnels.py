@@ -60,8 +60,11 @@ def ssh(
     if config:
         # An editor that the desktop starts does not have this shell's variables.
         file = os.environ.get("OS_CLIENT_CONFIG_FILE")
-        chosen = {"OS_CLOUD": os.environ.get("OS_CLOUD"), "OS_CLIENT_CONFIG_FILE": file and Path(file).absolute()}
-        variables = [f"{name}={value}" for name, value in chosen.items() if value]
+        cloud_variables = {
+            "OS_CLOUD": os.environ.get("OS_CLOUD"),
+            "OS_CLIENT_CONFIG_FILE": file and Path(file).absolute(),
+        }
+        variables = [f"{name}={value}" for name, value in cloud_variables.items() if value]
         command = _proxy_command(options, ["env", *variables] if variables else [])
         print(f"\nHost *{SUFFIX}\n    ProxyCommand {command} '%n' %p")
         return
@@ -74,8 +77,8 @@ def ssh(
     command_line = ["ssh", "-o", f"ProxyCommand={_proxy_command(options, [])} %h %p"]
     if login:
         command_line += ["-l", login]
-    elif not any(each.startswith("-l") for each in arguments or ()) and (usual := _image_login(client, uuid)):
-        command_line += ["-l", usual]
+    elif not any(each.startswith("-l") for each in arguments or ()) and (default_login := _image_login(client, uuid)):
+        command_line += ["-l", default_login]
     environment = {**os.environ, **({"JETBRIDGE_PASSWORD": password} if password else {})}
     try:
         os.execvpe("ssh", [*command_line, f"{uuid}{SUFFIX}", *(arguments or ())], environment)

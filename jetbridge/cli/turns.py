@@ -77,6 +77,7 @@ def start(
 
 
 def _run(client: Client, key: str, action: str, result: str, *, wait: bool, as_json: bool) -> None:
+    """Send ``action`` to the server whose name or id is ``key``. ``result`` completes the message "Server NAME ..."."""
     from jetbridge.cli.output import cell, print_json
 
     def show(key: str) -> Any:

@@ -100,8 +100,8 @@ def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[s
         if rules.are_needed:
             rules.allow(installation.base_images())
         typer.echo("\nDone. `virsh start DOMAIN` starts a guest, and `virsh autostart DOMAIN` does so at every boot.")
-        again = "`jetbridge join` with a new token" if installation.is_joined else "`jetbridge init`"
-        typer.echo(f"{again} brings the service back. `jetbridge uninstall --purge` deletes what was kept.")
+        reinstall_command = "`jetbridge join` with a new token" if installation.is_joined else "`jetbridge init`"
+        typer.echo(f"{reinstall_command} brings the service back. `jetbridge uninstall --purge` deletes what was kept.")
     return {"guests": _views(guests), "shelved": owned.shelved, "deleted": [], "kept": [str(path) for path in kept]}
 
 
@@ -119,7 +119,7 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
         typer.echo(f"delete {cell(path)}")
     if rules := installation.image_rules.rules_except(plan.kept):
         typer.echo(f"change {installation.image_rules.path}: remove the rules that uninstall wrote")
-    if with_account := installation.can_remove_account(plan.kept):
+    if removes_account := installation.can_remove_account(plan.kept):
         typer.echo(f"delete the system user {ACCOUNT}")
     for path, reason in plan.kept.items():
         typer.echo(f"keep   {cell(path)}: {reason}")
@@ -135,18 +135,18 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
             "the controller keeps this host and its servers in its records. Drain the host first, or delete its servers."
             " Then remove it there with `openstack compute service delete`"
         )
-    if not (installation.units or plan.guests or plan.paths or rules or with_account):
+    if not (installation.units or plan.guests or plan.paths or rules or removes_account):
         typer.echo("Nothing to do.")
     elif not dry_run:
         confirm(yes, "nothing was removed", "This cannot be undone. Delete all of this?")
         installation.remove_units()
-        _delete(installation, plan.guests, with_account)
+        _delete(installation, plan.guests, removes_account)
         typer.echo("\nDone. The program itself is still installed.")
     deleted, kept = ([str(path) for path in paths] for paths in (plan.paths, plan.kept))
     return {"guests": _views(plan.guests), "shelved": shelved, "deleted": deleted, "kept": kept}
 
 
-def _delete(installation: Installation, confirmed: list[Guest], with_account: bool) -> None:
+def _delete(installation: Installation, confirmed: list[Guest], removes_account: bool) -> None:
     from jetbridge.install.guests import remove_guest
     from jetbridge.install.removal import remove_account
     from jetbridge.service.statedir import StateDir
@@ -155,7 +155,7 @@ def _delete(installation: Installation, confirmed: list[Guest], with_account: bo
     if installation.state.exists():
         lock.take()  # fails while a service that was started by hand uses the folder
     try:
-        plan = installation.plan_purge()  # the service ran until a moment ago
+        plan = installation.plan_purge()  # plan again: the service ran until after the confirmation
         if not {guest.uuid for guest in plan.guests} <= {guest.uuid for guest in confirmed}:
             raise CliError("the service is stopped, but nothing was deleted: a guest is new. Repeat the command")
         if plan.guests:
@@ -167,7 +167,7 @@ def _delete(installation: Installation, confirmed: list[Guest], with_account: bo
         installation.delete(plan.paths)
     finally:
         lock.release()
-    if with_account and not plan.kept:
+    if removes_account and not plan.kept:
         remove_account()
 
 

@@ -62,11 +62,16 @@ def connect_as_user(state_dir: Path | None) -> Client:
 
 
 def _url(name: str) -> str:
+    """Return the user's URL. A name that cannot be a path segment is replaced by the user's id."""
     return f"{USERS_URL}/{stable_id('user', name) if '/' in name or not name.strip('.') else segment(name)}"
 
 
 class LocalUsers:
-    """Needs no running service and no password. Without a ``database``, it works on the password file alone."""
+    """Edits this machine's users directly, so it needs no running service and no password.
+
+    A user is a line of the password file, a database row that the API wrote, or a line that such a row overrides.
+    Without a ``database``, it works on the password file alone.
+    """
 
     def __init__(
         self, path: Path, settings: Settings = Settings(), database: Database | None = None, url: str = DEFAULT_URL
@@ -74,19 +79,24 @@ class LocalUsers:
         self.path = path
         self._settings = settings
         self._url = settings.api_public_endpoint or url
-        self._stored = UserDirectory(self._lines, database) if database else None
+        self._database_users = UserDirectory(self._file_entries, database) if database else None
 
     def list(self) -> Any:
-        accounts = self._stored.accounts() if self._stored else overrides.accounts(read_password_file(self.path), {})
+        accounts = (
+            self._database_users.accounts()
+            if self._database_users
+            else overrides.accounts(read_password_file(self.path), {})
+        )
         return [user_view(accounts[name]) for name in sorted(accounts)]
 
     def add(self, name: str, project: str, roles: Sequence[str], password: str) -> None:
-        if self._stored and (name in self._lines() or name in self._stored.accounts()):
-            self._stored.add(name, project, roles, password)  # refused, unless the API has removed the line's user
+        if self._database_users and (name in self._file_entries() or name in self._database_users.accounts()):
+            # This raises, unless the user was removed through the API.
+            self._database_users.add(name, project, roles, password)
             return
         editing.add_user(self.path, name, password, project, roles)
-        if self._stored:
-            self._stored.forget(name)
+        if self._database_users:
+            self._database_users.forget(name)
 
     def add_invited(self, name: str, project: str, roles: Sequence[str], hours: int) -> Any:
         account = self._directory().add(name, project, roles, None)
@@ -101,34 +111,34 @@ class LocalUsers:
         return user_view(self._directory().update(name, project, roles))
 
     def set_password(self, name: str, password: str) -> None:
-        if self._stored and name in self._lines():
-            find(self._stored.accounts(), name)  # a new hash in the file would bring a removed user back
-        if self._stored and name not in self._lines() and name in self._stored.accounts():
-            self._stored.update(name, password=password)
+        if self._database_users and name in self._file_entries():
+            find(self._database_users.accounts(), name)  # a new hash in the file would bring a removed user back
+        if self._database_users and name not in self._file_entries() and name in self._database_users.accounts():
+            self._database_users.update(name, password=password)
         else:
             editing.set_password(self.path, name, password)
 
     def remove(self, name: str) -> None:
-        lines, accounts = self._lines(), self._stored.accounts() if self._stored else {}
+        in_file, accounts = self._file_entries(), self._database_users.accounts() if self._database_users else {}
         # The password file must keep one line, even if the database has other users.
-        if self._stored and name in accounts and (name not in lines or len(lines) == 1 < len(accounts)):
-            self._stored.remove(name)
+        if self._database_users and name in accounts and (name not in in_file or len(in_file) == 1 < len(accounts)):
+            self._database_users.remove(name)
             return
         editing.remove_user(self.path, name)
-        if self._stored:
-            self._stored.forget(name)
+        if self._database_users:
+            self._database_users.forget(name)
 
-    def _lines(self) -> Mapping[str, PasswordEntry]:
+    def _file_entries(self) -> Mapping[str, PasswordEntry]:
         return read_password_file(self.path) if self.path.exists() and self.path.stat().st_size else {}
 
     def _directory(self) -> UserDirectory:
-        if self._stored is None:
+        if self._database_users is None:
             raise CliError(
                 "this needs the service's database. Give its --state-dir instead of --file. After an upgrade, start"
                 " the service first",
                 USAGE,
             )
-        return self._stored
+        return self._database_users
 
 
 @contextmanager

@@ -188,16 +188,16 @@ def _change_own_password(state_dir: Path | None) -> None:
         if not (name := client.user):
             raise CliError("no user is logged in: run `jetbridge login`, or give the user's NAME", USAGE)
         auth = (read_cloud(clouds.path, cloud) or {}).get("auth") or {}
-        is_same = auth.get("username") == name and str(auth.get("auth_url")).startswith(f"{client.base}/")
-        if is_stored := is_same and "password" in auth:
+        is_own_entry = auth.get("username") == name and str(auth.get("auth_url")).startswith(f"{client.base}/")
+        if stores_password := is_own_entry and "password" in auth:
             clouds.entries()  # fail now if the new password could not be stored
         client.password = client.password or read_password("Current password", new=False)
-        new = read_password(f"New password for {name}", new=True)
-        change = {"user": {"original_password": client.password, "password": new}}
+        new_password = read_password(f"New password for {name}", new=True)
+        change = {"user": {"original_password": client.password, "password": new_password}}
         client.post(f"/identity/v3/users/{stable_id('user', name)}/password", change)
-    if is_stored:
-        clouds.update(cloud, {"auth": {"password": new}})
-    typer.echo(f"changed the password of {name}" + (f", also in {clouds.path}" if is_stored else ""))
+    if stores_password:
+        clouds.update(cloud, {"auth": {"password": new_password}})
+    typer.echo(f"changed the password of {name}" + (f", also in {clouds.path}" if stores_password else ""))
 
 
 @user.command()

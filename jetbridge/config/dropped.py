@@ -49,7 +49,7 @@ def dropped_findings(unread: Sequence[Entry], unknown: Sequence[Entry]) -> Itera
     """Describe one file's entries in sections that are not read, and its unknown options. Values are never shown."""
     if unread:
         yield _unread_sections(unread)
-    others, sections = [], set()
+    without_effect, reported_sections = [], set()
     for entry in (*unread, *unknown):
         ours = is_ours(entry.path)
         if _is_known(entry):
@@ -60,19 +60,19 @@ def dropped_findings(unread: Sequence[Entry], unknown: Sequence[Entry]) -> Itera
             fix = f"give Jetbridge {instead} instead" if instead else "check that you can run Jetbridge without it"
             yield Finding("config.unsupported", WARNING if ours else INFO, entry.location, cause, fix)
         elif (entry.section, entry.name) in options.NO_EFFECT_YET:
-            others.append(entry)
+            without_effect.append(entry)
         elif ours and entry.section not in options.groups() and not family_of(entry.section):
-            if entry.section not in sections:
-                sections.add(entry.section)
-                near = options.nearest(entry.section, options.groups())
-                yield _unknown(entry, f"section [{entry.section}]", near and f"[{near}]")
-        elif (near := _intended_option(entry)) or ours:
-            yield _unknown(entry, entry.label, near)
+            if entry.section not in reported_sections:
+                reported_sections.add(entry.section)
+                suggestion = options.nearest(entry.section, options.groups())
+                yield _unknown(entry, f"section [{entry.section}]", suggestion and f"[{suggestion}]")
+        elif (suggestion := _intended_option(entry)) or ours:
+            yield _unknown(entry, entry.label, suggestion)
         elif entry in unknown:
-            others.append(entry)
-    if others:
-        cause = f"{_join_unique(entry.label for entry in others)}: options that Jetbridge does not have"
-        yield Finding("config.not-read", INFO, str(others[0].path), cause, "they have no effect on Jetbridge")
+            without_effect.append(entry)
+    if without_effect:
+        cause = f"{_join_unique(entry.label for entry in without_effect)}: options that Jetbridge does not have"
+        yield Finding("config.not-read", INFO, str(without_effect[0].path), cause, "they have no effect on Jetbridge")
 
 
 def _is_known(entry: Entry) -> bool:
@@ -104,12 +104,12 @@ def _intended_option(entry: Entry) -> str | None:
     if named := family_of(entry.section):
         near = options.nearest(name, (setting.name for setting in named[0].settings))
         return near and f"[{entry.section}]{near}"
-    own = [setting.name for setting in options.SETTINGS if setting.group == entry.section]
-    if swapped := next((each for each in own if sorted(each) == sorted(name)), None):
-        return f"[{entry.section}]{swapped}"
+    section_options = [setting.name for setting in options.SETTINGS if setting.group == entry.section]
+    if anagram := next((each for each in section_options if sorted(each) == sorted(name)), None):
+        return f"[{entry.section}]{anagram}"
     if is_ours(entry.path):
         return options.nearest_option(entry.section, name)
-    if entry.section in (*DEVICE_SECTIONS, "compute") and (near := options.nearest(name, own, 0.85)):
+    if entry.section in (*DEVICE_SECTIONS, "compute") and (near := options.nearest(name, section_options, 0.85)):
         return f"[{entry.section}]{near}"
     misplaced = (options.lookup(section, name) for section in (*DEVICE_SECTIONS, "compute"))
     return next((setting.label for setting in misplaced if setting), None)

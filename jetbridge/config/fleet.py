@@ -84,7 +84,7 @@ def templates() -> Mapping[str, Template]:
             name = entry.name.removesuffix(".yaml")
             description = section.required("description", section.text("description"), "text")
             numa = _numa(section.section("numa")) if section.has("numa") else None
-            section.raw("numa")
+            section.raw("numa")  # marks the key as known, even if it is empty
             found[name] = Template(name, description, _devices(section), numa)
             section.done()
     return found
@@ -162,7 +162,7 @@ def _hosts(section: Section, config: Options, path: Path) -> list[FleetHost]:
 
 def _host(section: Section, config: Options, path: Path) -> FleetHost:
     hardware = section.words("hardware")
-    machines = [_template(section, name) for name in hardware]
+    host_templates = [_template(section, name) for name in hardware]
     own_numa = section.section("numa")
     vcpus = section.integer("vcpus", low=1, high=8192)
     memory_mb = section.integer("memory_mb", low=64)
@@ -172,14 +172,14 @@ def _host(section: Section, config: Options, path: Path) -> FleetHost:
             "vcpus" if vcpus is not None else "memory_mb", "is for hosts without numa; remove this key, or the key numa"
         )
     if numa is None and vcpus is None and memory_mb is None:
-        numa = next((machine.numa for machine in machines if machine.numa), None)
-    devices = tuple(_map_to_host_nodes(device, numa) for machine in machines for device in machine.devices) + _devices(
-        section
-    )
+        numa = next((template.numa for template in host_templates if template.numa), None)
+    devices = tuple(
+        _map_to_host_nodes(device, numa) for template in host_templates for device in template.devices
+    ) + _devices(section)
     _check_devices(section, devices, numa)
     nodedevs, digest = _nodedevs(section, path)
     networks = section.words("networks") if section.has("networks") else ("default",)
-    section.raw("networks")
+    section.raw("networks")  # marks the key as known, even if it is empty
     return FleetHost(
         name="",
         numa=numa,
@@ -372,11 +372,11 @@ def _check_devices(section: Section, devices: Sequence[FleetDevice], numa: NumaS
             )
 
 
-def _register_unique(section: Section, taken: dict[str, str], name: str, what: str, kind: str) -> None:
+def _register_unique(section: Section, taken: dict[str, str], name: str, owner: str, kind: str) -> None:
     if name in taken:
-        reason = f"{section.where}: {kind} {name} is taken twice, by {taken[name]} and by {what}; change one"
+        reason = f"{section.where}: {kind} {name} is taken twice, by {taken[name]} and by {owner}; change one"
         raise InvalidFleet(path=section.path, reason=reason)
-    taken[name] = what
+    taken[name] = owner
 
 
 def _refuse(section: Section, device: FleetDevice, key: str, value: object, reason: str) -> NoReturn:
@@ -414,7 +414,7 @@ def _simulate(section: Section) -> SimulateSpec:
             error = entry.text("error") or f"internal error: simulated failure of {call}"
             fail.append(FailSpec(call, error, entry.integer("times", low=1)))
             entry.done()
-        delay_section.raw(call)
+        delay_section.raw(call)  # marks the key as known, even if it is empty
     delay_section.done()
     fail_section.done()
     discovery = section.choice("discovery", DISCOVERY_MODES, "ok")

@@ -88,6 +88,7 @@ class Section:
         self._known: list[str] = []
 
     def _location(self, key: str) -> str:
+        """Return the key's place for errors: ``host gpu1 numa`` directly under a host, and dotted elsewhere."""
         if not self.where:
             return key
         return f"{self.where}{' ' if self.where.startswith('host ') and self.where.count(' ') == 1 else '.'}{key}"
@@ -104,6 +105,7 @@ class Section:
         return self._values.get(key) is not None
 
     def raw(self, key: str) -> Any:
+        """Return the unchecked value, and mark the key as known to ``done``."""
         self._known.append(key)
         return self._values.get(key)
 

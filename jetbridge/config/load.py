@@ -39,6 +39,7 @@ SHARED_SECTIONS = (
     "neutron_tunnel",
 )
 SHARED_PATTERNS = ("mdev_*", "vgpu_*", "neutron_physnet_*")
+"""These and ``SHARED_SECTIONS`` are the sections that are also read from another system's file."""
 
 Sections = dict[str, dict[str, list[str]]]
 """Values by section and option."""
@@ -74,7 +75,7 @@ def read_settings(paths: Sequence[Path]) -> LoadedSettings:
     findings = [result for result in parsed if isinstance(result, Finding)]
     files = [result for result in parsed if not isinstance(result, Finding)]
     references = References(entry for file in files for entry in file if not is_ours(entry.path))
-    assigned: dict[str, tuple[Setting, list[Entry]]] = {}
+    assigned: dict[str, tuple[Setting, list[Entry]]] = {}  # each option and its entries, by lower-case label
     for file in files:
         for setting, entry in _recognise(file, findings):
             assigned.setdefault(setting.label.lower(), (setting, []))[1].append(_expand(entry, references, findings))
@@ -119,8 +120,8 @@ def _recognise(file: Sequence[Entry], findings: list[Finding]) -> list[tuple[Set
         else:
             known.append((setting, entry))
             if entry.label != setting.label:
-                section = family_of(entry.section)
-                old, new = (f"[{entry.section}]", f"[{setting.group}]") if section else (entry.label, setting.label)
+                family = family_of(entry.section)
+                old, new = (f"[{entry.section}]", f"[{setting.group}]") if family else (entry.label, setting.label)
                 finding = Finding("config.deprecated", WARNING, entry.location, f"{old} is an old name", f"write {new}")
                 renamed.setdefault(old, finding)
     findings += [*renamed.values(), *dropped_findings(unread, unknown)]

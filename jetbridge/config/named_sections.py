@@ -89,7 +89,7 @@ class Family:
         return next((setting for setting in self.settings if setting.name == name), None)
 
     def with_option(self, known: Mapping[str, Any], about: str, option: str, value: Any) -> dict[str, Any]:
-        """Return a copy of ``known`` with one option changed in the section for ``about``."""
+        """Return a copy of the sections ``known``, with one option changed in the one whose suffix is ``about``."""
         about = _spelled_as(about, known)
         return {**known, about: replace(known.get(about, self.blank), **{option: value})}
 

@@ -75,8 +75,8 @@ def nearest(word: str, known: Iterable[str], cutoff: float = 0.65) -> str | None
 
 def nearest_option(group: str, name: str, cutoff: float = 0.65) -> str | None:
     """Suggest an option as ``[section]name``: a similar name in this section, or the same name in another."""
-    here = nearest(name, (setting.name for setting in SETTINGS if setting.group == group), cutoff)
-    if here is not None:
-        return f"[{group}]{here}"
+    in_section = nearest(name, (setting.name for setting in SETTINGS if setting.group == group), cutoff)
+    if in_section is not None:
+        return f"[{group}]{in_section}"
     elsewhere = [setting.label for setting in SETTINGS if setting.name == name]
     return elsewhere[0] if elsewhere else None

@@ -31,32 +31,32 @@ def apply_overrides(settings: Settings, overrides: Mapping[str, Mapping[str, Any
             raise InvalidConfiguration(
                 reason=f"{origin}: config: section {group!r} is not supported by this version of Jetbridge; remove it"
             )
-        of_host = isinstance(values, Mapping) and options.PER_HOST_OPTIONS.issuperset(
+        only_host_options = isinstance(values, Mapping) and options.PER_HOST_OPTIONS.issuperset(
             (section, name) for name in values
         )
-        if section in options.CONFIG_FILE_ONLY_SECTIONS and not of_host:
+        if section in options.CONFIG_FILE_ONLY_SECTIONS and not only_host_options:
             raise InvalidConfiguration(
                 reason=(
                     f"{origin}: config: section {group!r} is not for fleet files; write it into a jetbridge.conf, and"
                     " give --config-file"
                 )
             )
-        named = family_of(section)
-        if section not in options.groups() and named is None:
+        family_and_suffix = family_of(section)
+        if section not in options.groups() and family_and_suffix is None:
             near = options.nearest(section, options.groups())
-            known = f"did you mean {near}?" if near else f"use one of {', '.join(options.groups())}"
-            raise InvalidConfiguration(reason=f"{origin}: config: section {group!r} is not known; {known}")
+            fix = f"did you mean {near}?" if near else f"use one of {', '.join(options.groups())}"
+            raise InvalidConfiguration(reason=f"{origin}: config: section {group!r} is not known; {fix}")
         if not isinstance(values, Mapping):
             raise InvalidConfiguration(
                 reason=f"{origin}: config: {group} = {values!r}: write the section's options as a mapping, option: value"
             )
         for name, value in values.items():
-            if named is not None:
-                family, suffix = named
+            if family_and_suffix is not None:
+                family, suffix = family_and_suffix
                 setting = replace(_named_setting(family, section, name, origin), group=section)
                 parsed = converted(setting, _texts(setting, value, origin), origin)
-                known = changes.get(family.field, getattr(settings, family.field))
-                changes[family.field] = family.with_option(known, suffix, setting.field, parsed)
+                family_sections = changes.get(family.field, getattr(settings, family.field))
+                changes[family.field] = family.with_option(family_sections, suffix, setting.field, parsed)
                 origins[family.prefix + suffix, setting.name] = origin
                 continue
             setting = _setting(section, name, origin)

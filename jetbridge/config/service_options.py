@@ -38,10 +38,10 @@ class ServiceUrl(types.String):
     def __call__(self, value: str) -> str:
         try:
             parts = urlsplit(value)
-            known = parts.scheme in ("http", "https") and parts.hostname is not None and parts.port != 0
+            is_valid = parts.scheme in ("http", "https") and parts.hostname is not None and parts.port != 0
         except ValueError:  # an invalid port or IPv6 address
-            known = False
-        if not known or re.search(r"\s", value):
+            is_valid = False
+        if not is_valid or re.search(r"\s", value):
             raise ValueError("not the URL of a service: http:// or https://, a host, and a port unless it is 80 or 443")
         if self._filled_in:
             try:

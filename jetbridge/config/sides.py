@@ -29,6 +29,8 @@ _REPORTED = frozenset(
         *("[libvirt]virt_type", "[libvirt]num_pcie_ports", "[libvirt]anti_spoofing", "[vnc]enabled"),
     )
 )
+"""The options that a joined host sets in its own files and reports to the controller."""
+
 _HOST_ONLY = frozenset(
     (
         *("[pci]cleaner", "[pci]cleaner_timeout", "[pci]fabric_manager_command", "[libvirt]connection_uri"),
@@ -45,7 +47,7 @@ ON_THE_HOST = "(configured on the host)"
 
 
 def side_of(setting: Setting) -> Side:
-    """The named sections, such as ``[mdev_TYPE]``, all describe a host."""
+    """Return where an option is set. The named sections, such as ``[mdev_TYPE]``, all describe a host."""
     if setting.label in _REPORTED or family_of(setting.group):
         return "host, reported"
     if setting.label in _PER_PROCESS:
@@ -83,7 +85,9 @@ def reported(settings: Settings) -> dict[str, dict[str, Any]]:
 def of_joined_host(
     controller: Settings, host: str, options: Mapping[str, Mapping[str, Any]], *, has_cleaner: bool, has_fmpm: bool
 ) -> Settings:
-    """Return the controller's settings with a host's own. The controller's values for those are not inherited.
+    """Return the controller's settings with the host's reported ``options`` applied.
+
+    A host option that the host leaves unset takes its default, not the controller's value.
 
     Raises ``InvalidConfiguration`` for an invalid value, and for an option that a host may not set.
     """
@@ -93,12 +97,12 @@ def of_joined_host(
             if f"[{section}]{name}" not in _REPORTED:
                 reason = f"{origin}: [{section}]{name} is not an option that this controller accepts from a host"
                 raise InvalidConfiguration(reason=f"{reason}. Upgrade the control plane first")
-    own = [each for each in SETTINGS if each.label in _REPORTED | _HOST_ONLY]
-    keys = {(each.group, each.name) for each in own}
-    defaults = {each.field: each.default for each in own} | {family.field: {} for family in FAMILIES}
+    host_settings = [each for each in SETTINGS if each.label in _REPORTED | _HOST_ONLY]
+    host_keys = {(each.group, each.name) for each in host_settings}
+    defaults = {each.field: each.default for each in host_settings} | {family.field: {} for family in FAMILIES}
     defaults["pci_cleaner"] = ON_THE_HOST if has_cleaner else None
     defaults["pci_fabric_manager_command"] = ON_THE_HOST if has_fmpm else None
-    origins = {key: file for key, file in controller.origins.items() if key not in keys and not family_of(key[0])}
+    origins = {key: file for key, file in controller.origins.items() if key not in host_keys and not family_of(key[0])}
     settings = apply_overrides(replace(controller, **defaults, origins=origins, host=host), options, origin)
     for line in (*settings.pci_device_spec, *settings.accelerator_device_spec):
         with suppress(ValueError, RecursionError):  # the option's own parser reports these

@@ -43,7 +43,9 @@ def _leaves(changes: Mapping[str, Any], above: tuple[str, ...] = ()) -> Iterator
 
 
 def _with_value(text: str, path: Sequence[str], value: Any) -> str:
+    """Return the text with one value set at ``path``. "Flow" is YAML's inline style, and "block" the indented one."""
     node, column, in_flow = yaml.compose(text), 0, False
+    # Descend as far as the keys exist. The rest of the path becomes new nested mappings.
     while path and isinstance(node, yaml.MappingNode):
         found = [pair for pair in node.value if pair[0].value == path[0]]
         if not found:
@@ -58,7 +60,7 @@ def _with_value(text: str, path: Sequence[str], value: Any) -> str:
     if isinstance(node, yaml.MappingNode) and path:
         if not node.flow_style:
             return _after_line(text, _content_end(node), _block(value, node.value[0][0].start_mark.column))
-        if node.value:
+        if node.value:  # insert before the first key, without the braces
             start = node.value[0][0].start_mark.index
             return f"{text[:start]}{_flow(value)[1:-1]}, {text[start:]}"
     if path and not in_flow:  # in place of null or {}
@@ -74,6 +76,7 @@ def _content_end(node: Any) -> int:
 
 
 def _after_line(text: str, position: int, lines: str) -> str:
+    """Insert ``lines`` after the line that contains ``position``, with the text's own line ends."""
     if text and not text.endswith("\n"):
         text += "\n"
     end = text.find("\n", position) + 1 or len(text)

@@ -26,7 +26,7 @@ def capacity_refusals(
     (``max_unit``). The NUMA fit checks dedicated CPUs. If the host separates shared from dedicated CPUs, the guest's
     unpinned vCPUs must also fit in the shared set.
     """
-    demands = [
+    demands = [  # (rule, unit, wanted, total, reserved, used, allocation ratio)
         ("cpu", "VCPUs", flavor.vcpus, state.vcpus, 0, state.vcpus_used, state.cpu_allocation_ratio),
         (
             "ram",
@@ -78,8 +78,8 @@ def _pinned_memory_refusals(state: HostState, wanted: int, *, pins_memory: bool)
 
     It cannot be swapped, so the allocation ratio applies only to the rest.
     """
-    real, pinned = state.memory_mb - state.reserved_memory_mb, state.memory_mb_pinned
-    capacity = _memory_capacity(real, pinned, state.ram_allocation_ratio, pins_memory=pins_memory)
+    physical_mb, pinned = state.memory_mb - state.reserved_memory_mb, state.memory_mb_pinned
+    capacity = _memory_capacity(physical_mb, pinned, state.ram_allocation_ratio, pins_memory=pins_memory)
     free = max(capacity - state.memory_mb_used, 0)
     if wanted <= free:
         return []
@@ -96,8 +96,8 @@ def _small_page_refusals(
     if topology is not None:
         wanted = small_page_mb(state.numa, topology)
     total, used = state.memory_mb - huge.total, max(state.memory_mb_used - huge.used, 0)
-    real, pinned = total - max(state.reserved_memory_mb - huge.reserved, 0), min(state.memory_mb_pinned, used)
-    capacity = _memory_capacity(real, pinned, state.ram_allocation_ratio, pins_memory=pins_memory)
+    physical_mb, pinned = total - max(state.reserved_memory_mb - huge.reserved, 0), min(state.memory_mb_pinned, used)
+    capacity = _memory_capacity(physical_mb, pinned, state.ram_allocation_ratio, pins_memory=pins_memory)
     free = max(min(capacity - used, total), 0)
     if wanted <= free:
         return []
@@ -105,10 +105,11 @@ def _small_page_refusals(
     return [Reason("ram", text, hint="use a flavor with hw:mem_page_size=large, or one with less memory")]
 
 
-def _memory_capacity(real: int, pinned: int, ratio: float, *, pins_memory: bool) -> int:
+def _memory_capacity(physical_mb: int, pinned: int, ratio: float, *, pins_memory: bool) -> int:
+    """Return the MiB that guests may use. Pinned memory is never overcommitted, nor is a guest that pins its own."""
     if ratio <= 1:
-        return int(real * ratio)
-    return real if pins_memory else pinned + int((real - pinned) * ratio)
+        return int(physical_mb * ratio)
+    return physical_mb if pins_memory else pinned + int((physical_mb - pinned) * ratio)
 
 
 def numa_limits(state: HostState, spec: RequestSpec | None = None) -> NumaLimits:

@@ -50,5 +50,5 @@ class Claim:
 
     @property
     def overlaps(self) -> bool:
-        """Whether the server's current claim is another one on the same host. This one then holds only the surplus."""
+        """Whether the server has another, current claim on this host. This one then holds only what exceeds that."""
         return self.role is not Role.CURRENT and self.server.compute_node_id == self.compute_node_id

@@ -24,7 +24,7 @@ class Constraints:
     project_has_aggregate: bool = False
     device_classes: frozenset[DeviceClass] = frozenset()  # of all hosts
     withdrawn_shares: frozenset[str] = frozenset()  # requested, but no longer offered to the project by any host
-    volume_hosts: Mapping[str, str | None] = field(default_factory=dict)  # each with one of its local volumes
+    volume_hosts: Mapping[str, str | None] = field(default_factory=dict)  # host -> one of the server's local volumes
 
     @cached_property
     def members_by_host(self) -> Mapping[str, int]:

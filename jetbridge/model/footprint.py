@@ -1,5 +1,6 @@
 """Reduces a request spec to what a released server holds, and restores the full request. Pure.
 
+A released server is stopped, and has given back its GPUs, CPUs and memory. ``Footprint`` says how much a server holds.
 A claim's spec always describes what the claim holds, so the scheduler, the quotas and the drivers need no special case.
 """
 
@@ -41,11 +42,11 @@ def reduced(spec: RequestSpec, footprint: Footprint, kept: Collection[str]) -> R
         or group.requester_id.endswith(port_suffixes)
     )
     keeps_profile = any(_FLAVOR_PROFILE_GROUP.fullmatch(group.requester_id) for group in groups)
-    dropped = (LIMIT_KEY, MAX_KEY, *(() if keeps_profile else (_PROFILE_KEY,)))
-    keys = {
+    dropped_keys = (LIMIT_KEY, MAX_KEY, *(() if keeps_profile else (_PROFILE_KEY,)))
+    extra_specs = {
         key: value
         for key, value in full.flavor.extra_specs.items()
-        if key not in dropped and not key.startswith("resources")
+        if key not in dropped_keys and not key.startswith("resources")
     }
     omitted = Omitted(
         footprint,
@@ -54,12 +55,16 @@ def reduced(spec: RequestSpec, footprint: Footprint, kept: Collection[str]) -> R
         tuple(replace(each, providers=()) for each in full.groups if each not in groups),
         full.numa_topology,
     )
-    held = replace(
-        full, flavor=replace(full.flavor, extra_specs=keys), pci_requests=requests, groups=groups, omitted=omitted
+    without_gpus = replace(
+        full,
+        flavor=replace(full.flavor, extra_specs=extra_specs),
+        pci_requests=requests,
+        groups=groups,
+        omitted=omitted,
     )
     if footprint is Footprint.WITHOUT_GPUS:
-        return held
-    return replace(held, flavor=replace(held.flavor, vcpus=0, memory_mb=0), numa_topology=None)
+        return without_gpus
+    return replace(without_gpus, flavor=replace(without_gpus.flavor, vcpus=0, memory_mb=0), numa_topology=None)
 
 
 def restored(spec: RequestSpec) -> RequestSpec:
@@ -68,8 +73,8 @@ def restored(spec: RequestSpec) -> RequestSpec:
         return spec
     groups: dict[str, RequestGroup] = {group.requester_id: group for group in omitted.groups}
     for group in spec.groups:  # a rebuild adds its image's traits to the unsuffixed group
-        first = groups.get(group.requester_id, group)
-        groups[group.requester_id] = replace(first, required=first.required | group.required)
+        original = groups.get(group.requester_id, group)
+        groups[group.requester_id] = replace(original, required=original.required | group.required)
     return replace(
         spec,
         flavor=omitted.flavor,

@@ -17,7 +17,8 @@ class Fingerprint(frozenset[Hashable]):
     """A host's fingerprint. Hosts with equal fingerprints get the same filter result for the same request.
 
     ``devices`` covers the devices of every kind, ``cells`` the additional inputs of the NUMA fit, and ``room`` the
-    rest. It is a frozenset because every request looks it up, and a frozenset caches its hash and is compared in C.
+    rest: the host's capacity, usage and status. It is a frozenset because every request looks it up, and a frozenset
+    caches its hash and is compared in C.
     """
 
     __slots__ = ("cells", "devices", "room")
@@ -27,9 +28,9 @@ class Fingerprint(frozenset[Hashable]):
     room: Hashable
 
     def __new__(cls, devices: Hashable, cells: Hashable, room: Hashable) -> Fingerprint:
-        kept = frozenset((devices,)), frozenset((cells,))  # these are also cache keys on their own
-        fingerprint = super().__new__(cls, ((room, *kept),))
-        fingerprint.devices, fingerprint.cells, fingerprint.room = *kept, room
+        hashed_parts = frozenset((devices,)), frozenset((cells,))  # these are also cache keys on their own
+        fingerprint = super().__new__(cls, ((room, *hashed_parts),))
+        fingerprint.devices, fingerprint.cells, fingerprint.room = *hashed_parts, room
         return fingerprint
 
 

@@ -47,13 +47,15 @@ class LocalVolume:
         return f"{'Snapshot' if self.snapshot_of else 'Volume'} {self.id}"
 
     def as_volume(self, attachments: Sequence[Attachment]) -> Volume:
-        held = {each.status for each in attachments} if self.status == VolumeStatus.AVAILABLE else set()
+        attachment_states = {each.status for each in attachments} if self.status == VolumeStatus.AVAILABLE else set()
         return Volume(
             id=self.id,
             project_id=self.project_id,
             user_id=self.user_id,
             size_gb=self.size_gb,
-            status=next((status for step, status in _STATUS_BY_ATTACHMENT.items() if step in held), self.status),
+            status=next(
+                (status for state, status in _STATUS_BY_ATTACHMENT.items() if state in attachment_states), self.status
+            ),
             name=self.name,
             description=self.description,
             bootable=self.bootable,

@@ -18,6 +18,7 @@ class Reservation:
     """A reservation.
 
     ``spec`` and ``amounts`` describe one server. ``hosts`` has each server's host, or "" if that was removed.
+    ``missing`` counts the servers for which no host has capacity any more.
     """
 
     id: str

@@ -26,11 +26,16 @@ class Transition:
     def check(self, server: Server) -> None:
         """Raise ``ServerInvalidState`` unless the action may start."""
         if server.vm_state not in self.vm_states:
-            facts = {"action": self.name, "server": server.uuid, "attr": "vm_state", "state": str(server.vm_state)}
-            message = ServerInvalidState.template.format(**facts)
+            error_fields = {
+                "action": self.name,
+                "server": server.uuid,
+                "attr": "vm_state",
+                "state": str(server.vm_state),
+            }
+            message = ServerInvalidState.template.format(**error_fields)
             if server.task_state is None and VmState.RESIZED not in self.vm_states and server.vm_state in _ADVICE:
                 message += f". {_ADVICE[server.vm_state]}"
-            raise ServerInvalidState(message, **facts)
+            raise ServerInvalidState(message, **error_fields)
         if server.task_state not in self.task_states:
             raise ServerInvalidState(
                 action=self.name, server=server.uuid, attr="task_state", state=str(server.task_state)

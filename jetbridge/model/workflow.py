@@ -1,7 +1,10 @@
 """Every operation, as a table of steps.
 
-Each step is idempotent and runs at one site. After a crash the recorded step runs again. A failure leads to other steps,
-which roll back. The source's disk is deleted only by ``clean``, after ``release`` has recorded that decision.
+Each step is idempotent and runs at one site: the conductor or a host. After a crash the recorded step runs again. A
+failure leads to other steps, which roll back. The source's disk is deleted only by ``clean``, after ``release`` has
+recorded that decision.
+
+In the tables, ``_step(SITE, NEXT, ...)`` is a ``WorkflowStep``.
 """
 
 from __future__ import annotations
@@ -109,8 +112,8 @@ class Details:
     upload_started: bool = False  # data that the image had before is not this server's disk
     keep_image: bool = False  # a recovery reads an image that is not a shelved disk
     disk_host: str | None = None
-    disk_folder: str | None = None  # the folder that a recovery takes, and the server that it names as its owner
-    disk_owner: str | None = None
+    disk_folder: str | None = None  # the guest folder that a recovery takes
+    disk_owner: str | None = None  # the server that this folder names as its owner
     preserve_ephemeral: bool = False
     followers: list[int] = field(default_factory=list)  # the builds that are scheduled together with this one
     binds_arqs: bool = False

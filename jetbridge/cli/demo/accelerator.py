@@ -93,7 +93,7 @@ def _wait_for_providers(run: DemoRun) -> list[Mapping[str, Any]]:
 
 
 def _states(events: list[HopEvent]) -> list[tuple[str, str]]:
-    """Return the request's states, each with the first call that showed it."""
+    """Return (call, state) for each change of the request's state in the events' attributes."""
     states: list[tuple[str, str]] = []
     for event in events:
         state = event.essentials.get("state")

@@ -136,17 +136,17 @@ def _run_placement_demo(fleet: Fleet, folder: Path, results: DemoResults, printe
     from jetbridge.errors import JetbridgeError
 
     printer.chapter("PCI in Placement", "[pci]report_in_placement, [filter_scheduler]pci_in_placement")
-    switched = with_options(fleet, PCI_IN_PLACEMENT_OPTIONS)
+    placement_fleet = with_options(fleet, PCI_IN_PLACEMENT_OPTIONS)
     try:
-        with _service(switched, folder, printer) as (run, aliases, placement):
+        with _service(placement_fleet, folder, printer) as (run, aliases, placement):
             run.wait_for_hosts(aliases)
-            shown = boot_with_placement(
+            provider = boot_with_placement(
                 run, placement, results.host, lambda label, text: printer.say(f"   {label:<9} {text}")
             )
     except JetbridgeError as error:
         printer.say(f"   not for this fleet: {error.message}", "yellow")
         return
-    results.placement = shown.to_json()
+    results.placement = provider.to_json()
 
 
 @contextlib.contextmanager
@@ -205,24 +205,27 @@ def _run_vgpu_demo(run: DemoRun, printer: Printer) -> None:
     """Boot and delete a server with a vGPU, if the fleet has one."""
     from jetbridge.cli.demo.vgpu import boot_and_delete, free_vgpu_type
 
-    kind = free_vgpu_type(run)
-    if kind is None:
+    vgpu_type = free_vgpu_type(run)
+    if vgpu_type is None:
         return
-    extra_spec = f"resources:{kind['resource_class']}=1"
+    extra_spec = f"resources:{vgpu_type['resource_class']}=1"
     printer.chapter(
-        "A slice of a GPU", f"a flavor with {extra_spec}: one {kind['type']} of card {kind['parent']} on {kind['host']}"
+        "A slice of a GPU",
+        f"a flavor with {extra_spec}: one {vgpu_type['type']} of card {vgpu_type['parent']} on {vgpu_type['host']}",
     )
-    found = run.results.vgpu = boot_and_delete(run, kind)
-    vgpu = found["vgpu"]
+    outcome = run.results.vgpu = boot_and_delete(run, vgpu_type)
+    vgpu = outcome["vgpu"]
     printer.say(f"   {'vGPU':<8} {vgpu['uuid'] or vgpu['parent']}: {vgpu['type']} on {vgpu['parent']}, {vgpu['state']}")
-    for line in found["hostdev"].splitlines():
+    for line in outcome["hostdev"].splitlines():
         printer.say(f"     {line}", "cyan")
     printer.say("the server is deleted, and its vGPU waits for the next one", "bold green")
 
 
-def _check_free_count(holds: bool, what: str, before: int, now: int) -> None:
-    if not holds:
-        raise CliError(f"the device was not {what}: {before} of its kind were free before the boot, {now} are now")
+def _check_free_count(is_correct: bool, expected_change: str, before: int, now: int) -> None:
+    if not is_correct:
+        raise CliError(
+            f"the device was not {expected_change}: {before} of its kind were free before the boot, {now} are now"
+        )
 
 
 # --- fleets that lack configuration ---------------------------------------------------------------
@@ -232,12 +235,12 @@ def _missing_pci_options(run: DemoRun, fleet: Fleet, pools: Mapping[str, Sequenc
     """Return the options for a fleet without aliases, derived from a pool or else from a scan of its hosts."""
     from jetbridge.cli.demo.passthrough import alias_of_pool, has_alias
 
-    for of_host in pools.values():
-        for pool in filter(has_alias, of_host):
+    for host_pools in pools.values():
+        for pool in filter(has_alias, host_pools):
             return {"alias": alias_of_pool(pool)}
     for host in run.results.hosts:
-        found = run.client.get("/jetbridge/v1/scan", host=host)["functions"]
-        for function in sorted(found, key=lambda each: (bool(each["warnings"]), not _is_gpu(each))):
+        functions = run.client.get("/jetbridge/v1/scan", host=host)["functions"]
+        for function in sorted(functions, key=lambda each: (bool(each["warnings"]), not _is_gpu(each))):
             if (suggestion := function["suggestion"]) is not None:
                 return {key: _option_value(suggestion[key]) for key in ("device_spec", "alias")}
     raise CliError(

@@ -36,6 +36,7 @@ class Printer:
             self._console.print(heading.append(f"  {text}", style="not bold") if text else heading)
 
     def event(self, event: HopEvent) -> None:
+        """Print one hop: its time since the chapter's first, its kind (``seam``), and its operation (``what``)."""
         if self._quiet:
             return
         from rich.text import Text
@@ -43,14 +44,14 @@ class Printer:
         from jetbridge.cli.output import HOP_STYLES
 
         self._began = event.at if self._began is None else self._began
-        after = max(0.0, event.at - self._began) * 1000
-        took = f"  {event.seconds * 1000:.0f} ms" if event.seconds is not None else ""
+        offset_ms = max(0.0, event.at - self._began) * 1000
+        duration = f"  {event.seconds * 1000:.0f} ms" if event.seconds is not None else ""
         line = Text()
-        line.append(f"  {after:5.0f} ms  ", style="dim")
+        line.append(f"  {offset_ms:5.0f} ms  ", style="dim")
         line.append(f"{event.seam.value:<9}", style=HOP_STYLES.get(event.seam.value, ""))
         line.append(f"{event.source} -> {event.target}".ljust(29) + " ")
         line.append(event.what, style="bold")
-        line.append(took, style="dim")
+        line.append(duration, style="dim")
         self._console.print(line)
 
     def outcome(self, results: DemoResults) -> None:
