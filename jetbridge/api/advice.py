@@ -24,6 +24,7 @@ from jetbridge.reasons import OTHER_DEVICES, counted
 MAX_EXAMINED = 100
 MAX_NAMED = 3
 
+# Prefixes of the scheduler's refusal rules that mean a shortage of devices, or of CPUs and memory.
 _DEVICE_RULES = (OTHER_DEVICES, "pci", "device", "placement.eligible")
 _CAPACITY_RULES = ("cpu", "ram", "numa", "pci.numa", "placement.conflict")
 
@@ -54,12 +55,16 @@ def advice_while_waiting(conn: Connection, context: RequestContext, spec: Reques
 
 
 def with_advice(conn: Connection, context: RequestContext, server: Server, fault: Fault) -> Fault:
-    """Add the advice to the fault of a server that found no host. The refusal ends with a hint, so it is not cut."""
+    """Add the advice to the fault of a server that found no host. Use the full message, which ends with a hint."""
     if server.host is not None or server.deleted:
         return fault
     stored = verdicts.of_server(conn, server.uuid)
-    last = [each.group for each in stored if each.attempt == stored[-1].attempt]
-    rules = [group.reason.rule for group in last if group.reason] if not any(each.passed for each in last) else []
+    last_attempt = [each.group for each in stored if each.attempt == stored[-1].attempt]
+    rules = (
+        [group.reason.rule for group in last_attempt if group.reason]
+        if not any(each.passed for each in last_attempt)
+        else []
+    )
     if not rules:
         return fault
     text = advice(conn, context, request_specs.get(conn, server.uuid), rules)
@@ -77,8 +82,8 @@ def _holders(conn: Connection, context: RequestContext, spec: RequestSpec, *, of
     ]
     if of_devices and uuids:
         kinds = quota_usage.device_kinds(conn)
-        wanted, held = devices_of(demand.of_server(spec, kinds)), request_specs.get_many(conn, uuids)
-        uuids = [uuid for uuid, each in held.items() if wanted & demand.of_server(each, kinds)]
+        requested_devices, holder_specs = devices_of(demand.of_server(spec, kinds)), request_specs.get_many(conn, uuids)
+        uuids = [uuid for uuid, each in holder_specs.items() if requested_devices & demand.of_server(each, kinds)]
     return sorted(servers.get_many(conn, uuids).values(), key=lambda server: not _is_stopped(server))
 
 
@@ -106,18 +111,18 @@ def _remedy(context: RequestContext, server: Server) -> str | None:
         return allowed and (context.is_admin or not server.locked)
 
     stop, release = f"`openstack server stop {server.uuid}`", f"`jetbridge release {server.uuid}`"
-    ways = []
+    commands = []
     if server.task_state is not None or server.vm_state not in (VmState.STOPPED, VmState.ACTIVE):
         return None
     if _is_stopped(server):
-        ways += [release] if may("jetbridge:servers:release") else []
+        commands += [release] if may("jetbridge:servers:release") else []
     elif releases_on_stop(server.flavor):
-        ways += [stop] if may("os_compute_api:servers:stop") else []
+        commands += [stop] if may("os_compute_api:servers:stop") else []
     elif may("os_compute_api:servers:stop", "jetbridge:servers:release"):
-        ways.append(f"{stop} and then {release}")
+        commands.append(f"{stop} and then {release}")
     if may("os_compute_api:os-shelve:shelve") and not server.flavor.ephemeral_gb:
-        ways.append(f"`openstack server shelve {server.uuid}`")
-    return f"free them with {', or '.join(ways)}" if ways else None
+        commands.append(f"`openstack server shelve {server.uuid}`")
+    return f"free them with {', or '.join(commands)}" if commands else None
 
 
 def _is_stopped(server: Server) -> bool:

@@ -71,29 +71,29 @@ def shape(
     view: str, full: Mapping[str, Any], version: Version, allowed: Callable[[str], bool] = lambda rule: True
 ) -> dict[str, Any]:
     """Return the fields of ``full`` that ``view`` has at ``version`` and that the caller's policy rules allow."""
-    spans = VIEW_FIELDS[view]
+    ranges = VIEW_FIELDS[view]
     shaped = {}
     for name, value in full.items():
-        span = spans.get(name)
-        if span is None or (span.has(version.minor) and (span.rule is None or allowed(span.rule))):
+        versions = ranges.get(name)
+        if versions is None or (versions.has(version.minor) and (versions.rule is None or allowed(versions.rule))):
             shaped[name.partition("@")[0]] = value
     return shaped
 
 
 def check_request(request: str, given: Iterable[str], version: Version) -> None:
     """Raise ``Invalid`` for the first field that ``request`` does not have at ``version``."""
-    spans = REQUEST_FIELDS[request]
+    ranges = REQUEST_FIELDS[request]
     for name in given:
-        span = spans.get(name)
-        if span is not None and not span.has(version.minor):
+        versions = ranges.get(name)
+        if versions is not None and not versions.has(version.minor):
             raise Invalid(
                 f"Invalid input for field/attribute {request}. Additional properties are not allowed "
-                f"({name!r} was unexpected): it exists {span.describe()}, and {version} was asked."
+                f"({name!r} was unexpected): it exists {versions.describe()}, and {version} was asked."
             )
 
 
 def check_route(route: str, version: Version) -> None:
     """Raises ``NotFound`` where the resource doesn't exist at ``version``."""
-    span = ROUTES[route]
-    if not span.has(version.minor):
-        raise NotFound(f"The resource could not be found at microversion {version}: it exists {span.describe()}.")
+    versions = ROUTES[route]
+    if not versions.has(version.minor):
+        raise NotFound(f"The resource could not be found at microversion {version}: it exists {versions.describe()}.")

@@ -52,9 +52,11 @@ def _forward(transport: Transport, request: Request, path: str, body: bytes) -> 
         )
     except exceptions.ClientException as error:
         raise PlacementUnavailable(url=transport.url, reason=str(error)) from error
-    kept = {name: response.headers[name] for name in ("content-type", "vary", VERSION) if name in response.headers}
+    response_headers = {
+        name: response.headers[name] for name in ("content-type", "vary", VERSION) if name in response.headers
+    }
     if location := response.headers.get("location"):
-        kept["location"] = location.replace(
+        response_headers["location"] = location.replace(
             transport.url.rstrip("/"), f"{str(request.base_url).rstrip('/')}{PREFIX}", 1
         )
-    return Response(response.content, response.status_code, kept)
+    return Response(response.content, response.status_code, response_headers)

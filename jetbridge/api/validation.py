@@ -18,13 +18,13 @@ def describe_validation(problems: Sequence[Problem], request: Request | None = N
     # A misspelt field is reported as both unknown and missing. The unknown name is the better clue.
     problem = min(problems, key=lambda each: {"extra_forbidden": 0, "missing": 2}.get(each["type"], 1))
     problem, reason = _of_alternatives(problem, problems, body)
-    where = problem["loc"][0] if problem["loc"] else "body"
+    source = problem["loc"][0] if problem["loc"] else "body"
     path = ".".join(str(part) for part in _value_path(problem, body))
     kind = problem["type"]
     if kind == "json_invalid":
         syntax = problem.get("ctx", {}).get("error", "not JSON")
         return f"The request body is not valid JSON: {syntax} (at character {problem['loc'][-1]}). Send a JSON object."
-    if where == "body" and not path:
+    if source == "body" and not path:
         content_type = request.headers.get("content-type") if request is not None else None
         if kind in ("model_attributes_type", "model_type", "dict_type") and isinstance(
             problem.get("input"), bytes | str
@@ -44,7 +44,7 @@ def describe_validation(problems: Sequence[Problem], request: Request | None = N
         )
     if kind == "missing":
         parent, _, name = path.rpartition(".")
-        return f"Invalid input for field/attribute {parent or where}. {name!r} is a required property."
+        return f"Invalid input for field/attribute {parent or source}. {name!r} is a required property."
     return f"Invalid input for field/attribute {path}. Value: {shorten(problem.get('input'))}. {reason}."
 
 
@@ -55,17 +55,19 @@ def _of_alternatives(problem: Problem, problems: Sequence[Problem], body: Any) -
     remaining reasons are joined with "or".
     """
     loc, path = problem["loc"], _value_path(problem, body)
-    named = next((index for index, part in enumerate(loc[1:]) if index >= len(path) or part != path[index]), None)
-    if named is None:
+    union_index = next((index for index, part in enumerate(loc[1:]) if index >= len(path) or part != path[index]), None)
+    if union_index is None:
         return problem, _reason(problem)
-    same = [each for each in problems if each["loc"][: named + 1] == loc[: named + 1]]
-    depth = max(len(_value_path(each, body)) for each in same)
-    same = [each for each in same if len(_value_path(each, body)) == depth]
-    same = [each for each in same if each["type"] == "value_error"] or same
+    alternatives = [each for each in problems if each["loc"][: union_index + 1] == loc[: union_index + 1]]
+    depth = max(len(_value_path(each, body)) for each in alternatives)
+    alternatives = [each for each in alternatives if len(_value_path(each, body)) == depth]
+    alternatives = [each for each in alternatives if each["type"] == "value_error"] or alternatives
     reasons = list(
-        dict.fromkeys(_reason(each) for each in same if _value_path(each, body) == _value_path(same[0], body))
+        dict.fromkeys(
+            _reason(each) for each in alternatives if _value_path(each, body) == _value_path(alternatives[0], body)
+        )
     )
-    return same[0], " or ".join([reasons[0], *(each.removeprefix(_SHOULD_BE) for each in reasons[1:])])
+    return alternatives[0], " or ".join([reasons[0], *(each.removeprefix(_SHOULD_BE) for each in reasons[1:])])
 
 
 def _value_path(problem: Problem, body: Any) -> list[str | int]:

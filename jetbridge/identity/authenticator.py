@@ -171,8 +171,8 @@ class Authenticator:
             return known
         entry = (self.users or {}).get(user)
         secret = password.encode(errors="surrogatepass")
-        right = bcrypt.checkpw(secret[:MAX_PASSWORD_BYTES], entry.bcrypt_hash if entry else _decoy_hash())
-        if entry is None or not right or len(secret) > MAX_PASSWORD_BYTES:
+        matches = bcrypt.checkpw(secret[:MAX_PASSWORD_BYTES], entry.bcrypt_hash if entry else _decoy_hash())
+        if entry is None or not matches or len(secret) > MAX_PASSWORD_BYTES:
             self.throttle.failed(client, user)
             logger.warning("Authentication failed from %s for user %a", client, user[:255])
             raise Unauthorized(reason="the user or the password is wrong")
@@ -257,6 +257,7 @@ class Authenticator:
 
 
 def _credential(entry: PasswordEntry) -> str:
+    """Return a digest that changes with the user's password or project, which invalidates the user's tokens."""
     return _digest(f"{entry.bcrypt_hash.decode()}:{entry.principal.project_id}")
 
 

@@ -118,7 +118,7 @@ class UserDirectory:
         self._database.write(lambda conn: rows.delete(conn, name))
 
     def invite(self, key: str, hours: int = INVITATION_HOURS) -> tuple[Account, str]:
-        """Return the secret of a new invitation, which replaces any other. A password works until it is redeemed."""
+        """Return the secret of a new invitation, which replaces any other. Until it is redeemed, the old password works."""
         secret, expires = secrets.token_hex(20), int(self._clock()) + hours * 3600
 
         def write(conn: Connection) -> Account:
@@ -147,6 +147,7 @@ class UserDirectory:
         raise NotFound("The invitation is unknown, already used or expired. Ask an administrator for a new one.")
 
     def _locked(self, conn: Connection) -> tuple[Mapping[str, PasswordEntry], Mapping[str, Account]]:
+        """Lock the stored users. Return the password file's users and the resulting accounts."""
         rows.lock(conn)
         lines = self._lines()
         return lines, overrides.accounts(lines, rows.read(conn))
@@ -161,6 +162,7 @@ def find(accounts: Mapping[str, Account], key: str) -> Account:
 
 
 def _check(name: str, project: str, roles: Sequence[str]) -> None:
+    """Raise ``Invalid`` unless the values fit the limits and form a valid line of a password file."""
     limits.USER_ROLES.check(roles)
     for field, value in (("user", name), ("project", project)):
         if len(value) > limits.USER_NAME.maximum:

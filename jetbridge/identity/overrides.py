@@ -1,4 +1,8 @@
-"""Combines a line of the password file with the stored changes to that user. The later change wins."""
+"""Combines a line of the password file with the stored changes to that user. The later change wins.
+
+A stored row has digests of the line as it was when the row was written: ``file_password`` of the password hash, and
+``file_access`` of the project and roles. A different digest means that the file was edited since.
+"""
 
 from __future__ import annotations
 
@@ -43,13 +47,13 @@ def unchanged(name: str, line: PasswordEntry | None) -> StoredUser:
 
 def still_valid(name: str, line: PasswordEntry | None, stored: StoredUser | None) -> StoredUser:
     """Drop the stored changes that an edit of the password file has superseded."""
-    now = unchanged(name, line)
+    from_file = unchanged(name, line)
     if stored is None or (stored.file_password is None) != (line is None):
-        return now
-    if stored.file_access != now.file_access:
-        stored = replace(stored, project=None, roles=None, file_access=now.file_access)
-    if stored.file_password != now.file_password:
-        return now if stored.removed else replace(now, project=stored.project, roles=stored.roles)
+        return from_file
+    if stored.file_access != from_file.file_access:
+        stored = replace(stored, project=None, roles=None, file_access=from_file.file_access)
+    if stored.file_password != from_file.file_password:
+        return from_file if stored.removed else replace(from_file, project=stored.project, roles=stored.roles)
     return stored
 
 

@@ -1,4 +1,8 @@
-"""Converts between journey hops and OpenTelemetry span attributes."""
+"""Converts between journey hops and OpenTelemetry span attributes.
+
+A journey is the trace of one request, and a hop is one of its spans. In stored names, ``seam`` is the kind of call,
+``what`` the operation name, and ``essentials`` the extra attributes.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,9 @@
 
 OpenTelemetry's context carries the parent span within a thread. Messages carry it as a W3C traceparent. Nothing is
 recorded unless a tracer is configured.
+
+A hop is one such call, and ``what`` is its operation name. In an event, ``seam`` is the kind of call and ``essentials``
+holds its attributes.
 """
 
 from __future__ import annotations

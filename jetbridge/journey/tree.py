@@ -28,7 +28,7 @@ def steps(spans: Sequence[Span], server: str | None = None) -> tuple[Step, ...]:
         return (
             server is None
             or span.server in (None, server)
-            or "servers" in span.essentials
+            or "servers" in span.essentials  # an attribute of spans that concern several servers
             or any(is_relevant(child) for child in children.get(span.span_id, ()))
         )
 

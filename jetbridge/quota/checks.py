@@ -35,7 +35,10 @@ DeviceLimits = Callable[[str], Amounts]
 
 @dataclass(frozen=True)
 class Headroom:
-    """The limits on one user's servers. ``servers`` is the current use by server UUID."""
+    """The limits on one user's servers. ``servers`` is the current use by server UUID.
+
+    ``kinds`` has one pool for each kind of PCI device in the fleet, if any device is limited.
+    """
 
     allowances: tuple[Allowance, ...] = ()
     kinds: demand.Kinds = ()
@@ -54,7 +57,7 @@ class Quotas:
         return {**quotas.defaults(conn), **external, **quotas.limits(conn, project_id)}
 
     def headroom(self, conn: Connection, project_id: str, user_id: str) -> Headroom:
-        """Return the limits on servers and devices with their use. A writer takes the project's lock."""
+        """Return the limits on servers and devices with their use. In a write transaction, lock the project."""
         limits = self._limits(conn, project_id, user_id, lambda name: name in SERVER_RESOURCES or is_device_class(name))
         if not limits:
             return Headroom()
@@ -67,9 +70,9 @@ class Quotas:
     def admit(self, conn: Connection, spec: RequestSpec, user_id: str, min_count: int, max_count: int) -> int:
         """Return how many servers of a new request to create: as many as fit, and at least ``min_count``."""
         headroom = self.headroom(conn, spec.project_id, user_id)
-        each = demand.of_server(spec, headroom.kinds)
-        require(headroom.allowances, each, min_count)
-        fitting = max_fitting_count(headroom.allowances, each)
+        per_server = demand.of_server(spec, headroom.kinds)
+        require(headroom.allowances, per_server, min_count)
+        fitting = max_fitting_count(headroom.allowances, per_server)
         return max_count if fitting is None else min(fitting, max_count)
 
     def reserve(self, conn: Connection, server: Server, spec: RequestSpec, request_id: str) -> None:
@@ -91,6 +94,7 @@ class Quotas:
         request_id: str,
         target: Callable[[Counter[str], demand.Kinds], Counter[str]],
     ) -> None:
+        """Check the increase and reserve the new total, which ``target`` computes from the server's current use."""
         headroom = self.headroom(conn, server.project_id, server.user_id)
         held = headroom.servers.get(server.uuid, Counter())
         amounts = target(held, headroom.kinds)
@@ -105,7 +109,10 @@ class Quotas:
         requested: int,
         count: Callable[[str | None], int] = lambda user_id: 0,
     ) -> None:
-        """Check one other resource. ``count`` returns its use by a user, or by the project for None."""
+        """Check a resource that ``headroom`` omits, such as key pairs.
+
+        ``count`` returns its use by a user, or by the project for None.
+        """
         project, user = (owner.project_id, owner.user_id) if isinstance(owner, Server) else (owner.project, owner.user)
         for (level, _), limit in self._limits(conn, project, user, lambda name: name == resource).items():
             require(
@@ -113,7 +120,7 @@ class Quotas:
             )
 
     def _limits(
-        self, conn: Connection, project_id: str, user_id: str, wanted: Callable[[str], bool]
+        self, conn: Connection, project_id: str, user_id: str, include: Callable[[str], bool]
     ) -> dict[tuple[str, str], int]:
         """Return the finite limits by owner and resource, and lock the project if there are any."""
         levels = {"project": self.limits_for(conn, project_id), "user": quotas.limits(conn, project_id, user_id)}
@@ -121,7 +128,7 @@ class Quotas:
             (owner, name): limit
             for owner, limits in levels.items()
             for name, limit in sorted(limits.items())
-            if limit != UNLIMITED and wanted(name)
+            if limit != UNLIMITED and include(name)
         }
         if found and is_writer(conn):
             quotas.lock(conn, project_id)

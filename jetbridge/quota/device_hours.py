@@ -25,8 +25,8 @@ def device_hours(
     """Return the hours within [start, end) for each combination of the groupings. An open holding counts until ``end``."""
     totals: dict[tuple[str, ...], timedelta] = defaultdict(timedelta)
     for holding in holdings:
-        held = max(holding.started_at, start), min(holding.ended_at or end, end)
-        for first, last in _by_day(*held) if DAY in by else [held]:
+        interval = max(holding.started_at, start), min(holding.ended_at or end, end)
+        for first, last in _by_day(*interval) if DAY in by else [interval]:
             if first < last:
                 key = tuple(str(first.date()) if name == DAY else getattr(holding, FIELDS[name]) for name in by)
                 totals[key] += last - first

@@ -17,7 +17,7 @@ def used_mib(conn: Connection, project_id: str) -> int:
 
 
 def image_allowance(conn: Connection, project_id: str, image_id: str | None = None) -> Allowance | None:
-    """Return the limit with its use, or None if there is no limit. A writer takes the project's lock.
+    """Return the limit with its use, or None if there is no limit. In a write transaction, lock the project.
 
     The image of a shelved server has no limit, so that a full quota cannot keep devices from being released.
     """

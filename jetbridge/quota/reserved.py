@@ -19,15 +19,16 @@ def allowances_at(
 ) -> list[Allowance]:
     """Return the limits with the use of the servers that will still hold their resources at ``start``.
 
-    Servers that run in a reservation are counted through that reservation. No server counts as an instance, because a stopped one can be started in
-    the reservation.
+    Servers that run in a reservation are counted through that reservation. ``own_server`` is the existing server that
+    the new reservation is for, and is not counted either. The use of ``instances`` is 0, because a stopped server can
+    be started in the reservation.
     """
-    gone = set(reservations.members(conn)) | ({own_server} if own_server else set())
+    excluded = set(reservations.members(conn)) | ({own_server} if own_server else set())
     for server, timer in time_limits.running(conn, project_id):
         if timer.has_ended(server.flavor, start):
-            gone.add(server.uuid)
+            excluded.add(server.uuid)
     freed = {"project": Counter[str](), "user": Counter[str]()}
-    for server in servers.get_many(conn, gone & headroom.servers.keys()).values():
+    for server in servers.get_many(conn, excluded & headroom.servers.keys()).values():
         for owner in ("project", "user") if server.user_id == user_id else ("project",):
             freed[owner].update(headroom.servers[server.uuid])
     return [
@@ -39,14 +40,18 @@ def allowances_at(
 def require_within(
     allowances: Iterable[Allowance], new: Reservation, count: int, others: Sequence[Reservation]
 ) -> None:
-    """Check ``count`` servers of ``new`` beside the project's ``others``, at their peak. Raises ``OverQuota``."""
+    """Check ``count`` servers of ``new`` plus the peak use of the ``others`` that overlap it. Raises ``OverQuota``."""
     overlapping = [each for each in others if each.start < new.end and new.start < each.end]
 
     def peak(allowance: Allowance) -> int:
-        own = [each for each in overlapping if allowance.owner == "project" or each.user == new.user]
+        same_owner = [each for each in overlapping if allowance.owner == "project" or each.user == new.user]
         totals = (
-            sum(each.count * each.amounts.get(allowance.resource, 0) for each in own if each.start <= time < each.end)
-            for time in {max(each.start, new.start) for each in own}
+            sum(
+                each.count * each.amounts.get(allowance.resource, 0)
+                for each in same_owner
+                if each.start <= time < each.end
+            )
+            for time in {max(each.start, new.start) for each in same_owner}
         )
         return max(totals, default=0)
 

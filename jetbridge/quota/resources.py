@@ -54,7 +54,7 @@ class Allowance:
 
 
 def max_fitting_count(allowances: Iterable[Allowance], each: Amounts) -> int | None:
-    """Return how many times the request fits. None: no limit applies."""
+    """Return how many requests fit, or None if no limit applies. ``each`` is the amounts of one request."""
     return min((one.left // each[one.resource] for one in allowances if each.get(one.resource)), default=None)
 
 

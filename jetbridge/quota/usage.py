@@ -33,24 +33,25 @@ def project_usage(conn: Connection, project_id: str, kinds: demand.Kinds | None)
     Until a move is confirmed, the server counts with the larger of its two sizes and with its devices on both hosts.
     A revert therefore needs no check.
     """
-    # Claims commit between these statements. Reading the pending amounts first counts a server in at least one.
+    # A claim can commit between these queries. Read the pending amounts first, so that it is counted as pending or
+    # as claimed. Below, ``|=`` on a Counter keeps the larger amount of each resource, and ``update`` adds.
     amounts = rows.reservations(conn, project_id)
-    held: dict[tuple[str, str], Counter[str]] = defaultdict(Counter)
-    on_host: dict[tuple[str, int], Counter[str]] = defaultdict(Counter)
+    by_claim: dict[tuple[str, str], Counter[str]] = defaultdict(Counter)
+    by_host: dict[tuple[str, int], Counter[str]] = defaultdict(Counter)
     if kinds is not None:
-        for unsettled, node_id in rows.in_flight_requests(conn, project_id):
-            amounts.append((unsettled.instance_uuid, wanted := demand.of_server(unsettled, kinds)))
+        for pending_spec, node_id in rows.in_flight_requests(conn, project_id):
+            amounts.append((pending_spec.instance_uuid, requested := demand.of_server(pending_spec, kinds)))
             if node_id is not None:
-                on_host[unsettled.instance_uuid, node_id] |= wanted
+                by_host[pending_spec.instance_uuid, node_id] |= requested
         for server, claim, *kind in rows.held_pci_devices(conn, project_id):
-            held[server, claim].update(demand.device_classes(*kind))
+            by_claim[server, claim].update(demand.device_classes(*kind))
     for server, claim, node_id, vcpus, memory_mb, spec in rows.claimed(conn, project_id):
-        held[server, claim].update({CORES: vcpus, RAM: memory_mb, **(demand.of_groups(spec) if spec else {})})
-        on_host[server, node_id] |= held[server, claim]
-    on_all_hosts: dict[str, Counter[str]] = defaultdict(Counter)
-    for (server, _), amount in on_host.items():
-        on_all_hosts[server].update(devices_of(amount))
-    amounts += [*on_all_hosts.items(), *((server, of_claim) for (server, _), of_claim in held.items())]
+        by_claim[server, claim].update({CORES: vcpus, RAM: memory_mb, **(demand.of_groups(spec) if spec else {})})
+        by_host[server, node_id] |= by_claim[server, claim]
+    devices_on_all_hosts: dict[str, Counter[str]] = defaultdict(Counter)
+    for (server, _), amount in by_host.items():
+        devices_on_all_hosts[server].update(devices_of(amount))
+    amounts += [*devices_on_all_hosts.items(), *((server, of_claim) for (server, _), of_claim in by_claim.items())]
     servers, users = {}, {}
     for server, user, vcpus, memory_mb in rows.sizes(conn, project_id):
         servers[server], users[server] = Counter({INSTANCES: 1, CORES: vcpus, RAM: memory_mb}), user

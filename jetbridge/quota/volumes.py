@@ -9,7 +9,7 @@ from jetbridge.quota.resources import UNLIMITED, VOLUME_RESOURCES, Allowance, Am
 
 
 def allowances(conn: Connection, project_id: str) -> list[Allowance]:
-    """Return every limit with its use. A writer takes the project's lock."""
+    """Return every limit with its use. In a write transaction, lock the project."""
     if is_writer(conn):
         quotas.lock(conn, project_id)
     limits, used = Quotas().limits_for(conn, project_id), volumes.usage(conn, project_id)

@@ -174,14 +174,16 @@ def _change(call: Call, aggregate_id: int, change: Callable[[Aggregate], Aggrega
 
 def _zone_problem(conn: Connection, before: Aggregate, after: Aggregate) -> str | None:
     """Check that each host stays in one zone, and that no server leaves the zone that its owner requested."""
-    old, new = (dict.fromkeys(each.hosts, each.zone) for each in (before, after))
-    changed = sorted(host for host in old | new if old.get(host) != new.get(host))
-    others = db.zones(conn, changed, without=after.id)
-    for host, zone in others.items():
-        if new.get(host) not in (None, zone):
+    old_zones, new_zones = (dict.fromkeys(each.hosts, each.zone) for each in (before, after))
+    changed = sorted(host for host in old_zones | new_zones if old_zones.get(host) != new_zones.get(host))
+    zones_from_other_aggregates = db.zones(conn, changed, without=after.id)
+    for host, zone in zones_from_other_aggregates.items():
+        if new_zones.get(host) not in (None, zone):
             return f"host {host} is already in availability zone {zone}. Remove it from that zone's aggregate first"
-    moved = {host: new.get(host) or DEFAULT_ZONE for host in changed if host not in others}
-    if servers := db.servers_outside_zone(conn, moved):
+    resulting_zones = {
+        host: new_zones.get(host) or DEFAULT_ZONE for host in changed if host not in zones_from_other_aggregates
+    }
+    if servers := db.servers_outside_zone(conn, resulting_zones):
         return (
             f"these servers would leave their requested availability zone: {some(servers)}. Move or delete them first"
         )

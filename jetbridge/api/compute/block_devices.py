@@ -87,15 +87,15 @@ def new_devices(
         uuid, mapping, bus = new_id(), each.mapping, "scsi"
         if mapping.boots:
             bus = settings.text("hw_disk_bus", "virtio")
-            place = BlockDevice(uuid, None, _ROOT_NAMES.get(bus, "/dev/sda"), None)
+            device = BlockDevice(uuid, None, _ROOT_NAMES.get(bus, "/dev/sda"), None)
         else:
-            place = data_device(uuid, flavor, settings, devices)
+            device = data_device(uuid, flavor, settings, devices)
         if mapping.disk_bus not in (None, bus):
             fix = "Set hw_disk_bus in its image metadata" if mapping.boots else "Leave it out"
             raise Invalid(f"{_FIELD}: disk_bus={mapping.disk_bus!r}, but this volume is attached by {bus}. {fix}.")
         devices.append(
             replace(
-                place,
+                device,
                 volume_id=None if each.source else mapping.uuid,
                 source=replace(each.source, key=uuid) if each.source else None,
                 delete_on_termination=bool(mapping.delete_on_termination),
@@ -110,9 +110,9 @@ def new_devices(
 def data_device(uuid: str, flavor: Flavor, settings: GuestSettings, others: Sequence[BlockDevice]) -> BlockDevice:
     """Return a row in the first free slot, with the name that Linux is likely to give the disk."""
     slot = next(number for number in count() if number not in {each.slot for each in others})
-    own_disks = 1 + bool(flavor.ephemeral_gb) + bool(flavor.swap_mb)
-    before = 0 if settings.text("hw_disk_bus", "virtio") == "virtio" else own_disks
-    return BlockDevice(uuid, None, f"/dev/sd{drive_letters(before + slot)}", slot)
+    flavor_disks = 1 + bool(flavor.ephemeral_gb) + bool(flavor.swap_mb)
+    earlier_sd_disks = 0 if settings.text("hw_disk_bus", "virtio") == "virtio" else flavor_disks
+    return BlockDevice(uuid, None, f"/dev/sd{drive_letters(earlier_sd_disks + slot)}", slot)
 
 
 def node_of(conn: Connection, host: str | None) -> int | None:

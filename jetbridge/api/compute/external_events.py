@@ -59,30 +59,35 @@ def create(body: Events, call: ComputeCall, response: Response) -> dict[str, Any
         if event.name == arq_events.NAME and not call.at_least(ACCELERATOR_SINCE):
             raise Invalid(f"Invalid event name {event.name}: it needs microversion 2.{ACCELERATOR_SINCE} or later.")
     with call.services.database.read() as conn:
-        known = servers.get_many(conn, [event.server_uuid for event in body.events])
-    if not known:
+        known_servers = servers.get_many(conn, [event.server_uuid for event in body.events])
+    if not known_servers:
         raise NotFound("No instances found for any event: name the UUID of a server in server_uuid.")
     services = call.services
     for event in body.events:
-        if services.neutron is not None and (server := known.get(event.server_uuid)):
+        if services.neutron is not None and (server := known_servers.get(event.server_uuid)):
             port_events.deliver(
                 services.database, services.bus, services.neutron, call.context, server, event.name, event.tag
             )
-    bound = [
+    bound_events = [
         BoundEvent(event.server_uuid, event.tag or "", event.status)
         for event in body.events
-        if event.name == arq_events.NAME and event.server_uuid in known and event.status != IN_PROGRESS
+        if event.name == arq_events.NAME and event.server_uuid in known_servers and event.status != IN_PROGRESS
     ]
-    unknown = set(arq_events.deliver(call.services.database, call.services.bus, call.context, bound, source="api"))
+    unmatched_events = set(
+        arq_events.deliver(call.services.database, call.services.bus, call.context, bound_events, source="api")
+    )
     results = []
     for event in body.events:
         code = 200
-        if event.server_uuid not in known:
+        if event.server_uuid not in known_servers:
             code = 404
-        elif event.name == arq_events.NAME and BoundEvent(event.server_uuid, event.tag or "", event.status) in unknown:
+        elif (
+            event.name == arq_events.NAME
+            and BoundEvent(event.server_uuid, event.tag or "", event.status) in unmatched_events
+        ):
             code = 400
         elif event.name == "volume-extended":
-            code = 200 if server_volumes.on_volume_extended(call, known[event.server_uuid], event.tag) else 400
+            code = 200 if server_volumes.on_volume_extended(call, known_servers[event.server_uuid], event.tag) else 400
         results.append(
             {**event.model_dump(exclude_none=True), "code": code, "status": event.status if code == 200 else "failed"}
         )

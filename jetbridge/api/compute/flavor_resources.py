@@ -83,7 +83,7 @@ def _alias_advice(aliases: AliasTable, resource_class: str, count: int) -> str:
 
 
 def _profile_advice(conn: Connection, resource_class: str, count: int) -> str:
-    """Advise one group for each device, because one card must serve a whole group."""
+    """Suggest a device profile with one group per device, because all devices of a group must come from one card."""
     for profile in device_profiles.listing(conn):
         groups = request_groups(profile.groups)[0]
         if len(groups) == count and all(group.resources == {resource_class: 1} for group in groups):

@@ -70,21 +70,21 @@ def detail(listing: Annotated[HypervisorListing, Query()], request: Request, cal
 
 
 def _list(listing: HypervisorListing, request: Request, call: Call, path: str, view: Any) -> dict[str, Any]:
-    known = {"limit", "marker"} if call.at_least(PAGES_SINCE) else set()
+    parameters = {"limit", "marker"} if call.at_least(PAGES_SINCE) else set()
     if call.at_least(UUIDS_SINCE):
-        known |= {"hypervisor_hostname_pattern", "with_servers"}
-    refuse_unknown(call, request.query_params, known)
+        parameters |= {"hypervisor_hostname_pattern", "with_servers"}
+    refuse_unknown(call, request.query_params, parameters)
     page = page_of(listing, {})
     with call.services.database.read() as conn:
         nodes = compute_nodes.listing(conn)
-        if "hypervisor_hostname_pattern" in known and listing.hypervisor_hostname_pattern is not None:
+        if "hypervisor_hostname_pattern" in parameters and listing.hypervisor_hostname_pattern is not None:
             nodes = _matching(nodes, listing.hypervisor_hostname_pattern)
         more = False
-        if "limit" in known:
+        if "limit" in parameters:
             items, more = split_page(_after_marker(call, nodes, listing.marker), page)
         else:
             items = nodes
-        with_servers = "with_servers" in known and listing.with_servers
+        with_servers = "with_servers" in parameters and listing.with_servers
         hosts = _hosts(call, conn, items, with_servers=with_servers)
     content: dict[str, Any] = {"hypervisors": [view(call, host) for host in hosts]}
     if more:
@@ -119,12 +119,12 @@ def _matching(nodes: Sequence[ComputeNode], pattern: str) -> list[ComputeNode]:
 def statistics(call: ComputeCall) -> dict[str, Any]:
     with call.services.database.read() as conn:
         hosts = _hosts(call, conn, compute_nodes.listing(conn), with_servers=False)
-    numbers = [_usage_fields(host) for host in hosts]
-    names = _usage_fields(Host(_EMPTY_NODE, Usage(), None, None))
+    usages = [_usage_fields(host) for host in hosts]
+    field_names = _usage_fields(Host(_EMPTY_NODE, Usage(), None, None))
     return {
         "hypervisor_statistics": {
             "count": len(hosts),
-            **{name: sum(number[name] for number in numbers) for name in names},
+            **{name: sum(host_usage[name] for host_usage in usages) for name in field_names},
         }
     }
 

@@ -65,6 +65,6 @@ def router(services: ApiServices) -> APIRouter:
 
 def install(routes: APIRouter | FastAPI) -> None:
     """Add the routes. Adding them to the application directly saves FastAPI one pass over all of them at start-up."""
-    for noun in _RESOURCE_MODULES:
-        routes.include_router(noun.router, prefix=compute_versions.VERSION_PREFIX)
+    for module in _RESOURCE_MODULES:
+        routes.include_router(module.router, prefix=compute_versions.VERSION_PREFIX)
     routes.include_router(compute_versions.router)

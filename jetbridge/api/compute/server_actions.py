@@ -149,9 +149,9 @@ def _console_output(call: Call, server_id: str, argument: Any) -> Response:
 
 
 def _lock(call: Call, server_id: str, argument: Any) -> Response:
-    wanted = parse_argument(Lock, "lock", argument)
-    check_request("lock", wanted.model_fields_set, call.version)
-    return _set_lock(call, server_id, locked=True, reason=wanted.locked_reason)
+    body = parse_argument(Lock, "lock", argument)
+    check_request("lock", body.model_fields_set, call.version)
+    return _set_lock(call, server_id, locked=True, reason=body.locked_reason)
 
 
 def _unlock(call: Call, server_id: str, argument: Any) -> Response:

@@ -78,7 +78,7 @@ class Destination:
 
 @dataclass(frozen=True)
 class Plan:
-    """The values that all servers of one request share."""
+    """The values that all servers of one request share. ``imported`` has the image ids of imported disks, by role."""
 
     new: NewServer
     flavor: Flavor
@@ -195,10 +195,10 @@ def _draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, R
     requests = requests_from_flavor(
         planned.flavor.extra_specs, planned.image.properties, call.services.aliases, call.services.new_id
     )
-    devices = pci_groups(requests) if call.services.settings.pci_in_placement else ()
-    of_nics = _requests_of_nics(call, planned)
-    requests += tuple(request for request in of_nics if request is not None)
-    server = _server(call, planned, index, count, of_nics)
+    alias_groups = pci_groups(requests) if call.services.settings.pci_in_placement else ()
+    nic_requests = _requests_of_nics(call, planned)
+    requests += tuple(request for request in nic_requests if request is not None)
+    server = _server(call, planned, index, count, nic_requests)
     return server, RequestSpec(
         instance_uuid=server.uuid,
         project_id=server.project_id,
@@ -211,7 +211,7 @@ def _draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, R
         force_host=planned.destination.host,
         hints=planned.hints,
         networks=required_host_networks(call, planned.nics),
-        groups=(*planned.groups, *devices),
+        groups=(*planned.groups, *alias_groups),
         port_profiles=port_profiles(planned.nics),
     )
 

@@ -92,22 +92,22 @@ def show(server_id: str, port_id: str, call: ComputeCall) -> dict[str, Any]:
 @router.post("/servers/{server_id}/os-interface", dependencies=[needs("os_compute_api:os-attach-interfaces:create")])
 def attach(server_id: str, body: AttachInterface, call: ComputeCall) -> dict[str, Any]:
     """Attach a NIC to a server. The response is sent once the guest has the NIC."""
-    wanted = body.interfaceAttachment
-    check_request("interface", wanted.model_fields_set, call.version)
-    if wanted.port_id and wanted.net_id:
+    attachment = body.interfaceAttachment
+    check_request("interface", attachment.model_fields_set, call.version)
+    if attachment.port_id and attachment.net_id:
         raise Invalid(
             "Invalid input for field/attribute interfaceAttachment: it has port_id and net_id. Give one of them."
         )
-    if wanted.fixed_ips and not wanted.net_id:
+    if attachment.fixed_ips and not attachment.net_id:
         raise Invalid("Invalid input for field/attribute fixed_ips: it needs net_id. Give the network, too.")
-    limits.NICS.check((*find(call, server_id).networks, wanted))
+    limits.NICS.check((*find(call, server_id).networks, attachment))
     nic = {
-        "port_id": wanted.port_id,
-        "network_id": wanted.net_id,
-        "fixed_ips": [fixed.ip_address for fixed in wanted.fixed_ips],
-        "tag": wanted.tag,
+        "port_id": attachment.port_id,
+        "network_id": attachment.net_id,
+        "fixed_ips": [fixed.ip_address for fixed in attachment.fixed_ips],
+        "tag": attachment.tag,
     }
-    server, operation = _begin(call, server_id, "attach", nic, _device_request(call, server_id, wanted.port_id))
+    server, operation = _begin(call, server_id, "attach", nic, _device_request(call, server_id, attachment.port_id))
     details = _run_to_end(call, server, operation)
     attached = [each for each in find(call, server_id).networks if each.id == details.nic["id"]]
     if not attached:

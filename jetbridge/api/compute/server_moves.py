@@ -51,10 +51,10 @@ class Evacuate(Migrate):
 
 
 def resize(call: Call, server_id: str, argument: Any) -> Response:
-    wanted = parse_argument(Resize, "resize", argument)
+    body = parse_argument(Resize, "resize", argument)
     server, spec = load_for_workflow(call, server_id, "resize")
     with call.services.database.read() as conn:
-        old, new = server.flavor, requested_flavor(call, conn, wanted.flavorRef)
+        old, new = server.flavor, requested_flavor(call, conn, body.flavorRef)
     if new.flavorid == old.flavorid:
         raise Invalid(
             f"When resizing, instances must change flavor: server {server.uuid} has flavor {new.name} already."
@@ -64,39 +64,39 @@ def resize(call: Call, server_id: str, argument: Any) -> Response:
     elif new.root_gb == 0:
         call.require("os_compute_api:servers:create:zero_disk_flavor")
         new = replace(new, image_gb=old.root_disk_gb)
-    for disk, has, gets in (
+    for disk, old_gb, new_gb in (
         ("root", old.root_disk_gb, new.root_disk_gb),
         ("ephemeral", old.ephemeral_gb, new.ephemeral_gb),
     ):
-        if gets < has:
+        if new_gb < old_gb:
             raise Invalid(
-                f"Flavor {new.name} would shrink the {disk} disk from {has} to {gets} GiB. Choose one with at least {has} GiB."
+                f"Flavor {new.name} would shrink the {disk} disk from {old_gb} to {new_gb} GiB. Choose one with at least {old_gb} GiB."
             )
     if server.image_ref:
         with suppress(NotFound):
             check_size(new, call.services.image_catalog.get(call.context, server.image_ref))
-    accepted = start(call, server, "resize", next_spec(call, server, spec, flavor=new))
-    if mode := wanted.disk_config:
+    response = start(call, server, "resize", next_spec(call, server, spec, flavor=new))
+    if mode := body.disk_config:
         call.services.database.write(lambda conn: servers.update(conn, server.uuid, auto_disk_config=mode == "AUTO"))
-    return accepted
+    return response
 
 
 def migrate(call: Call, server_id: str, argument: Any) -> Response:
-    wanted = parse_argument(Migrate, "migrate", argument)
-    check_request("migrate", wanted.model_fields_set, call.version)
-    if wanted.host is not None:
+    body = parse_argument(Migrate, "migrate", argument)
+    check_request("migrate", body.model_fields_set, call.version)
+    if body.host is not None:
         call.require("os_compute_api:os-migrate-server:migrate:host")
     server, spec = load_for_workflow(call, server_id, "migration")
-    return start(call, server, "migration", next_spec(call, server, spec, host=_destination(call, server, wanted.host)))
+    return start(call, server, "migration", next_spec(call, server, spec, host=_destination(call, server, body.host)))
 
 
 def evacuate(call: Call, server_id: str, argument: Any) -> Response:
-    wanted = parse_argument(Evacuate, "evacuate", argument)
-    check_request("evacuate", wanted.model_fields_set, call.version)
+    body = parse_argument(Evacuate, "evacuate", argument)
+    check_request("evacuate", body.model_fields_set, call.version)
     server, spec = load_for_workflow(call, server_id, "evacuation")
-    spec = next_spec(call, server, spec, host=_destination(call, server, wanted.host))
-    runs = server.vm_state is not VmState.STOPPED and not call.at_least(STOPPED_AFTER_EVACUATION_SINCE)
-    start(call, server, "evacuation", spec, start_guest=runs, needs_shared_storage=wanted.onSharedStorage)
+    spec = next_spec(call, server, spec, host=_destination(call, server, body.host))
+    start_guest = server.vm_state is not VmState.STOPPED and not call.at_least(STOPPED_AFTER_EVACUATION_SINCE)
+    start(call, server, "evacuation", spec, start_guest=start_guest, needs_shared_storage=body.onSharedStorage)
     return Response(status_code=200)
 
 
@@ -140,17 +140,17 @@ def shelve_offload(call: Call, server_id: str, argument: Any) -> Response:
 
 
 def unshelve(call: Call, server_id: str, argument: Any) -> Response:
-    wanted = parse_argument(Unshelve, "unshelve", argument)
-    check_request("unshelve", wanted.model_fields_set, call.version)
-    if wanted.host is not None:
+    body = parse_argument(Unshelve, "unshelve", argument)
+    check_request("unshelve", body.model_fields_set, call.version)
+    if body.host is not None:
         call.require("os_compute_api:os-shelve:unshelve_to_host")
     server, spec = load_for_workflow(call, server_id, "unshelve")
-    if "availability_zone" in wanted.model_fields_set:
-        spec = replace(spec, availability_zone=wanted.availability_zone)
+    if "availability_zone" in body.model_fields_set:
+        spec = replace(spec, availability_zone=body.availability_zone)
     if spec.availability_zone is not None:
         with call.services.database.read() as conn:
-            require_zone(conn, spec.availability_zone, wanted.host)
-    return start(call, server, "unshelve", next_spec(call, server, spec, host=_destination(call, server, wanted.host)))
+            require_zone(conn, spec.availability_zone, body.host)
+    return start(call, server, "unshelve", next_spec(call, server, spec, host=_destination(call, server, body.host)))
 
 
 def _destination(call: Call, server: Server, host: str | None) -> str | None:

@@ -182,29 +182,31 @@ def _states(filters: Filters) -> tuple[frozenset[VmState] | None, frozenset[Task
     vm_states: set[VmState] | None = None
     tasks: set[TaskState | None] | None = None
     statuses = filters.texts("status")
-    for word in statuses:
-        states = states_of(word)
+    for status in statuses:
+        states = states_of(status)
         if states is None:
             if filters.call.at_least(38):
-                raise Invalid(f"Invalid value {word!r} for the query parameter 'status': use a status such as ACTIVE.")
+                raise Invalid(
+                    f"Invalid value {status!r} for the query parameter 'status': use a status such as ACTIVE."
+                )
             vm_states = vm_states or set()
             continue
-        matching, with_tasks = states
-        if VmState.DELETED in matching and not filters.unrestricted:
+        status_vm_states, status_tasks = states
+        if VmState.DELETED in status_vm_states and not filters.unrestricted:
             raise Forbidden("Only administrators may list deleted instances")
-        if tasks is not None and tasks != set(with_tasks):
+        if tasks is not None and tasks != set(status_tasks):
             raise Invalid(f"The statuses {', '.join(statuses)} cannot be combined: filter by one at a time.")
-        vm_states = {*(vm_states or ()), *matching}
-        tasks = set(with_tasks)
+        vm_states = {*(vm_states or ()), *status_vm_states}
+        tasks = set(status_tasks)
     vm_state, task_state = filters.text("vm_state"), filters.text("task_state")
     if vm_state is not None:
-        requested = {state for state in VmState if state == vm_state}
-        vm_states = requested if vm_states is None else vm_states & requested
+        requested_vm_states = {state for state in VmState if state == vm_state}
+        vm_states = requested_vm_states if vm_states is None else vm_states & requested_vm_states
     if task_state is not None:
-        named: set[TaskState | None] = {state for state in TaskState if state == task_state}
+        requested_tasks: set[TaskState | None] = {state for state in TaskState if state == task_state}
         if task_state.lower() in ("none", ""):
-            named = {None}
-        tasks = named if tasks is None else tasks & named
+            requested_tasks = {None}
+        tasks = requested_tasks if tasks is None else tasks & requested_tasks
         if not tasks:
             vm_states = set()
     return (

@@ -56,7 +56,7 @@ class Rebuild(AccessFields):
 
 
 def create_image(call: Call, server_id: str, argument: Any) -> Response:
-    wanted = parse_argument(CreateImage, "createImage", argument)
+    body = parse_argument(CreateImage, "createImage", argument)
     server, spec = load_for_workflow(call, server_id, "snapshot")
     quiesce = stored_settings(server.flavor, spec.image_properties).flag("os_require_quiesce")
     if quiesce and server.vm_state in (VmState.ACTIVE, VmState.PAUSED):
@@ -64,12 +64,12 @@ def create_image(call: Call, server_id: str, argument: Any) -> Response:
             f"The image of server {server.uuid} has os_require_quiesce, and Jetbridge cannot freeze a running guest's file"
             " systems. Stop the server, then take the snapshot."
         )
-    metadata = limits.IMAGE_PROPERTIES.check(wanted.metadata or {})
+    metadata = limits.IMAGE_PROPERTIES.check(body.metadata or {})
     if reserved := sorted(metadata.keys() & (BASE | READ_ONLY)):
         raise Invalid(f"Invalid metadata key {reserved[0]!r}: it is a field of the image. Use another key.")
     with call.services.database.read() as conn:
         require_space(image_allowance(conn, server.project_id), 1)
-    image = describe(call.services.new_id(), wanted.name, server, spec.image_properties, metadata)
+    image = describe(call.services.new_id(), body.name, server, spec.image_properties, metadata)
     snapshots = Snapshots(call.services.settings, call.services.images)
     snapshots.create(call.context, image)
     try:
@@ -83,33 +83,33 @@ def create_image(call: Call, server_id: str, argument: Any) -> Response:
 
 
 def rebuild(call: Call, server_id: str, argument: Any) -> Response:
-    wanted: Rebuild = parse_argument(Rebuild, "rebuild", argument)
-    fields_set = wanted.model_fields_set
+    body: Rebuild = parse_argument(Rebuild, "rebuild", argument)
+    fields_set = body.model_fields_set
     check_request("rebuild", fields_set, call.version)
-    server, old = load_for_workflow(call, server_id, "rebuild")
-    image = boot_image(call, wanted.imageRef, server.flavor)
-    spec = _with_image(call, server, old, image)
+    server, old_spec = load_for_workflow(call, server_id, "rebuild")
+    image = boot_image(call, body.imageRef, server.flavor)
+    spec = _with_image(call, server, old_spec, image)
     with call.services.database.read() as conn:
-        call.services.quotas.check(conn, server, METADATA_ITEMS, len(wanted.metadata or ()))
+        call.services.quotas.check(conn, server, METADATA_ITEMS, len(body.metadata or ()))
     values = {
-        "display_name": wanted.name,
-        "hostname": wanted.hostname,
-        "metadata": wanted.metadata,
-        "admin_password": wanted.adminPass,
-        **wanted.access_changes(),
+        "display_name": body.name,
+        "hostname": body.hostname,
+        "metadata": body.metadata,
+        "admin_password": body.adminPass,
+        **body.access_changes(),
     }
     changes: dict[str, Any] = {name: value for name, value in values.items() if value is not None}
     if "description" in fields_set:
-        changes["display_description"] = wanted.description
+        changes["display_description"] = body.description
     if "user_data" in fields_set:
-        changes["user_data"] = wanted.user_data
+        changes["user_data"] = body.user_data
     if image.properties.get("img_config_drive") == "mandatory":
         changes["config_drive"] = True
     rebuilt = replace(server, task_state=states.REBUILD.task, image_ref=image.id, **changes)
     if "key_name" in fields_set:
-        changes["keypair"] = requested_keypair(call, wanted.key_name)
-        rebuilt = replace(rebuilt, key_name=wanted.key_name)
-    start(call, server, "rebuild", spec, changes=changes, preserve_ephemeral=wanted.preserve_ephemeral)
+        changes["keypair"] = requested_keypair(call, body.key_name)
+        rebuilt = replace(rebuilt, key_name=body.key_name)
+    start(call, server, "rebuild", spec, changes=changes, preserve_ephemeral=body.preserve_ephemeral)
     with call.services.database.read() as conn:
         view = server_views.updated(call, rebuilt, server_views.related_data(call, conn, [rebuilt]))
     view.pop("OS-EXT-SRV-ATTR:user_data", None)

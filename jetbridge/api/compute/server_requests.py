@@ -208,19 +208,19 @@ def check_new_server(new: NewServer, version: Version) -> None:
         for network in new.networks:
             check_request("network", network.model_fields_set, version)
             _check_network(network)
-    low, high = counts(new)
-    _check_mappings(new.block_device_mapping_v2 or (), high, version)
-    if low > high:
-        raise Invalid(f"min_count must be <= max_count: min_count is {low}, max_count {high}.")
-    if high > 1 and isinstance(new.networks, tuple) and any(network.port for network in new.networks):
+    min_count, max_count = counts(new)
+    _check_mappings(new.block_device_mapping_v2 or (), max_count, version)
+    if min_count > max_count:
+        raise Invalid(f"min_count must be <= max_count: min_count is {min_count}, max_count {max_count}.")
+    if max_count > 1 and isinstance(new.networks, tuple) and any(network.port for network in new.networks):
         raise Invalid(
-            f"Unable to launch {high} servers with a port ID: a port is one NIC. Give networks, or one server."
+            f"Unable to launch {max_count} servers with a port ID: a port is one NIC. Give networks, or one server."
         )
-    if high > 1 and isinstance(new.networks, tuple) and any(network.fixed_ip for network in new.networks):
-        raise Invalid(f"Unable to launch {high} servers with one fixed_ip. Omit it, or create one server.")
+    if max_count > 1 and isinstance(new.networks, tuple) and any(network.fixed_ip for network in new.networks):
+        raise Invalid(f"Unable to launch {max_count} servers with one fixed_ip. Omit it, or create one server.")
     if new.hostname is not None:
-        if high > 1:
-            raise Invalid(f"Invalid hostname={new.hostname!r} for {high} servers: a hostname is for one server.")
+        if max_count > 1:
+            raise Invalid(f"Invalid hostname={new.hostname!r} for {max_count} servers: a hostname is for one server.")
         if version.minor < 94 and not _one_label(new.hostname):
             raise Invalid(
                 f"Invalid hostname={new.hostname!r}: a name with dots needs microversion 2.94; use one label."

@@ -19,10 +19,10 @@ def check_shares(conn: Connection, project_id: str, hints: Mapping[str, Sequence
     Another project's share is reported as unknown.
     """
     names = limits.SHARES.check(requested_shares(hints))
-    misspelt = [name.strip() for value in hints.get(f"{SHARE_HINT}s", ()) for name in value.split(",")]
-    offered = shares.of_project(conn, project_id) if names or misspelt else {}
-    if meant := [name for name in offered if name in misspelt]:  # any other value may be for a filter plug-in
-        fix = " ".join(f"--hint {SHARE_HINT}={name}" for name in meant)
+    in_plural_hint = [name.strip() for value in hints.get(f"{SHARE_HINT}s", ()) for name in value.split(",")]
+    offered = shares.of_project(conn, project_id) if names or in_plural_hint else {}
+    if intended := [name for name in offered if name in in_plural_hint]:  # any other value may be for a filter plug-in
+        fix = " ".join(f"--hint {SHARE_HINT}={name}" for name in intended)
         raise Invalid(f"The scheduler hint {SHARE_HINT}s mounts nothing. Write `{fix}`.")
     for name in names:
         if name not in offered:

@@ -1,4 +1,8 @@
-"""The actions that release a stopped server's GPUs, CPUs and memory, and that start it again."""
+"""The actions that release a stopped server's GPUs, CPUs and memory, and that start it again.
+
+A released server keeps its disks on its host, and must claim the other resources again to start. ``footprint`` says
+how much of its flavor a server holds.
+"""
 
 from __future__ import annotations
 

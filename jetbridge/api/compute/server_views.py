@@ -148,12 +148,12 @@ def _disk_config(server: Server) -> str:
 
 
 def _all_fields(call: Call, server: Server, related: RelatedData) -> dict[str, Any]:
-    word = status(server)
+    server_status = status(server)
     zone = related.zones.get(server.host, DEFAULT_ZONE) if server.host else server.availability_zone
     properties = related.images.get(server.image_ref or "", {})
     full: dict[str, Any] = {
         **brief(call, server),
-        "status": word,
+        "status": server_status,
         "tenant_id": server.project_id,
         "user_id": server.user_id,
         "metadata": dict(server.metadata),
@@ -203,7 +203,7 @@ def _all_fields(call: Call, server: Server, related: RelatedData) -> dict[str, A
         full["security_groups"] = groups
     if server.footprint is not Footprint.FULL:  # strict clients of other servers see no new field
         full["jetbridge:footprint"] = server.footprint
-    if word in _WITH_PROGRESS:
+    if server_status in _WITH_PROGRESS:
         full["progress"] = server.progress
     if server.uuid in related.faults:
         full["fault"] = _fault(call, related.faults[server.uuid])

@@ -99,23 +99,23 @@ def show(server_id: str, volume_id: str, call: ComputeCall) -> dict[str, Any]:
 @router.post(_PATH, dependencies=[needs(f"{_RULE}:create")])
 def attach(server_id: str, body: AttachVolume, call: ComputeCall) -> dict[str, Any]:
     """Attach a volume to a running, paused, stopped or shelved server. The response waits until the guest has it."""
-    wanted = body.volumeAttachment
-    check_request("volume-attachment", wanted.model_fields_set, call.version)
+    attachment = body.volumeAttachment
+    check_request("volume-attachment", attachment.model_fields_set, call.version)
     find(call, server_id)  # an unknown server is reported before an unknown volume
-    volume = attachable(call.services.volumes.get(call.context, wanted.volumeId))
+    volume = attachable(call.services.volumes.get(call.context, attachment.volumeId))
     uuid = call.services.new_id()
 
     def write(conn: Connection) -> tuple[Server, BlockDevice, Operation]:
         server = _find_changeable_server(call, conn, server_id)
         refuse_overdue(call, conn, server)
-        limits.SERVER_VOLUMES.check((*server.volumes, wanted))
+        limits.SERVER_VOLUMES.check((*server.volumes, attachment))
         settings = stored_settings(server.flavor, request_specs.get(conn, server.uuid).image_properties)
         device = replace(
             data_device(uuid, server.flavor, settings, server.volumes),
             volume_id=volume.id,
             state=BlockDeviceState.ATTACHING,
-            delete_on_termination=wanted.delete_on_termination,
-            tag=wanted.tag,
+            delete_on_termination=attachment.delete_on_termination,
+            tag=attachment.tag,
             compute_node_id=node_of(conn, volume.host),
         )
         require_one_host((*server.listed_volumes, device), server.compute_node_id)
@@ -130,24 +130,24 @@ def attach(server_id: str, body: AttachVolume, call: ComputeCall) -> dict[str, A
 @router.put(f"{_PATH}/{{volume_id}}", status_code=202, dependencies=[needs(f"{_RULE}:update")])
 def update(server_id: str, volume_id: str, body: UpdateAttachment, call: ComputeCall) -> Response:
     """Set whether the volume is deleted with the server."""
-    wanted = body.volumeAttachment
-    check_request("volume-attachment-update", wanted.model_fields_set, call.version)
+    attachment = body.volumeAttachment
+    check_request("volume-attachment-update", attachment.model_fields_set, call.version)
 
     def write(conn: Connection) -> None:
         server = find(call, server_id, conn)
         refuse_locked(call, server)
         device = _device(server, volume_id)
-        if wanted.volumeId != volume_id:
+        if attachment.volumeId != volume_id:
             raise Invalid(
-                f"Invalid volumeId={wanted.volumeId!r}: swapping volumes is not supported."
+                f"Invalid volumeId={attachment.volumeId!r}: swapping volumes is not supported."
                 " Detach the old volume and attach the new one."
             )
-        shown = _all_fields(server, device)
-        for name in sorted(wanted.model_fields_set - {"delete_on_termination"}):
-            if (value := getattr(wanted, name)) != shown[name]:
-                raise Invalid(f"Invalid {name}={value!r}: it is {shown[name]!r} and cannot change. Leave it out.")
-        if "delete_on_termination" in wanted.model_fields_set:
-            changed = replace(device, delete_on_termination=wanted.delete_on_termination)
+        current = _all_fields(server, device)
+        for name in sorted(attachment.model_fields_set - {"delete_on_termination"}):
+            if (value := getattr(attachment, name)) != current[name]:
+                raise Invalid(f"Invalid {name}={value!r}: it is {current[name]!r} and cannot change. Leave it out.")
+        if "delete_on_termination" in attachment.model_fields_set:
+            changed = replace(device, delete_on_termination=attachment.delete_on_termination)
             block_devices.save(conn, changed, "delete_on_termination")
 
     call.services.database.write(write)

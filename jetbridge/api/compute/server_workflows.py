@@ -31,6 +31,7 @@ from jetbridge.placement.groups import groups_of, pci_groups
 from jetbridge.placement.host_traits import with_host_traits
 from jetbridge.steps import workflows
 
+# Workflows that a server booted from a volume refuses, each with the end of its error message.
 _NEED_ROOT_DISK = {
     "snapshot": "an image cannot hold. Use `openstack volume snapshot create --force`",
     "rebuild": "a rebuild would erase. Create a new server instead",
@@ -125,8 +126,11 @@ def require_up(call: Call, conn: Connection, server: Server, host: str) -> None:
 def next_spec(
     call: Call, server: Server, spec: RequestSpec, *, flavor: Flavor | None = None, host: str | None = None
 ) -> RequestSpec:
-    """Return the request for a new claim, with the server's present NICs. Without ``flavor``, its devices stay the same kind."""
-    held, spec = spec, restored(spec)
+    """Return the request spec for a new claim, with the server's current NICs.
+
+    Without ``flavor``, it keeps the server's device requests. ``host`` forces the destination.
+    """
+    current_spec, spec = spec, restored(spec)
     ports, properties = call.services.ports, spec.image_properties
     nics = [
         ResolvedNic(ports.network(nic.network_id or nic.network), ports.port(nic.port_id) if nic.port_id else None)
@@ -134,12 +138,14 @@ def next_spec(
         if nic.task != "detach"  # its port was deleted in Neutron
     ]
     requests = spec.pci_requests
-    of_aliases = {group.requester_id for request in requests for group in groups_of(request, spec.groups)}
-    groups = tuple(replace(group, providers=()) for group in spec.groups if group.requester_id not in of_aliases)
+    alias_group_ids = {group.requester_id for request in requests for group in groups_of(request, spec.groups)}
+    groups = tuple(replace(group, providers=()) for group in spec.groups if group.requester_id not in alias_group_ids)
     topology = spec.numa_topology
     if flavor is not None:
-        new = requests_from_flavor(flavor.extra_specs, properties, call.services.aliases, call.services.new_id)
-        requests = (*new, *(request for request in requests if request.from_port))
+        flavor_requests = requests_from_flavor(
+            flavor.extra_specs, properties, call.services.aliases, call.services.new_id
+        )
+        requests = (*flavor_requests, *(request for request in requests if request.from_port))
         groups = with_host_traits(
             (*requested_groups(call.services, flavor), *profile_groups(call, flavor), *port_groups(call, nics)),
             host_traits(flavor, properties, nics),
@@ -155,4 +161,4 @@ def next_spec(
         force_host=host,
     )
     # A released server stays released. One that runs without its GPUs gets those of a new flavor.
-    return reduced_like(spec, server.footprint, held) if server.is_released or flavor is None else spec
+    return reduced_like(spec, server.footprint, current_spec) if server.is_released or flavor is None else spec

@@ -102,11 +102,11 @@ def _list(
     views: Callable[[Connection, Sequence[Server]], list[dict[str, Any]]],
 ) -> dict[str, Any]:
     filters = Filters(call, request)
-    wanted, page = server_filter(filters), server_page(filters)
-    if wanted is None:
+    criteria, page = server_filter(filters), server_page(filters)
+    if criteria is None:
         return {"servers": []}
     with call.services.database.read() as conn:
-        rows, more = split_page(db.find(conn, wanted, page), page)
+        rows, more = split_page(db.find(conn, criteria, page), page)
         content: dict[str, Any] = {"servers": views(conn, rows)}
     if more:
         content["servers_links"] = next_link(request, call, path, rows[-1].uuid)

@@ -87,14 +87,14 @@ def host_details(services: ApiServices, name: str) -> dict[str, Any]:
         node = compute_nodes.of_host(conn, name)
         (view,) = _host_views(conn, inventory.by_host(conn, utcnow(), services.settings.service_down_time, node.id))
         functions = {each.device.address: each for each in pci_devices.listing(conn, host=name)}
-        cleaned = cleanings.last(conn, {node.id})
+        last_cleanings = cleanings.last(conn, {node.id})
         problems = device_health.problems(conn, node.id)
-        held = holdings.current_on_host(conn, name)
+        current_holdings = holdings.current_on_host(conn, name)
     for device in view["devices"]:
         address = device["address"]
-        device["holders"] = [each for each in held if each.address == address]
+        device["holders"] = [each for each in current_holdings if each.address == address]
         if device["kind"] == holdings.PCI:
-            device.update(device_view(functions[address], cleaned.get((node.id, address))))
+            device.update(device_view(functions[address], last_cleanings.get((node.id, address))))
         elif address in problems:
             device.update(health=health_view(problems[address]), condition=problems[address].condition)
     view["numa_nodes"] = [

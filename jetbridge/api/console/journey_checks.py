@@ -1,6 +1,9 @@
 """The commands with which an operator verifies a hop, with the request's ids filled in. Pure.
 
-Commands show the present state. Those that need the guest are offered only while the server is on a host.
+A journey is the trace of one request, and a hop is one of its spans. ``Span.what`` is the span's operation name, and
+``Span.essentials`` holds its attributes. ``Facts`` has the request's database records.
+
+Commands show the current state. Those that need the guest are offered only while the server is on a host.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Loads one request's spans and the facts that explain them."""
+"""Loads one request's spans and the database records that explain them.
+
+A journey is the trace of one request, and a hop is one of its spans.
+"""
 
 from __future__ import annotations
 
@@ -55,11 +58,13 @@ def journey(services: ApiServices, server: Server, request_id: str | None) -> di
 
 def _facts(conn: Connection, server: Server, request: ServerRequest, later: Sequence[ServerRequest]) -> Facts:
     # The stored spec is that of the last resize that took effect.
-    replaced = any(each.action in ("resize", "revertResize") and each.outcome != activity.FAILED for each in later)
-    pending = request.action == "resize" and request.outcome != activity.SUCCEEDED
+    resized_later = any(each.action in ("resize", "revertResize") and each.outcome != activity.FAILED for each in later)
+    resize_not_applied = request.action == "resize" and request.outcome != activity.SUCCEEDED
     return Facts(
         server=server,
-        spec=None if replaced or pending else request_specs.get_many(conn, [server.uuid]).get(server.uuid),
+        spec=None
+        if resized_later or resize_not_applied
+        else request_specs.get_many(conn, [server.uuid]).get(server.uuid),
         devices=[
             each
             for each in holdings.of_server(conn, server.uuid)

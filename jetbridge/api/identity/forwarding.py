@@ -32,8 +32,8 @@ async def login(request: Request, body: Annotated[dict[str, Any] | None, Body()]
 @router.api_route("/v3/auth/tokens", methods=["GET", "DELETE"])
 def tokens(request: Request, body: Annotated[dict[str, Any] | None, Body()] = None) -> Response:
     response = _keystone(request).forward(request.method, request.headers, body)
-    kept = {name: response.headers[name] for name in ("content-type", "x-subject-token") if name in response.headers}
-    return Response(response.content, response.status_code, kept)
+    headers = {name: response.headers[name] for name in ("content-type", "x-subject-token") if name in response.headers}
+    return Response(response.content, response.status_code, headers)
 
 
 @router.get("")

@@ -129,7 +129,7 @@ def _mapping(parent: Mapping[str, Any], key: str) -> Mapping[str, Any]:
     return value
 
 
-def token_view(principal: Principal, ends: float, request: Request, method: str = "password") -> dict[str, Any]:
+def token_view(principal: Principal, expires: float, request: Request, method: str = "password") -> dict[str, Any]:
     return {
         "token": {
             "methods": [method],
@@ -143,9 +143,9 @@ def token_view(principal: Principal, ends: float, request: Request, method: str 
             "is_domain": False,
             "roles": [{"id": _stable_id("role", role), "name": role} for role in sorted(principal.roles)],
             "catalog": catalog(request),
-            "audit_ids": [_stable_id("audit", principal.user_id, str(ends))[:22]],
+            "audit_ids": [_stable_id("audit", principal.user_id, str(expires))[:22]],
             "issued_at": _time(time.time()),
-            "expires_at": _time(ends),
+            "expires_at": _time(expires),
         }
     }
 
@@ -165,8 +165,8 @@ def _add_tokens(routes: APIRouter) -> None:
         identity = body["auth"]["identity"]
         (method,) = identity["methods"]
         parent = identity["token"]["id"] if method == "token" else None
-        token, ends = await to_thread.run_sync(authenticator.issue_token, principal, parent)
-        view = token_view(principal, ends, request, method)
+        token, expires = await to_thread.run_sync(authenticator.issue_token, principal, parent)
+        view = token_view(principal, expires, request, method)
         return JSONResponse(view, status_code=201, headers={"X-Subject-Token": token})
 
     @routes.get("/v3/auth/tokens")
@@ -174,11 +174,11 @@ def _add_tokens(routes: APIRouter) -> None:
     def validate(request: Request, authenticator: AuthenticatorOf) -> Response:
         token = _subject_token(request)
         try:
-            owner, ends = authenticator.check_token(token)
+            owner, expires = authenticator.check_token(token)
         except Unauthorized as error:
             raise NotFound(f"The token could not be found: {error.message}") from None
         policy.require(request.state.context, "identity:validate_token", owner.project_id, owner.user_id)
-        return JSONResponse(token_view(owner, ends, request), headers={"X-Subject-Token": token})
+        return JSONResponse(token_view(owner, expires, request), headers={"X-Subject-Token": token})
 
     @routes.delete("/v3/auth/tokens", status_code=204)
     def revoke(request: Request, authenticator: AuthenticatorOf) -> None:
@@ -201,14 +201,14 @@ def _subject_token(request: Request) -> str:
 def _services(request: Request) -> list[tuple[str, str, str]]:
     """Return the type, name and URL of each service, as the caller reaches it."""
     services: ApiServices = request.app.state.services
-    outside = {
+    external_urls = {
         "image": services.settings.glance_endpoint_override if services.glance else None,
         "network": services.settings.neutron_endpoint_override,
         "block-storage": services.settings.cinder_endpoint_override,
         "accelerator": None if services.accelerators else services.settings.cyborg_endpoint_override,
     }
     served = [*SERVICES, ("placement", "placement", placement.PREFIX)] if placement.is_served(services) else SERVICES
-    return [(kind, name, outside.get(kind) or f"{_base(request)}{path}") for kind, name, path in served]
+    return [(kind, name, external_urls.get(kind) or f"{_base(request)}{path}") for kind, name, path in served]
 
 
 def catalog(request: Request) -> list[dict[str, Any]]:

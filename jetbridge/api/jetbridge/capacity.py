@@ -63,11 +63,11 @@ def router(services: ApiServices) -> APIRouter:
 
 
 def _within_quota(fits: int, spec: RequestSpec, headroom: Headroom) -> dict[str, Any]:
-    each = demand.of_server(spec, headroom.kinds)
-    allowed = resources.max_fitting_count(headroom.allowances, each)
+    per_server = demand.of_server(spec, headroom.kinds)
+    allowed = resources.max_fitting_count(headroom.allowances, per_server)
     if allowed is None or allowed > fits:
         return {"limited_by": "hosts"}
-    error = resources.refusal(headroom.allowances, each)
+    error = resources.refusal(headroom.allowances, per_server)
     return {"limited_by": "quota", "fits": allowed, "reason": error.message if error else None}
 
 

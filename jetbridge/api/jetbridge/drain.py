@@ -97,12 +97,12 @@ def _latest(conn: Connection, host: str) -> Operation | None:
 def _plan(call: Call, host: str, confirmed: Mapping[str, str] | None = None) -> list[Move]:
     """Return a move for each server and each retained disk on the host. Nothing is reserved."""
     with call.services.database.read() as conn:
-        held = claims.of_node(conn, compute_nodes.of_host(conn, host).id)
-        kept = unused_disks.retained(conn, host)
-        present = {claim.server.uuid: claim.server for claim in held if claim.role is not Role.RETAINED}
-        departed = servers.get_many(conn, (confirmed or {}).keys() - present.keys())
+        host_claims = claims.of_node(conn, compute_nodes.of_host(conn, host).id)
+        retained_disks = unused_disks.retained(conn, host)
+        on_host = {claim.server.uuid: claim.server for claim in host_claims if claim.role is not Role.RETAINED}
+        departed = servers.get_many(conn, (confirmed or {}).keys() - on_host.keys())
     specs, blocked = {}, []
-    for server in present.values():
+    for server in on_host.values():
         try:
             _require_no_pending_move(server, host)
             specs[server.uuid] = next_spec(call, *load_for_workflow(call, server.uuid, "migration"))
@@ -116,11 +116,11 @@ def _plan(call: Call, host: str, confirmed: Mapping[str, str] | None = None) -> 
             destination = confirmed.get(uuid)
             reason = None if destination else "It is not in the confirmed plan."
         spec = request_specs.to_json(replace(specs[uuid], force_host=destination)) if destination else None
-        moves.append(_move(present[uuid], destination, reason, spec))
+        moves.append(_move(on_host[uuid], destination, reason, spec))
     if confirmed:  # the conductor reports these as skipped
         moves += [_move(each, confirmed[uuid]) for uuid, each in departed.items() if call.context.sees(each.project_id)]
-    owners = {claim.server.uuid: claim.server for claim in held}
-    for disk in kept:
+    owners = {claim.server.uuid: claim.server for claim in host_claims}
+    for disk in retained_disks:
         reason = f"Its old disk {disk.id} is still on {host}. {disk.advice}"
         blocked.append(_move(owners[str(disk.server)], reason=reason))
     return [*moves, *blocked]

@@ -70,10 +70,10 @@ def router(services: ApiServices) -> APIRouter:
         if (size := operation.details["export"].get("size")) is None or operation.reason:
             raise Conflict(f"Export {export_id} is not ready. Wait until its state is ready.")
         request = {"server_uuid": server.uuid, "key": operation.details["uuid"]}
-        host = await connect_relay(await run_in_threadpool(call_agent, call, server, "open_export", request))
+        relay = await connect_relay(await run_in_threadpool(call_agent, call, server, "open_export", request))
         name = quote(f"{server.display_name}.tar", safe="")
         headers = {"Content-Length": str(size), "Content-Disposition": f"attachment; filename*=UTF-8''{name}"}
-        return StreamingResponse(_received(host), media_type="application/x-tar", headers=headers)
+        return StreamingResponse(_received(relay), media_type="application/x-tar", headers=headers)
 
     return routes
 
@@ -89,11 +89,11 @@ def _check_volumes(server: Server, *, wanted: bool) -> None:
         )
 
 
-async def _received(host: SocketStream) -> AsyncIterator[bytes]:
-    async with host:
+async def _received(relay: SocketStream) -> AsyncIterator[bytes]:
+    async with relay:
         with suppress(anyio.EndOfStream, anyio.BrokenResourceError):
             while True:
-                yield await host.receive(CHUNK)
+                yield await relay.receive(CHUNK)
 
 
 def _find(call: Call, key: str, export_id: int) -> tuple[Server, Operation]:

@@ -51,9 +51,9 @@ def router(services: ApiServices) -> APIRouter:
 
 def _proposals(services: ApiServices, conn: Connection) -> Iterator[Flavor]:
     existing = flavors.find(conn, is_public=None)
-    requested = (part for flavor in existing for part in flavor.extra_specs.get(ALIAS_KEY, "").split(","))
-    served = {part.partition(":")[0].strip() for part in requested}
-    names = {flavor.name for flavor in existing}
+    alias_terms = (part for flavor in existing for part in flavor.extra_specs.get(ALIAS_KEY, "").split(","))
+    requested_aliases = {part.partition(":")[0].strip() for part in alias_terms}
+    taken_names = {flavor.name for flavor in existing}
     models = gpu_models(conn)
     gpus = {
         node: [pool for pool in each.installed if (pool.vendor_id, pool.product_id) in models]
@@ -68,22 +68,26 @@ def _proposals(services: ApiServices, conn: Connection) -> Iterator[Flavor]:
         for node in compute_nodes.listing(conn, {*gpus, *vgpus})
     }
     aliases = with_built_in(services, (pool for each in gpus.values() for pool in each))
-    for alias in (each for each in aliases.values() if each.name not in served):
-        hosts = {capacity for node, capacity in host_capacities.items() if selects(services, alias, gpus.get(node, []))}
+    for alias in (each for each in aliases.values() if each.name not in requested_aliases):
+        capacities = {
+            capacity for node, capacity in host_capacities.items() if selects(services, alias, gpus.get(node, []))
+        }
         name = f"gpu.{alias.name}"
-        if alias.name not in services.aliases and (readable := f"gpu.{readable_name(alias)}") not in names:
+        if alias.name not in services.aliases and (readable := f"gpu.{readable_name(alias)}") not in taken_names:
             name = readable
-        if hosts and name not in names:
-            names.add(name)
-            yield replace(gpu_flavor(alias.name, *hosts), name=name)
-    classes = {
+        if capacities and name not in taken_names:
+            taken_names.add(name)
+            yield replace(gpu_flavor(alias.name, *capacities), name=name)
+    requested_classes = {
         key.partition(":")[2] for flavor in existing for key in flavor.extra_specs if key.startswith("resources")
     }
-    for resource_class in sorted({each for totals in vgpus.values() for each in totals} - classes):
-        hosts = {capacity for node, capacity in host_capacities.items() if resource_class in vgpus.get(node, ())}
-        if hosts and (name := next((each for each in _vgpu_names(conn, resource_class) if each not in names), "")):
-            names.add(name)
-            yield vgpu_flavor(name, resource_class, *hosts)
+    for resource_class in sorted({each for totals in vgpus.values() for each in totals} - requested_classes):
+        capacities = {capacity for node, capacity in host_capacities.items() if resource_class in vgpus.get(node, ())}
+        if capacities and (
+            name := next((each for each in _vgpu_names(conn, resource_class) if each not in taken_names), "")
+        ):
+            taken_names.add(name)
+            yield vgpu_flavor(name, resource_class, *capacities)
 
 
 def _vgpu_totals(conn: Connection) -> dict[int, Counter[str]]:

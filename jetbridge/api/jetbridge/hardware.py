@@ -121,13 +121,13 @@ def _state(partition: Partition, devices: Devices, active: Mapping[str, str]) ->
         return "active", active[partition.name]
     if all(each in devices and is_free(devices[each]) for each in (*partition.gpus, *partition.switches)):
         return "free", None
-    first = devices.get(partition.gpus[0])
-    if first is not None and first.owned:
-        owned = {
+    first_gpu = devices.get(partition.gpus[0])
+    if first_gpu is not None and first_gpu.owned:
+        claimed_gpus = {
             key
             for key, each in devices.items()
-            if each.claim_uuid == first.claim_uuid and each.wiring and each.wiring.partitions
+            if each.claim_uuid == first_gpu.claim_uuid and each.wiring and each.wiring.partitions
         }
-        if owned == set(partition.gpus):
-            return "assigned", first.instance_uuid
+        if claimed_gpus == set(partition.gpus):
+            return "assigned", first_gpu.instance_uuid
     return "blocked", None

@@ -125,10 +125,10 @@ def _add_devices(routes: APIRouter, services: ApiServices) -> None:
         by_hand = (body or {}).get("by_hand", False) if isinstance(body, dict | None) else None
         if not isinstance(by_hand, bool):
             raise Invalid(reason=f"by_hand={by_hand!r}: write true or false")
-        wanted = {"address": pci_address(address), "by_hand": by_hand}
+        payload = {"address": pci_address(address), "by_hand": by_hand}
         with services.database.read() as conn:
             compute_nodes.of_host(conn, host)
-        return services.bus.call(context, "compute", "clean_device", wanted, source="api", server=host)
+        return services.bus.call(context, "compute", "clean_device", payload, source="api", server=host)
 
     @routes.get("/pools", dependencies=[needs("jetbridge:devices:list")])
     def list_pools(context: ContextOf, host: str | None = None) -> Any:
@@ -136,7 +136,7 @@ def _add_devices(routes: APIRouter, services: ApiServices) -> None:
             nodes = _by_name(compute_nodes.listing(conn)) if host is None else [compute_nodes.of_host(conn, host)]
             found = pools.by_node(conn, [node.id for node in nodes])
             unowned = pci_devices.listing(conn, host=host, status=Status.AVAILABLE, condition=Condition.OK)
-        # Only Placement holds back a used one-time-use device, so the scheduler's pools include it.
+        # A used one-time-use device is reserved only in Placement. The stored pools still include it, so omit it here.
         reserved = {(each.host, each.device.address) for each in unowned if _state(each.device) == Condition.CLEANING}
         free = ((node, pool) for node in nodes for pool in found.get(node.id, ()))
         return {
@@ -178,20 +178,20 @@ def reload_fleet(context: RequestContext, services: ApiServices) -> dict[str, li
     with services.database.read() as conn:
         agents = service_rows.computes(conn)
     now, down_time = utcnow(), services.settings.service_down_time
-    checked: dict[str | None, str] = {}  # for each process, one of its hosts to address it by
+    host_by_process: dict[str | None, str] = {}  # for each process, one of its hosts to address it by
     for host, agent in sorted(agents.items()):
-        if agent.is_alive(now, down_time) and agent.owner not in checked:
+        if agent.is_alive(now, down_time) and agent.owner not in host_by_process:
             with suppress(UnknownDestination):  # real hardware, or a host whose agent could not start
                 _reload_process(context, services, host, check_only=True)
-                checked[agent.owner] = host
-    if not checked:
+                host_by_process[agent.owner] = host
+    if not host_by_process:
         raise NotSupported(
             reason="no running compute service uses a fleet file, so there is none to reload (start it with --fleet FILE)"
         )
-    replies = [_reload_process(context, services, host, check_only=False) for host in checked.values()]
+    replies = [_reload_process(context, services, host, check_only=False) for host in host_by_process.values()]
     changes = {
-        what: [name for reply in replies for name in reply.get(what, ())]
-        for what in ("added", "removed", "changed", "kept")
+        change: [name for reply in replies for name in reply.get(change, ())]
+        for change in ("added", "removed", "changed", "kept")
     }
     left_out = [set(reply["left_out"]) for reply in replies]
     waiting = dict.fromkeys(option for reply in replies for option in reply.get("waiting", ()))

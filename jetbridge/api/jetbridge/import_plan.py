@@ -32,7 +32,7 @@ from jetbridge.network.ports import visible_networks
 
 _VOLUME_NAMES = TypeAdapter(list[Description | None])
 _GUEST_PROPERTY = re.compile(r"(hw_|os_(?!glance|hash_|hidden$)|trait:).+|architecture")
-"""Other properties describe the original image's data, or name other images."""
+"""The image properties that an import keeps. The others describe the original image's data, or name other images."""
 
 
 @dataclass(frozen=True)
@@ -120,24 +120,30 @@ def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
     return ImportPlan(manifest, flavor, tuple(each.name for each in networks), body, images)
 
 
-def _same_flavor(call: Call, wanted: ExportedFlavor) -> Flavor:
-    """Return the caller's flavor of the same name, or else one with the same description."""
+def _same_flavor(call: Call, exported: ExportedFlavor) -> Flavor:
+    """Return the caller's flavor of the same name, or else one with the same sizes and extra specs."""
     with call.services.database.read() as conn:
         visible = flavors.find(conn, is_public=None, project_id=call.context.project_scope, include_disabled=False)
-    described = (wanted.vcpus, wanted.memory_mb, wanted.root_gb, wanted.ephemeral_gb, wanted.extra_specs)
-    same = [each for each in visible if each.name == wanted.name] or [
+    exported_values = (
+        exported.vcpus,
+        exported.memory_mb,
+        exported.root_gb,
+        exported.ephemeral_gb,
+        exported.extra_specs,
+    )
+    matches = [each for each in visible if each.name == exported.name] or [
         each
         for each in visible
-        if (each.vcpus, each.memory_mb, each.root_gb, each.ephemeral_gb, each.extra_specs) == described
+        if (each.vcpus, each.memory_mb, each.root_gb, each.ephemeral_gb, each.extra_specs) == exported_values
     ]
-    if not same:
-        keys = "".join(f", {shorten(key + '=' + value)}" for key, value in wanted.extra_specs.items())
+    if not matches:
+        keys = "".join(f", {shorten(key + '=' + value)}" for key, value in exported.extra_specs.items())
         raise Invalid(
-            f"No flavor that you may use matches the export's flavor {wanted.name!r}: {wanted.vcpus} vCPUs,"
-            f" {wanted.memory_mb} MiB, a disk of {wanted.root_gb} GiB{keys}. Choose one of `openstack flavor list`"
+            f"No flavor that you may use matches the export's flavor {exported.name!r}: {exported.vcpus} vCPUs,"
+            f" {exported.memory_mb} MiB, a disk of {exported.root_gb} GiB{keys}. Choose one of `openstack flavor list`"
             " with --flavor."
         )
-    return same[0]
+    return matches[0]
 
 
 def _require_disk_fits(manifest: Manifest, flavor: Flavor) -> None:

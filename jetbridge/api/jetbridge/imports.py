@@ -146,19 +146,19 @@ def _require_capacity(call: Call, plan: ImportPlan) -> None:
 
 def _receive(call: Call, plan: ImportPlan, reader: archive.Reader) -> Server:
     database, store = call.services.database, Snapshots(call.services.settings, call.services.images)
-    made: list[str] = []
+    image_ids: list[str] = []
     firmware: dict[str, bytes] = {}
 
     def with_heartbeat(data: Iterable[bytes]) -> Iterator[bytes]:
-        last = time.monotonic()
+        renewed_at = time.monotonic()
         for piece in data:
-            if time.monotonic() - last > _HEARTBEAT_SECONDS:
-                last = time.monotonic()
-                database.write(partial(imported_images.renew, image_ids=made))
+            if time.monotonic() - renewed_at > _HEARTBEAT_SECONDS:
+                renewed_at = time.monotonic()
+                database.write(partial(imported_images.renew, image_ids=image_ids))
             yield piece
 
     def record(conn: Connection, server: Server) -> None:
-        imported_images.renew(conn, made, server.uuid)
+        imported_images.renew(conn, image_ids, server.uuid)
         shelved_firmware.save(conn, server.uuid, server.uuid, firmware)
 
     try:
@@ -168,7 +168,7 @@ def _receive(call: Call, plan: ImportPlan, reader: archive.Reader) -> Server:
                 continue
             image = plan.images[member.name]
             database.write(partial(imported_images.add, image_id=image.id))
-            made.append(image.id)
+            image_ids.append(image.id)
             if member.role == "root" and plan.manifest.file("base"):
                 data = archive.with_backing(data, "")
             try:
@@ -179,7 +179,7 @@ def _receive(call: Call, plan: ImportPlan, reader: archive.Reader) -> Server:
                 raise Invalid(f"The file {member.name} of the export is damaged or unsafe: {error.message}") from None
         (server,), builds = server_create.create(call, plan.for_create(call), record)
     except Exception:
-        _discard(call, store, made)
+        _discard(call, store, image_ids)
         raise
     send_operations(call, builds)
     return server

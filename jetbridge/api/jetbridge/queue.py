@@ -32,8 +32,8 @@ def router(services: ApiServices) -> APIRouter:
         with services.database.read() as conn:
             listed = queue.listing(conn, call.context.project_scope)
         reply = services.bus.call(call.context, "scheduler", "forecast_queue", {}, source=SOURCE) if listed else {}
-        places = {each["server"]: (number, each) for number, each in enumerate(reply.get("waiting", ()), start=1)}
-        views = [_view(each, names, *places.get(each.spec.instance_uuid, (None, None))) for each in listed]
+        positions = {each["server"]: (number, each) for number, each in enumerate(reply.get("waiting", ()), start=1)}
+        views = [_view(each, names, *positions.get(each.spec.instance_uuid, (None, None))) for each in listed]
         return {"queue": sorted(views, key=lambda view: view["position"] or 0)}
 
     @routes.delete("/{key}", status_code=204, dependencies=[needs("jetbridge:queue:cancel")])
@@ -58,7 +58,7 @@ def router(services: ApiServices) -> APIRouter:
 
 
 def _view(listed: QueuedRequest, names: Names, position: int | None, place: QueuePlace | None) -> dict[str, Any]:
-    """Return the view of a request. It has no place in the queue once it has been granted its devices."""
+    """Return the view of a request. ``place`` is the scheduler's forecast, or None once devices are granted."""
     spec, expected = listed.spec, place["expected_start"] if place else None
     return {
         "server_id": spec.instance_uuid,

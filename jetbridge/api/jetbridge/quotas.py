@@ -104,12 +104,12 @@ def _rows(
             aliases.setdefault(_resource(services, name), []).append(name)
     classes = sorted(filter(is_device_class, {*offered, *limits, *(used or ())}))
     shown = {*_ALWAYS_SHOWN, *limits, *(name for name in VOLUME_RESOURCES if used and used[name])}
-    counted = {*classes, *_ALWAYS_SHOWN, *VOLUME_RESOURCES, SERVER_GROUPS}
+    with_usage = {*classes, *_ALWAYS_SHOWN, *VOLUME_RESOURCES, SERVER_GROUPS}
     return [
         {
             "resource": name,
             "limit": limits.get(name, UNLIMITED),
-            "used": used[name] if used is not None and name in counted else None,
+            "used": used[name] if used is not None and name in with_usage else None,
             "unit": "MiB" if name in IN_MIB else None,
             "aliases": aliases.get(name, []),
             "offered": name in offered or name in _NON_DEVICE_RESOURCES,

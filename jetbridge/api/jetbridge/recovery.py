@@ -1,4 +1,7 @@
-"""Starts the recovery of an unused disk, and records its server again if the database has lost that too."""
+"""Starts the recovery of an unused disk, and records its server again if the database has lost that too.
+
+A disk's ``note`` is the description of its server that was saved with the disk.
+"""
 
 from __future__ import annotations
 
@@ -34,16 +37,16 @@ class Overrides:
     to_host: str | None = None
 
 
-def recover(call: Call, disk: UnusedDisk, wanted: Overrides) -> Server | None:
-    """Return the server whose recovery has started, or None if the disk is a plain image, which is listed again."""
-    if disk.kind is DiskKind.IMAGE and wanted.server is None:
+def recover(call: Call, disk: UnusedDisk, overrides: Overrides) -> Server | None:
+    """Return the server whose recovery has started, or None for a plain image, whose record is only restored."""
+    if disk.kind is DiskKind.IMAGE and overrides.server is None:
         _adopt(call, disk.id, call.context.project)
         return None
-    server, is_new = _server_for(call, disk, wanted.server)
-    spec = _spec_for(call, disk, server, wanted, is_new)
+    server, is_new = _server_for(call, disk, overrides.server)
+    spec = _spec_for(call, disk, server, overrides, is_new)
     for image_id in (*images_of(spec.image_ref, spec.image_properties), *(() if disk.host else (disk.id,))):
         _adopt(call, image_id, server.project_id)
-    runs = server.vm_state in (VmState.ACTIVE, VmState.PAUSED) or disk.guest in ("running", "paused")
+    was_running = server.vm_state in (VmState.ACTIVE, VmState.PAUSED) or disk.guest in ("running", "paused")
 
     def write(conn: Connection) -> Operation:
         if is_new:
@@ -60,7 +63,7 @@ def recover(call: Call, disk: UnusedDisk, wanted: Overrides) -> Server | None:
             stored,
             "recovery",
             spec=request_specs.to_json(spec),
-            start_guest=runs or (disk.guest is None and stored.host is None),
+            start_guest=was_running or (disk.guest is None and stored.host is None),
             disk_host=disk.host,
             disk_folder=disk.id if disk.host else None,
             disk_owner=disk.server,
@@ -138,22 +141,22 @@ def _from_note(call: Call, note: ServerNote) -> Server:
     )
 
 
-def _spec_for(call: Call, disk: UnusedDisk, server: Server, wanted: Overrides, is_new: bool) -> RequestSpec:
+def _spec_for(call: Call, disk: UnusedDisk, server: Server, overrides: Overrides, is_new: bool) -> RequestSpec:
     """Return the request for the server as it was with this disk: it may have been resized or rebuilt since."""
-    noted = request_specs.from_json(disk.note.spec) if disk.note else None
-    flavor = noted.flavor if noted and disk.server == server.uuid else server.flavor
+    disk_spec = request_specs.from_json(disk.note.spec) if disk.note else None
+    flavor = disk_spec.flavor if disk_spec and disk.server == server.uuid else server.flavor
     with call.services.database.read() as conn:
         spec = (
             RequestSpec(server.uuid, server.project_id, flavor, None)
             if is_new
             else request_specs.get(conn, server.uuid)
         )
-        if wanted.flavor is not None:
-            flavor = _flavor(call, conn, wanted.flavor)
-            flavor = replace(flavor, image_gb=0 if flavor.root_gb else (noted or spec).flavor.root_disk_gb)
-        host = compute_nodes.of_host(conn, wanted.to_host).host if wanted.to_host else None
-    if noted is not None:
-        spec = replace(spec, image_ref=noted.image_ref, image_properties=noted.image_properties)
+        if overrides.flavor is not None:
+            flavor = _flavor(call, conn, overrides.flavor)
+            flavor = replace(flavor, image_gb=0 if flavor.root_gb else (disk_spec or spec).flavor.root_disk_gb)
+        host = compute_nodes.of_host(conn, overrides.to_host).host if overrides.to_host else None
+    if disk_spec is not None:
+        spec = replace(spec, image_ref=disk_spec.image_ref, image_properties=disk_spec.image_properties)
     if disk.base not in (None, spec.image_ref):
         base = _image(call, str(disk.base))
         spec = replace(spec, image_ref=disk.base, image_properties=base.properties if base else spec.image_properties)

@@ -198,7 +198,7 @@ def _refusal(call: Call, new: NewReservation, spec: RequestSpec, start: datetime
 
 
 def _find(call: Call, conn: Connection, key: str) -> Reservation:
-    """Find a reservation by ID or name. A name means an ended reservation only if no other has it."""
+    """Find a reservation by ID or name. Prefer those that have not ended."""
     found, now = reservations.matching(conn, key, call.context.project_scope) if key else [], utcnow()
     found = [each for each in found if each.end > now] or found[-1:]
     if not found:
@@ -212,8 +212,12 @@ def _find(call: Call, conn: Connection, key: str) -> Reservation:
 
 def _views(call: Call, conn: Connection, found: Sequence[Reservation]) -> list[dict[str, Any]]:
     now, ids = utcnow(), {each.id for each in found}
-    members = {server: uuid for server, uuid in reservations.members(conn).items() if uuid in ids}
-    inside = [each for each in servers.get_many(conn, members).values() if reservation_ends.holds_resources(each)]
+    reservation_by_server = {server: uuid for server, uuid in reservations.members(conn).items() if uuid in ids}
+    active_members = [
+        each
+        for each in servers.get_many(conn, reservation_by_server).values()
+        if reservation_ends.holds_resources(each)
+    ]
     return [
         {
             "id": each.id,
@@ -227,7 +231,11 @@ def _views(call: Call, conn: Connection, found: Sequence[Reservation]) -> list[d
             "status": each.status(now),
             "at_risk": each.missing > 0 and each.end > now,
             "missing": each.missing if each.end > now else 0,
-            "servers": [{"id": one.uuid, "name": one.display_name} for one in inside if members[one.uuid] == each.id],
+            "servers": [
+                {"id": member.uuid, "name": member.display_name}
+                for member in active_members
+                if reservation_by_server[member.uuid] == each.id
+            ],
             **({"hosts": [host for host in each.hosts if host]} if call.allowed(f"{RULE}show:host") else {}),
         }
         for each in found

@@ -60,7 +60,7 @@ def images(services: ApiServices, context: RequestContext) -> list[UnusedDisk]:
 
 
 def image_findings(services: ApiServices, context: RequestContext) -> list[dict[str, Any]]:
-    """Return the audit's findings about images. They belong to no host."""
+    """Return the audit's findings about images. They belong to no host. ``ledger`` is a finding's category."""
 
     def finding(subject: str, text: str) -> dict[str, Any]:
         return {"host": "", "ledger": "images", "subject": subject, "text": text, "notice": False}

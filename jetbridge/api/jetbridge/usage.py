@@ -34,26 +34,29 @@ def router(services: ApiServices) -> APIRouter:
         by: str = "project,user,model",
         project: str | None = None,
     ) -> Any:
-        groupings, (first, last) = _groupings(by), _period(start, end)
+        groupings, (period_start, period_end) = _groupings(by), _period(start, end)
         if project:
             scope: str | None = names.project_id(call, project)
         else:
             scope = None if call.allowed("jetbridge:usage:all_projects") else call.context.project
         servers: dict[str, str] = {}
         with services.database.read() as conn:
-            found = holdings.in_period(conn, first, last, scope)
+            found = holdings.in_period(conn, period_start, period_end, scope)
             hours = device_hours(
-                _collect_server_names(found, servers) if "server" in groupings else found, first, last, groupings
+                _collect_server_names(found, servers) if "server" in groupings else found,
+                period_start,
+                period_end,
+                groupings,
             )
-        named = {"project": names.projects, "user": names.users, "server": servers}
+        names_by_grouping = {"project": names.projects, "user": names.users, "server": servers}
         rows = []
         for key, value in hours.items():
             row: dict[str, Any] = dict(zip(groupings, key, strict=True))
-            for name in filter(named.__contains__, groupings):
-                row |= {f"{name}_id": row[name], name: named[name].get(row[name], row[name])}
+            for name in filter(names_by_grouping.__contains__, groupings):
+                row |= {f"{name}_id": row[name], name: names_by_grouping[name].get(row[name], row[name])}
             rows.append({**row, "device_hours": value})
         rows.sort(key=lambda row: [row[name] for name in groupings])
-        period = {"start": timestamp(first), "end": timestamp(last)}
+        period = {"start": timestamp(period_start), "end": timestamp(period_end)}
         return {**period, "by": groupings, "total_hours": sum(hours.values()), "rows": rows}
 
     return routes

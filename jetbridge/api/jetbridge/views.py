@@ -1,4 +1,4 @@
-"""Devices, pools, hosts, servers and verdicts as JSON. Field names are those of the tables."""
+"""Devices, pools, hosts, servers and filter results (verdicts) as JSON. Field names are those of the tables."""
 
 from __future__ import annotations
 
@@ -177,7 +177,11 @@ def verdict_view(stored: StoredVerdict, *, admin: bool, shown: Callable[[str], s
 
 
 def journey_view(request_id: str, steps: Sequence[Step]) -> dict[str, Any]:
-    """Return the trace of one request. A span's ``at`` is its offset from the start, and ``seconds`` its duration."""
+    """Return the trace of one request.
+
+    A span's ``at`` is its offset from the start, and ``seconds`` its duration. ``seam`` is the kind of call, ``what``
+    the operation name, and ``essentials`` the attributes.
+    """
     began = min(step.span.started_at for step in steps)
     ended = max(step.span.started_at + timedelta(seconds=step.span.seconds) for step in steps)
     return {

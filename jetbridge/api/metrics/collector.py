@@ -37,23 +37,27 @@ class Metrics:
         self._counted_waits: set[int] = set()
         self._last_span = 0
         self._registry = CollectorRegistry()
-        ours: dict[str, Any] = {"namespace": "jetbridge", "registry": self._registry}
-        self._devices = Gauge("devices", "Devices and vGPUs.", ("kind", "model", "state"), **ours)
-        self._hosts = Gauge("hosts", "Compute hosts.", ("state",), **ours)
-        self._servers = Gauge("servers", "Servers.", ("state",), **ours)
-        self._free = Gauge("disk_free_bytes", "Free space.", ("host", "use"), **ours)
+        common: dict[str, Any] = {"namespace": "jetbridge", "registry": self._registry}
+        self._devices = Gauge("devices", "Devices and vGPUs.", ("kind", "model", "state"), **common)
+        self._hosts = Gauge("hosts", "Compute hosts.", ("state",), **common)
+        self._servers = Gauge("servers", "Servers.", ("state",), **common)
+        self._free = Gauge("disk_free_bytes", "Free space.", ("host", "use"), **common)
         self._reserve = Gauge(
-            "disk_reserve_bytes", "Free space that uploads and copies leave.", ("host", "use"), **ours
+            "disk_reserve_bytes", "Free space that uploads and copies leave.", ("host", "use"), **common
         )
-        self._boots = Counter("boots", "Finished boots, with the rule that refused them.", ("outcome", "rule"), **ours)
-        self._boot_seconds = Histogram("boot_seconds", "Duration of boots.", ("outcome",), buckets=BUCKETS, **ours)
-        self._stages = Histogram("stage_seconds", "Duration of calls.", ("service", "stage"), buckets=BUCKETS, **ours)
-        self._findings = Gauge("audit_findings", "Inconsistencies in the last audit.", ("host", "kind"), **ours)
-        self._unaudited = Gauge("audit_failed_hosts", "Running hosts that the last audit could not check.", **ours)
-        self._audited = Gauge("audit_timestamp_seconds", "When the last audit ended.", **ours)
-        self._queued = Gauge("queue_length", "Requests that wait for devices.", **ours)
-        self._oldest = Gauge("queue_oldest_seconds", "How long the oldest request has waited.", **ours)
-        self._waits = Histogram("queue_wait_seconds", "Time in the queue.", ("outcome",), buckets=WAIT_BUCKETS, **ours)
+        self._boots = Counter(
+            "boots", "Finished boots, with the rule that refused them.", ("outcome", "rule"), **common
+        )
+        self._boot_seconds = Histogram("boot_seconds", "Duration of boots.", ("outcome",), buckets=BUCKETS, **common)
+        self._stages = Histogram("stage_seconds", "Duration of calls.", ("service", "stage"), buckets=BUCKETS, **common)
+        self._findings = Gauge("audit_findings", "Inconsistencies in the last audit.", ("host", "kind"), **common)
+        self._unaudited = Gauge("audit_failed_hosts", "Running hosts that the last audit could not check.", **common)
+        self._audited = Gauge("audit_timestamp_seconds", "When the last audit ended.", **common)
+        self._queued = Gauge("queue_length", "Requests that wait for devices.", **common)
+        self._oldest = Gauge("queue_oldest_seconds", "How long the oldest request has waited.", **common)
+        self._waits = Histogram(
+            "queue_wait_seconds", "Time in the queue.", ("outcome",), buckets=WAIT_BUCKETS, **common
+        )
         for outcome in ("served", "left"):
             self._waits.labels(outcome)
         for outcome in ("active", "refused", "failed"):
@@ -129,7 +133,10 @@ class Metrics:
 
 
 def refusing_rule(groups: Sequence[VerdictGroup]) -> str:
-    """Return the rule that refused most hosts, or "" if a host was chosen. Hosts with other devices count last."""
+    """Return the rule that refused most hosts, or "" if a host was chosen.
+
+    ``OTHER_DEVICES`` (the host lacks the requested kind of device) is returned only if no other rule refused a host.
+    """
     if any(group.passed for group in groups):
         return ""
     hosts: collections.Counter[str] = collections.Counter()

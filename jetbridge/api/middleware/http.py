@@ -52,6 +52,8 @@ class RequestMiddleware:
 
 
 class _Exchange:
+    """One HTTP request and its response. ``hop`` is its tracing span, and ``hop.what`` the span's name."""
+
     hop: HopSpan
 
     def __init__(self, app: ASGIApp, scope: Scope, receive: Receive, send: Send) -> None:

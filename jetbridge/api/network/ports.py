@@ -143,17 +143,17 @@ def _check_rights(context: RequestContext, fields: PortFields) -> None:
 
 def _port_security(context: RequestContext, fields: PortFields, port: Port, network: Network | None) -> dict[str, Any]:
     """Return the change of ``port_security``, if any. Only an admin may exempt a port from the anti-spoofing filter."""
-    wanted, applies = fields.port_security_enabled, supports_port_security(port, network)
-    if "port_security_enabled" not in fields.model_fields_set or wanted == (applies and bool(port.port_security)):
+    enabled, supported = fields.port_security_enabled, supports_port_security(port, network)
+    if "port_security_enabled" not in fields.model_fields_set or enabled == (supported and bool(port.port_security)):
         return {}
-    if not applies:
+    if not supported:
         raise Invalid(
             "Invalid input for field/attribute port_security_enabled. Value: True. Only normal ports on libvirt"
             " networks have it: leave it out."
         )
-    if not wanted:
+    if not enabled:
         policy.require(context, "update_port:port_security_enabled")
-    return {"port_security": wanted}
+    return {"port_security": enabled}
 
 
 def _values(fields: PortFields, *, complete: bool) -> dict[str, Any]:

@@ -177,32 +177,32 @@ def _add_quotas(routes: APIRouter, embedded: EmbeddedPorts) -> None:
 def _network(body: NetworkBody, project: str) -> Network:
     """Raises ``Invalid`` for provider attributes that contradict each other."""
     kind = None if body.network_type == "local" else body.network_type
-    physical, number = body.physical_network, body.segmentation_id
+    physnet, segmentation_id = body.physical_network, body.segmentation_id
 
-    def wrong(field: str, value: object, fix: str) -> Invalid:
+    def invalid(field: str, value: object, fix: str) -> Invalid:
         return Invalid(
             f"Invalid input for field/attribute provider:{field}. Value: {value}. With"
             f" provider:network_type={body.network_type or 'local'}: {fix}."
         )
 
-    if kind in ("flat", "vlan") and physical is None:
-        raise wrong("physical_network", physical, "name the physical network")
-    if kind not in ("flat", "vlan") and physical is not None:
-        raise wrong("physical_network", physical, "leave it out, or make the network flat or vlan")
-    if kind == "vlan" and (number is None or not 1 <= number <= MAX_VLAN_ID):
-        raise wrong("segmentation_id", number, f"give the VLAN, 1 to {MAX_VLAN_ID}")
-    if kind in ("vxlan", "geneve", "gre") and number is not None and not 1 <= number <= MAX_TUNNEL_ID:
-        raise wrong("segmentation_id", number, f"use 1 to {MAX_TUNNEL_ID}, or leave it out")
-    if kind in ("flat", None) and number is not None:
-        raise wrong("segmentation_id", number, "leave it out")
+    if kind in ("flat", "vlan") and physnet is None:
+        raise invalid("physical_network", physnet, "name the physical network")
+    if kind not in ("flat", "vlan") and physnet is not None:
+        raise invalid("physical_network", physnet, "leave it out, or make the network flat or vlan")
+    if kind == "vlan" and (segmentation_id is None or not 1 <= segmentation_id <= MAX_VLAN_ID):
+        raise invalid("segmentation_id", segmentation_id, f"give the VLAN, 1 to {MAX_VLAN_ID}")
+    if kind in ("vxlan", "geneve", "gre") and segmentation_id is not None and not 1 <= segmentation_id <= MAX_TUNNEL_ID:
+        raise invalid("segmentation_id", segmentation_id, f"use 1 to {MAX_TUNNEL_ID}, or leave it out")
+    if kind in ("flat", None) and segmentation_id is not None:
+        raise invalid("segmentation_id", segmentation_id, "leave it out")
     return Network(
         id="",
         name=body.name,
         project_id=project,
         shared=body.shared,
         network_type=kind,
-        physical_network=physical,
-        segmentation_id=number,
+        physical_network=physnet,
+        segmentation_id=segmentation_id,
         description=body.description,
     )
 

@@ -84,16 +84,16 @@ def port_view(port: Port, context: RequestContext, network: Network | None = Non
 
 def filtered(views: Sequence[dict[str, Any]], request: Request) -> list[dict[str, Any]]:
     """Return the views that match one value of each filter in the query, reduced to the requested ``fields``."""
-    wanted: dict[str, list[str]] = {}
+    filters: dict[str, list[str]] = {}
     for name, value in request.query_params.multi_items():
-        wanted.setdefault(name, []).append(value)
-    fields = wanted.get("fields")
+        filters.setdefault(name, []).append(value)
+    fields = filters.get("fields")
     found = [
         view
         for view in views
         if all(
             name in _PAGING or name not in view or _text(view[name]) in {_text(value) for value in values}
-            for name, values in wanted.items()
+            for name, values in filters.items()
         )
     ]
     return [{key: view[key] for key in view if key in fields} for view in found] if fields else found

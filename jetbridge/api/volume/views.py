@@ -131,7 +131,7 @@ def scope(request: Request) -> dict[str, str]:
 
 
 def page(request: Request, collection: str, views: Sequence[View], fields: Sequence[str] = ()) -> View:
-    """Filter, sort and cut a list that is ordered newest first. ``fields`` shortens its items. Raises ``Invalid``."""
+    """Filter, sort and paginate views that are ordered newest first. Keep only ``fields``, if given. Raises ``Invalid``."""
     query = request.query_params
     found = [view for view in views if _matches(view, query)]
     for key, descending in reversed(_order(query)):
