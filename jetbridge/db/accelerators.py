@@ -52,8 +52,8 @@ def listing(
     conn: Connection, *, hostname: str | None = None, device_type: str | None = None, vendor: str | None = None
 ) -> tuple[Accelerator, ...]:
     """Return the accelerators that match every given filter, by host and address."""
-    wanted = ((_t.hostname, hostname), (_t.device_type, device_type), (_t.vendor_id, vendor))
-    return _run_queries(conn, _queries(*(column == value for column, value in wanted if value is not None)), {})
+    filters = ((_t.hostname, hostname), (_t.device_type, device_type), (_t.vendor_id, vendor))
+    return _run_queries(conn, _queries(*(column == value for column, value in filters if value is not None)), {})
 
 
 def get(conn: Connection, uuid: str) -> Accelerator:
@@ -122,7 +122,7 @@ def save(conn: Connection, changed: Iterable[Accelerator], *, now: datetime | No
 
     Never writes a handle's owner or an accelerator's provider. Lock the host first (``compute_nodes.lock``).
     """
-    at = now or utcnow()
+    timestamp = now or utcnow()
     for accelerator in changed:
         values = {
             "device_uuid": accelerator.device_uuid,
@@ -137,16 +137,16 @@ def save(conn: Connection, changed: Iterable[Accelerator], *, now: datetime | No
             "traits": canonical(sorted(accelerator.traits)),
         }
         if accelerator.id:
-            conn.execute(accelerators.update().where(_t.id == accelerator.id).values(updated_at=at, **values))
-            key = accelerator.id
+            conn.execute(accelerators.update().where(_t.id == accelerator.id).values(updated_at=timestamp, **values))
+            accelerator_id = accelerator.id
         else:
             inserted = conn.execute(
-                accelerators.insert().values(uuid=accelerator.uuid, enabled=True, created_at=at, **values)
+                accelerators.insert().values(uuid=accelerator.uuid, enabled=True, created_at=timestamp, **values)
             )
             assert inserted.inserted_primary_key is not None
-            key = int(inserted.inserted_primary_key[0])
+            accelerator_id = int(inserted.inserted_primary_key[0])
         for each in accelerator.handles:
-            _save_handle(conn, replace(each, accelerator_id=key), at)
+            _save_handle(conn, replace(each, accelerator_id=accelerator_id), timestamp)
 
 
 def remove(conn: Connection, accelerator: Accelerator) -> None:
@@ -165,8 +165,8 @@ def remove_handles(conn: Connection, handles: Sequence[AttachHandle]) -> None:
 def has_ok_handle(conn: Connection, compute_node_id: int) -> bool:
     """Return whether the host has a handle in the condition ``ok``."""
     ids = sa.select(_t.id).where(_t.compute_node_id == compute_node_id)
-    known = _h.condition == AcceleratorCondition.OK.value
-    return conn.execute(sa.select(_h.id).where(_h.accelerator_id.in_(ids), known)).first() is not None
+    is_ok = _h.condition == AcceleratorCondition.OK.value
+    return conn.execute(sa.select(_h.id).where(_h.accelerator_id.in_(ids), is_ok)).first() is not None
 
 
 def mark_unknown(conn: Connection, compute_node_id: int) -> None:

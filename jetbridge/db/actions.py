@@ -144,8 +144,8 @@ def start_event(
     now: datetime | None = None,
 ) -> None:
     """Record the start of an event, such as ``compute_start_instance``. Does nothing if the request has no action."""
-    of = {"server": instance_uuid, "request": request_id, "at": now or utcnow()}
-    conn.execute(_START_EVENT, {**of, "of": event, "on": host})
+    parameters = {"server": instance_uuid, "request": request_id, "at": now or utcnow()}
+    conn.execute(_START_EVENT, {**parameters, "of": event, "on": host})
 
 
 def finish_events(

@@ -1,4 +1,4 @@
-"""Queries over recent requests, for the console's journeys and for metrics."""
+"""Queries over recent requests, for the console's journeys (request traces) and for metrics."""
 
 from __future__ import annotations
 
@@ -46,8 +46,8 @@ def requests(
     offset: int = 0,
 ) -> list[ServerRequest]:
     """Return requests that changed servers, newest first."""
-    wanted = (_i.project_id, project_id), (_a.instance_uuid, server), (_OUTCOME, outcome)
-    query = _REQUESTS.where(*(column == value for column, value in wanted if value is not None))
+    filters = (_i.project_id, project_id), (_a.instance_uuid, server), (_OUTCOME, outcome)
+    query = _REQUESTS.where(*(column == value for column, value in filters if value is not None))
     return [ServerRequest(*row) for row in conn.execute(query.order_by(_a.id.desc()).limit(limit).offset(offset))]
 
 
@@ -74,7 +74,10 @@ def waits_since(conn: Connection, since: datetime) -> list[tuple[int, bool, floa
 
 
 def durations(conn: Connection, since: datetime, after_id: int, limit: int) -> list[tuple[int, str, str, float]]:
-    """Return the id, target, operation and seconds of the calls made for servers, in the order they were stored."""
+    """Return the id, target, operation and seconds of the calls made for servers, in the order they were stored.
+
+    A span's ``what`` is its operation name, and ``seam`` is its kind of call. Casts are left out.
+    """
     query = sa.select(_s.id, _s.target, _s.what, _s.duration).where(
         _s.id > after_id, _s.started_at >= since, _s.server.is_not(None), _s.seam != "CAST"
     )

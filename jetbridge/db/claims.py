@@ -142,10 +142,10 @@ def _sizes(claim: Claim) -> dict[str, int]:
 
 
 def _columns(claim: Claim, current: Claim | None) -> dict[str, Any]:
-    """``current`` is the server's current claim. On the same host, only the surplus over it counts."""
+    """Return the claim's row. If the server's ``current`` claim is on the same host, store only the sizes beyond it."""
     sizes, is_current = _sizes(claim), claim.role is Role.CURRENT
     if current is not None and current.compute_node_id == claim.compute_node_id:
-        sizes = {name: max(0, sizes[name] - held) for name, held in _sizes(current).items()}
+        sizes = {name: max(0, sizes[name] - current_size) for name, current_size in _sizes(current).items()}
     return {
         "instance_uuid": claim.server.uuid,
         "role": claim.role.value,

@@ -1,4 +1,7 @@
-"""Finds the servers whose resources a refused request could use."""
+"""Finds the servers whose resources a refused request could use.
+
+A released server is stopped and holds only its disks, ports and drives (``Footprint.DISKS_ONLY``), so it is left out.
+"""
 
 from __future__ import annotations
 

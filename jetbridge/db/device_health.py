@@ -29,7 +29,7 @@ def problems(conn: Connection, node_id: int) -> dict[str, Problem]:
 
 
 def listing(conn: Connection, node_id: int | None = None) -> list[tuple[str, str, Problem]]:
-    """Return host, address and problem of the devices that are held back."""
+    """Return host, address and problem of the devices that are unavailable because of a health problem."""
     host, columns = compute_nodes.c.host, device_health.c
     query = (
         sa.select(host, columns.address, columns.problem)

@@ -20,10 +20,10 @@ _t = device_profiles.c
 
 def create(conn: Connection, profile: DeviceProfile, *, now: datetime | None = None) -> DeviceProfile:
     """Raises ``Conflict`` when there is one of that name or UUID."""
-    for what, column, value in (("name", _t.name, profile.name), ("UUID", _t.uuid, profile.uuid)):
+    for label, column, value in (("name", _t.name, profile.name), ("UUID", _t.uuid, profile.uuid)):
         if conn.execute(sa.select(_t.id).where(column == value)).first() is not None:
             raise Conflict(
-                f"A device profile with {what} {value!r} already exists: choose another {what}, or delete that one first"
+                f"A device profile with {label} {value!r} already exists: choose another {label}, or delete that one first"
                 f" (openstack accelerator device profile delete)"
             )
     conn.execute(

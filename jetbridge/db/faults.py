@@ -51,14 +51,14 @@ def add(
     now: datetime | None = None,
 ) -> None:
     """Store a fault. A message too long for its column is truncated, and its full text is the default ``details``."""
-    cut = shortened(message)
-    whole = message if cut != message and details is None else details
+    truncated = shortened(message)
+    full_details = message if truncated != message and details is None else details
     conn.execute(
         instance_faults.insert().values(
             instance_uuid=instance_uuid,
             code=code,
-            message=cut,
-            details=whole,
+            message=truncated,
+            details=full_details,
             host=host,
             created_at=now or utcnow(),
         )

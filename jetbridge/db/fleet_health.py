@@ -37,11 +37,11 @@ def read(conn: Connection, heartbeat_cutoff: datetime) -> FleetHealth:
         sa.select(sa.func.count(), _count(is_up), _count(_n.reported)).where(exists)
     ).one()
 
-    of_host_up = _d.compute_node_id.in_(sa.select(_n.id).where(exists, is_up))
-    counts = sa.select(_d.status, _d.condition, sa.func.count(), _count(of_host_up)).where(_d.deleted == 0)
+    host_is_up = _d.compute_node_id.in_(sa.select(_n.id).where(exists, is_up))
+    counts = sa.select(_d.status, _d.condition, sa.func.count(), _count(host_is_up)).where(_d.deleted == 0)
     devices, conditions = Counter[str](), Counter[str]()
-    for status, condition, total, reachable in conn.execute(counts.group_by(_d.status, _d.condition)):
-        devices[status] += reachable
+    for status, condition, total, on_up_hosts in conn.execute(counts.group_by(_d.status, _d.condition)):
+        devices[status] += on_up_hosts
         conditions[condition] += total
 
     paused = sa.select(instances.c.host, sa.func.count()).where(NOT_DELETED, instances.c.paused_on_full_disk)

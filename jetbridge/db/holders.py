@@ -1,6 +1,7 @@
 """Queries for the queue policy: time limits, running operations and recent device use.
 
-These change without a new host generation, so the scheduler cannot cache them.
+These change without a new host generation, so the scheduler cannot cache them. A holding is one period in which a
+server held a device.
 """
 
 from __future__ import annotations
@@ -47,5 +48,5 @@ def used_between(conn: Connection, start: datetime, end: datetime) -> Sequence[A
 
 
 def used_since(conn: Connection, start: datetime) -> Sequence[Any]:
-    """Like ``used_between``, for those that ended later or are still held."""
+    """Like ``used_between``, for the holdings that ended at or after ``start``, or have not ended."""
     return conn.execute(sa.union_all(_USE.where(_h.ended_at >= start), _USE.where(_h.ended_at.is_(None)))).all()

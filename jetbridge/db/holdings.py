@@ -21,7 +21,7 @@ PCI, PORT, VGPU, ACCELERATOR = "pci", "port", "vgpu", "accelerator"
 
 @dataclass(frozen=True)
 class Holding:
-    """A row of ``device_holdings``."""
+    """One period in which a server held a device: a row of ``device_holdings``."""
 
     instance_uuid: str
     server_name: str

@@ -79,7 +79,7 @@ def record_session(conn: Connection, host: str, version: str, problem: str | Non
 
 
 def signature(conn: Connection, text: str) -> str:
-    """Sign a text that a host stores, so that the host cannot forge one."""
+    """Return the HMAC of a text that is stored on a host, so that the host cannot forge such a text."""
     key = conn.execute(sa.select(link_certificates.c.private_key)).scalar_one()
     return hmac.new(key.encode(), text.encode(), "sha256").hexdigest()
 

@@ -89,8 +89,8 @@ def resources_without_claim(
 ) -> tuple[Usage, list[GuestTopology], tuple[PciDevice, ...]]:
     """Return the host's usage, guest topologies and PCI devices as if ``claim`` were released.
 
-    A released server may have kept some of its devices. If ``wanted`` requests them again, the other matching devices
-    are returned as unavailable, so that the server gets the same ones.
+    A claim that omits part of its flavor (``spec.omitted``) may still hold some devices. If the new spec ``wanted``
+    requests them again, the other matching devices are returned as unavailable, so that the server gets the same ones.
     """
     usage = compute_nodes.usage(conn, [node_id]).get(node_id, Usage())
     guests = list(compute_nodes.guest_topologies(conn, [node_id]).get(node_id, ()) if usage.fitted else ())
@@ -109,14 +109,14 @@ def resources_without_claim(
     if claim.topology is not None:
         guests.remove(claim.topology)
     if claim.spec.omitted is not None and wanted is not None:
-        kept = [request for request in claim.spec.pci_requests if request in wanted.pci_requests]
+        repeated_requests = [request for request in claim.spec.pci_requests if request in wanted.pci_requests]
         devices = tuple(
             replace(each, status=Status.UNAVAILABLE)
-            if any(could_serve(pool, request) for request in kept for pool in pools_of([each]))
+            if any(could_serve(pool, request) for request in repeated_requests for pool in pools_of([each]))
             else each
             for each in devices
         )
-    # Relatives stay blocked: both claims exist until the resize is confirmed.
+    # Related functions (a device's PF or VFs) stay blocked: both claims exist until the resize is confirmed.
     freed = (
         replace(each, status=Status.AVAILABLE, instance_uuid=None) if each.claim_uuid == claim.uuid else each
         for each in devices

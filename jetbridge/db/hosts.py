@@ -68,14 +68,14 @@ def forget(conn: Connection, host: str, *, now: datetime) -> None:
         compute_nodes.lock(conn, node.id)  # a later claim finds no host, and an earlier one is seen below
     except HostNotFound:
         node = None
-    held = {server.uuid for server in servers.of_host(conn, host)}
+    server_uuids = {server.uuid for server in servers.of_host(conn, host)}
     if node is not None:
-        held |= {claim.server.uuid for claim in claims.of_node(conn, node.id) if claim.live}
-    if held:
-        raise HostInUse(host=host, servers=some(held, MAX_NAMED))
-    if stored := [each.id for each in volumes.listing(conn, host=host)]:
+        server_uuids |= {claim.server.uuid for claim in claims.of_node(conn, node.id) if claim.live}
+    if server_uuids:
+        raise HostInUse(host=host, servers=some(server_uuids, MAX_NAMED))
+    if volume_ids := [each.id for each in volumes.listing(conn, host=host)]:
         raise HostInUse(
-            f"Host {host} has volumes or snapshots ({some(stored, MAX_NAMED)}): delete them first. If the host is"
+            f"Host {host} has volumes or snapshots ({some(volume_ids, MAX_NAMED)}): delete them first. If the host is"
             " gone for"
             " good, use `openstack volume delete --force`."
         )

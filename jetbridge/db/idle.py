@@ -73,10 +73,10 @@ class _IdleCloser:
         with self._lock:
             self._timer_runs = False
             if not self._checkouts:  # a checkout in progress may have an entry that is not yet marked as in use
-                idle = [(at, entry) for entry, at in self._returned_at.items() if not entry.in_use]
+                idle = [(returned_at, entry) for entry, returned_at in self._returned_at.items() if not entry.in_use]
                 oldest_first = sorted(idle, key=lambda pair: (pair[1].dbapi_connection is not None, pair[0]))
-                for at, entry in oldest_first[:-1]:
-                    if time.monotonic() - at >= IDLE_SECONDS:
+                for returned_at, entry in oldest_first[:-1]:
+                    if time.monotonic() - returned_at >= IDLE_SECONDS:
                         del self._returned_at[entry]
                         entry.close()
             self._start_timer()

@@ -43,10 +43,10 @@ def disk_owners(conn: Connection, image_id: str) -> list[ImageUser]:
 def _base_image_users(conn: Connection, image_id: str) -> Iterator[ImageUser]:
     for row in conn.execute(_EXISTING_SERVERS.where(_i.image_ref == image_id)):
         yield _user(row, Use.BASE)
-    kept = sa.or_(_c.role != Role.RELEASED.value, _c.keep_disk)
+    claim_has_disk = sa.or_(_c.role != Role.RELEASED.value, _c.keep_disk)
     for query, spec in (
         (_EXISTING_SERVERS.join(request_specs, _s.instance_uuid == _i.uuid), _s.spec),
-        (_EXISTING_SERVERS.join(claims, _c.instance_uuid == _i.uuid).where(kept), _c.request_spec),
+        (_EXISTING_SERVERS.join(claims, _c.instance_uuid == _i.uuid).where(claim_has_disk), _c.request_spec),
     ):
         for row in conn.execute(query.add_columns(spec.label("spec")).where(spec.contains(image_id, autoescape=True))):
             if _spec_uses_image(decoded(row.spec), image_id):

@@ -170,20 +170,21 @@ class _Vgpu(DeviceKind):
             yield str(each.server), {"uuid": each.uuid, "type": each.type, "held_as": each.held_as}
 
     def counts(self, conn: Connection, only: int | None) -> Iterator[tuple[int, DeviceGroup, int]]:
-        nodes, parsed, in_use = None if only is None else [only], cache(decoded), Counter[tuple[int, str, str]]()
-        for node, name, kind, _, count in self._USED.rows(conn, nodes):
-            in_use[node, name, kind] += count
+        nodes, parse_types, in_use = None if only is None else [only], cache(decoded), Counter[tuple[int, str, str]]()
+        for node, name, vgpu_type, _, count in self._USED.rows(conn, nodes):
+            in_use[node, name, vgpu_type] += count
         for card in self._CARDS.rows(conn, nodes):
-            node, place = card.compute_node_id, "" if only is None else card.address or card.name
+            node, address = card.compute_node_id, "" if only is None else card.address or card.name
             if card.ids:  # an unhealthy card offers no vGPUs, so the card itself is counted
-                yield node, DeviceGroup(VGPU, product_name(*card.ids.split(":")), card.state, place), 1
-            for each in parsed(card.types):
+                yield node, DeviceGroup(VGPU, product_name(*card.ids.split(":")), card.state, address), 1
+            for each in parse_types(card.types):
                 used = in_use[node, card.name, each["type"]]
-                group = DeviceGroup(VGPU, each["name"] or each["type"], USED, place)
+                group = DeviceGroup(VGPU, each["name"] or each["type"], USED, address)
                 yield node, group, used
                 yield node, group._replace(state=FREE), (each["total"] or 0) - used
 
     def inventories(self, conn: Connection, nodes: Collection[int] | None) -> Iterator[tuple[int, DeviceInventory]]:
+        """``withheld`` is the reason why a card offers no vGPUs, or None if it offers them."""
         cards, used = self._CARDS.rows(conn, nodes), Counter[tuple[int, str, str]]()
         for node, name, _, resource_class, count in self._USED.rows(conn, nodes) if cards else ():
             used[node, name, resource_class] += count

@@ -1,4 +1,7 @@
-"""Stores orphaned guest folders: those on a host that belong to no claim. Writers hold the host's lock."""
+"""Stores orphaned guest folders: those on a host that belong to no claim. Writers hold the host's lock.
+
+The column ``facts`` holds each folder's ``UnusedDisk`` as JSON.
+"""
 
 from __future__ import annotations
 

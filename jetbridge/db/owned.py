@@ -14,8 +14,10 @@ from jetbridge.errors import DatabaseUnusable
 class Owned:
     """The IDs of an installation's images and volumes, and the names of servers that an uninstall must consider.
 
-    ``shelved`` servers have an image as their only disk. ``busy`` ones have a running task. Those in ``elsewhere`` are
-    on joined hosts. The domain of a ``released`` one lacks its GPUs.
+    - ``shelved``: servers whose only disk is an image.
+    - ``busy``: servers with a running task.
+    - ``elsewhere``: servers on joined hosts.
+    - ``released``: servers that have given up their GPUs, so that their libvirt domain lacks them.
     """
 
     images: tuple[str, ...] = ()

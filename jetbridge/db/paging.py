@@ -64,12 +64,14 @@ def paged(
 def _after(order: list[tuple[ColumnElement[Any], Direction]], values: tuple[Any, ...]) -> ColumnElement[bool]:
     alternatives = []
     for index, (column, direction) in enumerate(order):
-        equal = [before == values[at] for at, (before, _) in enumerate(order[:index])]
-        further = column > values[index] if direction == "asc" else column < values[index]
-        alternatives.append(sa.and_(*equal, further))
+        equal = [earlier_column == values[position] for position, (earlier_column, _) in enumerate(order[:index])]
+        past_marker = column > values[index] if direction == "asc" else column < values[index]
+        alternatives.append(sa.and_(*equal, past_marker))
     # The redundant bound lets the database start its index scan at the marker.
-    first, direction = order[0]
-    return sa.and_(first >= values[0] if direction == "asc" else first <= values[0], sa.or_(*alternatives))
+    first_column, direction = order[0]
+    return sa.and_(
+        first_column >= values[0] if direction == "asc" else first_column <= values[0], sa.or_(*alternatives)
+    )
 
 
 def _never_null(column: sa.Column[Any]) -> ColumnElement[Any]:

@@ -74,6 +74,7 @@ _WITHHELD = FilterableQuery(
     .order_by(_t.id),
     _t.compute_node_id,
 )
+"""The unowned, unassignable devices that have a health problem or depend on other functions, as in an IOMMU group."""
 _KIND_COLUMNS = _t.compute_node_id, _t.vendor_id, _t.product_id, _t.dev_type, _t.resource_class
 _COUNTS = FilterableQuery(
     sa.select(
@@ -155,23 +156,30 @@ def save(
     Lock the host first (``compute_nodes.lock``). ``before`` holds the devices as read under that lock, by address. Only
     the columns that differ from it are written.
     """
-    at = now or utcnow()
+    timestamp = now or utcnow()
     devices = list(changed)
-    fresh = [device for device in devices if device.id is None and device.status is not Status.REMOVED]
-    kept = [device for device in devices if device.id is not None and device.status is not Status.REMOVED]
+    inserted = [device for device in devices if device.id is None and device.status is not Status.REMOVED]
+    updated = [device for device in devices if device.id is not None and device.status is not Status.REMOVED]
     removed = [device for device in devices if device.id is not None and device.status is Status.REMOVED]
     # Deleting first: the same save may replace a row by a new one at the same address.
     if removed:
-        conn.execute(_UPDATE.values(_deleted_values(at)), [{"row_id": device.id} for device in removed])
-    rows = [{"row_id": device.id, "updated_at": at, **_changes(device, before.get(device.address))} for device in kept]
-    for _, alike in groupby(rows, key=tuple):  # rows that change in the same columns
-        conn.execute(_UPDATE, list(alike))
-    stored = kept + [replace(device, status=Status.DELETED, instance_uuid=None, request_id=None) for device in removed]
-    if fresh:
-        conn.execute(pci_devices.insert(), [{"created_at": at, "deleted": 0, **_columns(device)} for device in fresh])
-        stored += _with_stored_ids(conn, fresh)
+        conn.execute(_UPDATE.values(_deleted_values(timestamp)), [{"row_id": device.id} for device in removed])
+    rows = [
+        {"row_id": device.id, "updated_at": timestamp, **_changes(device, before.get(device.address))}
+        for device in updated
+    ]
+    for _, same_columns in groupby(rows, key=tuple):  # rows that change in the same columns
+        conn.execute(_UPDATE, list(same_columns))
+    stored = updated + [
+        replace(device, status=Status.DELETED, instance_uuid=None, request_id=None) for device in removed
+    ]
+    if inserted:
+        conn.execute(
+            pci_devices.insert(), [{"created_at": timestamp, "deleted": 0, **_columns(device)} for device in inserted]
+        )
+        stored += _with_stored_ids(conn, inserted)
     for node in {device.compute_node_id for device in devices if _may_change_owner(device, before.get(device.address))}:
-        _HISTORY.sync(conn, at, node=node)
+        _HISTORY.sync(conn, timestamp, node=node)
     return stored
 
 
@@ -261,8 +269,8 @@ def existing(conn: Connection, compute_node_ids: Collection[int]) -> dict[int, l
             notes.setdefault(key, []).append(note)
     found: dict[int, list[Existing]] = {}
     for row in _COUNTS.rows(conn, compute_node_ids):
-        node, vendor_id, product_id, dev_type, resource_class, devices, free, waiting, reserved = row
-        counts = devices, int(free) - int(reserved), int(waiting), int(reserved)
+        node, vendor_id, product_id, dev_type, resource_class, devices, free, cleaning, reserved = row
+        counts = devices, int(free) - int(reserved), int(cleaning), int(reserved)
         own_notes = tuple(notes.get(tuple(row[:5]), ()))
         kind = Existing(vendor_id, product_id, DeviceType(dev_type), *counts, resource_class, own_notes)
         found.setdefault(node, []).append(kind)
@@ -273,8 +281,8 @@ def _changes(device: PciDevice, before: PciDevice | None) -> dict[str, Any]:
     columns = _columns(device)
     if before is None:
         return columns
-    known = _columns(before)
-    return {name: value for name, value in columns.items() if value != known[name]}
+    old_columns = _columns(before)
+    return {name: value for name, value in columns.items() if value != old_columns[name]}
 
 
 def _columns(device: PciDevice) -> dict[str, Any]:

@@ -109,8 +109,8 @@ def _installed_pool(
     resource_class: str | None,
 ) -> Pool:
     """Build the pool of a group's devices, free or not. Cached, because boots do not change it."""
-    facts = vendor_id, product_id, numa_node, DeviceType(dev_type), address, devices, decoded(tags), parent_ifname
-    return Pool(*facts, resource_class=resource_class)
+    pool_fields = vendor_id, product_id, numa_node, DeviceType(dev_type), address, devices, decoded(tags), parent_ifname
+    return Pool(*pool_fields, resource_class=resource_class)
 
 
 def _groups_from_sql(

@@ -100,15 +100,16 @@ def _purge(batch: Sequence[str], conn: Connection, *, dry_run: bool) -> tuple[in
         else:
             rows[table.name] = conn.execute(table.delete().where(condition)).rowcount
     if not dry_run:
-        kept = instance_extra.update().where(instance_extra.c.instance_uuid.in_(uuids))
-        conn.execute(kept.values(pci_requests=None, numa_topology=None, keypair=None))
+        remaining_extra = instance_extra.update().where(instance_extra.c.instance_uuid.in_(uuids))
+        conn.execute(remaining_extra.values(pci_requests=None, numa_topology=None, keypair=None))
     return len(uuids), rows
 
 
 def _in_cleanup(conn: Connection, uuids: Sequence[str]) -> set[str]:
     """Return the servers that a claim, device, port, image or operation still names.
 
-    A host that was down deletes a guest only if it finds the deleted server's row. A table that is not listed above counts too.
+    A host that was down deletes a guest only if it finds the deleted server's row. Every table with an
+    ``instance_uuid`` column is searched, except ``_PURGED_TABLES`` and ``_KEPT_TABLES``.
     """
     holders = (
         each

@@ -26,7 +26,14 @@ BEFORE_CLAIM = (SELECT_HOST, FOLLOW, WAIT, "bind-arqs", CLAIM, "roll-back", "sch
 
 
 class Entry(NamedTuple):
-    """A row of ``queue_entries``. ``parked`` says that its operation is in the step ``wait``."""
+    """A row of ``queue_entries``.
+
+    - ``shape`` is a key that is equal for requests that fit the same hosts.
+    - ``since`` is when the request began to wait, or None if it was admitted without waiting.
+    - ``compute_node_id`` is the host that was promised to the request at ``granted_at``.
+    - ``protected_at`` is when a smaller request first overtook this one.
+    - ``parked`` says that its operation is in the step ``wait``.
+    """
 
     instance_uuid: str
     operation_id: int
@@ -86,7 +93,7 @@ def lock(conn: Connection) -> None:
 
 
 def is_in_use(conn: Connection) -> bool:
-    """Return whether a request waits, or has waited and has yet to claim."""
+    """Return whether a request is waiting, or has left the queue but not yet claimed its host."""
     return conn.execute(_ANY_QUEUED).first() is not None
 
 

@@ -77,7 +77,7 @@ _RESERVED = sa.select(_r.instance_uuid, _r.amounts).where(_r.project_id == sa.bi
 
 
 def sizes(conn: Connection, project_id: str) -> Sequence[Any]:
-    """Return rows of server UUID, user id, vCPUs and memory. A released server has no vCPUs and no memory."""
+    """Return rows of server UUID, user id, vCPUs and memory. A server that holds only its disks counts 0 of both."""
     return conn.execute(_SIZES, {"project": project_id}).all()
 
 

@@ -124,14 +124,14 @@ def _find(
     rows = conn.execute(query if project_id is None else query.where(_t.project_id == project_id)).all()
     if not rows:
         return []
-    used = {node for row in rows for node in decoded(row.nodes)}
+    node_ids = {node for row in rows for node in decoded(row.nodes)}
     names = {
-        row.id: row.host for row in conn.execute(sa.select(_n.id, _n.host).where(_n.id.in_(used), _n.deleted == 0))
+        row.id: row.host for row in conn.execute(sa.select(_n.id, _n.host).where(_n.id.in_(node_ids), _n.deleted == 0))
     }
     found = []
     for row in rows:
         hosts = tuple(names.get(node, "") for node in decoded(row.nodes))
         spec = replace(request_specs.from_json(decoded(row.spec)), force_host=hosts[0] if row.pinned else None)
-        facts = row.start_at, row.end_at, hosts, row.created_at, row.missing, row.cancelled
-        found.append(Reservation(row.uuid, row.name, row.user_id, spec, decoded(row.amounts), *facts))
+        other_fields = row.start_at, row.end_at, hosts, row.created_at, row.missing, row.cancelled
+        found.append(Reservation(row.uuid, row.name, row.user_id, spec, decoded(row.amounts), *other_fields))
     return found

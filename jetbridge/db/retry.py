@@ -88,9 +88,9 @@ def failure_of(error: BaseException) -> Failure:
 
 
 def mark_lost(context: ExceptionContext, *, writes: bool) -> None:
-    """For SQLAlchemy's ``handle_error``: discard connections that a retry cannot use, where SQLAlchemy does not know the code.
+    """For SQLAlchemy's ``handle_error``: mark a connection as lost on error codes that SQLAlchemy does not recognise.
 
-    A writer also leaves a read-only server: after a failover, only a new connection reaches the primary.
+    A writer also disconnects from a read-only server: after a failover, only a new connection reaches the primary.
     """
     original = context.original_exception
     sqlstate = getattr(original, "sqlstate", None)

@@ -93,29 +93,29 @@ def conditions(wanted: ServerFilter) -> list[sa.ColumnElement[bool]]:
         _t.locked: wanted.locked,
         _t.power_state: None if wanted.power_state is None else int(wanted.power_state),
     }
-    found: list[sa.ColumnElement[bool]] = [column == value for column, value in equal.items() if value is not None]
+    clauses: list[sa.ColumnElement[bool]] = [column == value for column, value in equal.items() if value is not None]
     if wanted.availability_zone is not None:
-        of_host = sa.func.coalesce(aggregates.zone_of(_t.host), DEFAULT_ZONE)
-        found.append(sa.case((_t.host.is_(None), _t.availability_zone), else_=of_host) == wanted.availability_zone)
+        host_zone = sa.func.coalesce(aggregates.zone_of(_t.host), DEFAULT_ZONE)
+        clauses.append(sa.case((_t.host.is_(None), _t.availability_zone), else_=host_zone) == wanted.availability_zone)
     if wanted.deleted is False and wanted.uuids is None and wanted.project_id is None:
-        found.append(NOT_DELETED)
+        clauses.append(NOT_DELETED)
     elif wanted.deleted is not None:
-        found.append(_t.deleted != 0 if wanted.deleted else _t.deleted == 0)
+        clauses.append(_t.deleted != 0 if wanted.deleted else _t.deleted == 0)
     if wanted.name is not None:
-        found.append(sa.func.lower(_t.display_name).contains(wanted.name.lower(), autoescape=True))
+        clauses.append(sa.func.lower(_t.display_name).contains(wanted.name.lower(), autoescape=True))
     if wanted.uuids is not None:
-        found.append(_t.uuid.in_(sorted(wanted.uuids)))
+        clauses.append(_t.uuid.in_(sorted(wanted.uuids)))
     if wanted.vm_states is not None:
-        found.append(_t.vm_state.in_(sorted(state.value for state in wanted.vm_states)))
+        clauses.append(_t.vm_state.in_(sorted(state.value for state in wanted.vm_states)))
     if wanted.task_states is not None:
-        found.append(in_task_states(wanted.task_states))
-    touched = sa.func.coalesce(_t.updated_at, _t.created_at)
+        clauses.append(in_task_states(wanted.task_states))
+    last_changed = sa.func.coalesce(_t.updated_at, _t.created_at)
     if wanted.changes_since is not None:
-        found.append(touched >= wanted.changes_since)
+        clauses.append(last_changed >= wanted.changes_since)
     if wanted.changes_before is not None:
-        found.append(touched <= wanted.changes_before)
-    found += server_labels.tag_conditions(_t.uuid, wanted.tags, wanted.tags_any, wanted.not_tags, wanted.not_tags_any)
-    return found
+        clauses.append(last_changed <= wanted.changes_before)
+    clauses += server_labels.tag_conditions(_t.uuid, wanted.tags, wanted.tags_any, wanted.not_tags, wanted.not_tags_any)
+    return clauses
 
 
 def name_matcher(pattern: str) -> Callable[[str], bool]:

@@ -203,12 +203,12 @@ def find_uuids(conn: Connection, wanted: ServerFilter, page: Page = EVERYTHING) 
     query = sa.select(_t.uuid, _t.display_name).where(*conditions(wanted))
     if not (wanted.name_pattern or wanted.address_pattern):
         return tuple(conn.execute(_ordered(conn, query, page)).scalars())
-    matches = name_matcher(wanted.name_pattern or "")
+    name_matches = name_matcher(wanted.name_pattern or "")
     rows = conn.execute(_ordered(conn, query, replace(page, limit=None))).all()
     if wanted.address_pattern:
-        has, nics = name_matcher(wanted.address_pattern), interfaces.of_servers(conn, [row.uuid for row in rows])
-        rows = [row for row in rows if any(has(ip) for nic in nics.get(row.uuid, ()) for ip in nic.fixed_ips)]
-    return tuple(islice((uuid for uuid, name in rows if matches(name)), page.limit))
+        ip_matches, nics = name_matcher(wanted.address_pattern), interfaces.of_servers(conn, [row.uuid for row in rows])
+        rows = [row for row in rows if any(ip_matches(ip) for nic in nics.get(row.uuid, ()) for ip in nic.fixed_ips)]
+    return tuple(islice((uuid for uuid, name in rows if name_matches(name)), page.limit))
 
 
 def _ordered(conn: Connection, query: Select[Any], page: Page) -> Select[Any]:

@@ -1,4 +1,4 @@
-"""Reads the shares that hosts offer. Each host's inventory stores them in its row of ``compute_nodes``."""
+"""Reads the shares (dataset folders) that hosts offer. Each host's inventory stores them in its row of ``compute_nodes``."""
 
 from __future__ import annotations
 

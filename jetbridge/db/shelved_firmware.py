@@ -1,6 +1,7 @@
 """Stores a shelved server's firmware files beside the ID of the image that holds its disk.
 
-A shelved server that boots from a volume has no image, and uses its own UUID. So does an imported one until it is built.
+The server's UUID replaces the image ID as the key in two cases: a shelved server that boots from a volume, and an
+imported server that is not built yet.
 """
 
 from __future__ import annotations

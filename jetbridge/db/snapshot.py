@@ -52,16 +52,16 @@ def keep_revocations(copy: Path, current: Path) -> list[str] | None:
     Return the hosts that need a new token, including those that joined after the copy was made. Return None if
     the copy has joined hosts, but ``current`` is lost, damaged or of another installation.
     """
-    certificate, saved = _joined_hosts(copy)
+    certificate, backup_hosts = _joined_hosts(copy)
     if certificate is None:
         return []
-    current_certificate, latest = _joined_hosts(current)
+    current_certificate, current_hosts = _joined_hosts(current)
     if current_certificate != certificate:
-        return None if any(credential for credential, _ in saved.values()) else []
+        return None if any(credential for credential, _ in backup_hosts.values()) else []
     changed = {}
-    for host, (credential, joined_at) in latest.items():
-        saved_credential, saved_at = saved.get(host, (None, ""))
-        if credential != saved_credential and joined_at >= saved_at:  # ``current`` may be from an older backup
+    for host, (credential, joined_at) in current_hosts.items():
+        backup_credential, backup_joined_at = backup_hosts.get(host, (None, ""))
+        if credential != backup_credential and joined_at >= backup_joined_at:  # ``current`` may be from an older backup
             changed[host] = joined_at
     with closing(sqlite3.connect(copy)) as conn, conn:
         conn.executemany(

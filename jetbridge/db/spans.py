@@ -1,4 +1,7 @@
-"""Stores the trace spans of requests."""
+"""Stores the trace spans of requests.
+
+``seam`` is a span's kind of call, ``what`` its operation name, and ``essentials`` its attributes.
+"""
 
 from __future__ import annotations
 

@@ -78,10 +78,10 @@ def prepared(query: str) -> str:
     if any(token.kind == "end" for token in code):
         raise InvalidQuery(reason="it holds more than one statement; run them one by one")
     word = re.match(r"[\s(]*(\w*)", code[0].text)
-    first = word[1].upper() if word else ""
-    if code[0].kind != "code" or first not in READ_ONLY_KEYWORDS:
+    keyword = word[1].upper() if word else ""
+    if code[0].kind != "code" or keyword not in READ_ONLY_KEYWORDS:
         raise InvalidQuery(
-            reason=f"it begins with {first or code[0].text.strip()!r}; only {', '.join(READ_ONLY_KEYWORDS)} are run, since jetbridge sql "
+            reason=f"it begins with {keyword or code[0].text.strip()!r}; only {', '.join(READ_ONLY_KEYWORDS)} are run, since jetbridge sql "
             "never changes anything"
         )
     if any(token.kind == "code" and re.search(r"\binto\s+(outfile|dumpfile)\b", token.text, re.I) for token in code):
@@ -102,16 +102,16 @@ def _tokenize(query: str) -> Iterator[_Token]:
 def _without_prefixes(tokens: Sequence[_Token]) -> str:
     # A prefix and its table can be quoted separately, and so be in different tokens. Replace literals and comments with
     # placeholders, rewrite the whole text, then restore them.
-    kept: list[str] = []
+    masked_texts: list[str] = []
     text = ""
     for token in tokens:
         if token.kind in ("literal", "comment"):
-            text += f"\0{len(kept)}\0"
-            kept.append(token.text)
+            text += f"\0{len(masked_texts)}\0"
+            masked_texts.append(token.text)
         else:
             text += token.text.replace("\0", "")
     text = _QUOTED_PREFIX.sub("", _PREFIX.sub("", text))
-    return re.sub("\0(\\d+)\0", lambda match: kept[int(match[1])], text).strip()
+    return re.sub("\0(\\d+)\0", lambda match: masked_texts[int(match[1])], text).strip()
 
 
 def _run_on_sqlite(url: URL, query: str) -> QueryResult:

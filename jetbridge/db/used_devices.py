@@ -1,6 +1,6 @@
-"""Stores which functions need cleaning, and withholds every kind of device that gives access to them.
+"""Stores which functions need cleaning, and blocks the assignment of every device that gives access to them.
 
-Writers hold the host's lock.
+A ``Use`` records one PCI function that a guest has used. Writers hold the host's lock.
 """
 
 from __future__ import annotations
@@ -78,9 +78,9 @@ def _apply(conn: Connection, node_id: int, uses: Mapping[str, Use]) -> None:
         .where(accelerators.c.compute_node_id == node_id, _h.arq_uuid.is_(None), _h.condition.in_((_OK, _CLEANING)))
     )
     for handle in conn.execute(handles).all():
-        wanted = _CLEANING if exposed_by(uses.values(), devices, handle.address, handle.card) else _OK
-        if wanted != handle.condition:
-            conn.execute(attach_handles.update().where(_h.id == handle.id).values(condition=wanted))
+        new_condition = _CLEANING if exposed_by(uses.values(), devices, handle.address, handle.card) else _OK
+        if new_condition != handle.condition:
+            conn.execute(attach_handles.update().where(_h.id == handle.id).values(condition=new_condition))
 
 
 def inherit(conn: Connection, node_id: int, host: str) -> None:

@@ -1,4 +1,4 @@
-"""Stores filter results. Hosts with the same result share a row."""
+"""Stores verdicts: the results of the scheduler's filters. Hosts with the same result share a row."""
 
 from __future__ import annotations
 

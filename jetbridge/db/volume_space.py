@@ -26,7 +26,7 @@ _FOLDER = sa.select(volume_folders).where(_f.host == sa.bindparam("host"))
 
 @dataclass(frozen=True)
 class VolumeFolder:
-    """``separate_gb`` is the size of its file system, unless the guests' disks share that."""
+    """A host's folder for volumes. ``separate_gb`` is its file system's size, or None if the guests' disks share it."""
 
     separate_gb: int | None = None
     problem: str | None = None
@@ -65,18 +65,21 @@ def add_reserved(conn: Connection, node: ComputeNode, added_gb: int) -> None:
 
 def capacities(conn: Connection, nodes: list[ComputeNode]) -> dict[str, Capacity]:
     """Return the capacity of one host, or of many."""
-    only = nodes[0] if len(nodes) == 1 else None
+    single_node = nodes[0] if len(nodes) == 1 else None
     sizes = sa.select(_v.host, _SIZE).group_by(_v.host)
-    used = {host: int(size) for host, size in conn.execute(sizes.where(_v.host == only.host) if only else sizes)}
+    used = {
+        host: int(size)
+        for host, size in conn.execute(sizes.where(_v.host == single_node.host) if single_node else sizes)
+    }
     folders = {row.host: VolumeFolder(row.separate_gb, row.problem) for row in conn.execute(sa.select(volume_folders))}
-    claimed = compute_nodes.usage(conn, [only.id] if only else None)
+    claimed = compute_nodes.usage(conn, [single_node.id] if single_node else None)
     found = {}
     for node in nodes:
-        own, ratio = folders.get(node.host, VolumeFolder()), node.disk_allocation_ratio
-        if own.separate_gb is None:
-            guests = claimed[node.id].disk_gb if node.id in claimed else 0
-            free = (node.local_gb - node.reserved_disk_gb) * ratio - guests
+        volume_folder, ratio = folders.get(node.host, VolumeFolder()), node.disk_allocation_ratio
+        if volume_folder.separate_gb is None:
+            guest_disks_gb = claimed[node.id].disk_gb if node.id in claimed else 0
+            free = (node.local_gb - node.reserved_disk_gb) * ratio - guest_disks_gb
         else:
-            free = own.separate_gb * ratio - used.get(node.host, 0)
-        found[node.host] = Capacity(max(int(free), 0), own)
+            free = volume_folder.separate_gb * ratio - used.get(node.host, 0)
+        found[node.host] = Capacity(max(int(free), 0), volume_folder)
     return found

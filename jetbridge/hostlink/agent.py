@@ -36,7 +36,7 @@ class Cancelled(Exception):
 
 @dataclass
 class _Session:
-    """``running`` has each call's future, and the event that cancels it."""
+    """One connection to a controller. ``running`` maps each call's number to its future and its cancel event."""
 
     websocket: ClientConnection
     address: str
@@ -44,8 +44,9 @@ class _Session:
 
 
 class HostAgent:
-    """``parts`` implements the interfaces of ``calls.INTERFACES``, by name. ``threads`` runs the calls.
+    """Keeps a session with a controller open, and runs its calls on ``threads``.
 
+    ``parts`` maps each name in ``calls.INTERFACES`` to the object that implements it.
     ``on_change`` receives a line whenever the link's state changes.
     """
 

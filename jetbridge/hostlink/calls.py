@@ -34,7 +34,7 @@ from jetbridge.virt.volumes import VolumeFiles
 
 @dataclass(frozen=True)
 class ImageRecord:
-    """The facts with which a host verifies an image's data."""
+    """The image metadata with which a host verifies an image's data."""
 
     id: str
     status: str
@@ -119,7 +119,7 @@ class OversizedReply(ValueError):
 
 @dataclass(frozen=True)
 class Call:
-    """``name`` is INTERFACE.METHOD. Decoding raises ``ValueError``."""
+    """One host call. ``name`` is INTERFACE.METHOD, and ``declared`` is that method. Decoding raises ``ValueError``."""
 
     name: str
     declared: Callable[..., Any]

@@ -31,7 +31,10 @@ class FilesProxy(Proxy, RemoteFiles):
 
 
 class _Snapshot(Proxy):
-    """Fetches ``expected`` at its first read, and adds all its reads to ``reads``."""
+    """A read cache. Its first read prefetches ``expected``, the previous snapshot's reads, in one call.
+
+    It records its own reads in ``reads``, for the next snapshot.
+    """
 
     def __init__(self, link: Link, expected: set[_Read], reads: set[_Read]) -> None:
         super().__init__(link, "files")
@@ -50,10 +53,12 @@ class _Snapshot(Proxy):
     def _results(self) -> dict[_Read, Any]:
         results: dict[_Read, Any] = {}
         if self._expected:
-            wanted = [sorted(arguments for name, arguments in self._expected if name == method) for method in _READS]
+            arguments_by_method = [
+                sorted(arguments for name, arguments in self._expected if name == method) for method in _READS
+            ]
             with suppress(JetbridgeError):  # an agent may lack the call, or the reply be too large
-                replies = self._link.call(CALLS["batch.read"], *wanted)
-                for method, arguments, values in zip(_READS, wanted, replies, strict=True):
+                replies = self._link.call(CALLS["batch.read"], *arguments_by_method)
+                for method, arguments, values in zip(_READS, arguments_by_method, replies, strict=True):
                     results.update(((method, each), value) for each, value in zip(arguments, values, strict=False))
         # A folder with too many entries is listed again, so that the limit of a single call applies.
         return {

@@ -77,7 +77,10 @@ class _Pending:
 
 
 class Link:
-    """``tickets`` is the listener's table, by the digest of each secret. Calls block, and may come from any thread."""
+    """Sends calls to one host. Calls block, and may come from any thread.
+
+    ``tickets`` is the listener's table of unused stream tickets, keyed by the digest of their secret.
+    """
 
     def __init__(
         self,
@@ -158,15 +161,15 @@ class Link:
             asyncio.run_coroutine_threadsafe(close(), self._loop)
 
     async def receive(self) -> None:
-        """Read the host's messages until the session ends."""
-        tokens, last = float(BURST), time.monotonic()
+        """Read the host's messages until the session ends. A token bucket limits their rate."""
+        tokens, last_refill = float(BURST), time.monotonic()
         try:
             while not self.ended.is_set():
                 message = Message.decode(await self._websocket.recv())
                 is_reply = message.kind in ("result", "error")
                 (self._handle_reply if is_reply else self._handle_notification)(message)
                 cost, now = len(message.body) / REPLY_UNIT if is_reply else 1, time.monotonic()
-                tokens, last = min(BURST, tokens + PER_SECOND * (now - last)) - cost, now
+                tokens, last_refill = min(BURST, tokens + PER_SECOND * (now - last_refill)) - cost, now
                 if tokens < 0 or not is_reply:
                     await asyncio.sleep(max(-tokens / PER_SECOND, 0))
         except ConnectionClosed as error:

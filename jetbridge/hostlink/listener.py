@@ -125,10 +125,10 @@ class Listener:
             earlier.transport.abort()
         self._awaiting_hello[host] = connection
         try:
-            first = Message.decode(await asyncio.wait_for(connection.recv(), wire.HANDSHAKE_SECONDS))
-            if len(first.body) > wire.HELLO_BYTES:
+            hello = Message.decode(await asyncio.wait_for(connection.recv(), wire.HANDSHAKE_SECONDS))
+            if len(hello.body) > wire.HELLO_BYTES:
                 raise ValueError(f"more than {wire.HELLO_BYTES} bytes")
-            link = Link(host, credential, Hello.model_validate_json(first.body), connection, self._tickets)
+            link = Link(host, credential, Hello.model_validate_json(hello.body), connection, self._tickets)
         except (ValueError, TimeoutError, ConnectionClosed) as error:
             logger.warning("Host %s sent no valid hello: %a", host, str(error)[:200])
             return
@@ -144,14 +144,14 @@ class Listener:
             link.close("the controller is stopping")
 
     async def _stream(self, connection: ServerConnection, ticket: Ticket) -> None:
-        ours, theirs = socket.socketpair()
-        threading.Thread(target=ticket.run, args=(theirs,), name="host-stream", daemon=True).start()
+        bridge_end, ticket_end = socket.socketpair()
+        threading.Thread(target=ticket.run, args=(ticket_end,), name="host-stream", daemon=True).start()
         if ticket.link.ended.is_set():
-            ours.close()
+            bridge_end.close()
             return
         ticket.link.streams.add(connection)
         try:
-            await streams.bridge(connection, ours)
+            await streams.bridge(connection, bridge_end)
         finally:
             ticket.link.streams.discard(connection)
 

@@ -29,7 +29,7 @@ class Proxy:
         return partial(self._relay if method == "relay" else self._link.call, call)
 
     def _relay(self, call: Call, *positional: Any, **named: Any) -> tuple[int, str]:
-        """Offer the host's one-time port on this machine. A joined host accepts no connections from the network."""
+        """Forward a one-time port on this machine to the host's, because a joined host accepts no connections."""
         link, arguments = self._link, call.bind(*positional, **named)
         port, secret = link.call(call, **{**arguments, "address": LOOPBACK})
 
@@ -66,13 +66,13 @@ class DisksProxy(Proxy):
             link.call(CALLS["disks.fetch"], source, Remote(link.host), folder, base, progress)
             return
         try:
-            origin = connect_to(relay.address, relay.port, relay.secret)
+            source_socket = connect_to(relay.address, relay.port, relay.secret)
         except OSError as error:
             raise HypervisorError(operation="copying the disk", host=link.host, reason=str(error)) from error
-        with origin, link.ticket(partial(copy_both_ways, origin)) as ticket:
-            local = Relay(LOOPBACK, *link.call(CALLS["transfers.listen"], ticket.secret))
-            passed = Remote(remote.address, relay=local, min_free_mb=remote.min_free_mb)
-            link.call(CALLS["disks.fetch"], source, passed, folder, base, progress)
+        with source_socket, link.ticket(partial(copy_both_ways, source_socket)) as ticket:
+            host_relay = Relay(LOOPBACK, *link.call(CALLS["transfers.listen"], ticket.secret))
+            remote_for_host = Remote(remote.address, relay=host_relay, min_free_mb=remote.min_free_mb)
+            link.call(CALLS["disks.fetch"], source, remote_for_host, folder, base, progress)
 
 
 class ConnectionProxy(Proxy):

@@ -70,7 +70,7 @@ class Hello(BaseModel):
 class _Error(BaseModel):
     code: str
     message: str
-    facts: dict[str, str | int | list[str] | None] = {}
+    facts: dict[str, str | int | list[str] | None] = {}  # the values in the error's message template
 
 
 def encode_error(error: Exception) -> bytes:
@@ -85,9 +85,11 @@ def decode_error(body: bytes) -> JetbridgeError:
     if len(body) > HELLO_BYTES:
         raise ValueError("an oversized error")
     sent = _Error.model_validate_json(body)
-    known = getattr(errors, sent.code, None)
-    kind = known if isinstance(known, type) and issubclass(known, JetbridgeError) else HypervisorError
-    error = kind(_printable(sent.message))
+    named_class = getattr(errors, sent.code, None)
+    error_class = (
+        named_class if isinstance(named_class, type) and issubclass(named_class, JetbridgeError) else HypervisorError
+    )
+    error = error_class(_printable(sent.message))
     error.facts = {name: _printable(value) if isinstance(value, str) else value for name, value in sent.facts.items()}
     return error
 

@@ -46,7 +46,7 @@ class InProcessBus:
         self._executor = executor
         self._hops = hops
         self._drain_seconds = drain_seconds
-        self._last_seconds = grace_seconds
+        self._grace_seconds = grace_seconds
         self._handlers: dict[tuple[str, str | None], Mapping[str, Handler]] = {}
         self._condition = threading.Condition()
         self._pending_casts = 0  # casts that were accepted and have not ended
@@ -132,7 +132,7 @@ class InProcessBus:
             logger.warning(
                 "Stopping with %d messages unfinished: those that wait for a worker are dropped", self._pending_casts
             )
-            self._condition.wait_for(lambda: self._pending_casts == 0, self._last_seconds)
+            self._condition.wait_for(lambda: self._pending_casts == 0, self._grace_seconds)
 
     def _handler(self, topic: str, method: str, server: str | None) -> Handler:
         with self._condition:

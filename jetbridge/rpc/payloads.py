@@ -98,7 +98,7 @@ class OpenTunnel(OneServer):
 class RunOperation(OneServer):
     operation_id: int
     kind: str
-    step: str  # for the journey; the database decides what runs
+    step: str  # only for the request's trace; the database decides what runs
 
 
 class SelectMove(OneServer):

@@ -164,9 +164,9 @@ class RabbitBus:
     # --- sending ---
 
     def _send(self, envelope: Envelope, topic: str, server: str | None, timeout: float | None = None) -> Any:
-        what = f"{topic}.{envelope.method}"
+        full_method = f"{topic}.{envelope.method}"
         if self._stopping and not getattr(self._handler_state, "depth", 0):
-            raise ServiceUnavailable(reason=f"The service is stopping: {what} was not sent")
+            raise ServiceUnavailable(reason=f"The service is stopping: {full_method} was not sent")
         if server is not None and not self._served(topic, server):
             raise unserved(topic, server)
         try:
@@ -177,7 +177,9 @@ class RabbitBus:
         except LookupError as error:
             raise unserved(topic, server) from error
         except ConnectionError as error:
-            raise ServiceUnavailable(reason=f"RabbitMQ can't be reached, {what} was not sent: {error}") from error
+            raise ServiceUnavailable(
+                reason=f"RabbitMQ can't be reached, {full_method} was not sent: {error}"
+            ) from error
 
     def _seconds_left(self) -> float:
         deadline = getattr(self._handler_state, "deadline", None)
@@ -239,8 +241,8 @@ class RabbitBus:
             if not is_call:
                 logger.error("Dropped %s to %s: %s", envelope.method, target, error, extra=extra)
             return wire.encode_error(error)
-        before = (getattr(self._handler_state, "depth", 0), getattr(self._handler_state, "deadline", None))
-        self._handler_state.depth, self._handler_state.deadline = before[0] + 1, envelope.deadline
+        outer_state = (getattr(self._handler_state, "depth", 0), getattr(self._handler_state, "deadline", None))
+        self._handler_state.depth, self._handler_state.deadline = outer_state[0] + 1, envelope.deadline
         try:
             with self._hops.continued(envelope.trace):
                 reply = run_handler(
@@ -257,7 +259,7 @@ class RabbitBus:
                 JetbridgeError(f"{target} failed in {envelope.method}: {type(error).__name__}: {error}")
             )
         finally:
-            self._handler_state.depth, self._handler_state.deadline = before
+            self._handler_state.depth, self._handler_state.deadline = outer_state
 
 
 def _queue_name(topic: str, server: str | None) -> str:

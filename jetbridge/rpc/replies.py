@@ -72,7 +72,7 @@ class Grant(TypedDict):
 
 class MoveCheck(TypedDict):
     refusal: str | None
-    rules: list[str]  # of the reasons for the refusal
+    rules: list[str]  # the rule name of each reason for the refusal
 
 
 class ImageRefusals(TypedDict):
@@ -155,9 +155,9 @@ class FleetChanges(TypedDict):
     added: list[str]
     removed: list[str]
     changed: list[str]
-    left_out: list[str]
-    kept: list[str]
-    waiting: list[str]
+    left_out: list[str]  # the file's hosts that this process does not serve
+    kept: list[str]  # removed hosts that still have servers
+    waiting: list[str]  # changed options that need a restart
 
 
 class HostListener(TypedDict):

@@ -63,13 +63,14 @@ def decode_reply(reply: Any) -> dict[str, Any]:
 
 def decode_error(encoded: Mapping[str, Any]) -> JetbridgeError:
     """Rebuild an error. A code that this version does not know becomes a plain ``JetbridgeError``."""
-    known = _error_classes().get(str(encoded["code"]), JetbridgeError)
-    error = known(str(encoded["message"]))
+    error_class = _error_classes().get(str(encoded["code"]), JetbridgeError)
+    error = error_class(str(encoded["message"]))
     error.facts = dict(encoded["facts"])
     return error
 
 
 def _plain_facts(facts: Mapping[str, Any]) -> dict[str, Any]:
+    """Convert an error's ``facts``, the values in its message template, to JSON values."""
     plain = {}
     for name, value in facts.items():
         try:

@@ -10,7 +10,7 @@ from typing import Any
 
 
 def machine_addresses(*, ipv6: bool) -> list[str]:
-    """Return the lasting global addresses. Those on the interface of a default route come first."""
+    """Return the global addresses that are not temporary. Those on the interface of a default route come first."""
     routes = [*_ip("route", "show", "default"), *_ip("-6", "route", "show", "default")]
     return ordered_addresses(_ip("address", "show", "up"), [route.get("dev") for route in routes], ipv6=ipv6)
 

@@ -232,7 +232,7 @@ class Agents:
         settings = next(iter(new_agents.values())).host.settings
         # Use separate threads: the bus's workers may have hundreds of builds queued.
         threads = ThreadPoolExecutor(min(len(new_agents), settings.workers), thread_name_prefix="start")
-        unresumed = {}
+        failed_resumes = {}
         with resources.reports.paused():
             try:
                 for name, outcome in [
@@ -240,18 +240,18 @@ class Agents:
                     for name, agent in new_agents.items()
                 ]:
                     with naming_host(name):
-                        unresumed[name] = outcome.result()
+                        failed_resumes[name] = outcome.result()
             finally:
                 threads.shutdown(cancel_futures=True)
         self._agents.update(new_agents)
         self._served.update(new_agents)
         interval = max(settings.update_resources_interval, 1)
-        first_round = max(interval, len(new_agents) / settings.hosts_max_passes_per_second)
+        stagger_seconds = max(interval, len(new_agents) / settings.hosts_max_passes_per_second)
         for number, agent in enumerate(new_agents.values()):
             agent.resume_workflows(dead)  # after all agents serve: a step may call another host of this process
             # Stagger the passes over the interval, so that a thousand hosts do not resync at once.
-            self._schedule_passes(agent, interval, after=first_round * (number + 1) / len(new_agents))
-            self._resume_later(agent.host.name, unresumed[agent.host.name], resume.RETRY_SECONDS)
+            self._schedule_passes(agent, interval, after=stagger_seconds * (number + 1) / len(new_agents))
+            self._resume_later(agent.host.name, failed_resumes[agent.host.name], resume.RETRY_SECONDS)
         resources.retire_removed_hosts()
 
     def _resume_later(self, host: str, failed: resume.Failed, pauses: Sequence[float]) -> None:
@@ -305,17 +305,17 @@ class Agents:
         The old agent, if any, handles messages until the new one does, and continues if the new one fails to start. A
         build that found no agent would count the host as failed.
         """
-        before = self._agents.get(agent.host.name)
-        if before is None:
+        old_agent = self._agents.get(agent.host.name)
+        if old_agent is None:
             self.start([agent])
             return
         self._resources.ticker.remove(f"host {agent.host.name}")
-        before.hand_over()
+        old_agent.hand_over()
         try:
             self.start([agent])
         except BaseException:
-            before.resume_background_work()
-            self._schedule_passes(before, max(before.host.settings.update_resources_interval, 1), after=0)
+            old_agent.resume_background_work()
+            self._schedule_passes(old_agent, max(old_agent.host.settings.update_resources_interval, 1), after=0)
             raise
 
 

@@ -139,8 +139,8 @@ class AllInOne(Process):
         assert self.agents is not None
         with self.database.read() as conn:
             known = services.hosts_of(conn, services.COMPUTE) - host_credentials.listing(conn).keys()
-        left = sorted(host for host in known if host not in self.agents)
-        if not left:
+        unserved = sorted(host for host in known if host not in self.agents)
+        if not unserved:
             return
         source = f"the fleet file {self._fleet.path}" if self._fleet else "this machine"
         if not (self._fleet or self._runs_guests):
@@ -152,7 +152,7 @@ class AllInOne(Process):
             " keep installations"
             " apart by --state-dir",
             source,
-            some(left, MAX_NAMED),
+            some(unserved, MAX_NAMED),
         )
 
     def _start_control_plane(self) -> tuple[SchedulerManager, ConductorTasks]:

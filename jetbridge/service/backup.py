@@ -95,16 +95,16 @@ def _snapshot_when_idle(
     source: Path, target: Path, progress: Callable[[str], None], timeout: float | None
 ) -> str | None:
     """Copy the database between operations. After a restore, an unfinished operation would run again."""
-    started, awaited = time.monotonic(), None
+    started, last_reported = time.monotonic(), None
     while (revision := snapshot(source, target)) and timeout is not None and (busy := servers_with_tasks(target)):
         if time.monotonic() - started >= timeout:
             raise Conflict(
                 f"No backup was written: server {busy[0]} still has an operation in progress after {timeout:g} s."
                 " Start the service if it is stopped. Otherwise retry later, raise --timeout, or add --force."
             )
-        if awaited != busy[0]:
-            awaited = busy[0]
-            progress(f"waiting for the operation of server {awaited}; it can end only while the service runs")
+        if last_reported != busy[0]:
+            last_reported = busy[0]
+            progress(f"waiting for the operation of server {last_reported}; it can end only while the service runs")
         time.sleep(RETRY_SECONDS)
     return revision
 

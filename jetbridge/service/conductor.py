@@ -9,7 +9,7 @@ class ConductorProcess(SeparateProcess):
     """The conductor process. It recovers the operations of dead processes, never those whose owner has a heartbeat."""
 
     role = "conductor"
-    call_workers = 256  # each joined host that does not answer holds a few
+    call_workers = 256  # each unresponsive joined host blocks a few of these threads
 
     def _start(self) -> str:
         self._open()

@@ -23,7 +23,7 @@ logger = logging.getLogger(__name__)
 SWEEP_SECONDS = 1.0
 WARNING_SECONDS = 60.0
 DESCRIPTORS_PER_CONNECTION = 4
-"""The socket, an image file or console relay, and as many again for the rest of the process."""
+"""One for the socket, one for an image file or console relay, and two spare for the rest of the process."""
 _SCOPE_KEY = "connection"
 
 
@@ -57,7 +57,7 @@ class Connections:
         self._keep_alive = keep_alive
         self._open: set[_Connection] = set()
         self._deadlines: dict[_Connection, float] = {}
-        """The connections that wait for their client, longest first."""
+        """The deadlines of the connections that are waiting for their client. The longest waiter comes first."""
         self._sweeper: asyncio.TimerHandle | None = None
         self._next_warning = 0.0
 

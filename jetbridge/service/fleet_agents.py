@@ -113,42 +113,42 @@ class FleetAgents:
             return self._reload(context, bool(payload.get("check_only", False)))
 
     def _reload(self, context: RequestContext, check_only: bool) -> replies.FleetChanges:
-        whole = load_fleet(self._fleet.path)
-        fleet = self._select_hosts(whole)
-        wanted = {host.name: host for host in fleet.hosts}
-        settings = {name: self._settings(host) for name, host in wanted.items()}
-        added = [name for name in wanted if name not in self._hosts]
-        removed = [name for name in self._hosts if name not in wanted]
+        full_fleet = load_fleet(self._fleet.path)
+        fleet = self._select_hosts(full_fleet)
+        new_hosts = {host.name: host for host in fleet.hosts}
+        settings = {name: self._settings(host) for name, host in new_hosts.items()}
+        added = [name for name in new_hosts if name not in self._hosts]
+        removed = [name for name in self._hosts if name not in new_hosts]
         changed = [
             name
             for name, host in self._hosts.items()
-            if name in wanted and (wanted[name] != host or name not in self._agents)
+            if name in new_hosts and (new_hosts[name] != host or name not in self._agents)
         ]
         for name in (*added, *changed):
-            check_fleet_host(wanted[name])
-            self._check(wanted[name], settings[name])
-        left_out = [host.name for host in whole.hosts if host.name not in wanted]
-        waiting = self._options_needing_restart(fleet)
+            check_fleet_host(new_hosts[name])
+            self._check(new_hosts[name], settings[name])
+        left_out = [host.name for host in full_fleet.hosts if host.name not in new_hosts]
+        needing_restart = self._options_needing_restart(fleet)
         reply: replies.FleetChanges = {
             "added": added,
             "removed": removed,
             "changed": changed,
             "left_out": left_out,
             "kept": [],
-            "waiting": waiting,
+            "waiting": needing_restart,
         }
         if check_only:
             return reply
-        if waiting:
-            logger.warning("%s: changes to %s take effect after a restart", fleet.path, ", ".join(waiting))
+        if needing_restart:
+            logger.warning("%s: changes to %s take effect after a restart", fleet.path, ", ".join(needing_restart))
         with ExitStack() as undo:
             for name in changed:
-                before = self._hosts[name]
-                undo.callback(self._apply_host_change, before, self._settings(before))
-                self._apply_host_change(wanted[name], settings[name])
+                old_host = self._hosts[name]
+                undo.callback(self._apply_host_change, old_host, self._settings(old_host))
+                self._apply_host_change(new_hosts[name], settings[name])
             undo.pop_all()
         reply["kept"] = [name for name in removed if not self._remove(name)]
-        self._agents.start([self._open(wanted[name]) for name in added])
+        self._agents.start([self._open(new_hosts[name]) for name in added])
         self._fleet = fleet
         logger.info(
             "[%s] Fleet reloaded: %d hosts added, %d removed, %d changed",
@@ -160,11 +160,12 @@ class FleetAgents:
         return reply
 
     def _options_needing_restart(self, fleet: Fleet) -> list[str]:
-        before, now = self._startup_settings, fleet_settings(self._base, fleet)
+        at_startup, reloaded = self._startup_settings, fleet_settings(self._base, fleet)
         return [
             setting.label
             for setting in SETTINGS
-            if setting.field not in AGENT_FIELDS and getattr(before, setting.field) != getattr(now, setting.field)
+            if setting.field not in AGENT_FIELDS
+            and getattr(at_startup, setting.field) != getattr(reloaded, setting.field)
         ]
 
     def _open(self, host: FleetHost) -> ComputeAgent:

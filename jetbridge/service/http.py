@@ -95,14 +95,14 @@ def bind_socket(listen: str, port: int, options_to_change: str) -> socket.socket
     Raises ``JetbridgeError`` on failure, with the advice to change the options named in ``options_to_change``.
     """
     family = socket.AF_INET6 if ":" in listen else socket.AF_INET
-    found = socket.socket(family, socket.SOCK_STREAM)
-    found.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    bound = socket.socket(family, socket.SOCK_STREAM)
+    bound.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     try:
-        found.bind((listen, port))
+        bound.bind((listen, port))
     except OSError as error:
-        found.close()
+        bound.close()
         raise _listen_error(listen, port, error, options_to_change) from error
-    return found
+    return bound
 
 
 def _listen_error(listen: str, port: int, error: OSError, options_to_change: str) -> JetbridgeError:

@@ -55,7 +55,7 @@ def refuse_served(
     another machine counts as dead if it sends no heartbeat within ``seconds``.
     """
 
-    only = next(iter(hosts)) if hosts and len(hosts) == 1 else None  # each joined host asks for itself
+    only = next(iter(hosts)) if hosts and len(hosts) == 1 else None  # a joined host's session reads only its own row
 
     def others() -> dict[int, Service]:
         with database.read() as conn:
@@ -70,32 +70,32 @@ def refuse_served(
             and not _exited_locally(str(row.owner))
         }
 
-    first = others()
-    if not first:
+    initial = others()
+    if not initial:
         return
-    names = some([f"{row.binary} on {row.host}" for row in first.values()], MAX_NAMED)
+    names = some([f"{row.binary} on {row.host}" for row in initial.values()], MAX_NAMED)
     logger.info("%s: served by another process a moment ago; waiting up to %.0f s for a heartbeat", names, seconds)
     for _ in range(int(seconds / POLL_SECONDS) + 1):
         pause(POLL_SECONDS)
-        now = others()
-        alive = [row for key, row in now.items() if key in first and row.last_seen_up != first[key].last_seen_up]
+        latest = others()
+        alive = [row for key, row in latest.items() if key in initial and row.last_seen_up != initial[key].last_seen_up]
         if alive:
             machine, process, _ = str(alive[0].owner).rsplit(":", 2)
             raise ServedByAnother(services=names, process=f"number {process} on {machine}")
-        if not now.keys() & first.keys():
+        if not latest.keys() & initial.keys():
             return
 
 
 def _exited_locally(owner: str) -> bool:
     """Return whether ``owner`` was a process on this machine that has exited."""
     machine, _, rest = owner.partition(":")
-    number = rest.partition(":")[0]
-    if machine != socket.gethostname() or not number.isdecimal():
+    pid = rest.partition(":")[0]
+    if machine != socket.gethostname() or not pid.isdecimal():
         return False
-    if int(number) == os.getpid():
+    if int(pid) == os.getpid():
         return True  # its name differs from ours, so it is an earlier process with the same pid
     try:
-        state = Path(f"/proc/{number}/stat").read_text().rpartition(")")[2].split()[0]
+        state = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0]
     except OSError:
         return True
     return state in "ZX"

@@ -34,7 +34,7 @@ def named_by(settings: Settings) -> dict[Path, str]:
 
 
 def authority_key(files: Mapping[Path, str]) -> dict[Path, str]:
-    """Return the key of the authority that `init --listen` created. No option names it, and only root can read it."""
+    """Return the key of the certificate authority that `init --listen` created. No option names it, and only root can read it."""
     keys = (
         path.with_name("ca.key") for path, purpose in files.items() if purpose == AUTHORITY and path.match("tls/ca.pem")
     )

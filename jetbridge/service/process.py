@@ -157,7 +157,7 @@ class Process:
         self._limit_database_retries()
         try:
             with self.database.read() as conn:
-                return sum(build.owner == self._owner for build in operations.running(conn))
+                return sum(operation.owner == self._owner for operation in operations.running(conn))
         except DatabaseAway:
             return 0
 
@@ -385,13 +385,13 @@ class Process:
         self.database.write(beat)
 
     def _purge(self) -> None:
-        limit = utcnow() - timedelta(days=self.settings.keep_days)
+        cutoff = utcnow() - timedelta(days=self.settings.keep_days)
 
         def forget(conn: Connection) -> None:
-            verdicts.purge(conn, limit)
+            verdicts.purge(conn, cutoff)
             queue.purge(conn)
-            operations.purge(conn, limit)
-            spans.purge(conn, limit)
+            operations.purge(conn, cutoff)
+            spans.purge(conn, cutoff)
             commits.purge(conn, utcnow() - timedelta(seconds=HOUR))
 
         self.database.write(forget)

@@ -47,8 +47,8 @@ class StateDir:
             if url == self.database_url:
                 note.unlink(missing_ok=True)
             else:
-                place = "" if named_in is None else f"{Path(named_in).absolute()}\n"
-                note.write_text(f"{shown_url}\n{place}", encoding="utf-8")
+                config_line = "" if named_in is None else f"{Path(named_in).absolute()}\n"
+                note.write_text(f"{shown_url}\n{config_line}", encoding="utf-8")
 
     @property
     def restored(self) -> Path:

@@ -22,7 +22,10 @@ Submit = Callable[[Callable[[], None]], object]
 
 @dataclass
 class Task:
-    """Runs ``work`` every ``seconds``, never twice at once."""
+    """Runs ``work`` every ``seconds``, never twice at once.
+
+    ``rate`` limits task starts per second. ``slot`` numbers the 1/``rate`` second interval reserved for the next start.
+    """
 
     name: str
     seconds: float
@@ -61,10 +64,9 @@ class Ticker:
         self._monotonic = monotonic
         self._condition = threading.Condition()
         self._tasks: dict[str, Task] = {}
-        self._waiting: list[
-            tuple[float, int, Task]
-        ] = []  # a heap; removed and replaced tasks stay in it until they are due
-        self._slots: dict[int, Task] = {}  # the waiting tasks that have a rate, by their fraction of a second
+        # A heap of (due time, sequence number, task). Removed and replaced tasks stay in it until they are due.
+        self._waiting: list[tuple[float, int, Task]] = []
+        self._slots: dict[int, Task] = {}  # the waiting tasks that have a rate, by ``Task.slot``
         self._number = itertools.count()
         self._stopping = False
         self._thread: threading.Thread | None = None
@@ -84,9 +86,9 @@ class Ticker:
         Tasks with a ``rate``, which must be the same for all, are delayed so that at most that many start in a second.
         """
         with self._condition:
-            first = self._monotonic() + (seconds if after is None else after)
+            first_due = self._monotonic() + (seconds if after is None else after)
             self._tasks[name] = task = Task(name, seconds, work, submit=self._submit_override, rate=rate)
-            self._schedule(first, task)
+            self._schedule(first_due, task)
 
     def once(self, name: str, seconds: float, work: Callable[[], None]) -> None:
         """Run ``work`` after ``seconds``. A task of the same name is replaced."""
@@ -122,8 +124,8 @@ class Ticker:
                     return
                 due = self._pop_due(self._monotonic())
                 if not due:
-                    first = self._waiting[0][0] - self._monotonic() if self._waiting else 1.0
-                    self._condition.wait(max(first, 0.01))
+                    until_next_due = self._waiting[0][0] - self._monotonic() if self._waiting else 1.0
+                    self._condition.wait(max(until_next_due, 0.01))
                     continue
             for task in due:
                 self._dispatch(task)

@@ -35,7 +35,7 @@ pci_devices = Table(
     Column("switch", short_text(12)),  # PCIe, by address
     Column("extra_info", long_text(), nullable=False, default="{}"),
     Column("stale_update", long_text()),
-    Column("wiring", long_text()),
+    Column("wiring", long_text()),  # how its assignment depends on other functions: a pci.wiring.Wiring
     Column("problem", long_text()),
     Column("deleted", Integer, nullable=False, default=0),
     Column("deleted_at", moment()),
@@ -82,7 +82,7 @@ vgpu_cards = Table(
     Column("functions", Integer, nullable=False),
     Column("types", long_text(), nullable=False, default="[]"),
     Column("totals", long_text(), nullable=False, default="{}"),  # by resource class
-    Column("foreign_vgpus", long_text(), nullable=False, default="[]"),
+    Column("foreign_vgpus", long_text(), nullable=False, default="[]"),  # JSON: those not created by Jetbridge
     UniqueConstraint("compute_node_id", "name"),
 )
 
@@ -191,7 +191,7 @@ device_cleanings = Table(
     Column("compute_node_id", Integer, nullable=False),
     Column("address", short_text(12), nullable=False),
     Column("instance_uuid", short_text(36)),  # the previous owner
-    Column("state", short_text(16), nullable=False),  # running, done, failed, cut
+    Column("state", short_text(16), nullable=False),  # running, done, failed, cut (interrupted)
     Column("owner", short_text(255)),  # the process that runs it; None if an operator declared it clean
     Column("command", long_text()),
     Column("exit_code", Integer),
@@ -203,6 +203,7 @@ device_cleanings = Table(
     Index("ix_device_cleanings_device", "compute_node_id", "address"),
 )
 
+# The PCI functions that a guest has used and that need cleaning. See pci/used.py.
 used_devices = Table(
     "used_devices",
     metadata,

@@ -85,7 +85,7 @@ lost_disks = Table(
     metadata,
     Column("compute_node_id", Integer, primary_key=True, autoincrement=False),
     Column("folder", short_text(255), primary_key=True),
-    Column("facts", long_text(), nullable=False),
+    Column("facts", long_text(), nullable=False),  # JSON: an UnusedDisk
 )
 
 aggregates = Table(
@@ -145,10 +145,12 @@ placement_consumers = Table(
     Column("created_at", moment()),
 )
 
+# One row for each restore from a backup.
 restores = Table(
     "restores", metadata, Column("id", Integer, primary_key=True), Column("created_at", moment(), nullable=False)
 )
 
+# The hosts whose agent has yet to handle the last restore.
 restored_hosts = Table(
     "restored_hosts",
     metadata,

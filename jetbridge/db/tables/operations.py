@@ -66,6 +66,7 @@ instance_faults = Table(
     *timestamps(),
 )
 
+# The results of the scheduler's filters. Hosts with the same result share a row.
 verdicts = Table(
     "verdicts",
     metadata,
@@ -78,7 +79,7 @@ verdicts = Table(
     Column("text", long_text()),
     Column("details", long_text(), nullable=False, default="{}"),
     Column("host_count", Integer, nullable=False),
-    Column("hosts", long_text(), nullable=False),  # JSON list; long lists are cut and counted
+    Column("hosts", long_text(), nullable=False),  # JSON list, truncated if long; host_count is the full number
     Column("created_at", moment()),
 )
 
@@ -91,13 +92,13 @@ spans = Table(
     Column("parent_id", short_text(16)),  # None for the root span
     Column("request_id", short_text(64), index=True),
     Column("server", short_text(36), index=True),
-    Column("seam", short_text(16), nullable=False),  # REST, CAST, CALL, LIBRARY
+    Column("seam", short_text(16), nullable=False),  # the kind of call: REST, CAST, CALL, LIBRARY
     Column("source", short_text(255), nullable=False),
     Column("target", short_text(255), nullable=False),
-    Column("what", short_text(255), nullable=False),
+    Column("what", short_text(255), nullable=False),  # the operation name
     Column("started_at", moment(), nullable=False, index=True),
     Column("duration", Double, nullable=False),  # seconds
-    Column("essentials", long_text(), nullable=False, default="{}"),
+    Column("essentials", long_text(), nullable=False, default="{}"),  # JSON: the span's attributes
     Column("error", long_text()),
 )
 

@@ -49,9 +49,9 @@ instances = Table(
     Column("deleted_at", moment()),
     Column("folder", short_text(255)),
     Column("progress", Integer),
-    Column("stale_definition", Boolean),
+    Column("stale_definition", Boolean),  # the domain must be defined again before it starts
     Column("paused_on_full_disk", Boolean),
-    Column("footprint", short_text(16)),  # of the current claim; NULL means full
+    Column("footprint", short_text(16)),  # how much of its flavor the server holds; NULL means all
     Column("preempted_at", moment()),
     Column("shelved_image", short_text(36), index=True),
     *timestamps(),

@@ -71,11 +71,15 @@ def clean_device(machine: Machine, caller: Caller, *, address: str, mark: str) -
     settings = machine.settings()
     if settings.pci_cleaner is None:
         raise Forbidden("its configuration has no [pci]cleaner. Give it the agent's --config-file")
-    specs = parse_device_specs(settings.pci_device_spec, SysfsFacts(machine.files))
+    pci_specs = parse_device_specs(settings.pci_device_spec, SysfsFacts(machine.files))
     reports = host_report(pci_documents(machine.files), machine.files, host="this host")
-    lines = parse_accelerator_specs(settings.accelerator_device_spec, SysfsFacts(machine.files))
-    offered = [report for report in reports if any(spec.gives(report) for spec in specs)]
-    offered += [report for report in reports if (line := first_match(lines, report)) and line.mdev_type is None]
+    accelerator_specs = parse_accelerator_specs(settings.accelerator_device_spec, SysfsFacts(machine.files))
+    offered = [report for report in reports if any(spec.gives(report) for spec in pci_specs)]
+    offered += [
+        report
+        for report in reports
+        if (accelerator_spec := first_match(accelerator_specs, report)) and accelerator_spec.mdev_type is None
+    ]
     if not any(address in (report["address"], *report["iommu_members"]) for report in offered):
         raise Forbidden(f"no [accelerator]device_spec or [pci]device_spec offers the device {address!r}")
     return asdict(Cleaner(settings.pci_cleaner, settings.pci_cleaner_timeout).run(address, mark, caller.gone))

@@ -63,7 +63,7 @@ class _StoredCredentials:
 
 
 class JoinedHosts:
-    """``is_own`` says whether this process serves a host directly."""
+    """Accepts joined hosts and runs their sessions. ``is_own`` says whether this process serves a host directly."""
 
     def __init__(
         self, shared: AgentResources, settings: Settings, images: ImageStore, is_own: Callable[[str], bool]
@@ -111,23 +111,26 @@ class JoinedHosts:
         if listen in ("::", "0.0.0.0"):
             public = urlsplit(self._settings.api_public_endpoint or "").hostname
             names = [*filter(None, [public]), *machine_addresses(ipv6=listen == "::")[:8]] or ["127.0.0.1"]
-        own = [f"[{name}]:{self.port}" if ":" in name else f"{name}:{self.port}" for name in dict.fromkeys(names)]
-        return {"addresses": list(self._settings.hosts_addresses) or own, "certificate": certificate}
+        own_addresses = [
+            f"[{name}]:{self.port}" if ":" in name else f"{name}:{self.port}" for name in dict.fromkeys(names)
+        ]
+        return {"addresses": list(self._settings.hosts_addresses) or own_addresses, "certificate": certificate}
 
     def expect_hosts(self) -> None:
         """Let hosts reconnect before their operations are rolled back. Call this before the conductor's first pass.
 
-        Without a controller, joined hosts have no heartbeats. Those that were up when the last one stopped get more time.
+        Controllers write the heartbeats of joined hosts, so none are written while all controllers are down. This renews
+        the heartbeats of the hosts that were up when the last controller stopped.
         """
         down_time = self._settings.service_down_time
 
         def write(conn: Connection) -> None:
             joined = [host for host, each in host_credentials.listing(conn).items() if each.credential]
             agents = services.computes(conn, set(joined)).values()
-            last = max((each.last_seen_up for each in agents if each.last_seen_up), default=None)
-            if last and any(each.state in IN_PROGRESS for each in operations.unfinished(conn)):
+            last_heartbeat = max((each.last_seen_up for each in agents if each.last_seen_up), default=None)
+            if last_heartbeat and any(each.state in IN_PROGRESS for each in operations.unfinished(conn)):
                 services.extend_heartbeats(
-                    conn, [each.host for each in agents if each.is_alive(last, down_time)], utcnow()
+                    conn, [each.host for each in agents if each.is_alive(last_heartbeat, down_time)], utcnow()
                 )
 
         self._shared.database.write(write)
@@ -135,12 +138,12 @@ class JoinedHosts:
     def tick(self) -> None:
         """Open the port once a host has a token, end revoked sessions, and record the heartbeats of the others."""
         with self._shared.database.read() as conn:
-            known = host_credentials.listing(conn)
-        if known and self._listener is None:
+            credentials = host_credentials.listing(conn)
+        if credentials and self._listener is None:
             self.listen()
         owners = []
         for host, session in list(self.sessions.items()):
-            if host not in known or known[host].credential != session.link.credential:
+            if host not in credentials or credentials[host].credential != session.link.credential:
                 session.link.close("its credential was revoked or replaced")
             elif not session.link.ended.is_set():
                 owners.append(session.owner)

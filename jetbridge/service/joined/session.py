@@ -42,14 +42,14 @@ class Session:
         self.finished = threading.Event()
         self._settings, self._images = settings, images
         name, limits = f"host-{link.host}", (settings.workers, settings.workers, MAX_CALLERS)
-        work, copies, calls = (BoundedExecutor(limit, name) for limit in limits)
+        work, cleanings, calls = (BoundedExecutor(limit, name) for limit in limits)
         reports = BoundedExecutor(1, name, parent=shared.reporting)  # a report never calls the host
-        self._executors = (work, copies, calls, reports)
+        self._executors = (work, cleanings, calls, reports)
         self._resources = replace(
             shared,
             bus=SessionBus(shared.bus, link.host, work, calls),
             executor=work,
-            cleaning=copies,
+            cleaning=cleanings,
             reporting=reports,
             ticker=shared.ticker.with_submit(work.submit),
             owner=self.owner,
@@ -90,8 +90,8 @@ class Session:
             self._agents.remove(self.link.host)
             self._resources.bus.withdraw("compute", server=self.link.host)  # a failed start may have left handlers
             for wait in (False, True):
-                for lane in self._executors:
-                    lane.shutdown(wait)
+                for executor in self._executors:
+                    executor.shutdown(wait)
             with suppress(JetbridgeError):
                 self._resources.database.write(partial(services.clear_owner, owner=self.owner))
         finally:
@@ -128,16 +128,16 @@ class Session:
 
         connection: Any = ConnectionProxy(link)
         files: Any = FilesProxy(link)
-        fmpm = proxy("fabric_manager")
+        fabric_manager = proxy("fabric_manager")
         settings = sides.of_joined_host(
-            self._settings, link.host, hello.options, has_cleaner=hello.has_cleaner, has_fmpm=fmpm is not None
+            self._settings, link.host, hello.options, has_cleaner=hello.has_cleaner, has_fmpm=fabric_manager is not None
         )
         parts = HostParts(
             connection,
             files,
             JoinedImages(link, self._images),
             proxy("cleaner"),
-            fmpm,
+            fabric_manager,
             proxy("switch"),
             joined=True,
         )
