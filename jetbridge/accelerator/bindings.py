@@ -118,8 +118,8 @@ class ServerBindings:
         Nothing is deleted while the guest may still use the devices (see ``guest_gone``). Service errors are only
         logged.
         """
-        everything = self.of_server(server)
-        rows = [row for row in everything if not (keep_ports and row.port_id)]
+        all_rows = self.of_server(server)
+        rows = [row for row in all_rows if not (keep_ports and row.port_id)]
         if not rows:
             return True
         if any(row.attach_type is not None for row in rows):
@@ -130,7 +130,7 @@ class ServerBindings:
             )
             return False
         try:
-            gone = self._delete(server, rows, are_all=len(rows) == len(everything))
+            deleted = self._delete(server, rows, are_all=len(rows) == len(all_rows))
         except JetbridgeError as error:
             logger.warning(
                 "Accelerator requests of server %s are not deleted yet: %s",
@@ -139,8 +139,8 @@ class ServerBindings:
                 extra={"server": server},
             )
             return False
-        self.database.write(lambda conn: server_arqs.forget(conn, [row.id for row in gone]))
-        return len(gone) == len(rows)
+        self.database.write(lambda conn: server_arqs.forget(conn, [row.id for row in deleted]))
+        return len(deleted) == len(rows)
 
     def guest_gone(self, server: str, *, keep_ports: bool = False) -> None:
         """Record that the server's guest is gone, so that its accelerators can be released."""
@@ -153,14 +153,14 @@ class ServerBindings:
         client = self.require_client()
         if are_all and any(row.hostname is not None for row in rows):
             client.delete_of_server(server)
-        left = [row for row in rows if row.arq_uuid is not None and client.get(row.arq_uuid) is not None]
-        if left:
-            client.delete([str(row.arq_uuid) for row in left])
-            left = [row for row in left if row.arq_uuid is not None and client.get(row.arq_uuid) is not None]
+        remaining = [row for row in rows if row.arq_uuid is not None and client.get(row.arq_uuid) is not None]
+        if remaining:
+            client.delete([str(row.arq_uuid) for row in remaining])
+            remaining = [row for row in remaining if row.arq_uuid is not None and client.get(row.arq_uuid) is not None]
         intents = [row for row in rows if row.arq_uuid is None]
         if intents and not self._delete_unrecorded(client, intents):
-            left += intents
-        return [row for row in rows if row not in left]
+            remaining += intents
+        return [row for row in rows if row not in remaining]
 
     def _delete_unrecorded(self, client: AcceleratorClient, intents: Sequence[ServerArq]) -> bool:
         """Delete ARQs that were created but never recorded.
@@ -175,26 +175,29 @@ class ServerBindings:
         intent_ids = {intent.id for intent in intents}
         if any(row.arq_uuid is None and row.profile in profiles and row.id not in intent_ids for row in rows):
             return False
-        known = {row.arq_uuid for row in rows}
-        unknown = [arq for arq in candidates if arq.profile in profiles and arq.uuid not in known]
-        if not unknown:
+        recorded_uuids = {row.arq_uuid for row in rows}
+        unrecorded = [arq for arq in candidates if arq.profile in profiles and arq.uuid not in recorded_uuids]
+        if not unrecorded:
             return True
-        owner, created = _service_project(client, unknown[0].profile)
-        lost = [*created, *(arq.uuid for arq in unknown if owner is not None and arq.project_id == owner)]
-        if lost:
-            logger.warning("Deleting orphaned accelerator requests: %s", ", ".join(lost))
-            client.delete(lost)
+        service_project, created = _service_project(client, unrecorded[0].profile)
+        orphans = [
+            *created,
+            *(arq.uuid for arq in unrecorded if service_project is not None and arq.project_id == service_project),
+        ]
+        if orphans:
+            logger.warning("Deleting orphaned accelerator requests: %s", ", ".join(orphans))
+            client.delete(orphans)
         return True
 
     def _replace_intent(self, server: str, intent: ServerArq, rows: Sequence[ServerArq]) -> None:
         def write(conn: Connection) -> None:
-            before = server_arqs.of_server(conn, server)
-            done = [
+            stored = server_arqs.of_server(conn, server)
+            intent_ids = [
                 row.id
-                for row in before
+                for row in stored
                 if row.arq_uuid is None and row.profile == intent.profile and row.port_id == intent.port_id
             ]
-            server_arqs.forget(conn, done)
+            server_arqs.forget(conn, intent_ids)
             server_arqs.insert(conn, rows, now=self.now())
 
         self.database.write(write)

@@ -30,12 +30,12 @@ def deliver(
     """
     unknown = []
     for event in events:
-        noted = database.write(
+        arq = database.write(
             lambda conn, event=event: server_arqs.record_event(  # type: ignore[misc]
                 conn, event.instance_uuid, event.arq_uuid, event.status
             )
         )
-        if noted is None:
+        if arq is None:
             unknown.append(event)
             continue
         logger.info(
@@ -46,11 +46,11 @@ def deliver(
             event.status,
             extra={"request_id": context.request_id, "server": event.instance_uuid},
         )
-        if noted.hostname is None:
+        if arq.hostname is None:
             continue
         payload = {"server_uuid": event.instance_uuid, "name": NAME, "tag": event.arq_uuid, "status": event.status}
         try:
-            bus.cast(context, "compute", "external_event", payload, source=source, server=noted.hostname)
+            bus.cast(context, "compute", "external_event", payload, source=source, server=arq.hostname)
         except ServiceUnavailable as error:
-            logger.info("Could not notify host %s of %s: %s", noted.hostname, NAME, error)  # the host also polls
+            logger.info("Could not notify host %s of %s: %s", arq.hostname, NAME, error)  # the host also polls
     return tuple(unknown)

@@ -43,7 +43,7 @@ def declared(
     Raises ``InvalidConfiguration`` if the functions of a card differ in type, class or traits, since they share a
     provider.
     """
-    found: dict[str, tuple[Accelerator, AcceleratorSpec]] = {}
+    by_card: dict[str, tuple[Accelerator, AcceleratorSpec]] = {}
     by_address = {str(report["address"]): report for report in reports}
     for address, report in sorted(by_address.items()):
         spec = first_match(specs, report)
@@ -51,15 +51,15 @@ def declared(
             continue
         card = str(report.get("parent_addr") or address)
         handles = _handles(spec, address, new_id)
-        if card in found:
-            known, first_spec = found[card]
+        if card in by_card:
+            earlier, first_spec = by_card[card]
             if _kind(spec) != _kind(first_spec):
                 raise InvalidConfiguration(
                     f"{spec.text} matches {address}, and {first_spec.text} another function of the same card {card}: the"
                     " functions of one card need the same type, class and traits, because they share a resource"
                     " provider. Match them with one line, or leave some out"
                 )
-            found[card] = (replace(known, handles=(*known.handles, *handles)), first_spec)
+            by_card[card] = (replace(earlier, handles=(*earlier.handles, *handles)), first_spec)
             continue
         accelerator = Accelerator(
             uuid=new_id(),
@@ -75,8 +75,8 @@ def declared(
             traits=spec.traits_of(str(report["product_id"])),
             handles=handles,
         )
-        found[card] = (accelerator, spec)
-    return tuple(_without_pf_handle(accelerator) for accelerator, _ in found.values())
+        by_card[card] = (accelerator, spec)
+    return tuple(_without_pf_handle(accelerator) for accelerator, _ in by_card.values())
 
 
 def changes(known: Iterable[Accelerator], wanted: Iterable[Accelerator]) -> Changes:
@@ -120,12 +120,12 @@ def changes(known: Iterable[Accelerator], wanted: Iterable[Accelerator]) -> Chan
 
 
 def mark_held(wanted: Sequence[Accelerator], known: Sequence[Accelerator], held: Container[str]) -> list[Accelerator]:
-    """Mark the handles whose PCI address or stored mdev UUID is in ``held``."""
-    mdevs = {_handle_key(handle) for each in known for handle in each.handles if handle.uuid in held}
+    """Mark the handles whose PCI address or stored mdev UUID is in ``held`` (unhealthy or used elsewhere)."""
+    held_keys = {_handle_key(handle) for each in known for handle in each.handles if handle.uuid in held}
 
     def mark(handle: AttachHandle) -> AttachHandle:
-        taken = handle.address in held or _handle_key(handle) in mdevs
-        return replace(handle, condition=AcceleratorCondition.HELD) if taken else handle
+        is_held = handle.address in held or _handle_key(handle) in held_keys
+        return replace(handle, condition=AcceleratorCondition.HELD) if is_held else handle
 
     return [replace(each, handles=tuple(map(mark, each.handles))) for each in wanted]
 
@@ -169,24 +169,24 @@ def _merged(
     old: Sequence[AttachHandle], wanted: Sequence[AttachHandle]
 ) -> tuple[list[AttachHandle], list[AttachHandle]]:
     """Return the wanted handles merged with their stored state, and the stored handles that are no longer wanted."""
-    known = {_handle_key(handle): handle for handle in old}
+    unmatched = {_handle_key(handle): handle for handle in old}
     merged = []
     for handle in wanted:
-        before = known.get(_handle_key(handle))
-        same = before is not None and (before.attach_type, before.info) == (handle.attach_type, handle.info)
-        if before is None or (not same and before.arq_uuid is None):
-            if before is not None:
-                handle = replace(handle, id=before.id, uuid=before.uuid, accelerator_id=before.accelerator_id)
-                known.pop(_handle_key(handle))
+        stored = unmatched.get(_handle_key(handle))
+        same_definition = stored is not None and (stored.attach_type, stored.info) == (handle.attach_type, handle.info)
+        if stored is None or (not same_definition and stored.arq_uuid is None):
+            if stored is not None:
+                handle = replace(handle, id=stored.id, uuid=stored.uuid, accelerator_id=stored.accelerator_id)
+                unmatched.pop(_handle_key(handle))
             merged.append(handle)
-        elif same:
-            known.pop(_handle_key(handle))
+        elif same_definition:
+            unmatched.pop(_handle_key(handle))
             # A report of the host does not say whether the function is clean.
             awaits_cleaning = (
-                before.condition is AcceleratorCondition.CLEANING and handle.condition is AcceleratorCondition.OK
+                stored.condition is AcceleratorCondition.CLEANING and handle.condition is AcceleratorCondition.OK
             )
-            merged.append(before if awaits_cleaning else replace(before, condition=handle.condition))
-    return merged, list(known.values())
+            merged.append(stored if awaits_cleaning else replace(stored, condition=handle.condition))
+    return merged, list(unmatched.values())
 
 
 def _marked_lost(handle: AttachHandle) -> AttachHandle:

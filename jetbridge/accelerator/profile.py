@@ -79,31 +79,31 @@ def check_profile(name: str, groups: Sequence[Mapping[str, str]]) -> tuple[Mappi
 
 
 def _checked(profile: str, index: int, group: Mapping[str, str]) -> Mapping[str, str]:
-    where = f"Device profile {profile}, group {index}:"
-    kept: dict[str, str] = {}
+    prefix = f"Device profile {profile}, group {index}:"
+    normalised: dict[str, str] = {}
     for key, value in group.items():
         kind, _, name = key.partition(":")
         name, text = name.strip(), str(value).strip()
         if kind not in ("resources", "trait", "accel") or not name:
-            raise Invalid(f"{where} key {key!r}: write resources:CLASS, trait:TRAIT or accel:NAME.")
+            raise Invalid(f"{prefix} key {key!r}: write resources:CLASS, trait:TRAIT or accel:NAME.")
         if kind == "resources":
             if not is_resource_class(name):
                 raise Invalid(
-                    f"{where} {name!r} in {key!r} is not a resource class: use a standard one such as PGPU or FPGA,"
+                    f"{prefix} {name!r} in {key!r} is not a resource class: use a standard one such as PGPU or FPGA,"
                     " or CUSTOM_ followed by A to Z, 0 to 9 and underscores."
                 )
             if isinstance(value, bool) or not _AMOUNT.fullmatch(text) or int(text) == 0:
-                raise Invalid(f"{where} value {value!r} of {key}: write a whole number of at least 1.")
+                raise Invalid(f"{prefix} value {value!r} of {key}: write a whole number of at least 1.")
         elif kind == "trait":
             if not is_trait(name):
                 raise Invalid(
-                    f"{where} {name!r} in {key!r} is not a trait: use a standard one, or one that begins with CUSTOM_."
+                    f"{prefix} {name!r} in {key!r} is not a trait: use a standard one, or one that begins with CUSTOM_."
                 )
             if text not in ("required", "forbidden"):
-                raise Invalid(f"{where} value {value!r} of {key}: write required or forbidden.")
-        if f"{kind}:{name}" in kept:
-            raise Invalid(f"{where} key {kind}:{name} is repeated: write it once.")
-        kept[f"{kind}:{name}"] = text
-    if not any(key.startswith("resources:") for key in kept):
-        raise Invalid(f"{where} asks for no device: add a key such as 'resources:PGPU': '1'.")
-    return kept
+                raise Invalid(f"{prefix} value {value!r} of {key}: write required or forbidden.")
+        if f"{kind}:{name}" in normalised:
+            raise Invalid(f"{prefix} key {kind}:{name} is repeated: write it once.")
+        normalised[f"{kind}:{name}"] = text
+    if not any(key.startswith("resources:") for key in normalised):
+        raise Invalid(f"{prefix} asks for no device: add a key such as 'resources:PGPU': '1'.")
+    return normalised

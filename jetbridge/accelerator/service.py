@@ -161,7 +161,7 @@ class AcceleratorService:
             raise Invalid(
                 f"device_profile_group_id={group_id}: profile {profile.name} has groups 0 to {len(profile.groups) - 1}"
             )
-        wanted = [
+        new_arqs = [
             Arq(self._new_id(), ArqState.INITIAL, context.project, profile.name, index, group)
             for index, group in enumerate(profile.groups)
             if group_id in (None, index)
@@ -169,8 +169,8 @@ class AcceleratorService:
         ]
 
         def write(conn: Connection) -> tuple[Arq, ...]:
-            objects.ARQS.admit(conn, self._settings, context.project, len(wanted))
-            return arqs.create(conn, wanted)
+            objects.ARQS.admit(conn, self._settings, context.project, len(new_arqs))
+            return arqs.create(conn, new_arqs)
 
         return self._database.write(write)
 
@@ -329,17 +329,17 @@ def _assign_handle(conn: Connection, uuid: str) -> str | None:
         return f"host {arq.hostname} is gone"
     # Read it again under the host lock.
     accelerator = accelerators.get(conn, accelerator.uuid)
-    free, why = _free_handles(conn, accelerator, arq.instance_uuid)
+    free, refusal = _free_handles(conn, accelerator, arq.instance_uuid)
     # A resize binds again. Its server gets the same function back, and other servers take that one last.
-    last = holdings.last_accelerator_holders(conn, arq.hostname) if len(free) > 1 else {}
-    ranks = {key: -1 if holder == arq.instance_uuid else 1 for key, holder in last.items()}
+    last_holders = holdings.last_accelerator_holders(conn, arq.hostname) if len(free) > 1 else {}
+    ranks = {key: -1 if holder == arq.instance_uuid else 1 for key, holder in last_holders.items()}
     for handle in sorted(free, key=lambda each: ranks.get(each.uuid) or ranks.get(each.address, 0)):
         if accelerators.assign_handle(conn, handle.id, uuid):
             arqs.change(conn, uuid, ArqState.BOUND)
             accelerators.block_conflicting_devices(conn, accelerator.compute_node_id)
             return None
     arqs.change(conn, uuid, ArqState.BIND_FAILED)
-    return why or f"all of {accelerator.name} is taken"
+    return refusal or f"all of {accelerator.name} is taken"
 
 
 def _free_handles(
@@ -380,9 +380,9 @@ def _delete(conn: Connection, uuid: str, context: RequestContext) -> bool:
     arq = _check_delete(conn, context, uuid)
     if arq is None:
         return False
-    host = _lock_host(conn, arq)
+    node_id = _lock_host(conn, arq)
     _refuse_in_use(conn, uuid)
-    _release_handle(conn, arq, host)
+    _release_handle(conn, arq, node_id)
     return arqs.delete(conn, uuid)
 
 
@@ -394,10 +394,10 @@ def _lock_host(conn: Connection, arq: Arq) -> int | None:
     return node_id
 
 
-def _release_handle(conn: Connection, arq: Arq, host: int | None) -> None:
-    """Release the ARQ's handle. ``host`` is the result of ``_lock_host``."""
+def _release_handle(conn: Connection, arq: Arq, node_id: int | None) -> None:
+    """Release the ARQ's handle. ``node_id`` is the result of ``_lock_host``."""
     if arq.handle is None:
         return
     accelerators.release_handle(conn, arq.uuid, now=utcnow())
-    if host is not None:
-        accelerators.block_conflicting_devices(conn, host)
+    if node_id is not None:
+        accelerators.block_conflicting_devices(conn, node_id)

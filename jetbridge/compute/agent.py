@@ -296,9 +296,9 @@ class ComputeAgent:
             FollowUp.CLEAN: self._start_cleaning,
             FollowUp.REPORT: self._report_providers,
         }
-        for wanted, run in work.items():
-            if wanted in self.host.follow_ups:
-                self.host.follow_ups.discard(wanted)
+        for follow_up, run in work.items():
+            if follow_up in self.host.follow_ups:
+                self.host.follow_ups.discard(follow_up)
                 with suppress(HostNotFound):  # the host was removed meanwhile
                     run()
 

@@ -135,12 +135,14 @@ def _unknown_guests(host: AgentHost, domains: Sequence[DomainInfo], placed: Mapp
     folders = host.connection.folders
     owners = folders.owners()
     known = known_servers(host, [*(info.uuid for info in domains), *filter(None, owners.values())])
-    unknown = {name for name, owner in owners.items() if owner not in known and (owner or name not in placed.values())}
+    unknown_folders = {
+        name for name, owner in owners.items() if owner not in known and (owner or name not in placed.values())
+    }
     findings = []
     for info in domains:
-        has_folder = info.name in unknown and owners[info.name] in (None, info.uuid)
+        has_folder = info.name in unknown_folders and owners[info.name] in (None, info.uuid)
         if has_folder:
-            unknown.remove(info.name)
+            unknown_folders.remove(info.name)
         if info.uuid in known or info.uuid in owners.values():  # a domain that owns a folder is reported as a lost disk
             continue
         commands = _removal_commands(info)
@@ -148,7 +150,7 @@ def _unknown_guests(host: AgentHost, domains: Sequence[DomainInfo], placed: Mapp
             commands.append(shlex.join(["rm", "-r", str(folders.path(info.name))]))
         text = f"is not in the database and is left alone, with its devices. To remove it: {'; '.join(commands)}"
         findings.append(AuditFinding("domains", info.name, text, notice=not has_folder))
-    for name in sorted(name for name in unknown if name.startswith("instance-") and not owners[name]):
+    for name in sorted(name for name in unknown_folders if name.startswith("instance-") and not owners[name]):
         command = shlex.join(["rm", "-r", str(folders.path(name))])
         findings.append(AuditFinding("domains", name, f"is a guest folder without a server. To remove it: {command}"))
     return findings
@@ -160,44 +162,47 @@ def _allocation_findings(host: AgentHost, client: PlacementClient, view: HostVie
         records = providers.of_node(conn, node.id)
     if not node.reported:
         return [AuditFinding("allocations", host.name, "is not reported to Placement yet")]
-    live = {provider.uuid for provider in client.in_tree(node.uuid)}
+    in_placement = {provider.uuid for provider in client.in_tree(node.uuid)}
     findings = [
         AuditFinding("allocations", record.name, "is recorded as a provider but is missing from Placement")
         for record in records
-        if record.uuid not in live
+        if record.uuid not in in_placement
     ]
     allocated = client.provider_allocations(node.uuid)
-    found = classify_consumers(host, node, allocated)
-    busy = view.busy | found.moving
-    sizes = {
+    consumers = classify_consumers(host, node, allocated)
+    busy = view.busy | consumers.moving
+    required = {
         claim.consumer: server_resources(claim.spec.flavor, claim.topology)
         for claim in view.live.values()
         if not claim.overlaps
     }
     findings += [
-        AuditFinding("allocations", uuid, "has an orphaned allocation on this host") for uuid in sorted(found.orphans)
+        AuditFinding("allocations", uuid, "has an orphaned allocation on this host")
+        for uuid in sorted(consumers.orphans)
     ]
     findings += [
         AuditFinding("allocations", uuid, "has an allocation on the host but is not a known server")
-        for uuid in sorted(found.unknown)
+        for uuid in sorted(consumers.unknown)
     ]
     findings += [
         AuditFinding("allocations", uuid, "is on this host but has no allocation in Placement")
-        for uuid in sorted(found.lacking)
+        for uuid in sorted(consumers.lacking)
     ]
     findings += [
         AuditFinding(
             "allocations",
             uuid,
-            f"takes {_format_amounts(sizes[uuid])} of the host and has {_format_amounts(has)} of it allocated",
+            f"takes {_format_amounts(required[uuid])} of the host and has {_format_amounts(allocation)} of it allocated",
         )
-        for uuid, has in sorted(allocated.items())
-        if uuid in sizes and uuid not in busy and not sizes[uuid].items() <= has.items()
+        for uuid, allocation in sorted(allocated.items())
+        if uuid in required and uuid not in busy and not required[uuid].items() <= allocation.items()
     ]
     unused = _unused_providers(client, node.uuid, records)
     for driver in drivers_with(HasProviders, host.drivers):
         for record in records:
-            owned = driver.allocated(view, record) if record.kind == driver.kind and record.uuid in live else None
+            owned = (
+                driver.allocated(view, record) if record.kind == driver.kind and record.uuid in in_placement else None
+            )
             if owned or (owned is not None and record.uuid not in unused):
                 findings += _provider_findings(record, client, owned, busy, driver.noun)
     return findings

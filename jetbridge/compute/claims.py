@@ -1,4 +1,7 @@
-"""Reserves, activates and releases claims. Each is one transaction under the host's lock."""
+"""Reserves, activates and releases claims. Each is one transaction under the host's lock.
+
+A claim records the CPUs, memory, disk and devices that one server has on one host.
+"""
 
 from __future__ import annotations
 
@@ -55,7 +58,7 @@ def reserve(
     current claim no longer waits for a host.
     """
     shares.check_claim(host, wanted)
-    planned = {
+    reservations_by_kind = {
         driver.kind: driver.plan(context, wanted, selection) for driver in drivers_with(PlansReservation, host.drivers)
     }
     uuid, places_server = wanted.server.uuid, wanted.role is Role.CURRENT
@@ -74,7 +77,7 @@ def reserve(
         time_limits.start(tx.conn, claim, host.now())
         claims.create(tx.conn, claim, now=host.now(), current=predecessor)
         for driver in host.drivers:
-            planned.get(driver.kind, driver.reserve)(tx, claim, fit)
+            reservations_by_kind.get(driver.kind, driver.reserve)(tx, claim, fit)
         if places_server and fit.topology != wanted.spec.numa_topology:
             servers.set_numa_topology(tx.conn, uuid, fit.topology)
         in_transaction(tx.conn, fit)
@@ -92,8 +95,8 @@ def grow(
     selection: Selection,
     in_transaction: InTransaction,
 ) -> None:
-    """Give the reduced claim ``held`` the CPUs, memory and devices of ``wanted``. Raises like ``reserve``."""
-    planned = {
+    """Enlarge ``held``, a released server's claim, to the resources of ``wanted``. Raises like ``reserve``."""
+    reservations_by_kind = {
         driver.kind: driver.plan(context, wanted, selection) for driver in drivers_with(PlansReservation, host.drivers)
     }
 
@@ -103,7 +106,7 @@ def grow(
         time_limits.start(tx.conn, claim, host.now())
         claims.resize(tx.conn, claim)
         for driver in host.drivers:
-            planned.get(driver.kind, driver.reserve)(tx, claim, fit)
+            reservations_by_kind.get(driver.kind, driver.reserve)(tx, claim, fit)
         in_transaction(tx.conn)
 
     store.locked(host, context, held.compute_node_id, write)

@@ -118,39 +118,39 @@ def _copy(
         exported = host.bus.call(context, "compute", "export_disks", request, source=host.source, server=source_host)
     remote = Remote(exported["address"], host.settings.migration_ssh_command, exported["root"])
     files = [file for each in exported["files"] if only in (None, (file := DiskExport(**each)).name)]
-    is_foreign = source_host not in (None, host.name)
-    untrusted = is_foreign and exported.get("joined", False)
+    from_other_host = source_host not in (None, host.name)
+    untrusted = from_other_host and exported.get("joined", False)
     if untrusted:
         _require_own_files(host, source, files)
-    disks, links = host.connection.disks, taken_from is not None and source_host == host.name
+    disks, may_link = host.connection.disks, taken_from is not None and source_host == host.name
     host.connection.folders.create(target, server.uuid)
     _require_owner(host, server.uuid, target)
-    total, done = max(sum(file.size for file in files), 1), 0
+    total_bytes, done_bytes = max(sum(file.size for file in files), 1), 0
 
     def report(size: int, percent: int) -> None:
-        progress((100 * done + percent * size) // total)
+        progress((100 * done_bytes + percent * size) // total_bytes)
 
     copied = disks.measure(target)  # a file gets its name only after it is verified
     for file in files:
-        if file.name not in copied and not (links and disks.link(file, target)):
+        if file.name not in copied and not (may_link and disks.link(file, target)):
             base = _local_base_image(host, context, file, allowed=[server.image_ref] if untrusted else None)
-            merged = file.base is not None and base is None  # the disk and its base are both copied, then merged
-            if untrusted and merged:  # a forged storage ID would let the source choose any local file as the base
+            needs_merge = file.base is not None and base is None  # the disk and its base are both copied, then merged
+            if untrusted and needs_merge:  # a forged storage ID would let the source choose any local file as the base
                 file = replace(file, storage_id="")
             disks.clear_staging(target)
-            needed = 2 * (file.size + (file.base_size or 0)) if merged else file.size
+            needed = 2 * (file.size + (file.base_size or 0)) if needs_merge else file.size
             with (
                 space.copying(host, "copying the disks", needed),
                 host.hypervisor_span(context, "fetch_disk", server.uuid, file=file.name, bytes=str(file.size)),
             ):
-                if untrusted or (is_foreign and host.joined):  # a joined host has no SSH keys
-                    wanted = {**request, "name": file.name, "with_base": merged}
+                if untrusted or (from_other_host and host.joined):  # a joined host has no SSH keys
+                    open_request = {**request, "name": file.name, "with_base": needs_merge}
                     port = host.bus.call(
-                        context, "compute", "open_disk", wanted, source=host.source, server=source_host
+                        context, "compute", "open_disk", open_request, source=host.source, server=source_host
                     )
                     remote = Remote(str(source_host), relay=Relay(**port), min_free_mb=host.settings.min_free_disk_mb)
                 disks.fetch(file, remote, target, base, partial(report, file.size))
-        done += file.size
+        done_bytes += file.size
 
 
 def flatten(host: AgentHost, context: RequestContext, server: Server, storage: str) -> None:
@@ -179,12 +179,12 @@ def snapshot(
     _require_owner(host, server.uuid, storage)
     disks = host.connection.disks
     domain = host.connection.domain_by_uuid(server.uuid)
-    running = domain.name if domain and domain.state != "shutoff" else None
+    running_domain = domain.name if domain and domain.state != "shutoff" else None
     disks.clear_staging(storage)
-    with space.copying(host, space.SNAPSHOT, space.snapshot_bytes(host, storage, live=running is not None)):
+    with space.copying(host, space.SNAPSHOT, space.snapshot_bytes(host, storage, live=running_domain is not None)):
         try:
             with host.hypervisor_span(context, "snapshot_disk", server.uuid, image=image_id):
-                file = disks.snapshot(storage, running)
+                file = disks.snapshot(storage, running_domain)
             if host.joined:
                 _require_plausible_snapshot(host, server, file)
             progress(50)

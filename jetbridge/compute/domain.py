@@ -168,7 +168,7 @@ def domain_xml(host: AgentHost, context: RequestContext, claim: Claim, devices: 
 def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, tries: int = 1) -> None:
     """Start the guest, or quarantine the device that keeps it from starting.
 
-    Raises ``HypervisorError``. Its fact ``devices`` lists the claim's PCI functions that the hypervisor named.
+    Raises ``HypervisorError``. Its ``facts["devices"]`` lists the claim's PCI functions that the hypervisor named.
     """
     if claim.spec.footprint is Footprint.DISKS_ONLY:
         raise Conflict(f"Server {claim.server.uuid} is released. Use `openstack server start`, which claims for it.")
@@ -242,8 +242,8 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -
                 reason = f"{'; '.join(explanations)}. {error.facts.get('reason', error.message)}"
                 raise HypervisorError(operation="start_domain", host=host.name, reason=reason) from error
             # A device that its previous guest has not released yet must not be quarantined at the first attempt.
-            suspected = attempt == 1 and any(key in error.message for key in host.functions_of(claim))
-            if (attempt >= tries and not suspected) or not is_group_busy(error.message):
+            names_own_device = attempt == 1 and any(key in error.message for key in host.functions_of(claim))
+            if (attempt >= tries and not names_own_device) or not is_group_busy(error.message):
                 raise
             logger.warning(
                 "Server %s could not be started on host %s, and is tried again: %s",
@@ -258,16 +258,16 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -
 
 
 def _options(host: AgentHost, node: ComputeNode) -> GuestOptions:
-    facts = json.loads(node.cpu_info) if node.cpu_info else {}
+    cpu_info = json.loads(node.cpu_info) if node.cpu_info else {}
     return GuestOptions(
         virt_type=host.settings.virt_type,
         num_pcie_ports=host.settings.num_pcie_ports,
         vnc=host.settings.vnc_enabled,
         secure_boot=SECURE_BOOT in traits_of(node),
-        max_vcpus=facts.get("max_vcpus"),
-        address_bits=facts.get("address_bits"),
-        iommu_address_bits=facts.get("iommu_address_bits"),
-        arch=facts.get("arch") or "x86_64",
+        max_vcpus=cpu_info.get("max_vcpus"),
+        address_bits=cpu_info.get("address_bits"),
+        iommu_address_bits=cpu_info.get("iommu_address_bits"),
+        arch=cpu_info.get("arch") or "x86_64",
         shared_cpus=parse_cpu_set(host.settings.cpu_shared_set, "[compute]cpu_shared_set"),
     )
 

@@ -56,8 +56,8 @@ def known_guests(host: AgentHost, uuids: Iterable[str]) -> frozenset[str]:
     if not known:
         return known
     with host.database.read() as conn:
-        elsewhere = known.difference(servers.find_uuids(conn, ServerFilter(uuids=known, host=host.name)))
-        undeleted = servers.get_many(conn, list(elsewhere))
+        not_placed_here = known.difference(servers.find_uuids(conn, ServerFilter(uuids=known, host=host.name)))
+        undeleted = servers.get_many(conn, list(not_placed_here))
         unrecorded = {uuid for uuid, server in undeleted.items() if not _was_scheduled_to_host(conn, host, server)}
     if not (recorded := undeleted.keys() - unrecorded):
         return known - unrecorded
@@ -67,8 +67,10 @@ def known_guests(host: AgentHost, uuids: Iterable[str]) -> frozenset[str]:
         for name, uuid in folders.owners().items()
         if uuid in recorded and (undeleted[uuid].launched_at or folders.was_in_service(name))
     }
-    newer = {uuid for name, uuid in unrecorded_folders(host, used_folders).items() if uses_folder(host, uuid, name)}
-    return known - unrecorded - newer
+    newer_than_database = {
+        uuid for name, uuid in unrecorded_folders(host, used_folders).items() if uses_folder(host, uuid, name)
+    }
+    return known - unrecorded - newer_than_database
 
 
 def _was_scheduled_to_host(conn: Connection, host: AgentHost, server: Server) -> bool:
@@ -107,7 +109,7 @@ def holders_of(host: AgentHost, domains: Collection[DomainInfo]) -> Holders:
 
 
 def devices_of(host: AgentHost, domains: Iterable[DomainInfo]) -> Holders:
-    held: dict[str, DomainInfo] = {}
+    holders: dict[str, DomainInfo] = {}
     by_path: dict[str, DomainInfo] = {}
     for info in sorted(domains, key=lambda info: info.state in RUNNING):  # a running guest wins
         try:
@@ -115,21 +117,21 @@ def devices_of(host: AgentHost, domains: Iterable[DomainInfo]) -> Holders:
         except DomainNotFound:
             continue
         try:
-            held.update(dict.fromkeys((*hostdevs_of(xml), *mdevs_of(xml)), info))
+            holders.update(dict.fromkeys((*hostdevs_of(xml), *mdevs_of(xml)), info))
             by_path.update(dict.fromkeys(host_backed_paths(xml), info))
         except JetbridgeError as error:
             logger.warning("Domain %s on host %s can't be read: %s", info.name, host.name, error)
     if by_path:
         documents = [parse_node_device(document) for document in host.connection.node_devices()]
         addresses = paths_of(documents, host.files)
-        held.update({addresses[path]: info for path, info in by_path.items() if path in addresses})
-    return held
+        holders.update({addresses[path]: info for path, info in by_path.items() if path in addresses})
+    return holders
 
 
 def orphaned_domains(
     host: AgentHost, domains: Iterable[DomainInfo], here: Collection[str], busy: Collection[str]
 ) -> list[DomainInfo]:
-    """Return the domains of known servers that are neither ``here`` nor ``busy``."""
+    """Return the domains of known servers that have no claim on this host (``here``) and no operation (``busy``)."""
     candidates = [info for info in domains if info.uuid not in here and info.uuid not in busy]
     known = known_guests(host, (info.uuid for info in candidates))
     return [info for info in candidates if info.uuid in known]

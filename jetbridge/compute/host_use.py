@@ -19,7 +19,7 @@ RECHECK_SECONDS = (0.2, 0.8, 2.0)
 
 
 def require_unused(host: AgentHost, addresses: Collection[str], operation: str) -> None:
-    """Raise ``HypervisorError`` if the host uses one of the functions. Its fact ``devices`` lists them."""
+    """Raise ``HypervisorError`` if the host uses one of the functions. ``facts["devices"]`` lists them."""
     usage = read_usage(addresses, host.files)
     for seconds in RECHECK_SECONDS:
         if {use.kind for each in usage.values() for use in each.uses} != {UseKind.PROCESS}:

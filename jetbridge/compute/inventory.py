@@ -66,7 +66,9 @@ def _probe(host: AgentHost, drivers: Sequence[DiscoversDevices]) -> Probe:
     """Query the hypervisor. Change nothing."""
     try:
         node = _read_node(host)
-        names = tuple(HostNetwork(found.name, found.kind) for found in host.connection.networks() if found.active)
+        host_networks = tuple(
+            HostNetwork(found.name, found.kind) for found in host.connection.networks() if found.active
+        )
     except HypervisorError as error:
         return Probe(_empty_node(host), error=error.message)
     try:
@@ -74,9 +76,9 @@ def _probe(host: AgentHost, drivers: Sequence[DiscoversDevices]) -> Probe:
         scan = Scan(documents, host_report(documents, host.files, host=host.name))
         for driver in reversed(drivers):
             scan = driver.examine(scan)
-        return Probe(node, names, scan)
+        return Probe(node, host_networks, scan)
     except JetbridgeError as error:
-        return Probe(node, names, error=error.message)
+        return Probe(node, host_networks, error=error.message)
 
 
 def offered(capabilities: str, settings: Settings) -> HostResources:
@@ -98,9 +100,12 @@ def _read_node(host: AgentHost) -> ComputeNode:
     version = host.connection.version()
     resources = offered(host.connection.capabilities(), host.settings)
     virt_type = host.settings.virt_type
-    features, guests = host.connection.guest_cpu_features(virt_type), host.connection.domain_capabilities(virt_type)
-    traits = host_traits(resources, features, guests, version, virt_type)
-    info = {**resources.cpu_info, "traits": sorted(traits), "max_vcpus": max_vcpus(guests)}
+    features, domain_capabilities = (
+        host.connection.guest_cpu_features(virt_type),
+        host.connection.domain_capabilities(virt_type),
+    )
+    traits = host_traits(resources, features, domain_capabilities, version, virt_type)
+    info = {**resources.cpu_info, "traits": sorted(traits), "max_vcpus": max_vcpus(domain_capabilities)}
     if bits := iommu_address_bits(host.files):
         info["iommu_address_bits"] = bits
     foreign = _foreign_memory(host)

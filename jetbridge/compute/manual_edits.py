@@ -41,6 +41,8 @@ _LIFETIME_TEXTS = {
 
 @dataclass(frozen=True)
 class _Change:
+    """A manual change. With ``blocks``, it holds data, so operations that replace the guest folder are refused."""
+
     text: str
     scope: Scope
     blocks: bool = False

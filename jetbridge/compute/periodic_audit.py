@@ -11,6 +11,7 @@ from jetbridge.db import host_audits
 
 
 def record_audit(host: AgentHost) -> None:
-    kinds = Counter(each["ledger"] for each in audit_message(host)["findings"] if not each["notice"])
-    node, result = store.node(host), host_audits.HostAudit(host.now(), kinds)
+    # A finding's ``ledger`` is its category, and a ``notice`` is only informational.
+    findings_per_category = Counter(each["ledger"] for each in audit_message(host)["findings"] if not each["notice"])
+    node, result = store.node(host), host_audits.HostAudit(host.now(), findings_per_category)
     host.database.write(lambda conn: host_audits.save(conn, node.id, result))

@@ -1,4 +1,7 @@
-"""Disables, quarantines, enables and replaces PCI functions. The next inventory applies a change to every kind."""
+"""Disables, quarantines, enables and replaces PCI functions. The next inventory applies a change to every kind.
+
+A *hold* is the stored reason why a function is not offered: an administrator disabled it, or a guest failed to start.
+"""
 
 from __future__ import annotations
 
@@ -55,9 +58,11 @@ def replace_devices(host: AgentHost, context: RequestContext, server_uuid: str) 
         raise Conflict(f"Server {server_uuid} is running or busy. Stop it first: openstack server stop {server_uuid}")
     drivers, unhealthy = host.drivers_of(claim), problems(host).keys()
     for driver in drivers:
-        if not isinstance(driver, ReplacesDevices) and (fixed := unhealthy & set(driver.functions(claim).values())):
+        if not isinstance(driver, ReplacesDevices) and (
+            irreplaceable := unhealthy & set(driver.functions(claim).values())
+        ):
             raise Conflict(
-                f"{min(fixed)} provides {driver.noun} to server {server_uuid}, which cannot be replaced in place."
+                f"{min(irreplaceable)} provides {driver.noun} to server {server_uuid}, which cannot be replaced in place."
                 " Shelve and unshelve the server, or migrate it."
             )
     return [pair for each in drivers_with(ReplacesDevices, drivers) for pair in each.replace_unhealthy(context, claim)]

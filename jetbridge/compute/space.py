@@ -53,11 +53,11 @@ def snapshot_bytes(host: AgentHost, folder: str, *, live: bool) -> int:
 
     A snapshot is staged next to the disk and then uploaded. A live one is converted from a temporary backup.
     """
-    size, uploads = host.connection.disks.standalone_size(folder), host.image_files.upload_folder()
-    uploads_here = uploads is not None and host.connection.folders.shares_file_system(uploads)
-    if uploads is not None and not uploads_here:
-        require(host, SNAPSHOT, size, uploads)
-    return 2 * size if live or uploads_here else size
+    size, upload_folder = host.connection.disks.standalone_size(folder), host.image_files.upload_folder()
+    same_file_system = upload_folder is not None and host.connection.folders.shares_file_system(upload_folder)
+    if upload_folder is not None and not same_file_system:
+        require(host, SNAPSHOT, size, upload_folder)
+    return 2 * size if live or same_file_system else size
 
 
 def report(host: AgentHost) -> None:

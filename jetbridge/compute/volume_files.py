@@ -1,4 +1,7 @@
-"""Finds the files of the host's local volumes, and detects a volume folder whose disk is not mounted."""
+"""Finds the files of the host's local volumes, and detects a volume folder whose disk is not mounted.
+
+A volume's *note* is a JSON copy of its database row, stored beside its file for recovery.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Keeps the database's volumes in step with the host's volume folder. Nothing here deletes or changes a volume's data."""
+"""Keeps the database's volumes in step with the host's volume folder. Nothing here deletes or changes a volume's data.
+
+A volume's *note* is a JSON copy of its database row, stored beside its file for recovery.
+"""
 
 from __future__ import annotations
 
@@ -66,24 +69,24 @@ def _record(host: AgentHost, volume_id: str, note: str) -> None:
     """Record a volume from its file. The caller holds the volume's lock, so a concurrent delete cannot interfere."""
     if (size_gb := host.connection.volumes.size_gb(volume_id)) is None:
         return
-    found = {"host": host.name, "folder_id": host.connection.volumes.initialise(), "size_gb": size_gb}
-    noted = _volume_from_note(host, volume_id, note)
-    if volume := host.database.write(partial(_store, volume_id, noted, found, trusted=not host.joined)):
+    observed_fields = {"host": host.name, "folder_id": host.connection.volumes.initialise(), "size_gb": size_gb}
+    from_note = _volume_from_note(host, volume_id, note)
+    if volume := host.database.write(partial(_store, volume_id, from_note, observed_fields, trusted=not host.joined)):
         host.connection.volumes.store_note(volume_id, volume_files.note_of(host, volume))
 
 
 def _store(
-    volume_id: str, noted: LocalVolume | None, found: dict[str, Any], conn: Connection, *, trusted: bool
+    volume_id: str, from_note: LocalVolume | None, observed_fields: dict[str, Any], conn: Connection, *, trusted: bool
 ) -> LocalVolume | None:
     volume = volumes.find(conn, volume_id)
-    if volume is None and noted is not None:
-        logger.warning("%s of project %s was missing from the database, and is back", noted, noted.project_id)
-        return volumes.create(conn, replace(noted, **found))
-    if volume is None or volume.status != VolumeStatus.AVAILABLE or volume.host not in (None, found["host"]):
+    if volume is None and from_note is not None:
+        logger.warning("%s of project %s was missing from the database, and is back", from_note, from_note.project_id)
+        return volumes.create(conn, replace(from_note, **observed_fields))
+    if volume is None or volume.status != VolumeStatus.AVAILABLE or volume.host not in (None, observed_fields["host"]):
         return None
-    if volume.host is None and noted is None and not trusted:
+    if volume.host is None and from_note is None and not trusted:
         return None
-    current = replace(volume, **found)
+    current = replace(volume, **observed_fields)
     return volume if current == volume else volumes.save(conn, current)
 
 

@@ -44,8 +44,10 @@ def require_exclusive(host: AgentHost, server_uuid: str, devices: Collection[Blo
     """Raise ``Conflict`` if another guest of this host has one of the volumes, as after a restore of the database."""
     if not devices:
         return
-    elsewhere = {volume for info, held in _volumes_by_domain(host) if info.uuid != server_uuid for volume in held}
-    if shared := elsewhere & {device.volume_id for device in devices}:
+    in_other_guests = {
+        volume for info, in_domain in _volumes_by_domain(host) if info.uuid != server_uuid for volume in in_domain
+    }
+    if shared := in_other_guests & {device.volume_id for device in devices}:
         raise Conflict(
             f"Volume {min(shared)} is still in another guest. An administrator can find it with `jetbridge audit`"
         )
@@ -57,13 +59,13 @@ def unsafe_to_delete(host: AgentHost, server: Server) -> set[str]:
     These must not be deleted with the server. After a restore, the database may still list a volume that a user has
     detached in order to keep it.
     """
-    recorded, found = {device.volume_id for device in server.volumes if device.volume_id}, set()
-    for info, held in _volumes_by_domain(host):
+    recorded, unsafe = {device.volume_id for device in server.volumes if device.volume_id}, set()
+    for info, in_domain in _volumes_by_domain(host):
         if info.uuid != server.uuid:
-            found |= recorded & held
+            unsafe |= recorded & in_domain
         elif not server.stale_definition:
-            found |= recorded - held
-    return found
+            unsafe |= recorded - in_domain
+    return unsafe
 
 
 def _volumes_by_domain(host: AgentHost) -> Iterator[tuple[DomainInfo, set[str]]]:
@@ -75,25 +77,25 @@ def _volumes_by_domain(host: AgentHost) -> Iterator[tuple[DomainInfo, set[str]]]
                 info,
                 {
                     each
-                    for form in defined_flags
-                    for each in volumes_of(host.connection.domain_xml(info.name, defined=form))
+                    for defined in defined_flags
+                    for each in volumes_of(host.connection.domain_xml(info.name, defined=defined))
                 },
             )
 
 
 def findings(host: AgentHost, view: HostView) -> list[AuditFinding]:
     found = []
-    for info, held in _volumes_by_domain(host):
+    for info, in_domain in _volumes_by_domain(host):
         server = view.servers.get(info.uuid)
         if info.uuid in view.busy or (server is None and info.uuid in view.claimants):
             continue
         recorded = {str(device.volume_id) for device in server.attached_volumes} if server else set()
         reboot = f"`openstack server reboot --hard {info.uuid}`"
-        for volume in sorted(held - recorded):
+        for volume in sorted(in_domain - recorded):
             fix = f"Keep it with `openstack server add volume {info.uuid} {volume}`, or remove it with {reboot}"
             text = f"has volume {volume}, which the database does not attach to it"
             found.append(AuditFinding("domains", info.name, f"{text}. {fix}" if server else text))
-        for volume in sorted(recorded - held) if server and not server.stale_definition else ():
+        for volume in sorted(recorded - in_domain) if server and not server.stale_definition else ():
             fix = f"Add it with {reboot}, or run `openstack server remove volume {info.uuid} {volume}`"
             found.append(AuditFinding("domains", info.name, f"lacks its volume {volume}. {fix}"))
     return found

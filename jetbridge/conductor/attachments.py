@@ -35,7 +35,10 @@ _STABLE_STATUSES = (VolumeStatus.AVAILABLE, VolumeStatus.ERROR, VolumeStatus.DEL
 
 @dataclass(frozen=True)
 class Attachments:
-    """The attachments of one server. Every method can be repeated after a crash, and returns the stored row."""
+    """The attachments of one server. Every method can be repeated after a crash, and returns the stored row.
+
+    ``BlockDevice.attachments`` is keyed by compute node ID. The key None is the attachment without a host.
+    """
 
     volumes: Volumes
     context: RequestContext | None
@@ -46,19 +49,19 @@ class Attachments:
         """Make sure that the volume has an attachment for this compute node, and none that is not recorded."""
         device = self.save(replace(device, pending=True), "pending")
         existing = self._attachment_ids(device)
-        known = {key: each for key, each in device.attachments.items() if each.id in existing}
-        lost = existing.difference(each.id for each in known.values())
-        while known and lost:  # Cinder refuses a new attachment while another is half connected
-            self.volumes.release(None, lost.pop())
-        if node not in known and None in known:
-            known[node] = known.pop(None)
-        elif node not in known:
-            second = connector if known else None
-            known[node] = HostAttachment(
-                self.volumes.reserve(self.context, str(device.volume_id), self.server_uuid, second).id
+        recorded = {key: each for key, each in device.attachments.items() if each.id in existing}
+        unrecorded = existing.difference(each.id for each in recorded.values())
+        while recorded and unrecorded:  # Cinder refuses a new attachment while another is half connected
+            self.volumes.release(None, unrecorded.pop())
+        if node not in recorded and None in recorded:
+            recorded[node] = recorded.pop(None)
+        elif node not in recorded:
+            early_connector = connector if recorded else None
+            recorded[node] = HostAttachment(
+                self.volumes.reserve(self.context, str(device.volume_id), self.server_uuid, early_connector).id
             )
-        device = self.save(replace(device, attachments=known), "attachments")
-        for attachment in lost:
+        device = self.save(replace(device, attachments=recorded), "attachments")
+        for attachment in unrecorded:
             self.volumes.release(None, attachment)
         return device
 
@@ -82,8 +85,8 @@ class Attachments:
         device = self.save(replace(device, attachments=kept), "attachments")
         if existing.isdisjoint(each.id for each in kept.values()):
             return  # after a restore of the database, only an unrecorded attachment may protect the volume
-        for spare in existing.difference(each.id for each in kept.values()):
-            self.volumes.release(None, spare)
+        for unneeded_id in existing.difference(each.id for each in kept.values()):
+            self.volumes.release(None, unneeded_id)
         for each in kept.values():
             if each.connection is not None and each.id in existing:
                 self.volumes.complete(self.context, each.id)
@@ -135,14 +138,17 @@ class ServerView:
     @classmethod
     def read(cls, conn: Connection, server_uuid: str, operation_id: int | None = None) -> ServerView:
         server = servers.get(conn, server_uuid, deleted_too=True)
-        held, unfinished = claims.of_server(conn, server), operations.unfinished(conn, instance_uuid=server_uuid)
-        held = tuple(claim for claim in held if claim.role is not Role.RETAINED)
-        agents = services.computes(conn, {claim.host for claim in held})
+        server_claims, unfinished = (
+            claims.of_server(conn, server),
+            operations.unfinished(conn, instance_uuid=server_uuid),
+        )
+        server_claims = tuple(claim for claim in server_claims if claim.role is not Role.RETAINED)
+        agents = services.computes(conn, {claim.host for claim in server_claims})
         return cls(
             server,
-            frozenset(claim.compute_node_id for claim in held if claim.live),
+            frozenset(claim.compute_node_id for claim in server_claims if claim.live),
             # A host that is merely unreachable may still run the guest of a deleted server.
-            any(claim.live or (claim.host in agents and not agents[claim.host].forced_down) for claim in held),
+            any(claim.live or (claim.host in agents and not agents[claim.host].forced_down) for claim in server_claims),
             any(each.state in IN_PROGRESS and each.id != operation_id for each in unfinished),
         )
 

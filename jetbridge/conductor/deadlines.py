@@ -34,11 +34,11 @@ def confirm_overdue(database: Database, window: int, service_down_time: int) -> 
 
     def write(conn: Connection) -> None:
         now = utcnow()
-        for seen in operations.unfinished(conn):
-            waited = (now - (seen.updated_at or seen.created_at)).total_seconds()
-            if seen.state != "waiting" or waiting.waits_in_queue(seen) or waited < window:
+        for candidate in operations.unfinished(conn):
+            waited = (now - (candidate.updated_at or candidate.created_at)).total_seconds()
+            if candidate.state != "waiting" or waiting.waits_in_queue(candidate) or waited < window:
                 continue
-            server, operation = workflows.load(conn, seen)
+            server, operation = workflows.load(conn, candidate)
             agents = services.computes(conn, [str(server.host)]).values()
             if operation.state == "waiting" and any(each.is_alive(now, service_down_time) for each in agents):
                 context = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), f"req-{uuid4()}")
@@ -92,5 +92,5 @@ def _begin(context: RequestContext, uuid: str, now: datetime, conn: Connection) 
         return workflows.proceed(conn, context, server, states.CONFIRM)
     if releases_on_stop(server.flavor):
         return turns.begin_release(conn, context, server)
-    runs = server.vm_state in (VmState.ACTIVE, VmState.PAUSED)
-    return workflows.begin(conn, context, server, "shelve", transition=states.SHELVE_EXPIRED, start_guest=runs)
+    is_running = server.vm_state in (VmState.ACTIVE, VmState.PAUSED)
+    return workflows.begin(conn, context, server, "shelve", transition=states.SHELVE_EXPIRED, start_guest=is_running)

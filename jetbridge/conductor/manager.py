@@ -119,8 +119,8 @@ class Conductor:
             # A request in the queue has no host, and a delete redirects it in its own transaction.
             active = (each for each in operations.unfinished(conn) if not waiting.waits_in_queue(each))
             loaded = (workflows.lock(conn, each.instance_uuid, each.id) for each in active)
-            stuck = [each for server, each in loaded if workflows.fallback_step(conn, server, each, down_time)]
-        for seen in stuck:
+            blocked = [each for server, each in loaded if workflows.fallback_step(conn, server, each, down_time)]
+        for seen in blocked:
             operation = self.database.write(partial(workflows.skip_blocked_steps, seen=seen, down_time=down_time))
             self._runner.send(RequestContext.from_message(operation.details["context"]), operation)
 

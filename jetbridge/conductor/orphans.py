@@ -57,11 +57,11 @@ def delete_allocations(database: Database, placement: PlacementClient) -> int:
             if WORKFLOWS[each.kind].long or each.kind == CLAIM_AND_START
             for uuid in (each.instance_uuid, each.details["source"], each.details["target"])
         }
-        found = [uuid for uuid in consumers.abandoned(conn) if uuid not in in_use]
-    for number, consumer in enumerate(found):
+        abandoned = [uuid for uuid in consumers.abandoned(conn) if uuid not in in_use]
+    for number, consumer in enumerate(abandoned):
         if not delete_allocation(database, placement, None, consumer):
             return number
-    return len(found)
+    return len(abandoned)
 
 
 def delete_arqs(database: Database, bindings: ServerBindings) -> int:
@@ -86,13 +86,13 @@ def delete_images(database: Database, snapshots: Snapshots, running_since: datet
     """
     heartbeat_cutoff = utcnow() - IMPORT_TIMEOUT
     with database.read() as conn:
-        waited = running_since is not None and running_since < heartbeat_cutoff
+        ran_whole_timeout = running_since is not None and running_since < heartbeat_cutoff
         images = [
             *servers.unneeded_shelved_images(conn),
-            *imported_images.unneeded(conn, heartbeat_cutoff if waited else None),
+            *imported_images.unneeded(conn, heartbeat_cutoff if ran_whole_timeout else None),
         ]
-        keys = shelved_firmware.unneeded(conn)
-    for image_id in keys:
+        firmware_keys = shelved_firmware.unneeded(conn)
+    for image_id in firmware_keys:
         database.write(partial(shelved_firmware.delete, image_id=image_id))
     for image_id in images:
         delete_image(database, snapshots, None, image_id)

@@ -40,15 +40,21 @@ class NeutronPorts:
             raise NotFound(noun="Network", key=key)
         if len(found) > 1:
             raise Invalid(f"There are several networks of the name {key!r}: give the id.")
-        (visible,) = found
-        full = client.request("GET", f"networks/{visible['id']}")["network"] if context and context.token else visible
-        if not full.keys() & {"provider:network_type", "segments"}:
+        (caller_view,) = found
+        service_view = (
+            client.request("GET", f"networks/{caller_view['id']}")["network"]
+            if context and context.token
+            else caller_view
+        )
+        if not service_view.keys() & {"provider:network_type", "segments"}:
             client.require_roles()
-        if full.get("segments") and _network(full).physical_network is None:
-            raise Invalid(f"No segment of network {full['id']} has a physical network: give it one.")
-        subnets = client.list("subnets", network_id=visible["id"]) if full.get("subnets") else []
+        if service_view.get("segments") and _network(service_view).physical_network is None:
+            raise Invalid(f"No segment of network {service_view['id']} has a physical network: give it one.")
+        subnets = client.list("subnets", network_id=caller_view["id"]) if service_view.get("subnets") else []
         # An RBAC rule makes a network shared for some projects only.
-        return replace(_network(full), shared=bool(visible.get("shared")), subnets=tuple(map(_subnet, subnets)))
+        return replace(
+            _network(service_view), shared=bool(caller_view.get("shared")), subnets=tuple(map(_subnet, subnets))
+        )
 
     @retried
     def port(self, port_id: str) -> Port:
@@ -65,19 +71,19 @@ class NeutronPorts:
 
     @retried
     def make(self, new: NewPort, binding: Binding) -> Port:
-        same = {"network_id": new.network_id, "project_id": new.project_id, "mac_address": new.mac}
-        if found := self._client.list("ports", None, device_id=binding.server_uuid, **same):
+        identifying_fields = {"network_id": new.network_id, "project_id": new.project_id, "mac_address": new.mac}
+        if found := self._client.list("ports", None, device_id=binding.server_uuid, **identifying_fields):
             port = _port(found[0])
             # Neutron stores a port before it binds it, so a request that timed out may have done only the first.
             bound = port.host == binding.host and port.vif_type != "unbound"
             return port if bound else self.bind(port.id, binding)
-        wanted = {**same, **_ownership_fields(binding)}
+        fields = {**identifying_fields, **_ownership_fields(binding)}
         if new.fixed_ips:
-            wanted["fixed_ips"] = [{"ip_address": address} for address in new.fixed_ips]
+            fields["fixed_ips"] = [{"ip_address": address} for address in new.fixed_ips]
         if new.security_groups:
-            wanted["security_groups"] = new.security_groups
+            fields["security_groups"] = new.security_groups
         with _as_binding_failure(f"a new one on network {new.network_id}", binding.host):
-            return _port(self._client.request("POST", "ports", json={"port": wanted})["port"])
+            return _port(self._client.request("POST", "ports", json={"port": fields})["port"])
 
     @retried
     def bind(self, port_id: str, binding: Binding) -> Port:
@@ -112,13 +118,17 @@ class NeutronPorts:
 
     def groups_of(self, server_uuids: Sequence[str]) -> Mapping[str, Sequence[Resource]]:
         """Return the security groups of the servers' ports, by server."""
-        used: dict[str, set[str]] = {}
+        group_ids_by_server: dict[str, set[str]] = {}
         for port in self._list_matching("ports", "device_id", server_uuids):
-            used.setdefault(port["device_id"], set()).update(port.get("security_groups") or ())
+            group_ids_by_server.setdefault(port["device_id"], set()).update(port.get("security_groups") or ())
         groups = list(
-            self._list_matching("security-groups", "id", sorted({each for ids in used.values() for each in ids}))
+            self._list_matching(
+                "security-groups", "id", sorted({each for ids in group_ids_by_server.values() for each in ids})
+            )
         )
-        return {server: [group for group in groups if group["id"] in ids] for server, ids in used.items()}
+        return {
+            server: [group for group in groups if group["id"] in ids] for server, ids in group_ids_by_server.items()
+        }
 
     @retried
     def set_security_group(self, server_uuid: str, group: str, *, member: bool) -> bool:
@@ -138,8 +148,8 @@ class NeutronPorts:
 
     def _update(self, port: Resource, changes: Resource) -> Resource:
         """Change the port only if it is still as it was read, so that two servers cannot both take it."""
-        unchanged = {"If-Match": f"revision_number={port['revision_number']}"} if "revision_number" in port else {}
-        return self._port_request("PUT", port["id"], json={"port": changes}, headers=unchanged)
+        precondition = {"If-Match": f"revision_number={port['revision_number']}"} if "revision_number" in port else {}
+        return self._port_request("PUT", port["id"], json={"port": changes}, headers=precondition)
 
     def _port_request(self, method: str, port_id: str, **arguments: Any) -> Resource:
         if not port_id.replace("-", "").isalnum():

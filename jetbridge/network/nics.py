@@ -57,14 +57,14 @@ def choose(ports: Ports, context: RequestContext, requested: Requested) -> tuple
     if requested == "auto":
         return (ResolvedNic(ports.network(_auto_network(visible_networks(ports, context)).id, context)),)
     assert not isinstance(requested, str)
-    named = [nic.port for nic in requested if nic.port]
-    for port_id in named:
-        if named.count(port_id) > 1:
+    port_ids = [nic.port for nic in requested if nic.port]
+    for port_id in port_ids:
+        if port_ids.count(port_id) > 1:
             raise Invalid(f"Port {port_id} is asked for more than once: a port is one NIC.")
     chosen = tuple(_resolve(ports, context, nic) for nic in requested)
-    for number, one in enumerate(chosen):
-        if one.port is not None:
-            check_mac(one.port, {each.port.mac: each.port.id for each in chosen[:number] if each.port})
+    for number, resolved in enumerate(chosen):
+        if resolved.port is not None:
+            check_mac(resolved.port, {each.port.mac: each.port.id for each in chosen[:number] if each.port})
     return chosen
 
 

@@ -70,16 +70,16 @@ def _is_version_document(environ: Mapping[str, Any]) -> bool:
 
 
 def _with_identity(environ: Mapping[str, Any], caller: Caller | None) -> Environ:
-    known = {
+    sanitised = {
         name: value
         for name, value in environ.items()
         if not name.startswith(("HTTP_X_", "HTTP_OPENSTACK_SYSTEM_SCOPE", "HTTP_AUTHORIZATION"))
         or name in _FORWARDED_HEADERS
     }
     if caller is not None:
-        known["HTTP_X_AUTH_TOKEN"] = f"{caller.user}:{caller.project}"
-        known["HTTP_X_ROLES"] = ",".join(sorted(caller.roles))
-    return known
+        sanitised["HTTP_X_AUTH_TOKEN"] = f"{caller.user}:{caller.project}"
+        sanitised["HTTP_X_ROLES"] = ",".join(sorted(caller.roles))
+    return sanitised
 
 
 def _error_response(error: JetbridgeError, start_response: StartResponse) -> Iterable[bytes]:

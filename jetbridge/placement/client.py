@@ -194,9 +194,9 @@ class PlacementClient:
         query: dict[str, str | list[str]] = {} if root_uuid is None else {"in_tree": root_uuid}
         if group.resources:
             query["resources"] = ",".join(f"{name}:{amount}" for name, amount in sorted(group.resources.items()))
-        wanted = [*sorted(group.required), *(f"!{name}" for name in sorted(group.forbidden))]
-        if wanted:
-            query["required"] = ",".join(wanted)
+        trait_filters = [*sorted(group.required), *(f"!{name}" for name in sorted(group.forbidden))]
+        if trait_filters:
+            query["required"] = ",".join(trait_filters)
         aggregates = sorted(group.member_of)
         if group.outside_of:
             aggregates.append(f"!in:{','.join(sorted(group.outside_of))}")
@@ -254,10 +254,10 @@ class PlacementClient:
             if code != CONCURRENT:
                 raise PlacementConflict(reason=detail)
             if CONSUMER_CONFLICT in detail:
-                held = self.allocations(consumer).by_provider
-                if _same_allocations(held, by_provider):  # possibly our own write, whose response was lost
+                current = self.allocations(consumer).by_provider
+                if _same_allocations(current, by_provider):  # possibly our own write, whose response was lost
                     return
-                if held or body["consumer_generation"] is not None:
+                if current or body["consumer_generation"] is not None:
                     raise PlacementConsumerConflict(consumer=consumer, reason=detail)
                 if has_waited:
                     body["consumer_generation"] = _expected_generation(detail)
@@ -285,11 +285,11 @@ class PlacementClient:
     def set_allocations(self, wanted: Mapping[str, Mapping[str, Resources]], project: str, user: str) -> None:
         """Give several consumers exactly these allocations, atomically. Raises ``PlacementConflict``."""
         for attempt in range(CONFLICT_TRIES):
-            held = {consumer: self.allocations(consumer) for consumer in wanted}
+            current = {consumer: self.allocations(consumer) for consumer in wanted}
             changes = {
-                consumer: ConsumerAllocations(held[consumer].generation, project, user, amounts)
+                consumer: ConsumerAllocations(current[consumer].generation, project, user, amounts)
                 for consumer, amounts in wanted.items()
-                if not _same_allocations(held[consumer].by_provider, amounts)
+                if not _same_allocations(current[consumer].by_provider, amounts)
             }
             if not changes:
                 return
@@ -327,11 +327,15 @@ class PlacementClient:
         Raises ``PlacementGenerationConflict``, ``PlacementInventoryInUse``, ``PlacementConflict``.
         """
         response = self._reshape(inventories, allocations)
-        new = any(of.generation is None for of in allocations.values())
-        if response.status_code == 409 and new and CONSUMER_CONFLICT in detail_of(response):
+        has_new_consumer = any(allocation.generation is None for allocation in allocations.values())
+        if response.status_code == 409 and has_new_consumer and CONSUMER_CONFLICT in detail_of(response):
             self.transport.pause(EMPTY_CONSUMER_WAIT_SECONDS)
             response = self._reshape(
-                inventories, {name: self._with_empty_consumer_generation(name, of) for name, of in allocations.items()}
+                inventories,
+                {
+                    name: self._with_empty_consumer_generation(name, allocation)
+                    for name, allocation in allocations.items()
+                },
             )
         if response.status_code == 409:
             code, detail = error_of(response)
@@ -350,10 +354,13 @@ class PlacementClient:
     ) -> PlacementResponse:
         body = {
             "inventories": {
-                uuid: {"resource_provider_generation": generation, "inventories": {k: dict(v) for k, v in of.items()}}
-                for uuid, (generation, of) in inventories.items()
+                uuid: {
+                    "resource_provider_generation": generation,
+                    "inventories": {k: dict(v) for k, v in by_class.items()},
+                }
+                for uuid, (generation, by_class) in inventories.items()
             },
-            "allocations": {consumer: _request_body(held) for consumer, held in allocations.items()},
+            "allocations": {consumer: _request_body(allocation) for consumer, allocation in allocations.items()},
         }
         return self._send("POST", "/reshaper", body=body)
 
@@ -450,7 +457,7 @@ def _expected_generation(detail: str) -> int | None:
 
 
 def _same_allocations(one: Mapping[str, Resources], other: Mapping[str, Resources]) -> bool:
-    def plain(of: Mapping[str, Resources]) -> dict[str, dict[str, int]]:
-        return {uuid: dict(resources) for uuid, resources in of.items() if resources}
+    def plain(by_provider: Mapping[str, Resources]) -> dict[str, dict[str, int]]:
+        return {uuid: dict(resources) for uuid, resources in by_provider.items() if resources}
 
     return plain(one) == plain(other)

@@ -33,12 +33,12 @@ def with_host_traits(groups: Iterable[RequestGroup], traits: frozenset[str]) -> 
     if not traits:
         return tuple(groups)
     groups = list(groups)
-    own = next((group for group in groups if not group.suffixed), RequestGroup(""))
-    if both := traits & own.forbidden:
+    host_group = next((group for group in groups if not group.suffixed), RequestGroup(""))
+    if conflicting := traits & host_group.forbidden:
         raise Invalid(
-            f"The flavor has trait:{min(both)}=forbidden, but the server needs that trait. Use another flavor."
+            f"The flavor has trait:{min(conflicting)}=forbidden, but the server needs that trait. Use another flavor."
         )
     return (
-        replace(own, required=own.required | traits),
+        replace(host_group, required=host_group.required | traits),
         *(group for group in groups if group.suffixed),
     )

@@ -78,7 +78,7 @@ def pci_tree(
 ) -> PciTree:
     """Build the providers of a host's devices. ``observed`` holds its current providers in Placement, by name.
 
-    Devices with a ``physical_network`` are omitted. A provider's total is its matched and held devices, or its usage in
+    Devices with a ``physical_network`` are omitted. A provider's total is its matched and unmatched devices, or its usage in
     Placement if that is higher. A provider with allocations is kept even if its device is gone. Raises
     ``PlacementPciException`` or a subclass.
     """
@@ -162,18 +162,18 @@ def provider_traits(spec: DeviceSpec) -> frozenset[str]:
 
 
 def _add(draft: _Draft, device: PciDevice, spec: DeviceSpec) -> None:
-    name = resource_class_name(spec.tags.get("resource_class"), device.vendor_id, device.product_id)
+    resource_class = resource_class_name(spec.tags.get("resource_class"), device.vendor_id, device.product_id)
     one_time_use = spec.tags.get("one_time_use") == "true"
     traits = provider_traits(spec)
     if draft.devices:
-        _check_sibling(draft, device, name, traits)
+        _check_sibling(draft, device, resource_class, traits)
     if device.dev_type in VIRTUAL and "one_time_use" in spec.tags:
         raise PlacementPciException(
             error=f"[pci]device_spec line {spec.position} {spec.text} has one_time_use, which only devices of type type-PCI and type-PF can"
             f" have, and it matches {device.address} ({device.dev_type}) of provider {draft.name}: take one_time_use"
             " out of the line"
         )
-    draft.resource_class, draft.traits = name, traits
+    draft.resource_class, draft.traits = resource_class, traits
     draft.devices.append(device)
     draft.reserved = _reserved(device) if one_time_use else None
 
@@ -197,14 +197,14 @@ def _check_sibling(draft: _Draft, device: PciDevice, resource_class: str, traits
 
 def _mixed_pools_warning(draft: _Draft) -> str | None:
     """Return a warning if the provider's devices are in several pools, since an allocation cannot identify the pool."""
-    kinds = {(device.vendor_id, device.product_id, frozenset(device.pool_tags.items())) for device in draft.devices}
-    if len(kinds) < 2:
+    pool_keys = {(device.vendor_id, device.product_id, frozenset(device.pool_tags.items())) for device in draft.devices}
+    if len(pool_keys) < 2:
         return None
     differing = sorted(
         {
             f"{key}={value}"
-            for key, value in frozenset[tuple[str, str]]().union(*(tags for *_, tags in kinds))
-            if any((key, value) not in tags for *_, tags in kinds)
+            for key, value in frozenset[tuple[str, str]]().union(*(tags for *_, tags in pool_keys))
+            if any((key, value) not in tags for *_, tags in pool_keys)
         }
     )
     return f"provider {draft.name} stands for VFs that differ in {', '.join(differing) or 'their product'}: an alias must name that difference to get any of them"
@@ -266,15 +266,15 @@ def _class_and_traits_without_spec(draft: _Draft, observed: ObservedProvider) ->
 def _missing_allocations(
     draft: _Draft, provider: Provider, observed: ObservedProvider
 ) -> list[tuple[str, str, str, int]]:
-    (name,) = provider.inventories
+    (resource_class,) = provider.inventories
     owners: dict[str, int] = {}
     for device in (*draft.devices, *draft.unmatched):
         if device.owned and device.instance_uuid is not None:
             owners[device.instance_uuid] = owners.get(device.instance_uuid, 0) + 1
     return [
-        (owner, draft.name, name, count)
+        (owner, draft.name, resource_class, count)
         for owner, count in owners.items()
-        if observed.allocations.get(owner, {}).get(name, 0) != count
+        if observed.allocations.get(owner, {}).get(resource_class, 0) != count
     ]
 
 

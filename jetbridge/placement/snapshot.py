@@ -14,7 +14,10 @@ from jetbridge.placement.records import ConsumerAllocations, ProviderRecord, Pro
 
 
 class ProviderTrees:
-    """The providers of every host that has free memory, read in one request."""
+    """The providers of every host that has free memory, read in one request.
+
+    A provider's *shape* is its free amounts and traits. A tree's shape counts the shapes of its providers.
+    """
 
     def __init__(self, summaries: Iterable[ProviderSummary]) -> None:
         self.by_uuid = {summary.uuid: summary for summary in summaries}
@@ -52,11 +55,14 @@ class PlacementSnapshot(PlacementClient):
     def fingerprint(self, root_uuid: str, providers: Sequence[str | None]) -> Hashable:
         """Return a key that is equal for trees, and lists of ``providers``, that had the same shape when read."""
         trees = self.trees
-        plain = trees.tree_shapes.get(root_uuid), tuple(map(trees.shapes.get, providers))
+        shape_key = trees.tree_shapes.get(root_uuid), tuple(map(trees.shapes.get, providers))
         if not self.members:
-            return plain
-        tree = Counter((trees.shapes[one.uuid], self.aggregates(one.uuid)) for one in trees.by_root.get(root_uuid, ()))
-        return plain, frozenset(tree.items()), tuple(self.aggregates(uuid or "") for uuid in providers)
+            return shape_key
+        tree = Counter(
+            (trees.shapes[provider.uuid], self.aggregates(provider.uuid))
+            for provider in trees.by_root.get(root_uuid, ())
+        )
+        return shape_key, frozenset(tree.items()), tuple(self.aggregates(uuid or "") for uuid in providers)
 
     def eligible_providers(self, group: RequestGroup, root_uuid: str | None) -> tuple[ProviderRecord, ...]:
         candidates = self.trees.by_uuid.values() if root_uuid is None else self.trees.by_root.get(root_uuid, [])

@@ -34,7 +34,7 @@ class Interrupted(Exception):
 
 @dataclass
 class Job:
-    """One run of a step. ``subject`` and ``claims`` are as they were when it began. A drain has neither."""
+    """One run of a step. ``subject`` (the server) and ``claims`` are as they were when it began. A drain has neither."""
 
     runner: Runner
     context: RequestContext
@@ -189,15 +189,17 @@ class Runner:
             error = f"{error_text(cause)} (step {part})" if part else error_text(cause)
             details.error = ". Then: ".join(filter(None, (details.error, error)))
             details.error_code = details.error_code or type(cause).__name__
-        after = workflows.at_step(conn, server, stored, details, name, job.result)
-        after = workflows.after_fallbacks(conn, server, replace(after, heartbeat=utcnow()), self.service_down_time)
-        if self._runs_here(after) and after.step != stored.step:
-            return self._mark_running(conn, job.context, server, after)
-        return operations.save(conn, after)
+        advanced = workflows.at_step(conn, server, stored, details, name, job.result)
+        advanced = workflows.after_fallbacks(
+            conn, server, replace(advanced, heartbeat=utcnow()), self.service_down_time
+        )
+        if self._runs_here(advanced) and advanced.step != stored.step:
+            return self._mark_running(conn, job.context, server, advanced)
+        return operations.save(conn, advanced)
 
     def _runs_here(self, operation: Operation) -> bool:
-        here = operation.state in IN_PROGRESS and operation.host == self.host
-        return here and workflows.step_of(operation).site is not Site.LEADER
+        is_assigned_here = operation.state in IN_PROGRESS and operation.host == self.host
+        return is_assigned_here and workflows.step_of(operation).site is not Site.LEADER
 
     def _mark_running(
         self, conn: Connection, context: RequestContext | None, server: Server | None, operation: Operation
@@ -206,8 +208,8 @@ class Runner:
         operation = operations.save(conn, replace(operation, state="running", owner=self.owner))
         if context is None or context.request_id != details.context["request_id"]:
             context = RequestContext.from_message(details.context)
-        held = claims.of_server(conn, server) if server and (server.launched_at or server.host) else ()
-        return Job(self, context, operation, details, server, {claim.uuid: claim for claim in held}, resumed)
+        server_claims = claims.of_server(conn, server) if server and (server.launched_at or server.host) else ()
+        return Job(self, context, operation, details, server, {claim.uuid: claim for claim in server_claims}, resumed)
 
     def _run(self, context: RequestContext | None, uuid: str, operation_id: int, dead_owners: Collection[str]) -> None:
         def take(conn: Connection) -> Job | None:
@@ -223,28 +225,28 @@ class Runner:
 
         job = self.database.write(take)
         while job is not None:
-            after = self._run_step(job)
-            operation = after.operation if isinstance(after, Job) else after
-            moved = (operation.step, operation.host) != (job.operation.step, job.operation.host)
-            if moved and operation.state in IN_PROGRESS:
+            outcome = self._run_step(job)
+            operation = outcome.operation if isinstance(outcome, Job) else outcome
+            advanced = (operation.step, operation.host) != (job.operation.step, job.operation.host)
+            if advanced and operation.state in IN_PROGRESS:
                 self.observe(str(operation.step), Moment.BEFORE_RECORD)
             if operation.state in ("done", "failed"):
                 fields = {"request_id": job.context.request_id, "server": uuid}
                 logger.info("The %s has ended: %s", job, operation.state, extra=fields)
-            if moved and isinstance(after, Operation):
-                self.send(job.context, after)
+            if advanced and isinstance(outcome, Operation):
+                self.send(job.context, outcome)
             if job.details.parent and operation.state not in IN_PROGRESS:
                 with self.database.read() as conn:
                     parent = operations.get(conn, job.details.parent)
                 self.send(job.context, parent)
-            job = after if isinstance(after, Job) else None
+            job = outcome if isinstance(outcome, Job) else None
 
     def _run_step(self, job: Job) -> Job | Operation:
         operation, name, step = job.operation, str(job.operation.step), workflows.step_of(job.operation)
         fields = {"request_id": job.context.request_id, "server": operation.instance_uuid}
-        subject = f"Step {name} of the {job} on {self.host or 'the conductor'}"
-        logger.info("%s %s", subject, "resumes after an interruption" if job.resumed else "starts", extra=fields)
-        following, cause = step.then, None
+        step_label = f"Step {name} of the {job} on {self.host or 'the conductor'}"
+        logger.info("%s %s", step_label, "resumes after an interruption" if job.resumed else "starts", extra=fields)
+        next_step, cause = step.then, None
         try:
             if is_deleting(job.subject) and not step.always:
                 raise Interrupted
@@ -256,25 +258,25 @@ class Runner:
                 return job.completed
         except Interrupted:
             self.check_link()
-            following = name
+            next_step = name
         except Exception as error:
             self.check_link()  # a lost link also breaks transfers, which is no reason to roll back
             # A process that is stopping closes its connections under a long step. Its successor repeats the step.
-            following = name if self.stopping() and WORKFLOWS[operation.kind].long else step.on_error or name
+            next_step = name if self.stopping() and WORKFLOWS[operation.kind].long else step.on_error or name
             logger.warning(
                 "%s failed; next is %s: %s",
-                subject,
-                following,
+                step_label,
+                next_step,
                 error_text(error),
                 extra=fields,
                 exc_info=not isinstance(error, JetbridgeError),
             )
-            cause = error if following != name and name not in CLEANUP else None
+            cause = error if next_step != name and name not in CLEANUP else None
 
         def advance(conn: Connection) -> Job | Operation:
             server, stored = workflows.lock(conn, operation.instance_uuid, operation.id)
             if job.owns(stored):
-                return self.advance(conn, job, server, stored, following, cause)
+                return self.advance(conn, job, server, stored, next_step, cause)
             return job.completed if isinstance(job.completed, Job) and job.completed.owns(stored) else stored
 
         return self.database.write(advance)

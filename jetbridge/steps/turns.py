@@ -51,9 +51,11 @@ def begin_release(
 
 def start_spec(conn: Connection, server: Server, *, without_gpus: bool = False) -> RequestSpec:
     """Return what the server must claim on its own host in order to start."""
-    held = request_specs.get(conn, server.uuid)
-    wanted = reduced_like(held, Footprint.WITHOUT_GPUS, held) if without_gpus else restored(held)
-    return replace(wanted, force_host=server.host)
+    current_spec = request_specs.get(conn, server.uuid)
+    new_spec = (
+        reduced_like(current_spec, Footprint.WITHOUT_GPUS, current_spec) if without_gpus else restored(current_spec)
+    )
+    return replace(new_spec, force_host=server.host)
 
 
 def begin_start(

@@ -1,6 +1,9 @@
 """Starts workflows and moves them from step to step.
 
 Every change locks the server's row first. A message only announces a queued step; the periodic pass finds it too.
+
+A step's *site* is where it runs or waits. A *long* workflow, such as a move, transfers disks. A *fenced* step is skipped
+only after its host was forced down or removed.
 """
 
 from __future__ import annotations
@@ -71,7 +74,7 @@ def begin(
         require_idle(conn, server, kind)
     if workflow.long:
         details["source"] = _source_claim(conn, server, kind)
-    start = Details(
+    initial_details = Details(
         uuid=str(uuid4()),
         context={},
         action=transition.name,
@@ -80,7 +83,7 @@ def begin(
         old_flavor_id=server.flavor.id,
         source_host=server.host,
     )
-    operation = replace(operations.new(server.uuid, kind), details=vars(start) | details)
+    operation = replace(operations.new(server.uuid, kind), details=vars(initial_details) | details)
     return _start_action(conn, context, server, operation, transition, step or next(iter(workflow.steps)))
 
 
@@ -212,7 +215,7 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
     """Give the server its final state, and finish the user's action with the operation's error, if it has one."""
     if server is None or server.deleted:  # the delete has finished all actions
         return
-    details, long, uuid = Details(**operation.details), WORKFLOWS[operation.kind].long, server.uuid
+    details, is_long, uuid = Details(**operation.details), WORKFLOWS[operation.kind].long, server.uuid
     request_id, error, note = details.context["request_id"], details.error, None
     changes: servers.Changes = {"launched_at": utcnow()} if result is states.BUILT else {"progress": 0}
     # An operation that was replaced or never ran must not hide the fault of a server in ERROR.
@@ -220,7 +223,7 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
     if result and servers.transition(conn, uuid, result, **changes) and error and is_fault:
         faults.add(conn, uuid, details.fault_code, error, host=operation.host)
     if error is not None:
-        note = f"Error: {error}" if long or operation.kind in (STOP_AND_RELEASE, CLAIM_AND_START) else None
+        note = f"Error: {error}" if is_long or operation.kind in (STOP_AND_RELEASE, CLAIM_AND_START) else None
     elif details.disk_left_behind and details.action == states.RECOVER.name:
         note = "The server runs on the recovered disk. Its previous disk is kept: see `jetbridge disks`."
     elif details.disk_left_behind and server.flavor.volume_backed:
@@ -273,9 +276,9 @@ def fallback_step(
 
 def after_fallbacks(conn: Connection, server: Server | None, operation: Operation, down_time: int) -> Operation:
     """Apply ``fallback_step`` until the operation is at a step that can run. The caller stores the operation."""
-    while found := fallback_step(conn, server, operation, down_time):
-        details = replace(Details(**operation.details), error=found[1])
-        operation = replace(at_step(conn, server, operation, details, found[0]), heartbeat=utcnow())
+    while fallback := fallback_step(conn, server, operation, down_time):
+        details = replace(Details(**operation.details), error=fallback[1])
+        operation = replace(at_step(conn, server, operation, details, fallback[0]), heartbeat=utcnow())
     return operation
 
 

@@ -43,10 +43,11 @@ class CinderClient:
 
     def request(self, context: RequestContext | None, method: str, path: str, **arguments: Any) -> Any:
         """Send a request as the caller, if that has a Keystone token, or else as the service user."""
-        own, service = self._service
-        auth = on_behalf_of(context, own)
-        if auth is own and isinstance(own, identity.Password):
-            auth = service_token.ServiceTokenAuthWrapper(own, own)  # without it, Cinder refuses to delete an attachment
+        own_auth, service = self._service
+        auth = on_behalf_of(context, own_auth)
+        if auth is own_auth and isinstance(own_auth, identity.Password):
+            # Without a service token, Cinder refuses to delete an attachment.
+            auth = service_token.ServiceTokenAuthWrapper(own_auth, own_auth)
         try:
             # The catalog's URL may end in the service user's project, which is not the caller's.
             endpoint = (service.get_endpoint() or "").rstrip("/")

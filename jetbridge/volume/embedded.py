@@ -175,17 +175,21 @@ class EmbeddedVolumes:
         def write(conn: Connection) -> Queued:
             volume = visible(conn, context, key, snapshot=snapshot)
             ignored = rows.orphaned_attachments(conn, id=key) if force else ()
-            if held := [each for each in rows.attachments(conn, volume_id=key) if each not in ignored]:
-                server = held[0].server_uuid
+            if attachments := [each for each in rows.attachments(conn, volume_id=key) if each not in ignored]:
+                server = attachments[0].server_uuid
                 raise Invalid(
                     f"{volume} is attached to server {server}. Run `openstack server remove volume {server} {key}` first."
                 )
             snapshots = [rows.find(conn, each.id) for each in rows.listing(conn, snapshot_of=key)]
-            kept = [each for each in snapshots if each and each.status != DELETING]
-            if kept and not cascade:
-                raise Invalid(f"{volume} has {len(kept)} snapshots. Delete them first, or add --cascade.")
-            lost = force and self._is_unavailable(conn, volume)
-            return [queued for each in (*kept, volume) for queued in _delete(conn, context, each, lost=lost)]
+            live_snapshots = [each for each in snapshots if each and each.status != DELETING]
+            if live_snapshots and not cascade:
+                raise Invalid(f"{volume} has {len(live_snapshots)} snapshots. Delete them first, or add --cascade.")
+            forget_only = force and self._is_unavailable(conn, volume)
+            return [
+                queued
+                for each in (*live_snapshots, volume)
+                for queued in _delete(conn, context, each, lost=forget_only)
+            ]
 
         self._announce(context, self.database.write(write))
 

@@ -22,12 +22,12 @@ def choose(conn: Connection, size_gb: int, service_down_time: int, *, blank: boo
         return nodes[0].host
     agents, now = services.computes(conn), utcnow()
     usable = {host for host, agent in agents.items() if agent.is_alive(now, service_down_time) and not agent.disabled}
-    found = volume_space.capacities(conn, [node for node in nodes if node.host in usable])
-    free = {host: each.free_gb for host, each in found.items() if each.folder.problem is None}
+    capacities = volume_space.capacities(conn, [node for node in nodes if node.host in usable])
+    free = {host: each.free_gb for host, each in capacities.items() if each.folder.problem is None}
     if not free:
         raise Conflict("No host can store a volume now. An administrator can find the cause with `jetbridge audit`.")
     best = max(free, key=lambda host: free[host])
-    _require(found[best], size_gb)
+    _require(capacities[best], size_gb)
     return None if blank else best
 
 

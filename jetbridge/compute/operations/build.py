@@ -43,21 +43,21 @@ def claim(host: AgentHost, job: Job) -> None:
     """Place the server on this host, with its CPUs, memory, disk and devices."""
     with _classifying_failure(host, job, check_unused=True), job.part("claim"):
         selection = Selection.from_message(job.details.selection)
-        wanted = claims.draft(host, job.server, selection.compute_node_id)
-        claims.reserve(host, job.context, wanted, selection, lambda conn, fit: job.complete(conn))
+        draft = claims.draft(host, job.server, selection.compute_node_id)
+        claims.reserve(host, job.context, draft, selection, lambda conn, fit: job.complete(conn))
 
 
 def prepare(host: AgentHost, job: Job) -> None:
     """Prepare the devices, create the disks and define the guest. It has not run yet, so a repeat starts afresh."""
-    context, held = job.context, _claim_of(job)
+    context, build_claim = job.context, _claim_of(job)
     with _classifying_failure(host, job, check_unused=job.resumed):
         if job.resumed:
             ownership.undefine_domain(host, context, job.server.uuid)
             ownership.remove_files(host, context, job.server)
-        drivers = host.drivers_of(held)
+        drivers = host.drivers_of(build_claim)
         for driver in (each for each in drivers if each.step):
             with job.part(str(driver.step)):
-                driver.prepare(context, held, job.check_cancelled)
+                driver.prepare(context, build_claim, job.check_cancelled)
         with job.part("folder"):
             server = ownership.reserve_name(host, context, job.server)
         with job.part("root-disk"):
@@ -66,24 +66,24 @@ def prepare(host: AgentHost, job: Job) -> None:
         with job.part("config-drive"):
             domain.make_config_drive(host, context, server)
         with job.part("define"):
-            domain.define_domain(host, context, replace(held, server=server), drivers)
+            domain.define_domain(host, context, replace(build_claim, server=server), drivers)
     job.notes["may_run"] = True
 
 
 def start(host: AgentHost, job: Job) -> None:
     """Start the guest. Then activate the claim and end the build in one transaction, unless a delete came first."""
-    context, held = job.context, _claim_of(job)
+    context, build_claim = job.context, _claim_of(job)
     with _classifying_failure(host, job, check_unused=job.resumed):
-        drivers = host.drivers_of(held)
+        drivers = host.drivers_of(build_claim)
         with job.part("start"):
             info = host.connection.domain_by_uuid(job.server.uuid) if job.resumed else None
             if info is None or info.state not in RUNNING:
                 if job.resumed:  # the host may have rebooted
-                    domain.verify_devices(context, held, drivers)
-                domain.start_domain(host, context, held)
-            domain.wait_ready(host, held, job.check_cancelled)
+                    domain.verify_devices(context, build_claim, drivers)
+                domain.start_domain(host, context, build_claim)
+            domain.wait_ready(host, build_claim, job.check_cancelled)
         with job.part("activate"):
-            claims.activate(host, context, held, drivers, partial(_complete, job))
+            claims.activate(host, context, build_claim, drivers, partial(_complete, job))
 
 
 def _complete(job: Job, conn: Connection) -> None:
@@ -95,8 +95,8 @@ def _complete(job: Job, conn: Connection) -> None:
 def roll_back(host: AgentHost, job: Job, refresh_host: RefreshHost) -> None:
     """Remove the build's guest, files and claim, and record whether this host may be tried again."""
     details, uuid = job.details, job.server.uuid
-    held = next((each for each in job.claims.values() if each.host == host.name), None)
-    if held is not None:
+    build_claim = next((each for each in job.claims.values() if each.host == host.name), None)
+    if build_claim is not None:
         try:
             if _guest_ran_since_backup(host, job.server):
                 job.notes.update(failure="aborted", error=RAN_SINCE_BACKUP)
@@ -108,7 +108,7 @@ def roll_back(host: AgentHost, job: Job, refresh_host: RefreshHost) -> None:
             reason = f"{details.error}. Its guest can't be stopped or removed, and keeps its resources: {error.message}"
             job.notes.update(failure="aborted", error=reason)
             return
-        _undo(host, job, held)
+        _undo(host, job, build_claim)
     outdated = details.error_code == PlacementOutdated.__name__ and refresh_excludes_selection(
         host, job.context, uuid, Selection.from_message(details.selection), refresh_host
     )
@@ -116,11 +116,11 @@ def roll_back(host: AgentHost, job: Job, refresh_host: RefreshHost) -> None:
         job.notes["failure"] = "claim_lost"  # the next choice will be another device
 
 
-def _undo(host: AgentHost, job: Job, held: Claim) -> None:
+def _undo(host: AgentHost, job: Job, build_claim: Claim) -> None:
     undos: list[Callable[[], None]] = [
         partial(ownership.undefine_domain, host, job.context, job.server.uuid),
         partial(ownership.remove_files, host, job.context, job.server),
-        *(partial(driver.teardown, job.context, held) for driver in reversed(host.drivers_of(held))),
+        *(partial(driver.teardown, job.context, build_claim) for driver in reversed(host.drivers_of(build_claim))),
     ]
     for undo in undos:
         try:
@@ -128,7 +128,7 @@ def _undo(host: AgentHost, job: Job, held: Claim) -> None:
         except Exception:
             logger.exception("Part of the rollback of server %s failed; reconciliation will finish it", job.server.uuid)
     with suppress(HostNotFound):  # a host can be removed while it has the claim of a deleted server
-        claims.release(host, job.context, held)
+        claims.release(host, job.context, build_claim)
 
 
 def _claim_of(job: Job) -> Claim:

@@ -47,10 +47,10 @@ def send(host: AgentHost, job: Job) -> None:
     if job.resumed:
         raise Conflict("A restart of the host's agent interrupted the export. Export the server again")
     firmware.back_up(host, server.uuid)
-    request, record = _request(host, job), guest.progress_of(host, job)
+    request, record_progress = _request(host, job), guest.progress_of(host, job)
 
     def progress(percent: int) -> None:
-        record(percent)
+        record_progress(percent)
         with host.database.read() as conn:
             eviction = overdue(conn, servers.get(conn, server.uuid, deleted_too=True), host.now())
         if eviction is not None:
@@ -121,14 +121,16 @@ def _request(host: AgentHost, job: Job) -> ExportRequest:
         ),
         properties={**spec.image_properties, **properties},
     )
-    running = info.name if info and info.state != "shutoff" else None
-    left_out = _left_out(server, spec, host.connection.disks.paths(server.folder), xml, running=running is not None)
+    running_domain = info.name if info and info.state != "shutoff" else None
+    left_out = _left_out(
+        server, spec, host.connection.disks.paths(server.folder), xml, running=running_domain is not None
+    )
     sources = tuple(_volume(host, job, each) for each in server.attached_volumes)
     if not job.details.export["volumes"]:
         left_out += tuple(f"the volume {each.volume.name or each.id} (add --volumes)" for each in sources)
         sources = ()
     manifest = manifest.model_copy(update={"left_out": left_out})
-    return ExportRequest(server.folder, running, manifest, "hw_tpm_version" in properties, sources)
+    return ExportRequest(server.folder, running_domain, manifest, "hw_tpm_version" in properties, sources)
 
 
 def _volume(host: AgentHost, job: Job, device: BlockDevice) -> VolumeSource:
@@ -142,15 +144,15 @@ def _volume(host: AgentHost, job: Job, device: BlockDevice) -> VolumeSource:
 
 
 def _left_out(server: Server, spec: RequestSpec, files: GuestFiles, xml: str, *, running: bool) -> tuple[str, ...]:
-    own = {str(path) for path in vars(files).values()}
+    own_paths = {str(path) for path in vars(files).values()}
     domain, attached = parse_xml(xml), {each.volume_id for each in server.attached_volumes}
-    by_hand = [
+    manual_disks = [
         f"the disk {target.get('dev')}, which was added to the guest by hand"
         for disk in domain.iterfind("devices/disk")
         for source, target in product(disk.iterfind("source"), disk.iterfind("target"))
-        if source.get("file") not in own and disk.findtext("serial") not in attached
+        if source.get("file") not in own_paths and disk.findtext("serial") not in attached
     ]
-    parts = {
+    omissions = {
         "the guest's memory, and data that it has not yet written to disk": running,
         "passed-through devices, and any data on them": spec.pci_requests or domain.find("devices/hostdev") is not None,
         "ports, with their MAC and IP addresses": server.networks,
@@ -160,4 +162,4 @@ def _left_out(server: Server, spec: RequestSpec, files: GuestFiles, xml: str, *,
         "the kernel and ramdisk images": any(map(spec.image_properties.get, BOOT_FILES)),
     }
     shares = (f"the share {name} (import with --share {name})" for name in requested_shares(spec.hints))
-    return (*(text for text, applies in parts.items() if applies), *by_hand, *shares)
+    return (*(text for text, applies in omissions.items() if applies), *manual_disks, *shares)

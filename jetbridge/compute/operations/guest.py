@@ -123,9 +123,9 @@ def clean(host: AgentHost, job: Job) -> None:
     for claim in job.claims.values():
         if claim.role is Role.RELEASED and claim.host == host.name:
             # Keep a new folder that a guest has used. That happens only after a restore from a mid-operation backup.
-            new = claim.uuid == job.details.target and not job.details.swapped and not claim.server.deleted
-            used = new and host.connection.folders.was_in_service(claim.server.folder)
-            claims.drop(host, job.context, replace(claim, keep_disk=True) if used else claim)
+            is_new_folder = claim.uuid == job.details.target and not job.details.swapped and not claim.server.deleted
+            has_been_used = is_new_folder and host.connection.folders.was_in_service(claim.server.folder)
+            claims.drop(host, job.context, replace(claim, keep_disk=True) if has_been_used else claim)
 
 
 def record_power_state(host: AgentHost, job: Job) -> None:

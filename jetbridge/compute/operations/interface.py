@@ -123,10 +123,14 @@ def _set_requests(conn: Connection, spec: RequestSpec, requests: tuple[PciReques
 def claim_port(host: AgentHost, job: Job) -> None:
     """Add the NIC's row, and claim its device if it needs one. Without a port or network, use the only network."""
     _require_original_request(job)
-    server, wanted, claim = job.server, job.details.nic, store.current_claim(host, job.server.uuid)
+    server, nic_details, claim = job.server, job.details.nic, store.current_claim(host, job.server.uuid)
     states.ATTACH.check(replace(server, task_state=None))  # a task that came later waits for this operation
-    requested = NicRequest(wanted["network_id"], wanted["port_id"], wanted["tag"], tuple(wanted["fixed_ips"]))
-    (chosen,) = choose(host.ports, job.context, [requested] if wanted["network_id"] or wanted["port_id"] else "auto")
+    requested = NicRequest(
+        nic_details["network_id"], nic_details["port_id"], nic_details["tag"], tuple(nic_details["fixed_ips"])
+    )
+    (chosen,) = choose(
+        host.ports, job.context, [requested] if nic_details["network_id"] or nic_details["port_id"] else "auto"
+    )
     if chosen.vnic_type is VnicType.VIRTIO_FORWARDER:
         raise AttachInterfaceNotSupported(
             server=server.uuid,
@@ -208,19 +212,19 @@ def free_ports(host: AgentHost, job: Job) -> None:
 
 def remove_marked_nics(host: AgentHost, view: HostView) -> bool:
     """Remove the NICs that an operation left behind, and those whose port was deleted. Return whether there were any."""
-    found = False
+    removed = False
     with host.database.read() as conn:
-        unsettled = interfaces.servers_with_pending_nics(conn)
-    for uuid in sorted((unsettled & view.servers.keys()) - view.busy):
+        with_pending_nics = interfaces.servers_with_pending_nics(conn)
+    for uuid in sorted((with_pending_nics & view.servers.keys()) - view.busy):
         with host.locks.try_hold(uuid) as free:
             server = store.server(host, uuid) if free and not store.is_busy(host, uuid) else None
             if server is None or server.compute_node_id != view.node.id:
                 continue
             try:
-                found |= _remove_marked_nics_of(host, None, server)
+                removed |= _remove_marked_nics_of(host, None, server)
             except JetbridgeError as error:
                 logger.error("A NIC of server %s can't be detached yet: %s", uuid, error, extra=log_fields(None, uuid))
-    return found
+    return removed
 
 
 def _remove_marked_nics_of(host: AgentHost, context: RequestContext | None, server: Server) -> bool:

@@ -220,13 +220,13 @@ def record_state(host: AgentHost, server: Server, info: DomainInfo | None) -> bo
     if not differs(server, info):
         return False
     event, full_disk = _observed_transition(server, info, task_ended=False), info is not None and info.io_error
-    ran = server.vm_state in (VmState.ACTIVE, VmState.PAUSED)
-    releases = ran and info is not None and info.powered_off and releases_on_stop(server.flavor)
+    was_running = server.vm_state in (VmState.ACTIVE, VmState.PAUSED)
+    must_release = was_running and info is not None and info.powered_off and releases_on_stop(server.flavor)
     context = RequestContext(GUEST_USER, server.project_id, frozenset({"admin"}), f"req-{uuid4()}")
 
     def write(conn: Connection) -> tuple[bool, Operation | None]:
         changed = servers.transition(conn, server.uuid, event, now=host.now(), paused_on_full_disk=full_disk)
-        if changed and releases:
+        if changed and must_release:
             return True, turns.begin_release(conn, context, servers.get(conn, server.uuid))
         return changed, None
 
@@ -291,10 +291,10 @@ def _shutdown_seconds(host: AgentHost, server: Server) -> float:
         properties = request_specs.get(conn, server.uuid).image_properties
         if not (entry := stored_settings(server.flavor, properties).entries.get("os_shutdown_timeout")):
             return host.shutdown_seconds
-        promised = evictions.promised_from(conn, server, now)
-    if promised is None:
+        promised_at = evictions.promised_from(conn, server, now)
+    if promised_at is None:
         return float(entry.text)
-    return min(float(entry.text), max((promised - now).total_seconds(), 0) + host.settings.queue_grace_seconds)
+    return min(float(entry.text), max((promised_at - now).total_seconds(), 0) + host.settings.queue_grace_seconds)
 
 
 def _state_of(host: AgentHost, server: Server) -> str | None:

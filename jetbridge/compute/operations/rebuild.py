@@ -61,21 +61,21 @@ def swap_back(host: AgentHost, job: Job) -> None:
 
 def _swap(job: Job) -> None:
     """Exchange folder, image and the requested fields between the server and the spare claim."""
-    own, spare, server = job.source, job.target, job.server
+    source_claim, spare, server = job.source, job.target, job.server
 
     def write(conn: Connection) -> None:
-        compute_nodes.lock(conn, own.compute_node_id)
+        compute_nodes.lock(conn, source_claim.compute_node_id)
         changes = dict(job.details.changes)
-        before = {
+        previous_values = {
             name: servers.keypair(conn, server.uuid) if name == "keypair" else getattr(server, name) for name in changes
         }
-        job.save(conn, changes=before, swapped=not job.details.swapped)
+        job.save(conn, changes=previous_values, swapped=not job.details.swapped)
         if "keypair" in changes:
             servers.set_keypair(conn, server.uuid, changes.pop("keypair"))
         if "metadata" in changes:
             server_labels.set_metadata(conn, server.uuid, changes.pop("metadata"), replace=True)
         servers.update(conn, server.uuid, **changes)
-        claims.save(conn, replace(spare, server=own.server, spec=own.spec))
-        claims.switch(conn, None, replace(own, server=spare.server, spec=spare.spec))
+        claims.save(conn, replace(spare, server=source_claim.server, spec=source_claim.spec))
+        claims.switch(conn, None, replace(source_claim, server=spare.server, spec=spare.spec))
 
     job.database.write(write)

@@ -48,14 +48,14 @@ def retry(host: AgentHost, runner: Runner, failed: Failed) -> Failed:
     return {uuid: request for uuid, request in attempts.items() if request}
 
 
-def _attempt(host: AgentHost, runner: Runner, uuid: str, previous: str | None) -> str | None:
+def _attempt(host: AgentHost, runner: Runner, uuid: str, last_request_id: str | None) -> str | None:
     """Try to start the server. Return the ID of the last request if it still has to be resumed."""
     context = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), f"req-{host.new_id()}")
     try:
-        operation = host.database.write(partial(_begin, host.name, context, uuid, previous))
+        operation = host.database.write(partial(_begin, host.name, context, uuid, last_request_id))
         if operation is None:
             return None
-        previous = context.request_id
+        last_request_id = context.request_id
         logger.info("Resuming server %s on host %s", uuid, host.name, extra=log_fields(context, uuid))
         runner.run(context, uuid, operation.id)
         info = host.connection.domain_by_uuid(uuid)
@@ -63,18 +63,20 @@ def _attempt(host: AgentHost, runner: Runner, uuid: str, previous: str | None) -
         logger.error(
             "Could not resume server %s on host %s: %s", uuid, host.name, error, extra=log_fields(context, uuid)
         )
-        return previous
-    return None if info is None or info.state in RUNNING else previous
+        return last_request_id
+    return None if info is None or info.state in RUNNING else last_request_id
 
 
-def _begin(host: str, context: RequestContext, uuid: str, previous: str | None, conn: Connection) -> Operation | None:
+def _begin(
+    host: str, context: RequestContext, uuid: str, last_request_id: str | None, conn: Connection
+) -> Operation | None:
     server = servers.get_many(conn, [uuid]).get(uuid)
     # A server with a task is left to its unfinished operation.
     if server is None or server.host != host or server.task_state is not None:
         return None
-    if previous is None:
-        wanted = server.vm_state is (VmState.PAUSED if server.paused_on_full_disk else VmState.ACTIVE)
+    if last_request_id is None:
+        should_resume = server.vm_state is (VmState.PAUSED if server.paused_on_full_disk else VmState.ACTIVE)
     else:  # ERROR: a device was missing
-        is_last = [action.request_id for action in actions.of_server(conn, uuid, limit=1)] == [previous]
-        wanted = is_last and server.vm_state in (VmState.STOPPED, VmState.ERROR)
-    return workflows.begin(conn, context, server, "start", transition=states.RESUME) if wanted else None
+        is_last = [action.request_id for action in actions.of_server(conn, uuid, limit=1)] == [last_request_id]
+        should_resume = is_last and server.vm_state in (VmState.STOPPED, VmState.ERROR)
+    return workflows.begin(conn, context, server, "start", transition=states.RESUME) if should_resume else None

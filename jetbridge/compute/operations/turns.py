@@ -44,18 +44,20 @@ def release_resources(host: AgentHost, job: Job, report: Callable[[], None]) -> 
     drivers = host.drivers_of(claim)
     ownership.destroy_domain(host, context, uuid)  # a start can fail after the guest has begun to run
     guest.record_power_state(host, job)
-    kept = {address: request for driver in drivers for address, request in driver.kept(context, claim).items()}
+    kept_devices = {address: request for driver in drivers for address, request in driver.kept(context, claim).items()}
     job.commit(lambda conn: servers.update(conn, uuid, stale_definition=True))
-    domain.vacate(host, context, uuid, kept)
-    after = replace(claim, spec=reduced(claim.spec, Footprint.DISKS_ONLY, set(kept.values())), topology=None)
+    domain.vacate(host, context, uuid, kept_devices)
+    reduced_claim = replace(
+        claim, spec=reduced(claim.spec, Footprint.DISKS_ONLY, set(kept_devices.values())), topology=None
+    )
     for driver in reversed(drivers):
-        driver.vacate(context, claim, after)
+        driver.vacate(context, claim, reduced_claim)
 
     def write(tx: HostTransaction) -> bool:
         job.save(tx.conn)
         for driver in reversed(drivers):
-            driver.shrink(tx, claim, after)
-        claim_rows.resize(tx.conn, after)
+            driver.shrink(tx, claim, reduced_claim)
+        claim_rows.resize(tx.conn, reduced_claim)
         time_limits.end(tx.conn, uuid)
         return FollowUp.REPORT in tx.follow_ups
 
@@ -72,10 +74,10 @@ def claim_again(host: AgentHost, job: Job) -> None:
     """Grow the released server's claim to the resources that the scheduler selected."""
     details = job.details
     selection = replace(Selection.from_message(details.selection), allocation=details.allocations[str(details.target)])
-    wanted = replace(job.source, spec=request_specs.from_json(details.spec))
+    enlarged_claim = replace(job.source, spec=request_specs.from_json(details.spec))
     try:
         ownership.destroy_domain(host, job.context, job.server.uuid)  # an administrator may have started it by hand
-        claims.grow(host, job.context, job.source, wanted, selection, job.complete)
+        claims.grow(host, job.context, job.source, enlarged_claim, selection, job.complete)
     except ClaimLost:
         raise  # another server won the race, and the scheduler may find other devices
     except JetbridgeError:

@@ -38,20 +38,25 @@ def classify_consumers(host: AgentHost, node: ComputeNode, found: Collection[str
     with host.database.read() as conn:
         busy = operations.busy_servers(conn)
         local_claims = {claim.consumer: claim for claim in claims.of_node(conn, node.id) if claim.live}
-        others = frozenset(found) - local_claims.keys()
-        known = (
-            {server.uuid: server for server in servers.find(conn, ServerFilter(uuids=others, deleted=None))}
-            if others
+        without_local_claim = frozenset(found) - local_claims.keys()
+        known_servers = (
+            {
+                server.uuid: server
+                for server in servers.find(conn, ServerFilter(uuids=without_local_claim, deleted=None))
+            }
+            if without_local_claim
             else {}
         )
         # Claims that a move is about to create or has released. The conductor removes their allocations.
-        move_consumers = noted_consumers.among(conn, others - known.keys())
-    orphans = frozenset(uuid for uuid in known if uuid not in busy and _is_elsewhere_or_deleted(known[uuid], node.id))
+        move_consumers = noted_consumers.among(conn, without_local_claim - known_servers.keys())
+    orphans = frozenset(
+        uuid for uuid in known_servers if uuid not in busy and _is_elsewhere_or_deleted(known_servers[uuid], node.id)
+    )
     changing = {uuid for uuid, claim in local_claims.items() if claim.server.uuid in busy and uuid != claim.server.uuid}
     return Consumers(
         orphans=orphans,
-        unknown=others - known.keys() - move_consumers,
-        moving=(frozenset(known) - orphans) | move_consumers | changing,
+        unknown=without_local_claim - known_servers.keys() - move_consumers,
+        moving=(frozenset(known_servers) - orphans) | move_consumers | changing,
         lacking=frozenset(
             uuid
             for uuid, claim in local_claims.items()
@@ -76,9 +81,9 @@ def reconcile_allocations(host: AgentHost) -> None:
     if node.probe_error is not None or not node.reported:
         return
     consumers = client.provider_allocations(node.uuid)
-    found = classify_consumers(host, node, consumers)
-    _remove_allocations(host, client, node, found.orphans)
-    for uuid in sorted(found.lacking):
+    classified = classify_consumers(host, node, consumers)
+    _remove_allocations(host, client, node, classified.orphans)
+    for uuid in sorted(classified.lacking):
         with host.locks.try_hold(uuid) as free:
             if free and uuid in classify_consumers(host, node, []).lacking:
                 _restore_allocation(host, client, node, uuid)
@@ -98,9 +103,9 @@ def remove_orphaned_allocations(
     """Remove orphaned allocations, including those that hold only a device. Do nothing after a failed discovery."""
     if node.probe_error is not None or not consumers:
         return RemovedOrphans()
-    found = classify_consumers(host, node, consumers)
-    removed = _remove_allocations(host, client, node, found.orphans)
-    return RemovedOrphans(removed, complete=not found.moving and removed == found.orphans)
+    classified = classify_consumers(host, node, consumers)
+    removed = _remove_allocations(host, client, node, classified.orphans)
+    return RemovedOrphans(removed, complete=not classified.moving and removed == classified.orphans)
 
 
 def _remove_allocations(
@@ -134,9 +139,11 @@ def _is_elsewhere_or_deleted(server: Server, node_id: int) -> bool:
 
 def _remove_allocation(host: AgentHost, client: PlacementClient, host_providers: Collection[str], uuid: str) -> bool:
     """Remove the consumer's allocations on this host. Return False after a concurrent change."""
-    held = client.allocations(uuid)
-    elsewhere = {provider: amounts for provider, amounts in held.by_provider.items() if provider not in host_providers}
-    if len(elsewhere) == len(held.by_provider):
+    current = client.allocations(uuid)
+    elsewhere = {
+        provider: amounts for provider, amounts in current.by_provider.items() if provider not in host_providers
+    }
+    if len(elsewhere) == len(current.by_provider):
         return True
     logger.warning(
         "Server %s has an orphaned allocation on host %s: deleting it",
@@ -148,7 +155,7 @@ def _remove_allocation(host: AgentHost, client: PlacementClient, host_providers:
         client.delete_allocations(uuid)
         return True
     try:
-        client.put_allocations(uuid, elsewhere, held.project or "", held.user or "", held.generation)
+        client.put_allocations(uuid, elsewhere, current.project or "", current.user or "", current.generation)
     except PlacementConflict as error:
         logger.info("The allocations of server %s changed concurrently; will retry: %s", uuid, error)
         return False
@@ -156,13 +163,13 @@ def _remove_allocation(host: AgentHost, client: PlacementClient, host_providers:
 
 
 def _restore_allocation(host: AgentHost, client: PlacementClient, node: ComputeNode, uuid: str) -> None:
-    complete = complete_allocations(host, client, node, uuid)
-    if complete is None:
+    restored = complete_allocations(host, client, node, uuid)
+    if restored is None:
         return
-    assert complete.project is not None
-    assert complete.user is not None
+    assert restored.project is not None
+    assert restored.user is not None
     try:
-        client.put_allocations(uuid, complete.by_provider, complete.project, complete.user, complete.generation)
+        client.put_allocations(uuid, restored.by_provider, restored.project, restored.user, restored.generation)
     except PlacementConflict as error:
         logger.error(
             "Could not repair the allocation of server %s on host %s: %s",

@@ -31,8 +31,8 @@ class ExistingProvider:
 
     def without(self, consumers: Collection[str]) -> ExistingProvider:
         """Return a copy without these consumers' allocations."""
-        left = {name: amounts for name, amounts in self.allocations.items() if name not in consumers}
-        return replace(self, allocations=left)
+        remaining = {name: amounts for name, amounts in self.allocations.items() if name not in consumers}
+        return replace(self, allocations=remaining)
 
 
 class ProviderWriter:
@@ -108,24 +108,25 @@ class ProviderWriter:
         self, existing: Iterable[ExistingProvider], allocations: Mapping[str, ConsumerAllocations]
     ) -> dict[str, ExistingProvider]:
         """Write the deferred inventories and the allocations atomically. Return the providers by name."""
-        held = [(each, each.held) for each in existing if each.held is not None]
-        relaxed = {
-            each.record.uuid: _with_reservations_lowered(each, inventories, allocations) for each, inventories in held
+        deferred = [(each, each.held) for each in existing if each.held is not None]
+        lowered = {
+            each.record.uuid: _with_reservations_lowered(each, inventories, allocations)
+            for each, inventories in deferred
         }
-        for _, inventories in held:
+        for _, inventories in deferred:
             self._ensure_classes(inventories)
         if allocations:
             self._client.reshape(
-                {each.record.uuid: (_generation(each), relaxed[each.record.uuid]) for each, _ in held}, allocations
+                {each.record.uuid: (_generation(each), lowered[each.record.uuid]) for each, _ in deferred}, allocations
             )
-        after = {}
-        for each, inventories in held:
+        written = {}
+        for each, inventories in deferred:
             generation = self._client.inventories(each.record.uuid)[0] if allocations else _generation(each)
-            if not allocations or relaxed[each.record.uuid] != inventories:
+            if not allocations or lowered[each.record.uuid] != inventories:
                 generation = self._client.set_inventories(each.record.uuid, generation, inventories)
             record = replace(each.record, generation=generation, inventories=inventories)
-            after[each.record.name] = replace(each, record=record, held=None)
-        return after
+            written[each.record.name] = replace(each, record=record, held=None)
+        return written
 
     def retire(self, record: ProviderRecord, existing: ExistingProvider | None) -> bool:
         """Delete the provider. Return False if it still has allocations."""

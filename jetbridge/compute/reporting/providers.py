@@ -1,7 +1,8 @@
 """Reports a host's resource providers to Placement.
 
 Each provider is recorded in ``placement_providers`` before it is created. Other providers are never touched, nor are
-the traits, aggregates and reservations that operators set.
+the traits, aggregates and reservations that operators set. To *heal* is to add the allocations that servers lack for
+devices they already own.
 """
 
 from __future__ import annotations
@@ -83,8 +84,8 @@ class ProviderReport:
         in Placement.
         """
         stored = self._read_stored_state()
-        new = set(stored.desired.kinds.values()) - {record.kind for record in stored.records.values()}
-        if stored.node.reported and new:
+        new_kinds = set(stored.desired.kinds.values()) - {record.kind for record in stored.records.values()}
+        if stored.node.reported and new_kinds:
             self._host.database.write(
                 partial(compute_nodes.set_reported, compute_node_id=stored.node.id, reported=False)
             )
@@ -196,40 +197,40 @@ class ProviderReport:
         """
         records = self._record_providers(stored, wanted, existing)
         by_name = {record.name: record for record in records}
-        after: dict[str, ExistingProvider] = {}
+        written: dict[str, ExistingProvider] = {}
         to_heal = {name for _, name, _, _ in wanted.tree.heal}
         for provider in (wanted.tree.root, *wanted.tree.children):
             record = by_name[provider.name]
-            after[provider.name] = writer.write(
+            written[provider.name] = writer.write(
                 record,
                 provider,
                 existing.get(record.uuid),
                 parent=None if record.kind == ROOT else stored.node.uuid,
                 hold_inventories=provider.name in to_heal,
             )
-        healed = self._heal(client, writer, stored.node, wanted.tree, after)
-        kept, retired = self._delete_obsolete(writer, stored.node, records, after, existing)
+        healed = self._heal(client, writer, stored.node, wanted.tree, written)
+        still_in_use, retired = self._delete_obsolete(writer, stored.node, records, written, existing)
         # Force another pass, even if nothing changes, while an obsolete provider is still in use or changes wait for
         # healing.
-        waiting = (
+        needs_another_pass = (
             not orphans_resolved
-            or bool(kept)
+            or bool(still_in_use)
             or not healed
             or bool(to_heal)
             or any(name not in stored.desired.kinds for name in wanted.kinds)
         )
         self._save(
             stored,
-            [*(each.record for each in after.values()), *kept],
-            Report(stored.digest, waiting=waiting),
+            [*(each.record for each in written.values()), *still_in_use],
+            Report(stored.digest, waiting=needs_another_pass),
             retired=retired,
         )
-        self._notify_drivers(stored.node, wanted, after)
+        self._notify_drivers(stored.node, wanted, written)
         return bool(to_heal) and healed
 
-    def _notify_drivers(self, node: ComputeNode, wanted: _DesiredTree, after: Mapping[str, ExistingProvider]) -> None:
+    def _notify_drivers(self, node: ComputeNode, wanted: _DesiredTree, written: Mapping[str, ExistingProvider]) -> None:
         for driver in drivers_with(HasProviders, self._host.drivers):
-            of_driver = [each for name, each in after.items() if wanted.kinds.get(name) == driver.kind]
+            of_driver = [each for name, each in written.items() if wanted.kinds.get(name) == driver.kind]
             driver.reported(
                 node,
                 {each.record.name: each.record.uuid for each in of_driver},
@@ -353,20 +354,20 @@ class ProviderReport:
         writer: ProviderWriter,
         node: ComputeNode,
         records: Iterable[ProviderRecord],
-        after: Mapping[str, ExistingProvider],
+        written: Mapping[str, ExistingProvider],
         existing: Mapping[str, ExistingProvider],
     ) -> tuple[list[ProviderRecord], list[str]]:
         """Delete obsolete providers. Return the records of those still in use, and the UUIDs of those deleted."""
-        kept, retired = [], []
+        still_in_use, retired = [], []
         for record in records:
-            if record.name in after:
+            if record.name in written:
                 continue
             if writer.retire(record, existing.get(record.uuid)):
                 logger.info("update_provider_tree: host %s: provider %s is gone", self._host.name, record.name)
                 retired.append(record.uuid)
             else:
-                kept.append(record)
-        return kept, retired
+                still_in_use.append(record)
+        return still_in_use, retired
 
     def _heal(
         self,
@@ -374,17 +375,17 @@ class ProviderReport:
         writer: ProviderWriter,
         node: ComputeNode,
         tree: ProviderTree,
-        after: dict[str, ExistingProvider],
+        written: dict[str, ExistingProvider],
     ) -> bool:
         """Write missing allocations atomically with their deferred inventories. Return False after a conflict."""
         if not tree.heal:
             return True
-        uuids = {name: existing.record.uuid for name, existing in after.items()}
+        uuids = {name: existing.record.uuid for name, existing in written.items()}
         allocations = healed_allocations(self._host, client, node, tree.heal, uuids)
         try:
-            after.update(
+            written.update(
                 writer.reshape(
-                    [after[name] for name in dict.fromkeys(name for _, name, _, _ in tree.heal)], allocations
+                    [written[name] for name in dict.fromkeys(name for _, name, _, _ in tree.heal)], allocations
                 )
             )
         except (PlacementConflict, PlacementInventoryInUse) as error:
@@ -394,7 +395,7 @@ class ProviderReport:
                 ", ".join(sorted(allocations)),
                 error,
             )
-            after.update(writer.reshape([after[name] for name in {name for _, name, _, _ in tree.heal}], {}))
+            written.update(writer.reshape([written[name] for name in {name for _, name, _, _ in tree.heal}], {}))
             return False
         for consumer, name, resource_class, amount in tree.heal:
             if consumer in allocations:

@@ -29,9 +29,9 @@ def healed_allocations(
             if complete is None:
                 continue
             healed[consumer] = complete
-        held = healed[consumer]
-        amounts = {**held.by_provider.get(uuids[name], {}), resource_class: amount}
-        healed[consumer] = replace(held, by_provider={**held.by_provider, uuids[name]: amounts})
+        current = healed[consumer]
+        amounts = {**current.by_provider.get(uuids[name], {}), resource_class: amount}
+        healed[consumer] = replace(current, by_provider={**current.by_provider, uuids[name]: amounts})
     return healed
 
 
@@ -47,18 +47,18 @@ def remove_stale_allocations(
     ``owned`` has pairs of consumer and provider name, by kind. Healing then adds the new allocations.
     """
     dropped = False
-    for kind, pairs in owned.items():
+    for kind, owned_pairs in owned.items():
         allocated = {
             (consumer, each.record.name): each.record.uuid
             for each in existing
             if each.record.kind == kind
             for consumer in each.allocations
         }
-        for consumer in {consumer for consumer, _ in pairs - allocated.keys()}:
-            stale = {uuid for pair, uuid in allocated.items() if pair[0] == consumer and pair not in pairs}
-            if stale and (held := complete_allocations(host, client, node, consumer, only_if_idle=True)) is not None:
-                kept = {uuid: amounts for uuid, amounts in held.by_provider.items() if uuid not in stale}
-                client.put_allocations(consumer, kept, held.project or "", held.user or "", held.generation)
+        for consumer in {consumer for consumer, _ in owned_pairs - allocated.keys()}:
+            stale = {uuid for pair, uuid in allocated.items() if pair[0] == consumer and pair not in owned_pairs}
+            if stale and (current := complete_allocations(host, client, node, consumer, only_if_idle=True)) is not None:
+                kept = {uuid: amounts for uuid, amounts in current.by_provider.items() if uuid not in stale}
+                client.put_allocations(consumer, kept, current.project or "", current.user or "", current.generation)
                 dropped = True
     return dropped
 
@@ -77,11 +77,11 @@ def complete_allocations(
             (only_if_idle or claim.server.launched_at) and claim.server.uuid in operations.busy_servers(conn)
         ):
             return None
-    held = client.allocations(consumer)
-    sizes = {} if claim.overlaps else {node.uuid: server_resources(claim.spec.flavor, claim.topology)}
+    current = client.allocations(consumer)
+    root_allocation = {} if claim.overlaps else {node.uuid: server_resources(claim.spec.flavor, claim.topology)}
     return ConsumerAllocations(
-        generation=held.generation,
-        project=held.project or claim.server.project_id,
-        user=held.user or claim.server.user_id,
-        by_provider={**sizes, **held.by_provider},
+        generation=current.generation,
+        project=current.project or claim.server.project_id,
+        user=current.user or claim.server.user_id,
+        by_provider={**root_allocation, **current.by_provider},
     )

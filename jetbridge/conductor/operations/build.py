@@ -86,7 +86,7 @@ class BuildSteps:
         return workflows.go_to(conn, server, operation, details, workflows.step_of(operation).then)
 
     def _hosts_to_exclude(self, job: Job, reason: str) -> list[str]:
-        """Return the hosts to exclude from the next attempt. Raises if there is none."""
+        """Return the hosts to exclude from the next attempt. Raises if the build must not be retried."""
         details, uuid = job.details, job.server.uuid
         self._arqs(job).drop(uuid)
 

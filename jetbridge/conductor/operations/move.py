@@ -38,7 +38,7 @@ class MoveSteps:
         if details.target is not None:
             self.release(job)
             client.delete_allocations(details.target)
-        held = client.allocations(uuid).by_provider if details.source else {}
+        current_allocation = client.allocations(uuid).by_provider if details.source else {}
 
         def note_consumers(conn: Connection) -> None:
             for consumer in filter(None, (uuid, details.source, target)):
@@ -50,7 +50,7 @@ class MoveSteps:
             "server_uuid": uuid,
             "claim_uuid": target,
             "spec": details.spec,
-            "held": held,
+            "held": current_allocation,
             "exclude_hosts": details.failed_hosts + excluded_source,
         }
         try:
@@ -67,7 +67,10 @@ class MoveSteps:
             selection=chosen["selection"],
             target_host=chosen["selection"]["host"],
             spec=chosen["spec"],
-            allocations={target: chosen["allocation"], **({details.source: held} if details.source else {})},
+            allocations={
+                target: chosen["allocation"],
+                **({details.source: current_allocation} if details.source else {}),
+            },
             error=None,
         )
 
@@ -76,18 +79,18 @@ class MoveSteps:
 
         An outgoing claim keeps only what it needs beyond those.
         """
-        server, current, full = job.server, job.current, job.details.allocations
-        wanted: dict[str, Allocation] = {uuid: {} for uuid in (job.details.source, job.details.target) if uuid}
+        server, current, by_claim = job.server, job.current, job.details.allocations
+        by_consumer: dict[str, Allocation] = {uuid: {} for uuid in (job.details.source, job.details.target) if uuid}
         if current is None:
-            wanted[server.uuid] = {}
-        elif current.uuid in full and not is_deleting(server):
-            wanted[server.uuid] = full[current.uuid]
+            by_consumer[server.uuid] = {}
+        elif current.uuid in by_claim and not is_deleting(server):
+            by_consumer[server.uuid] = by_claim[current.uuid]
             for claim in job.claims.values():
                 if claim.role is Role.OUTGOING:
-                    wanted[claim.uuid] = surplus(full[claim.uuid], full[current.uuid])
+                    by_consumer[claim.uuid] = surplus(by_claim[claim.uuid], by_claim[current.uuid])
         try:
             self.placement.by(SOURCE, job.context, server.uuid).set_allocations(
-                wanted, server.project_id, server.user_id
+                by_consumer, server.project_id, server.user_id
             )
         except PlacementConflict as error:
             logger.error(
@@ -124,9 +127,9 @@ class MoveSteps:
         # prefer another host's claim: a delete cleans up the server's own host
         claim = min(spare, key=lambda each: each.host == job.server.host)
         # A disk that the user may have written to is deleted only when the operation has succeeded.
-        used = claim.uuid == details.source or details.swapped or details.action == states.REVERT.name
-        replaced = details.error is None and not details.disk_left_behind
-        keep_disk = used and not replaced and not is_deleting(job.server)
+        may_have_user_data = claim.uuid == details.source or details.swapped or details.action == states.REVERT.name
+        disk_replaced = details.error is None and not details.disk_left_behind
+        keep_disk = may_have_user_data and not disk_replaced and not is_deleting(job.server)
 
         def write(conn: Connection) -> None:
             compute_nodes.lock(conn, claim.compute_node_id)

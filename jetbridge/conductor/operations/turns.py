@@ -1,4 +1,4 @@
-"""The conductor's last step of a release and of the start that follows one."""
+"""The conductor's last step when a stopped server releases its resources, and when it claims them again to start."""
 
 from __future__ import annotations
 
@@ -21,27 +21,27 @@ def update_allocation(placement: PlacementClient, job: Job) -> None:
     """Make the server's allocation match its claim, and delete the one that the scheduler wrote for the start."""
     server, details, claim = job.server, job.details, job.current
     client = placement.by(SOURCE, job.context, server.uuid)
-    wanted: dict[str, Allocation] = {details.target: {}} if details.target else {}
+    by_consumer: dict[str, Allocation] = {details.target: {}} if details.target else {}
     if claim is not None and not is_deleting(server):
         scheduled = details.allocations.get(str(details.target))
         if scheduled and request_specs.from_json(details.spec).footprint is claim.spec.footprint:
-            wanted[server.uuid] = scheduled
+            by_consumer[server.uuid] = scheduled
         elif claim.spec.footprint is not Footprint.FULL:
-            wanted[server.uuid] = _remaining_allocation(job, claim, client.allocations(server.uuid).by_provider)
+            by_consumer[server.uuid] = _remaining_allocation(job, claim, client.allocations(server.uuid).by_provider)
     try:
-        client.set_allocations(wanted, server.project_id, server.user_id)
+        client.set_allocations(by_consumer, server.project_id, server.user_id)
     except PlacementConflict as error:
         # A provider is over its capacity. Keeping the old allocations would keep the devices from other servers.
         logger.error("Placement refused the allocation of server %s; its host will restore it: %s", server.uuid, error)
-        for consumer in wanted:
+        for consumer in by_consumer:
             client.delete_allocations(consumer)
 
 
 def _remaining_allocation(job: Job, claim: Claim, before: Allocation) -> Allocation:
     with job.database.read() as conn:
         root = compute_nodes.get(conn, claim.compute_node_id).uuid
-        kept = {device.extra_info.get("rp_uuid") for device in pci_devices.of_claim(conn, claim)}
-    kept.update(provider for group in claim.spec.groups for provider in group.providers)
-    held = {uuid: amounts for uuid, amounts in before.items() if uuid in kept}
-    held[root] = server_resources(claim.spec.flavor, claim.topology)
-    return {uuid: amounts for uuid, amounts in held.items() if amounts}
+        kept_providers = {device.extra_info.get("rp_uuid") for device in pci_devices.of_claim(conn, claim)}
+    kept_providers.update(provider for group in claim.spec.groups for provider in group.providers)
+    remaining = {uuid: amounts for uuid, amounts in before.items() if uuid in kept_providers}
+    remaining[root] = server_resources(claim.spec.flavor, claim.topology)
+    return {uuid: amounts for uuid, amounts in remaining.items() if amounts}

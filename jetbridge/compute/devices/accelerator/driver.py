@@ -53,12 +53,12 @@ class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders):
 
     def examine(self, scan: Scan) -> Scan:
         try:
-            lines = inventory.read_lines(self.host)
+            specs = inventory.read_lines(self.host)
         except InvalidConfiguration:  # ``discover`` reports the error
             return scan
-        matched = {report["address"]: line for report in scan.reports or () if (line := first_match(lines, report))}
-        whole = {address for address, line in matched.items() if line.mdev_type is None}
-        return replace(scan, watched=scan.watched.union(matched), whole=scan.whole | whole)
+        matched = {report["address"]: spec for report in scan.reports or () if (spec := first_match(specs, report))}
+        passed_through = {address for address, spec in matched.items() if spec.mdev_type is None}
+        return replace(scan, watched=scan.watched.union(matched), whole=scan.whole | passed_through)
 
     def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
         host, reports = self.host, scan.reports or ()
@@ -110,9 +110,9 @@ class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders):
 
     def guest_devices(self, context: RequestContext, claim: Claim) -> GuestDevices:
         arqs = [arq for arq in self._arqs(claim) if arq.port_id is None]  # the others reach the guest as NICs
-        whole = [arq.address for arq in arqs if arq.address and not arq.mdev]
+        pci_addresses = [arq.address for arq in arqs if arq.address and not arq.mdev]
         return GuestDevices(
-            tuple(PciHostdev(managed=True, source=read_address(address)) for address in whole),
+            tuple(PciHostdev(managed=True, source=read_address(address)) for address in pci_addresses),
             tuple(MdevHostdev(uuid=arq.mdev) for arq in arqs if arq.mdev),
             facts=function_facts(self.host, context, claim, self.functions(claim)),
         )
@@ -121,7 +121,7 @@ class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders):
         return {arq.mdev or arq.address: arq.address for arq in self._arqs(claim) if arq.address}
 
     def activate(self, tx: HostTransaction, claim: Claim) -> None:
-        if claim.server.launched_at is not None:  # a new binding may have left a used function behind
+        if claim.server.launched_at is not None:  # clean the functions that the new binding no longer has
             self.shrink(tx, claim, claim)
 
     def teardown(self, context: RequestContext | None, claim: Claim) -> None:
@@ -149,10 +149,12 @@ class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders):
 
     def _queue_cleaning(self, tx: HostTransaction, claim: Claim, kept: Collection[str | None]) -> None:
         uses = used_devices.of_node(tx.conn, claim.compute_node_id).values()
-        passed = {device.address for device in pci_devices.of_instance(tx.conn, claim.server.uuid)} if uses else ()
-        of_claim = [use for use in uses if use.claim_uuid == claim.uuid and use.address not in {*passed, *kept}]
-        used_devices.change(tx.conn, claim.compute_node_id, save=[replace(use, claim_uuid=None) for use in of_claim])
-        if of_claim:
+        passed_through = (
+            {device.address for device in pci_devices.of_instance(tx.conn, claim.server.uuid)} if uses else ()
+        )
+        to_clean = [use for use in uses if use.claim_uuid == claim.uuid and use.address not in {*passed_through, *kept}]
+        used_devices.change(tx.conn, claim.compute_node_id, save=[replace(use, claim_uuid=None) for use in to_clean])
+        if to_clean:
             tx.follow_ups.update((FollowUp.CLEAN, FollowUp.REPORT))
 
     def reconcile(self, view: HostView, *, starting: bool) -> None:

@@ -46,7 +46,7 @@ def _provider(accelerator: Accelerator, devices: Sequence[PciDevice]) -> Provide
     """Return the provider. A free handle is reserved if it is disabled or unknown, or if its card is passed through."""
     total = len(accelerator.handles)
     free = [handle for handle in accelerator.handles if handle.arq_uuid is None]
-    held_back = [
+    reserved = [
         handle
         for handle in free
         if not accelerator.enabled
@@ -57,7 +57,7 @@ def _provider(accelerator: Accelerator, devices: Sequence[PciDevice]) -> Provide
         accelerator.name,
         {
             accelerator.resource_class: Inventory(
-                total=total, max_unit=total, reserved=len(held_back), allocation_ratio=1.0
+                total=total, max_unit=total, reserved=len(reserved), allocation_ratio=1.0
             )
         },
         accelerator.traits,
@@ -70,15 +70,15 @@ def _missing_allocations(
     """Return the allocations that this host's servers lack for their accelerators."""
     local_servers = {server.uuid for server in servers.of_node(conn, node.id)}
     owners = arqs.servers_of(conn, [handle.arq_uuid for each in found for handle in each.handles if handle.arq_uuid])
-    held: dict[tuple[str, str, str], int] = {}
+    amounts: dict[tuple[str, str, str], int] = {}
     for each in found:
         for handle in each.handles:
             server = owners.get(handle.arq_uuid or "")
             if server is not None and server in local_servers:
                 key = (server, each.name, each.resource_class)
-                held[key] = held.get(key, 0) + 1
+                amounts[key] = amounts.get(key, 0) + 1
     return tuple(
         (server, name, resource_class, amount)
-        for (server, name, resource_class), amount in sorted(held.items())
+        for (server, name, resource_class), amount in sorted(amounts.items())
         if name in observed and observed[name].allocations.get(server, {}).get(resource_class, 0) < amount
     )

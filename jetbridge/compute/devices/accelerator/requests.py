@@ -180,12 +180,12 @@ def _record_attached(
     host.database.write(write)
 
 
-def _refuse_uncleaned(conn: Connection, node_id: int, wanted: Use) -> None:
+def _refuse_uncleaned(conn: Connection, node_id: int, new_use: Use) -> None:
     """Raise ``PlacementOutdated`` if the function awaits cleaning. An external Cyborg does not track that."""
     uses = used_devices.of_node(conn, node_id).values()
     devices = {device.address: device for device in pci_devices.of_host(conn, node_id)} if uses else {}
-    if causes := exposed_by(uses, devices, wanted.address, wanted.parent_addr):
-        raise PlacementOutdated(reason=f"device {causes[0].address} was used, and is not cleaned yet")
+    if uncleaned := exposed_by(uses, devices, new_use.address, new_use.parent_addr):
+        raise PlacementOutdated(reason=f"device {uncleaned[0].address} was used, and is not cleaned yet")
 
 
 def _check_complete(server: Server, rows: Sequence[ServerArq]) -> None:
@@ -255,9 +255,9 @@ def _remove_mdevs(host: AgentHost, context: RequestContext | None, rows: Sequenc
     embedded = {row.handle_uuid for row in rows if row.handle_uuid and _is_embedded_mdev(host, row.handle_uuid)}
     if not embedded:
         return
-    held = unknown_holders(host)
+    used_by_unknown_domains = unknown_holders(host)
     for uuid, name in _mdevs(host):
-        if uuid in embedded and uuid not in held:
+        if uuid in embedded and uuid not in used_by_unknown_domains:
             try:
                 with host.hypervisor_span(context, "destroy_mdev", rows[0].instance_uuid, uuid=uuid):
                     host.connection.destroy_mdev(name)

@@ -40,7 +40,7 @@ def claim_devices(
     """
     reusable = {device.address for device in present if device.claim_uuid and not device.owned}
     before = _by_address(pci_devices.of_host(tx.conn, claim.compute_node_id) if reusable else present)
-    devices, taken = dict(before), []
+    devices, claimed_addresses = dict(before), []
     for request_id, chosen in pick_devices(present, choice, prefer=reusable).items():
         for address in (device.address for device in chosen):
             if before[address].instance_uuid == claim.server.uuid:
@@ -48,8 +48,8 @@ def claim_devices(
                 continue
             devices.update(device_states.claim(devices, address, claim.server.uuid, request_id))
             devices[address] = replace(after_claim(devices[address]), claim_uuid=claim.uuid)
-            taken.append(address)
-    claimed = [devices[address] for address in sorted(taken)]
+            claimed_addresses.append(address)
+    claimed = [devices[address] for address in sorted(claimed_addresses)]
     _save(host, tx, before, devices, "Claimed", claimed)
     used_devices.change(
         tx.conn, claim.compute_node_id, save=[use for each in claimed if (use := device_use(host, each))]

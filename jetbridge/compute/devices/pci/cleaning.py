@@ -41,7 +41,7 @@ def clean_waiting(host: AgentHost, background: Background, changed: Callable[[],
             return
         functions = Functions.read(conn, node.id)
         orphaned = used.orphaned(conn, node.id, functions)
-        last = cleanings.last_of_host(conn, node.id)
+        last_cleanings = cleanings.last_of_host(conn, node.id)
 
     def release_orphans(conn: Connection) -> Functions:
         compute_nodes.lock(conn, node.id)
@@ -51,7 +51,7 @@ def clean_waiting(host: AgentHost, background: Background, changed: Callable[[],
     if orphaned:
         functions = host.database.write(release_orphans)
     for address in used.due(functions) if host.settings.pci_cleaner else ():
-        if address not in last or last[address].state in (DONE, INTERRUPTED):
+        if address not in last_cleanings or last_cleanings[address].state in (DONE, INTERRUPTED):
             _start_cleaner(host, node.id, address, background, changed, requested=False)
 
 
@@ -110,11 +110,11 @@ def resume(host: AgentHost, dead_owners: Collection[str], *, starting: bool) -> 
         host.unwritten_cleanings.discard(each.id)
 
 
-def _run_cleaner(host: AgentHost, address: str, mark: str) -> Outcome:
+def _run_cleaner(host: AgentHost, address: str, process_tag: str) -> Outcome:
     try:
         # a boot refused because the host mounted the device also releases it for cleaning
         require_unused(host, [address], "cleaning")
-        return host.cleaner.run(address, mark, host.stopping)
+        return host.cleaner.run(address, process_tag, host.stopping)
     except HypervisorError as error:
         return Outcome(None, 0.0, "", error.message, cut=host.stopping.is_set())
 
@@ -134,8 +134,8 @@ def _start_cleaner(
         _require_free(host, functions, address)
         _require_cleanable(host, functions, address)
         uses = {each.address: each for each in (functions.offered[address], *functions.covered_by(address))}
-        decided = [replace(each, clearance=Clearance.CLEANER, claim_uuid=None) for each in uses.values()]
-        used_devices.change(conn, node_id, save=decided)
+        approved_uses = [replace(each, clearance=Clearance.CLEANER, claim_uuid=None) for each in uses.values()]
+        used_devices.change(conn, node_id, save=approved_uses)
         return cleanings.start(
             conn,
             Cleaning(
@@ -149,10 +149,10 @@ def _start_cleaner(
             ),
         )
 
-    begun = host.database.write(write)
-    if begun is None:
+    cleaning_id = host.database.write(write)
+    if cleaning_id is None:
         return False
-    background(lambda: _run_or_requeue(host, node_id, address, command, begun, changed))
+    background(lambda: _run_or_requeue(host, node_id, address, command, cleaning_id, changed))
     return True
 
 
@@ -175,20 +175,22 @@ def _refusal_if_assigned(host: AgentHost, node_id: int, address: str) -> Outcome
     except HypervisorError as error:
         return Outcome(None, 0.0, "", f"the cleaner was not run: {error.message}")
     with host.database.read() as conn:
-        held = Functions.read(conn, node_id).disturbed_by(address, holders)
-    if not held:
+        affected = Functions.read(conn, node_id).disturbed_by(address, holders)
+    if not affected:
         return None
-    return Outcome(None, 0.0, "", f"the cleaner was not run: {held[0]} is assigned to domain {holders[held[0]].name}")
+    return Outcome(
+        None, 0.0, "", f"the cleaner was not run: {affected[0]} is assigned to domain {holders[affected[0]].name}"
+    )
 
 
 def _run_and_record(
     host: AgentHost, node_id: int, address: str, command: str, cleaning_id: int, changed: Callable[[], None]
 ) -> None:
     with host.database.read() as conn:
-        mark = _process_tag(compute_nodes.get(conn, node_id).uuid, cleaning_id)
+        process_tag = _process_tag(compute_nodes.get(conn, node_id).uuid, cleaning_id)
     logger.info("Cleaning device %s of host %s: %s", address, host.name, command)
-    outcome = _refusal_if_assigned(host, node_id, address) or _run_cleaner(host, address, mark)
-    if outcome.cut:
+    outcome = _refusal_if_assigned(host, node_id, address) or _run_cleaner(host, address, process_tag)
+    if outcome.cut:  # the service stopped the cleaner
         host.database.write(partial(cleanings.mark_interrupted, cleaning_id=cleaning_id, now=host.now()))
         logger.warning(
             "The cleaning of device %s on host %s is interrupted because the service is stopping: the next start runs it again",
@@ -250,11 +252,11 @@ def _require_free(host: AgentHost, functions: Functions, address: str) -> None:
         raise Conflict(reason=f"{name} is {device.status} by server {device.instance_uuid}")
     if address in functions.assigned() or not all(use.released for use in covered):
         raise Conflict(reason=f"{name} is in use by server {_last_server(functions, address) or 'of a device profile'}")
-    causes = exposed_by(functions.uses.values(), functions.devices, address, functions.parent(address))
-    if causes and not covered:
+    uncleaned = exposed_by(functions.uses.values(), functions.devices, address, functions.parent(address))
+    if uncleaned and not covered:
         raise Conflict(
-            reason=f"{name} is withheld because it gives access to {causes[0].address}, which is not cleaned yet."
-            f" Run: jetbridge devices clean {host.name} {causes[0].address}"
+            reason=f"{name} is withheld because it gives access to {uncleaned[0].address}, which is not cleaned yet."
+            f" Run: jetbridge devices clean {host.name} {uncleaned[0].address}"
         )
 
 

@@ -134,18 +134,18 @@ class PciDriver(
         These are the devices of its ports, and of every alias that includes a drive: another drive would lack the data.
         """
         devices = self._devices(claim)
-        requests = {device.request_id for device in devices if is_drive(device.extra_info.get("class"))}
-        requests.update(request.request_id for request in claim.spec.pci_requests if request.from_port)
-        return {device.address: str(device.request_id) for device in devices if device.request_id in requests}
+        kept_request_ids = {device.request_id for device in devices if is_drive(device.extra_info.get("class"))}
+        kept_request_ids.update(request.request_id for request in claim.spec.pci_requests if request.from_port)
+        return {device.address: str(device.request_id) for device in devices if device.request_id in kept_request_ids}
 
     def shrink(self, tx: HostTransaction, claim: Claim, after: Claim) -> None:
-        kept = {request.request_id for request in after.spec.pci_requests}
+        kept_request_ids = {request.request_id for request in after.spec.pci_requests}
         assignment.free(
             self.host,
             tx,
             claim.compute_node_id,
             claim.server.uuid,
-            lambda device: device.claim_uuid == claim.uuid and device.request_id not in kept,
+            lambda device: device.claim_uuid == claim.uuid and device.request_id not in kept_request_ids,
         )
 
     def releases_early(self) -> bool:
@@ -192,8 +192,8 @@ class PciDriver(
 
 def passed_through(server_uuid: str, requests: Sequence[PciRequest], devices: Sequence[PciDevice]) -> GuestDevices:
     """Return the devices in the order of their requests. Those of ports reach the guest as NICs."""
-    known = {request.request_id for request in requests}
-    ports = {request.request_id for request in requests if request.from_port}  # each can be detached alone
+    request_ids = {request.request_id for request in requests}
+    port_request_ids = {request.request_id for request in requests if request.from_port}  # each can be detached alone
     return GuestDevices(
         hostdevs=tuple(
             PciHostdev(managed=device.managed, source=read_address(device.address))
@@ -204,7 +204,7 @@ def passed_through(server_uuid: str, requests: Sequence[PciRequest], devices: Se
         facts={
             device.address: DeviceFacts.of(
                 {**device.extra_info, "address": device.address, "numa_node": device.numa_node},
-                own_slot=device.parent_addr is not None or device.request_id in ports,
+                own_slot=device.parent_addr is not None or device.request_id in port_request_ids,
             )
             for device in devices
         },
@@ -212,7 +212,7 @@ def passed_through(server_uuid: str, requests: Sequence[PciRequest], devices: Se
             f"device {device.address} of server {server_uuid} has request {device.request_id}, which the server"
             " doesn't have: it is left out of the guest"
             for device in devices
-            if device.request_id not in known
+            if device.request_id not in request_ids
         ),
     )
 

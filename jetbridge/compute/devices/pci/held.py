@@ -27,14 +27,16 @@ def mark_held_devices(host: AgentHost, node_id: int, *, starting: bool = False) 
     with host.database.read() as conn:
         generation = compute_nodes.get(conn, node_id).generation
         devices = pci_devices.of_host(conn, node_id)
-        recorded = used_devices.of_node(conn, node_id) if devices else {}
+        recorded_uses = used_devices.of_node(conn, node_id) if devices else {}
     if not devices:
         return
     domains = host.connection.domains()
-    held = holders_of(host, domains)
+    holders = holders_of(host, domains)
     # A device that an unknown guest releases is cleaned like one that a server releases.
-    taken = [each for each in devices if _is_used_by_other_guest(each, held) and each.address not in recorded]
-    marked, uses = changed_conditions(devices, held), [use for each in taken if (use := device_use(host, each))]
+    unrecorded = [
+        each for each in devices if _is_used_by_other_guest(each, holders) and each.address not in recorded_uses
+    ]
+    marked, uses = changed_conditions(devices, holders), [use for each in unrecorded if (use := device_use(host, each))]
 
     def write(conn: Connection) -> bool:
         # Write only if the generation is unchanged: no device was claimed or freed since the rows were read.
@@ -51,23 +53,23 @@ def mark_held_devices(host: AgentHost, node_id: int, *, starting: bool = False) 
     for device in devices:
         current = changed.get(device.address, device)
         if current.condition is Condition.HELD and (device.address in changed or starting):
-            _log_held(host, current, held)
+            _log_held(host, current, holders)
         elif device.address in changed:
             logger.info("Device %s of host %s is no longer held by another guest", device.identity, host.name)
     if not marked:
-        _log_missing(host, devices, held, domains)
+        _log_missing(host, devices, holders, domains)
 
 
 def changed_conditions(devices: Sequence[PciDevice], held: Holders) -> tuple[PciDevice, ...]:
     """Return the devices whose condition changes. If a VF is held, its PF is marked too, and the reverse."""
     foreign = {device.address for device in devices if _is_used_by_other_guest(device, held)}
-    cards = {device.parent_addr for device in devices if device.address in foreign and device.parent_addr}
+    foreign_pfs = {device.parent_addr for device in devices if device.address in foreign and device.parent_addr}
     in_foreign_guests = foreign | (held.keys() - {device.address for device in devices})
     changed = []
     for device in devices:
-        is_held = device.address in foreign | cards or device.parent_addr in foreign
-        group = json.loads(device.extra_info.get("iommu_members", "[]")) if in_foreign_guests else ()
-        is_held |= any(each in in_foreign_guests and held[each].uuid != device.instance_uuid for each in group)
+        is_held = device.address in foreign | foreign_pfs or device.parent_addr in foreign
+        iommu_group = json.loads(device.extra_info.get("iommu_members", "[]")) if in_foreign_guests else ()
+        is_held |= any(each in in_foreign_guests and held[each].uuid != device.instance_uuid for each in iommu_group)
         if is_held and device.condition in (Condition.OK, Condition.CLEANING):
             changed.append(replace(device, condition=Condition.HELD))
         elif not is_held and device.condition is Condition.HELD:
@@ -75,13 +77,13 @@ def changed_conditions(devices: Sequence[PciDevice], held: Holders) -> tuple[Pci
     return tuple(changed)
 
 
-def _is_used_by_other_guest(device: PciDevice, held: Holders) -> bool:
-    holder = held.get(device.address)
+def _is_used_by_other_guest(device: PciDevice, holders: Holders) -> bool:
+    holder = holders.get(device.address)
     return holder is not None and holder.uuid != device.instance_uuid
 
 
-def _log_held(host: AgentHost, device: PciDevice, held: Holders) -> None:
-    holder = held.get(device.address)
+def _log_held(host: AgentHost, device: PciDevice, holders: Holders) -> None:
+    holder = holders.get(device.address)
     owner = f"owned by server {device.instance_uuid}" if device.owned else "not assigned to a server"
     use = "its PF, one of its VFs or part of its IOMMU group is assigned to an unknown guest"
     if holder is not None:
@@ -99,13 +101,15 @@ def _log_held(host: AgentHost, device: PciDevice, held: Holders) -> None:
     )
 
 
-def _log_missing(host: AgentHost, devices: Sequence[PciDevice], held: Holders, domains: Iterable[DomainInfo]) -> None:
+def _log_missing(
+    host: AgentHost, devices: Sequence[PciDevice], holders: Holders, domains: Iterable[DomainInfo]
+) -> None:
     """Log the guests that run without one of their devices. A VF behind a virtio forwarder is never in the guest."""
     running = {info.uuid: info for info in domains if info.state in RUNNING}
     missing = [
         device
         for device in devices
-        if device.status is Status.ALLOCATED and device.instance_uuid in running and device.address not in held
+        if device.status is Status.ALLOCATED and device.instance_uuid in running and device.address not in holders
     ]
     if not missing:
         return

@@ -1,4 +1,7 @@
-"""Tracks the Placement reservation of a one-time-use device, with a mark in its ``extra_info``. Pure."""
+"""Tracks the Placement reservation of a one-time-use device, with a mark in its ``extra_info``. Pure.
+
+USED: a server has claimed the device. RESERVED: Placement has reserved it. CLEANED: the reservation can be lifted.
+"""
 
 from __future__ import annotations
 

@@ -23,11 +23,11 @@ def free_orphans(host: AgentHost, view: HostView) -> None:
     suspects = [each for each in devices if each.instance_uuid not in view.busy and _is_orphan(each, view.live)]
     if not suspects:
         return
-    held = holders_of(host, view.domains.values())
+    holders = holders_of(host, view.domains.values())
     for uuid in sorted({str(device.instance_uuid) for device in suspects}):
         with host.locks.try_hold(uuid) as free:
             if free and not store.is_busy(host, uuid):
-                _free(host, view.node.id, uuid, held)
+                _free(host, view.node.id, uuid, holders)
 
 
 def _is_orphan(device: PciDevice, live: Mapping[str | None, Claim]) -> bool:
@@ -41,7 +41,7 @@ def _is_orphan(device: PciDevice, live: Mapping[str | None, Claim]) -> bool:
     return claim.role is Role.CURRENT and device.status is Status.CLAIMED and not claim.server.stale_definition
 
 
-def _free(host: AgentHost, node_id: int, uuid: str, held: Holders) -> None:
+def _free(host: AgentHost, node_id: int, uuid: str, holders: Holders) -> None:
     live: dict[str | None, Claim] = {claim.uuid: claim for claim in store.local_claims(host, uuid) if claim.live}
     with host.database.read() as conn:
         orphans = [
@@ -49,13 +49,13 @@ def _free(host: AgentHost, node_id: int, uuid: str, held: Holders) -> None:
             for each in pci_devices.of_instance(conn, uuid)
             if each.compute_node_id == node_id and _is_orphan(each, live)
         ]
-    in_use = [device for device in orphans if device.address in held]
+    in_use = [device for device in orphans if device.address in holders]
     for device in in_use:
         logger.error(
             "Device %s of host %s is orphaned, but domain %s runs with it: it is not freed",
             device.identity,
             host.name,
-            held[device.address].name,
+            holders[device.address].name,
             extra=log_fields(None, uuid),
         )
     unused = [device for device in orphans if device not in in_use]
@@ -70,9 +70,9 @@ def _free(host: AgentHost, node_id: int, uuid: str, held: Holders) -> None:
 def findings(host: AgentHost, view: HostView) -> Iterator[AuditFinding]:
     with host.database.read() as conn:
         devices = pci_devices.of_host(conn, view.node.id)
-    held = holders_of(host, view.domains.values())
+    holders = holders_of(host, view.domains.values())
     for device in devices:
-        owner, holder = device.instance_uuid, held.get(device.address)
+        owner, holder = device.instance_uuid, holders.get(device.address)
         if owner in view.busy:
             continue
         if device.owned and view.owner(device.claim_uuid, owner) is None:
@@ -84,7 +84,7 @@ def findings(host: AgentHost, view: HostView) -> Iterator[AuditFinding]:
                 "devices", device.address, f"is claimed by server {owner}, which has no build in progress"
             )
         # A function that moved to [pci]device_spec is held back while a guest still has it as an accelerator.
-        accelerator = device.condition is Condition.ACCELERATOR and not device.owned
-        if holder is not None and holder.uuid != owner and holder.uuid not in view.busy and not accelerator:
+        used_as_accelerator = device.condition is Condition.ACCELERATOR and not device.owned
+        if holder is not None and holder.uuid != owner and holder.uuid not in view.busy and not used_as_accelerator:
             recorded = f"server {owner}" if device.owned else "no server"
             yield AuditFinding("domains", device.address, f"is owned by {recorded}, and {describe_use(holder)}")

@@ -55,23 +55,25 @@ def activate(host: AgentHost, claim: Claim) -> None:
         )
 
     with host.locks.hold(_LOCK):
-        members, active = _partitions(host, manager)
-        wanted = next((key for key, addresses in members.items() if addresses == gpus), None)
-        if wanted is None:
+        gpus_by_partition, active = _partitions(host, manager)
+        partition_id = next((key for key, addresses in gpus_by_partition.items() if addresses == gpus), None)
+        if partition_id is None:
             raise refused(
                 "Fabric Manager has no such partition. Run `jetbridge devices replace`, or migrate the server"
             )
-        overlapping = {key for key, addresses in members.items() if addresses & gpus}
+        overlapping = {key for key, addresses in gpus_by_partition.items() if addresses & gpus}
         for key, owner in _recorded_activations(host).items():
             if key in overlapping and _deactivate(host, manager, key, owner):
                 active.discard(key)
         if not overlapping & (active | _recorded_activations(host).keys()):
-            host.database.write(lambda conn: nvlink.record(conn, claim.compute_node_id, wanted, uuid))
-            if manager.activate(wanted):
-                logger.info("Activated NVLink partition %s on host %s", wanted, host.name, extra=log_fields(None, uuid))
+            host.database.write(lambda conn: nvlink.record(conn, claim.compute_node_id, partition_id, uuid))
+            if manager.activate(partition_id):
+                logger.info(
+                    "Activated NVLink partition %s on host %s", partition_id, host.name, extra=log_fields(None, uuid)
+                )
                 return
-            host.database.write(lambda conn: nvlink.forget(conn, claim.compute_node_id, wanted))
-        raise refused(f"partition {wanted} or one that overlaps it is in use outside this server. See `fmpm -l`")
+            host.database.write(lambda conn: nvlink.forget(conn, claim.compute_node_id, partition_id))
+        raise refused(f"partition {partition_id} or one that overlaps it is in use outside this server. See `fmpm -l`")
 
 
 def deactivate(host: AgentHost, server_uuid: str) -> None:

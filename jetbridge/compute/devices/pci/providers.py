@@ -63,11 +63,11 @@ def reported(
     def write(conn: Connection) -> list[PciDevice]:
         compute_nodes.lock(conn, node.id)
         devices = pci_devices.of_host(conn, node.id)
-        linked = _apply_report(host, node, devices, uuids, observed)
-        pci_devices.save(conn, linked, now=host.now())
+        updated = _apply_report(host, node, devices, uuids, observed)
+        pci_devices.save(conn, updated, now=host.now())
         reserved = {device.address for device in devices if device.extra_info.get(MARK) == RESERVED}
-        lifted = [each.address for each in linked if each.address in reserved and MARK not in each.extra_info]
-        used_devices.change(conn, node.id, drop=lifted)
+        unreserved = [each.address for each in updated if each.address in reserved and MARK not in each.extra_info]
+        used_devices.change(conn, node.id, drop=unreserved)
         used_devices.withhold(conn, node.id)
         return devices
 
@@ -100,8 +100,8 @@ def _providers_from_records(
         for device in owned:
             if device.extra_info.get("rp_uuid") == record.uuid:
                 for name in record.inventories:
-                    held = allocations.setdefault(str(device.instance_uuid), {})
-                    held[name] = held.get(name, 0) + 1
+                    amounts = allocations.setdefault(str(device.instance_uuid), {})
+                    amounts[name] = amounts.get(name, 0) + 1
         observed[record.name] = ObservedProvider(record.traits, allocations)
     return observed
 
@@ -123,21 +123,21 @@ def _apply_report(
         extra = {key: value for key, value in device.extra_info.items() if key != "rp_uuid"}
         if name in uuids:
             extra["rp_uuid"] = uuids[name]
-        linked = replace(device, extra_info=extra)
+        updated = replace(device, extra_info=extra)
         if name in observed:
-            linked = after_report(
-                linked,
+            updated = after_report(
+                updated,
                 max(observed[name].reserved.values(), default=0),
                 one_time_use=name in one_time_use_providers,
                 cleaner=host.settings.pci_cleaner is not None,
             )
-        if linked != device:
-            changed.append(linked)
+        if updated != device:
+            changed.append(updated)
     return changed
 
 
 def _log_providers(host: AgentHost, tree: PciTree, devices: Iterable[PciDevice], uuids: Mapping[str, str]) -> None:
-    classes = {provider.name: provider for provider in tree.providers}
+    by_name = {provider.name: provider for provider in tree.providers}
     for device in devices:
         name = tree.devices.get(device.address)
         if name is None or name not in uuids:
@@ -148,7 +148,7 @@ def _log_providers(host: AgentHost, tree: PciTree, devices: Iterable[PciDevice],
                 device.identity,
             )
             continue
-        ((resource_class, inventory),) = classes[name].inventories.items()
+        ((resource_class, inventory),) = by_name[name].inventories.items()
         logger.info(
             "update_provider_tree: host %s: device %s is inventory of provider %s (%s), %s total %d",
             host.name,

@@ -75,12 +75,16 @@ def _eligible_providers(host: AgentHost, context: RequestContext, claim: Claim, 
 
 def _to_replace(owned: Sequence[PciDevice]) -> list[PciDevice]:
     """Return the unhealthy devices, with the rest of their card, IOMMU group and NVLink partition."""
-    bad = [device for device in owned if _is_unhealthy(device)]
-    units = {device.unit for device in bad} - {None}
-    partitioned = {device.request_id for device in owned if device.wiring and device.wiring.partitions}
-    if partitioned.isdisjoint(device.request_id for device in bad):
-        partitioned = set()
-    return [device for device in owned if device in bad or device.unit in units or device.request_id in partitioned]
+    unhealthy = [device for device in owned if _is_unhealthy(device)]
+    units = {device.unit for device in unhealthy} - {None}
+    partition_request_ids = {device.request_id for device in owned if device.wiring and device.wiring.partitions}
+    if partition_request_ids.isdisjoint(device.request_id for device in unhealthy):
+        partition_request_ids = set()
+    return [
+        device
+        for device in owned
+        if device in unhealthy or device.unit in units or device.request_id in partition_request_ids
+    ]
 
 
 def _is_unhealthy(device: PciDevice) -> bool:
@@ -94,10 +98,10 @@ def _requests(claim: Claim, old: Sequence[PciDevice]) -> list[PciRequest]:
     requests = []
     for request in claim.spec.pci_requests:
         pools = pools_of(each for each in healthy if each.request_id == request.request_id)
-        served = [pool for pool in pools if could_serve(pool, request)]
-        served = [pool for pool in served if not (pool.wiring and pool.wiring.primary)] or served
-        if served:
-            requests.append(replace(request, count=min(request.count, sum(pool.count for pool in served))))
+        matching = [pool for pool in pools if could_serve(pool, request)]
+        matching = [pool for pool in matching if not (pool.wiring and pool.wiring.primary)] or matching
+        if matching:
+            requests.append(replace(request, count=min(request.count, sum(pool.count for pool in matching))))
     return requests
 
 

@@ -1,4 +1,7 @@
-"""Updates the used-device records after hardware changes, and adds the uses that no claim recorded."""
+"""Updates the used-device records after hardware changes, and adds the uses that no claim recorded.
+
+A used-device record (``Use``) says that a guest has had a PCI function, which is not offered again until it is cleaned.
+"""
 
 from __future__ import annotations
 
@@ -36,9 +39,9 @@ class Functions:
     def read(cls, conn: Connection, node_id: int) -> Functions:
         devices = {device.address: device for device in pci_devices.of_host(conn, node_id)}
         cards = accelerators.of_host(conn, node_id)
-        whole = [(card, each) for card in cards for each in card.handles if each.attach_type is AttachType.PCI]
+        pci_handles = [(card, each) for card in cards for each in card.handles if each.attach_type is AttachType.PCI]
         offered = [
-            *(_accelerator_use(card, each.address) for card, each in whole),
+            *(_accelerator_use(card, each.address) for card, each in pci_handles),
             *(
                 Use(each.address, each.vendor_id, each.product_id, each.serial, each.parent_addr)
                 for each in devices.values()
@@ -46,7 +49,7 @@ class Functions:
         ]
         return cls(
             devices,
-            {each.address: each for _, each in whole},
+            {each.address: each for _, each in pci_handles},
             {each.address: each for each in offered},
             used_devices.of_node(conn, node_id),
         )
@@ -60,7 +63,7 @@ class Functions:
         return owned | {address for address, handle in self.handles.items() if handle.arq_uuid}
 
     def is_waiting(self, address: str) -> bool:
-        """Return whether the function is free, present, and withheld for no other reason than its cleaning."""
+        """Return whether the function is free, present, and unavailable only because it needs cleaning."""
         if device := self.devices.get(address):
             return (
                 not device.owned and needs_cleaning(device) and device.condition in (Condition.OK, Condition.CLEANING)
@@ -115,16 +118,16 @@ def plan_update(host: AgentHost, conn: Connection, node_id: int, survey: Survey,
     # Without a serial number, a used card that was renumbered cannot be told from the others of its model.
     new = [use for address, use in free.items() if address not in known or address in replaced]
     missing = [use for address, use in uses.items() if address in replaced or address not in reports]
-    moved = [use for use in missing if use.released and use.serial is None and any(map(use.describes, new))]
-    suspects = [
+    renumbered = [use for use in missing if use.released and use.serial is None and any(map(use.describes, new))]
+    possibly_used = [
         use
         for address, use in free.items()
         if (address in history_lost and _needs_cleaning(host, survey, address))
-        or any(each.describes(use) for each in moved)
+        or any(each.describes(use) for each in renumbered)
     ]
     absent = _absent_functions(host, conn, node_id, functions, reports) if restored else []
-    save = [*absent, *suspects, *_unrecorded_accelerators(host, conn, functions, reports)]
-    return Update(save, {*replaced, *(use.address for use in moved)}, restored)
+    save = [*absent, *possibly_used, *_unrecorded_accelerators(host, conn, functions, reports)]
+    return Update(save, {*replaced, *(use.address for use in renumbered)}, restored)
 
 
 def _unseen_after_restore(conn: Connection, offered: set[str], reports: Reports, known: Records) -> set[str]:
@@ -182,8 +185,8 @@ def orphaned(conn: Connection, node_id: int, functions: Functions) -> list[Use]:
     """Return the records whose claim is gone, marked as released. Removing a host can leave such records."""
     assigned = functions.assigned()
     unreleased = [use for use in functions.uses.values() if not use.released and use.address not in assigned]
-    known = {claim.uuid for claim in claims.of_node(conn, node_id) if claim.live} if unreleased else ()
-    return [replace(use, claim_uuid=None) for use in unreleased if use.claim_uuid not in known]
+    live_claims = {claim.uuid for claim in claims.of_node(conn, node_id) if claim.live} if unreleased else ()
+    return [replace(use, claim_uuid=None) for use in unreleased if use.claim_uuid not in live_claims]
 
 
 def due(functions: Functions) -> list[str]:

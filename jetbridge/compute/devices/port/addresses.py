@@ -113,11 +113,11 @@ def only_address(host: AgentHost, nic: NetworkRequest, port: Port) -> str | None
 
 def require_own_mac(host: AgentHost, server_uuid: str, nic: NetworkRequest) -> None:
     """Refuse a MAC that a user copied from another system's guest. DHCP would give the NIC that guest's address."""
-    if nic.made or not _is_managed(host, nic):
+    if nic.made or not _is_managed(host, nic):  # ``made``: Jetbridge created the port and chose its MAC
         return
     domains = host.connection.domains()
-    ours = known_guests(host, (info.uuid for info in domains))
-    for info in (info for info in domains if info.uuid != server_uuid and info.uuid not in ours):
+    known_uuids = known_guests(host, (info.uuid for info in domains))
+    for info in (info for info in domains if info.uuid != server_uuid and info.uuid not in known_uuids):
         with suppress(DomainNotFound):
             if nic.mac in macs_of(host.connection.domain_xml(info.name), nic.network):
                 raise _failure(
@@ -139,10 +139,10 @@ def _automatic_address(host: AgentHost, nic: NetworkRequest, subnet: Subnet) -> 
         if address and subnet.obstacle(address, nic.mac) is None:
             return address
     with host.database.read() as conn:
-        elsewhere = ports.addresses(conn, nic.network_id)
+        assigned_addresses = ports.addresses(conn, nic.network_id)
     # Prefer an address that no other host uses. Each host has its own subnet, so a duplicate is acceptable when none is
     # left.
-    address = subnet.free_address(nic.mac, elsewhere) or subnet.free_address(nic.mac, ())
+    address = subnet.free_address(nic.mac, assigned_addresses) or subnet.free_address(nic.mac, ())
     if address is None:
         raise _failure(host, nic, f"network {nic.network} has no free address. Enlarge its range with `virsh net-edit`")
     return address

@@ -221,39 +221,39 @@ def guest_nic(host: AgentHost, server: Server, nic: NetworkRequest, port: Port, 
     Raises ``HypervisorError`` if the host lacks its network or interface.
     """
     vlan = str(port.vif_details.get("vlan") or "")
-    described = GuestNic(nic.mac, nic.vnic_type, vlan=int(vlan) if vlan.isdecimal() else None)
+    base_nic = GuestNic(nic.mac, nic.vnic_type, vlan=int(vlan) if vlan.isdecimal() else None)
     if function is not None:
-        described = replace(described, address=function.address, managed=function.managed)
+        base_nic = replace(base_nic, address=function.address, managed=function.managed)
     match nic.vnic_type:
         case VnicType.NORMAL if plug := nic.plug:
             bridge = NetworkInfo(plug.guest_bridge, "bridge")
             return replace(
-                described, network=bridge, ovs_port=None if plug.hybrid else port.id, tap=plug.tap, mtu=plug.mtu
+                base_nic, network=bridge, ovs_port=None if plug.hybrid else port.id, tap=plug.tap, mtu=plug.mtu
             )
         case VnicType.NORMAL if port.vif_type == "ovs":  # bound by an earlier release
             bridge = NetworkInfo(str(port.vif_details.get("bridge_name") or "br-int"), "bridge")
-            return replace(described, network=bridge, ovs_port=port.id)
+            return replace(base_nic, network=bridge, ovs_port=port.id)
         case VnicType.NORMAL if port.vif_details.get("bridge_name"):
-            return replace(described, network=NetworkInfo(str(port.vif_details["bridge_name"]), "bridge"))
+            return replace(base_nic, network=NetworkInfo(str(port.vif_details["bridge_name"]), "bridge"))
         case VnicType.NORMAL if host.neutron is not None:
             # Projects name their Neutron networks, so the name must not select a bridge of the host.
             raise PortBindingFailed(port=port.id, host=host.name, reason="its vif_details name no bridge_name")
         case VnicType.NORMAL:
             network = _host_network(host, server, nic)
-            return replace(described, network=network, only_address=addresses.only_address(host, nic, port))
+            return replace(base_nic, network=network, only_address=addresses.only_address(host, nic, port))
         case VnicType.MACVTAP:
             assert function is not None
-            return replace(described, path=_macvtap_interface(host, nic, function.address))
+            return replace(base_nic, path=_macvtap_interface(host, nic, function.address))
         case VnicType.VDPA:
             assert function is not None
-            return replace(described, path=_vdpa_path(host, nic, function.address))
+            return replace(base_nic, path=_vdpa_path(host, nic, function.address))
         case VnicType.VIRTIO_FORWARDER:
             socket = port.vif_details.get("vhostuser_socket")
             if not socket:
                 raise PortBindingFailed(port=port.id, host=host.name, reason="its vif_details name no vhostuser_socket")
-            return replace(described, path=str(socket))
+            return replace(base_nic, path=str(socket))
         case _:
-            return described
+            return base_nic
 
 
 def _pf_mac(host: AgentHost, nic: NetworkRequest, device: PciDevice) -> str | None:

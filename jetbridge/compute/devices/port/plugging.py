@@ -20,18 +20,18 @@ POLL_SECONDS = 5.0
 
 def plug(host: AgentHost, nic: NetworkRequest, port: Port) -> Plug | None:
     """Record the port's plug, then create it. Raises ``PortBindingFailed`` or ``HypervisorError``."""
-    wanted = plug_of(port, host.ports.network(port.network_id)) if port.vif_type == "ovs" else None
-    if wanted is None:
+    new_plug = plug_of(port, host.ports.network(port.network_id)) if port.vif_type == "ovs" else None
+    if new_plug is None:
         return None
-    if wanted.hybrid and host.switch is None:
+    if new_plug.hybrid and host.switch is None:
         reason = "ovs_hybrid_plug needs os-vif, which runs only on a real host with root or jetbridge-helper"
         raise PortBindingFailed(port=port.id, host=host.name, reason=reason)
-    if nic.plug != wanted:
+    if nic.plug != new_plug:
         unplug(host, nic)
-    host.database.write(lambda conn: interfaces.set_plug(conn, nic.id, wanted))
+    host.database.write(lambda conn: interfaces.set_plug(conn, nic.id, new_plug))
     if host.switch is not None:  # otherwise libvirt alone adds the tap device to the existing bridge
-        host.switch.change("plug", wanted)
-    return wanted
+        host.switch.change("plug", new_plug)
+    return new_plug
 
 
 def restore(host: AgentHost, nic: NetworkRequest) -> None:
@@ -63,26 +63,24 @@ def wait_until_active(host: AgentHost, server_uuid: str, check_cancelled: Callab
         return
     deadline, event_count = time.monotonic() + timeout, host.events.expect(server_uuid)
     try:
-        while down := [
+        while inactive := [
             port for port in host.ports.ports_of(server_uuid) if port.admin_state_up and port.status != "ACTIVE"
         ]:
             check_cancelled()
-            left = deadline - time.monotonic()
-            if left <= 0 or down[0].status == "ERROR":
-                reason = (
-                    f"Neutron reports it {down[0].status} (vif_plugging_timeout is {timeout} s). Check Neutron's agent"
-                )
-                failure = PortBindingFailed(port=down[0].id, host=host.name, reason=reason)
+            seconds_left = deadline - time.monotonic()
+            if seconds_left <= 0 or inactive[0].status == "ERROR":
+                reason = f"Neutron reports it {inactive[0].status} (vif_plugging_timeout is {timeout} s). Check Neutron's agent"
+                failure = PortBindingFailed(port=inactive[0].id, host=host.name, reason=reason)
                 if host.settings.vif_plugging_is_fatal:
                     raise failure
                 logger.warning("%s", failure.message, extra=log_fields(None, server_uuid))
                 return
             logger.info(
                 "Waiting up to %.0f s for Neutron to activate port %s",
-                left,
-                down[0].id,
+                seconds_left,
+                inactive[0].id,
                 extra=log_fields(None, server_uuid),
             )
-            event_count = host.events.wait(server_uuid, event_count, min(left, POLL_SECONDS))
+            event_count = host.events.wait(server_uuid, event_count, min(seconds_left, POLL_SECONDS))
     finally:
         host.events.forget(server_uuid)

@@ -80,10 +80,10 @@ def store_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | N
     discovered = host_vgpus(documents, host.files)
     with host.database.read() as conn:
         stored = vgpu_cards.of_node(conn, node.id)
-        wanted = _cards(config, conn, node.id, discovered, documents)
+        current = _cards(config, conn, node.id, discovered, documents)
     if starting:
-        _warn_of_unused_options(host, config, wanted, discovered)
-    if stored == wanted:
+        _warn_of_unused_options(host, config, current, discovered)
+    if stored == current:
         return
 
     def write(conn: Connection) -> None:
@@ -91,9 +91,9 @@ def store_cards(host: AgentHost, node: ComputeNode, documents: Sequence[str] | N
         vgpu_cards.replace(conn, node.id, _cards(config, conn, node.id, discovered, documents))
 
     host.database.write(write)
-    if not starting and [(each.name, each.totals) for each in stored] != [(each.name, each.totals) for each in wanted]:
+    if not starting and [(each.name, each.totals) for each in stored] != [(each.name, each.totals) for each in current]:
         host.follow_ups.add(FollowUp.REPORT)
-    for card in wanted:
+    for card in current:
         if card not in stored:
             totals = ", ".join(f"{total} {name}" for name, total in card.totals.items()) or "none"
             logger.info("Card %s of host %s carries vGPUs: %s", card.name, host.name, totals)

@@ -75,17 +75,17 @@ class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation,
         return cards.contribute(self.host, node, observed)
 
     def plan(self, context: RequestContext, claim: Claim, selection: Selection) -> Reservation:
-        wanted = (
+        requests = (
             lifecycle.allocated_vgpus(self.host, context, claim, selection) if _flavor_requests_resources(claim) else ()
         )
-        if not wanted:
+        if not requests:
             return self.reserve
         discovered = cards.read_vgpus(self.host, context, claim.server.uuid)
-        return partial(self._reserve, wanted, cards.read_vgpu_config(self.host), discovered)
+        return partial(self._reserve, requests, cards.read_vgpu_config(self.host), discovered)
 
     def _reserve(
         self,
-        wanted: Sequence[VgpuRequest],
+        requests: Sequence[VgpuRequest],
         config: VgpuConfig,
         discovered: HostVgpus,
         tx: HostTransaction,
@@ -95,12 +95,14 @@ class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation,
         host, node_id = self.host, claim.compute_node_id
         reserved: list[Vgpu] = []
         owned = vgpus.of_claim(tx.conn, fit.predecessor) if fit.predecessor else ()
-        for full in wanted:
-            reused = [each for each in owned if (each.card, each.resource_class) == (full.card, full.resource_class)][
-                : full.amount
-            ]
+        for full_request in requests:
+            reused = [
+                each
+                for each in owned
+                if (each.card, each.resource_class) == (full_request.card, full_request.resource_class)
+            ][: full_request.amount]
             fit.shared.update((vgpu.uuid, None) for vgpu in reused)
-            request = replace(full, amount=full.amount - len(reused))
+            request = replace(full_request, amount=full_request.amount - len(reused))
             capacities = cards.current_capacities(config, tx.conn, node_id, discovered)
             chosen = choose(request, capacities, vgpus.of_node(tx.conn, node_id), claim.server.uuid, host.new_id)
             vgpus.save(tx.conn, node_id, [replace(vgpu, claim_uuid=claim.uuid) for vgpu in chosen], now=host.now())
@@ -129,10 +131,10 @@ class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation,
         owned, options = self._vgpus(claim), self.host.settings.mdev_types
         # Not managed: the vendor driver that sets a VF's type also exposes it to VFIO, so it must stay bound.
         vfs = [PciHostdev(source=read_address(each.held_as), managed=False) for each in owned if each.kind is Kind.VFIO]
-        shown = {each.uuid: options.get(each.type, TypeOptions()) for each in owned if each.kind is Kind.MDEV}
+        mdev_options = {each.uuid: options.get(each.type, TypeOptions()) for each in owned if each.kind is Kind.MDEV}
         mdevs = [
             MdevHostdev(uuid=uuid, display=each.display or None, ramfb=each.ramfb or None)
-            for uuid, each in shown.items()
+            for uuid, each in mdev_options.items()
         ]
         facts = function_facts(self.host, context, claim, self.functions(claim))
         return GuestDevices(tuple(vfs), tuple(mdevs), facts=facts)
@@ -157,15 +159,17 @@ class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation,
         idle = [vgpu for vgpu in self._host_vgpus(view) if vgpu.server not in view.busy]
         if not idle:
             return ()
-        discovered, held = cards.read_vgpus(self.host), holders_of(self.host, view.domains.values())
+        discovered, holders = cards.read_vgpus(self.host), holders_of(self.host, view.domains.values())
         findings = []
         for vgpu in idle:
-            owner, holder = vgpu.server, held.get(vgpu.held_as)
+            owner, holder = vgpu.server, holders.get(vgpu.held_as)
             if owner is not None and view.owner(vgpu.claim_uuid, owner) is None:
                 findings.append(
                     AuditFinding("vgpus", vgpu.uuid, f"is held by server {owner}, which is not on this host")
                 )
-            elif vgpu.state is State.READY and not any(one.active and vgpu.is_(one) for one in discovered.instances):
+            elif vgpu.state is State.READY and not any(
+                instance.active and vgpu.is_(instance) for instance in discovered.instances
+            ):
                 findings.append(AuditFinding("vgpus", vgpu.uuid, f"({vgpu.type}) is not on {vgpu.parent}"))
             if holder is not None and holder.uuid != owner and holder.uuid not in view.busy:
                 recorded = "no server" if owner is None else f"server {owner}"

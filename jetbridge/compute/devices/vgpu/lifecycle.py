@@ -45,19 +45,19 @@ def allocated_vgpus(
         return ()
     with host.database.read() as conn:
         node = compute_nodes.get(conn, selection.compute_node_id)
-        known = providers.of_node(conn, node.id)
+        provider_records = providers.of_node(conn, node.id)
         requested = _requested_classes(host, flavor_groups(claim.spec.flavor.extra_specs), selection)
-    cards = {record.uuid: record.name for record in known if record.kind == providers.VGPU_CARD}
+    cards = {record.uuid: record.name for record in provider_records if record.kind == providers.VGPU_CARD}
     not_cards = {uuid: classes for uuid, classes in requested.items() if uuid not in cards}
     if not not_cards and not chosen & cards.keys():
         return ()
-    held = (
+    allocation = (
         selection.allocation
         or host.placement.by(host.source, context, claim.server.uuid).allocations(claim.consumer).by_provider
     )
     for uuid, classes in not_cards.items():
-        if allocated := sorted(classes & held.get(uuid, {}).keys()):
-            name = next((record.name for record in known if record.uuid == uuid), uuid)
+        if allocated := sorted(classes & allocation.get(uuid, {}).keys()):
+            name = next((record.name for record in provider_records if record.uuid == uuid), uuid)
             raise ComputeResourcesUnavailable(
                 reason=f"Placement gave {', '.join(allocated)} of provider {name}, which is not a card of host {host.name} that carries vGPUs: take"
                 " that inventory away (`openstack resource provider inventory delete`)"
@@ -65,7 +65,7 @@ def allocated_vgpus(
     prefix = provider_name(node, "")
     return tuple(
         VgpuRequest(cards[uuid].removeprefix(prefix), name, amount)
-        for uuid, resources in held.items()
+        for uuid, resources in allocation.items()
         if uuid in cards
         for name, amount in sorted(resources.items())
         if amount > 0
@@ -77,11 +77,14 @@ def _requested_classes(
 ) -> dict[str, frozenset[str]]:
     """Return the requested vGPU classes by chosen provider."""
     options = host.settings.mdev_types
-    kinds = {DEFAULT_CLASS, *(options[name].mdev_class for name in host.settings.enabled_mdev_types if name in options)}
+    vgpu_classes = {
+        DEFAULT_CLASS,
+        *(options[name].mdev_class for name in host.settings.enabled_mdev_types if name in options),
+    }
     requested: dict[str, frozenset[str]] = {}
     for group in groups:
         for uuid in selection.providers.get(group.requester_id, ()):
-            if classes := kinds & group.resources.keys():
+            if classes := vgpu_classes & group.resources.keys():
                 requested[uuid] = requested.get(uuid, frozenset()) | classes
     return requested
 

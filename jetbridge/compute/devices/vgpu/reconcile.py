@@ -41,14 +41,14 @@ def reconcile_vgpus(host: AgentHost, node_id: int) -> None:
         logger.error("The vGPUs of host %s are not reconciled: %s", host.name, error.message)
         return
     discovered = read_vgpus(host)
-    held = holders_of(host, host.connection.domains())
-    _free_orphans(host, node_id, recorded, held)
+    holders = holders_of(host, host.connection.domains())
+    _free_orphans(host, node_id, recorded, holders)
     with host.database.read() as conn:
         recorded = vgpus.of_node(conn, node_id)
     for vgpu in recorded:
         try:
             if vgpu.server is None:
-                _reconcile_unassigned(host, node_id, config, discovered, vgpu, held)
+                _reconcile_unassigned(host, node_id, config, discovered, vgpu, holders)
             else:
                 _restore(host, discovered, vgpu)
         except (HypervisorError, InvalidLibvirtMdevConfig) as error:
@@ -63,7 +63,7 @@ def reconcile_vgpus(host: AgentHost, node_id: int) -> None:
             )
 
 
-def _free_orphans(host: AgentHost, node_id: int, recorded: Iterable[Vgpu], held: Holders) -> None:
+def _free_orphans(host: AgentHost, node_id: int, recorded: Iterable[Vgpu], holders: Holders) -> None:
     """Free the vGPUs whose claim is gone, unless a guest runs with them."""
     with host.database.read() as conn:
         live = {claim.uuid for claim in claims.of_node(conn, node_id) if claim.live}
@@ -72,7 +72,7 @@ def _free_orphans(host: AgentHost, node_id: int, recorded: Iterable[Vgpu], held:
         if vgpu.server is not None and vgpu.claim_uuid not in live:
             by_owner.setdefault((vgpu.server, vgpu.claim_uuid), []).append(vgpu)
     for (server, claim_uuid), orphans in by_owner.items():
-        running = [held[vgpu.held_as] for vgpu in orphans if vgpu.held_as in held]
+        running = [holders[vgpu.held_as] for vgpu in orphans if vgpu.held_as in holders]
         if running:
             logger.error(
                 "vGPUs of server %s, which is not on host %s, run in domain %s: they are not freed",
@@ -128,10 +128,10 @@ def _reconcile_unassigned(
     config: VgpuConfig,
     discovered: HostVgpus,
     vgpu: Vgpu,
-    held: Holders,
+    holders: Holders,
 ) -> None:
     """Keep an unassigned vGPU if its type is still offered, and otherwise remove it."""
-    if (holder := held.get(vgpu.held_as)) is not None:
+    if (holder := holders.get(vgpu.held_as)) is not None:
         _mark_held(host, node_id, vgpu, holder)
         return
     if vgpu.state is State.HELD:
@@ -140,8 +140,10 @@ def _reconcile_unassigned(
         vgpu = replace(vgpu, state=State.READY)
         logger.info("vGPU %s on %s of host %s was released and is available again", vgpu.uuid, vgpu.parent, host.name)
     instance = lifecycle.instance_of(host, discovered, vgpu)
-    wanted = vgpu.kind is Kind.MDEV and vgpu.state in lifecycle.USABLE_STATES and _is_offered(config, discovered, vgpu)
-    if wanted and instance is not None and instance.parent == vgpu.parent:
+    reusable = (
+        vgpu.kind is Kind.MDEV and vgpu.state in lifecycle.USABLE_STATES and _is_offered(config, discovered, vgpu)
+    )
+    if reusable and instance is not None and instance.parent == vgpu.parent:
         if not instance.active:
             with host.hypervisor_span(None, "start_mdev", device=instance.node_name):
                 host.connection.start_mdev(instance.node_name)
