@@ -1,5 +1,6 @@
-"""Disables, quarantines, enables and replaces PCI functions. The next inventory applies a change to every kind.
+"""Disables, quarantines, enables and replaces PCI functions.
 
+A change takes effect for all device kinds at the host's next device inventory.
 A *hold* is the stored reason why a function is not offered: an administrator disabled it, or a guest failed to start.
 """
 
@@ -81,7 +82,7 @@ def after_failed_start(host: AgentHost, claim: Claim, error: str) -> list[str]:
 
 
 def refresh_withholds_device(host: AgentHost, suspects: Collection[str], refresh_host: Callable[[], None]) -> bool:
-    """Return whether a new inventory stops offering one of the devices that a failed start named."""
+    """Rescan the host, and return whether any of ``suspects``, the devices in a start error, is now unusable."""
     if not suspects:
         return False
     with suppress(JetbridgeError):  # the periodic pass reports the error
@@ -90,7 +91,7 @@ def refresh_withholds_device(host: AgentHost, suspects: Collection[str], refresh
 
 
 def after_start(host: AgentHost, claim: Claim) -> None:
-    """End the quarantine of devices with which their owner has now started."""
+    """End the quarantine of the claim's devices after its guest has started successfully."""
     failed = {address for address, problem in problems(host).items() if problem.code == START_FAILED}
     if failed and (working := failed & set(host.functions_of(claim).values())):
         _change_holds(host, working, lambda _address, hold: None if hold and hold.code == START_FAILED else hold)

@@ -64,7 +64,7 @@ def has_kvm() -> bool:
 
 
 def obstacles(runs_guests: bool = True) -> Iterator[str]:
-    """Describe what would stop the units from running."""
+    """Yield a message for each unmet prerequisite of the systemd units."""
     if runs_guests and importlib.util.find_spec("libvirt") is None:
         yield "libvirt's Python binding is missing. Install Jetbridge with the extra [libvirt]"
     for path in (program(), Path(sys.executable).resolve()):
@@ -76,7 +76,7 @@ def obstacles(runs_guests: bool = True) -> Iterator[str]:
 
 
 def installed_state(root: Path, unit_name: str = "jetbridge.service") -> Path | None:
-    """Return the state folder in the installed or uninstalled unit, or None if there is none."""
+    """Return ``--state-dir`` from the systemd unit or from the copy that `jetbridge uninstall` kept, or else None."""
     state = _unit_option(root, unit_name, "--state-dir")
     return Path(state) if state else None
 
@@ -95,7 +95,7 @@ def _unit_option(root: Path, unit_name: str, flag: str) -> str | None:
 
 
 def state_of_host(root: Path) -> Path:
-    """Return the state folder as the units name it: that of an agent, or else of an uninstalled ``jetbridge up``."""
+    """Return the state folder of the agent's unit, or else of the ``jetbridge up`` unit, or else the default."""
     return installed_state(root, HOST_UNIT) or installed_state(root) or DEFAULT_STATE
 
 

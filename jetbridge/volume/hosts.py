@@ -1,4 +1,4 @@
-"""Chooses the host of a local volume, and admits the volume's size there."""
+"""Chooses the host of a local volume, and checks and reserves disk space for it."""
 
 from __future__ import annotations
 
@@ -15,7 +15,8 @@ from jetbridge.errors import Conflict
 def choose(conn: Connection, size_gb: int, service_down_time: int, *, blank: bool) -> str | None:
     """Return the usable host with the most free capacity. Raises ``Conflict`` if the volume fits nowhere.
 
-    Among several hosts a blank volume gets none, so that it can follow its first server.
+    Return None for a blank volume if there are several hosts. It is then created on the host of the first server that
+    attaches it.
     """
     nodes = compute_nodes.listing(conn)
     if len(nodes) == 1:
@@ -33,7 +34,10 @@ def choose(conn: Connection, size_gb: int, service_down_time: int, *, blank: boo
 
 @contextmanager
 def admitting(conn: Connection, host: str | None, size_gb: int) -> Iterator[None]:
-    """Check that ``size_gb`` more fits on the host, run the block, and update the host's reserved disk space. Raises ``Conflict`` and ``HostNotFound``."""
+    """Check that ``size_gb`` more fits on the host, run the block, and update the host's reserved disk space.
+
+    Raises ``Conflict`` and ``HostNotFound``.
+    """
     if host is None:
         yield
         return

@@ -22,14 +22,14 @@ class Volumes(Protocol):
         """Raises ``NotFound``, also for a snapshot that the caller may not see."""
 
     def create(self, context: RequestContext, new: NewVolume) -> Volume:
-        """Start creating a volume in the caller's project, or return the one that has this key.
+        """Start creating a volume in the caller's project, or return the one already created with ``new.key``.
 
         Poll ``get`` until it is ``available`` or ``error``. Raises ``Invalid``, ``NotFound``, ``OverQuota`` and
         ``Conflict``.
         """
 
     def find(self, key: str) -> Volume | None:
-        """Return the volume that ``create`` made for this key, so that a rollback finds it after a crash."""
+        """Return the volume that ``create`` made for this idempotency key, so that a rollback finds it after a crash."""
 
     def delete(self, context: RequestContext | None, volume_id: str) -> None:
         """Start deleting a volume, unless it is gone. Raises ``Invalid`` if it is busy, attached or has snapshots."""
@@ -37,14 +37,14 @@ class Volumes(Protocol):
     def reserve(
         self, context: RequestContext | None, volume_id: str, server_uuid: str, connector: Connector | None = None
     ) -> Attachment:
-        """Create an attachment. A server that has one gets another, for the destination of a move.
+        """Create an attachment. During a move, the server gets a second attachment for the destination host.
 
-        That one needs its ``connector`` now, because Cinder refuses to connect a second attachment later.
+        Pass ``connector`` for a second attachment, because Cinder refuses to connect it later.
         Raises ``NotFound``, and ``Invalid`` if another server has the volume or it is not ready.
         """
 
     def connect(self, context: RequestContext | None, attachment_id: str, connector: Connector) -> VolumeConnection:
-        """Give the attachment its host. It is idempotent.
+        """Connect the attachment to the host in ``connector``, and return the connection details. It is idempotent.
 
         Raises ``NotFound``, ``NotSupported`` for another connection type, and ``Conflict`` if a local volume is on
         another host or does not fit on this one.

@@ -1,4 +1,4 @@
-"""Replaying journeys, and running the commands that they offer."""
+"""Replaying request traces (journeys) in the web console, and running the verification command of each step."""
 
 import os
 import re
@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 from tests.console.steps import button, link, visit
 from tests.system.forked_commands import folder_with_commands
 
-# By server: its model, text that its steps show, and text that their commands print.
+# By server name: how it gets its device, text expected in the trace's steps, and text expected from their commands.
 JOURNEYS = {
     "inference": (
         "Alias passthrough",

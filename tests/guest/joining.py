@@ -1,4 +1,8 @@
-"""Private hosts that follow docs/how-to/add-a-host.md, and a Linux guest that records its boots."""
+"""Helpers for tests of joined hosts.
+
+They run the commands of docs/how-to/add-a-host.md on hosts isolated in Linux namespaces (``lab.private_host``), and boot
+a Linux guest that records each boot ID on its disk.
+"""
 
 import re
 
@@ -20,7 +24,10 @@ httpd -h /www; echo boots: $(cat /www/boots) address: $(ip -4 -o address show et
 
 
 def follow(machine, kind, part=slice(None), **words):
-    """Run the guide's commands of one kind, with ``words`` replaced. Return the last output."""
+    """Run the commands in the guide's ``console KIND`` code blocks, check their output, and return the last output.
+
+    ``part`` selects some of the commands. ``words`` maps placeholders in the guide to their values.
+    """
     for command in commands_of(GUIDE, f"console {kind}")[part]:
         text, expected = command.text, command.output
         for old, new in words.items():
@@ -41,7 +48,7 @@ def new_controller(host):
 
 
 def new_host(controller, private, number):
-    """Install Jetbridge on a machine whose only cable leads to the controller."""
+    """Install Jetbridge on the isolated host ``private``. Its only network link is a veth pair to the controller."""
     host, port = Machine(private, controller.wheel), f"cable{number}"
     cable = ["ip", "link", "add", port, "type", "veth", "peer", "eth0", "netns", private.network_namespace]
     run(["nsenter", f"--net={controller.host.network_namespace}", *cable])
@@ -83,7 +90,7 @@ def boot_linux(api, **fields):
 
 
 def next_boot(guest):
-    """Wait for a new boot. Its disk must list exactly the earlier ones, and it must have the address that the API shows."""
+    """Wait for a new boot. Check that the disk kept all earlier boot IDs, and that the guest's IP matches the API."""
 
     def booted():
         found = re.findall(rf"boots: ([^\n]*) address: ([\d.]*).*?{READY}", guest.log(), re.DOTALL)

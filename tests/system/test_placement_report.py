@@ -37,7 +37,7 @@ pytestmark = pytest.mark.slow
 
 @pytest.fixture(scope="module")
 def bench(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Bench]:
-    # A periodic pass would repair things before the test's own pass does.
+    # Postpone the periodic resource update, which would repair Placement before the test calls `update_resources`.
     by_hand = Settings(update_resources_interval=3600)
     with open_bench(tmp_path_factory.mktemp("report"), by_hand) as bench:
         yield bench
@@ -326,7 +326,7 @@ def test_orphaned_allocations_are_deleted_and_missing_ones_restored(bench: Bench
 
 
 def test_the_audit_reports_an_allocation_that_was_changed_by_hand(bench: Bench) -> None:
-    """It is left unchanged. Once it is deleted, the correct allocation is restored."""
+    """The changed allocation is not overwritten. Once it is deleted, the correct allocation is restored."""
     bench.host("changed", [gpu(0x17)], [T4])
     server = bench.boot("changed", "GPU")
     bench.update_resources("changed")

@@ -1,4 +1,4 @@
-"""The demo: boots a server of each device model on a simulated fleet."""
+"""The demo: boots servers with alias passthrough, PCI in Placement, a vGPU and Cyborg on a simulated fleet."""
 
 from jetbridge.moved import former_names
 

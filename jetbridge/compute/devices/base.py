@@ -60,7 +60,7 @@ class HostTransaction:
 class Fit:
     """The joint PCI and NUMA fit of a claim.
 
-    ``devices`` are all of the host's; ``choice`` names the pools to take from.
+    ``devices`` are all PCI devices of the host. ``choice`` names the pools to assign devices from.
     """
 
     node: ComputeNode
@@ -143,8 +143,8 @@ class AuditFinding:
 class Contribution:
     """A driver's part of the host's provider tree.
 
-    ``children`` have unique names that start with the host's. ``heal`` lists the allocations that device owners must have,
-    as (consumer, provider name, class, amount). ``root_traits`` go on the host's own provider.
+    ``children`` have unique names that start with the host's. ``heal`` lists the expected Placement allocations of
+    assigned devices, as (consumer, provider name, class, amount). ``root_traits`` go on the host's root provider.
     """
 
     children: tuple[Provider, ...] = ()
@@ -205,11 +205,11 @@ class DeviceDriver:
         return {}
 
     def vacate(self, context: RequestContext, claim: Claim, after: Claim) -> None:
-        """Like ``teardown``, for the devices that the claim loses when its server is released. ``after`` is the reduced claim."""
+        """Undo ``prepare`` for the devices that a released server loses. ``after`` is the reduced claim."""
         self.teardown(context, claim)
 
     def shrink(self, tx: HostTransaction, claim: Claim, after: Claim) -> None:
-        """Like ``release``, for the same devices. The next start calls ``reserve`` with the same claim."""
+        """Undo ``reserve`` for the devices that a released server loses. Its next start reserves for the same claim."""
         self.release(tx, claim)
 
     def releases_early(self) -> bool:
@@ -240,7 +240,7 @@ class DiscoversDevices(Protocol):
         return {}
 
     def examine(self, scan: Scan) -> Scan:
-        """Add to a successful scan. Raise ``JetbridgeError`` to fail the discovery."""
+        """Return a successful scan with this kind's data added. Raise ``JetbridgeError`` to fail the discovery."""
         return scan
 
     def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:

@@ -39,10 +39,10 @@ from jetbridge.service.open_files import raise_limit
 logger = logging.getLogger(__name__)
 
 STARTS_AT_ONCE, START_SECONDS = 8, 5.0
-"""How many agents start at a time. One that takes longer frees its slot, so that a slow host delays no other."""
+"""The limit on concurrent agent starts, and the timeout after which a slow start frees its slot for another host."""
 REPORTS_AT_ONCE = 4
 SESSION_SECONDS = 1.0
-"""The minimum time between the starts of a host's sessions, which limits the cost of one that reconnects in a loop."""
+"""The minimum time between the starts of a host's sessions. It rate-limits a host that reconnects in a loop."""
 STOP_SECONDS = 30.0
 
 
@@ -85,7 +85,7 @@ class JoinedHosts:
     def listen(self) -> KeyPair:
         """Open the port, unless it is open, and return the certificate. Raises ``InvalidConfiguration``.
 
-        If another conductor of this machine has the port, this one stands by, and takes it over when that one ends.
+        If another conductor on this machine listens on the port, stand by. ``tick`` binds the port once it is free.
         """
         with self._opening:
             pair = self._shared.database.write(partial(host_credentials.certificate, create=new_authority))
@@ -105,7 +105,7 @@ class JoinedHosts:
             return pair
 
     def accept(self, context: RequestContext, payload: payloads.Empty) -> replies.HostListener:
-        """Serve ``accept_hosts``: open the port, and say how hosts reach it."""
+        """Serve ``accept_hosts``: open the port, and return the addresses and certificate that hosts connect with."""
         certificate, listen = self.listen().certificate, self._settings.hosts_listen
         names = [listen]
         if listen in ("::", "0.0.0.0"):
@@ -179,7 +179,7 @@ class JoinedHosts:
             earlier.close("the host has connected again")
 
     def _serve(self, link: Link) -> None:
-        """Run one host's sessions, each only after all threads of the one before have ended."""
+        """Run one host's sessions, starting each only after all threads of the previous session have ended."""
         while True:
             began = time.monotonic()
             session = self.sessions[link.host] = Session(link, self._session_resources, self._settings, self._images)

@@ -23,6 +23,7 @@ _numbers = itertools.count()
 
 
 def content(mode, *hosts):
+    """Return the fleet file's content, with PCI in Placement enabled if ``mode`` is ``placement``."""
     on = mode == "placement"
     specs = [{"vendor_id": "10de"}, {"vendor_id": "15b3"}]
     pci = {"alias": ALIASES, "device_spec": specs, "report_in_placement": on}
@@ -99,7 +100,7 @@ class Rig:
         return parse_domain(self.connection.domain_xml(self.connection.domain_by_uuid(server).name))
 
     def attached(self, server):
-        """Return the addresses in the guest, without their domain. They are the ones that the server owns."""
+        """Return the guest's host PCI addresses without the ``0000:`` prefix. Assert that the server owns exactly these."""
         addresses = sorted(self.guest(server).vfio_devices)
         assert addresses == self.cloud.owned_addresses(server)
         return [address[5:] for address in addresses]

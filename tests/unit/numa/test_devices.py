@@ -1,4 +1,8 @@
-"""The device summary for the NUMA search: interchangeable nodes, and the demands used for pruning."""
+"""The device summary for the NUMA search: interchangeable nodes, and the demands used for pruning.
+
+A ``Demand`` is a lower bound on the devices that the chosen NUMA nodes must supply. Its arguments are the required count,
+the supply of each node, and the extra supply of each node's socket.
+"""
 
 from __future__ import annotations
 
@@ -87,7 +91,7 @@ def test_only_nodes_without_devices_are_equivalent_when_order_matters() -> None:
 
 @pytest.mark.parametrize(("fabrics", "matters"), [("aabb", True), ("aa..", True), ("aaaa", False), ("....", False)])
 def test_partly_joined_is_true_only_when_devices_differ_in_fabric(fabrics: str, matters: bool) -> None:
-    """The other request's NIC is on no fabric, which must not count."""
+    """``fabrics`` has each GPU's NVLink fabric as a letter, or a dot for none. The other request's NIC is ignored."""
     requested = [request(one) for one in (T4, VF)]
     assert Devices([*nvlinked_gpus(fabrics, (0, 0, 1, 1)), POOLS[1]], requested, None).partly_joined is matters
 
