@@ -244,7 +244,7 @@ def test_isolated_groups_need_two_cards(cloud: Cloud) -> None:
     assert server["status"] == "ACTIVE"
     assert {kept for kept, _, _ in vgpus_of(cloud, server["id"])} == {"pci_0000_3b_00_0", "pci_0000_5e_00_0"}
     [refused] = boot(cloud, "whole", apart)
-    assert "isolate asks: card pci_0000_3b_00_0 has 16 of 16 VGPU free" in refusal([refused])
+    assert "group_policy isolate: card pci_0000_3b_00_0 has 16 of 16 VGPU free" in refusal([refused])
     [together] = boot(cloud, "whole", {**apart, "group_policy": "none"})
     assert together["status"] == "ACTIVE"
 

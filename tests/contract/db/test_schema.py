@@ -141,7 +141,7 @@ def test_a_database_at_two_revisions_is_left_alone(database: Database) -> None:
     execute(database, "INSERT INTO alembic_version VALUES ('0009')")
     try:
         for act in (database.upgrade, database.check_schema):
-            with pytest.raises(DatabaseUnusable, match=rf"several revisions \(0009, {HEAD} in alembic_version"):
+            with pytest.raises(DatabaseUnusable, match=rf"several revisions \(0009, {HEAD}\)"):
                 act()
     finally:
         execute(database, "DELETE FROM alembic_version WHERE version_num = '0009'")

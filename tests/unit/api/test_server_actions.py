@@ -105,7 +105,7 @@ def test_an_action_on_an_unreachable_host_is_503_and_leaves_no_task(
     cloud.services.bus.withdraw("compute", server="gpu001")
     response = post_action(cloud, running, {"os-stop": None})
     assert response.status_code == 503
-    assert "openstack compute service list" in message(response)
+    assert "See `jetbridge status`" in message(response)
     assert "Traceback" not in caplog.text
     assert "gpu001" in message(response)
     assert cloud.get(f"/servers/{running}").json()["server"]["OS-EXT-STS:task_state"] is None

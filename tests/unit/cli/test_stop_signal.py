@@ -44,10 +44,10 @@ for _ in range(2):
 EXIT_WITH_BLOCKED_THREAD = """
 import sys, threading
 from concurrent.futures import ThreadPoolExecutor
-from jetbridge.cli.stop_signal import leave
+from jetbridge.cli.stop_signal import maybe_force_exit
 ThreadPoolExecutor(1).submit(threading.Event().wait)
 print("stopped")
-leave(at_once=True)
+maybe_force_exit(at_once=True)
 """
 
 
