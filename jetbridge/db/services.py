@@ -60,8 +60,8 @@ def register(
 ) -> None:
     """Record that the process ``owner`` runs ``binary`` on ``hosts``. Existing rows keep their id and disabled flag."""
     at = now or utcnow()
-    stored = LookupQuery(sa.select(_t.host).where(_t.binary == binary, _t.deleted == 0), _t.host)
-    known = {row.host for row in stored.among(conn, hosts)}
+    stored = sa.select(_t.host).where(_t.binary == binary, _t.deleted == 0)
+    known = set(conn.scalars(stored.where(_t.host == hosts[0]) if len(hosts) == 1 else stored))
     existing = [{"its_host": host} for host in hosts if host in known]
     if existing:
         conn.execute(
