@@ -164,8 +164,8 @@
   changes: [False -> True]
   reason: it narrows what providers allow, and whoever names providers says whether they are kept apart
 - file: jetbridge/numa/order.py
-  line: "alone = [cell.id for cell in host.cells if has[cell.id]] if len(guest.cells) == 1 else []"
-  changes: ["filter has[cell.id] dropped"]
+  line: "single_nodes = [cell.id for cell in host.cells if device_counts[cell.id]] if len(guest.cells) == 1 else []"
+  changes: ["filter device_counts[cell.id] dropped"]
   reason: cells that have none of the devices come last, and get the same ones of other cells
 - file: jetbridge/pci/fit.py
   line: "MAX_ORDERS = 24"
