@@ -12,7 +12,7 @@ export PYTHONDONTWRITEBYTECODE :=
 demo: setup
 	@$(BIN)/jetbridge demo
 
-test: setup-test check
+test: setup-test check docs
 	$(BIN)/pytest -n 3 --dist worksteal
 
 test-all: test test-slow
