@@ -24,8 +24,7 @@ from jetbridge.hostlink.agent import outdated
 from jetbridge.hostlink.calls import Call, OversizedReply
 from jetbridge.hostlink.credentials import digest
 from jetbridge.hostlink.wire import Hello, Message
-from jetbridge.virt.connection import HypervisorEvent
-from jetbridge.virt.connection import LinkLost as LinkLost
+from jetbridge.virt.connection import HypervisorEvent, LinkLost
 
 logger = logging.getLogger(__name__)
 

@@ -10,9 +10,9 @@ from typing import Any
 
 from jetbridge.errors import HypervisorError, JetbridgeError
 from jetbridge.hostlink.calls import CALLS, CONNECTION_INTERFACES, Call
-from jetbridge.hostlink.link import Link, LinkLost
+from jetbridge.hostlink.link import Link
 from jetbridge.hostlink.transfers import LOOPBACK
-from jetbridge.virt.connection import HypervisorEvent
+from jetbridge.virt.connection import HypervisorEvent, LinkLost
 from jetbridge.virt.relay import connect_to, copy_both_ways, serve_once
 from jetbridge.virt.storage import DiskExport, HostPath, Progress, Relay, Remote
 

@@ -16,12 +16,12 @@ import httpx
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.settings import Settings
 from jetbridge.hostlink import agent, credentials
-from jetbridge.hostlink.link import LinkLost
 from jetbridge.service.fleet_agents import fleet_settings
 from jetbridge.service.host_process import HostProcess, credential_path, write_credential
 from jetbridge.service.joined import hosts
 from jetbridge.service.statedir import make_state_dir
 from jetbridge.steps.observer import Moment, no_observer
+from jetbridge.virt.connection import LinkLost
 from tests.servers.ports import free_port
 from tests.system.child import FORKS, Death, KillableCloud
 from tests.system.cloud import DEADLINE

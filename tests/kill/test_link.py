@@ -8,9 +8,10 @@ from contextlib import suppress
 import httpx
 import pytest
 
-from jetbridge.hostlink.link import Link, LinkLost
+from jetbridge.hostlink.link import Link
 from jetbridge.steps.observer import Moment
 from jetbridge.steps.runner import Runner
+from jetbridge.virt.connection import LinkLost
 from tests.kill.joined import Fault, KillableJoinedCloud, cut, reconnect_at_once
 from tests.kill.test_moves import action_body
 from tests.system.child import SENT, KillPoint

@@ -11,9 +11,9 @@ from functools import partial
 from typing import Any
 
 from jetbridge.errors import MessageTimeout, ServiceUnavailable
-from jetbridge.hostlink.link import LinkLost
 from jetbridge.model.context import RequestContext
 from jetbridge.rpc.bus import Bus, Handler, Payload, reply_timeout
+from jetbridge.virt.connection import LinkLost
 
 logger = logging.getLogger(__name__)
 

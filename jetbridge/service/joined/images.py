@@ -11,9 +11,10 @@ from typing import Any
 from jetbridge.errors import JetbridgeError, ServiceUnavailable
 from jetbridge.hostlink import streams
 from jetbridge.hostlink.calls import CALLS, ImageRecord
-from jetbridge.hostlink.link import Link, LinkLost
+from jetbridge.hostlink.link import Link
 from jetbridge.image.files import ImageStore
 from jetbridge.model.context import RequestContext
+from jetbridge.virt.connection import LinkLost
 from jetbridge.virt.storage import HostPath, ImageFile
 
 

@@ -18,7 +18,7 @@ from jetbridge.db import host_credentials, services
 from jetbridge.errors import JetbridgeError, NotSupported, error_text
 from jetbridge.hostlink import wire
 from jetbridge.hostlink.files import FilesProxy
-from jetbridge.hostlink.link import Link, LinkLost
+from jetbridge.hostlink.link import Link
 from jetbridge.hostlink.proxies import ConnectionProxy, Proxy
 from jetbridge.hostlink.wire import Message
 from jetbridge.image.files import ImageStore
@@ -28,6 +28,7 @@ from jetbridge.service.joined.bus import MAX_CALLERS, SessionBus
 from jetbridge.service.joined.images import JoinedImages
 from jetbridge.service.joined.lane import BoundedExecutor
 from jetbridge.service.liveness import dead_owners, new_owner, refuse_served
+from jetbridge.virt.connection import LinkLost
 
 logger = logging.getLogger(__name__)
 
