@@ -11,7 +11,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
 from jetbridge import __version__
-from jetbridge.db.batches import LookupQuery, batches
+from jetbridge.db.batches import MAX_IDS, LookupQuery, batches
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import from_row
 from jetbridge.db.tables import services
@@ -61,7 +61,7 @@ def register(
     """Record that the process ``owner`` runs ``binary`` on ``hosts``. Existing rows keep their id and disabled flag."""
     at = now or utcnow()
     stored = sa.select(_t.host).where(_t.binary == binary, _t.deleted == 0)
-    known = set(conn.scalars(stored.where(_t.host == hosts[0]) if len(hosts) == 1 else stored))
+    known = set(conn.scalars(stored.where(_t.host.in_(hosts)) if len(hosts) <= MAX_IDS else stored))
     existing = [{"its_host": host} for host in hosts if host in known]
     if existing:
         conn.execute(
