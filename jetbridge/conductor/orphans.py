@@ -13,7 +13,7 @@ from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
 from jetbridge.image.snapshots import Snapshots
 from jetbridge.model.context import RequestContext
-from jetbridge.model.workflow import CLAIM_AND_START, WORKFLOWS
+from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
 
@@ -50,11 +50,10 @@ def delete_allocation(
 def delete_allocations(database: Database, placement: PlacementClient) -> int:
     """Delete all orphaned allocations and return their number. Stop at the first Placement failure."""
     with database.read() as conn:
-        # A move allocates before its claim exists, and removes its own allocations.
         in_use = {
             uuid
             for each in operations.unfinished(conn)
-            if WORKFLOWS[each.kind].long or each.kind == CLAIM_AND_START
+            if WORKFLOWS[each.kind].owns_allocations
             for uuid in (each.instance_uuid, each.details["source"], each.details["target"])
         }
         abandoned = [uuid for uuid in consumers.abandoned(conn) if uuid not in in_use]

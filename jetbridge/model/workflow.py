@@ -69,6 +69,9 @@ class Workflow:
 
     A ``long`` workflow copies disks. Its steps run on their own threads, and it rolls back as soon as a host is down.
     The others run on the bus's workers, and wait ``service_down_time`` for a host to return.
+
+    With ``owns_allocations``, it may allocate before its claim exists, and removes its allocations itself. They are not
+    orphans while it runs.
     """
 
     transition: states.Transition
@@ -77,6 +80,7 @@ class Workflow:
     event: str | None = None
     result: Callable[[Server, bool], states.Transition | None] = lambda server, failed: None
     long: bool = False
+    owns_allocations: bool = False
 
 
 @dataclass
@@ -355,7 +359,7 @@ def _power(transition: states.Transition, step: str) -> Workflow:
 
 
 def _long(transition: states.Transition, steps: Mapping[str, WorkflowStep]) -> Workflow:
-    return Workflow(transition, steps, RELEASE, result=_settled_result, long=True)
+    return Workflow(transition, steps, RELEASE, result=_settled_result, long=True, owns_allocations=True)
 
 
 def _volume_workflow(step: str) -> Workflow:
@@ -405,7 +409,12 @@ WORKFLOWS: Mapping[str, Workflow] = {
         states.STOP_AND_RELEASE, _STOP_AND_RELEASE, END, "compute_stop_instance", _settled_result
     ),
     CLAIM_AND_START: Workflow(
-        states.START, _CLAIM_AND_START, UPDATE_ALLOCATION, "compute_start_instance", _settled_result
+        states.START,
+        _CLAIM_AND_START,
+        UPDATE_ALLOCATION,
+        "compute_start_instance",
+        _settled_result,
+        owns_allocations=True,
     ),
     "resize": _long(states.RESIZE, _MOVE),
     "migration": _long(states.MIGRATE, _MOVE),
