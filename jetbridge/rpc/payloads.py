@@ -43,6 +43,10 @@ class DryRunRequest(TypedDict):
     name_hosts: bool
 
 
+class JoiningHost(TypedDict):
+    host: str
+
+
 class CheckImage(TypedDict):
     spec: Any
     host: str
@@ -144,7 +148,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
     "conductor": {
         "run_operation": Method(RunOperation, version=(2, 0)),
         "retire_hosts": Method(Empty),
-        "accept_hosts": Method(Empty, replies.HostListener),
+        "accept_hosts": Method(JoiningHost, replies.HostListener),
     },
     "scheduler": {
         "select_destinations": Method(SelectDestinations, replies.Destinations),

@@ -310,7 +310,7 @@ def test_a_flood_of_pings_ends_the_session(cloud):
 def test_a_second_conductor_of_a_machine_issues_tokens_for_the_port_of_the_first(cloud):
     first = cloud.service.joined
     second = JoinedHosts(first._shared, cloud.settings, first._images, lambda host: False)
-    assert second.accept(None, {}) == first.accept(None, {})
+    assert second.accept(None, {"host": "new"}) == first.accept(None, {"host": "new"})
     with socket.create_server(("127.0.0.1", 0)) as stranger:
         threading.Thread(target=lambda: stranger.accept()[0].close()).start()
         taken = replace(cloud.settings, hosts_port=stranger.getsockname()[1])

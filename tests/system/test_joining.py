@@ -81,6 +81,16 @@ def test_commands_name_a_host_that_is_not_connected(tmp_path, capsys):
         cloud.stop()
 
 
+@pytest.mark.all_in_one
+@pytest.mark.direct_hosts
+def test_no_token_is_issued_for_a_host_that_the_controller_serves(launch, capsys):
+    cloud = launch(fleet(host("h1", [])), ON_LOOPBACK)
+    assert run(["hosts", "token", "h1", "--url", cloud.url]) == 1
+    assert "serves a host named h1 itself" in " ".join(capsys.readouterr().err.split())
+    assert cloud.sql("SELECT host FROM host_credentials") == []
+    assert cloud.service.joined.port == 0
+
+
 @pytest.mark.slow
 def test_a_controller_without_guests_needs_neither_libvirt_nor_the_helper(tmp_path, capsys):
     assert run(["init", "--controller-only", "--yes", "--root", str(tmp_path)]) == 0

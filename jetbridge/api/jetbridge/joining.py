@@ -47,7 +47,7 @@ def router(services: ApiServices) -> APIRouter:
         seconds = parse_duration(body.expires_in)
         if seconds is None or seconds > MAX_TOKEN_SECONDS:
             raise Invalid(f"Invalid expires_in {body.expires_in!r}: write a duration such as 30m or 8h, of at most 7d.")
-        listener = services.bus.call(context, "conductor", "accept_hosts", {}, source=SOURCE)
+        listener = services.bus.call(context, "conductor", "accept_hosts", {"host": host}, source=SOURCE)
         issued = JoinToken(
             host=host,
             addresses=body.addresses or listener["addresses"],

@@ -57,9 +57,12 @@ class _StoredCredentials:
     def host_of(self, credential: str) -> str:
         with self.database.read() as conn:
             host = host_credentials.host_of(conn, credential)
-        if self.is_own(host):
-            raise Forbidden(f"The controller serves a host named {host} itself. Join under another name.")
+        self.refuse_own(host)
         return host
+
+    def refuse_own(self, host: str) -> None:
+        if self.is_own(host):
+            raise Forbidden(f"The controller serves a host named {host} itself. Ask for a token with another name.")
 
 
 class JoinedHosts:
@@ -104,8 +107,9 @@ class JoinedHosts:
                 logger.info("Accepting joined hosts on port %d", self.port)
             return pair
 
-    def accept(self, context: RequestContext, payload: payloads.Empty) -> replies.HostListener:
+    def accept(self, context: RequestContext, payload: payloads.JoiningHost) -> replies.HostListener:
         """Serve ``accept_hosts``: open the port, and return the addresses and certificate that hosts connect with."""
+        self._credentials.refuse_own(payload["host"])
         certificate, listen = self.listen().certificate, self._settings.hosts_listen
         names = [listen]
         if listen in ("::", "0.0.0.0"):
