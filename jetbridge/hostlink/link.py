@@ -197,11 +197,11 @@ class Link:
         progress, cancel = arguments.get(call.progress or ""), arguments.get(call.cancel or "")
         deadline, failure, cancelled = time.monotonic() + call.seconds, None, False
         while True:
-            with suppress(TimeoutError):
+            try:
                 reply = pending.reply.result(POLL_SECONDS)
-                if failure is not None:
-                    raise failure
-                return reply
+                break
+            except TimeoutError:
+                pass
             if time.monotonic() > deadline:
                 self.close(f"it did not answer {call.name} in time")
             if cancelled:
@@ -213,3 +213,6 @@ class Link:
                 failure = error
             if cancelled := failure is not None or (cancel is not None and cancel.is_set()):
                 self.send(Message("cancel", number))
+        if failure is not None:
+            raise failure
+        return reply

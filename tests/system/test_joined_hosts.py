@@ -19,11 +19,13 @@ from jetbridge.cli.main import run
 from jetbridge.compute.agent import SCAN_SECONDS
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Forbidden, InvalidConfiguration, ServiceUnavailable
+from jetbridge.hostlink.calls import CALLS
 from jetbridge.hostlink.frames import CONTROL_FRAMES
 from jetbridge.hostlink.wire import Message
 from jetbridge.service.joined.bus import SessionBus
 from jetbridge.service.joined.hosts import JoinedHosts
 from jetbridge.virt.connection import DomainInfo, HypervisorEvent
+from jetbridge.virt.storage import DiskExport, Remote
 from tests.system.block_storage import BlockStorage
 from tests.system.cloud import fleet, gpu, host
 from tests.system.joined import JoinedCloud
@@ -292,6 +294,24 @@ def test_a_flood_of_events_causes_few_scans(cloud, restart_h2):
         agent.notify(HypervisorEvent("device-added", "pci_0000_01_00_0"))
         time.sleep(0.02)
     assert scans[-1] - began >= SCAN_SECONDS
+
+
+@pytest.mark.slow
+def test_a_timeout_in_a_progress_callback_cancels_the_call_and_is_raised(cloud, restart_h2):
+    def copy_until_cancelled(progress, **others):
+        while True:
+            progress(1)
+            time.sleep(0.05)
+
+    def time_out(percent):
+        raise TimeoutError("of the callback")
+
+    restart_h2(lambda agent: setattr(agent._parts["disks"], "fetch", copy_until_cancelled))
+    cloud.wait_connected("h2")
+    link, disk = cloud.service.joined.sessions["h2"].link, DiskExport("storage", "/disk", 1, None, None)
+    with pytest.raises(TimeoutError, match="of the callback"):
+        link.call(CALLS["disks.fetch"], disk, Remote("h1"), "folder", None, time_out)
+    assert not link.ended.is_set()
 
 
 def test_a_flood_of_pings_ends_the_session(cloud):
