@@ -83,7 +83,9 @@ def _unpacked(path: Path, source: str, target: Path) -> Path:
         return path
     try:
         return _store(with_progress("Unpacking", None, chunks_of(path, opener)), target)
-    except (EOFError, lzma.LZMAError, zlib.error, gzip.BadGzipFile) as error:
+    except (EOFError, lzma.LZMAError, zlib.error, OSError) as error:
+        if isinstance(error, OSError) and error.errno is not None:  # gzip and bz2 report bad data without an errno
+            raise
         raise CliError(f"cannot unpack {source}: {error}. Download it again") from None
 
 

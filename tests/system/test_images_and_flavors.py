@@ -1,5 +1,7 @@
 """jetbridge image add and jetbridge flavor generate."""
 
+import bz2
+import gzip
 import hashlib
 import json
 import lzma
@@ -84,12 +86,16 @@ def test_a_failure_leaves_no_image_and_no_download(cloud, jetbridge, mirror, tmp
     monkeypatch.setenv("TMPDIR", str(scratch))
     (tmp_path / "disk").write_bytes(gpt_disk(ESP))
     (tmp_path / "cut.xz").write_bytes(lzma.compress(gpt_disk(ESP))[:-40])
+    for name, packer in {"bad.gz": gzip, "bad.bz2": bz2}.items():
+        (tmp_path / name).write_bytes(packer.compress(gpt_disk(ESP))[:-12] + bytes(4096))
     before = images(cloud)
     for words, code, text in [
         ([f"{mirror}/missing"], 1, "answered 404"),
         ([f"{mirror}/"], 1, "may be a web page"),
         ([f"{mirror}/disk", "--checksum", "0" * 64], 1, "nothing was uploaded"),
         ([f"{mirror}/cut.xz"], 1, "cannot unpack"),
+        ([tmp_path / "bad.gz"], 1, "cannot unpack"),
+        ([tmp_path / "bad.bz2"], 1, "cannot unpack"),
         ([tmp_path / "disk", "--format", "qcow2"], 1, "does not match its content"),
         ([tmp_path / "missing"], 3, "neither a file nor"),
     ]:
