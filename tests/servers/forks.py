@@ -126,7 +126,9 @@ def _run_child(connection: socket.socket, length: int, files: list[int], run: Ch
     try:
         text = b""
         while len(text) < length:
-            text += connection.recv(length - len(text))
+            if not (part := connection.recv(length - len(text))):
+                return
+            text += part
         run(connection, text.decode(), files)
     finally:
         os._exit(1)

@@ -138,7 +138,7 @@ def test_a_failed_cast_is_logged_and_kills_no_worker(rpc: RpcHarness, caplog: py
     assert {(record.request_id, record.server) for record in caplog.records} == {("req-1", "s1")}
 
 
-def test_a_listener_that_fails_changes_nothing(caplog: pytest.LogCaptureFixture) -> None:
+def test_a_call_succeeds_although_the_trace_listener_fails(caplog: pytest.LogCaptureFixture) -> None:
     def broken(event: HopEvent) -> None:
         raise LookupError("nobody listens")
 
@@ -273,7 +273,7 @@ def test_stop_returns_although_a_handler_hangs() -> None:
 
     def build(context: RequestContext, payload: Payload) -> None:
         running.set()
-        assert go.wait(WAIT)
+        go.wait()
 
     rpc.bus.serve("conductor", {"build": build})
     cast(rpc.bus, "build")
@@ -281,8 +281,8 @@ def test_stop_returns_although_a_handler_hangs() -> None:
     stopper = threading.Thread(target=rpc.bus.stop)
     stopper.start()
     stopper.join(WAIT)
-    left = not stopper.is_alive()
+    stop_returned = not stopper.is_alive()
     go.set()
     stopper.join()
-    assert left
+    assert stop_returned
     rpc.pool.shutdown()

@@ -157,7 +157,7 @@ def test_a_missing_or_malformed_value_is_named(xml: str, named: str) -> None:
 
 def test_external_entities_are_not_read() -> None:
     xml = '<!DOCTYPE domain [<!ENTITY e SYSTEM "file:///etc/hostname">]><domain type="kvm"><name>&e;</name></domain>'
-    with pytest.raises(GuestXmlInvalid):
+    with pytest.raises(GuestXmlInvalid, match="document type declaration"):
         parse_domain(xml)
 
 

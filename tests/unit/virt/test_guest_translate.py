@@ -141,7 +141,7 @@ def test_any_server_name_makes_a_document(name: str) -> None:
         (8, {"threads": "2"}, 1, (4, 1, 2)),
     ],
 )
-def test_the_cpu_topology_follows_the_flavor_and_image(
+def test_the_cpu_topology_follows_the_flavor(
     vcpus: int, extra_specs: dict[str, str], cells: int, expected: tuple[int, int, int]
 ) -> None:
     assert topology_of(vcpus, extra_specs, cells) == expected
