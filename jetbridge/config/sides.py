@@ -56,7 +56,7 @@ def side_of(setting: Setting) -> Side:
 
 
 def unused_on_host(settings: Settings) -> list[str]:
-    """Return the control plane's options that a joined host's files set."""
+    """Return the control-plane options that are set in a joined host's files, where they have no effect."""
     given = (each for each in SETTINGS if (each.group, each.name) in settings.origins)
     return [each.label for each in given if side_of(each) == "control plane"]
 

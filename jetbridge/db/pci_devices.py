@@ -130,7 +130,8 @@ def of_claim(conn: Connection, claim: Claim) -> list[PciDevice]:
 def with_relatives(conn: Connection, compute_node_id: int, instance_uuid: str) -> list[PciDevice]:
     """Return, by address, the host's devices whose status can change with the server's devices.
 
-    These are all functions of the cards on which the server owns a device or a device has ``wiring``.
+    These are all functions of the cards on which the server owns a function, or a function depends on others
+    (``wiring``).
     """
     return [_device(row) for row in conn.execute(_WITH_RELATIVES, {"node": compute_node_id, "server": instance_uuid})]
 

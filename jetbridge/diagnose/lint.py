@@ -56,13 +56,13 @@ def read_machine(paths: Sequence[Path]) -> Machine:
 
 def lint(machines: Sequence[Machine]) -> list[Finding]:
     """Check machines, each alone and against the others."""
-    # One compute host of a cloud usually has the aliases of all the others too.
+    # Hosts usually share one list of aliases, so an alias that one host of a cloud cannot satisfy is only INFO.
     one_of_many = len(machines) == 1 and (machines[0].nova or machines[0].settings.transport_url)
     return _check(machines, INFO if one_of_many else WARNING)
 
 
 def lint_fleet(machines: Sequence[Machine], fleet: Fleet) -> list[Finding]:
-    """Check the compute configurations on the hardware of a fleet. The fleet's own options win, as at start."""
+    """Check the compute configurations on the hardware of a fleet. The fleet file's options override them."""
     computes = [each for each in machines if each.settings.pci_device_spec or each.settings.enabled_mdev_types]
     computes = computes or [machines[-1]]
     with tempfile.TemporaryDirectory() as state:

@@ -1,4 +1,4 @@
-"""One server's part in the drain of a host."""
+"""The planned migration of one server during a drain."""
 
 from __future__ import annotations
 
@@ -10,7 +10,10 @@ MoveState = Literal["blocked", "waiting", "moving", "confirming", "moved", "skip
 
 @dataclass
 class Move:
-    """``summary`` is the plan as the user sees it. ``spec`` requests the new claim, and was built for these ``nics``."""
+    """``summary`` is the plan as the user sees it. ``spec`` is the request spec for the destination.
+
+    ``nics`` are the server's NIC ids at planning time. If they change, the spec is out of date.
+    """
 
     server: str
     summary: dict[str, Any]

@@ -14,7 +14,7 @@ from jetbridge.reasons import counted
 
 @dataclass(frozen=True)
 class Existing:
-    """Device counts of one kind across all hosts.
+    """Device counts of one kind, on one host or summed over several.
 
     ``cleaning`` counts devices whose cleaning is pending or failed. ``reserved`` counts used devices that stay reserved
     in Placement until they are cleaned. ``resource_class`` is the name in Placement.

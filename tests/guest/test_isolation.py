@@ -76,7 +76,7 @@ def network_request(machine, method, path, body=None):
 
 
 class TestIsolation(Isolation):
-    def test_a_closed_port_is_named(self, machine, guest, tried):
+    def test_a_tunnel_to_a_closed_port_reports_the_port(self, machine, guest, tried):
         assert f"Nothing listens on port 81 at {guest.address}" in tunnel_error(machine, guest, 81)
 
     def test_no_tunnel_leads_to_another_machine_at_the_guests_address(self, machine, guest, tried):
@@ -112,7 +112,7 @@ class TestIsolation(Isolation):
         finally:
             machine.shell(f"mv {folder}/away {folder}/results")
 
-    def test_an_admin_lifts_the_filter_of_one_port(self, machine, guest):
+    def test_an_admin_can_disable_port_security_for_one_port(self, machine, guest):
         (port,) = network_request(machine, "GET", f"/ports?device_id={guest.id}")["ports"]
         machine.shell(f"openstack port set --disable-port-security {port['id']}")
         guest.act("reboot", {"type": "HARD"})

@@ -1,4 +1,4 @@
-"""The steps and parts that each short operation passes through on its host."""
+"""Kill points for build, delete, attach and detach. A part is a named section of a step (``Job.part``)."""
 
 from __future__ import annotations
 
@@ -7,14 +7,14 @@ from tests.system.child import KillPoint
 
 PARTS = {
     "build": ("claim", "folder", "root-disk", "config-drive", "define", "start", "activate"),
-    "delete": ("stop", "undefine", "files", "deallocate", "leave"),
-    "attach": ("claim-port", "ports", "plug", "keep"),
+    "delete": ("stop", "undefine", "files", "deallocate", "mark-deleted"),
+    "attach": ("claim-port", "ports", "plug", "record-attached"),
     "detach": ("unplug", "free-port"),
 }
 """For a server with a GPU and a config drive. ``test_vgpus`` and ``test_accelerators`` cover the other devices."""
 
 PART_MOMENTS = (Moment.RECORDED, Moment.CHANGED)
-"""The moments of a part. A step also has ``BEFORE_RECORD``."""
+"""Just before and just after a part runs."""
 
 
 def kill_points(kind: str) -> list[KillPoint]:

@@ -71,7 +71,9 @@ def test_a_killed_attach_is_rolled_back_or_completed(cloud: KillableCloud, kill_
     cloud.start()
     # Its caller got no response, so the attach is undone unless it was complete.
     # The last part needs only the database, so a controller that survives completes it.
-    attached = kill_point.step == "keep" and (kill_point.moment is Moment.CHANGED or isinstance(cloud.death, Outage))
+    attached = kill_point.step == "record-attached" and (
+        kill_point.moment is Moment.CHANGED or isinstance(cloud.death, Outage)
+    )
     check_port(cloud, server_id, port_id, attached=attached)
     cloud.delete(server_id)
     cloud.wait_gone(server_id)

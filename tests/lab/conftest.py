@@ -33,7 +33,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
         "--same-service",
         action="store_true",
-        help="use the service that an earlier run left in an L1 started by hand: quicker, with the code of then",
+        help="use the service that an earlier run left in an L1 started by hand: faster, but it runs that run's code",
     )
 
 

@@ -77,7 +77,7 @@ def test_a_build_that_is_done_is_not_undone(cloud: KillableCloud) -> None:
     assert cloud.statuses() == ["allocated", "available"]
 
 
-@pytest.mark.parametrize(("step", "moment"), [("stop", Moment.RECORDED), ("leave", Moment.CHANGED)])
+@pytest.mark.parametrize(("step", "moment"), [("stop", Moment.RECORDED), ("mark-deleted", Moment.CHANGED)])
 def test_a_killed_delete_completes_after_a_restart(cloud: KillableCloud, step: str, moment: Moment) -> None:
     """Cover both edges: a kill before the delete's first change, and a kill after its last step."""
     with killed_at(cloud, KillPoint(step, moment)):

@@ -40,7 +40,7 @@ def delete(host: AgentHost, job: Job, waits: StopWaits, report: Callable[[], Non
             consumers.forget_unless_building(conn, server.uuid)
         job.complete(conn)
 
-    with job.part("leave"):
+    with job.part("mark-deleted"):
         if claim is None:
             host.database.write(mark_deleted)
         else:

@@ -185,7 +185,7 @@ def plug(host: AgentHost, job: Job) -> None:
             xml = element_xml(tuned_element(bound, settings, server.flavor.vcpus))
             with host.hypervisor_span(job.context, "attach_device", server.uuid, domain=name):
                 host.connection.attach_device(name, xml)
-        with job.part("keep"):
+        with job.part("record-attached"):
             store.locked(host, job.context, work.node_id, keep)
 
 

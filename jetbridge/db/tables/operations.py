@@ -5,7 +5,7 @@ from sqlalchemy import BigInteger, Column, Double, Index, Integer, Table
 from jetbridge.db.tables.base import metadata, timestamps
 from jetbridge.db.types import long_text, moment, short_text
 
-builds = Table(
+builds = Table(  # operations of every kind
     "builds",
     metadata,
     Column("id", Integer, primary_key=True),

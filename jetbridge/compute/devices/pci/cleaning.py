@@ -112,7 +112,7 @@ def resume(host: AgentHost, dead_owners: Collection[str], *, starting: bool) -> 
 
 def _run_cleaner(host: AgentHost, address: str, process_tag: str) -> Outcome:
     try:
-        # a boot refused because the host mounted the device also releases it for cleaning
+        # A device is also due after a boot that failed because the host had mounted it. It must not be erased then.
         require_unused(host, [address], "cleaning")
         return host.cleaner.run(address, process_tag, host.stopping)
     except HypervisorError as error:
