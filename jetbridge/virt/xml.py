@@ -18,10 +18,10 @@ def decode_xml(data: bytes) -> str:
     return re.sub(r"\A(\s*)<\?xml\s[^>]*>", r"\1", text)
 
 
-def parse_xml(text: str) -> Element:
+def parse_xml(text: str, *, keep_comments: bool = False) -> Element:
     """Parse a document and return its root. Raises ``ValueError`` with the parser's message if it is malformed."""
     parser = etree.XMLParser(
-        resolve_entities=False, no_network=True, load_dtd=False, remove_comments=True, remove_pis=True
+        resolve_entities=False, no_network=True, load_dtd=False, remove_comments=not keep_comments, remove_pis=True
     )
     try:
         root = etree.fromstring(text.encode(), parser)

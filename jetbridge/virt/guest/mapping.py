@@ -18,6 +18,7 @@ from lxml import etree
 
 from jetbridge.errors import GuestXmlInvalid
 from jetbridge.numa.cpulist import format_cpu_list
+from jetbridge.virt.xml import parse_xml
 
 NAMESPACES: Mapping[str, str] = {
     "jetbridge": "urn:jetbridge:guest:1",
@@ -198,9 +199,8 @@ T = TypeVar("T")
 def read(text: str) -> etree._Element:
     """Parse a document and return its root. Raises ``GuestXmlInvalid``."""
     try:
-        # Never resolve entities or use the network, even for XML from the hypervisor.
-        return etree.fromstring(text.encode(), etree.XMLParser(resolve_entities=False, no_network=True))
-    except etree.XMLSyntaxError as error:
+        return parse_xml(text, keep_comments=True)  # other programs' metadata is written back
+    except ValueError as error:
         raise GuestXmlInvalid(path="the document", reason=str(error)) from None
 
 
