@@ -28,4 +28,4 @@ def test_no_generated_request_gets_a_5xx_response(
     with capsys.disabled():
         print(dict(surface.answers), flush=True)
     assert not surface.found, "\n".join(surface.found)
-    assert surface.answers[200] and surface.answers[400], "the requests reached no handler"
+    assert {200, 400} <= surface.answers.keys(), "the requests reached no handler"
