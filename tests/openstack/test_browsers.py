@@ -73,7 +73,7 @@ def test_the_console_logs_in_through_keystone(cloud, page):
         page.get_by_label(label).first.fill(text)
     page.keyboard.press("Enter")
     page.get_by_text("alice").first.wait_for()
-    expect(page.get_by_label("Password")).to_have_count(0)
+    expect(page.locator("input[type=password]")).to_have_count(0)
 
 
 def test_horizon_launches_and_deletes_a_gpu_server(openstack, cloud, horizon, page):
