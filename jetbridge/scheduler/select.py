@@ -263,6 +263,8 @@ def _why_chosen(
         weigher, phrase = "traits", "has no card that is known to have the requested traits"
     else:
         weigher, phrase = deciding_weigher(rank.score, other.score)
+        if spec.groups and weigher == "tie":  # it may lack a trait or an aggregate that only Placement knows
+            phrase = "has the same score, but was not checked in Placement"
     return Reason(CHOSEN, f"{text}; the next best host {phrase}", weigher=weigher)
 
 

@@ -271,6 +271,15 @@ def test_the_chosen_host_result_explains_why_the_next_host_lost(other: dict[str,
     assert chosen.reason.text.endswith(f"; the next best host {words}")
 
 
+def test_a_host_that_placement_has_not_checked_is_not_called_as_good() -> None:
+    asked = spec(devices := request(), groups=pci_groups([devices]))
+    cards = tuple(replace(each, rp_uuid=f"rp-{each.address[5:7]}") for each in gpus(1))
+    chosen, *_ = choose([state("h1", 1, pools=cards), state("h2", 2, pools=cards)], [asked]).verdicts[
+        asked.instance_uuid
+    ]
+    assert chosen.reason.text.endswith("has the same score, but was not checked in Placement")
+
+
 def test_the_chosen_host_result_names_the_devices_of_the_placement_providers() -> None:
     """The next server is then scheduled on the remaining devices."""
     cards = tuple(replace(each, rp_uuid=f"rp-{each.address[5:7]}") for each in gpus(3))
