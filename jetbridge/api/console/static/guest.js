@@ -18,7 +18,7 @@ async function serial() {
   socket.binaryType = "arraybuffer";
   socket.addEventListener("open", () => {
     terminal.on("data", (text) => socket.send(text));
-    terminal.focus();
+    terminal.element.focus(); // terminal.focus() does not move the browser's keyboard focus
     report("connected");
   });
   socket.addEventListener("message", ({ data }) => terminal.write(decoder.decode(data, { stream: true })));

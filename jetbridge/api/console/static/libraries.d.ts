@@ -5,7 +5,7 @@ declare class Terminal {
   open(parent: HTMLElement): void;
   on(event: "data", listener: (text: string) => void): void;
   write(text: string): void;
-  focus(): void;
+  element: HTMLElement;
 }
 declare module "*/rfb.js" {
   export default class RFB extends EventTarget {
