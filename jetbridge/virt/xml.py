@@ -19,9 +19,13 @@ def decode_xml(data: bytes) -> str:
 
 
 def parse_xml(text: str, *, keep_comments: bool = False) -> Element:
-    """Parse a document and return its root. Raises ``ValueError`` with the parser's message if it is malformed."""
+    """Parse a document and return its root. Raises ``ValueError`` with the parser's message if it is malformed.
+
+    ``keep_comments`` also keeps processing instructions.
+    """
+    remove = not keep_comments
     parser = etree.XMLParser(
-        resolve_entities=False, no_network=True, load_dtd=False, remove_comments=not keep_comments, remove_pis=True
+        resolve_entities=False, no_network=True, load_dtd=False, remove_comments=remove, remove_pis=remove
     )
     try:
         root = etree.fromstring(text.encode(), parser)

@@ -26,7 +26,7 @@ from jetbridge.virt.guest import (
     read_address,
     uses_nvram,
 )
-from jetbridge.virt.guest.mapping import parse_cpu_set
+from jetbridge.virt.guest.mapping import parse_cpu_set, read, to_text
 from tests.unit.virt.guests import MDEVS, NICS, device, golden_cases, port_nics, request, translate
 
 GOLDEN = Path(__file__).parent / "golden"
@@ -159,6 +159,11 @@ def test_external_entities_are_not_read() -> None:
     xml = '<!DOCTYPE domain [<!ENTITY e SYSTEM "file:///etc/hostname">]><domain type="kvm"><name>&e;</name></domain>'
     with pytest.raises(GuestXmlInvalid, match="document type declaration"):
         parse_domain(xml)
+
+
+@pytest.mark.parametrize("node", ["<!-- nightly -->", "<?backup nightly?>"])
+def test_the_metadata_of_another_program_is_written_back(node: str) -> None:
+    assert node in to_text(read(f'<domain><metadata><b:job xmlns:b="urn:backup">{node}</b:job></metadata></domain>'))
 
 
 def test_only_uefi_guests_have_nvram() -> None:
