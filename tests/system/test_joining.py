@@ -1,5 +1,6 @@
 """`jetbridge join` and what follows it, with simulated hosts. tests/guest and tests/stock do this on real ones."""
 
+import asyncio
 import json
 import os
 import re
@@ -7,18 +8,23 @@ import signal
 import socket
 import subprocess
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
 import pytest
 
 from jetbridge.cli.main import run
+from jetbridge.config.fleet import load_fleet
 from jetbridge.config.load import load_settings
 from jetbridge.config.settings import Settings
+from jetbridge.hostlink.credentials import JoinToken, new_credential, redeem
+from jetbridge.hostlink.host import host_agent
 from jetbridge.install.plan import CONFIG, HOST_UNIT, STATE, UNITS
 from jetbridge.service import host_process
 from jetbridge.service.allinone import AllInOne
 from jetbridge.service.host_name_file import store_host_name
+from jetbridge.virt.simulated import open_fleet_host
 from tests.servers.placement import forks
 from tests.system.cloud import SEPARATE, T4, Cloud, fleet, gpu, host
 from tests.system.forked_commands import folder_with_commands
@@ -89,6 +95,28 @@ def test_no_token_is_issued_for_a_host_that_the_controller_serves(launch, capsys
     assert "serves a host named h1 itself" in " ".join(capsys.readouterr().err.split())
     assert cloud.sql("SELECT host FROM host_credentials") == []
     assert cloud.service.joined.port == 0
+
+
+@pytest.mark.all_in_one
+@pytest.mark.direct_hosts
+def test_a_host_cannot_connect_once_the_controller_serves_its_name(launch, tmp_path):
+    cloud = launch(fleet(host("h1", [])), ON_LOOPBACK)
+    issued = JoinToken.decode(token(cloud, "h2"))
+    redeem(issued, credential := new_credential(issued))
+    cloud.reload(fleet(host("h1", []), host("h2", [])))
+    other = load_fleet(cloud.fleet_file).hosts[1]
+
+    async def connect(agent):
+        running = asyncio.create_task(agent.run())
+        await asyncio.to_thread(
+            cloud.until, lambda: "serves a host named h2 itself" in agent.state, "h2 is refused", lambda: agent.state
+        )
+        running.cancel()
+
+    with ThreadPoolExecutor(2) as threads:
+        connection, files = open_fleet_host(other, tmp_path / "other")
+        asyncio.run(connect(host_agent(credential, Settings(), connection, files, other.disk_gb, threads)))
+    assert not cloud.service.joined.sessions
 
 
 @pytest.mark.slow
