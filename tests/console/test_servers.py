@@ -1,5 +1,7 @@
 """Launching and operating servers."""
 
+import re
+
 from playwright.sync_api import expect
 
 from tests.console.steps import act, boot_as, button, link, sign_in, submit, visit
@@ -13,7 +15,7 @@ def test_a_server_is_launched_followed_live_stopped_started_and_deleted(page, cl
     page.get_by_label("Name").fill("notebook")
     page.get_by_label("t4.x2").check()
     button(page, "Launch").click()
-    expect(page.locator(".hop h2")).to_have_text("Choose a host")  # it advances by itself
+    expect(page.locator(".stage")).to_contain_text(re.compile(r"Step ([3-9]|\d\d) of"))  # it advances by itself
     expect(page.locator(".heading .badge")).to_have_text("Succeeded")
     expect(page.locator(".timeline")).to_contain_text("Start the guest")
 
