@@ -88,7 +88,7 @@ def test_commands_name_a_host_that_is_not_connected(tmp_path, capsys):
 
 
 @pytest.mark.all_in_one
-@pytest.mark.direct_hosts
+@pytest.mark.direct_hosts("needs a host in the controller's process")
 def test_no_token_is_issued_for_a_host_that_the_controller_serves(launch, capsys):
     cloud = launch(fleet(host("h1", [])), ON_LOOPBACK)
     assert run(["hosts", "token", "h1", "--url", cloud.url]) == 1
@@ -98,7 +98,7 @@ def test_no_token_is_issued_for_a_host_that_the_controller_serves(launch, capsys
 
 
 @pytest.mark.all_in_one
-@pytest.mark.direct_hosts
+@pytest.mark.direct_hosts("needs a host in the controller's process")
 def test_a_host_cannot_connect_once_the_controller_serves_its_name(launch, tmp_path):
     cloud = launch(fleet(host("h1", [])), ON_LOOPBACK)
     issued = JoinToken.decode(token(cloud, "h2"))
