@@ -10,7 +10,7 @@ from __future__ import annotations
 import hashlib
 import logging
 import threading
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -19,7 +19,11 @@ from jetbridge.compute.devices.base import Contribution, HasProviders, drivers_w
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.reporting.allocations import remove_orphaned_allocations
 from jetbridge.compute.reporting.provider_writer import ExistingProvider, ProviderWriter
-from jetbridge.compute.reporting.server_allocations import healed_allocations, remove_stale_allocations
+from jetbridge.compute.reporting.server_allocations import (
+    healed_allocations,
+    remove_stale_allocations,
+    stale_allocations,
+)
 from jetbridge.db import compute_nodes, providers
 from jetbridge.db.codec import canonical
 from jetbridge.db.compute_nodes import ComputeNode
@@ -169,7 +173,8 @@ class ProviderReport:
         consumers = {consumer for each in existing.values() for consumer in each.allocations}
         removed = remove_orphaned_allocations(self._host, client, stored.node, consumers)
         existing = {uuid: each.without(removed.consumers) for uuid, each in existing.items()}
-        if remove_stale_allocations(self._host, client, stored.node, stored.desired.owned, existing.values()):
+        stale = stale_allocations(stored.desired.owned, existing.values())
+        if remove_stale_allocations(self._host, client, stored.node, stale):
             self._report(client, after_healing=after_healing)  # the generations have changed
             return
         wanted = self._desired_tree(stored.node, _index_by_kind(existing.values()))
@@ -177,7 +182,7 @@ class ProviderReport:
             self._report(client, after_healing=after_healing)  # the old allocations must be removed first
             return
         self._log_new_warnings(wanted.warnings)
-        healed = self._write(client, writer, stored, wanted, existing, orphans_resolved=removed.complete)
+        healed = self._write(client, writer, stored, wanted, existing, orphans_resolved=removed.complete, stale=stale)
         if healed and not after_healing:
             self._report(client, after_healing=True)  # write the changes that waited for healing
 
@@ -190,10 +195,12 @@ class ProviderReport:
         existing: Mapping[str, ExistingProvider],
         *,
         orphans_resolved: bool,
+        stale: Container[str],
     ) -> bool:
         """Write the providers and return whether allocations were healed.
 
-        ``orphans_resolved`` is False if some consumers must be checked again in the next pass.
+        ``orphans_resolved`` is False if some consumers must be checked again in the next pass. The consumers in
+        ``stale`` still have an old allocation, and are healed in a later pass.
         """
         records = self._record_providers(stored, wanted, existing)
         by_name = {record.name: record for record in records}
@@ -208,7 +215,7 @@ class ProviderReport:
                 parent=None if record.kind == ROOT else stored.node.uuid,
                 hold_inventories=provider.name in to_heal,
             )
-        healed = self._heal(client, writer, stored.node, wanted.tree, written)
+        healed = self._heal(client, writer, stored.node, wanted.tree, written, stale)
         still_in_use, retired = self._delete_obsolete(writer, stored.node, records, written, existing)
         # Force another pass, even if nothing changes, while an obsolete provider is still in use or changes wait for
         # healing.
@@ -376,12 +383,14 @@ class ProviderReport:
         node: ComputeNode,
         tree: ProviderTree,
         written: dict[str, ExistingProvider],
+        stale: Container[str],
     ) -> bool:
         """Write missing allocations atomically with their deferred inventories. Return False after a conflict."""
         if not tree.heal:
             return True
         uuids = {name: existing.record.uuid for name, existing in written.items()}
-        allocations = healed_allocations(self._host, client, node, tree.heal, uuids)
+        missing = (each for each in tree.heal if each[0] not in stale)
+        allocations = healed_allocations(self._host, client, node, missing, uuids)
         try:
             written.update(
                 writer.reshape(

@@ -35,18 +35,15 @@ def healed_allocations(
     return healed
 
 
-def remove_stale_allocations(
-    host: AgentHost,
-    client: PlacementClient,
-    node: ComputeNode,
-    owned: Mapping[str, frozenset[tuple[str, str]]],
-    existing: Collection[ExistingProvider],
-) -> bool:
-    """Remove the allocations that renumbered or replaced devices left behind. Return whether there were any.
+def stale_allocations(
+    owned: Mapping[str, frozenset[tuple[str, str]]], existing: Collection[ExistingProvider]
+) -> dict[str, set[str]]:
+    """Return, by consumer, the providers on which renumbered or replaced devices left an allocation behind.
 
-    ``owned`` has pairs of consumer and provider name, by kind. Healing then adds the new allocations.
+    ``owned`` has pairs of consumer and provider name, by kind. A consumer is found only while it lacks its new
+    allocation, so it must not be healed before the old one is removed.
     """
-    dropped = False
+    stale: dict[str, set[str]] = {}
     for kind, owned_pairs in owned.items():
         allocated = {
             (consumer, each.record.name): each.record.uuid
@@ -54,12 +51,23 @@ def remove_stale_allocations(
             if each.record.kind == kind
             for consumer in each.allocations
         }
-        for consumer in {consumer for consumer, _ in owned_pairs - allocated.keys()}:
-            stale = {uuid for pair, uuid in allocated.items() if pair[0] == consumer and pair not in owned_pairs}
-            if stale and (current := complete_allocations(host, client, node, consumer, only_if_idle=True)) is not None:
-                kept = {uuid: amounts for uuid, amounts in current.by_provider.items() if uuid not in stale}
-                client.put_allocations(consumer, kept, current.project or "", current.user or "", current.generation)
-                dropped = True
+        lacking = {consumer for consumer, _ in owned_pairs - allocated.keys()}
+        for (consumer, name), uuid in allocated.items():
+            if consumer in lacking and (consumer, name) not in owned_pairs:
+                stale.setdefault(consumer, set()).add(uuid)
+    return stale
+
+
+def remove_stale_allocations(
+    host: AgentHost, client: PlacementClient, node: ComputeNode, stale: Mapping[str, Collection[str]]
+) -> bool:
+    """Remove the stale allocations of idle consumers, and return whether there were any. Healing adds the new ones."""
+    dropped = False
+    for consumer, uuids in stale.items():
+        if (current := complete_allocations(host, client, node, consumer, only_if_idle=True)) is not None:
+            kept = {uuid: amounts for uuid, amounts in current.by_provider.items() if uuid not in uuids}
+            client.put_allocations(consumer, kept, current.project or "", current.user or "", current.generation)
+            dropped = True
     return dropped
 
 
