@@ -179,8 +179,9 @@ class Cloud:
         return server_id
 
     def image(self) -> str:
+        """Return the newest image that is not part of an import. The conductor deletes those in the background."""
         response = self._ok(self.client.get(f"{self.url}/image/v2/images"))
-        image_id: str = response["images"][0]["id"]
+        image_id: str = next(each["id"] for each in response["images"] if "-imported-" not in (each["name"] or ""))
         return image_id
 
     def show(self, server_id: str) -> dict[str, Any]:
