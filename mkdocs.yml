@@ -16,43 +16,50 @@ nav:
   - Tutorials:
       - tutorials/simulated-fleet.md
       - tutorials/gpu-machine.md
-  - How-to guides:
-      - how-to/remote-access.md
-      - how-to/reach-a-guest.md
+  - Servers:
       - how-to/images.md
-      - how-to/console.md
-      - how-to/consoles.md
-      - how-to/vgpus.md
-      - how-to/accelerators.md
-      - how-to/sriov-ports.md
+      - how-to/reach-a-guest.md
+      - how-to/web-console.md
+      - how-to/serial-and-vnc.md
+      - how-to/resize-and-move.md
+  - Data:
       - how-to/volumes.md
       - how-to/shares.md
-      - how-to/volume-storage.md
-      - how-to/resize-and-move.md
-      - how-to/share-gpus.md
+      - how-to/snapshots.md
+      - how-to/export.md
+  - Taking turns:
       - how-to/take-turns.md
       - how-to/queue.md
       - how-to/reservations.md
+  - Devices:
+      - how-to/vgpus.md
+      - how-to/accelerators.md
+      - how-to/sriov-ports.md
       - how-to/bad-devices.md
+  - People and projects:
+      - how-to/remote-access.md
+      - how-to/authentication.md
+      - how-to/quotas.md
+  - Hosts:
       - how-to/add-a-host.md
       - how-to/drain-a-host.md
-      - how-to/authentication.md
-      - how-to/limits.md
-      - how-to/monitoring.md
-      - how-to/snapshots.md
-      - how-to/export.md
+      - how-to/rename-or-replace-a-host.md
+      - how-to/volume-storage.md
+      - how-to/full-disk.md
+  - Maintenance:
       - how-to/backup.md
       - how-to/recover-a-disk.md
-      - how-to/full-disk.md
-      - how-to/rename-or-replace-a-host.md
       - how-to/upgrade.md
+      - how-to/monitoring.md
+      - how-to/housekeeping.md
       - how-to/uninstall.md
-      - how-to/database.md
-      - how-to/separate-services.md
-      - how-to/rabbitmq.md
-      - how-to/database-agents.md
+  - OpenStack clouds:
       - how-to/openstack.md
       - how-to/cinder.md
+      - how-to/separate-services.md
+      - how-to/postgresql-and-mariadb.md
+      - how-to/rabbitmq.md
+      - how-to/database-agents.md
   - Problems:
       - how-to/diagnose.md
       - troubleshooting.md
@@ -71,7 +78,7 @@ nav:
       - concepts/networking.md
       - concepts/scheduling.md
       - concepts/packing.md
-      - concepts/queueing.md
+      - concepts/order-of-turns.md
       - concepts/placement.md
       - concepts/journeys.md
       - concepts/security.md

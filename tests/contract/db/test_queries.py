@@ -55,7 +55,7 @@ def test_the_documented_queries_list_the_devices_and_count_the_free_ones(url: st
         device(host, "0000:05:00.0", condition=Condition.CLEANING),
     ]
     database.write(lambda conn: pci_devices.save(conn, devices))
-    assert sorted(run_query(url, documented_query("how-to/database.md")).rows) == [
+    assert sorted(run_query(url, documented_query("how-to/postgresql-and-mariadb.md")).rows) == [
         ("0000:01:00.0", "available", None),
         ("0000:02:00.0", "available", None),
         ("0000:03:00.0", "available", None),
