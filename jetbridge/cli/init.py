@@ -76,7 +76,8 @@ def init(
 
     It offers the GPUs to guests, and never a disk, a NIC or a BMC display.
     It shows its plan first, names missing programs, keeps every file that exists, and starts nothing.
-    Only --listen changes existing files. It keeps a copy of each, and restarts the service if that is running.
+    If AppArmor would stop guests with huge pages, it adds one rule.
+    Only --listen changes other existing files. It keeps a copy of each, and restarts the service if that is running.
 
     [bold]Examples[/bold]
 
@@ -91,6 +92,7 @@ def init(
       jetbridge init --root /tmp/preview --yes
     """
     from jetbridge.install import machine, plan
+    from jetbridge.install.apparmor_rules import CpuMapRule
     from jetbridge.install.gpus import propose_flavors
     from jetbridge.install.remote_access import Request, plan_remote_access
 
@@ -123,6 +125,9 @@ def init(
         request = None if listen is None else Request(listen, name or (), port, cert, key, ca)
         remote = request and plan_remote_access(root, request, _missing(planned, root))
         files, changed_files = show_files(planned, remote.files if remote else (), root)
+        rule = CpuMapRule(root)
+        if needs_rule := runs_guests and rule.is_missing:
+            typer.echo(rule.plan)
         needs_restart = bool(changed_files) and root == SYSTEM and machine.is_running("jetbridge")
         if needs_restart:
             typer.echo("restart the service jetbridge. Guests keep running")
@@ -135,7 +140,7 @@ def init(
             typer.echo(f"create the system user {plan.ACCOUNT}{', in the group libvirt' if runs_guests else ''}")
         if root == SYSTEM and runs_guests:
             check_programs(dry_run, "For a machine that only controls other hosts, add --controller-only")
-        if not (files or changed_files or needs_account):
+        if not (files or changed_files or needs_account or needs_rule):
             typer.echo("Nothing to do.")
             return
         if root == SYSTEM:
@@ -148,6 +153,8 @@ def init(
             machine.create_state(state, flavors, account)
         for file in files:
             machine.write_file(file, account)
+        if needs_rule:
+            rule.add()
         for file in changed_files:
             typer.echo(f"the previous {file.path.name} is {machine.replace_file(file)}")
         if changed_files and root == SYSTEM and machine.has_systemd():

@@ -53,6 +53,7 @@ def join(
     """
     from jetbridge.hostlink.credentials import JoinToken, new_credential
     from jetbridge.install import machine, plan
+    from jetbridge.install.apparmor_rules import CpuMapRule
     from jetbridge.service.statedir import make_state_dir
 
     join_token, root = JoinToken.decode(sys.stdin.readline() if token == "-" else token), root.resolve()
@@ -69,6 +70,9 @@ def join(
             files, _ = show_files(
                 plan.plan_host_files(root, gpus, kvm=machine.has_kvm(), state=state_in_units), (), root
             )
+        rule = CpuMapRule(root)
+        if needs_rule := not credential_only and rule.is_missing:
+            typer.echo(rule.plan)
         credential = new_credential(join_token)
         typer.echo(f"join   as host {join_token.host}, and store its credential in {state}")
         if installs_service:
@@ -94,6 +98,8 @@ def join(
             _record_host_name(state, join_token.host)
         for file in files:
             machine.write_file(file, account)
+        if needs_rule:
+            rule.add()
     except OSError as error:
         raise CliError(f"joining failed: {error}. Correct this, or use sudo, and repeat the command") from None
     if not credential_only:

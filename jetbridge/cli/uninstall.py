@@ -119,6 +119,8 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
         typer.echo(f"delete {cell(path)}")
     if rules := installation.image_rules.rules_except(plan.kept):
         typer.echo(f"change {installation.image_rules.path}: remove the rules that uninstall wrote")
+    if has_cpu_map_rule := installation.cpu_map_rule.is_ours:
+        typer.echo(f"change {installation.cpu_map_rule.path}: remove the rule for guests with huge pages")
     if removes_account := installation.can_remove_account(plan.kept):
         typer.echo(f"delete the system user {ACCOUNT}")
     for path, reason in plan.kept.items():
@@ -135,7 +137,7 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
             "the controller keeps this host and its servers in its records. Drain the host first, or delete its servers."
             " Then remove it there with `openstack compute service delete`"
         )
-    if not (installation.units or plan.guests or plan.paths or rules or removes_account):
+    if not (installation.units or plan.guests or plan.paths or rules or has_cpu_map_rule or removes_account):
         typer.echo("Nothing to do.")
     elif not dry_run:
         confirm(yes, "nothing was removed", "This cannot be undone. Delete all of this?")
@@ -164,6 +166,7 @@ def _delete(installation: Installation, confirmed: list[Guest], removes_account:
                     typer.echo(f"deleting {guest.domain}")
                     remove_guest(connection, guest)
         installation.image_rules.remove(installation.image_rules.rules_except(plan.kept))
+        installation.cpu_map_rule.remove()
         installation.delete(plan.paths)
     finally:
         lock.release()

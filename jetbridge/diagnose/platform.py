@@ -15,6 +15,7 @@ from jetbridge.findings import ERROR, INFO, WARNING
 from jetbridge.mdev.values import Kind
 from jetbridge.model.space import size_text
 from jetbridge.reasons import counted, some
+from jetbridge.virt.apparmor import CPU_MAP_FIX, lacks_cpu_map_rule
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.programs import describe_missing, install_command, missing_programs
 from jetbridge.virt.storage import Folders, HostPath
@@ -190,4 +191,8 @@ def check_confinement(machine: Machine, probe: Probe) -> str:
         machine.report("host.unchecked", INFO, machine.name, cause, "run `sudo jetbridge doctor` on the host")
     for denial in denials or ():
         machine.report("host.apparmor", WARNING, machine.name, denial.cause, denial.fix)
+    has_huge_pages = re.search(r"^Hugetlb:\s+[1-9]", files.read_text("/proc/meminfo") or "", re.MULTILINE)
+    if has_huge_pages and lacks_cpu_map_rule(files.read_text):
+        cause = "guests with huge pages cannot start, because AppArmor does not let QEMU read the NUMA nodes' CPU maps"
+        machine.report("host.apparmor", WARNING, machine.name, cause, CPU_MAP_FIX)
     return "AppArmor"

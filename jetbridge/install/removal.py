@@ -18,8 +18,8 @@ from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.image import notes
 from jetbridge.image.store import BUILTIN_MARKER
 from jetbridge.install import machine
+from jetbridge.install.apparmor_rules import CpuMapRule, ImageRules
 from jetbridge.install.guests import Guest, find_guests
-from jetbridge.install.image_rules import ImageRules
 from jetbridge.install.plan import ACCOUNT, CONFIG, HOST_UNIT, KEPT_UNITS, STATE, UNITS
 from jetbridge.install.shipped import shipped_files
 from jetbridge.qcow2 import backing_file
@@ -69,6 +69,7 @@ class Installation:
         self.images = self.settings.image_dir or self.state / "images"
         self.volumes = self.settings.volume_dir or self.state / "volumes"
         self.image_rules = ImageRules(root)
+        self.cpu_map_rule = CpuMapRule(root)
 
     @cached_property
     def units(self) -> list[Path]:

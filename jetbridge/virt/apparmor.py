@@ -1,10 +1,10 @@
-"""Finds the file accesses that AppArmor denied to libvirt's guests, in the kernel and audit logs."""
+"""Finds the file accesses that AppArmor denies to libvirt's guests, in the kernel and audit logs and in its rules."""
 
 from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -22,6 +22,15 @@ _FIELD = re.compile(r'(\w+)=(?:"([^"]*)"|(\S+))')
 _OPTIONAL_READ_PREFIXES = ("/proc/", "/sys/", "/etc/", "/usr/share/")
 """QEMU's libraries try to read optional files here, and work without them."""
 
+GUEST_RULES = "/etc/apparmor.d/abstractions/libvirt-qemu"
+LOCAL_GUEST_RULES = "/etc/apparmor.d/local/abstractions/libvirt-qemu"
+CPU_MAP_RULE = "/sys/devices/system/node/*/cpumap r,"
+"""QEMU allocates huge pages in threads on the NUMA node's CPUs. Debian 12's rules do not let it look these up."""
+CPU_MAP_FIX = f"add `{CPU_MAP_RULE}` to {LOCAL_GUEST_RULES}"
+NO_CPUS_ERROR = "The nodes select no CPUs"
+"""QEMU's error if it cannot read a CPU map. It names no file."""
+_CPU_MAP = re.compile(r"/sys/devices/system/node/[^/]+/cpumap")
+
 
 @dataclass(frozen=True)
 class Denial:
@@ -38,7 +47,9 @@ class Denial:
 
     @property
     def fix(self) -> str:
-        """The advice to add an AppArmor rule for this one file."""
+        """The advice to add an AppArmor rule. Apart from the CPU maps, it allows only this one file."""
+        if _CPU_MAP.fullmatch(self.path):
+            return CPU_MAP_FIX
         path = quoted(self.path)
         if self.in_profile_writer:
             return f"add `{path} r,` to /etc/apparmor.d/local/{PROFILE_WRITER_FILE} and run `systemctl reload apparmor`"
@@ -52,6 +63,17 @@ class Denial:
 
     def concerns(self, domain_uuid: str) -> bool:
         return self.profile == f"libvirt-{domain_uuid}"
+
+    def explains(self, error: str) -> bool:
+        return NO_CPUS_ERROR in error if _CPU_MAP.fullmatch(self.path) else self.path in error
+
+
+def lacks_cpu_map_rule(read_text: Callable[[str], str | None]) -> bool:
+    """Return whether the host has AppArmor rules for guests, and none of them allows the CPU maps."""
+    if (packaged := read_text(GUEST_RULES)) is None:
+        return False
+    lines = f"{packaged}\n{read_text(LOCAL_GUEST_RULES) or ''}".splitlines()
+    return not any(_CPU_MAP.match(line.strip().lstrip('"')) for line in lines)
 
 
 def quoted(path: str) -> str:
@@ -68,11 +90,8 @@ def parse_denials(lines: Iterable[str]) -> list[Denial]:
         fields = {key: _value(key, text, bare) for key, text, bare in _FIELD.findall(line)}
         denial = Denial(fields.get("profile", ""), fields.get("name", ""), fields.get("denied_mask", ""))
         of_libvirt = denial.in_profile_writer or _GUEST_PROFILE.fullmatch(denial.profile)
-        if (
-            of_libvirt
-            and denial.path.startswith("/")
-            and not (denial.access == "r" and denial.path.startswith(_OPTIONAL_READ_PREFIXES))
-        ):
+        optional = denial.access == "r" and denial.path.startswith(_OPTIONAL_READ_PREFIXES)
+        if of_libvirt and denial.path.startswith("/") and (not optional or _CPU_MAP.fullmatch(denial.path)):
             found.pop(denial, None)
             found[denial] = None
     return list(found)[-MAX_DENIALS:]

@@ -157,6 +157,23 @@ def test_apparmor_rules_for_the_images_stay_as_long_as_the_images(machine):
     assert rules.read_text() == f"{own}\n"
 
 
+def test_init_shows_and_adds_the_rule_for_huge_pages_and_only_a_purge_removes_it(machine):
+    (packaged := machine.root / "etc/apparmor.d/abstractions/libvirt-qemu").parent.mkdir(parents=True)
+    (local := machine.root / "etc/apparmor.d/local/abstractions/libvirt-qemu").parent.mkdir(parents=True)
+    local.write_text(own := "/data/dataset r,")
+    packaged.write_text("  /sys/devices/system/node/*/cpumap r,\n")
+    assert "Nothing to do" in machine.run("init", "--yes")
+    packaged.write_text("  /sys/devices/system/node/ r,\n")
+    assert f"change {local}: add `/sys/devices/system/node/*/cpumap r,`" in machine.run("init", "--dry-run")
+    assert local.read_text() == own
+    machine.run("init", "--yes")
+    assert "Nothing to do" in machine.run("init", "--yes")
+    machine.run("uninstall")
+    assert local.read_text() == f"{own}\n/sys/devices/system/node/*/cpumap r,  # written by jetbridge\n"
+    assert f"change {local}" in machine.run("uninstall", "--purge", "--yes")
+    assert local.read_text() == f"{own}\n"
+
+
 def test_a_purge_is_refused_while_something_else_may_use_the_data(machine):
     (lock := StateDir(machine.state)).take()
     assert "used by another jetbridge" in machine.run("uninstall", "--purge", "--yes", code=1)

@@ -9,6 +9,7 @@ import warnings
 import pytest
 
 from jetbridge.image import tiny
+from jetbridge.virt.apparmor import GUEST_RULES, LOCAL_GUEST_RULES
 from lab.small_linux import COMMAND_LINE, READY, small_linux
 from lab.stock_host import GPU_IDS, reboot
 from tests.guest.installed import Guest
@@ -65,16 +66,43 @@ def endorsement_certificate(server, state):
 class TestOneBoot:
     """The part that runs in CI."""
 
-    def test_a_confined_guest_boots_with_the_gpu(self, server):
+    def test_a_confined_guest_boots_with_the_gpu_pinned_cpus_and_huge_pages(self, server):
+        server.shell("sysctl vm.nr_hugepages=32; systemctl try-restart libvirtd")
         server.follow("export PATH", "jetbridge doctor")
         server.shell(f"sed -i 's/^virt_type.*/virt_type = qemu/' {CONFIG}")  # the emulated AMD-V is less reliable
         server.follow("systemctl", "export OS_")
         image = server.image(server.boot_sector_image, "qcow2")
-        guest = server.boot("vm", server.flavor("gpu", server.gpu, ram=64), image)
+        specs = {**server.gpu, "hw:cpu_policy": "dedicated", "hw:mem_page_size": "2MB"}
+        guest = server.boot("vm", server.flavor("gpu", specs, ram=64), image)
         guest.log(BOOTED)
         server.assert_confined(guest)
+        assert "<vcpupin " in guest.virsh("dumpxml")
+        assert re.search(r"HugePages_Free:\s+0\n", server.host.read("/proc/meminfo"))
         assert server.host.driver("0000:00:02.0") == "vfio-pci"
         assert server.denials() == []
+
+
+class TestHugePagesAfterAnUpgrade:
+    """An earlier `init` added no AppArmor rule."""
+
+    def test_the_fault_and_doctor_name_the_denial_and_their_fix_works(self, server):
+        if "cpumap" in server.host.read(GUEST_RULES):
+            pytest.skip("this release's own rules allow the CPU maps")
+        server.shell("sysctl vm.nr_hugepages=32; systemctl try-restart libvirtd")
+        server.follow("export PATH", "jetbridge doctor")
+        server.shell(f": >{LOCAL_GUEST_RULES}; sed -i 's/^virt_type.*/virt_type = qemu/' {CONFIG}")
+        server.follow("systemctl", "export OS_")
+        image = server.image(server.boot_sector_image, "qcow2")
+        flavor = server.flavor("huge", {"hw:mem_page_size": "2MB"}, ram=64)
+        with pytest.raises(AssertionError, match="read /sys/devices/system/node/node0/cpumap: add `"):
+            server.boot("denied", flavor, image)
+        (host,) = (each["host"] for each in server.compute("/os-services?binary=nova-compute")["services"])
+        findings = server.request("GET", f"/jetbridge/v1/hosts/{host}/doctor").json()["findings"]
+        assert any("node0/cpumap" in each["cause"] for each in findings)
+        (fix,) = {each["fix"] for each in findings if each["code"] == "host.apparmor"}
+        rule, file = re.fullmatch(r"add `(.+)` to (\S+)", fix).groups()
+        server.shell(f"echo '{rule}' >>{file}")
+        server.assert_confined(server.boot("vm", flavor, image))
 
 
 class TestTutorial:

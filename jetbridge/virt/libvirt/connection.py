@@ -11,7 +11,7 @@ from typing import Any
 
 from jetbridge.errors import DomainNotFound, HypervisorError, HypervisorUnavailable, ProbeFailed
 from jetbridge.virt import files as guest_files
-from jetbridge.virt.apparmor import read_denials
+from jetbridge.virt.apparmor import NO_CPUS_ERROR, read_denials
 from jetbridge.virt.connection import (
     DiskRequest,
     DomainInfo,
@@ -187,7 +187,8 @@ class LibvirtConnection:
                 else:  # the domain stays persistent, and keeps its definition
                     virt.createXML(live)
             except self._libvirt.libvirtError as error:
-                denials = read_denials(self._helper) if "Permission denied" in str(error) else None
+                may_be_denial = any(text in str(error) for text in ("Permission denied", NO_CPUS_ERROR))
+                denials = read_denials(self._helper) if may_be_denial else None
                 reason = explain_start_failure(str(error), self._state_dir, denials or (), domain.UUIDString())
                 if reason == str(error):
                     raise

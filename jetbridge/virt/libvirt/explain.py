@@ -20,7 +20,7 @@ def explain_start_failure(text: str, state_dir: Path, denials: Sequence[Denial] 
     if any(word in text for word in ("nwfilter", "ebtables", "NWFilter")):
         return _with_advice(text, [anti_spoofing.FIX])
     # A file that virt-aa-helper could not read is the cause of the guest's own denial, so it comes first.
-    relevant = [each for each in denials if each.path in text and (each.in_profile_writer or each.concerns(uuid))]
+    relevant = [each for each in denials if each.explains(text) and (each.in_profile_writer or each.concerns(uuid))]
     if denial := min(relevant, key=lambda each: not each.in_profile_writer, default=None):
         return _with_advice(text, [f"{denial.cause}: {denial.fix}"])
     return text

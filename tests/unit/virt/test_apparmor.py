@@ -4,11 +4,21 @@ import subprocess
 from contextlib import closing
 from pathlib import Path
 
+import pytest
+
 from jetbridge.config.settings import Settings
 from jetbridge.diagnose.machine import Hardware, Machine
 from jetbridge.diagnose.platform import check_confinement
 from jetbridge.diagnose.probe import Probe
-from jetbridge.virt.apparmor import MAX_DENIALS, Denial, parse_denials
+from jetbridge.virt.apparmor import (
+    CPU_MAP_FIX,
+    CPU_MAP_RULE,
+    GUEST_RULES,
+    LOCAL_GUEST_RULES,
+    MAX_DENIALS,
+    Denial,
+    parse_denials,
+)
 from jetbridge.virt.connection import DiskRequest
 from jetbridge.virt.libvirt.connection import LibvirtConnection
 from jetbridge.virt.libvirt.explain import explain_start_failure
@@ -80,6 +90,34 @@ def test_a_failed_start_names_its_own_denial_and_prefers_the_first_cause():
     assert explain_start_failure(text, state, others, UUID) == text
     assert explain_start_failure(text, state, [*others, own], UUID).startswith(f"{own.cause}: {own.fix}")
     assert explain_start_failure(text, state, [own, writer], UUID).startswith(writer.cause)
+
+
+def test_a_failed_start_with_huge_pages_names_the_denied_cpu_map():
+    denials = parse_denials([audit_line(GUEST, '"/sys/devices/system/node/node0/cpumap"')])
+    text = "qemu-system-x86_64: The nodes select no CPUs"
+    assert explain_start_failure(text, Path("/"), denials, UUID) == (
+        f"AppArmor did not let the profile {GUEST} read /sys/devices/system/node/node0/cpumap: {CPU_MAP_FIX}. {text}"
+    )
+    assert explain_start_failure("Out of memory", Path("/"), denials, UUID) == "Out of memory"
+
+
+@pytest.mark.parametrize(
+    ("huge_kb", "local", "asks"),
+    [(2048, "", True), (2048, f"# {CPU_MAP_RULE}", True), (2048, CPU_MAP_RULE, False), (0, "", False)],
+)
+def test_doctor_asks_for_the_cpu_map_rule_on_a_host_with_huge_pages(tmp_path, huge_kb, local, asks):
+    files = {
+        "/sys/module/apparmor/parameters/enabled": "Y",
+        "/proc/meminfo": f"Hugetlb:  {huge_kb} kB",
+        GUEST_RULES: "/sys/devices/system/node/ r,",
+        LOCAL_GUEST_RULES: local,
+    }
+    for path, text in files.items():
+        (tmp_path / path[1:]).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / path[1:]).write_text(text)
+    machine = Machine("host", Settings())
+    check_confinement(machine, Probe(Hardware((), LocalHostFiles(tmp_path))))
+    assert (CPU_MAP_FIX in [each.fix for each in machine.findings]) == asks
 
 
 def test_doctor_warns_on_enforcing_selinux(tmp_path):
