@@ -29,6 +29,28 @@ users = Table(
     Column("invitation_expires", BigInteger),
 )
 
+logins = Table(
+    "logins",
+    metadata,
+    Column("user_id", short_text(64), primary_key=True),
+    Column("user_name", long_text(), nullable=False),
+    Column("password", short_text(64), nullable=False),  # SHA-256 of the bcrypt hash
+    Column("project_id", short_text(64), nullable=False),
+    Column("serial", short_text(32), nullable=False),
+)
+
+# `jetbridge restore` also creates this table in backups of earlier schemas, before any migration runs on them.
+ended_access = Table(
+    "ended_access",
+    metadata,
+    Column("kind", short_text(32), primary_key=True),
+    Column("subject", short_text(64), primary_key=True),
+    Column("secret", short_text(64), primary_key=True),
+    Column("replacement", short_text(64)),
+    Column("ended_at", moment(), nullable=False),
+    Column("pending", Boolean, nullable=False),
+)
+
 console_tickets = Table(
     "console_tickets",
     metadata,

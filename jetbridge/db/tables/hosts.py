@@ -26,6 +26,7 @@ compute_nodes = Table(
     Column("numa_topology", long_text()),  # the hardware, without usage
     Column("cpu_info", long_text()),
     Column("probe_error", long_text()),  # why the last discovery failed: devices are unknown
+    Column("helper_problem", long_text()),  # the privileged helper has another version, or does not respond
     Column("host_ip", short_text(64)),
     Column("shares", long_text()),  # JSON: the dataset shares that it offers
     Column("reported", Boolean, nullable=False, default=False),  # its resource providers are in Placement
