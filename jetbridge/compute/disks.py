@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import logging
 import re
-from collections.abc import Collection, Iterable
-from dataclasses import asdict, replace
+from collections.abc import Callable, Collection, Iterable
+from dataclasses import asdict, dataclass, replace
 from functools import partial
 
 from jetbridge.compute import peers, space
@@ -90,7 +90,15 @@ def copy(
     ``taken_from`` is the owner of a source that is deleted afterwards. On the same host its files are linked, not copied.
     ``only`` limits the copy to the file of this name.
     """
-    attempt = partial(_copy, host, context, server, source_host, source, target, progress, taken_from, only)
+    request = payloads.ExportDisks(server_uuid=taken_from or server.uuid, storage=source)
+
+    def attempt() -> None:
+        if source_host in (None, host.name):
+            origin = _local_source(host, context, request, may_link=taken_from is not None and source_host is not None)
+        else:
+            origin = _remote_source(host, context, request, str(source_host))
+        _copy(host, context, server, origin, target, progress, only)
+
     peers.retry_after_lost_link(host, context, source_host, attempt)
     disks = host.connection.disks
     host.connection.firmware.seal(target)  # after an evacuation, the folder has only the periodic copy of the TPM state
@@ -99,58 +107,94 @@ def copy(
             disks.grow(target, root_gb)
 
 
+@dataclass(frozen=True)
+class _Source:
+    """A guest folder to copy. ``connect`` returns the way to one of its files, and with ``True`` also to that file's image.
+
+    With ``untrusted``, a joined host has described the files.
+    """
+
+    files: list[DiskExport]
+    connect: Callable[[DiskExport, bool], Remote]
+    untrusted: bool
+    may_link: bool = False
+
+
+def _local_source(
+    host: AgentHost, context: RequestContext, request: payloads.ExportDisks, *, may_link: bool
+) -> _Source:
+    """Describe a folder that this host sees itself."""
+    exported = handle_export(host, context, request)
+    remote = Remote(exported["address"], host.settings.migration_ssh_command, exported["root"])
+    return _Source([DiskExport(**each) for each in exported["files"]], lambda *_: remote, host.joined, may_link)
+
+
+def _remote_source(host: AgentHost, context: RequestContext, request: payloads.ExportDisks, name: str) -> _Source:
+    """Describe a folder of the host ``name``. A relay replaces SSH if either host is joined, and so has no keys."""
+    ask = partial(host.bus.call, context, "compute", source=host.source, server=name)
+    exported = ask("export_disks", request)
+    files, untrusted = [DiskExport(**each) for each in exported["files"]], exported.get("joined", False)
+    if untrusted:
+        _require_own_files(host, request["storage"], files)
+        if host.connection.folders.owner(request["storage"]) != request["server_uuid"]:
+            # A forged storage ID would make this host copy its own folder of that name.
+            files = [replace(file, storage_id="") for file in files]
+
+    def connect(file: DiskExport, with_base: bool) -> Remote:
+        if not (untrusted or host.joined):
+            return Remote(exported["address"], host.settings.migration_ssh_command, exported["root"])
+        port = ask("open_disk", {**request, "name": file.name, "with_base": with_base})
+        return Remote(name, relay=Relay(**port), min_free_mb=host.settings.min_free_disk_mb)
+
+    return _Source(files, connect, untrusted)
+
+
 def _copy(
     host: AgentHost,
     context: RequestContext,
     server: Server,
-    source_host: str | None,
-    source: str,
+    source: _Source,
     target: str,
     progress: Progress,
-    taken_from: str | None,
     only: str | None,
 ) -> None:
     """Copy the files that ``target`` still lacks."""
-    request = payloads.ExportDisks(server_uuid=taken_from or server.uuid, storage=source)
-    if source_host in (None, host.name):
-        exported: Payload = handle_export(host, context, request)
-    else:
-        exported = host.bus.call(context, "compute", "export_disks", request, source=host.source, server=source_host)
-    remote = Remote(exported["address"], host.settings.migration_ssh_command, exported["root"])
-    files = [file for each in exported["files"] if only in (None, (file := DiskExport(**each)).name)]
-    from_other_host = source_host not in (None, host.name)
-    untrusted = from_other_host and exported.get("joined", False)
-    if untrusted:
-        _require_own_files(host, source, files)
-    disks, may_link = host.connection.disks, taken_from is not None and source_host == host.name
+    disks, files = host.connection.disks, [file for file in source.files if only in (None, file.name)]
     host.connection.folders.create(target, server.uuid)
     _require_owner(host, server.uuid, target)
     total_bytes, done_bytes = max(sum(file.size for file in files), 1), 0
 
     def report(size: int, percent: int) -> None:
-        progress((100 * done_bytes + percent * size) // total_bytes)
+        progress(min(max((100 * done_bytes + percent * size) // total_bytes, 0), 100))
 
     copied = disks.measure(target)  # a file gets its name only after it is verified
     for file in files:
-        if file.name not in copied and not (may_link and disks.link(file, target)):
-            base = _local_base_image(host, context, file, allowed=[server.image_ref] if untrusted else None)
-            needs_merge = file.base is not None and base is None  # the disk and its base are both copied, then merged
-            if untrusted and needs_merge:  # a forged storage ID would let the source choose any local file as the base
-                file = replace(file, storage_id="")
-            disks.clear_staging(target)
-            needed = 2 * (file.size + (file.base_size or 0)) if needs_merge else file.size
-            with (
-                space.copying(host, "copying the disks", needed),
-                host.hypervisor_span(context, "fetch_disk", server.uuid, file=file.name, bytes=str(file.size)),
-            ):
-                if untrusted or (from_other_host and host.joined):  # a joined host has no SSH keys
-                    open_request = {**request, "name": file.name, "with_base": needs_merge}
-                    port = host.bus.call(
-                        context, "compute", "open_disk", open_request, source=host.source, server=source_host
-                    )
-                    remote = Remote(str(source_host), relay=Relay(**port), min_free_mb=host.settings.min_free_disk_mb)
-                disks.fetch(file, remote, target, base, partial(report, file.size))
+        if file.name not in copied and not (source.may_link and disks.link(file, target)):
+            _fetch(host, context, server, source, file, target, partial(report, file.size))
         done_bytes += file.size
+
+
+def _fetch(
+    host: AgentHost,
+    context: RequestContext,
+    server: Server,
+    source: _Source,
+    file: DiskExport,
+    target: str,
+    progress: Progress,
+) -> None:
+    base = _local_base_image(host, context, file, allowed=[server.image_ref] if source.untrusted else None)
+    needs_merge = file.base is not None and base is None  # the disk and its base are both copied, then merged
+    host.connection.disks.clear_staging(target)
+    needed = 2 * (file.size + (file.base_size or 0)) if needs_merge else file.size
+    with (
+        space.copying(host, "copying the disks", needed),
+        host.hypervisor_span(context, "fetch_disk", server.uuid, file=file.name, bytes=str(file.size)),
+    ):
+        remote = source.connect(file, needs_merge)
+        if source.untrusted and needs_merge and remote.relay:
+            file = replace(file, storage_id="")  # on shared storage, the source could name any local file as the base
+        host.connection.disks.fetch(file, remote, target, base, progress)
 
 
 def flatten(host: AgentHost, context: RequestContext, server: Server, storage: str) -> None:
@@ -221,7 +265,8 @@ def _require_owner(host: AgentHost, server_uuid: str, storage: str) -> None:
 def _require_own_files(host: AgentHost, storage: str, files: Iterable[DiskExport]) -> None:
     """Refuse file names from an untrusted source that lead to another guest's folder or to this host's records."""
     for file in files:
-        if HostPath(file.path).parent.name != storage or not re.fullmatch(r"\w[\w-]*\.[\w.-]+|disk", file.name):
+        is_own = HostPath(file.path).parent.name == storage and re.fullmatch(r"\w[\w-]*\.[\w.-]+|disk", file.name)
+        if not is_own or min(file.size, file.base_size or 0) < 0:  # a negative size would free other copies' space
             reason = f"the source host offers {file.path!a}, which is not a file of this server"
             raise HypervisorError(operation="copying the disks", host=host.name, reason=reason)
 

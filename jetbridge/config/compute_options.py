@@ -6,7 +6,10 @@ from dataclasses import dataclass
 
 from oslo_config import types
 
-from jetbridge.config.setting import CpuSet, choice, flag, integer, number, settings_of, text
+from jetbridge.config.setting import MAX_INT, CpuSet, choice, flag, integer, number, settings_of, text
+
+_MAX_RATIO = 10**9  # any capacity times this ratio fits in 64 bits
+_RATIO = f"a number from 0.01 to {_MAX_RATIO}, such as 1.5"
 
 
 @dataclass(frozen=True)
@@ -37,24 +40,27 @@ class ComputeOptions:
         "[DEFAULT]cpu_allocation_ratio",
         4.0,
         "CPU overcommit: virtual CPUs per host CPU.",
-        "a number above 0, such as 1.5",
+        _RATIO,
         min=0.01,
+        max=_MAX_RATIO,
         read_by_agent=True,
     )
     ram_allocation_ratio: float = number(
         "[DEFAULT]ram_allocation_ratio",
         1.0,
         "Memory overcommit: guest memory divided by host memory.",
-        "a number above 0, such as 1.5",
+        _RATIO,
         min=0.01,
+        max=_MAX_RATIO,
         read_by_agent=True,
     )
     disk_allocation_ratio: float = number(
         "[DEFAULT]disk_allocation_ratio",
         1.0,
         "Disk overcommit: guest disk size divided by host disk size.",
-        "a number above 0, such as 1.5",
+        _RATIO,
         min=0.01,
+        max=_MAX_RATIO,
         read_by_agent=True,
     )
     reserved_host_memory_mb: int = integer(
@@ -62,6 +68,7 @@ class ComputeOptions:
         512,
         "Memory that is kept for the host itself, in MiB.",
         minimum=0,
+        maximum=MAX_INT,
         read_by_agent=True,
     )
     reserved_host_disk_mb: int = integer(
@@ -69,6 +76,7 @@ class ComputeOptions:
         0,
         "Disk that is kept for the host itself, in MiB.",
         minimum=0,
+        maximum=MAX_INT,
         read_by_agent=True,
     )
     resize_confirm_window: int = integer(

@@ -1,4 +1,4 @@
-"""Converts other hypervisors' disk images to qcow2 with qemu-img."""
+"""Opens untrusted disk images with qemu-img, and converts other hypervisors' formats to qcow2."""
 
 from __future__ import annotations
 
@@ -6,11 +6,28 @@ import json
 import subprocess
 from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
 from jetbridge.errors import Invalid
 
 # A crafted header must not make qemu-img exhaust the host.
 _LIMITED = ("prlimit", f"--as={2 * 1024**3}", "--cpu=30")
+
+
+def inspect_overlay(disk: Path) -> Any:
+    """Return `qemu-img info` of an untrusted qcow2 file. It passes the checks of an upload, but may have a backing file.
+
+    Raises ``Invalid``. The header is checked first, because qemu-img opens the data file that a header names.
+    """
+    from oslo_utils.imageutils import format_inspector  # 7 MB
+
+    try:
+        header = format_inspector.QcowInspector.from_file(str(disk))
+        header.check_unknown_features()
+        header.check_data_file()
+    except (format_inspector.ImageFormatError, format_inspector.SafetyViolation) as error:
+        raise Invalid(f"it is not a safe qcow2 file: {error}") from None
+    return json.loads(_run("qcow2", *_LIMITED, "qemu-img", "info", "--output=json", "-f", "qcow2", disk))
 
 
 def convert_to_qcow2(source: Path, disk_format: str, target: Path, require_space: Callable[[int], None]) -> None:

@@ -21,6 +21,7 @@ from jetbridge.virt import disk_stream
 from jetbridge.virt.connection import DiskRequest
 from jetbridge.virt.libvirt.connection import LibvirtConnection
 from jetbridge.virt.simulated.disks import read_data, write_data
+from jetbridge.virt.storage import Remote
 from jetbridge.virt.transfer import TransferFailed, copy_verified
 from tests.records import running_operation
 from tests.servers.ssh import ssh_command
@@ -252,3 +253,33 @@ def test_a_joined_source_cannot_have_a_file_of_the_destination_merged_into_its_d
     hosts.copy()
     assert hosts.is_marked(hosts.copied)
     assert qemu_io(hosts.copied, "read -P 2 0 512")
+
+
+@pytest.mark.parametrize("hosts", ["shared"], indirect=True)
+@pytest.mark.parametrize(
+    ("offset", "value", "reason"),
+    [(79, 0b100, "data_file"), (72, 1, "Unknown QCOW2 features"), (7, 1, "version"), (0, 0, "not in requested format")],
+)
+def test_an_arriving_disk_is_inspected_before_qemu_img_opens_it(hosts, offset, value, reason):
+    [file] = hosts.source.connection.disks.export("old")
+    with hosts.disk.open("r+b") as disk:
+        disk.seek(offset)
+        disk.write(bytes([value]))
+    with pytest.raises(HypervisorError, match=f"not a safe qcow2 file: .*{reason}"):
+        hosts.target.connection.disks.fetch(file, Remote("h1"), "new", None, lambda percent: None)
+    assert hosts.files() == set()
+
+
+@pytest.mark.parametrize("hosts", ["simulated"], indirect=True)
+def test_a_joined_host_gets_no_image_by_naming_it_as_the_base_of_its_own_disk(hosts):
+    fetched, host = [], replace(hosts.source, joined=True)
+
+    class Images(FolderImages):
+        def fetch(self, context, image_id):
+            fetched.append(image_id)
+            return super().fetch(context, image_id)
+
+    host = replace(host, image_files=Images(hosts.images))
+    for image_ref, target in ((str(uuid.uuid4()), "other"), (TINY_ID, "own")):
+        disks.copy(host, CONTEXT, replace(hosts.server, image_ref=image_ref), host.name, "old", target, 2)
+        assert fetched == ([TINY_ID] if target == "own" else [])

@@ -124,6 +124,7 @@ def test_an_older_agent_serves_everything_but_the_call_that_it_lacks(cloud, rest
     ("options", "reason"),
     [
         ({"pci": {"cleaner": "/bin/sh"}}, "[pci]cleaner is not an option"),
+        ({"DEFAULT": {"disk_allocation_ratio": 1e308}}, "[DEFAULT]disk_allocation_ratio = '1e+308'"),
         ({"pci": {"device_spec": [{"address": {"bus": "(?=(|)(|))"}}]}}, "RE2 syntax"),
         ({"compute": {"cpu_shared_set": ",".join(["0-65535"] * 100)}}, "overlap too often"),
     ],

@@ -14,10 +14,11 @@ from uuid import uuid4
 
 from lxml import etree
 
-from jetbridge.errors import HypervisorError, JetbridgeError
+from jetbridge.errors import HypervisorError, Invalid, JetbridgeError
 from jetbridge.virt.disks import Disks, publish
 from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.helper import Helper, regain_access
+from jetbridge.virt.image_conversion import inspect_overlay
 from jetbridge.virt.libvirt.backing import Backing
 from jetbridge.virt.libvirt.session import Session
 from jetbridge.virt.storage import DiskExport, Progress, Remote, ScratchKind
@@ -112,21 +113,31 @@ class QcowDisks(Disks):
                 transfer(source.base, image, lambda _: progress(100))
         if path.suffix != ".qcow2":
             return copy
-        info = self._info(copy)
-        if "data-file" in info["format-specific"]["data"] or info.get("full-backing-filename") != source.base:
-            raise self._error(f"copying {source.path}", "the disk refers to a file other than its image")
+        operation = f"copying {source.path}"
+        info = self._inspect(copy, operation)
+        if info.get("full-backing-filename") != source.base:
+            raise self._error(operation, "the disk refers to a file other than its image")
         if source.base is None:
             return copy
-        if base is None and info["backing-filename-format"] != "raw":
-            self._require_standalone(image, info["backing-filename-format"], source)
-        self.qemu_img("rebase", "-u", "-b", image.absolute(), "-F", info["backing-filename-format"], copy)
-        return copy if base else self._convert(copy, folder / "flat")
+        if (base_format := info.get("backing-filename-format")) not in ("raw", "qcow2"):
+            raise self._error(operation, "the disk's image is neither raw nor qcow2")
+        if base is None and base_format == "qcow2" and "backing-filename" in self._inspect(image, operation):
+            raise self._error(operation, "the disk's image refers to another file")
+        self.qemu_img("rebase", "-u", "-b", image.absolute(), "-F", base_format, copy)
+        if base is not None:
+            return copy
+        # Compressed clusters can expand far beyond the size that the source announced.
+        needed = json.loads(self.qemu_img("measure", "--output=json", "-O", "qcow2", copy))["required"]
+        if refusal := self.folders.space(remote.min_free_mb).refusal(needed):
+            raise self._error(operation, refusal)
+        return self._convert(copy, folder / "flat")
 
-    def _require_standalone(self, image: Path, disk_format: str, source: DiskExport) -> None:
-        """Refuse an image with a backing or data file. Another host's image must not make qemu-img read local files."""
-        info = self._info(image) if disk_format == "qcow2" else None
-        if info is None or "backing-filename" in info or "data-file" in info["format-specific"]["data"]:
-            raise self._error(f"copying {source.path}", "the disk's image refers to another file")
+    def _inspect(self, file: Path, operation: str) -> Any:
+        """Describe a file that has arrived. Another host's file must not make qemu-img read local files."""
+        try:
+            return inspect_overlay(file)
+        except Invalid as error:
+            raise self._error(operation, error.message) from error
 
     def _convert(self, disk: Path, target: Path) -> Path:
         """Write a standalone copy and compare its content with the original."""
