@@ -21,13 +21,13 @@ from jetbridge.errors import Invalid
 FORMAT = 1
 MANIFEST, CHECKSUMS = "manifest.json", "XXH128SUMS"
 CHUNK = 1 << 20
-FIRMWARE_BYTES = 64 << 20
 
 Role = Literal["base", "root", "ephemeral", "volume", "nvram", "tpm"]
 """``base`` is the image under ``root``, which then holds only the guest's changes."""
 FIRMWARE_FILES: Mapping[Role, str] = {"nvram": "nvram.fd", "tpm": "tpm.saved"}
 """By role. A guest folder uses the same names."""
 
+_FIRMWARE_LIMITS = {"nvram": limits.EXPORT_NVRAM, "tpm": limits.EXPORT_TPM}
 _BLOCK = tarfile.BLOCKSIZE
 _END = bytes(2 * _BLOCK)
 _BACKING = struct.Struct(">8xQI")  # in a qcow2 header: the offset and length of the backing file's name
@@ -244,8 +244,11 @@ def _parsed(text: bytes) -> Manifest:
         "one boot disk": roles["root"] + sum(bool(each.volume and each.volume.boot) for each in files) == 1,
         "a qcow2 root disk over its base": not roles["base"] or (root is not None and root.disk_format == "qcow2"),
         "the size of each volume": all((each.role == "volume") == (each.volume is not None) for each in files),
-        "firmware of at most 64 MiB": all(each.size <= FIRMWARE_BYTES for each in files if each.role in FIRMWARE_FILES),
     }
+    for role, limit in _FIRMWARE_LIMITS.items():
+        rules[f"at most {limit.maximum} {limit.subject}"] = all(
+            each.size <= limit.maximum for each in files if each.role == role
+        )
     for rule, holds in rules.items():
         if not holds:
             raise _damaged(f"its manifest must list {rule}")

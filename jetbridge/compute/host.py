@@ -33,6 +33,7 @@ from jetbridge.virt.fabric_manager import FabricManager
 from jetbridge.virt.hostfacts import SysfsFacts
 from jetbridge.virt.storage import ImageFiles
 from jetbridge.virt.switch import Switch
+from jetbridge.virt.volumes import VolumeEntry
 
 
 @dataclass(frozen=True)
@@ -45,6 +46,7 @@ class AgentHost:
     - ``shutdown_seconds`` is how long a guest may take to shut down before it is powered off.
     - ``neutron`` is None when the embedded network service provides networks and ports.
     - ``unwritten_cleanings`` has the finished cleanings whose result could not be written to the database.
+    - ``checked_volumes`` has the volume files that matched their row, with the time of that row's last change.
     - ``stopping`` is set when the process stops or a joined host's link is lost, so that long work ends.
     """
 
@@ -74,6 +76,7 @@ class AgentHost:
     unwritten_cleanings: set[int] = field(default_factory=set)
     stopping: threading.Event = field(default_factory=threading.Event)
     follow_ups: set[FollowUp] = field(default_factory=set)  # requested by drivers, run by the agent
+    checked_volumes: dict[VolumeEntry, datetime | None] = field(default_factory=dict)
     cleaner: Cleaner = field(default_factory=Cleaner)
     fabric_manager: FabricManager | None = None
     switch: Switch | None = None  # None: the host is simulated, or the agent cannot get root

@@ -18,10 +18,12 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.db import volume_space, volumes
 from jetbridge.db.connection import Connection
 from jetbridge.db.volume_space import VolumeFolder
-from jetbridge.errors import JetbridgeError
+from jetbridge.errors import HypervisorError, JetbridgeError
+from jetbridge.limits import HOST_VOLUMES
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.space import GIB
 from jetbridge.model.volume import VolumeStatus
+from jetbridge.virt.volumes import PAGE_ENTRIES, VolumeEntry, digest_of
 
 logger = logging.getLogger(__name__)
 
@@ -29,21 +31,41 @@ logger = logging.getLogger(__name__)
 def reconcile(host: AgentHost) -> None:
     """Report the folder, and record the files that a restored database lacks. A failure is only logged."""
     try:
-        if _report_folder(host) is None and (notes := host.connection.volumes.notes()):
+        if _report_folder(host) is None and (entries := _entries(host)):
             with host.database.read() as conn:
-                known = {each.id: each for each in volumes.listing(conn, host=host.name)}
-            for volume_id, note in notes.items():
-                volume, size_gb = known.get(volume_id), host.connection.volumes.size_gb(volume_id)
-                if not (
-                    volume
-                    and volume.folder_id
-                    and (volume.size_gb, volume_files.note_of(host, volume)) == (size_gb, note)
-                ):
-                    with host.locks.try_hold(volume_id) as idle:
-                        if idle:
-                            _record(host, volume_id, note)
+                changed_at = {each.id: each.updated_at for each in volumes.without_metadata(conn, host.name)}
+            checked = host.checked_volumes.copy()
+            host.checked_volumes.clear()
+            for entry in entries:
+                is_unchanged = entry in checked and entry.id in changed_at and checked[entry] == changed_at[entry.id]
+                if is_unchanged or _matches_its_row(host, entry):
+                    host.checked_volumes[entry] = changed_at.get(entry.id)
+                    continue
+                with host.locks.try_hold(entry.id) as idle:
+                    if idle:
+                        _record(host, entry.id, host.connection.volumes.note(entry.id))
     except JetbridgeError as error:
         logger.warning("Could not check the volume folder of host %s; will retry: %s", host.name, error)
+
+
+def _entries(host: AgentHost) -> list[VolumeEntry]:
+    """List the volume folder. Raises ``HypervisorError``."""
+    entries = page = host.connection.volumes.entries()
+    while len(page) == PAGE_ENTRIES:
+        page = host.connection.volumes.entries(page[-1].id)
+        entries = entries + page
+        if len(entries) > HOST_VOLUMES.maximum:
+            reason = f"it has more than {HOST_VOLUMES.maximum} volumes and snapshots"
+            raise HypervisorError(operation="listing the volumes", host=host.name, reason=reason)
+    return entries
+
+
+def _matches_its_row(host: AgentHost, entry: VolumeEntry) -> bool:
+    with host.database.read() as conn:
+        volume = volumes.find(conn, entry.id)
+    if volume is None or volume.host != host.name or volume.folder_id is None:
+        return False
+    return (volume.size_gb, digest_of(volume_files.note_of(host, volume))) == (entry.size_gb, entry.note_digest)
 
 
 def _report_folder(host: AgentHost) -> str | None:
@@ -104,10 +126,10 @@ def findings(host: AgentHost) -> list[AuditFinding]:
     if problem := volume_files.folder_problem(host):
         return [AuditFinding("volumes", host.name, f"cannot use its volumes: {problem}")]
     files = host.connection.volumes
-    present = files.notes()
+    present = {each.id for each in _entries(host)}
     with host.database.read() as conn:
-        known = {each.id: each for each in volumes.listing(conn, host=host.name)}
-        unknown = [key for key in present.keys() - known.keys() if volumes.find(conn, key) is None]
+        known = {each.id: each for each in volumes.without_metadata(conn, host.name)}
+        unknown = [key for key in present - known.keys() if volumes.find(conn, key) is None]
         orphans = volumes.orphaned_attachments(conn, host=host.name)
     texts = {key: f"is not in the database, and is left alone. Its file is {files.path(key)}" for key in unknown}
     for key, volume in known.items():

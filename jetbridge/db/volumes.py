@@ -32,6 +32,13 @@ def listing(conn: Connection, **equal: str) -> list[LocalVolume]:
     return [_volume(row) for row in conn.execute(query)]
 
 
+def without_metadata(conn: Connection, host: str) -> list[LocalVolume]:
+    """Return a host's volumes and snapshots with empty metadata, which can take megabytes each. Never save them."""
+    columns = [each for each in _t if each.name not in ("metadata", "image_metadata")]
+    rows = conn.execute(sa.select(*columns).where(_t.host == host))
+    return [from_row(LocalVolume, row, metadata={}, image_metadata={}) for row in rows]
+
+
 def create(conn: Connection, volume: LocalVolume) -> LocalVolume:
     volume = replace(volume, created_at=volume.created_at or utcnow())
     conn.execute(volumes.insert().values(_columns(volume)))

@@ -6,6 +6,7 @@ import socket
 from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
+from itertools import islice
 from typing import Any
 
 from jetbridge.errors import HypervisorError, JetbridgeError
@@ -15,6 +16,7 @@ from jetbridge.hostlink.transfers import LOOPBACK
 from jetbridge.virt.connection import HypervisorEvent, LinkLost
 from jetbridge.virt.relay import connect_to, copy_both_ways, serve_once
 from jetbridge.virt.storage import DiskExport, HostPath, Progress, Relay, Remote
+from jetbridge.virt.volumes import PAGE_ENTRIES, VolumeEntry, digest_of
 
 
 class Proxy:
@@ -75,12 +77,35 @@ class DisksProxy(Proxy):
             link.call(CALLS["disks.fetch"], source, remote_for_host, folder, base, progress)
 
 
+class VolumesProxy(Proxy):
+    """Derives ``entries`` and ``note`` from ``notes`` if the host's agent has only that call."""
+
+    def __init__(self, link: Link, interface: str) -> None:
+        super().__init__(link, interface)
+        self._is_paged = "volumes.entries" in link.hello.calls
+        self._last_notes: dict[str, str] = {}
+
+    def entries(self, after: str = "") -> list[VolumeEntry]:
+        if self._is_paged:
+            return list(self._link.call(CALLS["volumes.entries"], after))
+        notes = self._last_notes = self.notes()
+        sizes = ((each, self.size_gb(each)) for each in sorted(notes) if each > after)
+        found = (VolumeEntry(each, size, digest_of(notes[each])) for each, size in sizes if size is not None)
+        return list(islice(found, PAGE_ENTRIES))
+
+    def note(self, volume_id: str) -> str:
+        if self._is_paged:
+            return str(self._link.call(CALLS["volumes.note"], volume_id))
+        return self._last_notes.get(volume_id, "")
+
+
 class ConnectionProxy(Proxy):
     def __init__(self, link: Link) -> None:
         super().__init__(link, "connection")
         self.host = link.host
+        proxies: dict[str, type[Proxy]] = {"folders": FoldersProxy, "disks": DisksProxy, "volumes": VolumesProxy}
         for name in CONNECTION_INTERFACES:
-            setattr(self, name, {"folders": FoldersProxy, "disks": DisksProxy}.get(name, Proxy)(link, name))
+            setattr(self, name, proxies.get(name, Proxy)(link, name))
 
     def subscribe(self, listener: Callable[[HypervisorEvent], None]) -> None:
         self._link.on_event = listener

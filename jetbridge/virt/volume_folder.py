@@ -12,6 +12,7 @@ import uuid
 from abc import ABC, abstractmethod
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from itertools import islice
 from pathlib import Path, PosixPath
 
 from jetbridge.errors import HypervisorError
@@ -20,7 +21,7 @@ from jetbridge.space import measure
 from jetbridge.virt.disks import publish, sync
 from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.storage import ImageFile
-from jetbridge.virt.volumes import VolumeFolderFacts
+from jetbridge.virt.volumes import PAGE_ENTRIES, VolumeEntry, VolumeFolderFacts, digest_of
 
 DEFAULT_FOLDER = "volumes"
 _FOLDER_ID = ".folder-id"
@@ -92,16 +93,25 @@ class VolumeFolder(ABC):
         with self._errors(f"reading volume {volume_id}"):
             return self.path(volume_id).stat().st_blocks * 512
 
+    def entries(self, after: str = "") -> list[VolumeEntry]:
+        """Return a page of the volumes that have a file, by ascending ID. The last page is not full."""
+        sizes = ((each, self.size_gb(each)) for each in self._ids() if each > after)
+        found = (VolumeEntry(each, size, digest_of(self.note(each))) for each, size in sizes if size is not None)
+        return list(islice(found, PAGE_ENTRIES))
+
+    def note(self, volume_id: str) -> str:
+        """Return a volume's description, or an empty text if it has none."""
+        with suppress(OSError):
+            return self.path(volume_id).with_suffix(".json").read_text(encoding="utf-8", errors="replace")
+        return ""
+
     def notes(self) -> dict[str, str]:
-        """Return the description of every volume that has a file, or an empty text if it has none."""
-        found = {}
+        """Return all descriptions at once. It is the only listing that an agent without ``entries`` has."""
+        return {each: self.note(each) for each in self._ids()}
+
+    def _ids(self) -> list[str]:
         with self._errors(f"listing {self.root}"):
-            for file in sorted(self.root.glob("*.raw")):
-                if _UUID.fullmatch(file.stem):
-                    found[file.stem] = ""
-                    with suppress(OSError):
-                        found[file.stem] = file.with_suffix(".json").read_text(encoding="utf-8", errors="replace")
-        return found
+            return sorted(file.stem for file in self.root.glob("*.raw") if _UUID.fullmatch(file.stem))
 
     def store_note(self, volume_id: str, text: str) -> None:
         """Store the description of a volume, for a recovery without the database."""

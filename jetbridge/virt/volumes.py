@@ -5,8 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Protocol
 
+import xxhash
+
 from jetbridge.model.space import Space
 from jetbridge.virt.storage import HostPath, ImageFile
+
+PAGE_ENTRIES = 1000
 
 
 @dataclass(frozen=True)
@@ -18,6 +22,20 @@ class VolumeFolderFacts:
     problem: str | None
 
 
+@dataclass(frozen=True)
+class VolumeEntry:
+    """A volume's file. ``note_digest`` is the ``digest_of`` its description."""
+
+    id: str
+    size_gb: int
+    note_digest: str
+
+
+def digest_of(note: str) -> str:
+    """Return a checksum that shows whether a description has changed. It does not authenticate it."""
+    return xxhash.xxh3_128_hexdigest(note.encode(errors="replace"))
+
+
 class VolumeFiles(Protocol):
     """The raw files of the host's volumes and snapshots, by ID. ``VolumeFolder`` implements and documents the methods."""
 
@@ -27,6 +45,8 @@ class VolumeFiles(Protocol):
     def path(self, volume_id: str) -> HostPath: ...
     def size_gb(self, volume_id: str) -> int | None: ...
     def allocated(self, volume_id: str) -> int: ...
+    def entries(self, after: str = "") -> list[VolumeEntry]: ...
+    def note(self, volume_id: str) -> str: ...
     def notes(self) -> dict[str, str]: ...
     def store_note(self, volume_id: str, text: str) -> None: ...
     def create(self, volume_id: str, size_gb: int, image: ImageFile | None) -> None: ...
