@@ -30,6 +30,15 @@ class HostCredential:
     joined_at: datetime | None
     agent_version: str | None
     problem: str | None
+    session: str | None
+    address: str | None
+    duplicate_address: str | None
+    duplicate_seen_at: datetime | None
+
+
+def find(conn: Connection, host: str) -> HostCredential | None:
+    row = conn.execute(sa.select(host_credentials).where(_t.host == host)).first()
+    return None if row is None else from_row(HostCredential, row)
 
 
 def listing(conn: Connection) -> dict[str, HostCredential]:
@@ -48,9 +57,8 @@ def redeem(conn: Connection, token: str, credential: str, now: datetime) -> None
     if conn.scalar(sa.select(_t.host).where(_t.credential == credential)) is not None:
         return
     update = host_credentials.update().where(_t.token == token, _t.token_expires_at > now)
-    if not conn.execute(
-        update.values(token=None, token_expires_at=None, credential=credential, joined_at=now)
-    ).rowcount:
+    cleared = dict.fromkeys(("token", "token_expires_at", "duplicate_address", "duplicate_seen_at"))
+    if not conn.execute(update.values(**cleared, credential=credential, joined_at=now)).rowcount:
         raise Forbidden(f"The token has expired, was used or was revoked. {_NEW_TOKEN_ADVICE}")
 
 
@@ -76,6 +84,17 @@ def revoke(conn: Connection, host: str) -> bool:
 def record_session(conn: Connection, host: str, version: str, problem: str | None) -> None:
     """Record the agent's version, and why its session was refused, if it was."""
     conn.execute(host_credentials.update().where(_t.host == host).values(agent_version=version, problem=problem))
+
+
+def record_machine(conn: Connection, host: str, session: str, address: str) -> None:
+    """Record which session serves the host, and where the host connected from."""
+    conn.execute(host_credentials.update().where(_t.host == host).values(session=session, address=address))
+
+
+def record_duplicate(conn: Connection, credential: str, address: str, now: datetime) -> None:
+    """Record that a second machine with this credential was refused."""
+    update = host_credentials.update().where(_t.credential == credential)
+    conn.execute(update.values(duplicate_address=address, duplicate_seen_at=now))
 
 
 def signature(conn: Connection, text: str) -> str:

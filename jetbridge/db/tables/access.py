@@ -111,7 +111,11 @@ host_credentials = Table(
     Column("credential", short_text(64), index=True),
     Column("joined_at", moment()),
     Column("agent_version", short_text(128)),
-    Column("problem", long_text()),  # why the last session was refused
+    Column("problem", long_text()),  # why the last session was refused, or why the sessions keep ending
+    Column("session", short_text(255)),  # the owner name of the last session
+    Column("address", short_text(64)),  # the IP address from which that session was opened
+    Column("duplicate_address", short_text(64)),  # that of a second machine with the credential
+    Column("duplicate_seen_at", moment()),
 )
 
 link_certificates = Table(
