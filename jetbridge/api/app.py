@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
-from fastapi import FastAPI
+from dataclasses import dataclass
+from functools import cache
+
+from fastapi import APIRouter, FastAPI
 from fastapi.telemetry import TelemetryConfig
+from starlette.routing import BaseRoute
 
 from jetbridge import __version__
 from jetbridge.accelerator.service import AcceleratorService
@@ -13,10 +17,12 @@ from jetbridge.api.compute import routes as compute_routes
 from jetbridge.api.console import routes as console
 from jetbridge.api.console.site import ConsoleSite
 from jetbridge.api.console_proxy import ConsoleProxy
+from jetbridge.api.identity import forwarding
 from jetbridge.api.identity import routes as identity
 from jetbridge.api.image import routes as image
 from jetbridge.api.jetbridge import (
     allowed_actions,
+    audit,
     capacity,
     deadlines,
     diagnosis,
@@ -49,9 +55,85 @@ from jetbridge.api.services import ApiServices
 from jetbridge.api.volume import routes as volume
 from jetbridge.db.tokens import StoredTokens
 from jetbridge.quota import objects
+from jetbridge.volume.embedded import EmbeddedVolumes
 
 OWN_TRACES_ONLY: TelemetryConfig = {"tracing": False, "metrics": False, "logs": False}
 """Disables FastAPI's telemetry. It would duplicate Jetbridge's traces and metrics, and add work to every request."""
+
+
+_OWN_MODULES = (
+    status,
+    diagnosis,
+    capacity,
+    deadlines,
+    queue,
+    reservations,
+    quotas,
+    usage,
+    users,
+    images,
+    flavor_proposals,
+    hardware,
+    hosts,
+    audit,
+    drain,
+    allowed_actions,
+    exports,
+    imports,
+    joining,
+    disks,
+    servers,
+    vgpus,
+    console,
+    shares,
+    tunnels,
+    metrics,
+)
+
+
+@dataclass(frozen=True)
+class _Served:
+    """The optional APIs that an application serves itself."""
+
+    identity: bool
+    images: bool
+    networks: bool
+    volumes: bool
+    placement: bool
+    accelerators: bool
+
+    @classmethod
+    def by(cls, services: ApiServices) -> _Served:
+        return cls(
+            identity=services.settings.auth_strategy != "keystone",
+            images=services.glance is None,
+            networks=services.neutron is None,
+            volumes=isinstance(services.volumes, EmbeddedVolumes),
+            placement=placement.is_served(services),
+            accelerators=services.accelerators is not None,
+        )
+
+
+@cache
+def _routes(served: _Served) -> tuple[BaseRoute, ...]:
+    """Return the routes in the order in which they are tried.
+
+    FastAPI analyses a route again for each inclusion, which takes most of an application's start. Routes hold no state,
+    so the applications of one process share them.
+    """
+    routes = APIRouter()
+    routes.include_router(compute_routes.router)
+    routes.include_router(identity.router if served.identity else forwarding.router)
+    routes.include_router(image.router if served.images else image.external_router)
+    routes.include_router(network.router if served.networks else network.external_router)
+    routes.include_router(volume.router if served.volumes else volume.external_router)
+    for module in _OWN_MODULES:
+        routes.include_router(module.router)
+    if served.placement:
+        routes.include_router(placement.router)
+    if served.accelerators:
+        routes.include_router(accelerator.router)
+    return tuple(routes.routes)
 
 
 def _application() -> FastAPI:
@@ -69,7 +151,8 @@ def create_accelerator_app(service: AcceleratorService, authenticator: Authentic
     """Build an application that serves only the embedded accelerator service. Its callers record the spans."""
     app = _application()
     errors.install(app)
-    app.include_router(accelerator.router(service))
+    app.state.accelerators = service
+    app.include_router(accelerator.router)
     app.add_middleware(AuthenticationMiddleware, authenticator=authenticator)
     app.add_middleware(HostGuard, listen="127.0.0.1")
     app.add_middleware(RequestMiddleware)
@@ -83,6 +166,8 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     """
     app = _application()
     app.state.services = services
+    app.state.accelerators = services.accelerators
+    app.state.scraper = metrics.Scraper(services)
     authenticator = authenticator or Authenticator.from_settings(services.settings)
     authenticator.tokens = StoredTokens(
         services.database, lambda conn, user: objects.TOKENS.admit(conn, services.settings, user)
@@ -91,42 +176,7 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     authenticator.principals()  # read them now, so that they are known during an outage of the database
     errors.install(app)
     openapi.install(app)
-    compute_routes.install(app)
-    for module in (
-        identity,
-        image,
-        network,
-        volume,
-        status,
-        diagnosis,
-        capacity,
-        deadlines,
-        queue,
-        reservations,
-        quotas,
-        usage,
-        users,
-        images,
-        flavor_proposals,
-        hardware,
-        hosts,
-        drain,
-        allowed_actions,
-        exports,
-        imports,
-        joining,
-        disks,
-        servers,
-        vgpus,
-        console,
-        shares,
-        tunnels,
-        metrics,
-    ):
-        app.include_router(module.router(services))
-    app.include_router(placement.router(services))
-    if services.accelerators is not None:
-        app.include_router(accelerator.router(services.accelerators))
+    app.routes.extend(_routes(_Served.by(services)))
     # The last added is the outermost.
     app.add_middleware(ConsoleProxy, services=services)
     app.add_middleware(AuthenticationMiddleware, authenticator=authenticator)

@@ -82,6 +82,7 @@ async def compute_call(request: Request) -> Call:
 
 ComputeCall = Annotated[Call, Depends(compute_call)]
 ContextOf = Annotated[RequestContext, Depends(context_of)]
+ServicesOf = Annotated[ApiServices, Depends(services_of)]
 
 
 def at_version(route: str) -> Any:

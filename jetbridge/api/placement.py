@@ -8,13 +8,15 @@ from fastapi import APIRouter, Request, Response
 from keystoneauth1 import exceptions
 from starlette.concurrency import run_in_threadpool
 
+from jetbridge.api.call import ServicesOf
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.errors import NotFound, PlacementUnavailable
-from jetbridge.placement.transport import Transport
 
 PREFIX = "/placement"
 VERSION = "openstack-api-version"
+
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
 
 def is_served(services: ApiServices) -> bool:
@@ -22,28 +24,21 @@ def is_served(services: ApiServices) -> bool:
     return services.placement is not None and services.settings.placement_auth_type != "password"
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
-    if services.placement is None or not is_served(services):
-        return routes
+@router.get("")
+def versions(services: ServicesOf, request: Request) -> Response:
+    return _forward(services, request, "", b"")
+
+
+@router.api_route("/{path:path}", methods=["GET", "POST", "PUT", "DELETE"], dependencies=[needs("jetbridge:placement")])
+async def forward(services: ServicesOf, request: Request, path: str) -> Response:
+    if {"", ".."} & set(path.split("/")):
+        raise NotFound(f"The resource {request.url.path} could not be found.")
+    return await run_in_threadpool(_forward, services, request, path, await request.body())
+
+
+def _forward(services: ApiServices, request: Request, path: str, body: bytes) -> Response:
+    assert services.placement is not None
     transport = services.placement.transport
-
-    @routes.get("")
-    def versions(request: Request) -> Response:
-        return _forward(transport, request, "", b"")
-
-    @routes.api_route(
-        "/{path:path}", methods=["GET", "POST", "PUT", "DELETE"], dependencies=[needs("jetbridge:placement")]
-    )
-    async def forward(request: Request, path: str) -> Response:
-        if {"", ".."} & set(path.split("/")):
-            raise NotFound(f"The resource {request.url.path} could not be found.")
-        return await run_in_threadpool(_forward, transport, request, path, await request.body())
-
-    return routes
-
-
-def _forward(transport: Transport, request: Request, path: str, body: bytes) -> Response:
     headers = {name: request.headers[name] for name in ("content-type", "accept") if name in request.headers}
     headers["OpenStack-API-Version"] = request.headers.get(VERSION, "placement 1.0")
     try:

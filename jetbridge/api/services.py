@@ -7,6 +7,9 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import TYPE_CHECKING
 
+import anyio
+
+from jetbridge import limits
 from jetbridge.config.settings import Settings
 from jetbridge.image.catalog import EmbeddedCatalog, GlanceCatalog, ImageCatalog
 from jetbridge.image.client import ImageClient
@@ -63,6 +66,11 @@ class ApiServices:
     @cached_property
     def volumes(self) -> Volumes:
         return volumes_for(self.database, self.bus, self.settings)
+
+    @cached_property
+    def import_threads(self) -> anyio.CapacityLimiter:
+        """Uploads must not take the threads of other requests."""
+        return anyio.CapacityLimiter(limits.IMPORTS.maximum)
 
     @property
     def quotas(self) -> Quotas:

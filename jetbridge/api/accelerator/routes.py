@@ -61,16 +61,6 @@ class Patch(fields.Body):
 Patches = Annotated[dict[Uuid, Annotated[list[Patch], Field(min_length=1)]], Field(min_length=1, max_length=64)]
 
 
-def router(service: AcceleratorService) -> APIRouter:
-    """Build the routes under /accelerator."""
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False, dependencies=[Depends(_version)])
-    _add_documents(routes)
-    _add_profiles(routes, service)
-    _add_requests(routes, service)
-    _add_devices(routes, service)
-    return routes
-
-
 async def _version(request: Request, response: Response) -> None:
     """Validate the requested microversion and echo it. No difference between versions can break an older client."""
     minor = OLDEST
@@ -85,135 +75,164 @@ async def _version(request: Request, response: Response) -> None:
     response.headers["Vary"] = HEADER
 
 
-def _add_documents(routes: APIRouter) -> None:
-    def document(request: Request) -> dict[str, Any]:
-        href = f"{_url(request)}/"
-        return {
-            "id": "v2",
-            "status": "CURRENT",
-            "min_version": f"2.{OLDEST}",
-            "max_version": f"2.{NEWEST}",
-            "links": [{"rel": "self", "href": href}],
-        }
-
-    @routes.get("")
-    def versions(request: Request) -> Any:
-        return {"name": "Jetbridge", "versions": [document(request)], "default_version": document(request)}
-
-    @routes.get("/v2")
-    def version(request: Request) -> Any:
-        return document(request)
+async def _accelerators_of(request: Request) -> AcceleratorService:
+    service: AcceleratorService = request.app.state.accelerators
+    return service
 
 
-def _add_profiles(routes: APIRouter, service: AcceleratorService) -> None:
-    @routes.get("/v2/device_profiles")
-    def index(request: Request, name: str | None = None) -> Any:
-        found = service.profiles(None if name is None else name.split(","))
-        return {"device_profiles": [profile_view(profile, _url(request)) for profile in found]}
-
-    @routes.get("/v2/device_profiles/{key}")
-    def show(key: str, request: Request) -> Any:
-        return {"device_profile": profile_view(service.profile(key), _url(request))}
-
-    @routes.post("/v2/device_profiles", status_code=201)
-    def create(
-        new: Annotated[list[NewProfile], Body(min_length=1, max_length=1)], request: Request, context: ContextOf
-    ) -> Any:
-        wanted = new[0]
-        groups = [{key: str(value) for key, value in group.items()} for group in wanted.groups]
-        created = service.create_profile(context, wanted.name, groups, wanted.description, wanted.uuid)
-        return profile_view(created, _url(request))
-
-    @routes.delete("/v2/device_profiles/{key}", status_code=204)
-    def delete(key: str, context: ContextOf) -> None:
-        service.delete_profiles(context, [key])
-
-    @routes.delete("/v2/device_profiles", status_code=204)
-    def delete_some(value: str, context: ContextOf) -> None:
-        service.delete_profiles(context, value.split(","))
+AcceleratorsOf = Annotated[AcceleratorService, Depends(_accelerators_of)]
+router = APIRouter(prefix=PREFIX, include_in_schema=False, dependencies=[Depends(_version)])
 
 
-def _add_requests(routes: APIRouter, service: AcceleratorService) -> None:
-    @routes.get("/v2/accelerator_requests", dependencies=[needs("project_reader_or_admin")])
-    def index(
-        request: Request,
-        context: ContextOf,
-        instance: Annotated[Uuid | None, Query()] = None,
-        bind_state: Annotated[Literal["resolved"] | None, Query()] = None,
-    ) -> Any:
-        found = service.list(context, instance)
-        if bind_state is not None:
-            if instance is not None and not all(arq.state.resolved for arq in found):
-                return Response(status_code=423)  # Locked: the client retries until all requests are resolved
-            found = tuple(arq for arq in found if arq.state.resolved)
-        return {"arqs": [arq_view(arq, _url(request)) for arq in found]}
-
-    @routes.get("/v2/accelerator_requests/{uuid}", dependencies=[needs("project_reader_or_admin")])
-    def show(uuid: str, request: Request, context: ContextOf) -> Any:
-        return arq_view(service.get(context, _parse_uuid(uuid)), _url(request))
-
-    @routes.post("/v2/accelerator_requests", status_code=201)
-    def create(new: NewArqs, request: Request, context: ContextOf) -> Any:
-        created = service.create(context, new.device_profile_name, new.device_profile_group_id)
-        return {"arqs": [arq_view(arq, _url(request)) for arq in created]}
-
-    @routes.patch("/v2/accelerator_requests", status_code=202)
-    def patch(patches: Annotated[Patches, Body()], context: ContextOf) -> Any:
-        service.bind(context, {uuid: _binding(uuid, each) for uuid, each in patches.items()})
-
-    @routes.patch("/v2/accelerator_requests/{uuid}", status_code=202)
-    def patch_one(uuid: str, patches: Annotated[Patches, Body()], request: Request, context: ContextOf) -> Any:
-        if list(patches) != [_parse_uuid(uuid)]:
-            raise Invalid(f"The body names accelerator request {', '.join(patches)}, the URL {uuid}: name the same.")
-        service.bind(context, {uuid: _binding(uuid, patches[uuid])})
-        return arq_view(service.get(context, uuid), _url(request))
-
-    @routes.delete("/v2/accelerator_requests", status_code=204)
-    def delete(
-        context: ContextOf,
-        arqs: Annotated[str | None, Query()] = None,
-        instance: Annotated[Uuid | None, Query()] = None,
-    ) -> None:
-        if (arqs is None) == (instance is None):
-            raise Invalid("Give either arqs=UUID,UUID,... or instance=UUID as a query parameter.")
-        if arqs is not None:
-            service.delete(context, [_parse_uuid(uuid) for uuid in arqs.split(",")])
-        elif instance is not None:
-            service.delete_of_server(context, instance)
-
-    @routes.delete("/v2/accelerator_requests/{uuid}", status_code=204)
-    def delete_one(uuid: str, context: ContextOf) -> None:
-        service.delete(context, [_parse_uuid(uuid)])
+def document(request: Request) -> dict[str, Any]:
+    href = f"{_url(request)}/"
+    return {
+        "id": "v2",
+        "status": "CURRENT",
+        "min_version": f"2.{OLDEST}",
+        "max_version": f"2.{NEWEST}",
+        "links": [{"rel": "self", "href": href}],
+    }
 
 
-def _add_devices(routes: APIRouter, service: AcceleratorService) -> None:
-    @routes.get("/v2/devices", dependencies=[needs("cyborg:device:get_all")])
-    def devices(
-        request: Request,
-        context: ContextOf,
-        type: str | None = None,
-        vendor: str | None = None,
-        hostname: str | None = None,
-    ) -> Any:
-        found = service.devices(device_type=type, vendor=vendor, hostname=hostname)
-        return {"devices": [device_view(device, _url(request)) for device in found]}
+@router.get("")
+def versions(request: Request) -> Any:
+    return {"name": "Jetbridge", "versions": [document(request)], "default_version": document(request)}
 
-    @routes.get("/v2/devices/{uuid}", dependencies=[needs("cyborg:device:get_one")])
-    def device(uuid: str, request: Request, context: ContextOf) -> Any:
-        return device_view(service.device(_parse_uuid(uuid)), _url(request))
 
-    @routes.post("/v2/devices/{uuid}/{action}")
-    def switch(uuid: str, action: Literal["enable", "disable"], context: ContextOf) -> Any:
-        service.enable(context, _parse_uuid(uuid), action == "enable")
-        return JSONResponse(None)
+@router.get("/v2")
+def version(request: Request) -> Any:
+    return document(request)
 
-    @routes.get("/v2/deployables", dependencies=[needs("cyborg:deployable:get_all")])
-    def deployables(request: Request, context: ContextOf) -> Any:
-        return {"deployables": [deployable_view(each, _url(request)) for each in service.devices()]}
 
-    @routes.get("/v2/deployables/{uuid}", dependencies=[needs("cyborg:deployable:get_one")])
-    def deployable(uuid: str, request: Request, context: ContextOf) -> Any:
-        return deployable_view(service.device(_parse_uuid(uuid)), _url(request))
+@router.get("/v2/device_profiles")
+def profiles(service: AcceleratorsOf, request: Request, name: str | None = None) -> Any:
+    found = service.profiles(None if name is None else name.split(","))
+    return {"device_profiles": [profile_view(profile, _url(request)) for profile in found]}
+
+
+@router.get("/v2/device_profiles/{key}")
+def show_profile(service: AcceleratorsOf, key: str, request: Request) -> Any:
+    return {"device_profile": profile_view(service.profile(key), _url(request))}
+
+
+@router.post("/v2/device_profiles", status_code=201)
+def create_profile(
+    service: AcceleratorsOf,
+    new: Annotated[list[NewProfile], Body(min_length=1, max_length=1)],
+    request: Request,
+    context: ContextOf,
+) -> Any:
+    wanted = new[0]
+    groups = [{key: str(value) for key, value in group.items()} for group in wanted.groups]
+    created = service.create_profile(context, wanted.name, groups, wanted.description, wanted.uuid)
+    return profile_view(created, _url(request))
+
+
+@router.delete("/v2/device_profiles/{key}", status_code=204)
+def delete_profile(service: AcceleratorsOf, key: str, context: ContextOf) -> None:
+    service.delete_profiles(context, [key])
+
+
+@router.delete("/v2/device_profiles", status_code=204)
+def delete_profiles(service: AcceleratorsOf, value: str, context: ContextOf) -> None:
+    service.delete_profiles(context, value.split(","))
+
+
+@router.get("/v2/accelerator_requests", dependencies=[needs("project_reader_or_admin")])
+def requests(
+    service: AcceleratorsOf,
+    request: Request,
+    context: ContextOf,
+    instance: Annotated[Uuid | None, Query()] = None,
+    bind_state: Annotated[Literal["resolved"] | None, Query()] = None,
+) -> Any:
+    found = service.list(context, instance)
+    if bind_state is not None:
+        if instance is not None and not all(arq.state.resolved for arq in found):
+            return Response(status_code=423)  # Locked: the client retries until all requests are resolved
+        found = tuple(arq for arq in found if arq.state.resolved)
+    return {"arqs": [arq_view(arq, _url(request)) for arq in found]}
+
+
+@router.get("/v2/accelerator_requests/{uuid}", dependencies=[needs("project_reader_or_admin")])
+def show_request(service: AcceleratorsOf, uuid: str, request: Request, context: ContextOf) -> Any:
+    return arq_view(service.get(context, _parse_uuid(uuid)), _url(request))
+
+
+@router.post("/v2/accelerator_requests", status_code=201)
+def create_requests(service: AcceleratorsOf, new: NewArqs, request: Request, context: ContextOf) -> Any:
+    created = service.create(context, new.device_profile_name, new.device_profile_group_id)
+    return {"arqs": [arq_view(arq, _url(request)) for arq in created]}
+
+
+@router.patch("/v2/accelerator_requests", status_code=202)
+def patch(service: AcceleratorsOf, patches: Annotated[Patches, Body()], context: ContextOf) -> Any:
+    service.bind(context, {uuid: _binding(uuid, each) for uuid, each in patches.items()})
+
+
+@router.patch("/v2/accelerator_requests/{uuid}", status_code=202)
+def patch_one(
+    service: AcceleratorsOf, uuid: str, patches: Annotated[Patches, Body()], request: Request, context: ContextOf
+) -> Any:
+    if list(patches) != [_parse_uuid(uuid)]:
+        raise Invalid(f"The body names accelerator request {', '.join(patches)}, the URL {uuid}: name the same.")
+    service.bind(context, {uuid: _binding(uuid, patches[uuid])})
+    return arq_view(service.get(context, uuid), _url(request))
+
+
+@router.delete("/v2/accelerator_requests", status_code=204)
+def delete_requests(
+    service: AcceleratorsOf,
+    context: ContextOf,
+    arqs: Annotated[str | None, Query()] = None,
+    instance: Annotated[Uuid | None, Query()] = None,
+) -> None:
+    if (arqs is None) == (instance is None):
+        raise Invalid("Give either arqs=UUID,UUID,... or instance=UUID as a query parameter.")
+    if arqs is not None:
+        service.delete(context, [_parse_uuid(uuid) for uuid in arqs.split(",")])
+    elif instance is not None:
+        service.delete_of_server(context, instance)
+
+
+@router.delete("/v2/accelerator_requests/{uuid}", status_code=204)
+def delete_request(service: AcceleratorsOf, uuid: str, context: ContextOf) -> None:
+    service.delete(context, [_parse_uuid(uuid)])
+
+
+@router.get("/v2/devices", dependencies=[needs("cyborg:device:get_all")])
+def devices(
+    service: AcceleratorsOf,
+    request: Request,
+    context: ContextOf,
+    type: str | None = None,
+    vendor: str | None = None,
+    hostname: str | None = None,
+) -> Any:
+    found = service.devices(device_type=type, vendor=vendor, hostname=hostname)
+    return {"devices": [device_view(device, _url(request)) for device in found]}
+
+
+@router.get("/v2/devices/{uuid}", dependencies=[needs("cyborg:device:get_one")])
+def device(service: AcceleratorsOf, uuid: str, request: Request, context: ContextOf) -> Any:
+    return device_view(service.device(_parse_uuid(uuid)), _url(request))
+
+
+@router.post("/v2/devices/{uuid}/{action}")
+def switch(service: AcceleratorsOf, uuid: str, action: Literal["enable", "disable"], context: ContextOf) -> Any:
+    service.enable(context, _parse_uuid(uuid), action == "enable")
+    return JSONResponse(None)
+
+
+@router.get("/v2/deployables", dependencies=[needs("cyborg:deployable:get_all")])
+def deployables(service: AcceleratorsOf, request: Request, context: ContextOf) -> Any:
+    return {"deployables": [deployable_view(each, _url(request)) for each in service.devices()]}
+
+
+@router.get("/v2/deployables/{uuid}", dependencies=[needs("cyborg:deployable:get_one")])
+def deployable(service: AcceleratorsOf, uuid: str, request: Request, context: ContextOf) -> Any:
+    return deployable_view(service.device(_parse_uuid(uuid)), _url(request))
 
 
 def _url(request: Request) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from fastapi import APIRouter, FastAPI
+from fastapi import APIRouter
 
 from jetbridge.api.compute import (
     aggregates,
@@ -29,7 +29,6 @@ from jetbridge.api.compute import (
 )
 from jetbridge.api.compute import services as compute_services
 from jetbridge.api.compute import versions as compute_versions
-from jetbridge.api.services import ApiServices
 
 _RESOURCE_MODULES = (
     servers,  # first: routes are tried in order, at every request
@@ -57,14 +56,7 @@ _RESOURCE_MODULES = (
 )
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter()
-    install(routes)
-    return routes
-
-
-def install(routes: APIRouter | FastAPI) -> None:
-    """Add the routes. Adding them to the application directly saves FastAPI one pass over all of them at start-up."""
-    for module in _RESOURCE_MODULES:
-        routes.include_router(module.router, prefix=compute_versions.VERSION_PREFIX)
-    routes.include_router(compute_versions.router)
+router = APIRouter()
+for _module in _RESOURCE_MODULES:
+    router.include_router(_module.router, prefix=compute_versions.VERSION_PREFIX)
+router.include_router(compute_versions.router)

@@ -9,13 +9,12 @@ from fastapi import APIRouter, Query
 
 from jetbridge import __version__
 from jetbridge.api import policy
-from jetbridge.api.call import ContextOf
+from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.console import flavor_devices, fleet, journeys
 from jetbridge.api.host_names import SHOW_HOST
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
-from jetbridge.api.services import ApiServices
 from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import activity, holdings
 from jetbridge.image.store import TINY_ID
@@ -26,89 +25,101 @@ PAGE = 25
 Offset = Annotated[int, Query(ge=0, lt=2**31)]
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=f"{PREFIX}/console", include_in_schema=False)
-    hardware = [needs("jetbridge:hosts:list"), needs("jetbridge:devices:list")]
-    journey = [needs("jetbridge:servers:journey")]
+router = APIRouter(prefix=f"{PREFIX}/console", include_in_schema=False)
+_HARDWARE = [needs("jetbridge:hosts:list"), needs("jetbridge:devices:list")]
+_JOURNEY = [needs("jetbridge:servers:journey")]
 
-    @routes.get("/session")
-    def session(names: NamesOf, context: ContextOf) -> Any:
-        return {
-            "user": names.users[context.user],
-            "user_id": context.user,
-            "project_id": context.project,
-            "project": names.projects[context.project],
-            "projects": {project: name for project, name in names.projects.items() if context.sees(project)},
-            "rules": [rule for rule in policy.RULES if policy.allowed(context, rule)],
-            "version": __version__,
-            "embedded": {
-                "images": services.glance is None,
-                "networks": services.neutron is None,
-                "volumes": not uses_cinder(services.settings),
-                "users": services.settings.auth_strategy == "http_basic",
-            },
-        }
 
-    # The browser cannot reach an external Glance or Neutron, so the API lists their objects for it.
-    @routes.get("/images", dependencies=[needs("get_images")])
-    def images(context: ContextOf) -> Any:
-        active = (each for each in services.image_catalog.list(context) if each.status is ImageStatus.ACTIVE)
-        # The launch form preselects the first image, and admins also see the private images of other projects.
-        ordered = sorted(
-            active,
-            key=lambda each: (
-                each.owner != context.project and each.visibility is not Visibility.PUBLIC,
-                each.id == TINY_ID,
-            ),
-        )
-        return {"images": [{"id": each.id, "name": each.name, "builtin": each.id == TINY_ID} for each in ordered]}
+@router.get("/session")
+def session(services: ServicesOf, names: NamesOf, context: ContextOf) -> Any:
+    return {
+        "user": names.users[context.user],
+        "user_id": context.user,
+        "project_id": context.project,
+        "project": names.projects[context.project],
+        "projects": {project: name for project, name in names.projects.items() if context.sees(project)},
+        "rules": [rule for rule in policy.RULES if policy.allowed(context, rule)],
+        "version": __version__,
+        "embedded": {
+            "images": services.glance is None,
+            "networks": services.neutron is None,
+            "volumes": not uses_cinder(services.settings),
+            "users": services.settings.auth_strategy == "http_basic",
+        },
+    }
 
-    @routes.get("/networks", dependencies=[needs("get_network")])
-    def networks(context: ContextOf) -> Any:
-        return {"networks": [{"id": each.id, "name": each.name} for each in visible_networks(services.ports, context)]}
 
-    @routes.get("/flavor-devices", dependencies=[needs("os_compute_api:os-flavor-manage:create")])
-    def devices_for_flavors() -> Any:
-        return {"devices": list(flavor_devices.choices(services))}
+# The browser cannot reach an external Glance or Neutron, so the API lists their objects for it.
+@router.get("/images", dependencies=[needs("get_images")])
+def images(services: ServicesOf, context: ContextOf) -> Any:
+    active = (each for each in services.image_catalog.list(context) if each.status is ImageStatus.ACTIVE)
+    # The launch form preselects the first image, and admins also see the private images of other projects.
+    ordered = sorted(
+        active,
+        key=lambda each: (
+            each.owner != context.project and each.visibility is not Visibility.PUBLIC,
+            each.id == TINY_ID,
+        ),
+    )
+    return {"images": [{"id": each.id, "name": each.name, "builtin": each.id == TINY_ID} for each in ordered]}
 
-    @routes.get("/fleet", dependencies=hardware)
-    def overview(q: str = "", model: str = "", state: fleet.HostFilter = "", offset: Offset = 0) -> Any:
-        return fleet.overview(services, q, model, state, slice(offset, offset + PAGE))
 
-    @routes.get("/hosts/{host}", dependencies=hardware)
-    def one_host(host: str) -> Any:
-        return fleet.host_details(services, host)
+@router.get("/networks", dependencies=[needs("get_network")])
+def networks(services: ServicesOf, context: ContextOf) -> Any:
+    return {"networks": [{"id": each.id, "name": each.name} for each in visible_networks(services.ports, context)]}
 
-    @routes.get("/hosts/{host}/devices/{address}/history", dependencies=hardware)
-    def history(names: NamesOf, host: str, address: str, offset: Offset = 0) -> Any:
-        with services.database.read() as conn:
-            found = holdings.of_device(conn, host, address, limit=PAGE + 1, offset=offset)
-        projects, users = names.projects, names.users
-        named = [
-            asdict(each)
-            | {"project": projects.get(each.project_id, each.project_id), "user": users.get(each.user_id, each.user_id)}
-            for each in found[:PAGE]
-        ]
-        return {"holdings": named, "more": len(found) > PAGE}
 
-    @routes.get("/holdings", dependencies=[needs("jetbridge:servers:show")])
-    def held(context: ContextOf, servers: Annotated[str, Query(max_length=4000)] = "") -> Any:
-        with services.database.read() as conn:
-            found = holdings.current_of_servers(conn, servers.split(","))
-        hidden = {} if policy.allowed(context, SHOW_HOST) else {"host": None}
-        return {"holdings": [asdict(each) | hidden for each in found if context.sees(each.project_id)]}
+@router.get("/flavor-devices", dependencies=[needs("os_compute_api:os-flavor-manage:create")])
+def devices_for_flavors(services: ServicesOf) -> Any:
+    return {"devices": list(flavor_devices.choices(services))}
 
-    @routes.get("/journeys", dependencies=journey)
-    def recent(
-        context: ContextOf, outcome: Literal["running", "succeeded", "failed"] | None = None, offset: Offset = 0
-    ) -> Any:
-        with services.database.read() as conn:
-            scope = context.project_scope
-            found = activity.requests(conn, project_id=scope, outcome=outcome, limit=PAGE + 1, offset=offset)
-        return {"requests": found[:PAGE], "more": len(found) > PAGE}
 
-    @routes.get("/journeys/{key}", dependencies=journey)
-    def one_journey(context: ContextOf, key: str, request: str | None = None) -> Any:
-        return journeys.journey(services, find_server(services, context, key, deleted_too=True), request)
+@router.get("/fleet", dependencies=_HARDWARE)
+def overview(
+    services: ServicesOf, q: str = "", model: str = "", state: fleet.HostFilter = "", offset: Offset = 0
+) -> Any:
+    return fleet.overview(services, q, model, state, slice(offset, offset + PAGE))
 
-    return routes
+
+@router.get("/hosts/{host}", dependencies=_HARDWARE)
+def one_host(services: ServicesOf, host: str) -> Any:
+    return fleet.host_details(services, host)
+
+
+@router.get("/hosts/{host}/devices/{address}/history", dependencies=_HARDWARE)
+def history(services: ServicesOf, names: NamesOf, host: str, address: str, offset: Offset = 0) -> Any:
+    with services.database.read() as conn:
+        found = holdings.of_device(conn, host, address, limit=PAGE + 1, offset=offset)
+    projects, users = names.projects, names.users
+    named = [
+        asdict(each)
+        | {"project": projects.get(each.project_id, each.project_id), "user": users.get(each.user_id, each.user_id)}
+        for each in found[:PAGE]
+    ]
+    return {"holdings": named, "more": len(found) > PAGE}
+
+
+@router.get("/holdings", dependencies=[needs("jetbridge:servers:show")])
+def held(services: ServicesOf, context: ContextOf, servers: Annotated[str, Query(max_length=4000)] = "") -> Any:
+    with services.database.read() as conn:
+        found = holdings.current_of_servers(conn, servers.split(","))
+    hidden = {} if policy.allowed(context, SHOW_HOST) else {"host": None}
+    return {"holdings": [asdict(each) | hidden for each in found if context.sees(each.project_id)]}
+
+
+@router.get("/journeys", dependencies=_JOURNEY)
+def recent(
+    services: ServicesOf,
+    context: ContextOf,
+    outcome: Literal["running", "succeeded", "failed"] | None = None,
+    offset: Offset = 0,
+) -> Any:
+    with services.database.read() as conn:
+        scope = context.project_scope
+        found = activity.requests(conn, project_id=scope, outcome=outcome, limit=PAGE + 1, offset=offset)
+    return {"requests": found[:PAGE], "more": len(found) > PAGE}
+
+
+@router.get("/journeys/{key}", dependencies=_JOURNEY)
+def one_journey(services: ServicesOf, context: ContextOf, key: str, request: str | None = None) -> Any:
+    return journeys.journey(services, find_server(services, context, key, deleted_too=True), request)

@@ -15,7 +15,6 @@ from fastapi import APIRouter, Body, Depends, Request, Response
 from fastapi.responses import JSONResponse
 
 from jetbridge.api import placement, policy
-from jetbridge.api.identity import forwarding
 from jetbridge.api.logins import run_throttled
 from jetbridge.api.middleware.auth import Authenticator, Principal, authenticator_of, client_of, principal_of
 from jetbridge.api.services import ApiServices
@@ -39,17 +38,7 @@ PrincipalOf = Annotated[Principal, Depends(principal_of)]
 AuthenticatorOf = Annotated[Authenticator, Depends(authenticator_of)]
 
 
-def router(services: ApiServices) -> APIRouter:
-    """Build the routes under /identity."""
-    if services.settings.auth_strategy == "keystone":
-        return forwarding.router
-    routes = APIRouter(prefix="/identity", include_in_schema=False)
-    _add_documents(routes)
-    _add_tokens(routes)
-    _add_catalog(routes)
-    _add_users_and_projects(routes)
-    _add_password_change(routes)
-    return routes
+router = APIRouter(prefix="/identity", include_in_schema=False)
 
 
 def _base(request: Request) -> str:
@@ -70,14 +59,14 @@ def _version(request: Request) -> dict[str, Any]:
     }
 
 
-def _add_documents(routes: APIRouter) -> None:
-    @routes.get("")
-    def versions(request: Request) -> Response:
-        return JSONResponse({"versions": {"values": [_version(request)]}}, status_code=300)
+@router.get("")
+def versions(request: Request) -> Response:
+    return JSONResponse({"versions": {"values": [_version(request)]}}, status_code=300)
 
-    @routes.get("/v3")
-    def version(request: Request) -> Any:
-        return {"version": _version(request)}
+
+@router.get("/v3")
+def version(request: Request) -> Any:
+    return {"version": _version(request)}
 
 
 # --- tokens ---------------------------------------------------------------------------------------
@@ -154,38 +143,37 @@ def _time(seconds: float) -> str:
     return datetime.fromtimestamp(seconds, UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
 
 
-def _add_tokens(routes: APIRouter) -> None:
-    @routes.post("/v3/auth/tokens")
-    async def issue(
-        request: Request, authenticator: AuthenticatorOf, body: Annotated[dict[str, Any], Body()]
-    ) -> Response:
-        principal = await run_throttled(
-            partial(authenticate, authenticator, body, client_of(request)), request.state.bcrypt_threads
-        )
-        identity = body["auth"]["identity"]
-        (method,) = identity["methods"]
-        parent = identity["token"]["id"] if method == "token" else None
-        token, expires = await to_thread.run_sync(authenticator.issue_token, principal, parent)
-        view = token_view(principal, expires, request, method)
-        return JSONResponse(view, status_code=201, headers={"X-Subject-Token": token})
+@router.post("/v3/auth/tokens")
+async def issue(request: Request, authenticator: AuthenticatorOf, body: Annotated[dict[str, Any], Body()]) -> Response:
+    principal = await run_throttled(
+        partial(authenticate, authenticator, body, client_of(request)), request.state.bcrypt_threads
+    )
+    identity = body["auth"]["identity"]
+    (method,) = identity["methods"]
+    parent = identity["token"]["id"] if method == "token" else None
+    token, expires = await to_thread.run_sync(authenticator.issue_token, principal, parent)
+    view = token_view(principal, expires, request, method)
+    return JSONResponse(view, status_code=201, headers={"X-Subject-Token": token})
 
-    @routes.get("/v3/auth/tokens")
-    @routes.head("/v3/auth/tokens")
-    def validate(request: Request, authenticator: AuthenticatorOf) -> Response:
-        token = _subject_token(request)
-        try:
-            owner, expires = authenticator.check_token(token)
-        except Unauthorized as error:
-            raise NotFound(f"The token could not be found: {error.message}") from None
-        policy.require(request.state.context, "identity:validate_token", owner.project_id, owner.user_id)
-        return JSONResponse(token_view(owner, expires, request), headers={"X-Subject-Token": token})
 
-    @routes.delete("/v3/auth/tokens", status_code=204)
-    def revoke(request: Request, authenticator: AuthenticatorOf) -> None:
-        token = _subject_token(request)
-        owner, _ = authenticator.check_token(token)
-        policy.require(request.state.context, "identity:revoke_token", owner.project_id, owner.user_id)
-        authenticator.revoke_token(token)
+@router.get("/v3/auth/tokens")
+@router.head("/v3/auth/tokens")
+def validate(request: Request, authenticator: AuthenticatorOf) -> Response:
+    token = _subject_token(request)
+    try:
+        owner, expires = authenticator.check_token(token)
+    except Unauthorized as error:
+        raise NotFound(f"The token could not be found: {error.message}") from None
+    policy.require(request.state.context, "identity:validate_token", owner.project_id, owner.user_id)
+    return JSONResponse(token_view(owner, expires, request), headers={"X-Subject-Token": token})
+
+
+@router.delete("/v3/auth/tokens", status_code=204)
+def revoke(request: Request, authenticator: AuthenticatorOf) -> None:
+    token = _subject_token(request)
+    owner, _ = authenticator.check_token(token)
+    policy.require(request.state.context, "identity:revoke_token", owner.project_id, owner.user_id)
+    authenticator.revoke_token(token)
 
 
 def _subject_token(request: Request) -> str:
@@ -232,33 +220,35 @@ def catalog(request: Request) -> list[dict[str, Any]]:
     ]
 
 
-def _add_catalog(routes: APIRouter) -> None:
-    @routes.get("/v3/auth/catalog")
-    def show_catalog(request: Request) -> Any:
-        return {"catalog": catalog(request), "links": {"self": str(request.url)}}
+@router.get("/v3/auth/catalog")
+def show_catalog(request: Request) -> Any:
+    return {"catalog": catalog(request), "links": {"self": str(request.url)}}
 
-    @routes.get("/v3/services")
-    def list_services(request: Request) -> Any:
-        wanted = {"type": request.query_params.get("type"), "name": request.query_params.get("name")}
-        found = [
-            {"id": _stable_id("service", kind), "type": kind, "name": name, "enabled": True}
-            for kind, name, _ in _services(request)
-            if wanted["type"] in (None, kind) and wanted["name"] in (None, name)
-        ]
-        return {"services": found, "links": _links(request)}
 
-    @routes.get("/v3/endpoints")
-    def list_endpoints(request: Request) -> Any:
-        found = [
-            {**endpoint, "service_id": entry["id"], "enabled": True}
-            for entry in catalog(request)
-            for endpoint in entry["endpoints"]
-        ]
-        return {"endpoints": found, "links": _links(request)}
+@router.get("/v3/services")
+def list_services(request: Request) -> Any:
+    wanted = {"type": request.query_params.get("type"), "name": request.query_params.get("name")}
+    found = [
+        {"id": _stable_id("service", kind), "type": kind, "name": name, "enabled": True}
+        for kind, name, _ in _services(request)
+        if wanted["type"] in (None, kind) and wanted["name"] in (None, name)
+    ]
+    return {"services": found, "links": _links(request)}
 
-    @routes.get("/v3/regions")
-    def list_regions(request: Request) -> Any:
-        return {"regions": [{"id": REGION, "description": "", "parent_region_id": None}], "links": _links(request)}
+
+@router.get("/v3/endpoints")
+def list_endpoints(request: Request) -> Any:
+    found = [
+        {**endpoint, "service_id": entry["id"], "enabled": True}
+        for entry in catalog(request)
+        for endpoint in entry["endpoints"]
+    ]
+    return {"endpoints": found, "links": _links(request)}
+
+
+@router.get("/v3/regions")
+def list_regions(request: Request) -> Any:
+    return {"regions": [{"id": REGION, "description": "", "parent_region_id": None}], "links": _links(request)}
 
 
 def _links(request: Request) -> dict[str, Any]:
@@ -317,70 +307,77 @@ def _find_by_id(views: Iterable[dict[str, Any]], key: str, noun: str) -> dict[st
     raise NotFound(noun=noun, key=key)
 
 
-def _add_users_and_projects(routes: APIRouter) -> None:
-    @routes.get("/v3/projects")
-    def list_projects(request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
-        found = _filter_by_name(_projects(_visible_users(principal, authenticator)), request)
-        return {"projects": found, "links": _links(request)}
-
-    @routes.get("/v3/auth/projects")
-    def own_projects(request: Request, principal: PrincipalOf) -> Any:
-        return {"projects": _projects([principal]), "links": _links(request)}
-
-    @routes.get("/v3/projects/{key}")
-    def show_project(key: str, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
-        return {"project": _find_by_id(_projects(_visible_users(principal, authenticator)), key, "Project")}
-
-    @routes.get("/v3/users")
-    def list_users(request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
-        found = _filter_by_name(map(user_view, _visible_users(principal, authenticator)), request)
-        return {"users": found, "links": _links(request)}
-
-    @routes.get("/v3/users/{key}")
-    def show_user(key: str, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
-        return {"user": _find_by_id(map(user_view, _visible_users(principal, authenticator)), key, "User")}
-
-    @routes.get("/v3/users/{key}/projects")
-    def projects_of_user(key: str, request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
-        owners = [each for each in _visible_users(principal, authenticator) if each.user_id == key]
-        if not owners:
-            raise NotFound(noun="User", key=key)
-        return {"projects": _projects(owners), "links": _links(request)}
-
-    @routes.get("/v3/domains")
-    def list_domains(request: Request) -> Any:
-        return {
-            "domains": _filter_by_name([{**DOMAIN, "enabled": True, "description": ""}], request),
-            "links": _links(request),
-        }
-
-    @routes.get("/v3/domains/{key}")
-    def show_domain(key: str) -> Any:
-        return {"domain": _find_by_id([{**DOMAIN, "enabled": True, "description": ""}], key, "Domain")}
-
-    @routes.get("/v3/roles")
-    def list_roles(request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
-        names = sorted({role for each in _visible_users(principal, authenticator) for role in each.roles})
-        found = [{"id": _stable_id("role", name), "name": name, "domain_id": None} for name in names]
-        return {"roles": _filter_by_name(found, request), "links": _links(request)}
+@router.get("/v3/projects")
+def list_projects(request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
+    found = _filter_by_name(_projects(_visible_users(principal, authenticator)), request)
+    return {"projects": found, "links": _links(request)}
 
 
-def _add_password_change(routes: APIRouter) -> None:
-    rule = "identity:change_password"
+@router.get("/v3/auth/projects")
+def own_projects(request: Request, principal: PrincipalOf) -> Any:
+    return {"projects": _projects([principal]), "links": _links(request)}
 
-    @routes.post("/v3/users/{key}/password", status_code=204, dependencies=[policy.needs(rule)])
-    async def change_password(
-        key: str, request: Request, authenticator: AuthenticatorOf, body: Annotated[dict[str, Any], Body()]
-    ) -> None:
-        policy.require(request.state.context, rule, None, key)
-        old, new = (_mapping(body, "user").get(field) for field in ("original_password", "password"))
-        if not isinstance(old, str) or not isinstance(new, str):
-            raise Invalid(reason="user needs original_password and password")
 
-        def change() -> None:
-            directory = authenticator.require_directory()
-            authenticator.check_password(find(directory.accounts(), key).stored.name, old, client_of(request))
-            require_long_enough(new)
-            directory.update(key, password=new)
+@router.get("/v3/projects/{key}")
+def show_project(key: str, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
+    return {"project": _find_by_id(_projects(_visible_users(principal, authenticator)), key, "Project")}
 
-        await run_throttled(change, request.state.bcrypt_threads)
+
+@router.get("/v3/users")
+def list_users(request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
+    found = _filter_by_name(map(user_view, _visible_users(principal, authenticator)), request)
+    return {"users": found, "links": _links(request)}
+
+
+@router.get("/v3/users/{key}")
+def show_user(key: str, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
+    return {"user": _find_by_id(map(user_view, _visible_users(principal, authenticator)), key, "User")}
+
+
+@router.get("/v3/users/{key}/projects")
+def projects_of_user(key: str, request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
+    owners = [each for each in _visible_users(principal, authenticator) if each.user_id == key]
+    if not owners:
+        raise NotFound(noun="User", key=key)
+    return {"projects": _projects(owners), "links": _links(request)}
+
+
+@router.get("/v3/domains")
+def list_domains(request: Request) -> Any:
+    return {
+        "domains": _filter_by_name([{**DOMAIN, "enabled": True, "description": ""}], request),
+        "links": _links(request),
+    }
+
+
+@router.get("/v3/domains/{key}")
+def show_domain(key: str) -> Any:
+    return {"domain": _find_by_id([{**DOMAIN, "enabled": True, "description": ""}], key, "Domain")}
+
+
+@router.get("/v3/roles")
+def list_roles(request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
+    names = sorted({role for each in _visible_users(principal, authenticator) for role in each.roles})
+    found = [{"id": _stable_id("role", name), "name": name, "domain_id": None} for name in names]
+    return {"roles": _filter_by_name(found, request), "links": _links(request)}
+
+
+CHANGE_PASSWORD = "identity:change_password"
+
+
+@router.post("/v3/users/{key}/password", status_code=204, dependencies=[policy.needs(CHANGE_PASSWORD)])
+async def change_password(
+    key: str, request: Request, authenticator: AuthenticatorOf, body: Annotated[dict[str, Any], Body()]
+) -> None:
+    policy.require(request.state.context, CHANGE_PASSWORD, None, key)
+    old, new = (_mapping(body, "user").get(field) for field in ("original_password", "password"))
+    if not isinstance(old, str) or not isinstance(new, str):
+        raise Invalid(reason="user needs original_password and password")
+
+    def change() -> None:
+        directory = authenticator.require_directory()
+        authenticator.check_password(find(directory.accounts(), key).stored.name, old, client_of(request))
+        require_long_enough(new)
+        directory.update(key, password=new)
+
+    await run_throttled(change, request.state.bcrypt_threads)

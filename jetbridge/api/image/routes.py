@@ -13,10 +13,9 @@ from fastapi.responses import FileResponse, JSONResponse
 from starlette.concurrency import run_in_threadpool
 
 from jetbridge import limits
-from jetbridge.api.call import ContextOf
+from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.image import views
 from jetbridge.api.policy import needs
-from jetbridge.api.services import ApiServices
 from jetbridge.errors import Conflict, Forbidden, Invalid, JetbridgeError, NotFound
 from jetbridge.image import fields
 from jetbridge.image.access import require_change, require_use
@@ -93,129 +92,142 @@ def _sort(keys: list[str], directions: list[str]) -> tuple[tuple[str, bool], ...
     return (*((key, way == "asc") for key, way in zip(keys, directions, strict=False)), ("id", directions[0] == "asc"))
 
 
-def router(services: ApiServices) -> APIRouter:
-    """Build the routes under /image."""
-    images = services.images
-    routes = APIRouter(prefix="/image", include_in_schema=False)
-    if services.glance is not None:
-
-        @routes.api_route("{rest:path}", methods=["GET", "POST"])
-        def elsewhere() -> None:
-            raise NotFound("Images are in the Glance that [glance] names. Use its endpoint.")
-
-        return routes
-    _add_documents(routes)
-    _add_images(routes, images, services.new_id)
-    _add_data(routes, images)
-    _add_tags_and_members(routes, images)
-    return routes
+async def _images_of(services: ServicesOf) -> ImageDirectory:
+    return services.images
 
 
-def _add_documents(routes: APIRouter) -> None:
-    @routes.get("")
-    @routes.get("/versions")
-    def versions(request: Request) -> Response:
-        return JSONResponse(views.versions(f"{str(request.base_url).rstrip('/')}/image"), status_code=300)
+ImagesOf = Annotated[ImageDirectory, Depends(_images_of)]
+router = APIRouter(prefix="/image", include_in_schema=False)
+external_router = APIRouter(prefix="/image", include_in_schema=False)
+"""Replaces ``router`` with an external Glance."""
 
-    @routes.get("/v2")
-    def v2(request: Request) -> Any:
-        return views.versions(f"{str(request.base_url).rstrip('/')}/image")
 
-    schemas: dict[str, Callable[[], dict[str, Any]]] = {
-        "image": views.image_schema,
-        "images": views.images_schema,
-        "member": views.member_schema,
-        "members": views.members_schema,
+@external_router.api_route("{rest:path}", methods=["GET", "POST"])
+def elsewhere() -> None:
+    raise NotFound("Images are in the Glance that [glance] names. Use its endpoint.")
+
+
+@router.get("")
+@router.get("/versions")
+def versions(request: Request) -> Response:
+    return JSONResponse(views.versions(f"{str(request.base_url).rstrip('/')}/image"), status_code=300)
+
+
+@router.get("/v2")
+def v2(request: Request) -> Any:
+    return views.versions(f"{str(request.base_url).rstrip('/')}/image")
+
+
+_SCHEMAS: dict[str, Callable[[], dict[str, Any]]] = {
+    "image": views.image_schema,
+    "images": views.images_schema,
+    "member": views.member_schema,
+    "members": views.members_schema,
+}
+
+
+@router.get("/v2/schemas/{name}")
+def schema(name: str) -> Any:
+    if name not in _SCHEMAS:
+        raise NotFound(noun="Schema", key=name)
+    return _SCHEMAS[name]()
+
+
+@router.get("/v2/info/import")
+def import_info() -> Any:
+    return {"import-methods": {"description": "Import methods available.", "type": "array", "value": []}}
+
+
+@router.get("/v2/info/stores")
+def stores() -> Any:
+    return {"stores": [{"id": "file", "default": "true"}]}
+
+
+@router.get("/v2/images", dependencies=[needs("get_images")])
+def index(
+    images: ImagesOf, request: Request, context: ContextOf, query: Annotated[ImageQuery, Depends(image_query)]
+) -> Any:
+    listing = select(images.list(), context, query)
+    others = [(name, value) for name, value in request.query_params.multi_items() if name != "marker"]
+    content: dict[str, Any] = {
+        "images": [views.image_view(image) for image in listing.images],
+        "first": f"/v2/images{'?' + urlencode(others) if others else ''}",
+        "schema": "/v2/schemas/images",
     }
-
-    @routes.get("/v2/schemas/{name}")
-    def schema(name: str) -> Any:
-        if name not in schemas:
-            raise NotFound(noun="Schema", key=name)
-        return schemas[name]()
-
-    @routes.get("/v2/info/import")
-    def import_info() -> Any:
-        return {"import-methods": {"description": "Import methods available.", "type": "array", "value": []}}
-
-    @routes.get("/v2/info/stores")
-    def stores() -> Any:
-        return {"stores": [{"id": "file", "default": "true"}]}
+    if listing.more:
+        content["next"] = f"/v2/images?{urlencode([*others, ('marker', listing.images[-1].id)])}"
+    return content
 
 
-def _add_images(routes: APIRouter, images: ImageDirectory, new_id: Callable[[], str]) -> None:
-    @routes.get("/v2/images", dependencies=[needs("get_images")])
-    def index(request: Request, context: ContextOf, query: Annotated[ImageQuery, Depends(image_query)]) -> Any:
-        listing = select(images.list(), context, query)
-        others = [(name, value) for name, value in request.query_params.multi_items() if name != "marker"]
-        content: dict[str, Any] = {
-            "images": [views.image_view(image) for image in listing.images],
-            "first": f"/v2/images{'?' + urlencode(others) if others else ''}",
-            "schema": "/v2/schemas/images",
-        }
-        if listing.more:
-            content["next"] = f"/v2/images?{urlencode([*others, ('marker', listing.images[-1].id)])}"
-        return content
-
-    @routes.post("/v2/images", status_code=201, dependencies=[needs("add_image")])
-    def create(
-        request: Request, response: Response, context: ContextOf, body: Annotated[dict[str, Any], Body()]
-    ) -> Any:
-        image = images.create(fields.new_image(context, body, new_id()))
-        response.headers["Location"] = f"{str(request.base_url).rstrip('/')}/image/v2/images/{image.id}"
-        return views.image_view(image)
-
-    @routes.get("/v2/images/{image_id}", dependencies=[needs("get_image")])
-    def show(image_id: str, context: ContextOf) -> Any:
-        image = images.get(image_id)
-        require_use(context, image)
-        return views.image_view(image)
-
-    @routes.patch("/v2/images/{image_id}", dependencies=[needs("modify_image")])
-    def update(image_id: str, context: ContextOf, operations: Annotated[Any, Depends(patch_operations)]) -> Any:
-        def change(image: Image) -> Image:
-            require_change(context, image)
-            return fields.patched(context, image, operations)
-
-        return views.image_view(images.update(image_id, change, project=context.project_scope))
-
-    @routes.delete("/v2/images/{image_id}", status_code=204, dependencies=[needs("delete_image")])
-    def delete(image_id: str, context: ContextOf) -> None:
-        require_change(context, images.get(image_id))
-        images.delete(image_id, project=context.project_scope)
+@router.post("/v2/images", status_code=201, dependencies=[needs("add_image")])
+def create(
+    services: ServicesOf,
+    images: ImagesOf,
+    request: Request,
+    response: Response,
+    context: ContextOf,
+    body: Annotated[dict[str, Any], Body()],
+) -> Any:
+    image = images.create(fields.new_image(context, body, services.new_id()))
+    response.headers["Location"] = f"{str(request.base_url).rstrip('/')}/image/v2/images/{image.id}"
+    return views.image_view(image)
 
 
-def _add_data(routes: APIRouter, images: ImageDirectory) -> None:
-    @routes.put("/v2/images/{image_id}/file", status_code=204, dependencies=[needs("upload_image")])
-    async def upload(image_id: str, request: Request, context: ContextOf) -> None:
-        content_type = request.headers.get("content-type", "").partition(";")[0].strip().lower()
-        if content_type != "application/octet-stream":
-            raise UnsupportedMediaType(given=content_type, wanted="application/octet-stream")
-        length = request.headers.get("content-length", "")
-        expected = int(length) if length.isdigit() else None
-        await run_in_threadpool(lambda: require_change(context, images.get(image_id)))
-        writer = await run_in_threadpool(
-            images.begin_upload,
-            image_id,
-            expected,
-            project=context.project_scope,
-            claim=request.headers.get(CLAIM_HEADER),
-        )
-        try:
-            async for piece in merged_chunks(request.stream()):
-                await run_in_threadpool(writer.write, piece)
-            await run_in_threadpool(writer.finish)
-        finally:
-            await run_in_threadpool(writer.close)
+@router.get("/v2/images/{image_id}", dependencies=[needs("get_image")])
+def show(images: ImagesOf, image_id: str, context: ContextOf) -> Any:
+    image = images.get(image_id)
+    require_use(context, image)
+    return views.image_view(image)
 
-    @routes.get("/v2/images/{image_id}/file", dependencies=[needs("download_image")])
-    def download(image_id: str, context: ContextOf) -> Response:
-        image = images.get(image_id)
-        require_use(context, image)
-        if image.status is not ImageStatus.ACTIVE:
-            return Response(status_code=204)
-        headers = {"Content-MD5": image.checksum} if image.checksum else None
-        return FileResponse(images.path(image_id), media_type="application/octet-stream", headers=headers)
+
+@router.patch("/v2/images/{image_id}", dependencies=[needs("modify_image")])
+def update(
+    images: ImagesOf, image_id: str, context: ContextOf, operations: Annotated[Any, Depends(patch_operations)]
+) -> Any:
+    def change(image: Image) -> Image:
+        require_change(context, image)
+        return fields.patched(context, image, operations)
+
+    return views.image_view(images.update(image_id, change, project=context.project_scope))
+
+
+@router.delete("/v2/images/{image_id}", status_code=204, dependencies=[needs("delete_image")])
+def delete(images: ImagesOf, image_id: str, context: ContextOf) -> None:
+    require_change(context, images.get(image_id))
+    images.delete(image_id, project=context.project_scope)
+
+
+@router.put("/v2/images/{image_id}/file", status_code=204, dependencies=[needs("upload_image")])
+async def upload(images: ImagesOf, image_id: str, request: Request, context: ContextOf) -> None:
+    content_type = request.headers.get("content-type", "").partition(";")[0].strip().lower()
+    if content_type != "application/octet-stream":
+        raise UnsupportedMediaType(given=content_type, wanted="application/octet-stream")
+    length = request.headers.get("content-length", "")
+    expected = int(length) if length.isdigit() else None
+    await run_in_threadpool(lambda: require_change(context, images.get(image_id)))
+    writer = await run_in_threadpool(
+        images.begin_upload,
+        image_id,
+        expected,
+        project=context.project_scope,
+        claim=request.headers.get(CLAIM_HEADER),
+    )
+    try:
+        async for piece in merged_chunks(request.stream()):
+            await run_in_threadpool(writer.write, piece)
+        await run_in_threadpool(writer.finish)
+    finally:
+        await run_in_threadpool(writer.close)
+
+
+@router.get("/v2/images/{image_id}/file", dependencies=[needs("download_image")])
+def download(images: ImagesOf, image_id: str, context: ContextOf) -> Response:
+    image = images.get(image_id)
+    require_use(context, image)
+    if image.status is not ImageStatus.ACTIVE:
+        return Response(status_code=204)
+    headers = {"Content-MD5": image.checksum} if image.checksum else None
+    return FileResponse(images.path(image_id), media_type="application/octet-stream", headers=headers)
 
 
 async def merged_chunks(stream: AsyncIterator[bytes]) -> AsyncIterator[bytes]:
@@ -230,39 +242,47 @@ async def merged_chunks(stream: AsyncIterator[bytes]) -> AsyncIterator[bytes]:
         yield bytes(buffer)
 
 
-def _add_tags_and_members(routes: APIRouter, images: ImageDirectory) -> None:
-    def change_tags(image_id: str, context: ContextOf, change: Callable[[Image], tuple[str, ...]]) -> None:
-        def apply(image: Image) -> Image:
-            require_change(context, image)
-            return replace(image, tags=change(image))
+def change_tags(
+    images: ImageDirectory, image_id: str, context: ContextOf, change: Callable[[Image], tuple[str, ...]]
+) -> None:
+    def apply(image: Image) -> Image:
+        require_change(context, image)
+        return replace(image, tags=change(image))
 
-        images.update(image_id, apply)
+    images.update(image_id, apply)
 
-    @routes.put("/v2/images/{image_id}/tags/{tag}", status_code=204, dependencies=[needs("modify_image")])
-    def add_tag(image_id: str, tag: str, context: ContextOf) -> None:
-        fields.tag(tag)
-        change_tags(image_id, context, lambda image: limits.IMAGE_TAGS.check(tuple(dict.fromkeys((*image.tags, tag)))))
 
-    @routes.delete("/v2/images/{image_id}/tags/{tag}", status_code=204, dependencies=[needs("modify_image")])
-    def remove_tag(image_id: str, tag: str, context: ContextOf) -> None:
-        def without(image: Image) -> tuple[str, ...]:
-            if tag not in image.tags:
-                raise NotFound(noun=f"The tag of image {image_id}", key=tag)
-            return tuple(each for each in image.tags if each != tag)
+@router.put("/v2/images/{image_id}/tags/{tag}", status_code=204, dependencies=[needs("modify_image")])
+def add_tag(images: ImagesOf, image_id: str, tag: str, context: ContextOf) -> None:
+    fields.tag(tag)
+    change_tags(
+        images, image_id, context, lambda image: limits.IMAGE_TAGS.check(tuple(dict.fromkeys((*image.tags, tag))))
+    )
 
-        change_tags(image_id, context, without)
 
-    @routes.get("/v2/images/{image_id}/members")
-    def members(image_id: str, context: ContextOf) -> Any:
-        require_use(context, images.get(image_id))
-        return {"members": [], "schema": "/v2/schemas/members"}
+@router.delete("/v2/images/{image_id}/tags/{tag}", status_code=204, dependencies=[needs("modify_image")])
+def remove_tag(images: ImagesOf, image_id: str, tag: str, context: ContextOf) -> None:
+    def without(image: Image) -> tuple[str, ...]:
+        if tag not in image.tags:
+            raise NotFound(noun=f"The tag of image {image_id}", key=tag)
+        return tuple(each for each in image.tags if each != tag)
 
-    @routes.post("/v2/images/{image_id}/members")
-    def add_member(image_id: str, context: ContextOf) -> None:
-        require_change(context, images.get(image_id))
-        raise Forbidden(reason="images can't be shared with single projects: set visibility=community or public")
+    change_tags(images, image_id, context, without)
 
-    @routes.post("/v2/images/{image_id}/import")
-    def import_image(image_id: str, context: ContextOf) -> None:
-        require_change(context, images.get(image_id))
-        raise Conflict("Images aren't imported from elsewhere: upload the data with PUT /v2/images/ID/file")
+
+@router.get("/v2/images/{image_id}/members")
+def members(images: ImagesOf, image_id: str, context: ContextOf) -> Any:
+    require_use(context, images.get(image_id))
+    return {"members": [], "schema": "/v2/schemas/members"}
+
+
+@router.post("/v2/images/{image_id}/members")
+def add_member(images: ImagesOf, image_id: str, context: ContextOf) -> None:
+    require_change(context, images.get(image_id))
+    raise Forbidden(reason="images can't be shared with single projects: set visibility=community or public")
+
+
+@router.post("/v2/images/{image_id}/import")
+def import_image(images: ImagesOf, image_id: str, context: ContextOf) -> None:
+    require_change(context, images.get(image_id))
+    raise Conflict("Images aren't imported from elsewhere: upload the data with PUT /v2/images/ID/file")

@@ -12,7 +12,6 @@ from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_actions import ACTIONS
 from jetbridge.api.compute.servers import find
 from jetbridge.api.jetbridge.access import PREFIX
-from jetbridge.api.services import ApiServices
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import ServerInvalidState
@@ -57,19 +56,17 @@ CONDITIONS: Mapping[str, Callable[[Server], bool]] = {
 """What an action needs besides its transition."""
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-    @routes.get("/servers/{server_id}/allowed-actions", dependencies=[policy.needs("os_compute_api:servers:show")])
-    def allowed_actions(server_id: str, call: ComputeCall) -> Any:
-        with services.database.read() as conn:
-            server = find(call, server_id, conn)
-            agents = service_rows.computes(conn, [server.host or ""]).values()
-        allowed = [name for name in REQUIREMENTS if _is_allowed(call, server, name)]
-        host_is_up = any(agent.is_alive(utcnow(), services.settings.service_down_time) for agent in agents)
-        return {"actions": [name for name in allowed if name != "evacuate" or not host_is_up]}
 
-    return routes
+@router.get("/servers/{server_id}/allowed-actions", dependencies=[policy.needs("os_compute_api:servers:show")])
+def allowed_actions(server_id: str, call: ComputeCall) -> Any:
+    with call.services.database.read() as conn:
+        server = find(call, server_id, conn)
+        agents = service_rows.computes(conn, [server.host or ""]).values()
+    allowed = [name for name in REQUIREMENTS if _is_allowed(call, server, name)]
+    host_is_up = any(agent.is_alive(utcnow(), call.services.settings.service_down_time) for agent in agents)
+    return {"actions": [name for name in allowed if name != "evacuate" or not host_is_up]}
 
 
 def _is_allowed(call: Call, server: Server, name: str) -> bool:

@@ -9,8 +9,9 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Query
 
-from jetbridge.api.call import ContextOf
+from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.jetbridge import unused_disks
+from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.db import compute_nodes, fleet_health
@@ -23,26 +24,28 @@ AUDIT_SECONDS = 30.0
 HOSTS_AT_ONCE = 16
 MAX_HOSTS_PER_PAGE = 1000
 
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-def add_route(routes: APIRouter, services: ApiServices) -> None:
-    @routes.get("/audit", dependencies=[needs("jetbridge:audit")])
-    def audit(
-        context: ContextOf,
-        host: str | None = None,
-        marker: str = "",
-        limit: Annotated[int | None, Query(ge=1, le=MAX_HOSTS_PER_PAGE)] = None,
-    ) -> Any:
-        """Audit the hosts whose names sort after ``marker``. Only the last page lacks ``next_marker``."""
-        with services.database.read() as conn:
-            names = fleet_health.host_names(conn) if host is None else [compute_nodes.of_host(conn, host).host]
-        names = sorted(name for name in names if name > marker)
-        page = names[:limit]
-        report = _audit_hosts(context, services, page)
-        if len(page) < len(names):
-            return {**report, "next_marker": page[-1], "remaining": len(names) - len(page)}
-        if host is None:
-            report["findings"] += unused_disks.image_findings(services, context)
-        return report
+
+@router.get("/audit", dependencies=[needs("jetbridge:audit")])
+def audit(
+    services: ServicesOf,
+    context: ContextOf,
+    host: str | None = None,
+    marker: str = "",
+    limit: Annotated[int | None, Query(ge=1, le=MAX_HOSTS_PER_PAGE)] = None,
+) -> Any:
+    """Audit the hosts whose names sort after ``marker``. Only the last page lacks ``next_marker``."""
+    with services.database.read() as conn:
+        names = fleet_health.host_names(conn) if host is None else [compute_nodes.of_host(conn, host).host]
+    names = sorted(name for name in names if name > marker)
+    page = names[:limit]
+    report = _audit_hosts(context, services, page)
+    if len(page) < len(names):
+        return {**report, "next_marker": page[-1], "remaining": len(names) - len(page)}
+    if host is None:
+        report["findings"] += unused_disks.image_findings(services, context)
+    return report
 
 
 def _audit_hosts(context: RequestContext, services: ApiServices, hosts: list[str]) -> dict[str, Any]:

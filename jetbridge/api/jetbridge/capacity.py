@@ -12,7 +12,6 @@ from jetbridge.api.call import ComputeCall
 from jetbridge.api.compute.flavor_request import request_for
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.device_names import DeviceNames
-from jetbridge.api.services import ApiServices
 from jetbridge.db import flavors, request_specs
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.request_spec import RequestSpec
@@ -21,45 +20,42 @@ from jetbridge.products import product_name
 from jetbridge.quota import demand, resources
 from jetbridge.quota.checks import Headroom
 
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-    @routes.get("/capacity")
-    def capacity(call: ComputeCall) -> Any:
-        with services.database.read() as conn:
-            project = call.context.project_scope
-            visible = flavors.find(conn, is_public=None, project_id=project, include_disabled=False)
-            headroom = services.quotas.headroom(conn, call.context.project, call.context.user)
-            names = DeviceNames.read(conn)
-        views: dict[str, dict[str, Any]] = {}
-        specs = []
-        for flavor in sorted(visible, key=lambda flavor: flavor.name):
-            view = views[flavor.flavorid] = {
-                "id": flavor.flavorid,
-                "name": flavor.name,
-                "vcpus": flavor.vcpus,
-                "memory_mb": flavor.memory_mb,
-                "waits": WAIT_KEY in flavor.extra_specs,
-            }
-            try:
-                specs.append(request_for(call, flavor))
-            except JetbridgeError as error:
-                view.update(devices={}, models={}, fits=0, reason=error.message, limited_by="flavor")
-        payload = {"specs": [request_specs.to_json(spec) for spec in specs]}
-        counted = services.bus.call(call.context, "scheduler", "count_capacity", payload, source="api")
-        for spec, result in zip(specs, counted["capacity"], strict=True):
-            views[spec.flavor.flavorid].update(
-                result,
-                devices=requested_devices(spec),
-                models=names.of_spec(spec),
-                **_within_quota(result["fits"], spec, headroom),
-            )
-        for view in views.values():
-            view["reason"] = view["reason"] and hide_admin_commands(call.context, view["reason"])
-        return {"flavors": list(views.values())}
-
-    return routes
+@router.get("/capacity")
+def capacity(call: ComputeCall) -> Any:
+    with call.services.database.read() as conn:
+        project = call.context.project_scope
+        visible = flavors.find(conn, is_public=None, project_id=project, include_disabled=False)
+        headroom = call.services.quotas.headroom(conn, call.context.project, call.context.user)
+        names = DeviceNames.read(conn)
+    views: dict[str, dict[str, Any]] = {}
+    specs = []
+    for flavor in sorted(visible, key=lambda flavor: flavor.name):
+        view = views[flavor.flavorid] = {
+            "id": flavor.flavorid,
+            "name": flavor.name,
+            "vcpus": flavor.vcpus,
+            "memory_mb": flavor.memory_mb,
+            "waits": WAIT_KEY in flavor.extra_specs,
+        }
+        try:
+            specs.append(request_for(call, flavor))
+        except JetbridgeError as error:
+            view.update(devices={}, models={}, fits=0, reason=error.message, limited_by="flavor")
+    payload = {"specs": [request_specs.to_json(spec) for spec in specs]}
+    counted = call.services.bus.call(call.context, "scheduler", "count_capacity", payload, source="api")
+    for spec, result in zip(specs, counted["capacity"], strict=True):
+        views[spec.flavor.flavorid].update(
+            result,
+            devices=requested_devices(spec),
+            models=names.of_spec(spec),
+            **_within_quota(result["fits"], spec, headroom),
+        )
+    for view in views.values():
+        view["reason"] = view["reason"] and hide_admin_commands(call.context, view["reason"])
+    return {"flavors": list(views.values())}
 
 
 def _within_quota(fits: int, spec: RequestSpec, headroom: Headroom) -> dict[str, Any]:

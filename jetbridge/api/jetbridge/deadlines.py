@@ -13,7 +13,6 @@ from jetbridge.api.compute.servers import find
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
-from jetbridge.api.services import ApiServices
 from jetbridge.db import actions, queue, reservations, time_limits
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -37,30 +36,30 @@ class Extension(Body):
     extend: Line
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-    @routes.get("/deadlines", dependencies=[needs("jetbridge:servers:list")])
-    def index(call: ComputeCall) -> Any:
-        with services.database.read() as conn:
-            views = [_view(*pair) for pair in time_limits.running(conn, call.context.project_scope)]
-        return {"deadlines": sorted((view for view in views if view["deadline"]), key=lambda view: view["deadline"])}
 
-    @routes.get("/servers/{key}/deadline", dependencies=[needs("jetbridge:servers:show")])
-    def show(key: str, call: ComputeCall) -> Any:
-        server = find_server(services, call.context, key)
-        call.require_owner(server.project_id, server.user_id)
-        with services.database.read() as conn:
-            return _view(server, time_limits.of_server(conn, server))
+@router.get("/deadlines", dependencies=[needs("jetbridge:servers:list")])
+def index(call: ComputeCall) -> Any:
+    with call.services.database.read() as conn:
+        views = [_view(*pair) for pair in time_limits.running(conn, call.context.project_scope)]
+    return {"deadlines": sorted((view for view in views if view["deadline"]), key=lambda view: view["deadline"])}
 
-    @routes.post("/servers/{key}/deadline", dependencies=[needs(EXTEND)])
-    def extend(key: str, body: Extension, call: ComputeCall) -> Any:
-        uuid, seconds = find_server(services, call.context, key).uuid, parse_duration(body.extend)
-        if seconds is None:
-            raise Invalid(f"Invalid extension {body.extend!r}: write {DURATION_SYNTAX}.")
-        return _extend(call, uuid, seconds)
 
-    return routes
+@router.get("/servers/{key}/deadline", dependencies=[needs("jetbridge:servers:show")])
+def show(key: str, call: ComputeCall) -> Any:
+    server = find_server(call.services, call.context, key)
+    call.require_owner(server.project_id, server.user_id)
+    with call.services.database.read() as conn:
+        return _view(server, time_limits.of_server(conn, server))
+
+
+@router.post("/servers/{key}/deadline", dependencies=[needs(EXTEND)])
+def extend(key: str, body: Extension, call: ComputeCall) -> Any:
+    uuid, seconds = find_server(call.services, call.context, key).uuid, parse_duration(body.extend)
+    if seconds is None:
+        raise Invalid(f"Invalid extension {body.extend!r}: write {DURATION_SYNTAX}.")
+    return _extend(call, uuid, seconds)
 
 
 def _extend(call: Call, uuid: str, seconds: int) -> dict[str, Any]:

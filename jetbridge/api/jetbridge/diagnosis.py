@@ -13,7 +13,6 @@ from jetbridge.api.compute.server_images import boot_image, sized_for
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.hosts import SCAN_SECONDS
 from jetbridge.api.policy import needs
-from jetbridge.api.services import ApiServices
 from jetbridge.db import compute_nodes, flavors, request_specs
 from jetbridge.errors import Invalid, JetbridgeError, NotFound
 from jetbridge.findings import ERROR, Finding
@@ -24,35 +23,32 @@ from jetbridge.pci.parsing import nearest
 from jetbridge.quota import demand, resources
 from jetbridge.reasons import counted
 
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-    @routes.get("/dry-run", dependencies=[needs("jetbridge:servers:explain")])
-    def dry_run(
-        call: ComputeCall,
-        flavor: str,
-        image: str | None = None,
-        count: Annotated[int, Query(ge=1, le=SERVERS.maximum)] = 1,
-        availability_zone: str | None = None,
-    ) -> Any:
-        found = find_flavor(call, flavor)
-        result = try_schedule(
-            call, found, _find_image(call, image) if image else None, count, availability_zone or None
-        )
-        error = next((each["cause"] for each in result["findings"] if each["severity"] == ERROR), None)
-        summary = f"Does not fit: {error}." if error else f"{counted(count, 'server')} of {found.name} would fit now."
-        return {"dry_run": {"flavor": found.name, "count": count, "fits": not error, "summary": summary, **result}}
+@router.get("/dry-run", dependencies=[needs("jetbridge:servers:explain")])
+def dry_run(
+    call: ComputeCall,
+    flavor: str,
+    image: str | None = None,
+    count: Annotated[int, Query(ge=1, le=SERVERS.maximum)] = 1,
+    availability_zone: str | None = None,
+) -> Any:
+    found = find_flavor(call, flavor)
+    result = try_schedule(call, found, _find_image(call, image) if image else None, count, availability_zone or None)
+    error = next((each["cause"] for each in result["findings"] if each["severity"] == ERROR), None)
+    summary = f"Does not fit: {error}." if error else f"{counted(count, 'server')} of {found.name} would fit now."
+    return {"dry_run": {"flavor": found.name, "count": count, "fits": not error, "summary": summary, **result}}
 
-    @routes.get("/hosts/{host}/doctor", dependencies=[needs("jetbridge:hosts:scan")])
-    def doctor(call: ComputeCall, host: str) -> Any:
-        return _call_agent(call, host, "doctor")
 
-    @routes.get("/hosts/{host}/record", dependencies=[needs("jetbridge:hosts:scan")])
-    def record(call: ComputeCall, host: str) -> Any:
-        return _call_agent(call, host, "record_host")
+@router.get("/hosts/{host}/doctor", dependencies=[needs("jetbridge:hosts:scan")])
+def doctor(call: ComputeCall, host: str) -> Any:
+    return _call_agent(call, host, "doctor")
 
-    return routes
+
+@router.get("/hosts/{host}/record", dependencies=[needs("jetbridge:hosts:scan")])
+def record(call: ComputeCall, host: str) -> Any:
+    return _call_agent(call, host, "record_host")
 
 
 def _call_agent(call: Call, host: str, method: str) -> Any:

@@ -11,7 +11,6 @@ from jetbridge.api.call import ComputeCall
 from jetbridge.api.jetbridge import recovery, unused_disks
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
-from jetbridge.api.services import ApiServices
 from jetbridge.db import compute_nodes, servers
 from jetbridge.image.snapshots import Snapshots
 from jetbridge.model.disk import UnusedDisk
@@ -27,48 +26,48 @@ class Recover(fields.Body):
     to_host: fields.HostName | None = None
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-    @routes.get("/disks", dependencies=[needs("jetbridge:disks:list")])
-    def index(call: ComputeCall, host: str | None = None) -> Any:
-        found = unused_disks.listing(services, call.context, host)
-        with services.database.read() as conn:
-            if host is not None:
-                compute_nodes.of_host(conn, host)
-            owners = servers.get_many(conn, [disk.server for disk in found if disk.server])
-        return {"disks": [_view(disk, owners.get(str(disk.server))) for disk in found]}
 
-    @routes.post("/disks/{disk_id}/recover", status_code=202, dependencies=[needs("jetbridge:disks:recover")])
-    def recover(call: ComputeCall, disk_id: str, body: Recover | None = None) -> Any:
-        body = body or Recover()
-        disk = unused_disks.find(services, call.context, disk_id, body.host)
-        server = recovery.recover(call, disk, recovery.Overrides(body.server, body.flavor, body.to_host))
-        return {"disk": disk.id, "server": server.uuid if server else None}
+@router.get("/disks", dependencies=[needs("jetbridge:disks:list")])
+def index(call: ComputeCall, host: str | None = None) -> Any:
+    found = unused_disks.listing(call.services, call.context, host)
+    with call.services.database.read() as conn:
+        if host is not None:
+            compute_nodes.of_host(conn, host)
+        owners = servers.get_many(conn, [disk.server for disk in found if disk.server])
+    return {"disks": [_view(disk, owners.get(str(disk.server))) for disk in found]}
 
-    @routes.delete("/disks/{disk_id}", dependencies=[needs("jetbridge:disks:discard")])
-    def discard(call: ComputeCall, disk_id: str, host: str | None = None, force: bool = False) -> Any:
-        disk = unused_disks.find(services, call.context, disk_id, host)
-        with services.database.read() as conn:
-            recovery.require_idle(conn, disk)
-        if disk.host is not None:
-            payload = {"server_uuid": disk.server, "folder": disk.id, "force": force}
-            services.bus.call(
-                call.context,
-                "compute",
-                "discard_disk",
-                payload,
-                source="api",
-                server=disk.host,
-                timeout=DISCARD_SECONDS,
-            )
-        elif disk.path is not None:
-            services.images.discard(disk.id)
-        else:
-            Snapshots(services.settings, services.images).delete(call.context, disk.id)
-        return {"disk": disk.id}
 
-    return routes
+@router.post("/disks/{disk_id}/recover", status_code=202, dependencies=[needs("jetbridge:disks:recover")])
+def recover(call: ComputeCall, disk_id: str, body: Recover | None = None) -> Any:
+    body = body or Recover()
+    disk = unused_disks.find(call.services, call.context, disk_id, body.host)
+    server = recovery.recover(call, disk, recovery.Overrides(body.server, body.flavor, body.to_host))
+    return {"disk": disk.id, "server": server.uuid if server else None}
+
+
+@router.delete("/disks/{disk_id}", dependencies=[needs("jetbridge:disks:discard")])
+def discard(call: ComputeCall, disk_id: str, host: str | None = None, force: bool = False) -> Any:
+    disk = unused_disks.find(call.services, call.context, disk_id, host)
+    with call.services.database.read() as conn:
+        recovery.require_idle(conn, disk)
+    if disk.host is not None:
+        payload = {"server_uuid": disk.server, "folder": disk.id, "force": force}
+        call.services.bus.call(
+            call.context,
+            "compute",
+            "discard_disk",
+            payload,
+            source="api",
+            server=disk.host,
+            timeout=DISCARD_SECONDS,
+        )
+    elif disk.path is not None:
+        call.services.images.discard(disk.id)
+    else:
+        Snapshots(call.services.settings, call.services.images).delete(call.context, disk.id)
+    return {"disk": disk.id}
 
 
 def _view(disk: UnusedDisk, owner: Server | None) -> dict[str, Any]:

@@ -10,13 +10,12 @@ from fastapi import APIRouter
 from pydantic import Field
 
 from jetbridge.api import fields
-from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.call import Call, ComputeCall, ServicesOf
 from jetbridge.api.compute.server_views import status
 from jetbridge.api.compute.server_workflows import load_for_workflow, next_spec
 from jetbridge.api.jetbridge import unused_disks
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
-from jetbridge.api.services import ApiServices
 from jetbridge.db import claims, compute_nodes, operations, request_specs, servers
 from jetbridge.db import services as service_rows
 from jetbridge.db.connection import Connection
@@ -43,51 +42,52 @@ class NewDrain(fields.Body):
     moves: dict[fields.Uuid, fields.HostName] | None = Field(None, max_length=10_000)
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=f"{PREFIX}/hosts", include_in_schema=False, dependencies=[needs("jetbridge:hosts:drain")])
+router = APIRouter(prefix=f"{PREFIX}/hosts", include_in_schema=False, dependencies=[needs("jetbridge:hosts:drain")])
 
-    @routes.get("/{host}/drain-plan")
-    def plan(host: str, call: ComputeCall) -> Any:
-        return {"host": host, "servers": [_move_view(move) for move in _plan(call, host)]}
 
-    @routes.get("/{host}/drain")
-    def show(host: str) -> Any:
-        with services.database.read() as conn:
-            latest = _latest(conn, host)
-            return {"drain": latest and view(conn, latest)}
+@router.get("/{host}/drain-plan")
+def plan(host: str, call: ComputeCall) -> Any:
+    return {"host": host, "servers": [_move_view(move) for move in _plan(call, host)]}
 
-    @routes.post("/{host}/drain", status_code=202)
-    def start(host: str, body: NewDrain, call: ComputeCall) -> Any:
-        for rule in DELEGATED_RULES:
-            call.require(f"os_compute_api:{rule}")
-        moves = [asdict(move) for move in _plan(call, host, body.moves)]
 
-        def write(conn: Connection) -> Operation:
-            node = compute_nodes.of_host(conn, host)
-            compute_nodes.lock(conn, node.id)
-            if (latest := _latest(conn, host)) and latest.state in UNFINISHED:
-                raise Conflict(f"Host {host} is already being drained. Wait for that drain, or cancel it.")
-            agent = service_rows.find(conn, host, service_rows.COMPUTE)
-            service_rows.set_disabled(conn, agent.id, True, body.reason or agent.disabled_reason or "drained")
-            return workflows.begin_drain(conn, call.context, node, moves)
+@router.get("/{host}/drain")
+def show(services: ServicesOf, host: str) -> Any:
+    with services.database.read() as conn:
+        latest = _latest(conn, host)
+        return {"drain": latest and view(conn, latest)}
 
-        workflows.announce(services.bus, call.context, services.database.write(write), "api")
-        return show(host)
 
-    @routes.delete("/{host}/drain", status_code=202)
-    def cancel(host: str, call: ComputeCall) -> Any:
-        def write(conn: Connection) -> Operation | None:
-            latest = _latest(conn, host)
-            drain = latest and operations.lock(conn, latest.id)
-            if drain is None or drain.state not in UNFINISHED:
-                return None
-            return operations.save(conn, replace(drain, details={**drain.details, "cancelled": True}))
+@router.post("/{host}/drain", status_code=202)
+def start(host: str, body: NewDrain, call: ComputeCall) -> Any:
+    for rule in DELEGATED_RULES:
+        call.require(f"os_compute_api:{rule}")
+    moves = [asdict(move) for move in _plan(call, host, body.moves)]
 
-        if cancelled := services.database.write(write):
-            workflows.announce(services.bus, call.context, cancelled, "api")
-        return show(host)
+    def write(conn: Connection) -> Operation:
+        node = compute_nodes.of_host(conn, host)
+        compute_nodes.lock(conn, node.id)
+        if (latest := _latest(conn, host)) and latest.state in UNFINISHED:
+            raise Conflict(f"Host {host} is already being drained. Wait for that drain, or cancel it.")
+        agent = service_rows.find(conn, host, service_rows.COMPUTE)
+        service_rows.set_disabled(conn, agent.id, True, body.reason or agent.disabled_reason or "drained")
+        return workflows.begin_drain(conn, call.context, node, moves)
 
-    return routes
+    workflows.announce(call.services.bus, call.context, call.services.database.write(write), "api")
+    return show(call.services, host)
+
+
+@router.delete("/{host}/drain", status_code=202)
+def cancel(host: str, call: ComputeCall) -> Any:
+    def write(conn: Connection) -> Operation | None:
+        latest = _latest(conn, host)
+        drain = latest and operations.lock(conn, latest.id)
+        if drain is None or drain.state not in UNFINISHED:
+            return None
+        return operations.save(conn, replace(drain, details={**drain.details, "cancelled": True}))
+
+    if cancelled := call.services.database.write(write):
+        workflows.announce(call.services.bus, call.context, cancelled, "api")
+    return show(call.services, host)
 
 
 def _latest(conn: Connection, host: str) -> Operation | None:

@@ -21,7 +21,6 @@ from jetbridge.api.fields import Body
 from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
-from jetbridge.api.services import ApiServices
 from jetbridge.archive import CHUNK
 from jetbridge.db import operations
 from jetbridge.errors import Conflict, NotFound
@@ -38,44 +37,40 @@ class NewExport(Body):
     volumes: bool = False
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(
-        prefix=f"{PREFIX}/servers/{{key}}/exports", include_in_schema=False, dependencies=[needs(EXPORT)]
-    )
+router = APIRouter(prefix=f"{PREFIX}/servers/{{key}}/exports", include_in_schema=False, dependencies=[needs(EXPORT)])
 
-    @routes.post("", status_code=202)
-    def create(key: str, body: NewExport, call: ComputeCall) -> Any:
-        server, spec = load_for_workflow(call, find_server(services, call.context, key).uuid, "export")
-        quiesce = stored_settings(server.flavor, spec.image_properties).flag("os_require_quiesce")
-        if quiesce and server.vm_state is not VmState.STOPPED:
-            raise Conflict(
-                f"The image of server {server.uuid} has os_require_quiesce, and Jetbridge cannot freeze a running"
-                " guest's"
-                " file systems. Stop the server, then export it."
-            )
-        _check_volumes(server, wanted=body.volumes)
-        volumes = (services.volumes.get(call.context, str(each.volume_id)) for each in server.attached_volumes)
-        attached = {each.id: {"name": each.name, "size_gb": each.size_gb} for each in volumes}
-        return _view(
-            call, server, begin(call, server, "export", export={"volumes": body.volumes, "attached": attached})
+
+@router.post("", status_code=202)
+def create(key: str, body: NewExport, call: ComputeCall) -> Any:
+    server, spec = load_for_workflow(call, find_server(call.services, call.context, key).uuid, "export")
+    quiesce = stored_settings(server.flavor, spec.image_properties).flag("os_require_quiesce")
+    if quiesce and server.vm_state is not VmState.STOPPED:
+        raise Conflict(
+            f"The image of server {server.uuid} has os_require_quiesce, and Jetbridge cannot freeze a running"
+            " guest's"
+            " file systems. Stop the server, then export it."
         )
+    _check_volumes(server, wanted=body.volumes)
+    volumes = (call.services.volumes.get(call.context, str(each.volume_id)) for each in server.attached_volumes)
+    attached = {each.id: {"name": each.name, "size_gb": each.size_gb} for each in volumes}
+    return _view(call, server, begin(call, server, "export", export={"volumes": body.volumes, "attached": attached}))
 
-    @routes.get("/{export_id}")
-    def show(key: str, export_id: ExportId, call: ComputeCall) -> Any:
-        return _view(call, *_find(call, key, export_id))
 
-    @routes.get("/{export_id}/file")
-    async def download(key: str, export_id: ExportId, call: ComputeCall) -> StreamingResponse:
-        server, operation = await run_in_threadpool(_find, call, key, export_id)
-        if (size := operation.details["export"].get("size")) is None or operation.reason:
-            raise Conflict(f"Export {export_id} is not ready. Wait until its state is ready.")
-        request = {"server_uuid": server.uuid, "key": operation.details["uuid"]}
-        relay = await connect_relay(await run_in_threadpool(call_agent, call, server, "open_export", request))
-        name = quote(f"{server.display_name}.tar", safe="")
-        headers = {"Content-Length": str(size), "Content-Disposition": f"attachment; filename*=UTF-8''{name}"}
-        return StreamingResponse(_received(relay), media_type="application/x-tar", headers=headers)
+@router.get("/{export_id}")
+def show(key: str, export_id: ExportId, call: ComputeCall) -> Any:
+    return _view(call, *_find(call, key, export_id))
 
-    return routes
+
+@router.get("/{export_id}/file")
+async def download(key: str, export_id: ExportId, call: ComputeCall) -> StreamingResponse:
+    server, operation = await run_in_threadpool(_find, call, key, export_id)
+    if (size := operation.details["export"].get("size")) is None or operation.reason:
+        raise Conflict(f"Export {export_id} is not ready. Wait until its state is ready.")
+    request = {"server_uuid": server.uuid, "key": operation.details["uuid"]}
+    relay = await connect_relay(await run_in_threadpool(call_agent, call, server, "open_export", request))
+    name = quote(f"{server.display_name}.tar", safe="")
+    headers = {"Content-Length": str(size), "Content-Disposition": f"attachment; filename*=UTF-8''{name}"}
+    return StreamingResponse(_received(relay), media_type="application/x-tar", headers=headers)
 
 
 def _check_volumes(server: Server, *, wanted: bool) -> None:

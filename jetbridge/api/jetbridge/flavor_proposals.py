@@ -10,6 +10,7 @@ from typing import Any
 
 from fastapi import APIRouter
 
+from jetbridge.api.call import ServicesOf
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.built_in_aliases import gpu_models, readable_name, selects, with_built_in
 from jetbridge.api.policy import needs
@@ -24,29 +25,29 @@ from jetbridge.quota import objects
 RULE = "os_compute_api:os-flavor-manage:create"
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-    def proposed() -> list[Flavor]:
-        with services.database.read() as conn:
-            return list(_proposals(services, conn))
 
-    @routes.get("/flavor-proposals", dependencies=[needs(RULE)])
-    def show() -> Any:
-        return _view(proposed())
+def proposed(services: ApiServices) -> list[Flavor]:
+    with services.database.read() as conn:
+        return list(_proposals(services, conn))
 
-    @routes.post("/flavor-proposals", dependencies=[needs(RULE), needs("os_compute_api:os-flavor-extra-specs:create")])
-    def create() -> Any:
-        new = [replace(flavor, flavorid=services.new_id()) for flavor in proposed()]
 
-        def write(conn: Connection) -> list[Flavor]:
-            if new:
-                objects.FLAVORS.admit(conn, services.settings, added=len(new))
-            return [flavors.create(conn, flavor) for flavor in new]
+@router.get("/flavor-proposals", dependencies=[needs(RULE)])
+def show(services: ServicesOf) -> Any:
+    return _view(proposed(services))
 
-        return _view(services.database.write(write))
 
-    return routes
+@router.post("/flavor-proposals", dependencies=[needs(RULE), needs("os_compute_api:os-flavor-extra-specs:create")])
+def create(services: ServicesOf) -> Any:
+    new = [replace(flavor, flavorid=services.new_id()) for flavor in proposed(services)]
+
+    def write(conn: Connection) -> list[Flavor]:
+        if new:
+            objects.FLAVORS.admit(conn, services.settings, added=len(new))
+        return [flavors.create(conn, flavor) for flavor in new]
+
+    return _view(services.database.write(write))
 
 
 def _proposals(services: ApiServices, conn: Connection) -> Iterator[Flavor]:

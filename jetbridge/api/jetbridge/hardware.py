@@ -7,7 +7,7 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Body
 
-from jetbridge.api.call import ContextOf
+from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.hosts import pci_address
 from jetbridge.api.jetbridge.views import health_view, partition_view
@@ -24,46 +24,52 @@ from jetbridge.pci.wiring import Partition
 MAX_REASON = 255
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-    @routes.post("/hosts/{host}/devices/{address}/disable", dependencies=[needs("jetbridge:devices:disable")])
-    def disable(context: ContextOf, host: str, address: str, body: Annotated[Any, Body()] = None) -> Any:
-        return _set_enabled(services, context, host, pci_address(address), _reason(body), enabled=False)
 
-    @routes.post("/hosts/{host}/devices/{address}/enable", dependencies=[needs("jetbridge:devices:enable")])
-    def enable(context: ContextOf, host: str, address: str, body: Annotated[Any, Body()] = None) -> Any:
-        return _set_enabled(services, context, host, pci_address(address), _reason(body), enabled=True)
+@router.post("/hosts/{host}/devices/{address}/disable", dependencies=[needs("jetbridge:devices:disable")])
+def disable(
+    services: ServicesOf, context: ContextOf, host: str, address: str, body: Annotated[Any, Body()] = None
+) -> Any:
+    return _set_enabled(services, context, host, pci_address(address), _reason(body), enabled=False)
 
-    @routes.post("/servers/{key}/replace-devices", dependencies=[needs("jetbridge:devices:replace")])
-    def replace_devices(context: ContextOf, key: str) -> Any:
-        server = find_server(services, context, key)
-        if server.host is None:
-            raise Conflict(f"Server {server.uuid} is on no host, so it has no devices to replace.")
-        payload = {"server_uuid": server.uuid}
-        return services.bus.call(context, "compute", "replace_devices", payload, source="api", server=server.host)
 
-    @routes.get("/partitions", dependencies=[needs("jetbridge:devices:list")])
-    def partitions(host: str | None = None) -> Any:
-        return {"partitions": _partitions(services, host)}
+@router.post("/hosts/{host}/devices/{address}/enable", dependencies=[needs("jetbridge:devices:enable")])
+def enable(
+    services: ServicesOf, context: ContextOf, host: str, address: str, body: Annotated[Any, Body()] = None
+) -> Any:
+    return _set_enabled(services, context, host, pci_address(address), _reason(body), enabled=True)
 
-    @routes.get("/device-health", dependencies=[needs("jetbridge:devices:list")])
-    def health(host: str | None = None) -> Any:
-        with services.database.read() as conn:
-            node_id = None if host is None else compute_nodes.of_host(conn, host).id
-            found = [
-                *device_health.listing(conn, node_id),
-                *used_devices.problems(conn, node_id),
-                *device_health.held(conn, node_id),
-            ]
-        return {
-            "devices": [
-                {"host": name, "address": address, "condition": problem.condition, "health": health_view(problem)}
-                for name, address, problem in found
-            ]
-        }
 
-    return routes
+@router.post("/servers/{key}/replace-devices", dependencies=[needs("jetbridge:devices:replace")])
+def replace_devices(services: ServicesOf, context: ContextOf, key: str) -> Any:
+    server = find_server(services, context, key)
+    if server.host is None:
+        raise Conflict(f"Server {server.uuid} is on no host, so it has no devices to replace.")
+    payload = {"server_uuid": server.uuid}
+    return services.bus.call(context, "compute", "replace_devices", payload, source="api", server=server.host)
+
+
+@router.get("/partitions", dependencies=[needs("jetbridge:devices:list")])
+def partitions(services: ServicesOf, host: str | None = None) -> Any:
+    return {"partitions": _partitions(services, host)}
+
+
+@router.get("/device-health", dependencies=[needs("jetbridge:devices:list")])
+def health(services: ServicesOf, host: str | None = None) -> Any:
+    with services.database.read() as conn:
+        node_id = None if host is None else compute_nodes.of_host(conn, host).id
+        found = [
+            *device_health.listing(conn, node_id),
+            *used_devices.problems(conn, node_id),
+            *device_health.held(conn, node_id),
+        ]
+    return {
+        "devices": [
+            {"host": name, "address": address, "condition": problem.condition, "health": health_view(problem)}
+            for name, address, problem in found
+        ]
+    }
 
 
 def _reason(body: Any) -> str | None:

@@ -8,8 +8,7 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Body
 
-from jetbridge.api.call import ContextOf
-from jetbridge.api.jetbridge import audit
+from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.views import device_view, host_view, pool_view
 from jetbridge.api.policy import needs
@@ -35,42 +34,35 @@ SCAN_SECONDS = 60.0
 RELOAD_SECONDS = 180.0
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
-    _add_hosts(routes, services)
-    _add_devices(routes, services)
-    _add_actions(routes, services)
-    audit.add_route(routes, services)
-    return routes
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
 
-def _add_hosts(routes: APIRouter, services: ApiServices) -> None:
-    @routes.get("/hosts", dependencies=[needs("jetbridge:hosts:list")])
-    def hosts(context: ContextOf) -> Any:
-        now, down_time = utcnow(), services.settings.service_down_time
-        with services.database.read() as conn:
-            others = {each.id: inventory.other_devices([each]) for each in inventory.by_host(conn, now, down_time)}
-            nodes = _by_name(compute_nodes.listing(conn))
-            usage = compute_nodes.usage(conn)
-            agents = service_rows.computes(conn)
-            devices = _count_by_host(pci_devices.listing(conn))
-            errors = providers.errors(conn)
-            free = host_space.by_host(conn)
-        return {
-            "hosts": [
-                host_view(
-                    node,
-                    usage.get(node.id, compute_nodes.Usage()),
-                    agents.get(node.host),
-                    node.host in agents and agents[node.host].is_alive(now, down_time),
-                    devices.get(node.host, {}),
-                    errors.get(node.id),
-                    free.get(node.host),
-                )
-                | {"other_devices": others[node.id]}
-                for node in nodes
-            ]
-        }
+@router.get("/hosts", dependencies=[needs("jetbridge:hosts:list")])
+def hosts(services: ServicesOf, context: ContextOf) -> Any:
+    now, down_time = utcnow(), services.settings.service_down_time
+    with services.database.read() as conn:
+        others = {each.id: inventory.other_devices([each]) for each in inventory.by_host(conn, now, down_time)}
+        nodes = _by_name(compute_nodes.listing(conn))
+        usage = compute_nodes.usage(conn)
+        agents = service_rows.computes(conn)
+        devices = _count_by_host(pci_devices.listing(conn))
+        errors = providers.errors(conn)
+        free = host_space.by_host(conn)
+    return {
+        "hosts": [
+            host_view(
+                node,
+                usage.get(node.id, compute_nodes.Usage()),
+                agents.get(node.host),
+                node.host in agents and agents[node.host].is_alive(now, down_time),
+                devices.get(node.host, {}),
+                errors.get(node.id),
+                free.get(node.host),
+            )
+            | {"other_devices": others[node.id]}
+            for node in nodes
+        ]
+    }
 
 
 def _by_name(nodes: Iterable[ComputeNode]) -> list[ComputeNode]:
@@ -95,53 +87,56 @@ def _state(device: PciDevice) -> str:
     return Condition.CLEANING.value if device.extra_info.get(MARK) in (USED, RESERVED) else device.status.value
 
 
-def _add_devices(routes: APIRouter, services: ApiServices) -> None:
-    @routes.get("/devices", dependencies=[needs("jetbridge:devices:list")])
-    def devices(
-        context: ContextOf, host: str | None = None, status: str | None = None, server: str | None = None
-    ) -> Any:
-        if status is not None and status not in {*Status, *Condition}:
-            raise Invalid(reason=f"status={status!r}: use {', '.join([*Status, *Condition])}")
-        owner = None if server is None else find_server(services, context, server).uuid
-        with services.database.read() as conn:
-            if host is not None:
-                compute_nodes.of_host(conn, host)
-            found = pci_devices.listing(
-                conn,
-                host=host,
-                status=Status(status) if status in set(Status) else None,
-                condition=Condition(status) if status in set(Condition) else None,  # shown beside the status
-                instance_uuid=owner,
-            )
-            last = cleanings.last(conn, {each.device.compute_node_id for each in found})
-        return {
-            "devices": [
-                device_view(each, last.get((each.device.compute_node_id, each.device.address))) for each in found
-            ]
-        }
-
-    @routes.post("/hosts/{host}/devices/{address}/clean", dependencies=[needs("jetbridge:devices:clean")])
-    def clean(context: ContextOf, host: str, address: str, body: Annotated[Any, Body()] = None) -> Any:
-        by_hand = (body or {}).get("by_hand", False) if isinstance(body, dict | None) else None
-        if not isinstance(by_hand, bool):
-            raise Invalid(reason=f"by_hand={by_hand!r}: write true or false")
-        payload = {"address": pci_address(address), "by_hand": by_hand}
-        with services.database.read() as conn:
+@router.get("/devices", dependencies=[needs("jetbridge:devices:list")])
+def devices(
+    services: ServicesOf,
+    context: ContextOf,
+    host: str | None = None,
+    status: str | None = None,
+    server: str | None = None,
+) -> Any:
+    if status is not None and status not in {*Status, *Condition}:
+        raise Invalid(reason=f"status={status!r}: use {', '.join([*Status, *Condition])}")
+    owner = None if server is None else find_server(services, context, server).uuid
+    with services.database.read() as conn:
+        if host is not None:
             compute_nodes.of_host(conn, host)
-        return services.bus.call(context, "compute", "clean_device", payload, source="api", server=host)
+        found = pci_devices.listing(
+            conn,
+            host=host,
+            status=Status(status) if status in set(Status) else None,
+            condition=Condition(status) if status in set(Condition) else None,  # shown beside the status
+            instance_uuid=owner,
+        )
+        last = cleanings.last(conn, {each.device.compute_node_id for each in found})
+    return {
+        "devices": [device_view(each, last.get((each.device.compute_node_id, each.device.address))) for each in found]
+    }
 
-    @routes.get("/pools", dependencies=[needs("jetbridge:devices:list")])
-    def list_pools(context: ContextOf, host: str | None = None) -> Any:
-        with services.database.read() as conn:
-            nodes = _by_name(compute_nodes.listing(conn)) if host is None else [compute_nodes.of_host(conn, host)]
-            found = pools.by_node(conn, [node.id for node in nodes])
-            unowned = pci_devices.listing(conn, host=host, status=Status.AVAILABLE, condition=Condition.OK)
-        # A used one-time-use device is reserved only in Placement. The stored pools still include it, so omit it here.
-        reserved = {(each.host, each.device.address) for each in unowned if _state(each.device) == Condition.CLEANING}
-        free = ((node, pool) for node in nodes for pool in found.get(node.id, ()))
-        return {
-            "pools": [pool_view(node.host, pool) for node, pool in free if (node.host, pool.address) not in reserved]
-        }
+
+@router.post("/hosts/{host}/devices/{address}/clean", dependencies=[needs("jetbridge:devices:clean")])
+def clean(
+    services: ServicesOf, context: ContextOf, host: str, address: str, body: Annotated[Any, Body()] = None
+) -> Any:
+    by_hand = (body or {}).get("by_hand", False) if isinstance(body, dict | None) else None
+    if not isinstance(by_hand, bool):
+        raise Invalid(reason=f"by_hand={by_hand!r}: write true or false")
+    payload = {"address": pci_address(address), "by_hand": by_hand}
+    with services.database.read() as conn:
+        compute_nodes.of_host(conn, host)
+    return services.bus.call(context, "compute", "clean_device", payload, source="api", server=host)
+
+
+@router.get("/pools", dependencies=[needs("jetbridge:devices:list")])
+def list_pools(services: ServicesOf, context: ContextOf, host: str | None = None) -> Any:
+    with services.database.read() as conn:
+        nodes = _by_name(compute_nodes.listing(conn)) if host is None else [compute_nodes.of_host(conn, host)]
+        found = pools.by_node(conn, [node.id for node in nodes])
+        unowned = pci_devices.listing(conn, host=host, status=Status.AVAILABLE, condition=Condition.OK)
+    # A used one-time-use device is reserved only in Placement. The stored pools still include it, so omit it here.
+    reserved = {(each.host, each.device.address) for each in unowned if _state(each.device) == Condition.CLEANING}
+    free = ((node, pool) for node in nodes for pool in found.get(node.id, ()))
+    return {"pools": [pool_view(node.host, pool) for node, pool in free if (node.host, pool.address) not in reserved]}
 
 
 def pci_address(text: str) -> str:
@@ -153,17 +148,17 @@ def pci_address(text: str) -> str:
         ) from None
 
 
-def _add_actions(routes: APIRouter, services: ApiServices) -> None:
-    @routes.get("/scan", dependencies=[needs("jetbridge:hosts:scan")])
-    def scan(context: ContextOf, host: str) -> Any:
-        with services.database.read() as conn:
-            compute_nodes.of_host(conn, host)
-        reply = services.bus.call(context, "compute", "scan", {}, source="api", server=host, timeout=SCAN_SECONDS)
-        return {"host": host, **reply}
+@router.get("/scan", dependencies=[needs("jetbridge:hosts:scan")])
+def scan(services: ServicesOf, context: ContextOf, host: str) -> Any:
+    with services.database.read() as conn:
+        compute_nodes.of_host(conn, host)
+    reply = services.bus.call(context, "compute", "scan", {}, source="api", server=host, timeout=SCAN_SECONDS)
+    return {"host": host, **reply}
 
-    @routes.post("/fleet/reload", dependencies=[needs("jetbridge:fleet:reload")])
-    def reload(context: ContextOf) -> Any:
-        return reload_fleet(context, services)
+
+@router.post("/fleet/reload", dependencies=[needs("jetbridge:fleet:reload")])
+def reload(services: ServicesOf, context: ContextOf) -> Any:
+    return reload_fleet(context, services)
 
 
 def reload_fleet(context: RequestContext, services: ApiServices) -> dict[str, list[str]]:

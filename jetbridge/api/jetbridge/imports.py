@@ -30,7 +30,6 @@ from jetbridge.api.jetbridge.diagnosis import try_schedule
 from jetbridge.api.jetbridge.import_plan import ImportOptions, ImportPlan
 from jetbridge.api.microversions import MAXIMUM
 from jetbridge.api.policy import needs
-from jetbridge.api.services import ApiServices
 from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import imported_images, servers, shelved_firmware
 from jetbridge.db import volumes as volume_rows
@@ -51,31 +50,29 @@ IDLE_SECONDS = 120.0
 _HEARTBEAT_SECONDS = 30.0
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
-    threads = anyio.CapacityLimiter(limits.IMPORTS.maximum)  # uploads must not take the threads of other requests
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-    @routes.post("/imports", dependencies=[needs("jetbridge:servers:import")])
-    async def create(
-        request: Request,
-        call: ComputeCall,
-        name: str | None = None,
-        flavor: str | None = None,
-        network: Annotated[list[str], Query(max_length=limits.NICS.maximum)] = [],  # noqa: B006
-        key_name: str | None = None,
-        check: bool = False,
-        share: Annotated[list[str], Query(max_length=limits.SHARES.maximum)] = [],  # noqa: B006
-    ) -> Any:
-        """Import a server. With ``check``, only validate: the body then needs just the start of the file."""
-        if not threads.available_tokens:
-            raise ServiceUnavailable(reason=f"{limits.IMPORTS.maximum} imports are running. Retry when one has ended")
-        options = ImportOptions(name, flavor, network, key_name, share)
-        work = partial(
-            _import, replace(call, version=MAXIMUM), _read_from_thread(merged_chunks(request.stream())), options, check
-        )
-        return {"import": await anyio.to_thread.run_sync(work, limiter=threads)}
 
-    return routes
+@router.post("/imports", dependencies=[needs("jetbridge:servers:import")])
+async def create(
+    request: Request,
+    call: ComputeCall,
+    name: str | None = None,
+    flavor: str | None = None,
+    network: Annotated[list[str], Query(max_length=limits.NICS.maximum)] = [],  # noqa: B006
+    key_name: str | None = None,
+    check: bool = False,
+    share: Annotated[list[str], Query(max_length=limits.SHARES.maximum)] = [],  # noqa: B006
+) -> Any:
+    """Import a server. With ``check``, only validate: the body then needs just the start of the file."""
+    threads = call.services.import_threads
+    if not threads.available_tokens:
+        raise ServiceUnavailable(reason=f"{limits.IMPORTS.maximum} imports are running. Retry when one has ended")
+    options = ImportOptions(name, flavor, network, key_name, share)
+    work = partial(
+        _import, replace(call, version=MAXIMUM), _read_from_thread(merged_chunks(request.stream())), options, check
+    )
+    return {"import": await anyio.to_thread.run_sync(work, limiter=threads)}
 
 
 def _read_from_thread(stream: AsyncIterator[bytes]) -> Iterator[bytes]:

@@ -14,12 +14,11 @@ from pydantic import AfterValidator, Field
 
 from jetbridge import __version__
 from jetbridge.api.agents import SOURCE
-from jetbridge.api.call import ContextOf
+from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
-from jetbridge.api.services import ApiServices
 from jetbridge.db import host_credentials
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
@@ -39,39 +38,38 @@ class NewToken(Body):
     addresses: Annotated[tuple[Annotated[str, AfterValidator(checked_address)], ...], Field(max_length=64)] = ()
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=f"{PREFIX}/hosts/{{host}}", include_in_schema=False)
+router = APIRouter(prefix=f"{PREFIX}/hosts/{{host}}", include_in_schema=False)
 
-    @routes.post("/token", dependencies=[needs("jetbridge:hosts:token")])
-    def token(host: Name, body: NewToken, context: ContextOf) -> Any:
-        seconds = parse_duration(body.expires_in)
-        if seconds is None or seconds > MAX_TOKEN_SECONDS:
-            raise Invalid(f"Invalid expires_in {body.expires_in!r}: write a duration such as 30m or 8h, of at most 7d.")
-        listener = services.bus.call(context, "conductor", "accept_hosts", {"host": host}, source=SOURCE)
-        issued = JoinToken(
-            host=host,
-            addresses=body.addresses or listener["addresses"],
-            fingerprint=fingerprint(listener["certificate"]),
-            secret=secrets.token_urlsafe(24),
-        )
-        expires_at = utcnow() + timedelta(seconds=seconds)
 
-        def write(conn: Connection) -> bool:
-            host_credentials.issue(conn, host, digest(issued.secret), expires_at)
-            return host in service_rows.computes(conn, [host])
+@router.post("/token", dependencies=[needs("jetbridge:hosts:token")])
+def token(services: ServicesOf, host: Name, body: NewToken, context: ContextOf) -> Any:
+    seconds = parse_duration(body.expires_in)
+    if seconds is None or seconds > MAX_TOKEN_SECONDS:
+        raise Invalid(f"Invalid expires_in {body.expires_in!r}: write a duration such as 30m or 8h, of at most 7d.")
+    listener = services.bus.call(context, "conductor", "accept_hosts", {"host": host}, source=SOURCE)
+    issued = JoinToken(
+        host=host,
+        addresses=body.addresses or listener["addresses"],
+        fingerprint=fingerprint(listener["certificate"]),
+        secret=secrets.token_urlsafe(24),
+    )
+    expires_at = utcnow() + timedelta(seconds=seconds)
 
-        exists = services.database.write(write)
-        logger.info("[%s] User %s issued a join token for host %s", context.request_id, context.user, host)
-        view = {"host": host, "addresses": issued.addresses, "expires_at": timestamp(expires_at), "host_exists": exists}
-        return {"token": issued.encode(), **view}
+    def write(conn: Connection) -> bool:
+        host_credentials.issue(conn, host, digest(issued.secret), expires_at)
+        return host in service_rows.computes(conn, [host])
 
-    @routes.delete("/credential", status_code=204, dependencies=[needs("jetbridge:hosts:revoke")])
-    def revoke(host: Name, context: ContextOf) -> None:
-        if not services.database.write(partial(host_credentials.revoke, host=host)):
-            raise NotFound(f"Host {host} has no credential or token to revoke.")
-        logger.info("[%s] User %s revoked the access of host %s", context.request_id, context.user, host)
+    exists = services.database.write(write)
+    logger.info("[%s] User %s issued a join token for host %s", context.request_id, context.user, host)
+    view = {"host": host, "addresses": issued.addresses, "expires_at": timestamp(expires_at), "host_exists": exists}
+    return {"token": issued.encode(), **view}
 
-    return routes
+
+@router.delete("/credential", status_code=204, dependencies=[needs("jetbridge:hosts:revoke")])
+def revoke(services: ServicesOf, host: Name, context: ContextOf) -> None:
+    if not services.database.write(partial(host_credentials.revoke, host=host)):
+        raise NotFound(f"Host {host} has no credential or token to revoke.")
+    logger.info("[%s] User %s revoked the access of host %s", context.request_id, context.user, host)
 
 
 def summary(conn: Connection) -> dict[str, Any]:

@@ -14,7 +14,6 @@ from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.capacity import requested_devices
 from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.policy import needs
-from jetbridge.api.services import ApiServices
 from jetbridge.db import queue
 from jetbridge.db.connection import Connection
 from jetbridge.db.queue import QueuedRequest
@@ -23,38 +22,36 @@ from jetbridge.model.operation import Operation
 from jetbridge.rpc.replies import QueuePlace
 from jetbridge.steps import waiting, workflows
 
+router = APIRouter(prefix=f"{PREFIX}/queue", include_in_schema=False)
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=f"{PREFIX}/queue", include_in_schema=False)
 
-    @routes.get("", dependencies=[needs("jetbridge:queue:list")])
-    def index(call: ComputeCall, names: NamesOf) -> Any:
-        with services.database.read() as conn:
-            listed = queue.listing(conn, call.context.project_scope)
-        reply = services.bus.call(call.context, "scheduler", "forecast_queue", {}, source=SOURCE) if listed else {}
-        positions = {each["server"]: (number, each) for number, each in enumerate(reply.get("waiting", ()), start=1)}
-        views = [_view(each, names, *positions.get(each.spec.instance_uuid, (None, None))) for each in listed]
-        return {"queue": sorted(views, key=lambda view: view["position"] or 0)}
+@router.get("", dependencies=[needs("jetbridge:queue:list")])
+def index(call: ComputeCall, names: NamesOf) -> Any:
+    with call.services.database.read() as conn:
+        listed = queue.listing(conn, call.context.project_scope)
+    reply = call.services.bus.call(call.context, "scheduler", "forecast_queue", {}, source=SOURCE) if listed else {}
+    positions = {each["server"]: (number, each) for number, each in enumerate(reply.get("waiting", ()), start=1)}
+    views = [_view(each, names, *positions.get(each.spec.instance_uuid, (None, None))) for each in listed]
+    return {"queue": sorted(views, key=lambda view: view["position"] or 0)}
 
-    @routes.delete("/{key}", status_code=204, dependencies=[needs("jetbridge:queue:cancel")])
-    def cancel(key: str, call: ComputeCall) -> Response:
-        uuid = find_server(services, call.context, key).uuid
 
-        def write(conn: Connection) -> Operation:
-            server = find(call, uuid, conn)
-            refuse_locked(call, server)
-            entry, error = queue.of_server(conn, uuid), WaitEnded(reason="it was cancelled.")
-            operation = waiting.give_up(conn, uuid, entry.operation_id, error) if entry else None
-            if operation is None:
-                raise Conflict(
-                    f"Server {server.display_name} does not wait for devices. `jetbridge queue` lists those that do."
-                )
-            return operation
+@router.delete("/{key}", status_code=204, dependencies=[needs("jetbridge:queue:cancel")])
+def cancel(key: str, call: ComputeCall) -> Response:
+    uuid = find_server(call.services, call.context, key).uuid
 
-        workflows.announce(services.bus, call.context, services.database.write(write), SOURCE)
-        return Response(status_code=204)
+    def write(conn: Connection) -> Operation:
+        server = find(call, uuid, conn)
+        refuse_locked(call, server)
+        entry, error = queue.of_server(conn, uuid), WaitEnded(reason="it was cancelled.")
+        operation = waiting.give_up(conn, uuid, entry.operation_id, error) if entry else None
+        if operation is None:
+            raise Conflict(
+                f"Server {server.display_name} does not wait for devices. `jetbridge queue` lists those that do."
+            )
+        return operation
 
-    return routes
+    workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)
+    return Response(status_code=204)
 
 
 def _view(listed: QueuedRequest, names: Names, position: int | None, place: QueuePlace | None) -> dict[str, Any]:

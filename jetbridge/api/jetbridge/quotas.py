@@ -9,7 +9,7 @@ from typing import Any
 
 from fastapi import APIRouter
 
-from jetbridge.api.call import ComputeCall
+from jetbridge.api.call import ComputeCall, ServicesOf
 from jetbridge.api.compute.quota_sets import QuotaLimit
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX
@@ -50,35 +50,37 @@ class QuotaChanges(Body):
     limits: dict[Line, QuotaLimit | None]
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-    @routes.get("/quotas", dependencies=[needs(SHOW)])
-    def own(call: ComputeCall, names: NamesOf) -> Any:
-        return _of_project(services, names, call.context.project)
 
-    @routes.get("/quotas/{project}", dependencies=[needs(SHOW)])
-    def show(project: Line, call: ComputeCall, names: NamesOf) -> Any:
-        return _of_project(services, names, names.project_id(call, project))
+@router.get("/quotas", dependencies=[needs(SHOW)])
+def own(call: ComputeCall, names: NamesOf) -> Any:
+    return _of_project(call.services, names, call.context.project)
 
-    @routes.put("/quotas/{project}", dependencies=[needs(UPDATE)])
-    def update(project: Line, body: QuotaChanges, call: ComputeCall, names: NamesOf) -> Any:
-        project_id, changes = names.project_id(call, project), _resolved(services, body.limits)
-        services.database.write(lambda conn: db.set_limits(conn, project_id, changes))
-        return _of_project(services, names, project_id)
 
-    @routes.get("/default-quotas", dependencies=[needs("os_compute_api:os-quota-sets:defaults")])
-    def defaults() -> Any:
-        with services.database.read() as conn:
-            return {"quotas": _rows(services, conn, db.defaults(conn), None)}
+@router.get("/quotas/{project}", dependencies=[needs(SHOW)])
+def show(project: Line, call: ComputeCall, names: NamesOf) -> Any:
+    return _of_project(call.services, names, names.project_id(call, project))
 
-    @routes.put("/default-quotas", dependencies=[needs("os_compute_api:os-quota-class-sets:update")])
-    def update_defaults(body: QuotaChanges) -> Any:
-        changes = _resolved(services, body.limits)
-        services.database.write(lambda conn: db.set_defaults(conn, changes))
-        return defaults()
 
-    return routes
+@router.put("/quotas/{project}", dependencies=[needs(UPDATE)])
+def update(project: Line, body: QuotaChanges, call: ComputeCall, names: NamesOf) -> Any:
+    project_id, changes = names.project_id(call, project), _resolved(call.services, body.limits)
+    call.services.database.write(lambda conn: db.set_limits(conn, project_id, changes))
+    return _of_project(call.services, names, project_id)
+
+
+@router.get("/default-quotas", dependencies=[needs("os_compute_api:os-quota-sets:defaults")])
+def defaults(services: ServicesOf) -> Any:
+    with services.database.read() as conn:
+        return {"quotas": _rows(services, conn, db.defaults(conn), None)}
+
+
+@router.put("/default-quotas", dependencies=[needs("os_compute_api:os-quota-class-sets:update")])
+def update_defaults(services: ServicesOf, body: QuotaChanges) -> Any:
+    changes = _resolved(services, body.limits)
+    services.database.write(lambda conn: db.set_defaults(conn, changes))
+    return defaults(services)
 
 
 def _of_project(services: ApiServices, names: Names, project_id: str) -> dict[str, Any]:

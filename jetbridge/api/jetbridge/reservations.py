@@ -21,7 +21,6 @@ from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.diagnosis import find_flavor
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
-from jetbridge.api.services import ApiServices
 from jetbridge.api.times import parse_time
 from jetbridge.db import queue, quota_usage, request_specs, reservations, servers
 from jetbridge.db.clock import utcnow
@@ -55,49 +54,50 @@ class Creation(Body):
     reservation: NewReservation
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=f"{PREFIX}/reservations", include_in_schema=False)
+router = APIRouter(prefix=f"{PREFIX}/reservations", include_in_schema=False)
 
-    @routes.get("", dependencies=[needs(f"{RULE}list")])
-    def index(call: ComputeCall, names: NamesOf, ended: bool = False) -> Any:
-        project, (duration, advance) = call.context.project_scope, _member_limits(call)
-        with services.database.read() as conn:
-            found = {each.id: each for each in reservations.current(conn, utcnow(), project)}
-            if ended:
-                recent = reservations.recent(conn, project, len(found) + limits.ENDED_RESERVATIONS.maximum)
-                found |= {each.id: each for each in recent}
-            views = _views(call, conn, sorted(found.values(), key=lambda each: each.start))
-        return {
-            "reservations": [
-                {**view, "project_name": names.projects.get(view["project_id"], view["project_id"])} for view in views
-            ],
-            "enabled": services.settings.reservations_enabled,
-            "max_duration_seconds": duration,
-            "max_advance_seconds": advance,
-        }
 
-    @routes.post("", status_code=201, dependencies=[needs(f"{RULE}create")])
-    def create(body: Creation, call: ComputeCall) -> Any:
-        return _create(call, body.reservation)
+@router.get("", dependencies=[needs(f"{RULE}list")])
+def index(call: ComputeCall, names: NamesOf, ended: bool = False) -> Any:
+    project, (duration, advance) = call.context.project_scope, _member_limits(call)
+    with call.services.database.read() as conn:
+        found = {each.id: each for each in reservations.current(conn, utcnow(), project)}
+        if ended:
+            recent = reservations.recent(conn, project, len(found) + limits.ENDED_RESERVATIONS.maximum)
+            found |= {each.id: each for each in recent}
+        views = _views(call, conn, sorted(found.values(), key=lambda each: each.start))
+    return {
+        "reservations": [
+            {**view, "project_name": names.projects.get(view["project_id"], view["project_id"])} for view in views
+        ],
+        "enabled": call.services.settings.reservations_enabled,
+        "max_duration_seconds": duration,
+        "max_advance_seconds": advance,
+    }
 
-    @routes.get("/{key:path}", dependencies=[needs(f"{RULE}show")])
-    def show(key: str, call: ComputeCall) -> Any:
-        with services.database.read() as conn:
-            return {"reservation": _views(call, conn, [_find(call, conn, key)])[0]}
 
-    @routes.delete("/{key:path}", status_code=204, dependencies=[needs(f"{RULE}delete")])
-    def delete(key: str, call: ComputeCall) -> Response:
-        def cancel(conn: Connection) -> None:
-            queue.lock(conn)
-            reservations.cancel(conn, _find(call, conn, key).id, utcnow())
+@router.post("", status_code=201, dependencies=[needs(f"{RULE}create")])
+def create(body: Creation, call: ComputeCall) -> Any:
+    return _create(call, body.reservation)
 
-        services.database.write(cancel)
-        reservation_ends.release_servers(services.database, services.bus, services.settings, "api")
-        with suppress(JetbridgeError):  # the scheduler's periodic pass serves the queue too
-            services.bus.cast(call.context, "scheduler", "serve_queue", {}, source="api")
-        return Response(status_code=204)
 
-    return routes
+@router.get("/{key:path}", dependencies=[needs(f"{RULE}show")])
+def show(key: str, call: ComputeCall) -> Any:
+    with call.services.database.read() as conn:
+        return {"reservation": _views(call, conn, [_find(call, conn, key)])[0]}
+
+
+@router.delete("/{key:path}", status_code=204, dependencies=[needs(f"{RULE}delete")])
+def delete(key: str, call: ComputeCall) -> Response:
+    def cancel(conn: Connection) -> None:
+        queue.lock(conn)
+        reservations.cancel(conn, _find(call, conn, key).id, utcnow())
+
+    call.services.database.write(cancel)
+    reservation_ends.release_servers(call.services.database, call.services.bus, call.services.settings, "api")
+    with suppress(JetbridgeError):  # the scheduler's periodic pass serves the queue too
+        call.services.bus.cast(call.context, "scheduler", "serve_queue", {}, source="api")
+    return Response(status_code=204)
 
 
 def _create(call: Call, new: NewReservation) -> Any:

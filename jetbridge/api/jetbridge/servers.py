@@ -10,7 +10,7 @@ from fastapi import APIRouter
 from jetbridge.api import policy
 from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.advice import advice_while_waiting
-from jetbridge.api.call import ContextOf
+from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.compute.extra_specs import ineffective_spec_warnings
 from jetbridge.api.compute.flavor_resources import unattached_devices
 from jetbridge.api.host_names import SHOW_HOST, visible_faults
@@ -27,98 +27,97 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
 from jetbridge.model.span import Span
 
+router = APIRouter(prefix=f"{PREFIX}/servers", include_in_schema=False)
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=f"{PREFIX}/servers", include_in_schema=False)
 
-    def views(context: RequestContext, found: list[Server]) -> list[dict[str, Any]]:
-        ids = [server.uuid for server in found]
-        with services.database.read() as conn:
-            devices = kinds.of_servers(conn, ids)
-            failed = [server for server in found if server.vm_state == "error" or server.paused_on_full_disk]
-            reasons = visible_faults(conn, context, failed)
-        return [
-            server_view(
-                server,
-                devices[server.uuid],
-                reasons[server.uuid].message if server.uuid in reasons else None,
-                admin=policy.allowed(context, SHOW_HOST),
-            )
-            for server in found
+def views(services: ApiServices, context: RequestContext, found: list[Server]) -> list[dict[str, Any]]:
+    ids = [server.uuid for server in found]
+    with services.database.read() as conn:
+        devices = kinds.of_servers(conn, ids)
+        failed = [server for server in found if server.vm_state == "error" or server.paused_on_full_disk]
+        reasons = visible_faults(conn, context, failed)
+    return [
+        server_view(
+            server,
+            devices[server.uuid],
+            reasons[server.uuid].message if server.uuid in reasons else None,
+            admin=policy.allowed(context, SHOW_HOST),
+        )
+        for server in found
+    ]
+
+
+@router.get("", dependencies=[needs("jetbridge:servers:list")])
+def index(services: ServicesOf, context: ContextOf, host: str | None = None) -> Any:
+    project = context.project_scope
+    if host is not None:
+        policy.require(context, SHOW_HOST)
+    with services.database.read() as conn:
+        found = rows.find(conn, ServerFilter(project_id=project, host=host, deleted=False))
+    return {"servers": views(services, context, list(found))}
+
+
+@router.get("/{key}", dependencies=[needs("jetbridge:servers:show")])
+def show(services: ServicesOf, key: str, context: ContextOf) -> Any:
+    return {"server": views(services, context, [find_server(services, context, key)])[0]}
+
+
+@router.get("/{key}/xml", dependencies=[needs("jetbridge:servers:xml")])
+def xml(services: ServicesOf, key: str, context: ContextOf) -> Any:
+    server = find_server(services, context, key)
+    if server.host is None:
+        raise Conflict(
+            f"Server {server.uuid} is on no host, so it has no domain XML: `jetbridge explain {server.uuid}` tells why"
+        )
+    payload = {"server_uuid": server.uuid}
+    reply = services.bus.call(context, "compute", "domain_xml", payload, source="api", server=server.host)
+    return {"server": server.uuid, "host": server.host, "domain": server.domain_name, "xml": reply["xml"]}
+
+
+@router.get("/{key}/verdicts", dependencies=[needs("jetbridge:servers:explain")])
+def explanations(services: ServicesOf, key: str, context: ContextOf) -> Any:
+    server = find_server(services, context, key, deleted_too=True)
+    with services.database.read() as conn:
+        stored = verdicts.of_server(conn, server.uuid)
+        fault = visible_faults(conn, context, [server]).get(server.uuid)
+        warnings = [
+            *ineffective_spec_warnings(server.flavor.extra_specs),
+            *unattached_devices(conn, services.aliases, server.flavor),
         ]
+        entry = queue.of_server(conn, server.uuid)
+        waits = []
+        if entry and entry.since and entry.parked:
+            holders = advice_while_waiting(conn, context, queue.request(conn, server.uuid)[0])
+            waits = ["it waits for devices: see `jetbridge queue`", *filter(None, [holders])]
+    return {
+        "server": server.uuid,
+        "name": server.display_name,
+        "vm_state": server.vm_state.value,
+        "host": server.host if policy.allowed(context, SHOW_HOST) else None,
+        "fault": fault.message if fault else None,
+        "details": fault.details if fault and policy.allowed(context, SHOW_HOST) else None,
+        "warnings": [*waits, *(f"flavor {server.flavor.name}: {text}" for text in warnings)],
+        "verdicts": [
+            verdict_view(each, admin=policy.allowed(context, SHOW_HOST), shown=partial(hide_admin_commands, context))
+            for each in stored
+        ],
+    }
 
-    @routes.get("", dependencies=[needs("jetbridge:servers:list")])
-    def index(context: ContextOf, host: str | None = None) -> Any:
-        project = context.project_scope
-        if host is not None:
-            policy.require(context, SHOW_HOST)
-        with services.database.read() as conn:
-            found = rows.find(conn, ServerFilter(project_id=project, host=host, deleted=False))
-        return {"servers": views(context, list(found))}
 
-    @routes.get("/{key}", dependencies=[needs("jetbridge:servers:show")])
-    def show(key: str, context: ContextOf) -> Any:
-        return {"server": views(context, [find_server(services, context, key)])[0]}
-
-    @routes.get("/{key}/xml", dependencies=[needs("jetbridge:servers:xml")])
-    def xml(key: str, context: ContextOf) -> Any:
-        server = find_server(services, context, key)
-        if server.host is None:
-            raise Conflict(
-                f"Server {server.uuid} is on no host, so it has no domain XML: `jetbridge explain {server.uuid}`"
-                " tells why"
-            )
-        payload = {"server_uuid": server.uuid}
-        reply = services.bus.call(context, "compute", "domain_xml", payload, source="api", server=server.host)
-        return {"server": server.uuid, "host": server.host, "domain": server.domain_name, "xml": reply["xml"]}
-
-    @routes.get("/{key}/verdicts", dependencies=[needs("jetbridge:servers:explain")])
-    def explanations(key: str, context: ContextOf) -> Any:
-        server = find_server(services, context, key, deleted_too=True)
-        with services.database.read() as conn:
-            stored = verdicts.of_server(conn, server.uuid)
-            fault = visible_faults(conn, context, [server]).get(server.uuid)
-            warnings = [
-                *ineffective_spec_warnings(server.flavor.extra_specs),
-                *unattached_devices(conn, services.aliases, server.flavor),
-            ]
-            entry = queue.of_server(conn, server.uuid)
-            waits = []
-            if entry and entry.since and entry.parked:
-                holders = advice_while_waiting(conn, context, queue.request(conn, server.uuid)[0])
-                waits = ["it waits for devices: see `jetbridge queue`", *filter(None, [holders])]
-        return {
-            "server": server.uuid,
-            "name": server.display_name,
-            "vm_state": server.vm_state.value,
-            "host": server.host if policy.allowed(context, SHOW_HOST) else None,
-            "fault": fault.message if fault else None,
-            "details": fault.details if fault and policy.allowed(context, SHOW_HOST) else None,
-            "warnings": [*waits, *(f"flavor {server.flavor.name}: {text}" for text in warnings)],
-            "verdicts": [
-                verdict_view(
-                    each, admin=policy.allowed(context, SHOW_HOST), shown=partial(hide_admin_commands, context)
-                )
-                for each in stored
-            ],
-        }
-
-    @routes.get("/{key}/journey", dependencies=[needs("jetbridge:servers:journey")])
-    def journey(key: str, context: ContextOf) -> Any:
-        """List the requests that involved the server, oldest first, each with its spans."""
-        server = find_server(services, context, key, deleted_too=True)
-        services.flush_spans()
-        with services.database.read() as conn:
-            request_ids = {*spans.requests_about(conn, server.uuid), server.request_id or ""}
-            found = spans.of_requests(conn, request_ids)
-        by_request: dict[str, list[Span]] = {}
-        for span in found:
-            by_request.setdefault(str(span.request_id), []).append(span)
-        traces = {request_id: steps(request_spans, server.uuid) for request_id, request_spans in by_request.items()}
-        return {
-            "server": server.uuid,
-            "name": server.display_name,
-            "requests": [journey_view(request_id, trace) for request_id, trace in traces.items()],
-        }
-
-    return routes
+@router.get("/{key}/journey", dependencies=[needs("jetbridge:servers:journey")])
+def journey(services: ServicesOf, key: str, context: ContextOf) -> Any:
+    """List the requests that involved the server, oldest first, each with its spans."""
+    server = find_server(services, context, key, deleted_too=True)
+    services.flush_spans()
+    with services.database.read() as conn:
+        request_ids = {*spans.requests_about(conn, server.uuid), server.request_id or ""}
+        found = spans.of_requests(conn, request_ids)
+    by_request: dict[str, list[Span]] = {}
+    for span in found:
+        by_request.setdefault(str(span.request_id), []).append(span)
+    traces = {request_id: steps(request_spans, server.uuid) for request_id, request_spans in by_request.items()}
+    return {
+        "server": server.uuid,
+        "name": server.display_name,
+        "requests": [journey_view(request_id, trace) for request_id, trace in traces.items()],
+    }

@@ -10,7 +10,7 @@ from typing import Any
 from fastapi import APIRouter
 
 from jetbridge import __version__
-from jetbridge.api.call import ContextOf
+from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.jetbridge import drain, joining, space
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
@@ -24,58 +24,57 @@ from jetbridge.model.context import RequestContext
 RESOURCES = ("audit", "devices", "fleet/reload", "hosts", "pools", "scan", "servers", "status")
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-    @routes.get("")
-    def version() -> Any:
-        return {"name": "jetbridge", "version": __version__, "api": "v1", "resources": list(RESOURCES)}
 
-    @routes.get("/status", dependencies=[needs("jetbridge:status")])
-    def status(context: ContextOf) -> Any:
-        now, down_time = utcnow(), services.settings.service_down_time
-        cutoff = now - timedelta(seconds=down_time)
-        with services.database.read() as conn:
-            drains = [drain.view(conn, each) for each in operations.unfinished(conn) if each.kind == "drain"]
-            fleet = fleet_health.read(conn, cutoff)
-            other_devices = inventory.other_devices(inventory.by_host(conn, now, down_time))
-            control_services = service_rows.control_services(conn)
-            versions = _versions(*service_rows.versions(conn, cutoff))
-            links = joining.summary(conn)
-            disks = space.summary(services, conn)
-            states = servers.counts_by_state(conn)
-        has_scheduler = any(row.topic == "scheduler" and row.is_alive(now, down_time) for row in control_services)
-        return {
-            "version": __version__,
-            **versions,
-            "database": services.database.shown_url,
-            "hosts": {"up": fleet.up, "down": fleet.hosts - fleet.up, "not_reported": fleet.hosts - fleet.reported},
-            "placement": _placement(services, context, fleet.reported, fleet.hosts),
-            "services": [
-                {
-                    "binary": row.binary,
-                    "host": row.host,
-                    "state": "up" if row.is_alive(now, down_time) else "down",
-                    "last_seen_up": f"{row.last_seen_up.isoformat()}Z" if row.last_seen_up else None,
-                }
-                for row in control_services
-            ],
-            "links": links,
-            "space": disks,
-            "drains": drains,
-            "paused_on_full_disk": fleet.paused_on_full_disk,
-            "report_errors": fleet.report_errors,
-            "probe_errors": fleet.probe_errors,
-            "devices": dict(sorted(fleet.devices.items())),
-            "other_devices": other_devices,
-            "devices_of_down_hosts": fleet.conditions.total() - fleet.devices.total(),
-            "conditions": dict(sorted(fleet.conditions.items())),
-            "servers": {state.value: count for state, count in sorted(states.items())},
-            "filters": _filters(services, context) if has_scheduler else None,
-            "aliases": sorted(services.aliases),
-        }
+@router.get("")
+def version() -> Any:
+    return {"name": "jetbridge", "version": __version__, "api": "v1", "resources": list(RESOURCES)}
 
-    return routes
+
+@router.get("/status", dependencies=[needs("jetbridge:status")])
+def status(services: ServicesOf, context: ContextOf) -> Any:
+    now, down_time = utcnow(), services.settings.service_down_time
+    cutoff = now - timedelta(seconds=down_time)
+    with services.database.read() as conn:
+        drains = [drain.view(conn, each) for each in operations.unfinished(conn) if each.kind == "drain"]
+        fleet = fleet_health.read(conn, cutoff)
+        other_devices = inventory.other_devices(inventory.by_host(conn, now, down_time))
+        control_services = service_rows.control_services(conn)
+        versions = _versions(*service_rows.versions(conn, cutoff))
+        links = joining.summary(conn)
+        disks = space.summary(services, conn)
+        states = servers.counts_by_state(conn)
+    has_scheduler = any(row.topic == "scheduler" and row.is_alive(now, down_time) for row in control_services)
+    return {
+        "version": __version__,
+        **versions,
+        "database": services.database.shown_url,
+        "hosts": {"up": fleet.up, "down": fleet.hosts - fleet.up, "not_reported": fleet.hosts - fleet.reported},
+        "placement": _placement(services, context, fleet.reported, fleet.hosts),
+        "services": [
+            {
+                "binary": row.binary,
+                "host": row.host,
+                "state": "up" if row.is_alive(now, down_time) else "down",
+                "last_seen_up": f"{row.last_seen_up.isoformat()}Z" if row.last_seen_up else None,
+            }
+            for row in control_services
+        ],
+        "links": links,
+        "space": disks,
+        "drains": drains,
+        "paused_on_full_disk": fleet.paused_on_full_disk,
+        "report_errors": fleet.report_errors,
+        "probe_errors": fleet.probe_errors,
+        "devices": dict(sorted(fleet.devices.items())),
+        "other_devices": other_devices,
+        "devices_of_down_hosts": fleet.conditions.total() - fleet.devices.total(),
+        "conditions": dict(sorted(fleet.conditions.items())),
+        "servers": {state.value: count for state, count in sorted(states.items())},
+        "filters": _filters(services, context) if has_scheduler else None,
+        "aliases": sorted(services.aliases),
+    }
 
 
 def _versions(same_version: int, others: Sequence[service_rows.Service]) -> dict[str, Any]:

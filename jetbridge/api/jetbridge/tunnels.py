@@ -13,7 +13,6 @@ from jetbridge.api.console_proxy import TUNNEL_RULE, require_running
 from jetbridge.api.fields import Body
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
-from jetbridge.api.services import ApiServices
 from jetbridge.errors import Forbidden
 from jetbridge.model.console import ConsoleKind
 from jetbridge.network.tunnels import tunnel_nics
@@ -23,24 +22,22 @@ class NewTunnel(Body):
     port: Annotated[int, Field(strict=True, ge=1, le=65535)]
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-    @routes.post("/servers/{key}/tunnels", dependencies=[needs(TUNNEL_RULE)])
-    def create(key: str, body: NewTunnel, call: ComputeCall) -> Any:
-        """Issue a tunnel URL, which opens any number of connections until it expires.
 
-        ``path`` is relative to the API.
-        """
-        server = find_server(services, call.context, key)
-        try:
-            call.require_owner(server.project_id, server.user_id)
-        except Forbidden as error:
-            if server.project_id == call.context.project:
-                raise
-            raise Forbidden(f"{error.message} The server is in another project: use its console instead.") from None
-        tunnel_nics(server, neutron=services.neutron is not None)
-        require_running(server)
-        return {"tunnel": {"server": server.uuid, "path": issue_ticket(call, server, ConsoleKind.TUNNEL, body.port)}}
+@router.post("/servers/{key}/tunnels", dependencies=[needs(TUNNEL_RULE)])
+def create(key: str, body: NewTunnel, call: ComputeCall) -> Any:
+    """Issue a tunnel URL, which opens any number of connections until it expires.
 
-    return routes
+    ``path`` is relative to the API.
+    """
+    server = find_server(call.services, call.context, key)
+    try:
+        call.require_owner(server.project_id, server.user_id)
+    except Forbidden as error:
+        if server.project_id == call.context.project:
+            raise
+        raise Forbidden(f"{error.message} The server is in another project: use its console instead.") from None
+    tunnel_nics(server, neutron=call.services.neutron is not None)
+    require_running(server)
+    return {"tunnel": {"server": server.uuid, "path": issue_ticket(call, server, ConsoleKind.TUNNEL, body.port)}}

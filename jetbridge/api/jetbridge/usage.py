@@ -13,7 +13,6 @@ from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
-from jetbridge.api.services import ApiServices
 from jetbridge.api.times import parse_time
 from jetbridge.db import holdings
 from jetbridge.db.clock import utcnow
@@ -21,45 +20,42 @@ from jetbridge.db.holdings import Holding
 from jetbridge.errors import Invalid
 from jetbridge.quota.device_hours import GROUPINGS, device_hours
 
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-    @routes.get("/usage", dependencies=[needs("jetbridge:usage")])
-    def usage(
-        call: ComputeCall,
-        names: NamesOf,
-        start: str | None = None,
-        end: str | None = None,
-        by: str = "project,user,model",
-        project: str | None = None,
-    ) -> Any:
-        groupings, (period_start, period_end) = _groupings(by), _period(start, end)
-        if project:
-            scope: str | None = names.project_id(call, project)
-        else:
-            scope = None if call.allowed("jetbridge:usage:all_projects") else call.context.project
-        servers: dict[str, str] = {}
-        with services.database.read() as conn:
-            found = holdings.in_period(conn, period_start, period_end, scope)
-            hours = device_hours(
-                _collect_server_names(found, servers) if "server" in groupings else found,
-                period_start,
-                period_end,
-                groupings,
-            )
-        names_by_grouping = {"project": names.projects, "user": names.users, "server": servers}
-        rows = []
-        for key, value in hours.items():
-            row: dict[str, Any] = dict(zip(groupings, key, strict=True))
-            for name in filter(names_by_grouping.__contains__, groupings):
-                row |= {f"{name}_id": row[name], name: names_by_grouping[name].get(row[name], row[name])}
-            rows.append({**row, "device_hours": value})
-        rows.sort(key=lambda row: [row[name] for name in groupings])
-        period = {"start": timestamp(period_start), "end": timestamp(period_end)}
-        return {**period, "by": groupings, "total_hours": sum(hours.values()), "rows": rows}
-
-    return routes
+@router.get("/usage", dependencies=[needs("jetbridge:usage")])
+def usage(
+    call: ComputeCall,
+    names: NamesOf,
+    start: str | None = None,
+    end: str | None = None,
+    by: str = "project,user,model",
+    project: str | None = None,
+) -> Any:
+    groupings, (period_start, period_end) = _groupings(by), _period(start, end)
+    if project:
+        scope: str | None = names.project_id(call, project)
+    else:
+        scope = None if call.allowed("jetbridge:usage:all_projects") else call.context.project
+    servers: dict[str, str] = {}
+    with call.services.database.read() as conn:
+        found = holdings.in_period(conn, period_start, period_end, scope)
+        hours = device_hours(
+            _collect_server_names(found, servers) if "server" in groupings else found,
+            period_start,
+            period_end,
+            groupings,
+        )
+    names_by_grouping = {"project": names.projects, "user": names.users, "server": servers}
+    rows = []
+    for key, value in hours.items():
+        row: dict[str, Any] = dict(zip(groupings, key, strict=True))
+        for name in filter(names_by_grouping.__contains__, groupings):
+            row |= {f"{name}_id": row[name], name: names_by_grouping[name].get(row[name], row[name])}
+        rows.append({**row, "device_hours": value})
+    rows.sort(key=lambda row: [row[name] for name in groupings])
+    period = {"start": timestamp(period_start), "end": timestamp(period_end)}
+    return {**period, "by": groupings, "total_hours": sum(hours.values()), "rows": rows}
 
 
 def _collect_server_names(found: Iterable[Holding], names: dict[str, str]) -> Iterator[Holding]:

@@ -9,6 +9,7 @@ from fastapi import APIRouter, Request
 from pydantic import Field
 
 from jetbridge import limits
+from jetbridge.api.call import ServicesOf
 from jetbridge.api.fields import Body, Line, Name, Positive, Text
 from jetbridge.api.identity.routes import AuthenticatorOf, PrincipalOf
 from jetbridge.api.jetbridge.access import PREFIX
@@ -46,70 +47,77 @@ class Redemption(Body):
     password: Text
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
-    settings = services.settings
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-    def invited(request: Request, directory: UserDirectory, key: str, hours: int) -> dict[str, Any]:
-        account, secret = directory.invite(key, hours)
-        base_url = settings.api_public_endpoint or str(request.base_url)
-        invitation = Invitation.of(base_url, secret, settings.api_ssl_ca_file)
-        return {"user": user_view(account), "invitation": invitation_view(account, invitation)}
 
-    @routes.get("/users", dependencies=[needs("identity:list_users")])
-    def index(authenticator: AuthenticatorOf) -> Any:
-        accounts = authenticator.require_directory().accounts()
-        return {"users": [user_view(accounts[name]) for name in sorted(accounts)]}
+def invited(services: ApiServices, request: Request, directory: UserDirectory, key: str, hours: int) -> dict[str, Any]:
+    account, secret = directory.invite(key, hours)
+    base_url = services.settings.api_public_endpoint or str(request.base_url)
+    invitation = Invitation.of(base_url, secret, services.settings.api_ssl_ca_file)
+    return {"user": user_view(account), "invitation": invitation_view(account, invitation)}
 
-    @routes.post("/users", status_code=201, dependencies=[needs("identity:create_user")])
-    def create(body: NewUser, request: Request, authenticator: AuthenticatorOf, caller: PrincipalOf) -> Any:
-        directory = authenticator.require_directory()
-        require_long_enough(body.password)
-        account = directory.add(body.name, body.project or body.name, body.roles, body.password)
-        logger.info("User %a added user %a with the roles %a", caller.user_name, body.name, body.roles)
-        if body.password is None:
-            return invited(request, directory, account.entry.principal.user_id, body.hours)
-        return {"user": user_view(account), "invitation": None}
 
-    @routes.patch("/users/{key}", dependencies=[needs("identity:update_user")])
-    def update(key: Line, body: UserChanges, authenticator: AuthenticatorOf, caller: PrincipalOf) -> Any:
-        require_long_enough(body.password)
-        account = authenticator.require_directory().update(key, body.project, body.roles, body.password)
-        logger.info(
-            "User %a changed %s of user %a", caller.user_name, sorted(body.model_fields_set), account.stored.name
-        )
-        return {"user": user_view(account)}
+@router.get("/users", dependencies=[needs("identity:list_users")])
+def index(authenticator: AuthenticatorOf) -> Any:
+    accounts = authenticator.require_directory().accounts()
+    return {"users": [user_view(accounts[name]) for name in sorted(accounts)]}
 
-    @routes.delete("/users/{key}", status_code=204, dependencies=[needs("identity:delete_user")])
-    def remove(key: Line, authenticator: AuthenticatorOf, caller: PrincipalOf) -> None:
-        account = authenticator.require_directory().remove(key)
-        logger.info("User %a removed user %a", caller.user_name, account.stored.name)
 
-    @routes.post("/users/{key}/invitation", status_code=201, dependencies=[needs("identity:update_user")])
-    def invite(
-        key: Line,
-        request: Request,
-        authenticator: AuthenticatorOf,
-        caller: PrincipalOf,
-        body: NewInvitation = NewInvitation(),
-    ) -> Any:
-        view = invited(request, authenticator.require_directory(), key, body.hours)
-        logger.info("User %a invited user %a", caller.user_name, view["user"]["name"])
-        return view
+@router.post("/users", status_code=201, dependencies=[needs("identity:create_user")])
+def create(
+    services: ServicesOf, body: NewUser, request: Request, authenticator: AuthenticatorOf, caller: PrincipalOf
+) -> Any:
+    directory = authenticator.require_directory()
+    require_long_enough(body.password)
+    account = directory.add(body.name, body.project or body.name, body.roles, body.password)
+    logger.info("User %a added user %a with the roles %a", caller.user_name, body.name, body.roles)
+    if body.password is None:
+        return invited(services, request, directory, account.entry.principal.user_id, body.hours)
+    return {"user": user_view(account), "invitation": None}
 
-    @routes.post("/invitations/redeem")
-    def redeem(body: Redemption, authenticator: AuthenticatorOf) -> Any:
-        require_long_enough(body.password)
-        account = authenticator.require_directory().redeem(body.secret, body.password)
-        logger.info("User %a redeemed an invitation", account.stored.name)
-        return {"user": user_view(account)}
 
-    @routes.get("/authority")
-    def authority() -> Any:
-        """Return the CA certificates.
+@router.patch("/users/{key}", dependencies=[needs("identity:update_user")])
+def update(key: Line, body: UserChanges, authenticator: AuthenticatorOf, caller: PrincipalOf) -> Any:
+    require_long_enough(body.password)
+    account = authenticator.require_directory().update(key, body.project, body.roles, body.password)
+    logger.info("User %a changed %s of user %a", caller.user_name, sorted(body.model_fields_set), account.stored.name)
+    return {"user": user_view(account)}
 
-        No login is needed: a new client checks them against its invitation's fingerprint.
-        """
-        return {"certificates": authority_pem(settings.api_ssl_ca_file) if settings.api_ssl_ca_file else None}
 
-    return routes
+@router.delete("/users/{key}", status_code=204, dependencies=[needs("identity:delete_user")])
+def remove(key: Line, authenticator: AuthenticatorOf, caller: PrincipalOf) -> None:
+    account = authenticator.require_directory().remove(key)
+    logger.info("User %a removed user %a", caller.user_name, account.stored.name)
+
+
+@router.post("/users/{key}/invitation", status_code=201, dependencies=[needs("identity:update_user")])
+def invite(
+    services: ServicesOf,
+    key: Line,
+    request: Request,
+    authenticator: AuthenticatorOf,
+    caller: PrincipalOf,
+    body: NewInvitation = NewInvitation(),
+) -> Any:
+    view = invited(services, request, authenticator.require_directory(), key, body.hours)
+    logger.info("User %a invited user %a", caller.user_name, view["user"]["name"])
+    return view
+
+
+@router.post("/invitations/redeem")
+def redeem(body: Redemption, authenticator: AuthenticatorOf) -> Any:
+    require_long_enough(body.password)
+    account = authenticator.require_directory().redeem(body.secret, body.password)
+    logger.info("User %a redeemed an invitation", account.stored.name)
+    return {"user": user_view(account)}
+
+
+@router.get("/authority")
+def authority(services: ServicesOf) -> Any:
+    """Return the CA certificates.
+
+    No login is needed: a new client checks them against its invitation's fingerprint.
+    """
+    return {
+        "certificates": authority_pem(services.settings.api_ssl_ca_file) if services.settings.api_ssl_ca_file else None
+    }

@@ -7,10 +7,9 @@ from typing import Any
 
 from fastapi import APIRouter
 
-from jetbridge.api.call import ContextOf
+from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
-from jetbridge.api.services import ApiServices
 from jetbridge.db import compute_nodes, vgpu_cards, vgpus
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
@@ -19,45 +18,41 @@ from jetbridge.db.vgpus import ListedVgpu
 from jetbridge.mdev.cards import CardType
 from jetbridge.mdev.values import Instance, Kind, State
 
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(prefix=PREFIX, include_in_schema=False)
 
-    @routes.get("/vgpus/types", dependencies=[needs("jetbridge:devices:list")])
-    def types(context: ContextOf, host: str | None = None) -> Any:
-        with services.database.read() as conn:
-            if host is not None:
-                compute_nodes.of_host(conn, host)
-            cards = vgpu_cards.listing(conn, host)
-            up = service_rows.live_hosts(conn, utcnow(), services.settings.service_down_time)
-            used = Counter(
-                (one.host, one.vgpu.card, one.vgpu.type)
-                for one in vgpus.listing(conn, host)
-                if one.vgpu.server is not None
-            )
-        return {
-            "types": [
-                {
-                    **_type_view(card, kind, used[card.host, card.card.name, kind.type]),
-                    "host_state": "up" if card.host in up else "down",
-                }
-                for card in cards
-                for kind in card.card.types
-            ]
-        }
+@router.get("/vgpus/types", dependencies=[needs("jetbridge:devices:list")])
+def types(services: ServicesOf, context: ContextOf, host: str | None = None) -> Any:
+    with services.database.read() as conn:
+        if host is not None:
+            compute_nodes.of_host(conn, host)
+        cards = vgpu_cards.listing(conn, host)
+        up = service_rows.live_hosts(conn, utcnow(), services.settings.service_down_time)
+        used = Counter(
+            (one.host, one.vgpu.card, one.vgpu.type) for one in vgpus.listing(conn, host) if one.vgpu.server is not None
+        )
+    return {
+        "types": [
+            {
+                **_type_view(card, kind, used[card.host, card.card.name, kind.type]),
+                "host_state": "up" if card.host in up else "down",
+            }
+            for card in cards
+            for kind in card.card.types
+        ]
+    }
 
-    @routes.get("/vgpus", dependencies=[needs("jetbridge:devices:list")])
-    def listing(context: ContextOf, host: str | None = None) -> Any:
-        with services.database.read() as conn:
-            if host is not None:
-                compute_nodes.of_host(conn, host)
-            cards = vgpu_cards.listing(conn, host)
-            types = {(each.host, each.card.name): {kind.type for kind in each.card.types} for each in cards}
-            ours = [_vgpu_view(one, types.get((one.host, one.vgpu.card))) for one in vgpus.listing(conn, host)]
-            foreign = [_foreign_view(card, instance) for card in cards for instance in card.card.foreign]
-        return {"vgpus": sorted([*ours, *foreign], key=lambda view: (view["host"], view["parent"], view["uuid"] or ""))}
 
-    return routes
+@router.get("/vgpus", dependencies=[needs("jetbridge:devices:list")])
+def listing(services: ServicesOf, context: ContextOf, host: str | None = None) -> Any:
+    with services.database.read() as conn:
+        if host is not None:
+            compute_nodes.of_host(conn, host)
+        cards = vgpu_cards.listing(conn, host)
+        types = {(each.host, each.card.name): {kind.type for kind in each.card.types} for each in cards}
+        ours = [_vgpu_view(one, types.get((one.host, one.vgpu.card))) for one in vgpus.listing(conn, host)]
+        foreign = [_foreign_view(card, instance) for card in cards for instance in card.card.foreign]
+    return {"vgpus": sorted([*ours, *foreign], key=lambda view: (view["host"], view["parent"], view["uuid"] or ""))}
 
 
 def _type_view(card: ListedCard, kind: CardType, used: int) -> dict[str, Any]:

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import threading
-from functools import cache
 from typing import TYPE_CHECKING
 
-from fastapi import APIRouter, Response
+from fastapi import APIRouter, Request, Response
 
 from jetbridge.api.call import ContextOf
 from jetbridge.api.policy import needs
@@ -17,20 +16,26 @@ if TYPE_CHECKING:
     from jetbridge.api.metrics.collector import Metrics
 
 
-def router(services: ApiServices) -> APIRouter:
-    routes = APIRouter(include_in_schema=False)
-    started = utcnow()
-    scraping = threading.Lock()
+router = APIRouter(include_in_schema=False)
 
-    @cache
-    def metrics() -> Metrics:
+
+class Scraper:
+    """Holds one application's counters. It imports Prometheus' client at the first scrape, to keep start-up short."""
+
+    def __init__(self, services: ApiServices) -> None:
+        self._services = services
+        self._started = utcnow()
+        self._lock = threading.Lock()
+        self._metrics: Metrics | None = None
+
+    def scrape(self) -> bytes:
         from jetbridge.api.metrics.collector import Metrics
 
-        return Metrics(services, started)
+        with self._lock:
+            self._metrics = self._metrics or Metrics(self._services, self._started)
+            return self._metrics.scrape()
 
-    @routes.get("/metrics", dependencies=[needs("jetbridge:metrics")])
-    def scrape(context: ContextOf) -> Response:
-        with scraping:
-            return Response(metrics().scrape(), media_type="text/plain; version=0.0.4")
 
-    return routes
+@router.get("/metrics", dependencies=[needs("jetbridge:metrics")])
+def scrape(request: Request, context: ContextOf) -> Response:
+    return Response(request.app.state.scraper.scrape(), media_type="text/plain; version=0.0.4")

@@ -4,17 +4,16 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Callable
 from dataclasses import replace
 from typing import Annotated, Any
 
-from fastapi import APIRouter, Request, Response
+from fastapi import APIRouter, Depends, Request, Response
 from fastapi.responses import JSONResponse
 from pydantic import AfterValidator, BeforeValidator, Field
 
 from jetbridge import limits
 from jetbridge.api import policy
-from jetbridge.api.call import ContextOf
+from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.fields import Body, Description, IpAddress, Json, Line, Text
 from jetbridge.api.network.views import filtered, port_view, supports_port_security
 from jetbridge.api.policy import needs
@@ -90,50 +89,62 @@ class UpdatePort(Body):
     port: PortFields
 
 
-def add_ports(routes: APIRouter, embedded: EmbeddedPorts, new_id: Callable[[], str]) -> None:
-    def networks() -> dict[str, Network]:
-        return {network.id: network for network in embedded.networks()}
+async def _embedded_of(services: ServicesOf) -> EmbeddedPorts:
+    return EmbeddedPorts(services.database, services.settings)
 
-    @routes.get("/v2.0/ports", dependencies=[needs("get_port")])
-    def index(request: Request, context: ContextOf) -> Any:
-        found = embedded.ports(project_id=context.project_scope)
-        known = networks()
-        return {"ports": filtered([port_view(port, context, known.get(port.network_id)) for port in found], request)}
 
-    @routes.get("/v2.0/ports/{port_id}", dependencies=[needs("get_port")])
-    def show(port_id: str, context: ContextOf) -> Any:
-        port = visible_port(embedded, context, port_id)
-        return {"port": port_view(port, context, networks().get(port.network_id))}
+EmbeddedOf = Annotated[EmbeddedPorts, Depends(_embedded_of)]
+router = APIRouter()
 
-    @routes.post("/v2.0/ports", dependencies=[needs("create_port")])
-    def create(body: NewPort, context: ContextOf) -> Any:
-        fields = body.port
-        _check_rights(context, fields)
-        project = fields.project_id or fields.tenant_id or context.project
-        if project != context.project:
-            policy.require(context, "create_port:tenant_id")
-        network = visible_network(embedded, context, fields.network_id)
-        port = Port(id=new_id(), network_id=network.id, project_id=project, **_values(fields, complete=True))
-        created = embedded.create_port(replace(port, **_port_security(context, fields, port, network)))
-        return JSONResponse({"port": port_view(created, context, network)}, status_code=201)
 
-    @routes.put("/v2.0/ports/{port_id}", dependencies=[needs("update_port")])
-    def update(port_id: str, body: UpdatePort, context: ContextOf) -> Any:
-        fields = body.port
-        _check_rights(context, fields)
-        port = visible_port(embedded, context, port_id)
-        changes = _values(fields, complete=False)
-        if "profile" in changes:
-            # Keep the keys that the host's binding wrote.
-            changes["profile"] |= {name: value for name, value in port.profile.items() if name in UNBOUND_KEYS}
-        network = networks().get(port.network_id)
-        changes |= _port_security(context, fields, replace(port, **changes), network)
-        return {"port": port_view(embedded.update_port(port.id, **changes), context, network)}
+def networks(embedded: EmbeddedPorts) -> dict[str, Network]:
+    return {network.id: network for network in embedded.networks()}
 
-    @routes.delete("/v2.0/ports/{port_id}", dependencies=[needs("delete_port")])
-    def delete(port_id: str, context: ContextOf) -> Response:
-        embedded.delete_port(visible_port(embedded, context, port_id).id)
-        return Response(status_code=204)
+
+@router.get("/v2.0/ports", dependencies=[needs("get_port")])
+def index(embedded: EmbeddedOf, request: Request, context: ContextOf) -> Any:
+    found = embedded.ports(project_id=context.project_scope)
+    known = networks(embedded)
+    return {"ports": filtered([port_view(port, context, known.get(port.network_id)) for port in found], request)}
+
+
+@router.get("/v2.0/ports/{port_id}", dependencies=[needs("get_port")])
+def show(embedded: EmbeddedOf, port_id: str, context: ContextOf) -> Any:
+    port = visible_port(embedded, context, port_id)
+    return {"port": port_view(port, context, networks(embedded).get(port.network_id))}
+
+
+@router.post("/v2.0/ports", dependencies=[needs("create_port")])
+def create(services: ServicesOf, embedded: EmbeddedOf, body: NewPort, context: ContextOf) -> Any:
+    fields = body.port
+    _check_rights(context, fields)
+    project = fields.project_id or fields.tenant_id or context.project
+    if project != context.project:
+        policy.require(context, "create_port:tenant_id")
+    network = visible_network(embedded, context, fields.network_id)
+    port = Port(id=services.new_id(), network_id=network.id, project_id=project, **_values(fields, complete=True))
+    created = embedded.create_port(replace(port, **_port_security(context, fields, port, network)))
+    return JSONResponse({"port": port_view(created, context, network)}, status_code=201)
+
+
+@router.put("/v2.0/ports/{port_id}", dependencies=[needs("update_port")])
+def update(embedded: EmbeddedOf, port_id: str, body: UpdatePort, context: ContextOf) -> Any:
+    fields = body.port
+    _check_rights(context, fields)
+    port = visible_port(embedded, context, port_id)
+    changes = _values(fields, complete=False)
+    if "profile" in changes:
+        # Keep the keys that the host's binding wrote.
+        changes["profile"] |= {name: value for name, value in port.profile.items() if name in UNBOUND_KEYS}
+    network = networks(embedded).get(port.network_id)
+    changes |= _port_security(context, fields, replace(port, **changes), network)
+    return {"port": port_view(embedded.update_port(port.id, **changes), context, network)}
+
+
+@router.delete("/v2.0/ports/{port_id}", dependencies=[needs("delete_port")])
+def delete(embedded: EmbeddedOf, port_id: str, context: ContextOf) -> Response:
+    embedded.delete_port(visible_port(embedded, context, port_id).id)
+    return Response(status_code=204)
 
 
 def _check_rights(context: RequestContext, fields: PortFields) -> None:

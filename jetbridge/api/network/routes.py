@@ -9,16 +9,15 @@ from fastapi.responses import JSONResponse
 from pydantic import Field
 
 from jetbridge.api import policy
-from jetbridge.api.call import ContextOf
+from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.fields import Body, Description, Name, Whole
 from jetbridge.api.network import ports
+from jetbridge.api.network.ports import EmbeddedOf
 from jetbridge.api.network.views import filtered, network_view
 from jetbridge.api.policy import needs
-from jetbridge.api.services import ApiServices
 from jetbridge.db.provider_networks import Changes
 from jetbridge.errors import Invalid, NotFound, NotSupported
 from jetbridge.model.network import Network
-from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.ports import visible_network, visible_networks
 from jetbridge.quota.resources import UNLIMITED
 
@@ -66,112 +65,107 @@ class UpdateNetwork(Body):
     network: NetworkChange
 
 
-def router(services: ApiServices) -> APIRouter:
-    """Build the routes under /network. With an external Neutron, they only point to it."""
-    routes = APIRouter(prefix="/network", include_in_schema=False)
-    embedded = services.embedded_ports
-    if embedded is None:
-        _add_external_notice(routes, services.settings.neutron_endpoint_override or services.settings.neutron_auth_url)
-        return routes
-    _add_documents(routes)
-    _add_networks(routes, embedded)
-    ports.add_ports(routes, embedded, services.new_id)
-    _add_quotas(routes, embedded)
-    _add_empty_collections(routes)
-    return routes
+router = APIRouter(prefix="/network", include_in_schema=False)
+external_router = APIRouter(prefix="/network", include_in_schema=False)
+"""Replaces ``router`` with an external Neutron."""
+router.include_router(ports.router)
 
 
-def _add_external_notice(routes: APIRouter, url: str | None) -> None:
-    @routes.get("")
-    @routes.get("/{rest:path}")
-    def elsewhere(rest: str = "") -> Any:
-        raise NotFound(
-            f"Networks and ports are managed by the Network service in [neutron] ({url}): send the request there."
+@external_router.get("")
+@external_router.get("/{rest:path}")
+def elsewhere(services: ServicesOf, rest: str = "") -> Any:
+    url = services.settings.neutron_endpoint_override or services.settings.neutron_auth_url
+    raise NotFound(
+        f"Networks and ports are managed by the Network service in [neutron] ({url}): send the request there."
+    )
+
+
+@router.get("")
+def versions(request: Request) -> Any:
+    href = f"{str(request.base_url).rstrip('/')}/network/v2.0/"
+    return {"versions": [{"id": "v2.0", "status": "CURRENT", "links": [{"rel": "self", "href": href}]}]}
+
+
+@router.get("/v2.0")
+def resources(request: Request) -> Any:
+    base = f"{str(request.base_url).rstrip('/')}/network/v2.0"
+    names = ("network", "subnet", "port")
+    return {
+        "resources": [
+            {"name": name, "collection": f"{name}s", "links": [{"rel": "self", "href": f"{base}/{name}s"}]}
+            for name in names
+        ]
+    }
+
+
+def described(alias: str) -> dict[str, Any]:
+    name = EXTENSIONS[alias]
+    return {"alias": alias, "name": name, "description": name, "links": [], "updated": "2026-01-01T00:00:00-00:00"}
+
+
+@router.get("/v2.0/extensions")
+def extensions() -> Any:
+    return {"extensions": [described(alias) for alias in EXTENSIONS]}
+
+
+@router.get("/v2.0/extensions/{alias}")
+def extension(alias: str) -> Any:
+    if alias not in EXTENSIONS:
+        raise NotFound(noun="Extension", key=alias)
+    return {"extension": described(alias)}
+
+
+@router.get("/v2.0/networks", dependencies=[needs("get_network")])
+def index(embedded: EmbeddedOf, request: Request, context: ContextOf) -> Any:
+    views = [network_view(network, context) for network in visible_networks(embedded, context)]
+    return {"networks": filtered(views, request)}
+
+
+@router.get("/v2.0/networks/{key}", dependencies=[needs("get_network")])
+def show(embedded: EmbeddedOf, key: str, context: ContextOf) -> Any:
+    return {"network": network_view(visible_network(embedded, context, key), context)}
+
+
+@router.post("/v2.0/networks", dependencies=[needs("create_network")])
+def create(embedded: EmbeddedOf, body: NewNetwork, context: ContextOf) -> Any:
+    created = embedded.create_network(_network(body.network, context.project))
+    return JSONResponse({"network": network_view(created, context)}, status_code=201)
+
+
+@router.put("/v2.0/networks/{key}", dependencies=[needs("update_network")])
+def update(embedded: EmbeddedOf, key: str, body: UpdateNetwork, context: ContextOf) -> Any:
+    change = body.network
+    network = visible_network(embedded, context, key)
+    if change.name not in (None, network.name):
+        raise Invalid(
+            "Invalid input for field/attribute name. Embedded networks cannot be renamed. Create another network."
         )
+    changes: Changes = {}
+    if change.description is not None:
+        changes["description"] = change.description
+    if change.shared is not None:
+        changes["shared"] = change.shared
+    return {"network": network_view(embedded.update_network(network.id, changes), context)}
 
 
-def _add_documents(routes: APIRouter) -> None:
-    @routes.get("")
-    def versions(request: Request) -> Any:
-        href = f"{str(request.base_url).rstrip('/')}/network/v2.0/"
-        return {"versions": [{"id": "v2.0", "status": "CURRENT", "links": [{"rel": "self", "href": href}]}]}
-
-    @routes.get("/v2.0")
-    def resources(request: Request) -> Any:
-        base = f"{str(request.base_url).rstrip('/')}/network/v2.0"
-        names = ("network", "subnet", "port")
-        return {
-            "resources": [
-                {"name": name, "collection": f"{name}s", "links": [{"rel": "self", "href": f"{base}/{name}s"}]}
-                for name in names
-            ]
-        }
-
-    def described(alias: str) -> dict[str, Any]:
-        name = EXTENSIONS[alias]
-        return {"alias": alias, "name": name, "description": name, "links": [], "updated": "2026-01-01T00:00:00-00:00"}
-
-    @routes.get("/v2.0/extensions")
-    def extensions() -> Any:
-        return {"extensions": [described(alias) for alias in EXTENSIONS]}
-
-    @routes.get("/v2.0/extensions/{alias}")
-    def extension(alias: str) -> Any:
-        if alias not in EXTENSIONS:
-            raise NotFound(noun="Extension", key=alias)
-        return {"extension": described(alias)}
+@router.delete("/v2.0/networks/{key}", dependencies=[needs("delete_network")])
+def delete(embedded: EmbeddedOf, key: str, context: ContextOf) -> Response:
+    embedded.delete_network(visible_network(embedded, context, key).id)
+    return Response(status_code=204)
 
 
-def _add_networks(routes: APIRouter, embedded: EmbeddedPorts) -> None:
-    @routes.get("/v2.0/networks", dependencies=[needs("get_network")])
-    def index(request: Request, context: ContextOf) -> Any:
-        views = [network_view(network, context) for network in visible_networks(embedded, context)]
-        return {"networks": filtered(views, request)}
-
-    @routes.get("/v2.0/networks/{key}", dependencies=[needs("get_network")])
-    def show(key: str, context: ContextOf) -> Any:
-        return {"network": network_view(visible_network(embedded, context, key), context)}
-
-    @routes.post("/v2.0/networks", dependencies=[needs("create_network")])
-    def create(body: NewNetwork, context: ContextOf) -> Any:
-        created = embedded.create_network(_network(body.network, context.project))
-        return JSONResponse({"network": network_view(created, context)}, status_code=201)
-
-    @routes.put("/v2.0/networks/{key}", dependencies=[needs("update_network")])
-    def update(key: str, body: UpdateNetwork, context: ContextOf) -> Any:
-        change = body.network
-        network = visible_network(embedded, context, key)
-        if change.name not in (None, network.name):
-            raise Invalid(
-                "Invalid input for field/attribute name. Embedded networks cannot be renamed. Create another network."
-            )
-        changes: Changes = {}
-        if change.description is not None:
-            changes["description"] = change.description
-        if change.shared is not None:
-            changes["shared"] = change.shared
-        return {"network": network_view(embedded.update_network(network.id, changes), context)}
-
-    @routes.delete("/v2.0/networks/{key}", dependencies=[needs("delete_network")])
-    def delete(key: str, context: ContextOf) -> Response:
-        embedded.delete_network(visible_network(embedded, context, key).id)
-        return Response(status_code=204)
+@router.get("/v2.0/quotas/{project}")
+@router.get("/v2.0/quotas/{project}/default")
+def quota(project: str) -> Any:
+    return {"quota": {"network": UNLIMITED, "port": UNLIMITED}}
 
 
-def _add_quotas(routes: APIRouter, embedded: EmbeddedPorts) -> None:
-    """Add the quota routes. Networks and ports have no quota, so they report unlimited."""
-
-    @routes.get("/v2.0/quotas/{project}")
-    @routes.get("/v2.0/quotas/{project}/default")
-    def quota(project: str) -> Any:
-        return {"quota": {"network": UNLIMITED, "port": UNLIMITED}}
-
-    @routes.get("/v2.0/quotas/{project}/details")
-    def details(project: str, context: ContextOf) -> Any:
-        policy.require_own_project(context, project, "Quota", project)
-        networks = sum(each.project_id == project for each in embedded.networks())
-        used = {"network": networks, "port": len(embedded.ports(project_id=project))}
-        return {"quota": {name: {"limit": UNLIMITED, "used": count, "reserved": 0} for name, count in used.items()}}
+@router.get("/v2.0/quotas/{project}/details")
+def details(embedded: EmbeddedOf, project: str, context: ContextOf) -> Any:
+    policy.require_own_project(context, project, "Quota", project)
+    networks = sum(each.project_id == project for each in embedded.networks())
+    used = {"network": networks, "port": len(embedded.ports(project_id=project))}
+    return {"quota": {name: {"limit": UNLIMITED, "used": count, "reserved": 0} for name, count in used.items()}}
 
 
 def _network(body: NetworkBody, project: str) -> Network:
@@ -213,22 +207,22 @@ _ALTERNATIVES = {
 }
 
 
-def _add_empty_collections(routes: APIRouter) -> None:
-    def add(collection: str) -> None:
-        def index() -> Any:
-            return {collection.replace("-", "_"): []}
+def _add_empty_collection(collection: str) -> None:
+    def index() -> Any:
+        return {collection.replace("-", "_"): []}
 
-        def show(key: str) -> Any:
-            raise NotFound(noun=collection, key=key)
+    def show(key: str) -> Any:
+        raise NotFound(noun=collection, key=key)
 
-        def create() -> Any:
-            raise NotSupported(
-                reason=f"there are no {collection} to make: {_ALTERNATIVES.get(collection, UNSUPPORTED_REASON)}"
-            )
+    def create() -> Any:
+        raise NotSupported(
+            reason=f"there are no {collection} to make: {_ALTERNATIVES.get(collection, UNSUPPORTED_REASON)}"
+        )
 
-        routes.add_api_route(f"/v2.0/{collection}", index)
-        routes.add_api_route(f"/v2.0/{collection}", create, methods=["POST"])
-        routes.add_api_route(f"/v2.0/{collection}/{{key}}", show)
+    router.add_api_route(f"/v2.0/{collection}", index)
+    router.add_api_route(f"/v2.0/{collection}", create, methods=["POST"])
+    router.add_api_route(f"/v2.0/{collection}/{{key}}", show)
 
-    for collection in COLLECTIONS:
-        add(collection)
+
+for _collection in COLLECTIONS:
+    _add_empty_collection(_collection)

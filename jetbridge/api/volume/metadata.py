@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
-from typing import Any
+from typing import Annotated, Any
 
-from fastapi import APIRouter, Response
+from fastapi import APIRouter, Depends, Response
 
 from jetbridge import limits
-from jetbridge.api.call import ContextOf
+from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.fields import Body, Metadata
 from jetbridge.api.policy import needs
 from jetbridge.errors import NotFound
@@ -17,35 +17,48 @@ from jetbridge.model.context import RequestContext
 from jetbridge.volume.embedded import EmbeddedVolumes
 
 
+async def _embedded_of(services: ServicesOf) -> EmbeddedVolumes:
+    assert isinstance(services.volumes, EmbeddedVolumes)
+    return services.volumes
+
+
+EmbeddedOf = Annotated[EmbeddedVolumes, Depends(_embedded_of)]
+
+
 class MetadataBody(Body):
     metadata: Metadata
 
 
-def add_metadata(routes: APIRouter, embedded: EmbeddedVolumes, collection: str, read: str, write: str) -> None:
+def add_metadata(routes: APIRouter, collection: str, read: str, write: str) -> None:
     """Add the routes. ``read`` and ``write`` are their policy rules."""
     path, snapshot = f"/v3/{collection}/{{key}}/metadata", collection == "snapshots"
 
-    def change(context: RequestContext, key: str, to: Callable[[Mapping[str, str]], Mapping[str, str]]) -> Any:
+    def change(
+        embedded: EmbeddedVolumes,
+        context: RequestContext,
+        key: str,
+        to: Callable[[Mapping[str, str]], Mapping[str, str]],
+    ) -> Any:
         changed = embedded.update(
             context, key, lambda old: replace(old, metadata=limits.METADATA.check(to(old.metadata))), snapshot=snapshot
         )
         return {"metadata": changed.metadata}
 
     @routes.get(path, dependencies=[needs(read)])
-    def index(key: str, context: ContextOf) -> Any:
+    def index(embedded: EmbeddedOf, key: str, context: ContextOf) -> Any:
         return {"metadata": (embedded.snapshot if snapshot else embedded.get)(context, key).metadata}
 
     @routes.post(path, dependencies=[needs(write)])
-    def merge(key: str, body: MetadataBody, context: ContextOf) -> Any:
-        return change(context, key, lambda old: {**old, **body.metadata})
+    def merge(embedded: EmbeddedOf, key: str, body: MetadataBody, context: ContextOf) -> Any:
+        return change(embedded, context, key, lambda old: {**old, **body.metadata})
 
     @routes.put(path, dependencies=[needs(write)])
-    def replace_all(key: str, body: MetadataBody, context: ContextOf) -> Any:
-        return change(context, key, lambda old: body.metadata)
+    def replace_all(embedded: EmbeddedOf, key: str, body: MetadataBody, context: ContextOf) -> Any:
+        return change(embedded, context, key, lambda old: body.metadata)
 
     @routes.delete(f"{path}/{{name}}", dependencies=[needs(write)])
-    def delete(key: str, name: str, context: ContextOf) -> Response:
-        change(context, key, lambda old: without_key(old, name))
+    def delete(embedded: EmbeddedOf, key: str, name: str, context: ContextOf) -> Response:
+        change(embedded, context, key, lambda old: without_key(old, name))
         return Response()
 
 

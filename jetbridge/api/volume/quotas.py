@@ -7,12 +7,12 @@ from typing import Any, Literal
 from fastapi import APIRouter, Response
 
 from jetbridge.api import policy
-from jetbridge.api.call import ContextOf
+from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.compute.quota_sets import QuotaLimit
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.policy import needs
+from jetbridge.api.services import ApiServices
 from jetbridge.db import quotas
-from jetbridge.db.engine import Database
 from jetbridge.quota import volumes
 from jetbridge.quota.resources import UNLIMITED, VOLUME_RESOURCES, Allowance
 
@@ -37,50 +37,59 @@ class UpdateDefaults(Body):
     quota_class_set: Limits
 
 
-def add_quotas(routes: APIRouter, database: Database) -> None:
-    def allowances(project: str) -> list[Allowance]:
-        with database.read() as conn:
-            return volumes.allowances(conn, project)
+router = APIRouter()
 
-    def default_limits() -> dict[str, int]:
-        with database.read() as conn:
-            stored = quotas.defaults(conn)
-        return {name: stored.get(name, UNLIMITED) for name in VOLUME_RESOURCES}
 
-    @routes.get("/v3/limits", dependencies=[needs("limits_extension:used_limits")])
-    def limits(context: ContextOf, project_id: Line | None = None) -> Any:
-        absolute = {"maxTotalBackups": 0, "maxTotalBackupGigabytes": 0}
-        absolute |= {"totalBackupsUsed": 0, "totalBackupGigabytesUsed": 0}
-        for each in allowances(project_id if project_id and context.is_admin else context.project):
-            name = each.resource.capitalize()
-            absolute[f"maxTotal{name.replace('Gigabytes', 'VolumeGigabytes')}"] = each.limit
-            absolute[f"total{name}Used"] = each.used
-        return {"limits": {"rate": [], "absolute": absolute}}
+def allowances(services: ApiServices, project: str) -> list[Allowance]:
+    with services.database.read() as conn:
+        return volumes.allowances(conn, project)
 
-    @routes.get("/v3/os-quota-sets/{project}", dependencies=[needs(SHOW)])
-    def show(project: Line, context: ContextOf, usage: bool = False) -> Any:
-        policy.require_own_project(context, project, "Quota", project)
-        found = {
-            each.resource: {"limit": each.limit, "in_use": each.used, "reserved": 0} if usage else each.limit
-            for each in allowances(project)
-        }
-        return {"quota_set": {"id": project, **found}}
 
-    @routes.get("/v3/os-quota-sets/{project}/defaults", dependencies=[needs(SHOW)])
-    def defaults(project: Line) -> Any:
-        return {"quota_set": {"id": project, **default_limits()}}
+def default_limits(services: ApiServices) -> dict[str, int]:
+    with services.database.read() as conn:
+        stored = quotas.defaults(conn)
+    return {name: stored.get(name, UNLIMITED) for name in VOLUME_RESOURCES}
 
-    @routes.put("/v3/os-quota-sets/{project}", dependencies=[needs(UPDATE)])
-    def update(project: Line, body: UpdateQuotas, context: ContextOf) -> Any:
-        database.write(lambda conn: quotas.set_limits(conn, project, body.quota_set.changes()))
-        return show(project, context)
 
-    @routes.delete("/v3/os-quota-sets/{project}", dependencies=[needs("volume_extension:quotas:delete")])
-    def delete(project: Line) -> Response:
-        database.write(lambda conn: quotas.reset(conn, project, VOLUME_RESOURCES))
-        return Response()
+@router.get("/v3/limits", dependencies=[needs("limits_extension:used_limits")])
+def limits(services: ServicesOf, context: ContextOf, project_id: Line | None = None) -> Any:
+    absolute = {"maxTotalBackups": 0, "maxTotalBackupGigabytes": 0}
+    absolute |= {"totalBackupsUsed": 0, "totalBackupGigabytesUsed": 0}
+    for each in allowances(services, project_id if project_id and context.is_admin else context.project):
+        name = each.resource.capitalize()
+        absolute[f"maxTotal{name.replace('Gigabytes', 'VolumeGigabytes')}"] = each.limit
+        absolute[f"total{name}Used"] = each.used
+    return {"limits": {"rate": [], "absolute": absolute}}
 
-    @routes.put("/v3/os-quota-class-sets/{name}", dependencies=[needs(UPDATE)])
-    def update_defaults(name: Literal["default"], body: UpdateDefaults) -> Any:
-        database.write(lambda conn: quotas.set_defaults(conn, body.quota_class_set.changes()))
-        return {"quota_class_set": default_limits()}
+
+@router.get("/v3/os-quota-sets/{project}", dependencies=[needs(SHOW)])
+def show(services: ServicesOf, project: Line, context: ContextOf, usage: bool = False) -> Any:
+    policy.require_own_project(context, project, "Quota", project)
+    found = {
+        each.resource: {"limit": each.limit, "in_use": each.used, "reserved": 0} if usage else each.limit
+        for each in allowances(services, project)
+    }
+    return {"quota_set": {"id": project, **found}}
+
+
+@router.get("/v3/os-quota-sets/{project}/defaults", dependencies=[needs(SHOW)])
+def defaults(services: ServicesOf, project: Line) -> Any:
+    return {"quota_set": {"id": project, **default_limits(services)}}
+
+
+@router.put("/v3/os-quota-sets/{project}", dependencies=[needs(UPDATE)])
+def update(services: ServicesOf, project: Line, body: UpdateQuotas, context: ContextOf) -> Any:
+    services.database.write(lambda conn: quotas.set_limits(conn, project, body.quota_set.changes()))
+    return show(services, project, context)
+
+
+@router.delete("/v3/os-quota-sets/{project}", dependencies=[needs("volume_extension:quotas:delete")])
+def delete(services: ServicesOf, project: Line) -> Response:
+    services.database.write(lambda conn: quotas.reset(conn, project, VOLUME_RESOURCES))
+    return Response()
+
+
+@router.put("/v3/os-quota-class-sets/{name}", dependencies=[needs(UPDATE)])
+def update_defaults(services: ServicesOf, name: Literal["default"], body: UpdateDefaults) -> Any:
+    services.database.write(lambda conn: quotas.set_defaults(conn, body.quota_class_set.changes()))
+    return {"quota_class_set": default_limits(services)}

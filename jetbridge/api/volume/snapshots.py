@@ -8,15 +8,13 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Request, Response
 from pydantic import Field
 
-from jetbridge.api.call import ContextOf
+from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.fields import Body, Json, Line
 from jetbridge.api.policy import needs
-from jetbridge.api.services import ApiServices
 from jetbridge.api.volume import views
-from jetbridge.api.volume.metadata import add_metadata
+from jetbridge.api.volume.metadata import EmbeddedOf, add_metadata
 from jetbridge.api.volume.volumes import Change
 from jetbridge.db import volumes as rows
-from jetbridge.volume.embedded import EmbeddedVolumes
 
 
 class SnapshotFields(Change):
@@ -36,41 +34,49 @@ class ForceDelete(Body):
     force_delete: Annotated[Json, Field(alias="os-force_delete")]
 
 
-def add_snapshots(routes: APIRouter, services: ApiServices, embedded: EmbeddedVolumes) -> None:
-    @routes.get("/v3/snapshots", dependencies=[needs("volume:get_all_snapshots")])
-    @routes.get("/v3/snapshots/detail", dependencies=[needs("volume:get_all_snapshots")])
-    def index(request: Request) -> Any:
-        views.check_query(request)
-        with services.database.read() as conn:
-            found = [each.as_snapshot() for each in rows.listing(conn, **views.scope(request)) if each.snapshot_of]
-        return views.page(request, "snapshots", [views.snapshot_view(request, each) for each in found])
+router = APIRouter()
 
-    @routes.post("/v3/snapshots", status_code=202, dependencies=[needs("volume:create_snapshot")])
-    def create(body: CreateSnapshot, request: Request, context: ContextOf) -> Any:
-        fields = body.snapshot.fields()
-        volume_id, force = fields.pop("volume_id"), bool(fields.pop("force", False))
-        snapshot = embedded.create_snapshot(context, volume_id, services.new_id(), force=force, **fields)
-        return {"snapshot": views.without_extensions(views.snapshot_view(request, snapshot))}
 
-    @routes.get("/v3/snapshots/{key}", dependencies=[needs("volume:get_snapshot")])
-    def show(key: str, request: Request, context: ContextOf) -> Any:
-        return {"snapshot": views.snapshot_view(request, embedded.snapshot(context, key))}
+@router.get("/v3/snapshots", dependencies=[needs("volume:get_all_snapshots")])
+@router.get("/v3/snapshots/detail", dependencies=[needs("volume:get_all_snapshots")])
+def index(services: ServicesOf, request: Request) -> Any:
+    views.check_query(request)
+    with services.database.read() as conn:
+        found = [each.as_snapshot() for each in rows.listing(conn, **views.scope(request)) if each.snapshot_of]
+    return views.page(request, "snapshots", [views.snapshot_view(request, each) for each in found])
 
-    @routes.put("/v3/snapshots/{key}", dependencies=[needs("volume:update_snapshot")])
-    def update(key: str, body: UpdateSnapshot, request: Request, context: ContextOf) -> Any:
-        embedded.update(context, key, lambda old: replace(old, **body.snapshot.fields()), snapshot=True)
-        return {"snapshot": views.without_extensions(show(key, request, context)["snapshot"])}
 
-    @routes.delete("/v3/snapshots/{key}", dependencies=[needs("volume:delete_snapshot")])
-    def delete(key: str, context: ContextOf) -> Response:
-        embedded.remove(context, key, snapshot=True)
-        return Response(status_code=202)
+@router.post("/v3/snapshots", status_code=202, dependencies=[needs("volume:create_snapshot")])
+def create(
+    services: ServicesOf, embedded: EmbeddedOf, body: CreateSnapshot, request: Request, context: ContextOf
+) -> Any:
+    fields = body.snapshot.fields()
+    volume_id, force = fields.pop("volume_id"), bool(fields.pop("force", False))
+    snapshot = embedded.create_snapshot(context, volume_id, services.new_id(), force=force, **fields)
+    return {"snapshot": views.without_extensions(views.snapshot_view(request, snapshot))}
 
-    @routes.post(
-        "/v3/snapshots/{key}/action", dependencies=[needs("volume_extension:snapshot_admin_actions:force_delete")]
-    )
-    def force_delete(key: str, body: ForceDelete, context: ContextOf) -> Response:
-        embedded.remove(context, key, snapshot=True, force=True)
-        return Response(status_code=202)
 
-    add_metadata(routes, embedded, "snapshots", "volume:get_snapshot", "volume:update_snapshot")
+@router.get("/v3/snapshots/{key}", dependencies=[needs("volume:get_snapshot")])
+def show(embedded: EmbeddedOf, key: str, request: Request, context: ContextOf) -> Any:
+    return {"snapshot": views.snapshot_view(request, embedded.snapshot(context, key))}
+
+
+@router.put("/v3/snapshots/{key}", dependencies=[needs("volume:update_snapshot")])
+def update(embedded: EmbeddedOf, key: str, body: UpdateSnapshot, request: Request, context: ContextOf) -> Any:
+    embedded.update(context, key, lambda old: replace(old, **body.snapshot.fields()), snapshot=True)
+    return {"snapshot": views.without_extensions(show(embedded, key, request, context)["snapshot"])}
+
+
+@router.delete("/v3/snapshots/{key}", dependencies=[needs("volume:delete_snapshot")])
+def delete(embedded: EmbeddedOf, key: str, context: ContextOf) -> Response:
+    embedded.remove(context, key, snapshot=True)
+    return Response(status_code=202)
+
+
+@router.post("/v3/snapshots/{key}/action", dependencies=[needs("volume_extension:snapshot_admin_actions:force_delete")])
+def force_delete(embedded: EmbeddedOf, key: str, body: ForceDelete, context: ContextOf) -> Response:
+    embedded.remove(context, key, snapshot=True, force=True)
+    return Response(status_code=202)
+
+
+add_metadata(router, "snapshots", "volume:get_snapshot", "volume:update_snapshot")

@@ -10,12 +10,12 @@ from pydantic import Field
 
 from jetbridge import limits
 from jetbridge.api import policy
-from jetbridge.api.call import ContextOf
+from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.fields import Body, Description, Json, Line, Metadata, Positive
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.api.volume import views
-from jetbridge.api.volume.metadata import add_metadata, without_key
+from jetbridge.api.volume.metadata import EmbeddedOf, add_metadata, without_key
 from jetbridge.db import servers
 from jetbridge.db import volumes as rows
 from jetbridge.errors import Invalid, NotFound, NotSupported
@@ -104,62 +104,71 @@ _ALTERNATIVES = {
 """Advice for the unsupported actions that the standard client offers."""
 
 
-def add_volumes(routes: APIRouter, services: ApiServices, embedded: EmbeddedVolumes) -> None:
-    def listed(request: Request) -> list[views.View]:
-        views.check_query(request)
-        with services.database.read() as conn:
-            found = rows.listing(conn, **views.scope(request))
-            attachments = rows.attachments_by_volume(conn, **views.scope(request))
-        return [
-            views.volume_view(request, each.as_volume(attachments[each.id])) for each in found if not each.snapshot_of
-        ]
+router = APIRouter()
 
-    @routes.get("/v3/volumes", dependencies=[needs("volume:get_all")])
-    def index(request: Request) -> Any:
-        return views.page(request, "volumes", listed(request), ("id", "name", "links"))
 
-    @routes.get("/v3/volumes/detail", dependencies=[needs("volume:get_all")])
-    def detail(request: Request) -> Any:
-        return views.page(request, "volumes", listed(request))
+def listed(services: ApiServices, request: Request) -> list[views.View]:
+    views.check_query(request)
+    with services.database.read() as conn:
+        found = rows.listing(conn, **views.scope(request))
+        attachments = rows.attachments_by_volume(conn, **views.scope(request))
+    return [views.volume_view(request, each.as_volume(attachments[each.id])) for each in found if not each.snapshot_of]
 
-    @routes.get("/v3/volumes/summary", dependencies=[needs("volume:get_all")])
-    def summary(request: Request) -> Any:
-        with services.database.read() as conn:
-            found = [each for each in rows.listing(conn, **views.scope(request)) if not each.snapshot_of]
-        metadata: dict[str, list[str]] = {}
-        for key, value in sorted({item for each in found for item in each.metadata.items()}):
-            metadata.setdefault(key, []).append(value)
-        size = sum(each.size_gb for each in found)
-        return {"volume-summary": {"total_count": len(found), "total_size": size, "metadata": metadata}}
 
-    @routes.post("/v3/volumes", status_code=202, dependencies=[needs("volume:create")])
-    def create(body: CreateVolume, request: Request, context: ContextOf) -> Any:
-        volume = embedded.create(context, _new_volume(services, context, body))
-        return {"volume": views.without_extensions(views.volume_view(request, volume))}
+@router.get("/v3/volumes", dependencies=[needs("volume:get_all")])
+def index(services: ServicesOf, request: Request) -> Any:
+    return views.page(request, "volumes", listed(services, request), ("id", "name", "links"))
 
-    @routes.get("/v3/volumes/{key}", dependencies=[needs("volume:get")])
-    def show(key: str, request: Request, context: ContextOf) -> Any:
-        return {"volume": views.volume_view(request, embedded.get(context, key))}
 
-    @routes.put("/v3/volumes/{key}", dependencies=[needs("volume:update")])
-    def update(key: str, body: UpdateVolume, request: Request, context: ContextOf) -> Any:
-        if body.volume.metadata is not None:
-            policy.require(context, "volume:update_volume_metadata")
-        embedded.update(context, key, lambda old: replace(old, **body.volume.fields()))
-        return {"volume": views.without_extensions(show(key, request, context)["volume"])}
+@router.get("/v3/volumes/detail", dependencies=[needs("volume:get_all")])
+def detail(services: ServicesOf, request: Request) -> Any:
+    return views.page(request, "volumes", listed(services, request))
 
-    @routes.delete("/v3/volumes/{key}", dependencies=[needs("volume:delete")])
-    def delete(key: str, context: ContextOf, cascade: bool = False, force: bool = False) -> Response:
-        if force:
-            policy.require(context, FORCE_DELETE)
-        embedded.remove(context, key, cascade=cascade, force=force)
-        return Response(status_code=202)
 
-    @routes.post("/v3/volumes/{key}/action", dependencies=[needs("volume:update")])
-    def action(key: str, body: Action, context: ContextOf) -> Any:
-        return _act(embedded, context, key, body)
+@router.get("/v3/volumes/summary", dependencies=[needs("volume:get_all")])
+def summary(services: ServicesOf, request: Request) -> Any:
+    with services.database.read() as conn:
+        found = [each for each in rows.listing(conn, **views.scope(request)) if not each.snapshot_of]
+    metadata: dict[str, list[str]] = {}
+    for key, value in sorted({item for each in found for item in each.metadata.items()}):
+        metadata.setdefault(key, []).append(value)
+    size = sum(each.size_gb for each in found)
+    return {"volume-summary": {"total_count": len(found), "total_size": size, "metadata": metadata}}
 
-    add_metadata(routes, embedded, "volumes", "volume:get", "volume:update_volume_metadata")
+
+@router.post("/v3/volumes", status_code=202, dependencies=[needs("volume:create")])
+def create(services: ServicesOf, embedded: EmbeddedOf, body: CreateVolume, request: Request, context: ContextOf) -> Any:
+    volume = embedded.create(context, _new_volume(services, context, body))
+    return {"volume": views.without_extensions(views.volume_view(request, volume))}
+
+
+@router.get("/v3/volumes/{key}", dependencies=[needs("volume:get")])
+def show(embedded: EmbeddedOf, key: str, request: Request, context: ContextOf) -> Any:
+    return {"volume": views.volume_view(request, embedded.get(context, key))}
+
+
+@router.put("/v3/volumes/{key}", dependencies=[needs("volume:update")])
+def update(embedded: EmbeddedOf, key: str, body: UpdateVolume, request: Request, context: ContextOf) -> Any:
+    if body.volume.metadata is not None:
+        policy.require(context, "volume:update_volume_metadata")
+    embedded.update(context, key, lambda old: replace(old, **body.volume.fields()))
+    return {"volume": views.without_extensions(show(embedded, key, request, context)["volume"])}
+
+
+@router.delete("/v3/volumes/{key}", dependencies=[needs("volume:delete")])
+def delete(embedded: EmbeddedOf, key: str, context: ContextOf, cascade: bool = False, force: bool = False) -> Response:
+    if force:
+        policy.require(context, FORCE_DELETE)
+    embedded.remove(context, key, cascade=cascade, force=force)
+    return Response(status_code=202)
+
+
+@router.post("/v3/volumes/{key}/action", dependencies=[needs("volume:update")])
+def action(embedded: EmbeddedOf, key: str, body: Action, context: ContextOf) -> Any:
+    return _act(embedded, context, key, body)
+
+
+add_metadata(router, "volumes", "volume:get", "volume:update_volume_metadata")
 
 
 def _new_volume(services: ApiServices, context: RequestContext, body: CreateVolume) -> NewVolume:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import base64
 import uuid
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -15,6 +15,7 @@ import bcrypt
 from fastapi import APIRouter, FastAPI
 from fastapi.testclient import TestClient
 
+from jetbridge.accelerator.service import AcceleratorService
 from jetbridge.api import errors
 from jetbridge.api.middleware.auth import AuthenticationMiddleware, Authenticator
 from jetbridge.api.middleware.guards import HostGuard
@@ -27,7 +28,6 @@ from jetbridge.rpc.inprocess import InProcessBus
 from tests.schema import new_database
 
 URL = "http://127.0.0.1:8774"
-MakeRouter = Callable[[ApiServices], APIRouter]
 
 
 @dataclass(frozen=True)
@@ -42,7 +42,7 @@ class Api:
 @contextmanager
 def open_api(
     folder: Path,
-    routers: Sequence[MakeRouter],
+    routers: Sequence[APIRouter],
     *,
     settings: Settings | None = None,
     listen: str = "127.0.0.1",
@@ -64,9 +64,10 @@ def open_api(
         )
         app = FastAPI(redirect_slashes=False)
         app.state.services = services
+        app.state.accelerators = AcceleratorService(database, lambda context, events: None, services.new_id)
         errors.install(app)
-        for make in routers:
-            app.include_router(make(services))
+        for router in routers:
+            app.include_router(router)
         app.add_middleware(AuthenticationMiddleware, authenticator=Authenticator.from_settings(settings))
         app.add_middleware(HostGuard, listen=listen)
         app.add_middleware(RequestMiddleware)

@@ -11,23 +11,16 @@ from typing import Any
 import pytest
 from httpx import Response
 
-from jetbridge.accelerator.service import AcceleratorService
 from jetbridge.api.accelerator import routes as accelerator
-from jetbridge.api.services import ApiServices
 from tests.unit.api.app import Api, PasswordFile, open_api
 
 API = "/accelerator/v2"
 GROUPS = [{"resources:PGPU": "1", "trait:CUSTOM_A": "required"}]
 
 
-def make_router(services: ApiServices) -> Any:
-    service = AcceleratorService(services.database, lambda context, events: None, services.new_id)
-    return accelerator.router(service)
-
-
 @pytest.fixture
 def api(tmp_path: Path) -> Iterator[Api]:
-    with open_api(tmp_path, [make_router]) as opened:
+    with open_api(tmp_path, [accelerator.router]) as opened:
         yield opened
 
 
@@ -146,7 +139,7 @@ def test_projects_see_only_their_requests_and_only_a_service_binds_them(tmp_path
     root = accounts.add("root", "pw", "admin", "admin")
     ann, bob = accounts.add("ann", "pw", "physics", "member"), accounts.add("bob", "pw", "biology", "member")
     eve, cyborg = accounts.add("eve", "pw", "physics", "reader"), accounts.add("nova", "pw", "services", "service")
-    with open_api(tmp_path, [make_router], settings=accounts.settings) as api:
+    with open_api(tmp_path, [accelerator.router], settings=accounts.settings) as api:
         profile(api, headers=root)
         response = api.post(f"{API}/device_profiles", json=[{"name": "b", "groups": GROUPS}], headers=ann)
         assert "role admin" in error_message(response, 403)

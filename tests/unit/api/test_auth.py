@@ -18,7 +18,6 @@ from hypothesis import strategies as st
 from jetbridge.api.call import ContextOf
 from jetbridge.api.identity import routes as identity
 from jetbridge.api.middleware.auth import TOKEN_SECONDS, Authenticator, basic_credentials, read_password_file
-from jetbridge.api.services import ApiServices
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration, Unauthorized
 from jetbridge.model.context import ADMIN_ID
@@ -27,14 +26,12 @@ from tests.unit.api.app import Api, PasswordFile, basic, open_api
 HASH = "$2b$04$" + "a" * 53
 
 
-def whoami(services: ApiServices) -> APIRouter:
-    routes = APIRouter()
+whoami = APIRouter()
 
-    @routes.get("/jetbridge/v1/me")
-    def me(context: ContextOf) -> Any:
-        return context.to_message()
 
-    return routes
+@whoami.get("/jetbridge/v1/me")
+def me(context: ContextOf) -> Any:
+    return context.to_message()
 
 
 @pytest.fixture

@@ -21,7 +21,7 @@ PREFIX = "/compute/v2.1"
 
 def _operations() -> list[tuple[str, str]]:
     app = FastAPI()
-    app.include_router(compute_routes.router(None))  # type: ignore[arg-type]  # the services are never used
+    app.include_router(compute_routes.router)
     return sorted(
         (method.upper(), path.removeprefix(PREFIX))
         for path, methods in app.openapi()["paths"].items()

@@ -9,15 +9,13 @@ from tests.unit.api.app import PasswordFile, open_api
 URL = "ws://127.0.0.1:8774/new"
 
 
-def new_route(services):
-    routes = APIRouter()
+new_route = APIRouter()
 
-    @routes.websocket("/new")
-    async def greet(socket: WebSocket):
-        await socket.accept()
-        await socket.send_text(socket.state.principal.user_name)
 
-    return routes
+@new_route.websocket("/new")
+async def greet(socket: WebSocket):
+    await socket.accept()
+    await socket.send_text(socket.state.principal.user_name)
 
 
 def test_a_websocket_needs_credentials_and_our_origin(tmp_path):
