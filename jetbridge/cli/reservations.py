@@ -156,10 +156,11 @@ def delete(
 
 
 def _start(text: str) -> str:
-    """Turn a delay into a time. The API checks a time."""
+    """Turn a delay into a time. The API reads any other time, by its own clock."""
     from jetbridge.model.time_limit import DURATION_SYNTAX, parse_duration
 
-    if text == "now" or text[:4].isdigit():
+    text = text.strip()
+    if text.lower() == "now" or text[:1].isdigit():
         return text
     if not text.startswith("+"):
         raise CliError(

@@ -14,15 +14,27 @@ MAX_SECONDS = 3650 * 86400
 DURATION_SYNTAX = "a duration such as 90m, 8h or 2d12h, of at most 3650d"
 
 _UNITS = {"d": 86400, "h": 3600, "m": 60, "s": 1}
-_DURATION = re.compile("".join(f"(?:([0-9]{{1,9}}){unit})?" for unit in _UNITS))
+_SPELLINGS = {
+    7 * 86400: "w|wks?|weeks?",
+    86400: "d|days?",
+    3600: "h|hrs?|hours?",
+    60: "m|mins?|minutes?",
+    1: "s|secs?|seconds?",
+}
+# A comma before three digits may separate thousands, so it is not read as a decimal comma.
+_NUMBER = r"[0-9]{1,9}(?:\.[0-9]{1,6}|,[0-9]{1,2})?"
+_DURATION = re.compile("".join(f"(?:({_NUMBER}) ?(?:{names})(?:,? )?)?" for names in _SPELLINGS.values()))
+_MONTHS_OR_MINUTES = re.compile(f"{_NUMBER} ?M")
 
 
 def parse_duration(text: str) -> int | None:
-    """Return the seconds of a duration, or None if it is invalid."""
-    match = _DURATION.fullmatch(text)
-    if match is None:
+    """Return the seconds of a duration such as 90m, 1.5 H or 2 days 12 hours, or None if it is invalid."""
+    text = " ".join(text.split())
+    match = _DURATION.fullmatch(text.lower())
+    if match is None or _MONTHS_OR_MINUTES.fullmatch(text):
         return None
-    seconds = sum(int(count) * size for count, size in zip(match.groups("0"), _UNITS.values(), strict=True))
+    counts = (float(count.replace(",", ".")) for count in match.groups("0"))
+    seconds = round(sum(count * size for count, size in zip(counts, _SPELLINGS, strict=True)))
     return seconds if 0 < seconds <= MAX_SECONDS else None
 
 

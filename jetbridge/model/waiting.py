@@ -36,7 +36,7 @@ def check_hint(flavor: Flavor, hints: Hints) -> None:
         return
     text = ",".join(hints[WAIT_HINT])
     seconds = 0 if text == "0" else parse_duration(text)
-    if seconds is None or seconds > allowed:
+    if seconds is None or seconds > allowed or len(hints[WAIT_HINT]) > 1:
         raise Invalid(
             f"Invalid scheduler hint {WAIT_HINT}={text[:40]!r}: give 0, or a duration such as 90m of at most"
             f" {format_duration(allowed)}, the {WAIT_KEY} of flavor {flavor.name}."
