@@ -5,6 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from pathlib import Path
 
+from oslo_config import types
+
 from jetbridge.config.service_options import ServiceUrl, service_options
 from jetbridge.config.setting import PEM, UserPath, choice, flag, integer, listed, settings_of, text
 
@@ -83,7 +85,8 @@ class AuthOptions:
         "[keystone_authtoken]service_token_roles",
         ("service",),
         "A service token needs one of these roles.",
-        "role names",
+        "role names separated by commas, and a comment on a line of its own",
+        item_type=types.String(regex=r"^[^#;\n]*\Z"),
     )
     oslo_limit_endpoint_id: str | None = text(
         "[oslo_limit]endpoint_id",

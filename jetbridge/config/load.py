@@ -21,9 +21,10 @@ from jetbridge.config.ini import Entry, is_ours, read_entries
 from jetbridge.config.named_sections import family_of, match_section_case
 from jetbridge.config.process_options import QUEUE_SETTINGS
 from jetbridge.config.references import References
+from jetbridge.config.restrictions import ignored_restrictions
 from jetbridge.config.setting import Setting, parse_value
 from jetbridge.config.settings import Settings
-from jetbridge.config.share_options import share_errors
+from jetbridge.config.share_options import share_errors, withdrawn_shares
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.findings import ERROR, WARNING, Finding
 
@@ -40,6 +41,9 @@ SHARED_SECTIONS = (
 )
 SHARED_PATTERNS = ("mdev_*", "vgpu_*", "neutron_physnet_*")
 """These and ``SHARED_SECTIONS`` are the sections that are also read from another system's file."""
+
+SHARE_WITHDRAWN = "config.share-withdrawn"
+"""The one error that does not stop the start."""
 
 Sections = dict[str, dict[str, list[str]]]
 """Values by section and option."""
@@ -64,7 +68,7 @@ def load_settings(paths: Sequence[Path]) -> LoadedSettings:
     """
     loaded = read_settings(paths)
     for finding in loaded.findings:
-        if finding.severity is ERROR:
+        if finding.severity is ERROR and finding.code != SHARE_WITHDRAWN:
             raise InvalidConfiguration(reason=str(finding))
     return loaded
 
@@ -93,9 +97,9 @@ def read_settings(paths: Sequence[Path]) -> LoadedSettings:
             location = assigned[f"[neutron_physnet_{name}]numa_nodes".lower()][1][-1].location
             cause = f"section [neutron_physnet_{name}] has no effect: {name} is not in [neutron]physnets"
             findings.append(Finding("config.unused-section", WARNING, location, cause, "add it there"))
-    for name, cause, fix in share_errors(settings.shares):
-        location = next(entry.location for file in files for entry in file if entry.section == f"share_{name}")
-        findings.append(Finding("config.value", ERROR, location, cause, fix))
+    settings = _check_shares(settings, [entry for file in files for entry in file], findings)
+    for file in files:
+        findings += ignored_restrictions(file, assigned)
     if settings.keystone_authtoken_auth_url and settings.auth_strategy != "keystone":
         location = assigned["[keystone_authtoken]auth_url"][1][-1].location
         result = ", so every caller is an administrator" if settings.auth_strategy == "none" else ""
@@ -104,6 +108,27 @@ def read_settings(paths: Sequence[Path]) -> LoadedSettings:
     by_option = {(setting.group, setting.name): entries for setting, entries in assigned.values()}
     sections = frozenset(entry.section for file in files for entry in file)
     return LoadedSettings(settings, tuple(map(str, findings)), tuple(findings), by_option, sections)
+
+
+def _check_shares(settings: Settings, entries: Sequence[Entry], findings: list[Finding]) -> Settings:
+    """Report the errors of the share sections, and return the settings without the withdrawn shares."""
+
+    def location(name: str, option: str | None = None) -> str:
+        section = [entry for entry in entries if entry.section.lower() == f"share_{name.lower()}"]
+        return next((entry for entry in reversed(section) if entry.name == option), section[0]).location
+
+    shares = dict(settings.shares)
+    for name, cause, fix in share_errors(shares):
+        findings.append(Finding("config.value", ERROR, location(name), cause, fix))
+    for name, cause, fix in withdrawn_shares(settings.shares):
+        findings.append(Finding(SHARE_WITHDRAWN, ERROR, location(name, "projects"), cause, fix))
+        del shares[name]
+    for name, share in shares.items():
+        for project in (each for each in share.projects if " " in each):
+            cause = f"[share_{name}]projects lists {project!r}, which is read as one project"
+            fix = "separate projects with commas, or give this project's id"
+            findings.append(Finding("config.swallowed", WARNING, location(name, "projects"), cause, fix))
+    return replace(settings, shares=shares)
 
 
 def _recognise(file: Sequence[Entry], findings: list[Finding]) -> list[tuple[Setting, Entry]]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
@@ -11,8 +12,10 @@ from jetbridge.config.dropped import affects_placement
 from jetbridge.config.named_sections import Family, family_of, match_section_case, section_name
 from jetbridge.config.setting import Setting, converted, json_text
 from jetbridge.config.settings import Settings
-from jetbridge.config.share_options import share_errors
+from jetbridge.config.share_options import share_errors, withdrawn_shares
 from jetbridge.errors import InvalidConfiguration
+
+logger = logging.getLogger(__name__)
 
 
 def apply_overrides(settings: Settings, overrides: Mapping[str, Mapping[str, Any]], origin: str) -> Settings:
@@ -64,6 +67,9 @@ def apply_overrides(settings: Settings, overrides: Mapping[str, Mapping[str, Any
             origins[setting.group, setting.name] = origin
     for _, cause, fix in share_errors(changes.get("shares", {})):
         raise InvalidConfiguration(reason=f"{origin}: config: {cause}; {fix}")
+    for name, cause, fix in list(withdrawn_shares(changes.get("shares", {}))):
+        logger.error("%s: config: %s; %s", origin, cause, fix)
+        del changes["shares"][name]
     return match_section_case(replace(settings, **changes, origins=origins))
 
 

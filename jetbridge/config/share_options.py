@@ -14,6 +14,9 @@ from jetbridge.config.setting import flag, listed, text
 NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]{0,35}")
 """The name is also the virtiofs tag, which has at most 36 bytes."""
 
+_NOT_A_PROJECT = re.compile(r"""[;:="*\n]|#(?!$)|(^|\s)(#|//)|^['!-]|'$""")
+"""Signs of a comment, a quotation, a pattern, an exclusion or another separator. A name such as c# is allowed."""
+
 
 @dataclass(frozen=True)
 class ShareOptions:
@@ -46,8 +49,6 @@ def share_errors(shares: Mapping[str, ShareOptions]) -> Iterator[tuple[str, str,
         if not NAME.fullmatch(name):
             fix = "use at most 36 letters, digits, dots, hyphens and underscores, and start with a letter or digit"
             yield name, f"[share_{name}] has an invalid share name", fix
-        if not share.projects:
-            yield name, f"[share_{name}] has no projects", "list the projects that may use it, or write projects = *"
         if share.path is None:
             yield name, f"[share_{name}] has no path", "write path = FOLDER"
             continue
@@ -55,3 +56,22 @@ def share_errors(shares: Mapping[str, ShareOptions]) -> Iterator[tuple[str, str,
             if outer.writable and outer.path and PurePosixPath(outer.path) in PurePosixPath(share.path).parents:
                 cause = f"[share_{name}]path = {share.path} is inside the writable share {other}"
                 yield name, f"{cause}, whose guests could replace it with a link", "move the folder out of that share"
+
+
+def withdrawn_shares(shares: Mapping[str, ShareOptions]) -> Iterator[tuple[str, str, str]]:
+    """Yield the name, the cause and the fix of each share that nobody gets, because its list of projects is unclear."""
+    for name, share in shares.items():
+        wrong = [each for each in share.projects if each != "*" and _is_not_a_project(each)]
+        if not any(share.projects):
+            fix = "list the projects that may use it, or write projects = *"
+            yield name, f"[share_{name}] has no projects, so the share is withdrawn", fix
+        elif wrong:
+            shown = wrong[0].replace("\n", " ")[:80]
+            cause = f"[share_{name}]projects lists {shown!r}, which is not a project, so the share is withdrawn"
+            yield name, cause, "write only names or ids separated by commas, and a comment on a line of its own"
+
+
+def _is_not_a_project(text: str) -> bool:
+    return (
+        bool(_NOT_A_PROJECT.search(text)) or text.count("(") != text.count(")") or text[:1] == "[" or text[-1:] == "]"
+    )

@@ -87,6 +87,10 @@ def read_policy_file(path: Path) -> Policy:
     referenced = set(re.findall(r"rule:([^\s)]+)", " ".join(overrides.values())))
     for name in sorted(overrides.keys() - RULES.keys() - referenced):
         near = difflib.get_close_matches(name, RULES, n=1, cutoff=0.9)
+        if near and near[0].startswith("jetbridge:"):  # Nova's file has no such rule, so this one is misspelt
+            raise InvalidConfiguration(
+                reason=f"[oslo_policy]policy_file={path}: there is no rule {name}; did you mean {near[0]}?"
+            )
         logger.warning(
             "%s: Jetbridge does not check rule %s%s", path, name, f"; did you mean {near[0]}?" if near else ""
         )
