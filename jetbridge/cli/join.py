@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import shlex
-import sys
 import time
 from collections.abc import Sequence
 from pathlib import Path
@@ -15,13 +14,14 @@ import typer
 from jetbridge.cli.failures import UNREACHABLE, CliError
 from jetbridge.cli.init import SYSTEM, check_machine, check_programs, scan_gpus, show_files
 from jetbridge.cli.output import note, warn
-from jetbridge.cli.prompts import confirm
+from jetbridge.cli.prompts import confirm, read_pasted
 
 if TYPE_CHECKING:
     from jetbridge.hostlink.credentials import Credential, JoinToken
     from jetbridge.install.gpus import Gpu
 
 LINK_SECONDS = 180.0
+CLOCK_SECONDS = 300
 
 
 def join(
@@ -56,7 +56,8 @@ def join(
     from jetbridge.install.apparmor_rules import CpuMapRule
     from jetbridge.service.statedir import make_state_dir
 
-    join_token, root = JoinToken.decode(sys.stdin.readline() if token == "-" else token), root.resolve()
+    join_token = read_pasted("Token", JoinToken.decode) if token == "-" else JoinToken.decode(token)
+    root = root.resolve()
     state_in_units = state_dir.resolve() if state_dir else machine.state_of_host(root)
     state, installs_service = root / state_in_units.relative_to(SYSTEM), root == SYSTEM and not credential_only
     try:
@@ -154,6 +155,7 @@ def _redeem_token(token: JoinToken, credential: Credential, state: Path) -> None
     """Redeem the token. The new secret is stored first, so that the command can be repeated after any failure."""
     from jetbridge.errors import Forbidden
     from jetbridge.hostlink.credentials import digest, redeem
+    from jetbridge.model.time_limit import format_duration
     from jetbridge.service import host_process
 
     pending_file = host_process.credential_path(state, token.host).with_suffix(f".{digest(token.secret)[:16]}")
@@ -162,12 +164,18 @@ def _redeem_token(token: JoinToken, credential: Credential, state: Path) -> None
     else:
         host_process.write_credential(pending_file, credential)
     try:
-        redeem(token, credential)
+        clock_offset = redeem(token, credential)
     except Forbidden:
         pending_file.unlink()
         raise
     host_process.write_credential(host_process.credential_path(state, token.host), credential)
     pending_file.unlink()
+    if abs(clock_offset) > CLOCK_SECONDS:
+        offset = f"{format_duration(round(abs(clock_offset) / 60) * 60)} {'ahead of' if clock_offset > 0 else 'behind'}"
+        warn(
+            f"this machine's clock is {offset} the controller's. The link works, but guests start with their host's"
+            " time. Correct the wrong clock, for example with `timedatectl set-ntp true`"
+        )
 
 
 def _start(state: Path, host: str) -> None:

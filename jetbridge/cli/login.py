@@ -22,7 +22,7 @@ from jetbridge.cli.failures import FAILURE, NOT_FOUND, USAGE, CliError
 from jetbridge.cli.options import Json
 from jetbridge.cli.output import note, print_json, warn
 from jetbridge.cli.own_clouds import OwnClouds
-from jetbridge.cli.prompts import read_password
+from jetbridge.cli.prompts import read_password, read_pasted
 
 if TYPE_CHECKING:
     from jetbridge.identity.invitation import Invitation
@@ -64,18 +64,10 @@ def login(
       jetbridge login https://gpu2.example.org:8774   # after the address or your password has changed
     """
     from jetbridge.api.middleware.guards import is_loopback
-    from jetbridge.identity.invitation import Invitation
 
-    target = target or str(typer.prompt("Invitation", err=True))
     clouds = OwnClouds.find()
     entries = clouds.entries()  # fails before the invitation is used up
-    if re.fullmatch(r"[^/\s]+:\d+", target):
-        target = f"https://{target}"
-    if address := _ADDRESS.fullmatch(target):
-        invitation, base = None, address[1]
-    else:
-        invitation = Invitation.parse(target)
-        base = invitation.base_url
+    base, invitation = _parse_target(target) if target and target != "-" else read_pasted("Invitation", _parse_target)
     stored_entry = {} if invitation else _mapping(entries.get(cloud or DEFAULT_CLOUD))
     if base.startswith("http:") and not is_loopback(urlsplit(base).hostname or ""):
         warn(f"{base} has no TLS, so your password crosses the network unencrypted")
@@ -97,6 +89,17 @@ def login(
         return
     typer.echo(f"logged in as {name} of project {project}; the cloud {cloud_name} is in {clouds.path}")
     typer.echo(f"The web console is at {base}/ui/. For the commands, run:\n  export OS_CLOUD={shlex.quote(cloud_name)}")
+
+
+def _parse_target(text: str) -> tuple[str, Invitation | None]:
+    """Return the service's address, and the invitation if the text is one. Raises ``Invalid``."""
+    from jetbridge.identity.invitation import Invitation
+
+    bare = text.strip().strip("'\"<>")
+    if address := _ADDRESS.fullmatch(f"https://{bare}" if re.fullmatch(r"[^/\s]+:\d+", bare) else bare):
+        return address[1], None
+    invitation = Invitation.parse(text)
+    return invitation.base_url, invitation
 
 
 def _pinned_authority(invitation: Invitation, clouds: OwnClouds) -> str | None:

@@ -3,11 +3,18 @@
 from __future__ import annotations
 
 import sys
+from collections.abc import Callable
+from contextlib import suppress
+from typing import TypeVar
 
 import typer
 
 from jetbridge.cli.failures import USAGE, CliError
 from jetbridge.cli.output import note
+from jetbridge.errors import Invalid
+from jetbridge.pasted import MAX_CHARACTERS
+
+T = TypeVar("T")
 
 
 def read_password(prompt: str, *, new: bool) -> str:
@@ -15,6 +22,25 @@ def read_password(prompt: str, *, new: bool) -> str:
     if sys.stdin.isatty():
         return str(typer.prompt(prompt, hide_input=True, confirmation_prompt=new, err=True))
     return sys.stdin.readline().removeprefix("\ufeff").rstrip("\r\n")
+
+
+def read_pasted(prompt: str, parse: Callable[[str], T]) -> T:
+    """Read lines of standard input until ``parse`` accepts them, since a pasted secret may be wrapped.
+
+    Later lines stay unread. On a terminal, an empty line ends the input. Raises ``Invalid``.
+    """
+    is_terminal, text = sys.stdin.isatty(), ""
+    if is_terminal:
+        typer.echo(f"{prompt}: ", nl=False, err=True)
+    while len(text) < MAX_CHARACTERS and (line := sys.stdin.readline(MAX_CHARACTERS)):
+        text += line
+        with suppress(Invalid):
+            return parse(text)
+        if is_terminal and not line.strip():
+            break
+        if is_terminal and text == line:
+            note("that is not all of it. Paste the rest, or press Enter")
+    return parse(text)
 
 
 def confirm(yes: bool, otherwise: str, question: str = "Continue?") -> None:

@@ -10,7 +10,9 @@ import secrets
 import ssl
 import zlib
 from collections.abc import Iterator
-from contextlib import closing
+from contextlib import closing, suppress
+from datetime import UTC, datetime
+from email.utils import parsedate_to_datetime
 from typing import Annotated
 from urllib.parse import urlsplit
 
@@ -18,9 +20,13 @@ from pydantic import BaseModel, Field
 
 from jetbridge.errors import Forbidden, Invalid, ServiceUnavailable
 from jetbridge.hostlink.wire import DIGEST_HEADER, JOIN_PATH
+from jetbridge.pasted import unwrapped
 
 CONNECT_SECONDS = 10.0
 _PREFIX = "jbhost1."
+_CHECK_THE_WAY = "Check its address and firewall, or name another address with `jetbridge hosts token --address`"
+_NO_CHECK_TIME = 0x200000
+"""OpenSSL's X509_V_FLAG_NO_CHECK_TIME, for which the ssl module has no name."""
 
 Addresses = Annotated[tuple[str, ...], Field(min_length=1, max_length=64)]
 """HOST:PORT of each controller."""
@@ -54,14 +60,17 @@ class JoinToken(BaseModel):
 
     @classmethod
     def decode(cls, text: str) -> JoinToken:
-        """Raises ``Invalid``."""
-        packed = "".join(text.split()).removeprefix(_PREFIX)
-        try:
-            return cls.model_validate_json(zlib.decompress(base64.urlsafe_b64decode(packed + "===")))
-        except (ValueError, zlib.error):
+        """Find the token in pasted text. It has a checksum and marks its own end. Raises ``Invalid``."""
+        text = unwrapped(text)
+        if found := re.match(r"[\w-]+", text.partition(_PREFIX)[2] or text, re.ASCII):
+            whole_groups = found[0] + "A" * (-len(found[0]) % 4)
+            with suppress(ValueError, zlib.error):
+                return cls.model_validate_json(zlib.decompress(base64.urlsafe_b64decode(whole_groups)))
+        if "/invitation/" in text:
             raise Invalid(
-                "This is not a complete join token. Copy the output of `jetbridge hosts token NAME`."
-            ) from None
+                "This is a user's invitation, which `jetbridge login` takes. A join token starts with jbhost1."
+            )
+        raise Invalid("This is not a complete join token. Copy the output of `jetbridge hosts token NAME`.")
 
 
 class Credential(BaseModel):
@@ -75,6 +84,7 @@ class Credential(BaseModel):
     def trust(self) -> ssl.SSLContext:
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.check_hostname = False  # the certificate itself is pinned, so controllers can change their addresses
+        context.verify_flags |= _NO_CHECK_TIME  # a pinned certificate's dates add nothing, and a clock may be wrong
         context.minimum_version = ssl.TLSVersion.TLSv1_3
         context.load_verify_locations(cadata=self.certificate)
         return context
@@ -85,7 +95,7 @@ def new_credential(token: JoinToken) -> Credential:
 
     Raises ``ServiceUnavailable``.
     """
-    problems = []
+    problems, advice = [], _CHECK_THE_WAY
     for address, name, port in _split(token.addresses):
         try:
             certificate = ssl.get_server_certificate((name, port), timeout=CONNECT_SECONDS)
@@ -96,11 +106,15 @@ def new_credential(token: JoinToken) -> Credential:
             secret = secrets.token_urlsafe(32)
             return Credential(host=token.host, addresses=token.addresses, certificate=certificate, secret=secret)
         problems.append(f"{address} has another certificate than the controller that issued the token")
-    raise _unreachable(problems)
+        advice = "If the controller was reinstalled or restored, ask it for a new token. Otherwise check its address"
+    raise _unreachable(problems, advice)
 
 
-def redeem(token: JoinToken, credential: Credential) -> None:
-    """Exchange the token for the credential. It can be repeated. Raises ``Forbidden`` and ``ServiceUnavailable``."""
+def redeem(token: JoinToken, credential: Credential) -> float:
+    """Exchange the token for the credential. It can be repeated. Raises ``Forbidden`` and ``ServiceUnavailable``.
+
+    Return the seconds by which this machine's clock is ahead of the controller's.
+    """
     problems, headers = [], {"Authorization": f"Bearer {token.secret}", DIGEST_HEADER: digest(credential.secret)}
     for address, name, port in _split(token.addresses):
         try:
@@ -114,7 +128,7 @@ def redeem(token: JoinToken, credential: Credential) -> None:
             problems.append(f"{address}: {error}")
             continue
         if response.status == http.client.OK:
-            return
+            return _clock_offset(response.getheader("Date"))
         if response.status == http.client.FORBIDDEN:
             raise Forbidden(text)
         problems.append(f"{address}: {text}")
@@ -127,5 +141,11 @@ def _split(addresses: tuple[str, ...]) -> Iterator[tuple[str, str, int]]:
         yield address, parts.hostname or "", parts.port or 0
 
 
-def _unreachable(problems: list[str]) -> ServiceUnavailable:
-    return ServiceUnavailable(f"No controller could be used: {'; '.join(problems)}. Check its address and firewall.")
+def _clock_offset(date: str | None) -> float:
+    with suppress(ValueError, TypeError):
+        return (datetime.now(UTC) - parsedate_to_datetime(date or "")).total_seconds()
+    return 0.0
+
+
+def _unreachable(problems: list[str], advice: str = _CHECK_THE_WAY) -> ServiceUnavailable:
+    return ServiceUnavailable(f"No controller could be used: {'; '.join(problems)}. {advice}.")

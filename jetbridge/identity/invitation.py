@@ -12,9 +12,11 @@ from cryptography import x509
 from cryptography.hazmat.primitives.serialization import Encoding
 
 from jetbridge.errors import Invalid, InvalidConfiguration
+from jetbridge.pasted import unwrapped
 
 _PAGE = "/ui/#/invitation/"
-_URL = re.compile(rf"(https?://[^/\s]+){_PAGE}([0-9a-f]{{40}})(?:\.([a-z2-7]{{52}}))?")
+_URL = re.compile(rf"(https?://[^/]+){_PAGE}([0-9a-f]{{40}})(?:\.([a-z2-7]{{52}})|(?!\.?\w))")
+"""A link whose fingerprint was cut short must not pass as one without a fingerprint."""
 
 
 @dataclass(frozen=True)
@@ -32,7 +34,7 @@ class Invitation:
 
     @classmethod
     def parse(cls, text: str) -> Invitation:
-        if not (found := _URL.fullmatch(text.strip().strip("'\""))):
+        if not (found := _URL.search(unwrapped(text).replace("/%23/", "/#/"))):
             raise Invalid(f"This is not a whole invitation. Copy all of the URL, https://HOST:PORT{_PAGE}...")
         return cls(*found.groups())
 
