@@ -15,6 +15,7 @@ from jetbridge.cli.clouds import DEFAULT_CLOUD, Login, read_cloud
 from jetbridge.cli.failures import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, CliError
 from jetbridge.cli.options import clouds_to_query, selected_cloud, state_dir_or_default
 from jetbridge.cli.output import warn
+from jetbridge.cli.proxies import proxy_for
 
 if TYPE_CHECKING:
     import ssl
@@ -62,11 +63,6 @@ class Client:
                 f"cannot load the CA file {self.verify}: {error}. Correct cacert or OS_CACERT", USAGE
             ) from None
 
-    @property
-    def uses_proxy(self) -> bool:
-        """Whether the environment's proxy applies. It cannot reach this machine's loopback."""
-        return urlsplit(self.base).hostname not in _LOCAL
-
     def websocket_tls(self) -> ssl.SSLContext | None:
         import httpx
 
@@ -90,7 +86,8 @@ class Client:
             base_url=self.base,
             auth=(self.user, self.password or "") if self.user else None,
             timeout=self.seconds,
-            trust_env=self.uses_proxy,
+            proxy=proxy_for(self.base),
+            trust_env=False,
             verify=parts.scheme != "http" and self.trust(),  # certificates take a while to load
         )
 
@@ -133,7 +130,11 @@ class Client:
             response = self._http.request(
                 method, path, params=dict(parameters), json=body, headers=headers, content=content, timeout=self.seconds
             )
+        except httpx.ProxyError as error:
+            raise self._proxy_error(error) from None
         except httpx.ConnectError as error:
+            if "SSL" not in str(error) and proxy_for(self.base):
+                raise self._proxy_error(error) from None
             if "certificate has expired" in str(error):
                 raise CliError(
                     f"the certificate of {self.base} has expired. Its administrator renews it with `jetbridge init"
@@ -209,6 +210,13 @@ class Client:
         if response.status_code == 404:
             raise CliError(message + _list_command_hint(message), NOT_FOUND)
         raise CliError(message, FAILURE)
+
+    def _proxy_error(self, error: Exception) -> CliError:
+        return CliError(
+            f"cannot reach {self.base} through the environment's proxy: {error}. Correct https_proxy, http_proxy or"
+            f" all_proxy, or add {urlsplit(self.base).hostname} to no_proxy",
+            UNREACHABLE,
+        )
 
     def _not_jetbridge_error(self, response: Any) -> CliError:
         return CliError(

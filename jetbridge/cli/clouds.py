@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from jetbridge.cli.failures import FAILURE, UNREACHABLE, CliError
+from jetbridge.cli.proxies import is_local
 
 DEFAULT_CLOUD = "jetbridge"
 SYSTEM_CLOUDS = Path("/etc/openstack/clouds.yaml")
@@ -59,6 +60,9 @@ class Login:
 
     def __call__(self, keystone_url: str | None) -> tuple[str, str | None]:
         """Return a token. Unless the service itself asked for it by ``keystone_url``, also return the service's URL."""
+        from urllib.parse import urlsplit
+        from urllib.request import getproxies
+
         from keystoneauth1 import exceptions
         from openstack.config import OpenStackConfig
         from openstack.exceptions import ConfigException
@@ -69,6 +73,8 @@ class Login:
             if "password" in region.config["auth_type"] and not region.auth.get("password"):
                 raise ConfigException("no password is set")
             session = region.get_session()
+            if is_local(urlsplit(region.auth.get("auth_url", "")).hostname or ""):
+                session.session.trust_env = not getproxies()
             token = str(session.get_token())
             if keystone_url:
                 return token, None

@@ -19,12 +19,14 @@ import httpx
 
 from jetbridge import limits
 from jetbridge.cli.failures import NOT_FOUND, USAGE, CliError
+from jetbridge.cli.proxies import proxy_for
 from jetbridge.cli.transfer import with_progress
 
 ALGORITHMS = {64: "sha256", 128: "sha512"}
 _COMPRESSED: dict[bytes, Callable[..., Any]] = {b"\xfd7zXZ\0": lzma.open, b"\x1f\x8b": gzip.open, b"BZh": bz2.open}
 _CHUNK = 1 << 20
 _TIMEOUT_SECONDS = 60
+_MAX_REDIRECTS = 20
 
 
 def is_url(source: str) -> bool:
@@ -56,17 +58,25 @@ def local_image(source: str, checksum: str | None) -> Iterator[Path]:
 
 
 def _download(url: str, target: Path) -> Path:
+    """Follow redirects one by one, because each address may have another proxy."""
+    location, headers, trust = url, {"Accept-Encoding": "identity"}, httpx.create_ssl_context()
     try:
-        headers = {"Accept-Encoding": "identity"}
-        with httpx.stream("GET", url, headers=headers, follow_redirects=True, timeout=_TIMEOUT_SECONDS) as response:
-            if response.status_code != 200:
-                raise CliError(f"cannot download {url}: the server answered {response.status_code}. Check the URL")
-            length = response.headers.get("content-length", "")
-            return _store(
-                with_progress("Downloading", int(length) if length.isdecimal() else None, response.iter_raw()), target
-            )
-    except (httpx.HTTPError, httpx.InvalidURL) as error:
+        for _ in range(_MAX_REDIRECTS):
+            with (
+                httpx.Client(proxy=proxy_for(location), trust_env=False, verify=trust, timeout=_TIMEOUT_SECONDS) as web,
+                web.stream("GET", location, headers=headers) as response,
+            ):
+                if response.next_request:
+                    location, headers = str(response.next_request.url), dict(response.next_request.headers)
+                    continue
+                if response.status_code != 200:
+                    raise CliError(f"cannot download {url}: the server answered {response.status_code}. Check the URL")
+                length = response.headers.get("content-length", "")
+                size = int(length) if length.isdecimal() else None
+                return _store(with_progress("Downloading", size, response.iter_raw()), target)
+    except (httpx.HTTPError, httpx.InvalidURL, ValueError) as error:
         raise CliError(f"cannot download {url}: {error}") from None
+    raise CliError(f"cannot download {url}: it redirects more than {_MAX_REDIRECTS} times. Check the URL")
 
 
 def _verify(path: Path, source: str, checksum: str) -> None:

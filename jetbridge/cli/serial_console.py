@@ -41,6 +41,7 @@ def console(
 
     from jetbridge.cli.client import connect, segment
     from jetbridge.cli.output import note
+    from jetbridge.cli.proxies import proxy_for
 
     client = connect(url, state_dir, user, password)
     uuid = client.get(f"/jetbridge/v1/servers/{segment(server)}/verdicts")["server"]
@@ -49,7 +50,9 @@ def console(
         "url"
     ]
     try:
-        with open_socket(address, ssl=_tls(client, address), proxy=None, open_timeout=client.seconds) as socket:
+        with open_socket(
+            address, ssl=_tls(client, address), proxy=proxy_for(address), open_timeout=client.seconds
+        ) as socket:
             note(f"connected to {server}. Press Enter for a prompt, and Ctrl-] to leave")
             with _raw_terminal():
                 _relay(socket)

@@ -18,6 +18,7 @@ from websockets.exceptions import ConnectionClosed, ConnectionClosedError, Inval
 
 from jetbridge.cli.client import Client, segment
 from jetbridge.cli.failures import UNREACHABLE, CliError
+from jetbridge.cli.proxies import proxy_for
 
 CHUNK = 256 * 1024
 PIPE_BYTES = 1024 * 1024
@@ -62,7 +63,7 @@ class Tunnel:
         return await connect(
             url,
             ssl=self._tls,
-            proxy=True if self._client.uses_proxy else None,
+            proxy=proxy_for(url),
             compression=None,
             open_timeout=self._client.seconds,
             ping_timeout=None,  # a pong waits behind the data of a slow receiver
