@@ -107,7 +107,7 @@ DELETED = Transition("deleted", _ANY_STATE, None, _ANY_TASK, VmState.DELETED, Po
 
 _BY_DOMAIN_STATE = {
     "running": (VmState.ACTIVE, PowerState.RUNNING),
-    "paused": (VmState.ACTIVE, PowerState.PAUSED),
+    "paused": (VmState.PAUSED, PowerState.PAUSED),
     "shutoff": (VmState.STOPPED, PowerState.SHUTDOWN),
     "crashed": (VmState.STOPPED, PowerState.CRASHED),
     None: (VmState.STOPPED, PowerState.NOSTATE),
@@ -119,17 +119,14 @@ def observed(
 ) -> tuple[VmState, PowerState]:
     """Return the states that follow from the domain's state, which is None if the domain is missing.
 
-    A server stays in ERROR until its guest runs or a task on it ends. ``full_disk`` is why the domain is paused.
+    A server stays in ERROR until its guest runs or a task on it ends. A paused or sleeping guest is PAUSED whatever
+    the cause, so ``full_disk`` makes no difference.
     """
     vm_state, power_state = _BY_DOMAIN_STATE[domain_state]
     if server.vm_state is VmState.ERROR and vm_state is not VmState.ACTIVE and not task_ended:
         vm_state = VmState.ERROR
     elif server.vm_state is VmState.RESIZED:
         vm_state = VmState.RESIZED
-    elif domain_state == "paused" and (
-        full_disk or server.vm_state is VmState.PAUSED or server.task_state is TaskState.PAUSING
-    ):
-        vm_state = VmState.PAUSED
     return vm_state, power_state
 
 

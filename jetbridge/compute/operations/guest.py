@@ -59,9 +59,6 @@ def create_disks(host: AgentHost, job: Job, server: Server) -> None:
 
 def power_off(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     """Shut the guest down cleanly, so that its disk is consistent and its folder holds its firmware state."""
-    info = power.info_of(host, job.server)
-    if info is not None and info.state == "paused":
-        host.connection.resume_domain(info.name)
     power.shut_down(host, job.context, job.server, waits)
     record_power_state(host, job)
     job.commit(lambda conn: servers.update(conn, job.server.uuid, stale_definition=True))

@@ -8,11 +8,13 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import replace
+from itertools import count
 from uuid import uuid4
 
 from jetbridge.compute import claims, domain, firmware, manual_edits, ownership, store
+from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.db import request_specs, servers
+from jetbridge.db import actions, request_specs, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, DeviceIdentityMismatch, HypervisorError, JetbridgeError
 from jetbridge.extra_specs.resolve import stored_settings
@@ -34,6 +36,11 @@ GUEST_USER = "guest"
 
 START_TRIES = 2
 """Start attempts for a guest that has run before. Its previous QEMU process may still hold its devices."""
+
+SHUTDOWN_RETRY_SECONDS = 10.0
+"""The interval between shutdown requests. A guest misses those that arrive while it boots."""
+
+FORCED_REBOOT_EVENT = "compute_force_reboot"
 
 
 class StopWaits:
@@ -79,30 +86,65 @@ def power_off(host: AgentHost, job: Job, waits: StopWaits) -> None:
 def power_on(host: AgentHost, job: Job) -> None:
     """Verify the server's devices and start its guest."""
     with _recording_domain_state(host, job) as claim:
-        if _state_of(host, job.server) != "running":
+        state = _state_of(host, job.server)
+        if state == "paused":  # it was started by hand
+            host.connection.resume_domain(ownership.own_domain(host, job.server))
+        elif state != "running":
+            if state == "crashed":  # libvirt keeps its QEMU process
+                ownership.destroy_domain(host, job.context, job.server.uuid)
             _check_definition(host, job.context, claim)
             domain.start_domain(host, job.context, claim, tries=START_TRIES)
 
 
 def set_paused(host: AgentHost, job: Job, *, paused: bool) -> None:
-    """Pause or resume the guest's CPUs. It keeps its memory and devices."""
+    """Pause the guest's CPUs, or resume or wake it. It keeps its memory and devices."""
     with _recording_domain_state(host, job):
         name, call = ownership.own_domain(host, job.server), "pause_domain" if paused else "resume_domain"
-        if job.resumed and _state_of(host, job.server) == ("paused" if paused else "running"):
+        if _state_of(host, job.server) == ("paused" if paused else "running"):
             return
-        with host.hypervisor_span(job.context, call, job.server.uuid, domain=name):
-            (host.connection.pause_domain if paused else host.connection.resume_domain)(name)
+        try:
+            with host.hypervisor_span(job.context, call, job.server.uuid, domain=name):
+                (host.connection.pause_domain if paused else host.connection.resume_domain)(name)
+        except HypervisorError as error:
+            if paused or _state_of(host, job.server) != "paused":
+                raise
+            # QEMU cannot continue after an internal error, and an older agent cannot wake a sleeping guest.
+            fix = f"`openstack server reboot --hard {job.server.uuid}` restarts the guest, which loses its unsaved data"
+            raise HypervisorError(f"{error.message}. {fix}") from error
 
 
-def reboot(host: AgentHost, job: Job, *, hard: bool) -> None:
-    """Ask the guest to reboot. With ``hard``, or if it is not running, power it off and start it."""
+def soft_reboot(host: AgentHost, job: Job, waits: StopWaits) -> None:
+    """Shut the guest down, and start it with the same definition. If it does not shut down, power it off.
+
+    libvirt's own reboot does not report whether the guest complied, and would turn its next power-off into a restart.
+    """
     context, server = job.context, job.server
     with _recording_domain_state(host, job) as claim:
         _check_definition(host, context, claim)
-        if not hard and _state_of(host, server) == "running":
-            with host.hypervisor_span(context, "reboot_domain", server.uuid, domain=server.domain_name):
-                host.connection.reboot_domain(ownership.own_domain(host, server))
-            return
+        claim = store.current_claim(host, server.uuid)  # redefining the domain may have renamed it
+        manual_edits.report_losses(host, context, claim, manual_edits.Scope.RUN)
+        seconds = _shutdown_seconds(host, server)
+        try:
+            complied = _request_shutdown(host, context, server.uuid, waits, seconds, job.check_cancelled)
+            failure = None if complied else f"The guest did not shut down within {seconds:g} s"
+        except HypervisorError as error:
+            failure = f"The guest could not be asked to shut down ({error.message})"
+        ownership.destroy_domain(host, context, server.uuid)
+        if failure:
+            text = f"{failure}, so it was powered off."
+            host.database.write(
+                lambda conn: actions.note(
+                    conn, server.uuid, context.request_id, FORCED_REBOOT_EVENT, text, host=host.name, now=host.now()
+                )
+            )
+        domain.start_domain(host, context, claim, tries=START_TRIES)
+
+
+def hard_reboot(host: AgentHost, job: Job) -> None:
+    """Power the guest off, and start it with a new definition."""
+    context, server = job.context, job.server
+    with _recording_domain_state(host, job) as claim:
+        _check_definition(host, context, claim)
         claim = store.current_claim(host, server.uuid)  # redefining the domain may have renamed it
         manual_edits.report_losses(host, context, claim)
         ownership.destroy_domain(host, context, server.uuid)
@@ -200,8 +242,7 @@ def _define_missing_domain(host: AgentHost, context: RequestContext, claim: Clai
 
 
 def _observed_transition(server: Server, info: DomainInfo | None, *, task_ended: bool) -> states.Transition:
-    full_disk = info is not None and info.io_error
-    found = states.observed(server, info.state if info else None, task_ended=task_ended, full_disk=full_disk)
+    found = states.observed(server, info.state if info else None, task_ended=task_ended)
     return states.to_state(*found, task_ended=task_ended)
 
 
@@ -252,33 +293,56 @@ def shut_down(
 
 def shut_down_domain(host: AgentHost, context: RequestContext, uuid: str, waits: StopWaits, seconds: float) -> None:
     """Ask the domain with this UUID to power off, and force it off after ``seconds``."""
-
-    def running() -> DomainInfo | None:
-        info = host.connection.domain_by_uuid(uuid)
-        return info if info is not None and info.state == "running" else None
-
-    if (info := running()) is not None:
-        stopped = waits.expect(info.name)
-        try:
-            with host.hypervisor_span(context, "shutdown_domain", uuid, domain=info.name):
-                host.connection.shutdown_domain(info.name)
-            if running() and not _wait_for_stop(host, stopped, seconds):
-                logger.info(
-                    "Server %s did not power off within %g s; forcing it off",
-                    uuid,
-                    seconds,
-                    extra=log_fields(context, uuid),
-                )
-        finally:
-            waits.forget(info.name)
+    if not _request_shutdown(host, context, uuid, waits, seconds, host.check_link):
+        logger.info(
+            "Server %s did not power off within %g s; forcing it off", uuid, seconds, extra=log_fields(context, uuid)
+        )
     ownership.destroy_domain(host, context, uuid)
 
 
-def _wait_for_stop(host: AgentHost, stopped: threading.Event, seconds: float) -> bool:
-    deadline = time.monotonic() + seconds
+def _request_shutdown(
+    host: AgentHost, context: RequestContext, uuid: str, waits: StopWaits, seconds: float, check: Callable[[], None]
+) -> bool:
+    """Repeat the request for up to ``seconds``, and return whether the guest is off. ``check`` raises to end the wait."""
+
+    def running() -> DomainInfo | None:
+        info = host.connection.domain_by_uuid(uuid)
+        return info if info is not None and info.state in RUNNING else None
+
+    if (info := running()) is None:
+        return True
+    name, deadline = info.name, time.monotonic() + seconds
+    if info.state == "paused":
+        try:
+            host.connection.resume_domain(name)
+        except HypervisorError as error:
+            logger.warning("Server %s cannot resume to shut down: %s", uuid, error, extra=log_fields(context, uuid))
+            return False
+    stopped = waits.expect(name)
+    try:
+        for attempt in count():
+            stopped.clear()  # the event may be a late one of an earlier stop, so only the domain's state counts
+            try:
+                with host.hypervisor_span(context, "shutdown_domain", uuid, domain=name):
+                    host.connection.shutdown_domain(name)
+            except HypervisorError:
+                if attempt == 0 and running():  # later, a guest that is shutting down may have stopped its agent
+                    raise
+            if running():
+                _wait_for_stop(stopped, min(deadline, time.monotonic() + SHUTDOWN_RETRY_SECONDS), check)
+            if not running():
+                return True
+            if time.monotonic() >= deadline:
+                break
+    finally:
+        waits.forget(name)
+    return False
+
+
+def _wait_for_stop(stopped: threading.Event, deadline: float, check: Callable[[], None]) -> None:
+    check()
     while not stopped.wait(min(deadline - time.monotonic(), 1.0)) and time.monotonic() < deadline:
-        host.check_link()
-    return stopped.is_set()
+        check()
 
 
 def _shutdown_seconds(host: AgentHost, server: Server) -> float:

@@ -19,9 +19,7 @@ def free_disk(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     _require_unused_disk(host, folder, owner)
     if host.connection.disks.paths(folder).root_disk is None and not any(each.boots for each in job.server.volumes):
         raise Conflict(f"Folder {folder} on host {host.name} holds no root disk. Discard it")
-    if (info := lost_disks.guest_on(host, owner, folder)) is not None:
-        if info.state == "paused":
-            host.connection.resume_domain(info.name)
+    if lost_disks.guest_on(host, owner, folder) is not None:
         power.shut_down_domain(host, job.context, owner, waits, host.shutdown_seconds)
         firmware.save_to_folder(host, owner)
         ownership.undefine_domain(host, job.context, owner)

@@ -26,9 +26,6 @@ logger = logging.getLogger(__name__)
 
 def stop_guest(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     """Shut the guest down cleanly, and force it off after the grace period."""
-    info = power.info_of(host, job.server)
-    if info is not None and info.state == "paused":
-        host.connection.resume_domain(info.name)
     manual_edits.report_losses(host, job.context, store.current_claim(host, job.server.uuid))
     power.shut_down(host, job.context, job.server, waits, job.details.grace_seconds)
     firmware.back_up(host, job.server.uuid)

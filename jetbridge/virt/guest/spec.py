@@ -397,6 +397,7 @@ class GuestSpec:
     on_poweroff: str = value("on_poweroff", default="destroy")
     on_reboot: str = value("on_reboot", default="restart")
     on_crash: str = value("on_crash", default="destroy")
+    can_sleep: bool | None = value("pm/suspend-to-mem/@enabled", YES_NO, default=None)  # ACPI S3
     disks: tuple[Disk, ...] = children("devices/disk", Disk)
     controllers: tuple[Controller, ...] = children("devices/controller", Controller)
     interfaces: tuple[Interface, ...] = children("devices/interface", Interface)

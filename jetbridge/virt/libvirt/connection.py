@@ -207,6 +207,8 @@ class LibvirtConnection:
             except self._libvirt.libvirtError as error:
                 if error.get_error_code() != self._libvirt.VIR_ERR_OPERATION_INVALID or domain.isActive():
                     raise
+                if domain.hasManagedSaveImage():  # the next start would continue the saved guest
+                    domain.managedSaveRemove()
 
         with contextlib.suppress(DomainNotFound):
             self._session.call("destroy_domain", destroy, subject=name)
@@ -218,7 +220,14 @@ class LibvirtConnection:
         self._session.call("pause_domain", lambda virt: virt.lookupByName(name).suspend(), subject=name)
 
     def resume_domain(self, name: str) -> None:
-        self._session.call("resume_domain", lambda virt: virt.lookupByName(name).resume(), subject=name)
+        def resume(virt: Any) -> None:
+            domain = virt.lookupByName(name)
+            if domain.state(0)[0] == self._libvirt.VIR_DOMAIN_PMSUSPENDED:
+                domain.pMWakeup()
+            else:
+                domain.resume()
+
+        self._session.call("resume_domain", resume, subject=name)
 
     def undefine_domain(self, name: str, *, nvram: bool = False, keep_nvram: bool = False) -> None:
         flags = self._libvirt.VIR_DOMAIN_UNDEFINE_MANAGED_SAVE | self._libvirt.VIR_DOMAIN_UNDEFINE_SNAPSHOTS_METADATA

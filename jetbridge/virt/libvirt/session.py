@@ -206,6 +206,13 @@ class Session:
             lib.VIR_DOMAIN_EVENT_STARTED: "domain-started",
             lib.VIR_DOMAIN_EVENT_STOPPED: "domain-stopped",
             lib.VIR_DOMAIN_EVENT_CRASHED: "domain-stopped",
+            lib.VIR_DOMAIN_EVENT_SUSPENDED: "domain-changed",
+            lib.VIR_DOMAIN_EVENT_PMSUSPENDED: "domain-changed",
+            lib.VIR_DOMAIN_EVENT_RESUMED: "domain-changed",
+        }
+        kinds_by_detail = {
+            (lib.VIR_DOMAIN_EVENT_SUSPENDED, lib.VIR_DOMAIN_EVENT_SUSPENDED_IOERROR): "domain-io-error",
+            (lib.VIR_DOMAIN_EVENT_STARTED, lib.VIR_DOMAIN_EVENT_STARTED_WAKEUP): "domain-changed",
         }
         device_kinds = {
             lib.VIR_NODE_DEVICE_EVENT_CREATED: "device-added",
@@ -213,8 +220,7 @@ class Session:
         }
 
         def on_domain(_virt: Any, domain: Any, event: int, detail: int, _opaque: Any) -> None:
-            io_error = (event, detail) == (lib.VIR_DOMAIN_EVENT_SUSPENDED, lib.VIR_DOMAIN_EVENT_SUSPENDED_IOERROR)
-            self._emit("domain-io-error" if io_error else domain_kinds.get(event), domain.name())
+            self._emit(kinds_by_detail.get((event, detail)) or domain_kinds.get(event), domain.name())
 
         def on_device(_virt: Any, device: Any, event: int, _detail: int, _opaque: Any) -> None:
             self._emit(device_kinds.get(event), device.name())

@@ -178,10 +178,13 @@ class SimulatedConnection:
         self._machine.emit(HypervisorEvent("domain-started", name))
 
     def shutdown_domain(self, name: str) -> None:
-        """Shut down the simulated guest, which complies at once."""
+        """Shut down the simulated guest, which complies at once unless it misses the request."""
         with self._call("shutdown_domain", domain=name):
             with self._machine.lock:
-                self._running(self._machine.state, name)
+                if (domain := self._running(self._machine.state, name)).missed_requests:
+                    with self._machine.changing() as state:
+                        state.domains[name].missed_requests = domain.missed_requests - 1
+                    return
             self._stop(name, POWER_DOWN)
         self._machine.emit(HypervisorEvent("domain-stopped", name))
 
@@ -195,6 +198,11 @@ class SimulatedConnection:
         """Simulate a guest that powers itself off."""
         if self._stop(name, POWER_DOWN):
             self._machine.emit(HypervisorEvent("domain-stopped", name))
+
+    def guest_misses_shutdown(self, name: str, requests: int) -> None:
+        """Simulate a guest that does not yet handle its power button."""
+        with self._machine.changing() as state:
+            self._running(state, name).missed_requests = requests
 
     def reboot_domain(self, name: str) -> None:
         with self._call("reboot_domain", domain=name), self._machine.lock:
@@ -431,7 +439,7 @@ class SimulatedConnection:
             with self._machine.changing() as state:
                 self._release(state, domain, list(domain.held))
                 domain.state, domain.live_xml, domain.id, domain.mdevs = "shutoff", None, None, []
-                domain.powered_off = console_text == POWER_DOWN
+                domain.powered_off, domain.missed_requests = console_text == POWER_DOWN, 0
                 if domain.xml is None:
                     del state.domains[name]
             if console_text:

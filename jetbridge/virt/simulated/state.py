@@ -32,6 +32,7 @@ class Domain:
     restore: dict[str, str | None] = field(default_factory=dict)
     io_error: bool = False  # the reason of the last pause
     powered_off: bool = False  # the reason of the last stop
+    missed_requests: int = 0  # how many further shutdown requests the guest misses
 
     @property
     def running(self) -> bool:
