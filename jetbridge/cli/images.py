@@ -18,8 +18,6 @@ from jetbridge.cli.output import print_json, warn
 
 image = typer.Typer(no_args_is_help=True, help="Add images. `openstack image` lists, changes and deletes them.")
 
-_ARCHIVES = ((0, b"\x28\xb5\x2f\xfd", "unzstd"), (0, b"PK\3\4", "unzip"), (257, b"ustar", "tar -xf"))
-"""The offset and magic number of each archive format, and the command that unpacks it."""
 _IMAGES = "/image/v2/images"
 
 
@@ -114,15 +112,12 @@ def _refuse_taken(client: Client, name: str) -> None:
 
 
 def _format_of(file: Path, source: str) -> str:
-    from jetbridge.image.formats import detect
+    from jetbridge.image.formats import detect, packing
 
     found = detect(file)
     if found is None:
-        with file.open("rb") as content:
-            start = content.read(512)
-        for offset, magic, command in _ARCHIVES:
-            if start.startswith(magic, offset):
-                raise CliError(f"{source} is an archive. Unpack it with `{command}`, and add the disk image")
+        if advice := packing(file):
+            raise CliError(f"{source} {advice}")
         raise CliError(
             f"{source} is not a qcow2 or ISO image, and has no boot sector. It may be a web page."
             " If it is a raw disk, add --format raw"

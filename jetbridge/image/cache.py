@@ -19,7 +19,7 @@ from pathlib import Path, PosixPath
 from typing import Any
 
 from jetbridge.errors import Invalid, NotFound, ServiceUnavailable
-from jetbridge.image.formats import CONVERTED_FORMATS, DISK_FORMATS, inspect
+from jetbridge.image.formats import CONVERTED_FORMATS, DISK_FORMATS, inspect, refuse_packed
 from jetbridge.image.permissions import restrict
 from jetbridge.space import measure
 from jetbridge.virt.image_conversion import convert_to_qcow2
@@ -103,6 +103,7 @@ class CacheFolder:
                 raise ServiceUnavailable(
                     reason=f"The data of image {image['id']} does not match its {algorithm} checksum. Upload the image again"
                 )
+            refuse_packed(partial, image["disk_format"])
             inspect(partial, image["disk_format"])
             if image["disk_format"] in CONVERTED_FORMATS:
                 convert_to_qcow2(partial, image["disk_format"], _converted(entry), self._require_space)

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 from jetbridge.errors import Invalid
+from jetbridge.model.space import GIB
 
 _CHUNK = 1024 * 1024
 
@@ -32,6 +34,18 @@ _UNSAFE = {
     "unknown_features": "its header has features that are not known: rewrite it with `qemu-img convert -O qcow2 IN OUT`",
     "version": "its version of the format is too old: rewrite it with `qemu-img convert -O qcow2 IN OUT`",
 }
+_ADD = "add it with `jetbridge image add FILE`"
+# The first bytes of each kind of packed file, and the command that unpacks it, unless `jetbridge image add` does.
+_PACKED = {
+    "xz": (rb"\xfd7zXZ\0", None),
+    "gzip": (rb"\x1f\x8b\x08", None),
+    "bzip2": (rb"BZh[1-9]1AY&SY", None),
+    "zstd": (rb"\x28\xb5\x2f\xfd|\x50\x2a\x4d\x18", "unzstd"),
+    "lz4": (rb"\x04\x22\x4d\x18", "unlz4"),
+    "zip": (rb"PK\x03\x04", "unzip"),
+    "7z": (rb"7z\xbc\xaf\x27\x1c", "7z x"),
+    "tar": (rb"(?s).{257}ustar[\0 ]", "tar -xf"),
+}
 
 
 @dataclass(frozen=True)
@@ -56,6 +70,25 @@ def inspect(path: Path, disk_format: str) -> Inspected:
     (inspector,) = inspectors
     _refuse_unsafe(inspector)
     return Inspected(int(inspector.virtual_size))
+
+
+def refuse_packed(path: Path, disk_format: str) -> None:
+    """Raise ``Invalid`` for a packed disk, which would pass as raw data. Kernels and ramdisks unpack themselves."""
+    if disk_format not in ("aki", "ari") and (advice := packing(path)):
+        raise Invalid(reason=f"the image {advice}")
+
+
+def packing(path: Path) -> str | None:
+    """Say how a file is packed and how to add it, or return None if it is not packed."""
+    if path.stat().st_size % GIB == 0:  # an exported volume, onto which a guest may have written an archive
+        return None
+    with path.open("rb") as source:
+        start = source.read(512)
+    for name, (magic, command) in _PACKED.items():
+        if re.match(magic, start):
+            fix = f"Unpack it with `{command}`, and {_ADD}" if command else f"To unpack it, {_ADD}"
+            return f"is {'an archive' if command else 'packed'} ({name}), which a guest cannot use as a disk. {fix}"
+    return None
 
 
 def detect(path: Path) -> str | None:

@@ -30,7 +30,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import Conflict, Invalid, NotFound, ServiceUnavailable, TooLarge
 from jetbridge.image import notes, tiny
-from jetbridge.image.formats import inspect
+from jetbridge.image.formats import inspect, refuse_packed
 from jetbridge.image.permissions import restrict
 from jetbridge.model import image_use
 from jetbridge.model.context import ADMIN_ID
@@ -465,6 +465,7 @@ class Upload:
         with self._disk_errors():
             self._file.flush()
             os.fsync(self._file.fileno())
+        refuse_packed(self._path, self.image.disk_format)
         inspected = inspect(self._path, self.image.disk_format)
         _check_size(inspected.virtual_size, self._max_bytes, "The image's disk")
         restrict(self._path)

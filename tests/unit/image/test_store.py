@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import gzip
 import hashlib
+import lzma
 from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
@@ -53,6 +55,11 @@ def test_upload_makes_the_image_active_with_checksums(images: ImageDirectory) ->
     assert images.get(IMAGE_ID) == image
 
 
+def test_a_ramdisk_may_be_packed(images: ImageDirectory) -> None:
+    images.create(queued_image("ari"))
+    assert images.upload(IMAGE_ID, [gzip.compress(b"initrd")]).status is ImageStatus.ACTIVE
+
+
 def test_virtual_size_of_qcow2_is_the_disk_the_guest_sees(images: ImageDirectory) -> None:
     images.create(queued_image("qcow2"))
     image = images.upload(IMAGE_ID, [qcow2(virtual_size=2 * MIB)])
@@ -64,6 +71,9 @@ def test_virtual_size_of_qcow2_is_the_disk_the_guest_sees(images: ImageDirectory
     ("disk_format", "data", "words"),
     [
         pytest.param("qcow2", b"not qcow2" * 100, ["disk_format=qcow2", "raw"], id="qcow2 declared, raw found"),
+        pytest.param("raw", lzma.compress(bytes(4096)), ["packed (xz)", "jetbridge image add"], id="raw.xz"),
+        pytest.param("qcow2", gzip.compress(qcow2(), mtime=0), ["jetbridge image add"], id="qcow2.gz"),
+        pytest.param("raw", b"\x28\xb5\x2f\xfd" + bytes(600), ["unzstd"], id="raw.zst"),
         pytest.param("raw", qcow2(), ["disk_format=raw", "qcow2"], id="raw declared, qcow2 found"),
         pytest.param("aki", qcow2(), ["disk_format=aki", "qcow2"], id="kernel declared, qcow2 found"),
         pytest.param("raw", vmdk(), ["disk_format=raw", "vmdk", "qemu-img convert"], id="raw declared, vmdk found"),
