@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import count
 
 from jetbridge.compute import firmware, lost_disks, manual_edits, ownership, quarantine, shares, space, store, volumes
-from jetbridge.compute.devices.base import DeviceDriver, HasPowerHooks, WaitsForConnection, drivers_with
+from jetbridge.compute.devices.base import CleansDevices, DeviceDriver, HasPowerHooks, WaitsForConnection, drivers_with
 from jetbridge.compute.holders import devices_of
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.host_use import require_unused
@@ -177,10 +177,14 @@ def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, trie
     if ran_before and (drivers or requested_shares(claim.spec.hints) or claim.server.attached_volumes):
         _redefine_if_outdated(host, context, claim, drivers)
     if ran_before:
+        lost_disks.require_no_other_guest(host, claim.server.uuid)
         firmware.load_from_folder(host, claim)
     volumes.require_exclusive(host, claim.server.uuid, claim.server.attached_volumes)
     # The parent of an mdev stays on its host driver.
     require_unused(host, [key for key, address in host.functions_of(claim).items() if key == address], "start_domain")
+    if ran_before and drivers:
+        for cleaner in drivers_with(CleansDevices, host.drivers):
+            cleaner.clean_before_start(claim)
     with ExitStack() as undo:
         undo.callback(ownership.after_stop, host, claim.server.uuid)
         for driver in drivers_with(HasPowerHooks, drivers):

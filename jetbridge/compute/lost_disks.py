@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import logging
 
-from jetbridge.compute.holders import uses_folder
+from jetbridge.compute.holders import RUNNING, uses_folder
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.db import claims, compute_nodes, lost_disks, operations, request_specs, server_notes
+from jetbridge.db import claims, compute_nodes, lost_disks, operations, request_specs, server_notes, services
 from jetbridge.db.connection import Connection
-from jetbridge.errors import HypervisorError, JetbridgeError
+from jetbridge.errors import Conflict, HypervisorError, JetbridgeError
 from jetbridge.limits import LOST_DISKS
 from jetbridge.model.claim import Claim
 from jetbridge.model.disk import DiskKind, UnusedDisk
@@ -76,6 +76,23 @@ def _describe(host: AgentHost, name: str, server_uuid: str) -> UnusedDisk:
 def guest_on(host: AgentHost, server_uuid: str, folder: str) -> DomainInfo | None:
     """Return the server's domain if it uses this folder."""
     return host.connection.domain_by_uuid(server_uuid) if uses_folder(host, server_uuid, folder) else None
+
+
+def require_no_other_guest(host: AgentHost, server_uuid: str) -> None:
+    """Raise ``Conflict`` if another host has reported that the server runs there, on a disk that the database has lost."""
+    with host.database.read() as conn:
+        running = [
+            disk
+            for disk in lost_disks.listing(conn)
+            if disk.server == server_uuid and disk.guest in RUNNING and disk.host != host.name
+        ]
+        agents = services.computes(conn, {str(disk.host) for disk in running}) if running else {}
+    for disk in running:
+        if disk.host in agents and not agents[disk.host].forced_down:
+            raise Conflict(
+                f"Server {server_uuid} already runs on another host, on a disk that is newer than the database."
+                " An administrator can recover it with `jetbridge disks`"
+            )
 
 
 def report(host: AgentHost) -> None:

@@ -21,6 +21,7 @@ from jetbridge.pci.used import Clearance, Use, exposed_by, problem_of, with_cond
 
 _t, _h, _n = used_devices.c, attach_handles.c, compute_nodes.c
 _OF_NODE = sa.select(used_devices).where(_t.compute_node_id == sa.bindparam("node")).order_by(_t.address)
+_AWAITS_CLEANING = _t.claim_uuid.is_(None) | _t.clearance.in_((Clearance.ADMIN.value, Clearance.BEFORE_START.value))
 _OK, _CLEANING = AcceleratorCondition.OK.value, AcceleratorCondition.CLEANING.value
 
 
@@ -33,7 +34,7 @@ def problems(conn: Connection, node_id: int | None = None) -> list[tuple[str, st
     query = (
         sa.select(used_devices, _n.host)
         .join_from(used_devices, compute_nodes, _n.id == _t.compute_node_id)
-        .where(_t.claim_uuid.is_(None), _n.deleted == 0)
+        .where(_AWAITS_CLEANING, _n.deleted == 0)
         .order_by(_n.host, _t.address)
     )
     rows = conn.execute(query if node_id is None else query.where(_n.id == node_id)).all()

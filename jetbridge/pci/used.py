@@ -26,6 +26,7 @@ class Clearance(enum.StrEnum):
     CLEANER = "cleaner"
     PLACEMENT = "placement"  # an operator lowers the provider's reservation
     ADMIN = "admin"  # only that command: a drive may hold data that is still wanted
+    BEFORE_START = "before_start"  # like CLEANER, and its owner cannot start until then
 
 
 @dataclass(frozen=True)
@@ -44,6 +45,15 @@ class Use:
     @property
     def released(self) -> bool:
         return self.claim_uuid is None
+
+    @property
+    def changed_hands(self) -> bool:
+        """Whether the function is assigned, but another guest may have used it since. Only a restore causes that."""
+        return not self.released and self.clearance in (Clearance.ADMIN, Clearance.BEFORE_START)
+
+    @property
+    def awaits_cleaning(self) -> bool:
+        return self.released or self.changed_hands
 
     def describes(self, other: PciDevice | Use) -> bool:
         """Return whether ``other`` may be the same hardware. A serial number cannot always be read."""

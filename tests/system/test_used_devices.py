@@ -5,7 +5,7 @@ import pytest
 from jetbridge.cli.main import run
 from jetbridge.service.backup import write_backup
 from jetbridge.service.restore import restore_backup
-from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host
+from tests.system.cloud import T4, T4_ALIAS, VF_CARD, fleet, gpu, host
 from tests.system.moves import Guest
 from tests.system.test_accelerators import ALIASES, CARD, SLICE, SRIOV_CARD, SRIOV_HOST, Accelerators, accelerator_host
 
@@ -238,3 +238,96 @@ def test_status_and_health_lead_to_a_failed_cleaner(launch, cleaner, capsys):
     assert (
         "`jetbridge devices --host h1` shows the cleaner's output" in unhealthy_devices(cloud)[ADDRESS]["health"]["fix"]
     )
+
+
+def restore_after(cloud, tmp_path, work):
+    """Back up, run ``work`` and restore. Return the result of ``work``."""
+    write_backup(tmp_path / "backup.tar.gz", cloud.state, {}, None, print, 30)
+    result = work()
+    cloud.stop()
+    restore_backup(tmp_path / "backup.tar.gz", cloud.state, print)
+    (tmp_path / "wiped").write_text("")
+    cloud.start()
+    return result
+
+
+def domain_of(cloud, guest):
+    return next(name for name, each in cloud.domains("h1").items() if each["uuid"] == guest.id)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("model", ["alias", "accelerator"])
+def test_a_gpu_that_changed_hands_after_the_backup_is_cleaned_before_its_owner_starts(launch, cleaner, tmp_path, model):
+    options = {"cleaner": cleaner.command, **({} if model == "alias" else {"device_spec": []})}
+    accelerator = {"device_spec": [] if model == "alias" else [{**T4, "type": "GPU"}]}
+    cloud = launch(fleet(host("h1", [gpu(1)]), pci=options, accelerator=accelerator))
+    create_profile(cloud)
+    cleaner.repair()
+    owner = Guest.boot(cloud, specs := GPU if model == "alias" else PROFILE)
+    owner.do("os-stop")
+
+    def hand_over():
+        owner.do("jetbridge:release")
+        wait_clean(cloud)
+        return Guest.boot(cloud, specs)
+
+    other = restore_after(cloud, tmp_path, hand_over)
+    assert (owner.attempt("os-start"), cleaner.calls) == ("SHUTOFF", [])
+    cloud.hypervisor("h1").destroy_domain(domain_of(cloud, other))
+    (tmp_path / "works").unlink()
+    assert (owner.attempt("os-start"), cleaner.calls) == ("SHUTOFF", [ADDRESS])
+    assert "exit code 1" in cloud.sql("SELECT reason FROM builds ORDER BY id DESC LIMIT 1")[0][0]
+    cleaner.repair()
+    assert (owner.attempt("os-start"), cleaner.calls) == ("ACTIVE", [ADDRESS] * 2)
+    assert (owner.attempt("reboot", {"type": "HARD"}), cleaner.calls) == ("ACTIVE", [ADDRESS] * 2)
+
+
+@pytest.mark.slow
+def test_a_restore_does_not_clean_what_its_owner_has_kept(launch, cleaner, tmp_path):
+    options = {"device_spec": [T4, NVME], "alias": [T4_ALIAS, {"name": "DRIVE", **NVME}], "cleaner": cleaner.command}
+    cloud = launch(fleet(host("h1", [gpu(1), DRIVE]), pci=options))
+    running, stopped = Guest.boot(cloud, GPU), Guest.boot(cloud, {"pci_passthrough:alias": "DRIVE:1"})
+    stopped.do("os-stop")
+    restore_after(cloud, tmp_path, lambda: None)
+    assert (running.attempt("reboot", {"type": "HARD"}), stopped.attempt("os-start")) == ("ACTIVE", "ACTIVE")
+    assert cleaner.calls == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("owner_is", ["kept", "deleted"])
+def test_a_drive_that_changed_hands_after_the_backup_waits_for_an_admin(launch, cleaner, tmp_path, owner_is):
+    options = {"device_spec": [NVME], "alias": [{"name": "DRIVE", **NVME}], "cleaner": cleaner.command}
+    cloud, address = launch(fleet(host("h1", [DRIVE]), pci=options)), DRIVE["address"]
+    cleaner.repair()
+    owner = Guest.boot(cloud, specs := {"pci_passthrough:alias": "DRIVE:1"})
+
+    def hand_over():
+        owner.resize({})
+        owner.do("confirmResize")
+        wait_clean(cloud)
+        return Guest.boot(cloud, specs)
+
+    name = domain_of(cloud, restore_after(cloud, tmp_path, hand_over))
+    cloud.hypervisor("h1").destroy_domain(name)
+    cloud.hypervisor("h1").undefine_domain(name)
+    if owner_is == "deleted":
+        delete(cloud, cloud.show(owner.id))
+    cloud.update_resources("h1")
+    assert "may hold a guest's data" in str(unhealthy_devices(cloud)[address])
+    assert cleaner.calls == []
+    assert request_cleaning(cloud, address, by_hand=True).status_code == 200
+    assert address not in unhealthy_devices(cloud)
+
+
+@pytest.mark.slow
+def test_a_restore_cleans_the_card_of_a_stopped_server_s_virtual_function(launch, cleaner, tmp_path):
+    vf = {"name": "VF", "vendor_id": "15b3", "product_id": VF_CARD["pf"]["vf_product_id"], "device_type": "type-VF"}
+    options = {"device_spec": [{"vendor_id": "15b3"}], "alias": [vf], "cleaner": cleaner.command}
+    cloud = launch(fleet(host("h1", [VF_CARD]), pci=options))
+    cleaner.repair()
+    owner = Guest.boot(cloud, {"pci_passthrough:alias": "VF:1"})
+    owner.do("os-stop")
+    restore_after(cloud, tmp_path, lambda: None)
+    assert owner.attempt("os-start") == "ACTIVE"
+    assert VF_CARD["address"] in cleaner.calls
+    wait_clean(cloud, left=cloud.owned_addresses(owner.id))

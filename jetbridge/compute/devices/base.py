@@ -340,6 +340,9 @@ class CleansDevices(Protocol):
     def clean_waiting(self, background: Background, changed: Callable[[], None]) -> None:
         """Start to clean the released devices."""
 
+    def clean_before_start(self, claim: Claim) -> None:
+        """Clean the claim's devices, of any kind, that another guest may have used. Raise ``Conflict`` if that fails."""
+
     def clean(self, address: str, background: Background, changed: Callable[[], None], *, by_hand: bool) -> str:
         """Clean one device on request, and return the cleaning's state. Raise ``NotFound`` for a device of another kind.
 

@@ -172,7 +172,9 @@ def _record_attached(
             use = replace(reported_use(report), instance_uuid=server.uuid, claim_uuid=claim_uuid)
             _refuse_uncleaned(conn, node_id, use)
             if handle is not None and arq.attach_type == AttachType.PCI and host.settings.pci_cleaner is not None:
-                used_devices.change(conn, node_id, save=[use])
+                earlier = used_devices.of_node(conn, node_id).get(use.address)
+                clearance = earlier.clearance if earlier and earlier.changed_hands else use.clearance
+                used_devices.change(conn, node_id, save=[replace(use, clearance=clearance)])
         server_arqs.record_attached(
             conn, arq.uuid, str(arq.attach_type), arq.attach_info, arq.handle_uuid, identity, now=host.now()
         )

@@ -21,7 +21,7 @@ from jetbridge.pci.fit import AffinityCells, Choice, Refusal, fit, pick_devices
 from jetbridge.pci.pool import Level, pools_of
 from jetbridge.pci.request import PciRequest
 from jetbridge.pci.sync import after_free
-from jetbridge.pci.used import CLEANED, MARK, USED
+from jetbridge.pci.used import CLEANED, MARK, USED, Clearance
 
 logger = logging.getLogger(__name__)
 
@@ -143,6 +143,9 @@ def _record_release(
         for each in owned
     )
     released = [use for use in uses if use is not None]
+    recorded = used_devices.of_node(tx.conn, node_id) if released else {}
+    left_to_admin = {address for address, use in recorded.items() if use.clearance is Clearance.ADMIN}
+    released = [replace(use, clearance=Clearance.ADMIN) if use.address in left_to_admin else use for use in released]
     used_devices.change(tx.conn, node_id, save=released)
     if released:
         tx.follow_ups.add(FollowUp.CLEAN)

@@ -10,10 +10,11 @@ from collections.abc import Callable, Collection
 from dataclasses import replace
 from functools import partial
 
-from jetbridge.compute.devices.base import Background
+from jetbridge.compute.devices.base import Background, FollowUp
 from jetbridge.compute.devices.pci import used
 from jetbridge.compute.devices.pci.one_time_use import after_cleaning
 from jetbridge.compute.devices.pci.used import Functions
+from jetbridge.compute.holders import RUNNING as GUEST_RUNS
 from jetbridge.compute.holders import holders_of
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.host_use import require_unused
@@ -21,13 +22,16 @@ from jetbridge.db import cleanings, compute_nodes, pci_devices, used_devices
 from jetbridge.db.cleanings import DONE, INTERRUPTED, RUNNING, Cleaning
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, HypervisorError, NotFound
+from jetbridge.model.claim import Claim
 from jetbridge.pci.device import Condition
-from jetbridge.pci.used import Clearance, exposed_by
+from jetbridge.pci.used import Clearance, Use, exposed_by
 from jetbridge.virt.cleaner import Outcome
 
 logger = logging.getLogger(__name__)
 
 NOT_WAITING = "not waiting"
+WAIT_SECONDS = 0.5
+"""How often a start checks whether a cleaning that it waits for has ended."""
 
 
 def clean_waiting(host: AgentHost, background: Background, changed: Callable[[], None]) -> None:
@@ -71,7 +75,7 @@ def clean(host: AgentHost, address: str, background: Background, changed: Callab
         compute_nodes.lock(conn, node.id)
         functions, now = Functions.read(conn, node.id), host.now()
         _require_free(host, functions, address)
-        if not any(use.released for use in functions.covered_by(address)):
+        if not any(use.awaits_cleaning for use in functions.covered_by(address)):
             return False
         if _is_being_cleaned(conn, node.id, address):
             raise Conflict(reason=f"device {address} of host {host.name} is being cleaned: wait until that has ended")
@@ -85,6 +89,35 @@ def clean(host: AgentHost, address: str, background: Background, changed: Callab
     logger.info("Device %s of host %s was marked clean by an operator", address, host.name)
     changed()
     return DONE
+
+
+def before_start(host: AgentHost, claim: Claim) -> None:
+    """Clean the claim's functions that may have changed hands before a restore. Raises ``Conflict`` if one stays uncleaned."""
+    node_id, attempted = claim.compute_node_id, set()
+    while True:
+        with host.database.read() as conn:
+            unexamined = used_devices.is_restored(conn, node_id)
+            if not (unexamined or any(use.changed_hands for use in used_devices.of_node(conn, node_id).values())):
+                return
+            functions, last_cleanings = Functions.read(conn, node_id), cleanings.last_of_host(conn, node_id)
+        own = [key for key, address in host.functions_of(claim).items() if key == address]  # not the card of an mdev
+        if unexamined and ((host.settings.pci_cleaner and own) or functions.uses.keys() & own):
+            raise Conflict("The host has not examined its devices since the database was restored. Retry later")
+        if not (due := used.due_before_start(functions, own)):
+            return
+        address, last = due[0], last_cleanings.get(due[0])
+        if last is not None and last.state == RUNNING and not host.stopping.wait(WAIT_SECONDS):
+            host.check_link()
+            continue
+        if host.settings.pci_cleaner is None or functions.awaits_admin(address) or address in attempted:
+            failure = f" Its cleaning failed: {last.reason}." if address in attempted and last and last.reason else ""
+            raise Conflict(
+                f"Another guest may have used device {address} before the database was restored.{failure}"
+                f" An administrator can release it with `jetbridge devices clean {host.name} {address}`"
+            )
+        attempted.add(address)
+        _start_cleaner(host, node_id, address, lambda work: work(), lambda: None, requested=True)
+        host.follow_ups.add(FollowUp.REPORT)
 
 
 def resume(host: AgentHost, dead_owners: Collection[str], *, starting: bool) -> None:
@@ -134,8 +167,7 @@ def _start_cleaner(
         _require_free(host, functions, address)
         _require_cleanable(host, functions, address)
         uses = {each.address: each for each in (functions.offered[address], *functions.covered_by(address))}
-        approved_uses = [replace(each, clearance=Clearance.CLEANER, claim_uuid=None) for each in uses.values()]
-        used_devices.change(conn, node_id, save=approved_uses)
+        used_devices.change(conn, node_id, save=list(map(_approved, uses.values())))
         return cleanings.start(
             conn,
             Cleaning(
@@ -154,6 +186,12 @@ def _start_cleaner(
         return False
     background(lambda: _run_or_requeue(host, node_id, address, command, cleaning_id, changed))
     return True
+
+
+def _approved(use: Use) -> Use:
+    if use.changed_hands:
+        return replace(use, clearance=Clearance.BEFORE_START)
+    return replace(use, clearance=Clearance.CLEANER, claim_uuid=None)
 
 
 def _run_or_requeue(
@@ -175,7 +213,10 @@ def _refusal_if_assigned(host: AgentHost, node_id: int, address: str) -> Outcome
     except HypervisorError as error:
         return Outcome(None, 0.0, "", f"the cleaner was not run: {error.message}")
     with host.database.read() as conn:
-        affected = Functions.read(conn, node_id).disturbed_by(address, holders)
+        functions = Functions.read(conn, node_id)
+    affected = functions.disturbed_by(address, holders)
+    if functions.disturbed_by(address, functions.assigned()):  # its owner has precedence over a stopped, unknown guest
+        affected = [each for each in affected if holders[each].state in GUEST_RUNS]
     if not affected:
         return None
     return Outcome(
@@ -211,7 +252,7 @@ def _run_and_record(
             now=host.now(),
         )
         functions = Functions.read(conn, node_id)
-        if not ended or outcome.reason is not None or address in functions.assigned():
+        if not ended or outcome.reason is not None or address in functions.in_the_way(address):
             return False
         _record_clean(host, conn, node_id, functions, address)
         return True
@@ -234,9 +275,11 @@ def _run_and_record(
 
 
 def _record_clean(host: AgentHost, conn: Connection, node_id: int, functions: Functions, address: str) -> None:
-    if device := functions.devices.get(address):
+    if (device := functions.devices.get(address)) and not device.owned:
         pci_devices.save(conn, [after_cleaning(device)], now=host.now())
-    used_devices.change(conn, node_id, drop=[use.address for use in functions.covered_by(address) if use.released])
+    covered = functions.covered_by(address)
+    owners_again = [replace(use, clearance=Clearance.CLEANER) for use in covered if use.changed_hands]
+    used_devices.change(conn, node_id, save=owners_again, drop=[use.address for use in covered if use.released])
 
 
 def _last_server(functions: Functions, address: str) -> str | None:
@@ -248,9 +291,11 @@ def _require_free(host: AgentHost, functions: Functions, address: str) -> None:
     name, covered = f"device {address} of host {host.name}", functions.covered_by(address)
     if address not in functions.offered and not covered:
         raise NotFound(noun="Device", key=f"{address} of host {host.name}")
+    if address in functions.uses and functions.uses[address].changed_hands:
+        return
     if (device := functions.devices.get(address)) and device.owned:
         raise Conflict(reason=f"{name} is {device.status} by server {device.instance_uuid}")
-    if address in functions.assigned() or not all(use.released for use in covered):
+    if address in functions.assigned() or not all(use.awaits_cleaning for use in covered):
         raise Conflict(reason=f"{name} is in use by server {_last_server(functions, address) or 'of a device profile'}")
     uncleaned = exposed_by(functions.uses.values(), functions.devices, address, functions.parent(address))
     if uncleaned and not covered:
@@ -265,9 +310,11 @@ def _require_cleanable(host: AgentHost, functions: Functions, address: str) -> N
     if address not in functions.offered:
         raise Conflict(reason=f"{name} is not offered to guests. Clean it yourself, then repeat with --by-hand")
     condition = (functions.devices.get(address) or functions.handles[address]).condition
-    if condition not in (Condition.OK, Condition.CLEANING):
+    # The cleaner itself is refused while an unknown guest runs with an assigned device.
+    is_assigned_and_held = condition == Condition.HELD and functions.disturbed_by(address, functions.assigned())
+    if condition not in (Condition.OK, Condition.CLEANING) and not is_assigned_and_held:
         raise Conflict(reason=f"{name} is {condition}: only a healthy, free device can be cleaned")
-    if busy := functions.disturbed_by(address, functions.assigned()):
+    if busy := functions.in_the_way(address):
         raise Conflict(reason=f"{name} cannot be cleaned while a server has {busy[0]}, a function of the same card")
 
 

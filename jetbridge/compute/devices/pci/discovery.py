@@ -99,6 +99,11 @@ def store_devices(host: AgentHost, node_id: int, survey: Survey | None, *, start
     Raises the errors of ``parse_device_specs``.
     """
     specs = host.specs.read()
+    try:
+        evidence = used.evidence_after_restore(host, node_id) if survey else None
+    except HypervisorError as error:
+        logger.error("Host %s offers no devices until its guests can be read: %s", host.name, error)
+        survey = evidence = None
 
     def compare(conn: Connection) -> tuple[SyncResult, Records, Records]:
         existing, before = pci_devices.of_host(conn, node_id), device_health.of_node(conn, node_id)
@@ -114,7 +119,7 @@ def store_devices(host: AgentHost, node_id: int, survey: Survey | None, *, start
         pci_devices.save(conn, result.changed, now=host.now())
         device_health.replace(conn, node_id, after)
         if survey:
-            used.apply_update(conn, node_id, used.plan_update(host, conn, node_id, survey, before))
+            used.apply_update(conn, node_id, used.plan_update(host, conn, node_id, survey, before, evidence))
         accelerators.block_conflicting_devices(conn, node_id)
         return result, before, after
 
@@ -125,7 +130,9 @@ def store_devices(host: AgentHost, node_id: int, survey: Survey | None, *, start
     with host.database.read() as conn:  # a needless write makes every scheduler reload the host
         result, before, after = compare(conn)
         changed = (
-            result.changed or before != after or (survey and used.plan_update(host, conn, node_id, survey, before))
+            result.changed
+            or before != after
+            or (survey and used.plan_update(host, conn, node_id, survey, before, evidence))
         )
     if changed:
         result, before, after = host.database.write(write)

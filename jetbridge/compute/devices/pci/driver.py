@@ -165,6 +165,9 @@ class PciDriver(
     def clean_waiting(self, background: Background, changed: Callable[[], None]) -> None:
         cleaning.clean_waiting(self.host, background, changed)
 
+    def clean_before_start(self, claim: Claim) -> None:
+        cleaning.before_start(self.host, claim)
+
     def clean(self, address: str, background: Background, changed: Callable[[], None], *, by_hand: bool) -> str:
         return cleaning.clean(self.host, address, background, changed, by_hand=by_hand)
 

@@ -10,6 +10,8 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from jetbridge.compute.devices.pci.one_time_use import needs_cleaning
+from jetbridge.compute.devices.pci.restored import Evidence, changed_hands
+from jetbridge.compute.holders import devices_of
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import accelerators, claims, pci_devices, server_arqs, used_devices
 from jetbridge.db.connection import Connection
@@ -18,7 +20,17 @@ from jetbridge.pci.device import Condition, PciDevice
 from jetbridge.pci.health import ids_of
 from jetbridge.pci.iommu import Reports
 from jetbridge.pci.survey import Records, Survey
-from jetbridge.pci.used import Clearance, Use, reachable_functions, reported_use, suspected, suspected_use, use_of
+from jetbridge.pci.used import (
+    Clearance,
+    Use,
+    exposed_by,
+    reachable_functions,
+    reported_use,
+    suspected,
+    suspected_use,
+    use_of,
+)
+from jetbridge.virt.connection import DomainInfo
 
 logger = logging.getLogger(__name__)
 
@@ -62,6 +74,15 @@ class Functions:
         owned = {address for address, device in self.devices.items() if device.owned}
         return owned | {address for address, handle in self.handles.items() if handle.arq_uuid}
 
+    def in_the_way(self, address: str) -> list[str]:
+        """Return the assigned functions that forbid cleaning this one.
+
+        A function that has changed hands does not, because its owner cannot start. Nor do that owner's other functions.
+        """
+        blocked = {use.instance_uuid for use in self.uses.values() if use.changed_hands}
+        assigned = self.disturbed_by(address, self.assigned())
+        return [each for each in assigned if each not in self.uses or self.uses[each].instance_uuid not in blocked]
+
     def is_waiting(self, address: str) -> bool:
         """Return whether the function is free, present, and unavailable only because it needs cleaning."""
         if device := self.devices.get(address):
@@ -102,9 +123,23 @@ class Update:
         return bool(self.save or self.drop or self.restored)
 
 
-def plan_update(host: AgentHost, conn: Connection, node_id: int, survey: Survey, known: Records) -> Update:
+def evidence_after_restore(host: AgentHost, node_id: int) -> Evidence | None:
+    """Read the host's domains if it has yet to handle a restore. Raises ``HypervisorError``."""
+    with host.database.read() as conn:
+        if not used_devices.is_restored(conn, node_id):
+            return None
+    domains: dict[str, list[DomainInfo]] = {}
+    for info in host.connection.domains():
+        for address in devices_of(host, [info]):
+            domains.setdefault(address, []).append(info)
+    return Evidence(domains)
+
+
+def plan_update(
+    host: AgentHost, conn: Connection, node_id: int, survey: Survey, known: Records, evidence: Evidence | None
+) -> Update:
     """Return the changes that an inventory implies. ``known`` are the host's health records before it."""
-    restored = used_devices.is_restored(conn, node_id)
+    restored = evidence is not None
     reports, offered = survey.reports, {*survey.allowed, *survey.accelerators}
     history_lost = offered if restored else _unseen_after_restore(conn, offered, reports, known)
     if not (restored or history_lost or host.settings.pci_cleaner or used_devices.of_node(conn, node_id)):
@@ -127,7 +162,40 @@ def plan_update(host: AgentHost, conn: Connection, node_id: int, survey: Survey,
     ]
     absent = _absent_functions(host, conn, node_id, functions, reports) if restored else []
     save = [*absent, *possibly_used, *_unrecorded_accelerators(host, conn, functions, reports)]
+    if evidence is not None:
+        save += _assigned_at_restore(host, conn, functions, survey, evidence)
     return Update(save, {*replaced, *(use.address for use in renumbered)}, restored)
+
+
+def _assigned_at_restore(
+    host: AgentHost, conn: Connection, functions: Functions, survey: Survey, evidence: Evidence
+) -> list[Use]:
+    """Return records for the assigned functions that may have changed hands, and for the free ones beside them."""
+    reports, assigned = survey.reports, functions.assigned()
+    records = {
+        **{each.address: use for each in functions.devices.values() if each.owned and (use := device_use(host, each))},
+        **{use.address: use for use in _unrecorded_accelerators(host, conn, functions, reports)},
+        **{address: use for address, use in functions.uses.items() if not use.released},
+    }
+
+    def class_of(address: str) -> str | None:
+        device = functions.devices.get(address)
+        return (
+            device.extra_info.get("class") if device else reports[address].get("class") if address in reports else None
+        )
+
+    cleaner = host.settings.pci_cleaner is not None
+    suspects = list(changed_hands(list(records.values()), class_of, evidence, cleaner=cleaner))
+    # A PF was cleaned, if it had to be, before a guest got one of its VFs.
+    kept = assigned - {use.address for use in suspects}
+    clean_pfs = {functions.parent(each) for each in functions.offered if each in kept or evidence.runs(each)}
+    beside = [
+        suspected_use(reports[address])
+        for address in sorted({*survey.allowed, *survey.accelerators} - assigned - clean_pfs)
+        if functions.disturbed_by(address, assigned) and _needs_cleaning(host, survey, address)
+        if functions.parent(address) not in assigned  # the record of a PF covers its VFs
+    ]
+    return [*beside, *suspects]
 
 
 def _unseen_after_restore(conn: Connection, offered: set[str], reports: Reports, known: Records) -> set[str]:
@@ -194,9 +262,17 @@ def due(functions: Functions) -> list[str]:
     released = [use for use in functions.uses.values() if use.released]
     targets = {use.address if use.address in functions.offered else use.parent_addr for use in released}
     ready = {each for each in targets if each and functions.is_waiting(each) and not functions.awaits_admin(each)}
-    assigned = functions.assigned()
-    ready = {each for each in ready if not functions.disturbed_by(each, assigned)}
+    ready = {each for each in ready if not functions.in_the_way(each)}
     return sorted(each for each in ready if functions.parent(each) not in ready)
+
+
+def due_before_start(functions: Functions, addresses: Collection[str]) -> list[str]:
+    """Return the functions to clean before a guest starts on these, in order. Cleaning a PF cleans its VFs."""
+    own = [each for each in addresses if each in functions.uses and functions.uses[each].changed_hands]
+    uses, devices = functions.uses.values(), functions.devices
+    exposed = {use.address for each in own for use in exposed_by(uses, devices, each, functions.parent(each))}
+    targets = [*sorted(exposed), *sorted(own)]
+    return [each for each in targets if functions.parent(each) not in targets]
 
 
 def warn_of_uncovered_kinds(host: AgentHost) -> None:
