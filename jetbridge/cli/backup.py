@@ -9,7 +9,7 @@ from typing import Annotated
 import typer
 
 from jetbridge.cli.failures import USAGE, CliError
-from jetbridge.cli.options import ConfigFile, Json, StateDir, state_dir_to_query
+from jetbridge.cli.options import ConfigFile, Json, StateDir, state_dir_to_administer
 
 Archive = Annotated[Path, typer.Argument(metavar="FILE", help="The backup, a .tar.gz file.")]
 
@@ -17,10 +17,11 @@ Archive = Annotated[Path, typer.Argument(metavar="FILE", help="The backup, a .ta
 def backup(
     file: Archive,
     with_images: Annotated[bool, typer.Option("--with-images", help="Include the images' data.")] = False,
-    timeout: Annotated[float, typer.Option(min=0, help="Seconds to wait for server operations to end.")] = 300,
+    timeout: Annotated[
+        float, typer.Option(min=0, help="Seconds to wait for running operations to end. The backup is then written.")
+    ] = 300,
     force: Annotated[
-        bool,
-        typer.Option("--force", help="Do not wait. A restore then deletes the disks of servers that are being built."),
+        bool, typer.Option("--force", help="Do not wait. A restore cancels the operations that were unfinished.")
     ] = False,
     as_json: Json = False,
     config_file: ConfigFile = None,
@@ -39,7 +40,7 @@ def backup(
     from jetbridge.service import operator_files
     from jetbridge.service.backup import write_backup
 
-    state = state_dir_to_query(state_dir)
+    state = state_dir_to_administer(state_dir)
     files = operator_files.named_by(settings_of(config_file)) if config_file else operator_files.recorded(state)
     images = next((path for path, purpose in files.items() if purpose == operator_files.IMAGES), state / "images")
     files.pop(images, None)
@@ -51,6 +52,13 @@ def backup(
     typer.echo(f"wrote {file}")
     for part in manifest.left_out:
         typer.echo(f"not included: {part}")
+    if manifest.unfinished:
+        typer.echo(f"a restore will cancel {_summary(manifest.unfinished)}")
+
+
+def _summary(operations: list[str]) -> str:
+    others = f" and {len(operations) - 1} more" if len(operations) > 1 else ""
+    return f"the unfinished {operations[0]}{others}"
 
 
 def restore(
@@ -62,7 +70,7 @@ def restore(
     """Restore a backup. Stop the service first.
 
     The current databases are moved aside. Other files are restored only where they are missing.
-    Guests are not touched.
+    Guests are not touched. Operations that were unfinished at the backup are cancelled.
 
     [bold]Examples[/bold]
 
@@ -71,7 +79,7 @@ def restore(
     from jetbridge.cli.output import note, print_json
     from jetbridge.service.restore import read_manifest, restore_backup
 
-    state, manifest = state_dir_to_query(state_dir), read_manifest(file)
+    state, manifest = state_dir_to_administer(state_dir), read_manifest(file)
     if not yes:
         for entry in manifest.files:
             note(f"{entry.purpose}: {state / entry.path}")
@@ -80,8 +88,10 @@ def restore(
         typer.confirm(f"Restore these files as of {manifest.created}?", abort=True, err=True)
     changes = restore_backup(file, state, note)
     if as_json:
-        print_json({"changes": changes, "left_out": manifest.left_out})
+        print_json({"changes": changes, "left_out": manifest.left_out, "unfinished": manifest.unfinished})
         return
     for line in (*changes, *(f"not in the backup: {part}" for part in manifest.left_out)):
         typer.echo(line)
+    if manifest.unfinished:
+        typer.echo(f"the next start cancels {_summary(manifest.unfinished)}")
     typer.echo("Start the service, then run `jetbridge audit` to find guests that changed since the backup.")

@@ -11,6 +11,9 @@ import typer
 from jetbridge.cli.clouds import DEFAULT_CLOUD, config_folder, standard_file
 from jetbridge.cli.failures import USAGE, CliError
 
+SYSTEM = Path("/")
+"""The folder below which ``jetbridge init`` has set up this machine."""
+
 
 def default_state_dir() -> Path:
     """Return ``jetbridge`` under XDG_STATE_HOME, which defaults to ~/.local/state."""
@@ -33,11 +36,24 @@ def state_dir_to_query(state_dir: Path | None) -> Path:
     return state_dir_or_default(state_dir)
 
 
+def state_dir_to_administer(state_dir: Path | None) -> Path:
+    """Like ``state_dir_to_query``. If the user's own folder has no service, return the machine's, if they can write it."""
+    from jetbridge.install.machine import installed_state
+    from jetbridge.service.statedir import DATABASE_NOTE
+
+    folder = state_dir_to_query(state_dir)
+    if state_dir or any((folder / name).exists() for name in ("jetbridge.sqlite3", DATABASE_NOTE)):
+        return folder
+    installed = (named := installed_state(SYSTEM)) and SYSTEM / named.relative_to("/")
+    return installed if installed and os.access(installed, os.W_OK) else folder
+
+
 def clouds_to_query(state_dir: Path | None) -> Path:
     """Return the clouds.yaml with the service's address.
 
     It is the one in ``state_dir`` if that is given, else the OpenStack clients' file, which may describe a remote
-    service, else the one in the default state folder, else the one to which ``jetbridge login`` added its cloud.
+    service, else the one in the default state folder, else the one to which ``jetbridge login`` added its cloud,
+    else the one of ``jetbridge init`` if the user can read it.
     """
     state_file = state_dir_or_default(state_dir) / "clouds.yaml"
     if state_dir:
@@ -45,7 +61,10 @@ def clouds_to_query(state_dir: Path | None) -> Path:
     if clients_file := _clouds_of_clients():
         return clients_file
     login_file = standard_file(DEFAULT_CLOUD, [config_folder()])  # only OS_CLOUD selects a file in the current folder
-    return login_file if login_file and not state_file.exists() else state_file
+    if state_file.exists():
+        return state_file
+    machine_file = SYSTEM / "etc/jetbridge/clouds.yaml"
+    return login_file or (machine_file if os.access(machine_file, os.R_OK) else state_file)
 
 
 def selected_cloud(state_dir: Path | None) -> str:

@@ -3,21 +3,34 @@
 from __future__ import annotations
 
 import sqlite3
-from contextlib import closing
+from collections.abc import Iterator
+from contextlib import closing, contextmanager, nullcontext
 from pathlib import Path
 
 from jetbridge.db.tables import auth_tokens, host_credentials, users
 from jetbridge.errors import DatabaseUnusable
 
 
-def snapshot(source: Path, target: Path) -> str | None:
+@contextmanager
+def frozen(source: Path) -> Iterator[sqlite3.Connection]:
+    """Yield a connection that keeps seeing the database as it is now. Raises ``DatabaseUnusable``."""
+    try:
+        with closing(sqlite3.connect(source)) as conn:
+            conn.execute("BEGIN")
+            conn.execute("SELECT count(*) FROM sqlite_master").fetchall()
+            yield conn
+    except sqlite3.DatabaseError as error:
+        raise DatabaseUnusable(url=source, reason=error) from error
+
+
+def snapshot(source: Path, target: Path, original: sqlite3.Connection | None = None) -> str | None:
     """Write a consistent, checked copy and return its schema revision. Raises ``DatabaseUnusable``.
 
-    Tokens are left out, because a restore would revive those revoked since.
+    ``original`` is the source, if it is ``frozen`` already. Tokens are left out, because a restore would revive those revoked since.
     """
     try:
-        with closing(sqlite3.connect(source)) as original, closing(sqlite3.connect(target)) as copy:
-            original.backup(copy)
+        with nullcontext(original) if original else frozen(source) as state, closing(sqlite3.connect(target)) as copy:
+            state.backup(copy)
             (problem,) = copy.execute("PRAGMA quick_check(1)").fetchone()
             if problem != "ok":
                 raise sqlite3.DatabaseError(problem)
@@ -39,11 +52,18 @@ def snapshot(source: Path, target: Path) -> str | None:
         raise DatabaseUnusable(url=source, reason=error) from error
 
 
-def servers_with_tasks(copy: Path) -> list[str]:
-    """Return the servers that were in the middle of an operation when the copy was made."""
-    with closing(sqlite3.connect(copy)) as conn:
-        rows = conn.execute("SELECT uuid FROM instances WHERE deleted = 0 AND task_state IS NOT NULL ORDER BY id")
-        return [uuid for (uuid,) in rows]
+def unfinished_operations(conn: sqlite3.Connection) -> list[tuple[str, bool]]:
+    """Describe the operations that a restore would cancel, each with whether it only waits in the queue.
+
+    The database may have the schema of any release.
+    """
+    if conn.execute("SELECT 1 FROM sqlite_master WHERE name = 'builds'").fetchone() is None:
+        return []
+    rows = conn.execute(
+        "SELECT kind, instance_uuid, state FROM builds"
+        " WHERE state IN ('running', 'queued') OR (state = 'waiting' AND step = 'wait') ORDER BY id"
+    )
+    return [(f"{kind} of {uuid}", state == "waiting") for kind, uuid, state in rows]
 
 
 def keep_revocations(copy: Path, current: Path) -> list[str] | None:

@@ -8,6 +8,7 @@ import tarfile
 import tempfile
 import time
 from collections.abc import Callable, Mapping
+from contextlib import ExitStack
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Literal
@@ -15,7 +16,7 @@ from typing import Literal
 from pydantic import BaseModel
 
 from jetbridge import __version__
-from jetbridge.db.snapshot import servers_with_tasks, snapshot
+from jetbridge.db.snapshot import frozen, snapshot, unfinished_operations
 from jetbridge.errors import Conflict, JetbridgeError, NotFound
 from jetbridge.service.operator_files import settings_in
 from jetbridge.service.statedir import DATABASE_NOTE
@@ -43,6 +44,7 @@ class Manifest(BaseModel):
     revision: str | None = None
     files: list[Entry] = []
     left_out: list[str]
+    unfinished: list[str] = []  # the operations that a restore cancels
 
 
 def write_backup(
@@ -55,7 +57,7 @@ def write_backup(
 ) -> Manifest:
     """Back up a running or stopped service. ``files`` maps the operator's files to their purposes.
 
-    ``timeout`` is the longest wait for server operations to end. With None, they are backed up unfinished.
+    ``timeout`` is the longest wait for a moment in which no operation runs. With None, there is no wait.
     """
     if target.exists():
         raise Conflict(f"{target} already exists. Give another file name.")
@@ -91,22 +93,24 @@ def _require_space(target: Path, image: Path, min_free_mb: int | None) -> None:
         )
 
 
-def _snapshot_when_idle(
-    source: Path, target: Path, progress: Callable[[str], None], timeout: float | None
-) -> str | None:
-    """Copy the database between operations. After a restore, an unfinished operation would run again."""
-    started, last_reported = time.monotonic(), None
-    while (revision := snapshot(source, target)) and timeout is not None and (busy := servers_with_tasks(target)):
-        if time.monotonic() - started >= timeout:
-            raise Conflict(
-                f"No backup was written: server {busy[0]} still has an operation in progress after {timeout:g} s."
-                " Start the service if it is stopped. Otherwise retry later, raise --timeout, or add --force."
-            )
-        if last_reported != busy[0]:
-            last_reported = busy[0]
-            progress(f"waiting for the operation of server {last_reported}; it can end only while the service runs")
-        time.sleep(RETRY_SECONDS)
-    return revision
+def _snapshot_databases(
+    manifest: Manifest, sources: list[Path], scratch: Path, progress: Callable[[str], None], timeout: float | None
+) -> None:
+    """Copy all databases as of one moment, if possible between operations. A request in the queue may wait for ever."""
+    deadline, last_reported = time.monotonic() + (timeout or 0), None
+    while True:
+        with ExitStack() as stack:
+            originals = {path.name: stack.enter_context(frozen(path)) for path in sources}
+            unfinished = unfinished_operations(originals[MAIN_DATABASE]) if MAIN_DATABASE in originals else []
+            running = next((text for text, waits in unfinished if not waits), None)
+            if timeout and running not in (None, last_reported):
+                last_reported = running
+                progress(f"waiting for the {running}; it can end only while the service runs")
+            if running is None or time.monotonic() >= deadline:
+                revisions = {path.name: snapshot(path, scratch / path.name, originals[path.name]) for path in sources}
+                manifest.revision, manifest.unfinished = revisions.get(MAIN_DATABASE), [text for text, _ in unfinished]
+                return
+        time.sleep(max(min(RETRY_SECONDS, deadline - time.monotonic()), 0))
 
 
 def _collect(
@@ -133,16 +137,15 @@ def _collect(
         manifest.files.append(Entry(path=stored, purpose=purpose, sha256=checksum(source)))
         sources.append(source)
 
-    external = (state / DATABASE_NOTE).exists()
+    external, databases = (state / DATABASE_NOTE).exists(), []
     for name, title in DATABASES.items():
         if not (state / name).is_file() or not (state / name).stat().st_size or (external and name == MAIN_DATABASE):
             manifest.left_out.append(f"{title}, which is not in the state folder (dump it with its own tools)")
-            continue
-        if name == MAIN_DATABASE:
-            manifest.revision = _snapshot_when_idle(state / name, scratch / name, progress, timeout)
         else:
-            snapshot(state / name, scratch / name)
-        add(state / name, DATABASE, scratch / name)
+            databases.append(state / name)
+    _snapshot_databases(manifest, databases, scratch, progress, timeout)
+    for path in databases:
+        add(path, DATABASE, scratch / path.name)
     if not sources and not external:
         raise NotFound(f"There is no database in {state}. Give the service's --state-dir.")
     for path, purpose in files.items():

@@ -131,17 +131,16 @@ def test_credentials_in_clouds_yaml_that_override_or_go_stale_are_named(accounts
     assert "clouds.yaml still has the old password" in capsys.readouterr().err
 
 
-def test_a_backup_does_not_capture_an_unfinished_operation(cloud, jetbridge, tmp_path):
-    archive = tmp_path / "backup.tar.gz"
+def test_a_backup_waits_for_a_running_operation_only_until_its_timeout(cloud, jetbridge, tmp_path):
     cloud.client.headers.update(log_in(cloud, "root", "pw"))
     server = cloud.wait(cloud.boot(cloud.flavor("plain", {})), "ACTIVE")["id"]
     cloud.stop()
-    cloud.execute_sql("UPDATE instances SET task_state = 'spawning'")
-    refusal = jetbridge("backup", archive, "--timeout", "2.5", code=1)
-    assert refusal.count(f"waiting for the operation of server {server}") == 1
-    assert "Start the service if it is stopped" in refusal
-    assert not archive.exists()
-    assert "wrote" in jetbridge("backup", archive, "--force")
+    cloud.execute_sql("UPDATE builds SET state = 'running'")
+    for name, options, waits in ("late", ["--timeout", "0.5"], 1), ("forced", ["--force"], 0):
+        output = jetbridge("backup", tmp_path / name, *options)
+        assert output.count(f"waiting for the build of {server}") == waits
+        assert f"a restore will cancel the unfinished build of {server}" in output
+        assert (tmp_path / name).exists()
 
 
 def test_clients_use_tls_and_sighup_renews_the_certificate_and_the_log(tmp_path, accounts, jetbridge, request):
