@@ -192,6 +192,8 @@ def remove_guest(host: AgentHost, context: RequestContext | None, claim: Claim) 
 
 def drop(host: AgentHost, context: RequestContext, claim: Claim) -> None:
     """Remove a released claim with its guest and its devices."""
+    if claim.keep_disk and not host.connection.folders.exists(claim.server.folder):
+        claim = replace(claim, keep_disk=False)
     remove_guest(host, context, claim)
     for driver in reversed(host.drivers_of(claim)):
         driver.teardown(context, claim)

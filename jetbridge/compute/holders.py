@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 
 from jetbridge.compute.host import AgentHost
-from jetbridge.db import claims, operations, servers
+from jetbridge.db import claims, operations, restores, servers
 from jetbridge.db.connection import Connection
 from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import DomainNotFound, JetbridgeError
@@ -59,6 +59,7 @@ def known_guests(host: AgentHost, uuids: Iterable[str]) -> frozenset[str]:
         not_placed_here = known.difference(servers.find_uuids(conn, ServerFilter(uuids=known, host=host.name)))
         undeleted = servers.get_many(conn, list(not_placed_here))
         unrecorded = {uuid for uuid, server in undeleted.items() if not _was_scheduled_to_host(conn, host, server)}
+        unrecorded |= restores.with_cancelled_build(conn, not_placed_here)
     if not (recorded := undeleted.keys() - unrecorded):
         return known - unrecorded
     folders = host.connection.folders

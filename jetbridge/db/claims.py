@@ -64,7 +64,7 @@ def switch(conn: Connection, leaving: Claim | None, entering: Claim | None) -> N
     if entering is None:
         return
     uuid, spec = entering.server.uuid, entering.spec
-    save(conn, replace(entering, role=Role.CURRENT))
+    save(conn, replace(entering, role=Role.CURRENT, keep_disk=False))
     servers.place(conn, uuid, entering.host, entering.host, entering.compute_node_id)
     servers.update(
         conn,

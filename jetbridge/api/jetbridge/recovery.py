@@ -13,7 +13,7 @@ from jetbridge.api.compute.server_create import requested_flavor
 from jetbridge.api.compute.server_workflows import next_spec, require_up
 from jetbridge.api.compute.servers import SOURCE, refuse_locked
 from jetbridge.api.jetbridge.access import find_server
-from jetbridge.db import compute_nodes, flavors, operations, request_specs, servers
+from jetbridge.db import compute_nodes, flavors, operations, request_specs, restores, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, NotFound, ServerNotFound
@@ -52,6 +52,8 @@ def recover(call: Call, disk: UnusedDisk, overrides: Overrides) -> Server | None
         if is_new:
             servers.create(conn, server, pci_requests=spec.pci_requests, numa_topology=spec.numa_topology)
             request_specs.create(conn, spec)
+        if restores.with_cancelled_build(conn, [server.uuid]):  # the disk shows that the build has ended since
+            servers.update(conn, server.uuid, launched_at=utcnow())
         stored = servers.get(conn, server.uuid)
         refuse_locked(call, stored)
         require_idle(conn, disk)

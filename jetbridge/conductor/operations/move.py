@@ -129,7 +129,7 @@ class MoveSteps:
         # A disk that the user may have written to is deleted only when the operation has succeeded.
         may_have_user_data = claim.uuid == details.source or details.swapped or details.action == states.REVERT.name
         disk_replaced = details.error is None and not details.disk_left_behind
-        keep_disk = may_have_user_data and not disk_replaced and not is_deleting(job.server)
+        keep_disk = (claim.keep_disk or (may_have_user_data and not disk_replaced)) and not is_deleting(job.server)
 
         def write(conn: Connection) -> None:
             compute_nodes.lock(conn, claim.compute_node_id)

@@ -63,7 +63,7 @@ class PortDriver(DeviceDriver, WaitsForConnection, CarriesTunnels):
 
     def reconcile(self, view: HostView, *, starting: bool) -> None:
         host = self.host
-        for uuid in self._orphans(view):
+        for uuid in self._orphans(view).keys() - view.domains.keys():  # a guest that a restore forgot keeps its ports
             with host.locks.try_hold(uuid) as free:
                 if not free or store.is_busy_or_has_claim(host, uuid):
                     continue

@@ -1,0 +1,130 @@
+"""Cancels the operations that a restored database holds as unfinished.
+
+Each may have ended since the backup, in any way, and others may have followed. To resume it or roll it back could build
+a second guest or delete a newer disk. So only the database changes: a server stays on its current claim, and everything
+else that the operation made is forgotten. The hosts then find it, like anything that was made after the backup.
+"""
+
+from __future__ import annotations
+
+import logging
+from dataclasses import replace
+
+from jetbridge.db import block_devices, claims, operations, restores, servers, time_limits, used_devices, volumes
+from jetbridge.db.connection import Connection
+from jetbridge.model.block_device import BlockDeviceState
+from jetbridge.model.claim import Role
+from jetbridge.model.operation import Operation
+from jetbridge.model.server import Server
+from jetbridge.model.volume import VolumeStatus
+from jetbridge.model.workflow import END, UPDATE_ALLOCATION, WORKFLOWS, Details, Site, is_deleting
+from jetbridge.steps import workflows
+
+logger = logging.getLogger(__name__)
+
+REASON = "The database was restored from a backup in which this request was unfinished, so it was cancelled."
+_ADVICE = {
+    "build": "If the server was built after the backup, an administrator can recover it with `jetbridge disks`."
+    " Otherwise delete it and create it again.",
+    "delete": "Delete the server again.",
+}
+_DEFAULT_ADVICE = "Repeat it, unless `jetbridge disks` shows an administrator a newer disk of this server."
+_ALLOCATION_STEPS = ("finish", UPDATE_ALLOCATION)
+"""The conductor's steps that make Placement agree with the server's current claim."""
+
+
+def record_restore(conn: Connection) -> int:
+    """Prepare a restored database, before any service uses it. Return the number of cancelled operations."""
+    used_devices.record_restore(conn)
+    cancelled = 0
+    # A server keeps the task of its delete until that ends, so the deletes come first.
+    for seen in sorted(operations.unfinished(conn), key=lambda each: each.kind != "delete"):
+        server, operation = workflows.lock(conn, seen.instance_uuid, seen.id)
+        if server and workflows.step_of(operation).site is Site.USER and not is_deleting(server):
+            _keep_old_disk(conn, server)
+            continue
+        logger.warning("The restore cancels the %s of %s at step %s", seen.kind, seen.instance_uuid, seen.step)
+        _cancel(conn, server, operation)
+        cancelled += 1
+    for uuid in block_devices.servers_to_reconcile(conn):
+        _forget_volume_changes(conn, servers.get(conn, uuid, deleted_too=True))
+    return cancelled
+
+
+def _keep_old_disk(conn: Connection, server: Server) -> None:
+    """Make the confirmation of a resize retain the old disk. After a revert since the backup, that is the newer one."""
+    current = claims.current(conn, server)
+    for claim in claims.of_server(conn, server):
+        if claim.role is Role.OUTGOING:
+            claims.save(conn, replace(claim, keep_disk=True), current=current)
+
+
+def _cancel(conn: Connection, server: Server | None, operation: Operation) -> None:
+    details = replace(
+        Details(**operation.details),
+        error=f"{REASON} {_ADVICE.get(operation.kind, _DEFAULT_ADVICE)}" if server else REASON,
+        error_code=restores.CANCELLED,
+        has_token=False,
+        preempted=False,  # or the release would be followed by a start
+        upload_started=False,  # or the image would be deleted with its data
+    )
+    if server is None:
+        details.moves = [_cancelled_move(move) for move in details.moves]
+        _forget_volume_work(conn, operation.instance_uuid)
+    elif operation.kind == "build" and not server.deleted:
+        _forget_build(conn, server)
+    elif not server.deleted:
+        _forget_server_work(conn, server, operation.kind, details)
+    last_step = next((name for name in _ALLOCATION_STEPS if name in WORKFLOWS[operation.kind].steps), END)
+    workflows.go_to(conn, server, operation, details, last_step)
+
+
+def _cancelled_move(move: dict[str, object]) -> dict[str, object]:
+    unfinished = move["state"] in ("waiting", "moving", "confirming")
+    return {**move, "state": "failed", "reason": f"{REASON} Repeat the drain."} if unfinished else move
+
+
+def _forget_build(conn: Connection, server: Server) -> None:
+    """Leave the server on no host. It keeps its existing volumes, which its guest may be using."""
+    if claim := claims.current(conn, server):
+        restores.forget_claim(conn, claim)
+        servers.unplace(conn, server.uuid)
+        servers.set_numa_topology(conn, server.uuid, claim.spec.numa_topology)
+        time_limits.end(conn, server.uuid)
+    restores.keep_volumes(conn, server.attached_volumes, pending=False)
+    for device in server.volumes:
+        if device.volume_id is None:
+            restores.forget_block_device(conn, server.uuid, device)
+
+
+def _forget_server_work(conn: Connection, server: Server, kind: str, details: Details) -> None:
+    for claim in claims.of_server(conn, server):
+        if claim.role is Role.CURRENT:
+            restores.allocate_devices(conn, claim)
+        elif claim.uuid in (details.source, details.target) and claim.role is not Role.RELEASED:
+            restores.forget_claim(conn, claim)
+    if kind in ("shelve", "snapshot") and details.image_id:
+        restores.forget_unwritten_image(conn, details.image_id)
+    # The conductor deletes the image of a server that is on a host. By now, it may be the only disk.
+    if server.host is not None and server.shelved_image is not None:
+        servers.forget_shelved_image(conn, server.shelved_image)
+
+
+def _forget_volume_work(conn: Connection, volume_id: str) -> None:
+    """Forget a volume that was being created or deleted. If it has a file, its host records it again."""
+    if (volume := volumes.find(conn, volume_id)) is None:
+        return
+    if volume.status not in (VolumeStatus.CREATING, VolumeStatus.DELETING):
+        volumes.save(conn, replace(volume, status=VolumeStatus.AVAILABLE, growth_gb=0))
+        return
+    restores.forget_volume(conn, volume_id)
+
+
+def _forget_volume_changes(conn: Connection, server: Server) -> None:
+    """Keep the conductor's periodic pass from deleting a volume, or an attachment that a guest may have by now."""
+    if server.deleted:
+        restores.keep_volumes(conn, server.volumes, pending=True)
+        return
+    for device in server.volumes:
+        if device.state is not BlockDeviceState.ATTACHED:
+            restores.forget_block_device(conn, server.uuid, device)
