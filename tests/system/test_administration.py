@@ -131,13 +131,14 @@ def test_credentials_in_clouds_yaml_that_override_or_go_stale_are_named(accounts
     assert "clouds.yaml still has the old password" in capsys.readouterr().err
 
 
-def test_a_backup_waits_for_a_running_operation_only_until_its_timeout(cloud, jetbridge, tmp_path):
+def test_a_backup_waits_for_a_running_operation_only_until_its_timeout(cloud, tmp_path, capsys):
     cloud.client.headers.update(log_in(cloud, "root", "pw"))
     server = cloud.wait(cloud.boot(cloud.flavor("plain", {})), "ACTIVE")["id"]
     cloud.stop()
     cloud.execute_sql("UPDATE builds SET state = 'running'")
     for name, options, waits in ("late", ["--timeout", "0.5"], 1), ("forced", ["--force"], 0):
-        output = jetbridge("backup", tmp_path / name, *options)
+        assert run(["backup", str(tmp_path / name), *options, "--state-dir", str(cloud.state)]) == 0
+        output = "".join(capsys.readouterr())
         assert output.count(f"waiting for the build of {server}") == waits
         assert f"a restore will cancel the unfinished build of {server}" in output
         assert (tmp_path / name).exists()
