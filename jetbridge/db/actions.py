@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 
@@ -13,8 +13,9 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import from_row
+from jetbridge.db.paging import Page, scan
 from jetbridge.db.tables import instance_actions, instance_actions_events
-from jetbridge.errors import NotFound
+from jetbridge.errors import Invalid, NotFound
 from jetbridge.model.workflow import DELETE_EVENT
 
 _a = instance_actions.c
@@ -167,6 +168,17 @@ def of_server(conn: Connection, instance_uuid: str, *, limit: int | None = None)
     """Return the server's actions, newest first."""
     query = _ACTIONS.where(_a.instance_uuid == instance_uuid)
     return tuple(_action(row) for row in conn.execute(query if limit is None else query.limit(limit)))
+
+
+def after_marker(conn: Connection, instance_uuid: str, page: Page) -> Iterator[Action]:
+    """Yield the server's actions, newest first. The page's marker is a request ID. Raises ``Invalid``."""
+    marker = None
+    if page.marker is not None:
+        marker = conn.scalar(_ACTION_ID, {"server": instance_uuid, "request": page.marker})
+        if marker is None:
+            raise Invalid(f"marker [{page.marker}] not found: give the request id of an action of this server.")
+    query, page = _ACTIONS.where(_a.instance_uuid == instance_uuid).order_by(None), replace(page, marker=marker)
+    return map(_action, scan(conn, query, page, keys={"id": _a.id}, default=(("id", "desc"),), unique=_a.id))
 
 
 def get(conn: Connection, instance_uuid: str, request_id: str) -> tuple[Action, tuple[ActionEvent, ...]]:

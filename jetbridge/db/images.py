@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from datetime import datetime
 from typing import Any
 
@@ -12,6 +12,7 @@ from sqlalchemy.engine import Connection, Row
 from jetbridge.db.batches import LookupQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, from_row, to_row
+from jetbridge.db.paging import Page, scan
 from jetbridge.db.tables import deleted_images, images
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.model.image import Image, ImageStatus, Visibility
@@ -20,6 +21,10 @@ _t = images.c
 
 _ONE = sa.select(images).where(_t.id == sa.bindparam("image"))
 _PROPERTIES = LookupQuery(sa.select(_t.id, _t.properties), _t.id)
+SORT_KEYS: dict[str, sa.ColumnElement[Any]] = {
+    **{name: _t[name] for name in ("name", "status", "container_format", "disk_format", "size", "id", "created_at")},
+    "updated_at": sa.func.coalesce(_t.updated_at, _t.created_at),
+}
 
 
 def insert(conn: Connection, image: Image) -> None:
@@ -51,6 +56,18 @@ def properties(conn: Connection, image_ids: Collection[str]) -> dict[str, Mappin
 def listing(conn: Connection) -> tuple[Image, ...]:
     """Return all images, newest first."""
     return tuple(_image(row) for row in conn.execute(sa.select(images).order_by(_t.created_at.desc(), _t.id)))
+
+
+def usable(conn: Connection, project: str | None, page: Page, **equal: str) -> Iterator[Image]:
+    """Yield the images after the page's marker that have these column values, and that a project may use.
+
+    None stands for all projects. Raises ``Invalid``.
+    """
+    query = sa.select(images).filter_by(**equal)
+    if project is not None:
+        is_open = _t.visibility.in_([Visibility.PUBLIC.value, Visibility.COMMUNITY.value])
+        query = query.where(sa.or_(_t.owner == project, is_open))
+    return map(_image, scan(conn, query, page, keys=SORT_KEYS, default=(("created_at", "desc"),), unique=_t.id))
 
 
 def update(conn: Connection, image: Image, *, now: datetime | None = None) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
@@ -14,8 +14,9 @@ from jetbridge.db.batches import batches, one_of
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.connection import is_writer
+from jetbridge.db.paging import EVERYTHING, Page, scan
 from jetbridge.db.tables import builds
-from jetbridge.errors import NotFound
+from jetbridge.errors import Invalid, NotFound
 from jetbridge.model.operation import IN_PROGRESS, UNFINISHED, Operation
 from jetbridge.model.workflow import MIGRATION_KINDS
 
@@ -100,9 +101,25 @@ def unfinished(conn: Connection, *, instance_uuid: str | None = None) -> tuple[O
     return _load(conn, _UNFINISHED_OF_SERVER, {"server": instance_uuid})
 
 
-def migrations(conn: Connection) -> tuple[Operation, ...]:
-    """Return the resizes, migrations and evacuations, newest first."""
-    return _load(conn, sa.select(builds).where(_t.kind.in_(MIGRATION_KINDS)).order_by(_t.id.desc()))
+def migrations(conn: Connection, project_id: str | None, page: Page) -> Iterator[Operation]:
+    """Yield the resizes, migrations and evacuations of one project or of all, newest first.
+
+    The page's marker is a migration's UUID. Raises ``Invalid``.
+    """
+
+    def with_details(page: Page, **wanted: object) -> Iterator[Operation]:
+        wanted = {key: value for key, value in wanted.items() if value is not None}
+        texts = (_t.details.contains(canonical({key: value})[1:-1], autoescape=True) for key, value in wanted.items())
+        query = sa.select(builds).where(_t.kind.in_(MIGRATION_KINDS), *texts)
+        rows = scan(conn, query, page, keys={"id": _t.id}, default=(("id", "desc"),), unique=_t.id)
+        return (each for each in map(_operation, rows) if wanted.items() <= each.details.items())
+
+    if page.marker is not None:
+        last = next(with_details(EVERYTHING, project_id=project_id, uuid=page.marker), None)
+        if last is None:
+            raise Invalid(f"marker [{page.marker}] not found: give the UUID of a migration.")
+        page = replace(page, marker=last.id)
+    return with_details(page, project_id=project_id)
 
 
 def heartbeat(conn: Connection, *owners: str, now: datetime | None = None) -> int:

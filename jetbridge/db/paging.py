@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any, Literal
 
 import sqlalchemy as sa
-from sqlalchemy.engine import Connection
+from sqlalchemy.engine import Connection, Row
 from sqlalchemy.sql import ColumnElement, Select
 
 from jetbridge.errors import Invalid
 
 Direction = Literal["asc", "desc"]
+
+_KEYS_AT_ONCE = 1000
+_ROWS_AT_ONCE = 25
+"""A row can have megabytes of metadata."""
 
 
 @dataclass(frozen=True)
@@ -25,7 +29,7 @@ class Page:
     """
 
     limit: int | None = None
-    marker: str | None = None
+    marker: str | int | None = None
     sort: tuple[tuple[str, Direction], ...] = ()
 
 
@@ -37,7 +41,7 @@ def paged(
     query: Select[Any],
     page: Page,
     *,
-    keys: Mapping[str, sa.Column[Any]],
+    keys: Mapping[str, ColumnElement[Any]],
     default: tuple[tuple[str, Direction], ...],
     unique: sa.Column[Any],
     marker_column: sa.Column[Any],
@@ -61,6 +65,36 @@ def paged(
     return query if page.limit is None else query.limit(page.limit)
 
 
+def scan(
+    conn: Connection,
+    query: Select[Any],
+    page: Page,
+    *,
+    keys: Mapping[str, ColumnElement[Any]],
+    default: tuple[tuple[str, Direction], ...],
+    unique: sa.Column[Any],
+) -> Iterator[Row[Any]]:
+    """Yield the rows after the page's marker in its order, and load them only as they are taken.
+
+    This is for a list that is filtered further in Python, so the caller applies the limit. The marker is a value of
+    ``unique``. Raises ``Invalid`` unless ``query`` selects it.
+    """
+    only_keys = query.with_only_columns(unique)
+    if page.marker is not None and conn.scalar(only_keys.where(unique == page.marker)) is None:
+        raise Invalid(f"Invalid marker={page.marker!r}: give the ID of an item in this list.")
+    page = replace(page, limit=page.limit or _KEYS_AT_ONCE)
+    while True:
+        ordered = paged(conn, only_keys, page, keys=keys, default=default, unique=unique, marker_column=unique)
+        found = conn.scalars(ordered).all()
+        for start in range(0, len(found), _ROWS_AT_ONCE):
+            batch = found[start : start + _ROWS_AT_ONCE]
+            rows = {getattr(row, unique.name): row for row in conn.execute(query.where(unique.in_(batch)))}
+            yield from (rows[key] for key in batch if key in rows)
+        if len(found) != page.limit:
+            return
+        page = replace(page, marker=found[-1], limit=_KEYS_AT_ONCE)
+
+
 def _after(order: list[tuple[ColumnElement[Any], Direction]], values: tuple[Any, ...]) -> ColumnElement[bool]:
     alternatives = []
     for index, (column, direction) in enumerate(order):
@@ -74,9 +108,10 @@ def _after(order: list[tuple[ColumnElement[Any], Direction]], values: tuple[Any,
     )
 
 
-def _never_null(column: sa.Column[Any]) -> ColumnElement[Any]:
+def _never_null(column: ColumnElement[Any]) -> ColumnElement[Any]:
     """Replace NULL with a lowest value. Databases sort NULL differently, and no comparison with it is true."""
-    if not column.nullable or column.name == "created_at":  # always set; wrapping it would hide its index
+    # created_at is always set, and wrapping it would hide its index.
+    if not isinstance(column, sa.Column) or not column.nullable or column.name == "created_at":
         return column
     lowest: Any = ""
     if isinstance(column.type, sa.DateTime):

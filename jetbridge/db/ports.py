@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from datetime import datetime
 from typing import Any
 
@@ -11,6 +12,7 @@ from sqlalchemy.engine import Connection, Row
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, to_row
 from jetbridge.db.connection import is_writer
+from jetbridge.db.paging import Page, scan
 from jetbridge.db.tables import ports
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.model.network import Port
@@ -18,6 +20,9 @@ from jetbridge.pci.port import VnicType
 from jetbridge.pci.request import NumaPolicy
 
 _t = ports.c
+
+LIST_COLUMNS = ("id", "name", "network_id", "project_id", "mac_address", "device_id", "device_owner")
+"""The columns by which ``matching`` filters and sorts."""
 
 
 def create(conn: Connection, port: Port, *, now: datetime | None = None) -> None:
@@ -55,6 +60,12 @@ def listing(
     if host is not None:
         query = query.where(_t.host == host)
     return tuple(_port(row) for row in conn.execute(query.order_by(_t.created_at, _t.id)))
+
+
+def matching(conn: Connection, page: Page, **equal: str) -> Iterator[Port]:
+    """Yield the ports after the page's marker that have these column values, oldest first. Raises ``Invalid``."""
+    query, keys = sa.select(ports).filter_by(**equal), {name: _t[name] for name in (*LIST_COLUMNS, "created_at")}
+    return map(_port, scan(conn, query, page, keys=keys, default=(("created_at", "asc"),), unique=_t.id))
 
 
 def of_network(conn: Connection, network_id: str) -> int:

@@ -76,6 +76,8 @@ class ServerFilter:
     not_tags_any: frozenset[str] | None = None
     deleted: bool | None = False
     address_pattern: str | None = None  # a regular expression, found in one of the fixed IPs
+    existed_during: tuple[datetime, datetime] | None = None  # counted from its launch
+    uuid_after: str | None = None
 
 
 def conditions(wanted: ServerFilter) -> list[sa.ColumnElement[bool]]:
@@ -109,6 +111,12 @@ def conditions(wanted: ServerFilter) -> list[sa.ColumnElement[bool]]:
         clauses.append(_t.vm_state.in_(sorted(state.value for state in wanted.vm_states)))
     if wanted.task_states is not None:
         clauses.append(in_task_states(wanted.task_states))
+    if wanted.existed_during is not None:
+        start, stop = wanted.existed_during
+        ended_later = sa.and_(_t.terminated_at > start, _t.terminated_at > _t.launched_at)
+        clauses += [_t.launched_at < stop, sa.or_(_t.terminated_at.is_(None), ended_later)]
+    if wanted.uuid_after is not None:
+        clauses.append(_t.uuid > wanted.uuid_after)
     last_changed = sa.func.coalesce(_t.updated_at, _t.created_at)
     if wanted.changes_since is not None:
         clauses.append(last_changed >= wanted.changes_since)

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from itertools import islice
 from typing import Any, Protocol
 from urllib.parse import quote
 
+from jetbridge.db import images as rows
+from jetbridge.db.paging import EVERYTHING, Page
 from jetbridge.errors import Invalid, NotFound
 from jetbridge.image import fields
 from jetbridge.image.access import may_use, require_change, require_use
@@ -25,7 +28,10 @@ class ImageCatalog(Protocol):
 
     def get(self, context: RequestContext, image_id: str) -> Image: ...
 
-    def list(self, context: RequestContext) -> Sequence[Image]: ...
+    def list(
+        self, context: RequestContext, page: Page = EVERYTHING, keep: Callable[[Image], bool] | None = None
+    ) -> Sequence[Image]:
+        """Return a page of the images that pass ``keep``, newest first. Raises ``Invalid`` for an unknown marker."""
 
     def patch(self, context: RequestContext, image_id: str, operations: Patch) -> Image: ...
 
@@ -42,9 +48,12 @@ class EmbeddedCatalog:
         require_use(context, image)
         return image
 
-    def list(self, context: RequestContext) -> Sequence[Image]:
+    def list(
+        self, context: RequestContext, page: Page = EVERYTHING, keep: Callable[[Image], bool] | None = None
+    ) -> Sequence[Image]:
         require(context, "get_images")
-        return [image for image in self.directory.list() if may_use(context, image)]
+        with self.directory.database.read() as conn:
+            return tuple(islice(filter(keep, rows.usable(conn, context.project_scope, page)), page.limit))
 
     def patch(self, context: RequestContext, image_id: str, operations: Patch) -> Image:
         require(context, "modify_image")
@@ -80,13 +89,23 @@ class GlanceCatalog:
             raise Invalid(f"Image {image_id} is deactivated. Ask an administrator to reactivate it.")
         return image
 
-    def list(self, context: RequestContext) -> Sequence[Image]:
-        images, path = [], "/images?limit=1000"
+    def list(
+        self, context: RequestContext, page: Page = EVERYTHING, keep: Callable[[Image], bool] | None = None
+    ) -> Sequence[Image]:
+        usable = (image for image in self._after(context, page) if context.token or may_use(context, image))
+        return tuple(islice(filter(keep, usable), page.limit))
+
+    def _after(self, context: RequestContext, page: Page) -> Iterator[Image]:
+        path = f"/images?limit={min(max(page.limit or 1000, 25), 1000)}"
+        if page.marker is not None:
+            try:
+                path += f"&marker={quote(self.get(context, str(page.marker)).id)}"
+            except NotFound:
+                raise Invalid(f"marker [{page.marker}] not found: give the id of an image.") from None
         while path:
-            page = self.client.request(context, "GET", path).json()
-            images += [_image(each) for each in page["images"]]
-            path = page.get("next", "").removeprefix("/v2")
-        return [image for image in images if context.token or may_use(context, image)]
+            found = self.client.request(context, "GET", path).json()
+            yield from map(_image, found["images"])
+            path = found.get("next", "").removeprefix("/v2")
 
     def patch(self, context: RequestContext, image_id: str, operations: Patch) -> Image:
         require_change(context, self.get(context, image_id))

@@ -1,32 +1,26 @@
-"""Filters and sorts image lists. Pure."""
+"""Filters and sorts image lists."""
 
 from __future__ import annotations
 
 import csv
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from itertools import islice
 
+from jetbridge.db import images as rows
+from jetbridge.db.connection import Connection
+from jetbridge.db.paging import Direction, Page
 from jetbridge.errors import Invalid
-from jetbridge.image.access import may_use
 from jetbridge.model.context import RequestContext
 from jetbridge.model.image import Image, Visibility
 
-SORT_KEYS: Mapping[str, Callable[[Image], Any]] = {
-    "name": lambda image: image.name or "",
-    "status": lambda image: image.status.value,
-    "container_format": lambda image: image.container_format or "",
-    "disk_format": lambda image: image.disk_format or "",
-    "size": lambda image: image.size or 0,
-    "id": lambda image: image.id,
-    "created_at": lambda image: image.created_at,
-    "updated_at": lambda image: image.updated_at or image.created_at,
-}
+SORT_KEYS = tuple(rows.SORT_KEYS)
 _TEXT_FILTERS = ("id", "name", "owner", "status", "container_format", "disk_format", "checksum", "os_hash_value")
 _LIST_FILTERS = ("id", "name", "status", "container_format", "disk_format")  # these accept in:a,b,c
 _NUMBER_FILTERS = ("min_disk", "min_ram")
 _SIZE_FILTERS = ("size_min", "size_max")
 _IGNORED_FILTERS = ("member_status", "os_hidden")
+_DIRECTIONS: dict[bool, Direction] = {True: "asc", False: "desc"}
 
 
 @dataclass(frozen=True)
@@ -52,25 +46,15 @@ class _Filter:
     passes: Callable[[Image], bool] = field(repr=False)
 
 
-def select(images: Iterable[Image], context: RequestContext, query: ImageQuery) -> Listing:
+def select(conn: Connection, context: RequestContext, query: ImageQuery) -> Listing:
     """Return the requested page of the images that the caller may see. Raises ``Invalid``."""
     parsed = [_parse_filter(name, value) for name, value in query.filters if name not in _IGNORED_FILTERS]
-    visible = [image for image in images if may_use(context, image) and _is_listed(context, image, query.filters)]
-    found = [image for image in visible if all(each.passes(image) for each in parsed)]
-    for key, ascending in reversed(query.sort):
-        found.sort(key=SORT_KEYS[key], reverse=not ascending)
-    return _page(found, query.marker, query.limit)
-
-
-def _page(found: Sequence[Image], marker: str | None, limit: int) -> Listing:
-    start = 0
-    if marker is not None:
-        try:
-            start = 1 + [image.id for image in found].index(marker)
-        except ValueError:
-            raise Invalid(reason=f"marker={marker!r} is not an image in this list") from None
-    page = found[start : start + limit]
-    return Listing(tuple(page), more=start + limit < len(found))
+    equal = {name: value for name, value in query.filters if name in _TEXT_FILTERS and value and value[:3] != "in:"}
+    order = tuple((key, _DIRECTIONS[ascending]) for key, ascending in query.sort)
+    usable = rows.usable(conn, context.project_scope, Page(query.limit + 1, query.marker, order), **equal)
+    listed = (image for image in usable if _is_listed(context, image, query.filters))
+    found = tuple(islice((image for image in listed if all(each.passes(image) for each in parsed)), query.limit + 1))
+    return Listing(found[: query.limit], more=len(found) > query.limit)
 
 
 def _is_listed(context: RequestContext, image: Image, filters: Sequence[tuple[str, str]]) -> bool:
@@ -110,8 +94,7 @@ def _parse_filter(name: str, value: str) -> _Filter:
 
 def _values(name: str, value: str) -> frozenset[str]:
     if name in _LIST_FILTERS and value.startswith("in:"):
-        rows = list(csv.reader([value.removeprefix("in:")]))
-        return frozenset(rows[0] if rows else ())
+        return frozenset(next(csv.reader([value.removeprefix("in:")]), ()))
     return frozenset([value])
 
 

@@ -11,7 +11,7 @@ from jetbridge.model.volume import Attachment, AttachmentStatus, Volume, VolumeS
 VOLUME_TYPE = "local"
 VOLUME_TYPE_ID = "5b0f7c1e-3a52-4d0c-9a6e-10ca15000001"
 
-_STATUS_BY_ATTACHMENT = {
+STATUS_BY_ATTACHMENT = {
     AttachmentStatus.ATTACHED: VolumeStatus.IN_USE,
     AttachmentStatus.ATTACHING: VolumeStatus.ATTACHING,
     AttachmentStatus.RESERVED: VolumeStatus.RESERVED,
@@ -54,7 +54,7 @@ class LocalVolume:
             user_id=self.user_id,
             size_gb=self.size_gb,
             status=next(
-                (status for state, status in _STATUS_BY_ATTACHMENT.items() if state in attachment_states), self.status
+                (status for state, status in STATUS_BY_ATTACHMENT.items() if state in attachment_states), self.status
             ),
             name=self.name,
             description=self.description,

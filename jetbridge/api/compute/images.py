@@ -60,13 +60,8 @@ def detail(listing: Annotated[ImageListing, Query()], request: Request, call: Co
 def _list(
     listing: ImageListing, request: Request, call: Call, path: str, view: Callable[[Call, Image], object]
 ) -> dict[str, Any]:
-    images = call.services.image_catalog.list(call.context)
-    markers = [None, *(image.id for image in images)]
-    if listing.marker not in markers:
-        raise Invalid(f"marker [{listing.marker}] not found: give the id of an image.")
-    items, more = split_page(
-        list(filter(listing.matches, images[markers.index(listing.marker) :])), page_of(listing, {})
-    )
+    page = page_of(listing, {})
+    items, more = split_page(call.services.image_catalog.list(call.context, page, listing.matches), page)
     following = {"images_links": next_link(request, call, path, items[-1].id)} if more else {}
     return {"images": [view(call, image) for image in items], **following}
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
+from itertools import islice
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Query, Request
@@ -20,7 +21,7 @@ from jetbridge.db import actions as db
 from jetbridge.db import servers
 from jetbridge.db.actions import Action, ActionEvent
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Invalid, NotFound
+from jetbridge.errors import NotFound
 from jetbridge.model.server import Server
 
 router = APIRouter(tags=["servers"])
@@ -49,16 +50,16 @@ def index(
 ) -> dict[str, Any]:
     refuse_unknown(call, request.query_params, {"limit", "marker", "changes-since", "changes-before"})
     with call.services.database.read() as conn:
-        found = _redacted(call, conn, db.of_server(conn, _server(call, conn, server_id).uuid))
-    if not call.at_least(PAGES_SINCE):
-        return {"instanceActions": [_action(call, action) for action in found]}
-    since, before = (
-        parse_time("changes-since", listing.changes_since),
-        parse_time("changes-before", listing.changes_before),
-    )
-    page = page_of(listing, {})
-    rows = [action for action in _after_marker(found, listing.marker) if _touched_within(action, since, before)]
-    items, more = split_page(rows, page)
+        uuid = _server(call, conn, server_id).uuid
+        if not call.at_least(PAGES_SINCE):
+            return {
+                "instanceActions": [_action(call, each) for each in _redacted(call, conn, db.of_server(conn, uuid))]
+            }
+        since = parse_time("changes-since", listing.changes_since)
+        before = parse_time("changes-before", listing.changes_before)
+        page = page_of(listing, {})
+        found = (each for each in db.after_marker(conn, uuid, page) if _touched_within(each, since, before))
+        items, more = split_page(_redacted(call, conn, list(islice(found, page.limit))), page)
     content: dict[str, Any] = {"instanceActions": [_action(call, action) for action in items]}
     if more:
         path = f"/servers/{server_id}/os-instance-actions"
@@ -74,15 +75,6 @@ def _redacted(call: Call, conn: Connection, actions: Sequence[Action]) -> list[A
         )
         for action in actions
     ]
-
-
-def _after_marker(found: list[Action], marker: str | None) -> list[Action]:
-    if marker is None:
-        return found
-    for position, action in enumerate(found):
-        if action.request_id == marker:
-            return found[position + 1 :]
-    raise Invalid(f"marker [{marker}] not found: give the request id of an action of this server.")
 
 
 def _touched_within(action: Action, since: datetime | None, before: datetime | None) -> bool:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
+from itertools import islice
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Query, Request
@@ -13,7 +14,6 @@ from jetbridge.api.paging import Listing, next_link, page_of, refuse_unknown, sp
 from jetbridge.api.policy import needs
 from jetbridge.api.times import parse_time
 from jetbridge.db import operations
-from jetbridge.errors import Invalid
 from jetbridge.model import states
 from jetbridge.model.operation import Operation
 from jetbridge.model.workflow import Details
@@ -30,28 +30,21 @@ def index(listing: Annotated[Listing, Query()], request: Request, call: ComputeC
     query = request.query_params
     refuse_unknown(call, query, {*_FILTERS, "host", "limit", "marker", "changes-since", "changes-before"})
     since, before = (parse_time(name, query.get(name)) for name in ("changes-since", "changes-before"))
+    project = None if call.allowed(f"{RULE}:all_projects") else call.context.project
+    hidden, page = {} if call.allowed(f"{RULE}:host") else dict.fromkeys(_HOST_FIELDS), page_of(listing, {})
     with call.services.database.read() as conn:
-        found = list(operations.migrations(conn))
-    if not call.allowed(f"{RULE}:all_projects"):
-        found = [each for each in found if each.details["project_id"] == call.context.project]
-    if listing.marker is not None:
-        uuids = [each.details["uuid"] for each in found]
-        if listing.marker not in uuids:
-            raise Invalid(f"marker [{listing.marker}] not found: give the UUID of a migration.")
-        found = found[uuids.index(listing.marker) + 1 :]
-    hidden = {} if call.allowed(f"{RULE}:host") else dict.fromkeys(_HOST_FIELDS)
-    views = [
-        _view(each) | hidden
-        for each in found
-        if (since or datetime.min) <= (each.updated_at or each.created_at) <= (before or datetime.max)
-    ]
-    matching = [
-        view
-        for view in views
-        if all(view[name] == query[name] for name in _FILTERS if name in query)
-        and query.get("host") in (None, view["source_compute"], view["dest_compute"])
-    ]
-    items, more = split_page(matching, page_of(listing, {}))
+        views = (
+            _view(each) | hidden
+            for each in operations.migrations(conn, project, page)
+            if (since or datetime.min) <= (each.updated_at or each.created_at) <= (before or datetime.max)
+        )
+        matching = (
+            view
+            for view in views
+            if all(view[name] == query[name] for name in _FILTERS if name in query)
+            and query.get("host") in (None, view["source_compute"], view["dest_compute"])
+        )
+        items, more = split_page(list(islice(matching, page.limit)), page)
     content: dict[str, Any] = {"migrations": [call.shape("migration", view) for view in items]}
     if more:
         content["migrations_links"] = next_link(request, call, "/os-migrations", items[-1]["uuid"])

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from itertools import groupby
 from typing import Annotated, Any
@@ -18,6 +18,7 @@ from jetbridge.api.policy import needs
 from jetbridge.api.times import parse_time
 from jetbridge.db import servers
 from jetbridge.db.clock import utcnow
+from jetbridge.db.paging import Page
 from jetbridge.db.servers import ServerFilter
 from jetbridge.errors import Invalid
 from jetbridge.model.server import Server
@@ -62,15 +63,14 @@ class UsageQuery(BaseModel):
 
 def _servers(call: Call, query: UsageQuery, period: Period, project: str | None) -> Sequence[Server]:
     """Return the servers that existed during the period, paginated from ``PAGES_SINCE``."""
+    marker, limit = (query.marker, query.limit or MAX_LIMIT) if call.at_least(PAGES_SINCE) else (None, None)
+    wanted = ServerFilter(project_id=project, existed_during=(period.start, period.stop), uuid_after=marker)
+    page = Page(limit, sort=(("uuid", "asc"),))
     with call.services.database.read() as conn:
-        existing = servers.find(conn, ServerFilter(project_id=project))
-        deleted = servers.find(conn, ServerFilter(project_id=project, deleted=True, changes_since=period.start))
-    found = sorted(
-        (server for server in (*existing, *deleted) if period.hours_of(server)), key=lambda server: server.uuid
-    )
-    if not call.at_least(PAGES_SINCE):
-        return found
-    return [server for server in found if server.uuid > (query.marker or "")][: query.limit or MAX_LIMIT]
+        existing = servers.find(conn, wanted, page)
+        deleted = servers.find(conn, replace(wanted, deleted=True, changes_since=period.start), page)
+    found = (server for server in (*existing, *deleted) if period.hours_of(server))
+    return sorted(found, key=lambda server: server.uuid)[:limit]
 
 
 def _usage(project: str, found: Sequence[Server], period: Period, *, detailed: bool) -> dict[str, Any]:

@@ -147,7 +147,8 @@ def stores() -> Any:
 def index(
     images: ImagesOf, request: Request, context: ContextOf, query: Annotated[ImageQuery, Depends(image_query)]
 ) -> Any:
-    listing = select(images.list(), context, query)
+    with images.database.read() as conn:
+        listing = select(conn, context, query)
     others = [(name, value) for name, value in request.query_params.multi_items() if name != "marker"]
     content: dict[str, Any] = {
         "images": [views.image_view(image) for image in listing.images],

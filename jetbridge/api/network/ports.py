@@ -5,9 +5,10 @@ from __future__ import annotations
 import json
 import re
 from dataclasses import replace
+from itertools import islice, zip_longest
 from typing import Annotated, Any
 
-from fastapi import APIRouter, Depends, Request, Response
+from fastapi import APIRouter, Depends, Query, Request, Response
 from fastapi.responses import JSONResponse
 from pydantic import AfterValidator, BeforeValidator, Field
 
@@ -15,8 +16,12 @@ from jetbridge import limits
 from jetbridge.api import policy
 from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.fields import Body, Description, IpAddress, Json, Line, Text
-from jetbridge.api.network.views import filtered, port_view, supports_port_security
+from jetbridge.api.network.views import matching, port_view, reduced, supports_port_security
+from jetbridge.api.paging import Limit
 from jetbridge.api.policy import needs
+from jetbridge.db import ports as rows
+from jetbridge.db.paging import Page
+from jetbridge.db.ports import LIST_COLUMNS
 from jetbridge.errors import Invalid
 from jetbridge.model.context import RequestContext
 from jetbridge.model.network import Network, Port
@@ -102,10 +107,30 @@ def networks(embedded: EmbeddedPorts) -> dict[str, Network]:
 
 
 @router.get("/v2.0/ports", dependencies=[needs("get_port")])
-def index(embedded: EmbeddedOf, request: Request, context: ContextOf) -> Any:
-    found = embedded.ports(project_id=context.project_scope)
-    known = networks(embedded)
-    return {"ports": filtered([port_view(port, context, known.get(port.network_id)) for port in found], request)}
+def index(
+    services: ServicesOf,
+    embedded: EmbeddedOf,
+    request: Request,
+    context: ContextOf,
+    limit: Annotated[Limit, Query()] = 0,
+    page_reverse: bool = False,
+) -> Any:
+    """Without a limit, return all ports, as Neutron does by default. Backward paging returns all of them too."""
+    query, known, size = request.query_params, networks(embedded), None if page_reverse else limit or None
+    directions = zip_longest(query.getlist("sort_key"), query.getlist("sort_dir"))
+    order = {key: "desc" if direction == "desc" else "asc" for key, direction in directions if key in LIST_COLUMNS}
+    page = Page(size and size + 1, query.get("marker") if size else None, tuple(order.items()))  # type: ignore[arg-type]
+    equal = {name: query[name] for name in LIST_COLUMNS if len(query.getlist(name)) == 1}
+    if context.project_scope is not None:
+        equal["project_id"] = context.project_scope
+    with services.database.read() as conn:
+        views = (port_view(port, context, known.get(port.network_id)) for port in rows.matching(conn, page, **equal))
+        found = list(islice(matching(views, request), page.limit))
+    body: dict[str, Any] = {"ports": [reduced(view, request) for view in found[:size]]}
+    if size and len(found) > size:
+        following = request.url.include_query_params(marker=found[size - 1]["id"])
+        body["ports_links"] = [{"rel": "next", "href": str(following)}]
+    return body
 
 
 @router.get("/v2.0/ports/{port_id}", dependencies=[needs("get_port")])

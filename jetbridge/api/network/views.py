@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 from fastapi import Request
@@ -82,21 +82,23 @@ def port_view(port: Port, context: RequestContext, network: Network | None = Non
     }
 
 
-def filtered(views: Sequence[dict[str, Any]], request: Request) -> list[dict[str, Any]]:
-    """Return the views that match one value of each filter in the query, reduced to the requested ``fields``."""
-    filters: dict[str, list[str]] = {}
-    for name, value in request.query_params.multi_items():
-        filters.setdefault(name, []).append(value)
-    fields = filters.get("fields")
-    found = [
-        view
-        for view in views
-        if all(
-            name in _PAGING or name not in view or _text(view[name]) in {_text(value) for value in values}
-            for name, values in filters.items()
-        )
-    ]
-    return [{key: view[key] for key in view if key in fields} for view in found] if fields else found
+def filtered(views: Iterable[dict[str, Any]], request: Request) -> list[dict[str, Any]]:
+    """Return the views that pass the query's filters, reduced to the requested ``fields``."""
+    return [reduced(view, request) for view in matching(views, request)]
+
+
+def matching(views: Iterable[dict[str, Any]], request: Request) -> Iterator[dict[str, Any]]:
+    """Yield the views that match one value of each filter in the query."""
+    query = request.query_params
+    filters = {name: set(map(_text, query.getlist(name))) for name in query if name not in _PAGING}
+    for view in views:
+        if all(name not in view or _text(view[name]) in values for name, values in filters.items()):
+            yield view
+
+
+def reduced(view: dict[str, Any], request: Request) -> dict[str, Any]:
+    fields = request.query_params.getlist("fields")
+    return {key: value for key, value in view.items() if key in fields} if fields else view
 
 
 def _text(value: Any) -> str:

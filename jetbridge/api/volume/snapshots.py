@@ -14,7 +14,6 @@ from jetbridge.api.policy import needs
 from jetbridge.api.volume import views
 from jetbridge.api.volume.metadata import EmbeddedOf, add_metadata
 from jetbridge.api.volume.volumes import Change
-from jetbridge.db import volumes as rows
 
 
 class SnapshotFields(Change):
@@ -40,10 +39,7 @@ router = APIRouter()
 @router.get("/v3/snapshots", dependencies=[needs("volume:get_all_snapshots")])
 @router.get("/v3/snapshots/detail", dependencies=[needs("volume:get_all_snapshots")])
 def index(services: ServicesOf, request: Request) -> Any:
-    views.check_query(request)
-    with services.database.read() as conn:
-        found = [each.as_snapshot() for each in rows.listing(conn, **views.scope(request)) if each.snapshot_of]
-    return views.page(request, "snapshots", [views.snapshot_view(request, each) for each in found])
+    return views.page(services.database, request, "snapshots")
 
 
 @router.post("/v3/snapshots", status_code=202, dependencies=[needs("volume:create_snapshot")])

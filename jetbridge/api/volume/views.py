@@ -3,15 +3,21 @@
 from __future__ import annotations
 
 import ast
+import re
 from collections.abc import Mapping, Sequence
 from datetime import datetime
-from typing import Any
+from itertools import islice
+from typing import Any, Literal
 
 from fastapi import Request
 
 from jetbridge.api import policy
 from jetbridge.api.host_names import redact_hosts
 from jetbridge.api.paging import MAX_LIMIT
+from jetbridge.db import volume_lists
+from jetbridge.db.engine import Database
+from jetbridge.db.paging import Direction, Page
+from jetbridge.db.volume_lists import VolumeFilter
 from jetbridge.errors import Invalid
 from jetbridge.model.context import RequestContext
 from jetbridge.model.local_volume import VOLUME_TYPE, VOLUME_TYPE_ID
@@ -130,40 +136,43 @@ def scope(request: Request) -> dict[str, str]:
     return {"project_id": query["project_id"]} if "project_id" in query else {}
 
 
-def page(request: Request, collection: str, views: Sequence[View], fields: Sequence[str] = ()) -> View:
-    """Filter, sort and paginate views that are ordered newest first. Keep only ``fields``, if given. Raises ``Invalid``."""
-    query = request.query_params
-    found = [view for view in views if _matches(view, query)]
-    for key, descending in reversed(_order(query)):
-        found.sort(key=lambda view: (view.get(key) is not None, view.get(key)), reverse=descending)
-    body: View = {"count": len(found)} if is_true(query.get("with_count")) else {}
-    if "marker" in query:
-        ids = [view["id"] for view in found]
-        if query["marker"] not in ids:
-            raise Invalid(f"Invalid marker={query['marker']!r}: give the ID of an item in this list.")
-        found = found[ids.index(query["marker"]) + 1 :]
-    found, limit = found[_number(query, "offset", 0) :], min(_number(query, "limit", 0) or MAX_LIMIT, MAX_LIMIT)
+def page(
+    database: Database, request: Request, collection: Literal["volumes", "snapshots"], fields: Sequence[str] = ()
+) -> View:
+    """Return one page of a list. Keep only ``fields``, if given. Raises ``Invalid``."""
+    query, wanted = request.query_params, _filter(request, snapshots=collection == "snapshots")
+    offset, limit = _number(query, "offset", 0), min(_number(query, "limit", 0) or MAX_LIMIT, MAX_LIMIT)
+    order = Page(limit + 1, query.get("marker"), _order(query))
+    with database.read() as conn:
+        found = list(islice(volume_lists.matching(conn, wanted, order), offset, offset + limit + 1))
+        attachments = volume_lists.attachments(conn, [each.id for each in found])
+        body: View = {"count": volume_lists.count(conn, wanted)} if is_true(query.get("with_count")) else {}
     if len(found) > limit:
-        url = request.url.remove_query_params("offset").include_query_params(marker=found[limit - 1]["id"])
+        url = request.url.remove_query_params("offset").include_query_params(marker=found[limit - 1].id)
         body[f"{collection}_links"] = [{"rel": "next", "href": str(url)}]
-    return {collection: [{key: view[key] for key in fields or view} for view in found[:limit]], **body}
+    views = (
+        snapshot_view(request, each.as_snapshot())
+        if wanted.snapshots
+        else volume_view(request, each.as_volume(attachments[each.id]))
+        for each in found[:limit]
+    )
+    return {collection: [{key: view[key] for key in fields or view} for view in views], **body}
 
 
-def check_query(request: Request) -> None:
-    for key in request.query_params:
-        if _ALIASES.get(key, key) not in (*_FILTERS, *_OTHER_PARAMETERS, "metadata"):
-            raise Invalid(f"Invalid filter {key!r}: use one of {', '.join(_FILTERS)} or metadata.")
-
-
-def _matches(view: View, query: Mapping[str, str]) -> bool:
-    for given, value in query.items():
-        key = _ALIASES.get(given, given)
-        if key == "metadata":
-            if not _metadata(value).items() <= view.get("metadata", {}).items():
-                return False
-        elif key in _FILTERS and str(view.get(key)) != (value.lower() if key == "bootable" else value):
-            return False
-    return True
+def _filter(request: Request, *, snapshots: bool) -> VolumeFilter:
+    """Parse the filters. A value that no volume can have matches nothing. Raises ``Invalid``."""
+    query = request.query_params
+    given = {_ALIASES.get(key, key): value for key, value in query.items()}
+    for key in given.keys() - {*_FILTERS, *_OTHER_PARAMETERS, "metadata"}:
+        raise Invalid(f"Invalid filter {key!r}: use one of {', '.join(_FILTERS)} or metadata.")
+    equal: dict[str, str | int] = {key: value for key, value in given.items() if key in _FILTERS}
+    if "size" in given:
+        equal["size"] = int(given["size"]) if re.fullmatch("[0-9]{1,9}", given["size"]) else -1
+    if "bootable" in given:
+        equal["bootable"] = {"true": 1, "false": 0}.get(given["bootable"].lower(), -1)
+    if equal.pop("availability_zone", ZONE) != ZONE:
+        equal["id"] = ""
+    return VolumeFilter(snapshots, equal | scope(request), _metadata(query.get("metadata", "{}")))
 
 
 def _metadata(text: str) -> dict[str, str]:
@@ -176,15 +185,15 @@ def _metadata(text: str) -> dict[str, str]:
     raise Invalid(f"Invalid metadata={text[:100]!r}: write an object such as {{'key': 'value'}}.")
 
 
-def _order(query: Mapping[str, str]) -> list[tuple[str, bool]]:
+def _order(query: Mapping[str, str]) -> tuple[tuple[str, Direction], ...]:
     text = query.get("sort") or f"{query.get('sort_key', 'created_at')}:{query.get('sort_dir', 'desc')}"
-    order = []
+    order: list[tuple[str, Direction]] = []
     for part in text.split(",")[: len(_SORT_KEYS)]:
         key, _, direction = part.strip().partition(":")
         if _ALIASES.get(key, key) not in _SORT_KEYS or direction not in ("", "asc", "desc"):
             raise Invalid(f"Invalid sort={part!r}: use one of {', '.join(_SORT_KEYS)}, with :asc or :desc.")
-        order.append((_ALIASES.get(key, key), direction != "asc"))
-    return order
+        order.append((_ALIASES.get(key, key), "asc" if direction == "asc" else "desc"))
+    return tuple(order)
 
 
 def _number(query: Mapping[str, str], name: str, default: int) -> int:

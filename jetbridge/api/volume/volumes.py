@@ -16,8 +16,8 @@ from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.api.volume import views
 from jetbridge.api.volume.metadata import EmbeddedOf, add_metadata, without_key
-from jetbridge.db import servers
-from jetbridge.db import volumes as rows
+from jetbridge.db import servers, volume_lists
+from jetbridge.db.volume_lists import VolumeFilter
 from jetbridge.errors import Invalid, NotFound, NotSupported
 from jetbridge.model.context import RequestContext
 from jetbridge.model.volume import NewVolume, image_metadata, require_fit
@@ -107,33 +107,27 @@ _ALTERNATIVES = {
 router = APIRouter()
 
 
-def listed(services: ApiServices, request: Request) -> list[views.View]:
-    views.check_query(request)
-    with services.database.read() as conn:
-        found = rows.listing(conn, **views.scope(request))
-        attachments = rows.attachments_by_volume(conn, **views.scope(request))
-    return [views.volume_view(request, each.as_volume(attachments[each.id])) for each in found if not each.snapshot_of]
-
-
 @router.get("/v3/volumes", dependencies=[needs("volume:get_all")])
 def index(services: ServicesOf, request: Request) -> Any:
-    return views.page(request, "volumes", listed(services, request), ("id", "name", "links"))
+    return views.page(services.database, request, "volumes", ("id", "name", "links"))
 
 
 @router.get("/v3/volumes/detail", dependencies=[needs("volume:get_all")])
 def detail(services: ServicesOf, request: Request) -> Any:
-    return views.page(request, "volumes", listed(services, request))
+    return views.page(services.database, request, "volumes")
 
 
 @router.get("/v3/volumes/summary", dependencies=[needs("volume:get_all")])
 def summary(services: ServicesOf, request: Request) -> Any:
+    sizes, items = [], set[tuple[str, str]]()
     with services.database.read() as conn:
-        found = [each for each in rows.listing(conn, **views.scope(request)) if not each.snapshot_of]
+        for volume in volume_lists.matching(conn, VolumeFilter(snapshots=False, equal=views.scope(request))):
+            sizes.append(volume.size_gb)
+            items.update(volume.metadata.items())
     metadata: dict[str, list[str]] = {}
-    for key, value in sorted({item for each in found for item in each.metadata.items()}):
+    for key, value in sorted(items):
         metadata.setdefault(key, []).append(value)
-    size = sum(each.size_gb for each in found)
-    return {"volume-summary": {"total_count": len(found), "total_size": size, "metadata": metadata}}
+    return {"volume-summary": {"total_count": len(sizes), "total_size": sum(sizes), "metadata": metadata}}
 
 
 @router.post("/v3/volumes", status_code=202, dependencies=[needs("volume:create")])

@@ -171,3 +171,12 @@ def test_provider_and_binding_fields_are_only_for_admins(tmp_path: Path) -> None
         assert api.get("/network/v2.0/ports", auth=ann).json()["ports"] == [port]
         hidden = api.post("/network/v2.0/ports", json={"port": {"network_id": created["id"]}}, auth=root).json()["port"]
         error_message(api.get(f"/network/v2.0/ports/{hidden['id']}", auth=ann), 404)
+
+
+def test_a_limit_gives_a_page_of_the_matching_ports_and_a_link_to_the_next(api: Api) -> None:
+    ids = [make_port(api, name=name)["id"] for name in "abab"]
+    first = api.get("/network/v2.0/ports?limit=1&name=b&fields=id").json()
+    assert first["ports"] == [{"id": ids[1]}]
+    assert api.get(first["ports_links"][0]["href"]).json() == {"ports": [{"id": ids[3]}]}
+    by_name = api.get("/network/v2.0/ports?sort_key=name&sort_dir=desc").json()["ports"]
+    assert [each["name"] for each in by_name] == list("bbaa")
