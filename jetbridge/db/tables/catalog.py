@@ -1,6 +1,6 @@
 """Tables for flavors and images."""
 
-from sqlalchemy import BigInteger, Boolean, Column, Float, Integer, Table, UniqueConstraint
+from sqlalchemy import BigInteger, Boolean, Column, Float, Index, Integer, Table, UniqueConstraint
 
 from jetbridge.db.tables.base import metadata, timestamps
 from jetbridge.db.types import long_text, moment, short_text
@@ -63,6 +63,7 @@ images = Table(
     Column("properties", long_text(), nullable=False, default="{}"),
     Column("tags", long_text(), nullable=False, default="[]"),
     *timestamps(),
+    Index("ix_images_created", "created_at", "id"),
 )
 
 deleted_images = Table("deleted_images", metadata, Column("id", short_text(36), primary_key=True))

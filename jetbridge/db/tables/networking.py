@@ -1,6 +1,6 @@
 """Tables for networks, ports and the interfaces of servers."""
 
-from sqlalchemy import Boolean, Column, Integer, Table, UniqueConstraint
+from sqlalchemy import Boolean, Column, Index, Integer, Table, UniqueConstraint
 
 from jetbridge.db.tables.base import metadata, timestamps
 from jetbridge.db.types import long_text, short_text
@@ -42,6 +42,8 @@ ports = Table(
     Column("port_security", Boolean),  # None: its server is older than the anti-spoofing filter
     *timestamps(),
     UniqueConstraint("network_id", "mac_address"),
+    Index("ix_ports_created", "created_at", "id"),
+    Index("ix_ports_project_created", "project_id", "created_at", "id"),
 )
 
 virtual_interfaces = Table(

@@ -1,6 +1,6 @@
 """Tables of the embedded Block Storage service."""
 
-from sqlalchemy import Boolean, Column, Integer, Table
+from sqlalchemy import Boolean, Column, Index, Integer, Table
 
 from jetbridge.db.tables.base import metadata, timestamps
 from jetbridge.db.types import long_text, moment, short_text
@@ -27,6 +27,8 @@ volumes = Table(
     Column("from_snapshot", Boolean, nullable=False),
     Column("fault", long_text()),
     *timestamps(),
+    Index("ix_volumes_created", "created_at", "id"),
+    Index("ix_volumes_project_created", "project_id", "created_at", "id"),
 )
 
 volume_attachments = Table(
