@@ -1,6 +1,8 @@
 # Two commands: `make demo` and `make test`. Each does all of its own set-up.
 VENV := .venv
 BIN := $(VENV)/bin
+# The lab, guest, stock and OpenStack suites download what they build, and isolate their own machines.
+PYTEST := scripts/offline $(BIN)/pytest
 # One lock file serves every supported Python.
 LOCK := $(BIN)/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes --no-header
 
@@ -13,46 +15,61 @@ demo: setup
 	@$(BIN)/jetbridge demo
 
 test: setup-test check docs
-	$(BIN)/pytest -n 3 --dist worksteal
+	$(PYTEST) -n 3 --dist worksteal
 
 test-all: test test-slow
 
+.PHONY: test-fresh setup-fresh test-release
+# `make demo` and `make test` in a newly bootstrapped Debian root. DEBIAN is 12 or 13. Needs root.
+test-fresh: setup-fresh
+	lab/fresh-root $(or $(DEBIAN),13)
+
+# Every suite, which takes hours. RESUME=1 skips the suites that have passed, and SUITES="test-kill lab" runs only those.
+test-release: setup
+	$(BIN)/python -m scripts.suites release $(if $(RESUME),--resume) $(SUITES)
+
 # The tests that `make test` leaves out: PostgreSQL, MariaDB, RabbitMQ and the slow system tests.
 test-slow: setup-servers
-	$(BIN)/pytest -n 3 --dist worksteal --slow
+	$(PYTEST) -n 3 --dist worksteal --slow
 
 # The system tests once more, with every service in a process of its own.
 test-services: setup-servers
-	JETBRIDGE_TEST_DEPLOYMENT=separate $(BIN)/pytest --all tests/system
+	JETBRIDGE_TEST_DEPLOYMENT=separate $(PYTEST) --all tests/system
 
 .PHONY: test-joined
 # The system tests once more, with every host joined over the link.
 test-joined: setup-servers
-	JETBRIDGE_TEST_DEPLOYMENT=joined $(BIN)/pytest --all -n 3 --dist worksteal tests/system
+	JETBRIDGE_TEST_DEPLOYMENT=joined $(PYTEST) --all -n 3 --dist worksteal tests/system
 
 # The Placement tests against an external Placement, on PostgreSQL and on MariaDB.
 test-placement: setup-servers
-	for kind in postgresql mariadb; do JETBRIDGE_TEST_PLACEMENT=$$kind $(BIN)/pytest --all tests/system/test_placement_*.py || exit 1; done
+	for kind in postgresql mariadb; do JETBRIDGE_TEST_PLACEMENT=$$kind $(PYTEST) --all tests/system/test_placement_*.py || exit 1; done
 
 # SIGKILL at every moment of every step: docs/development/tests.md.
 test-kill: setup-servers
-	$(BIN)/pytest --all -n 2 tests/kill
+	$(PYTEST) --all -n 2 tests/kill
+
+.PHONY: test-kill-short
+test-kill-short: setup-servers
+	$(PYTEST) --all -m ci tests/kill
 
 VGPU_CHURN := test_repeated_boots_and_deletes_leak_no_mdev_and_touch_no_foreign_one
-# 200 servers at once on 100 devices, on every database, in one process and in many; races and restarts on database servers.
+# 200 servers at once on 100 devices, on every database, in one process and in many; races and restarts on database
+# servers; and every test that is marked `long_only`.
 test-load: setup-servers
-	$(BIN)/pytest --all tests/long/test_load.py
-	$(BIN)/pytest --long tests/system/test_boot_races.py tests/system/test_placement_races.py tests/system/test_database_restart.py tests/system/test_pages.py tests/system/test_machine_pages.py "tests/system/test_vgpu.py::$(VGPU_CHURN)"
+	$(PYTEST) --all tests/long/test_load.py
+	$(PYTEST) --long -m "not long_only" tests/system/test_boot_races.py tests/system/test_placement_races.py tests/system/test_database_restart.py "tests/system/test_vgpu.py::$(VGPU_CHURN)"
+	$(PYTEST) --long -m long_only
 
 .PHONY: test-failover
 # Three RabbitMQ nodes that stop in turn, PostgreSQL behind PgBouncer, and a read-only MariaDB.
 test-failover: setup-servers
-	$(BIN)/pytest --all tests/long/test_rabbitmq_cluster.py tests/long/test_failover.py
+	$(PYTEST) --all tests/long/test_rabbitmq_cluster.py tests/long/test_failover.py
 
 # Randomised tests that take hours. SEED=NUMBER repeats a run.
 test-long: setup-servers
-	$(BIN)/pytest --all tests/long $(if $(SEED),--seed $(SEED)) $(if $(OPERATIONS),--operations $(OPERATIONS))
-	$(BIN)/pytest --timeout 0 --long tests/unit/compute/test_tracker_properties.py tests/system/test_api_properties.py
+	$(PYTEST) --all tests/long $(addprefix --ignore=tests/long/test_,load.py failover.py rabbitmq_cluster.py) $(if $(SEED),--seed $(SEED)) $(if $(OPERATIONS),--operations $(OPERATIONS))
+	$(PYTEST) --timeout 0 --long tests/unit/compute/test_tracker_properties.py tests/system/test_api_properties.py
 
 check: setup-test
 	$(BIN)/ruff check .
@@ -62,7 +79,7 @@ check: setup-test
 
 # Compares results with Nova's released package: docs/development/tests.md.
 test-peer: setup-servers setup-peer
-	$(BIN)/pytest --all tests/peer
+	$(PYTEST) --all tests/peer
 
 # Figures beside Nova's, taken in one run: docs/reference/performance.md.
 BENCHMARKS := decisions packing queue_policy hand_over filter_pass dry_run aggregates server_pages deleted_servers pools numa_fit claim boots "boots --mode placement" "boots --mode vgpu --hosts 10" "boots --mode accelerator --hosts 10" device_boots joined_hosts agent_memory placement_boot disk_transfer tunnel export console
@@ -79,16 +96,19 @@ each_release = for release in $(or $(RELEASES),$$(basename -s .in tests/$(1)/rel
 
 # The accelerator client against released Cyborgs.
 test-cyborg: setup-servers
-	@$(call each_release,cyborg,$(BIN)/pytest --all tests/cyborg)
+	@$(call each_release,cyborg,$(PYTEST) --all tests/cyborg)
 
 # Real VFIO in an emulated machine: docs/development/lab.md.
 lab: setup-lab
 	$(BIN)/pytest tests/lab
 
-.PHONY: test-guest
+.PHONY: test-guest test-guest-short
 # Real libvirtd and Linux guests in private namespaces. Needs root.
 test-guest: setup-lab
 	$(BIN)/pytest --all tests/guest
+
+test-guest-short: setup-lab
+	$(BIN)/pytest --all -m ci tests/guest
 
 lab-short: setup-lab
 	$(BIN)/pytest tests/lab -m short
@@ -110,6 +130,8 @@ setup-test: $(VENV)/.test
 setup-servers: $(VENV)/.servers
 setup-lab: $(VENV)/.lab
 setup-peer: $(VENV)/.peer
+setup-fresh: setup
+	@scripts/setup fresh
 
 $(VENV)/.run: requirements.lock pyproject.toml scripts/setup
 	@scripts/setup run
@@ -143,7 +165,7 @@ check-locks: setup
 	$(BIN)/python -m scripts.check_locks
 
 clean:
-	rm -rf $(VENV) .venv-cyborg* .venv-openstack* .peer .lab build *.egg-info tests/console/node_modules
+	rm -rf $(VENV) .venv-cyborg* .venv-openstack* .peer .lab .suites build *.egg-info tests/console/node_modules
 
 .PHONY: docs reference
 
@@ -162,7 +184,7 @@ NODE_BIN := tests/console/node_modules/.bin
 test-console: setup-console
 	$(NODE_BIN)/biome ci --error-on-warnings jetbridge/api/console/static
 	$(NODE_BIN)/tsc -p tests/console
-	$(BIN)/pytest tests/console
+	$(PYTEST) tests/console
 
 setup-console: $(VENV)/.console
 
@@ -180,7 +202,7 @@ test-openstack: setup-servers setup-lab
 # Tempest's compute API tests, without those in tests/tempest/excluded.yaml.
 test-tempest: setup
 	@scripts/install-release openstack 2026.2
-	$(BIN)/pytest -s tests/tempest
+	$(PYTEST) -s tests/tempest
 
 lock-openstack: setup
 	for input in tests/*/releases/*.in; do \

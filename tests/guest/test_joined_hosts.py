@@ -65,6 +65,7 @@ def test_the_hosts_cannot_reach_each_other_or_the_api(hosts):
             hosts["gpu1"].shell(f"exec 3<>/dev/tcp/{address}")
 
 
+@pytest.mark.ci
 def test_the_tunnel_and_both_consoles_reach_the_guest(controller, guest):
     assert_reachable(controller, guest)
 
@@ -91,6 +92,7 @@ def test_a_host_holds_its_own_credential_and_its_guests_images_and_nothing_else(
         assert controller.shell(search.format(secrets[name])) == ""
 
 
+@pytest.mark.ci
 def test_the_guest_moves_with_its_data_and_back(controller, hosts, guest):
     before = guest.boots
     assert host_of(next_boot(act(guest, "migrate", status="VERIFY_RESIZE"))) == "gpu2"
@@ -113,11 +115,13 @@ def test_a_snapshot_of_the_running_guest_boots_on_the_other_host(controller, gue
     next_boot(copy).delete()
 
 
+@pytest.mark.ci
 def test_an_export_of_the_running_guest_has_its_data(controller, guest):
     controller.shell(f"jetbridge export {guest.id} vm.tar; tar xf vm.tar root.qcow2; qemu-img convert root.qcow2 raw")
     assert controller.shell("debugfs -R 'cat boots' raw").split() == guest.boots
 
 
+@pytest.mark.ci
 def test_a_guest_reads_a_share_and_writes_a_volume_of_its_host(controller, hosts, guest):
     host = hosts["gpu2"]
     host.shell(

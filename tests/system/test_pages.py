@@ -18,7 +18,10 @@ from tests.system.transcript import Shell, commands_of, matches
 pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[2]
-DEFAULT_PAGES = ("concepts/pipeline.md", "how-to/trace-a-request.md")
+DEFAULT_PAGES = (
+    *("tutorials/simulated-fleet.md", "concepts/pipeline.md", "how-to/trace-a-request.md", "how-to/resize-and-move.md"),
+    *("how-to/take-turns.md", "how-to/queue.md", "how-to/reservations.md", "how-to/quotas.md"),
+)
 """The pages that run without --long."""
 PAGES = sorted(str(page.relative_to(ROOT / "docs")) for page in (ROOT / "docs").glob("*/*.md") if commands_of(page))
 """The pages with transcripts. Each names its service's command and state folder."""
