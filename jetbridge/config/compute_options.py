@@ -120,7 +120,7 @@ class ComputeOptions:
     num_pcie_ports: int = integer(
         "[libvirt]num_pcie_ports",
         0,
-        "PCIe root ports of each guest, for devices added later. 0 leaves the number to libvirt.",
+        "PCIe root ports of each guest, for devices added later. 0 gives a new guest four more than its devices need.",
         minimum=0,
         maximum=28,
         read_by_agent=True,

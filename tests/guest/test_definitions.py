@@ -12,6 +12,7 @@ from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.extra_specs.traits import SECURE_BOOT, required_traits
 from jetbridge.virt.capabilities import host_resources
 from jetbridge.virt.guest import GuestOptions, MdevHostdev, build_domain
+from jetbridge.virt.guest.pcie_ports import SPARE_PORTS, free_ports, is_pcie, with_spare_ports
 from jetbridge.virt.guest.regenerate import keep_layout
 from jetbridge.virt.guest.spec import CpuTopology, Iommu, Tpm
 from jetbridge.virt.host_traits import host_traits
@@ -81,6 +82,10 @@ def test_every_accepted_combination_is_defined_and_regenerated_in_place(libvirt,
             before = pci_addresses(libvirt, guest.name)
             libvirt.define_domain(keep_layout(build_domain(newer), libvirt.domain_xml(guest.name)))
             assert before <= pci_addresses(libvirt, guest.name), written
+            libvirt.define_domain(with_spare_ports(build_domain(guest)))
+            laid_out = libvirt.domain_xml(guest.name)
+            assert not is_pcie(root := etree.fromstring(laid_out)) or free_ports(root) >= SPARE_PORTS, written
+            assert with_spare_ports(laid_out) == laid_out
         except HypervisorError as error:
             refusals[error.message] = written
     assert refusals == {}

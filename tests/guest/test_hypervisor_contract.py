@@ -1,18 +1,26 @@
-"""The simulator and a real libvirtd behave alike when the host has a fault."""
+"""The simulator and a real libvirtd behave alike when the host has a fault or a guest reaches a limit."""
 
 from contextlib import closing
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
+from jetbridge.errors import HypervisorError
 from jetbridge.model.fleet import FleetDevice, FleetHost
+from jetbridge.model.space import GIB
+from jetbridge.model.volume import LOCAL, VolumeConnection
 from jetbridge.virt.children import PCI_DEVICES
 from jetbridge.virt.device_state import responds
+from jetbridge.virt.guest import GuestFiles, GuestOptions, build_domain
+from jetbridge.virt.guest.pcie_ports import SPARE_PORTS, with_spare_ports
+from jetbridge.virt.guest.volumes import GuestVolume
 from jetbridge.virt.libvirt import LibvirtConnection, LocalHostFiles
 from jetbridge.virt.nodedev import host_report, parse_node_device
 from jetbridge.virt.simulated.connection import SimulatedConnection
 from jetbridge.virt.simulated.machine import SimulatedMachine
 from jetbridge.virt.simulated.sysfs import SimulatedHostFiles
+from tests.unit.extra_specs.samples import guest_of
 
 
 class Simulated:
@@ -73,3 +81,48 @@ def test_a_dead_function_that_libvirt_omits_is_still_reported(hypervisor):
     assert [each for each in before if not responds(each, hypervisor.files)] == [address]
     hypervisor.set_dead(address, False)
     assert reports() == before
+
+
+def nic(number):
+    return f"""<interface type="network"><mac address="fa:16:3e:00:01:{number:02x}"/><source network="default"/>
+        <model type="virtio"/></interface>"""
+
+
+@pytest.mark.parametrize(("prepare", "spare"), [(with_spare_ports, SPARE_PORTS), (str, 1)], ids=["new", "older"])
+@pytest.mark.parametrize("keys", [{}, {"hw:watchdog_action": "reset", "hw_qemu_guest_agent": "yes"}], ids=len)
+def test_a_running_guest_takes_nics_until_its_spare_ports_are_used(hypervisor, prepare, spare, keys):
+    connection, guest = (
+        hypervisor.connection,
+        guest_of(keys, 1, nics=(), files=GuestFiles(), options=GuestOptions("qemu")),
+    )
+    connection.define_domain(prepare(build_domain(replace(guest, memory_kib=64 * 1024))))
+    try:
+        connection.start_domain(guest.name)
+        for number in range(spare):
+            connection.attach_device(guest.name, nic(number))
+        with pytest.raises(HypervisorError, match="No more available PCI slots"):
+            connection.attach_device(guest.name, nic(spare))
+        connection.destroy_domain(guest.name)
+        connection.attach_device(guest.name, nic(spare))
+        connection.start_domain(guest.name)
+        assert connection.domain_xml(guest.name).count("<interface ") == spare + 1
+    finally:
+        connection.destroy_domain(guest.name)
+        connection.undefine_domain(guest.name)
+
+
+def test_a_running_guests_volume_grows_but_never_shrinks(hypervisor):
+    connection, volume = hypervisor.connection, "00000000-0000-4000-8000-000000000001"
+    Path(connection.volumes.path(volume)).parent.mkdir(0o711)
+    connection.volumes.create(volume, 2, None)
+    disk = GuestVolume(VolumeConnection(LOCAL, volume), 0, connection.volumes.path(volume))
+    guest = guest_of({}, 1, nics=(), files=GuestFiles(), options=GuestOptions("qemu"), volumes=[disk])
+    connection.define_domain(build_domain(replace(guest, memory_kib=64 * 1024)))
+    try:
+        connection.start_domain(guest.name)
+        for size_gb in (3, 1):
+            connection.resize_volume(guest.name, volume, size_gb * GIB)
+            assert connection.volumes.size_gb(volume) == 3
+    finally:
+        connection.destroy_domain(guest.name)
+        connection.undefine_domain(guest.name)

@@ -187,6 +187,21 @@ def test_the_event_volume_extended_reaches_the_running_guest(cloud):
     assert [each["size"] for each in calls if each["call"] == "resize_volume"] == [str(1024**3)]
 
 
+def test_a_late_event_never_shrinks_a_volume(cloud):
+    guest = Guest.boot(cloud, {})
+    volume = Volume.attached_with_marker(guest)
+    event = {"name": "volume-extended", "server_uuid": guest.id, "tag": volume.id}
+    for size in (3, 2):  # the size that the API reads for each event
+        cloud.execute_sql("UPDATE volumes SET size_gb = :size WHERE id = :id", size=size, id=volume.id)
+        cloud.client.post("/os-server-external-events", json={"events": [event]}).raise_for_status()
+        cloud.until(
+            lambda: not cloud.sql("SELECT id FROM builds WHERE state IN ('queued', 'running')"), "the event is applied"
+        )
+    calls = map(json.loads, (cloud.state / "sim/h1/journal.jsonl").read_text().splitlines())
+    assert [each["size"] for each in calls if each["call"] == "resize_volume"][-2:] == [str(3 * 1024**3)] * 2
+    cloud.execute_sql("UPDATE volumes SET size_gb = 3 WHERE id = :id", id=volume.id)
+
+
 def test_a_new_server_gets_existing_and_new_volumes_on_the_host_of_its_data(cloud):
     writer = Guest.boot(cloud, {}, on="h2")
     volume = Volume.attached_with_marker(writer)

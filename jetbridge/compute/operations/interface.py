@@ -17,6 +17,7 @@ from jetbridge.compute.devices.pci import assignment
 from jetbridge.compute.devices.port import binding
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.host_use import require_unused
+from jetbridge.compute.hot_plug import attach_device
 from jetbridge.db import claims, interfaces, pci_devices, request_specs, servers
 from jetbridge.db.codec import requests_from_text, requests_to_text
 from jetbridge.db.connection import Connection
@@ -183,8 +184,7 @@ def plug(host: AgentHost, job: Job) -> None:
                 stored_settings(server.flavor, claim.spec.image_properties),
             )
             xml = element_xml(tuned_element(bound, settings, server.flavor.vcpus))
-            with host.hypervisor_span(job.context, "attach_device", server.uuid, domain=name):
-                host.connection.attach_device(name, xml)
+            attach_device(host, job.context, server.uuid, name, xml, what="another NIC")
         with job.part("record-attached"):
             store.locked(host, job.context, work.node_id, keep)
 

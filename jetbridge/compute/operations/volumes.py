@@ -8,11 +8,12 @@ from dataclasses import replace
 from jetbridge.compute import ownership, volumes
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
+from jetbridge.compute.hot_plug import attach_device
 from jetbridge.compute.operations import power
 from jetbridge.compute.operations.interface import POLL_SECONDS, UNPLUG_SECONDS
 from jetbridge.db import block_devices, operations
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, HypervisorError
+from jetbridge.errors import Conflict
 from jetbridge.model.block_device import BlockDevice, BlockDeviceState
 from jetbridge.model.operation import IN_PROGRESS
 from jetbridge.model.space import GIB
@@ -30,22 +31,9 @@ def plug(host: AgentHost, job: Job) -> None:
     if info is not None and device.volume_id not in volumes_of(xml := host.connection.domain_xml(info.name)):
         _detach(host, job, info.name, device, defined=True)  # a detach may have stopped halfway
         for element in hot_plug_xml(xml, volume):
-            _attach(host, job, info.name, element)
+            attach_device(host, job.context, job.server.uuid, info.name, element, what="its first volume")
     attached = replace(device, state=BlockDeviceState.ATTACHED)
     job.commit(lambda conn: block_devices.save(conn, attached, "state"))
-
-
-def _attach(host: AgentHost, job: Job, domain: str, xml: str) -> None:
-    try:
-        with host.hypervisor_span(job.context, "attach_device", job.server.uuid, domain=domain):
-            host.connection.attach_device(domain, xml)
-    except HypervisorError as error:
-        if "No more available PCI slots" not in error.message:
-            raise
-        raise Conflict(
-            f"The guest of server {job.server.uuid} has no free PCI port for its first volume."
-            " Stop the server, attach the volume and start it again."
-        ) from error
 
 
 def unplug(host: AgentHost, job: Job) -> None:
@@ -77,8 +65,12 @@ def grow(host: AgentHost, job: Job) -> None:
     """Tell a running guest the volume's new size. A stopped guest sees it when it starts."""
     device, info = _device(job), power.info_of(host, job.server)
     if device is not None and info is not None and info.state in RUNNING:
+        # Events can arrive out of order, and an older agent would shrink the volume to an earlier event's size.
+        with host.database.read() as conn:
+            known = operations.of_server(conn, job.server.uuid)
+        size_gb = max(each.details.get("volume_gb", 0) for each in known if each.details.get("volume") == device.uuid)
         with host.hypervisor_span(job.context, "resize_volume", job.server.uuid, domain=info.name):
-            host.connection.resize_volume(info.name, str(device.volume_id), job.details.volume_gb * GIB)
+            host.connection.resize_volume(info.name, str(device.volume_id), size_gb * GIB)
 
 
 def remove_guest(host: AgentHost, job: Job, waits: power.StopWaits) -> None:

@@ -305,7 +305,9 @@ class LibvirtConnection:
         def resize(virt: Any) -> None:
             found = virt.lookupByName(domain)
             target = target_of(found.XMLDesc(), volume_id) or volume_id
-            found.blockResize(target, size_bytes, self._libvirt.VIR_DOMAIN_BLOCK_RESIZE_BYTES)
+            capacity, _, _ = found.blockInfo(target)
+            if capacity <= size_bytes:  # libvirt would also shrink the volume
+                found.blockResize(target, size_bytes, self._libvirt.VIR_DOMAIN_BLOCK_RESIZE_BYTES)
 
         self._session.call("resize_volume", resize, subject=domain)
 

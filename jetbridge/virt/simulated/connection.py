@@ -31,9 +31,11 @@ from jetbridge.virt.simulated.guest import (
     add_device,
     as_text,
     boot_messages,
+    check_ports,
     child_attribute,
     live_domain,
     remove_device,
+    with_ports,
 )
 from jetbridge.virt.simulated.hardware import hardware_of
 from jetbridge.virt.simulated.host_xml import DOMAIN_CAPABILITIES
@@ -170,7 +172,7 @@ class SimulatedConnection:
             domain.mdevs = list(document.mdevs)
             state.last_id += 1
             domain.id = state.last_id
-            live = live_domain(domain.xml, domain.id)
+            live = live_domain(with_ports(domain.xml), domain.id)
             domain.live_xml = as_text(live)
             domain.state = "running"
             self._write_console(name, boot_messages(document, live, self._machine.parts()), new=True)
@@ -277,7 +279,8 @@ class SimulatedConnection:
                     raise Refused(f"operation failed: target pci device {use.address} already exists")
             check_network(xml, self._machine.spec.networks)
             if found.live_xml is not None:
-                check_drives(add_device(found.live_xml, xml), domain, state.domains)
+                check_drives(plugged := add_device(found.live_xml, xml), domain, state.domains)
+                check_ports(found.live_xml, plugged)
             if found.xml is not None:
                 read_domain(add_device(found.xml, xml))
             if found.running:
@@ -315,7 +318,8 @@ class SimulatedConnection:
             disk = volumes_of(str(self._running(self._machine.state, domain).live_xml)).get(volume_id)
             if disk is None:
                 raise Refused(f"invalid argument: disk '{volume_id}' was not found in the domain config")
-            if file := child_attribute(parse_xml(disk), "source", "file"):
+            file = child_attribute(parse_xml(disk), "source", "file")
+            if file and self.disks.virtual_size(Path(file)) < size_bytes:
                 set_size(Path(file), size_bytes)
 
     # --- mediated devices ---

@@ -6,11 +6,13 @@ from collections.abc import Mapping
 
 from lxml import etree
 
+from jetbridge.virt.guest.pcie_ports import NO_PORT_ERROR, add_ports, free_ports, is_pcie
 from jetbridge.virt.simulated.hardware import Part
-from jetbridge.virt.simulated.rules import DomainDocument, is_pci, pci_use
+from jetbridge.virt.simulated.rules import DomainDocument, Refused, is_pci, pci_use
 from jetbridge.virt.xml import Element, parse_xml
 
 _FIRST_BUS = 5  # q35 root ports come first
+_ROOT_PORT = "devices/controller[@model='pcie-root-port']"
 
 
 def live_domain(xml: str, number: int) -> Element:
@@ -25,6 +27,22 @@ def live_domain(xml: str, number: int) -> Element:
             etree.SubElement(device, "address", type="pci", domain="0x0000", bus=bus, slot="0x00", function="0x0")
         etree.indent(device, level=2)  # one element per line, as libvirt writes it
     return root
+
+
+def with_ports(xml: str) -> str:
+    """Add the PCIe ports that the devices lack. libvirt adds a spare one only if the domain declares none."""
+    root = parse_xml(xml)
+    if not is_pcie(root):
+        return xml
+    add_ports(root, (root.find(_ROOT_PORT) is None) - free_ports(root))
+    return as_text(root)
+
+
+def check_ports(before: str, after: str) -> None:
+    """Refuse a hot plug that needs more PCIe ports than are free."""
+    root = parse_xml(before)
+    if root.find(_ROOT_PORT) is not None and free_ports(parse_xml(after)) < min(free_ports(root), 0):
+        raise Refused(f"internal error: {NO_PORT_ERROR}")
 
 
 def as_text(root: Element) -> str:
