@@ -71,8 +71,19 @@ class Attachments:
         device = self.reserve(device, node, connector)
         if device.connection_on(node) is not None:
             return device
+        return self._store_connection(device, claim, renew=False)
+
+    def renew(self, device: BlockDevice, claim: Claim) -> None:
+        """Read the connection again, because Ceph's monitors or the volume's limits may have changed."""
+        device = self.save(replace(device, pending=True), "pending")
+        self.keep(self._store_connection(device, claim, renew=True), {claim.compute_node_id})
+
+    def _store_connection(self, device: BlockDevice, claim: Claim, *, renew: bool) -> BlockDevice:
+        node, connector = claim.compute_node_id, Connector(claim.host, device.device)
         attachment = device.attachments[node]
-        connection = self.volumes.connect(self.context, attachment.id, connector)
+        connection = self.volumes.connect(self.context, attachment.id, connector, renew=renew)
+        if earlier := next(filter(None, (each.connection for each in device.attachments.values())), None):
+            connection = connection.with_block_sizes_of(earlier)
         connected = {**device.attachments, node: replace(attachment, connection=connection)}
         device = replace(device, attachments=connected, compute_node_id=node if connection.kind == LOCAL else None)
         return self.save(device, "attachments", "compute_node_id")

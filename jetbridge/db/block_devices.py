@@ -97,4 +97,5 @@ def _device(row: Row[Any]) -> BlockDevice:
 def _connection(stored: dict[str, Any] | None) -> VolumeConnection | None:
     if stored is None:
         return None
-    return VolumeConnection(**(stored | {"monitors": tuple(map(tuple, stored["monitors"]))}))
+    pairs = {name: tuple(map(tuple, stored.get(name, ()))) for name in ("monitors", "limits")}
+    return VolumeConnection(**(stored | pairs))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from jetbridge.errors import Invalid
@@ -127,7 +127,8 @@ class VolumeConnection:
     """How a host reaches a volume. The data is always raw.
 
     ``kind`` is ``local`` or ``rbd``. The host finds a local volume's file by ``volume_id``, and the other fields are for
-    RBD: ``name`` is POOL/IMAGE, and ``monitors`` has (host, port) pairs.
+    RBD: ``name`` is POOL/IMAGE, and ``monitors`` has (host, port) pairs. ``limits`` has (name, value) pairs from
+    ``IO_LIMITS``. The block sizes are in bytes.
     """
 
     kind: str
@@ -138,9 +139,28 @@ class VolumeConnection:
     secret_uuid: str | None = None
     read_only: bool = False
     discard: bool = True
+    limits: tuple[tuple[str, int], ...] = ()
+    logical_block_size: int | None = None
+    physical_block_size: int | None = None
+
+    def with_block_sizes_of(self, earlier: VolumeConnection) -> VolumeConnection:
+        """Keep the block sizes that the guest has seen. With others, it could not read its partition table."""
+        return replace(
+            self, logical_block_size=earlier.logical_block_size, physical_block_size=earlier.physical_block_size
+        )
 
 
 LOCAL, RBD = "local", "rbd"
+IO_LIMITS = (
+    *(
+        f"{direction}_{unit}_sec{burst}"
+        for direction in ("read", "write", "total")
+        for unit in ("bytes", "iops")
+        for burst in ("", "_max")
+    ),
+    "size_iops_sec",
+)
+"""The keys of Cinder's QoS specs that a hypervisor applies. libvirt uses the same names."""
 
 
 def image_metadata(image: Image) -> dict[str, str]:

@@ -9,9 +9,10 @@ from typing import Any
 from urllib.parse import quote
 
 from jetbridge.config.settings import Settings
-from jetbridge.errors import Conflict, NotFound, NotSupported
+from jetbridge.errors import Conflict, Invalid, JetbridgeError, NotFound, NotSupported, ServiceUnavailable
 from jetbridge.model.context import RequestContext
 from jetbridge.model.volume import (
+    IO_LIMITS,
     RBD,
     Attachment,
     AttachmentStatus,
@@ -26,6 +27,8 @@ from jetbridge.volume.cinder_client import CinderClient
 
 KEY = "jetbridge:key"
 """The metadata item by which a volume is found when the response to its creation was lost."""
+
+_CEPH_PROTOCOLS = frozenset(("ceph", RBD))
 
 
 class CinderVolumes:
@@ -104,13 +107,33 @@ class CinderVolumes:
         body = {"attachment": {**fields, **(_connector(connector) if connector else {})}}
         return _attachment(self._client.request(context, "POST", "/attachments", json=body)["attachment"])
 
-    def connect(self, context: RequestContext | None, attachment_id: str, connector: Connector) -> VolumeConnection:
+    def connect(
+        self, context: RequestContext | None, attachment_id: str, connector: Connector, *, renew: bool = False
+    ) -> VolumeConnection:
         path = _path("attachments", attachment_id)
         found = self._client.request(None, "GET", path)["attachment"]
         # A second update would take a finished attachment back to "attaching".
-        if "driver_volume_type" not in (found.get("connection_info") or {}):
-            found = self._client.request(None, "PUT", path, json={"attachment": _connector(connector)})["attachment"]
+        if renew or "driver_volume_type" not in (found.get("connection_info") or {}):
+            try:
+                found = self._client.request(None, "PUT", path, json={"attachment": _connector(connector)})[
+                    "attachment"
+                ]
+            except (Invalid, ServiceUnavailable) as error:
+                # Other back ends fail before they name their type, because our connector has no initiator or WWPN.
+                protocols = () if renew else self._protocols(found["volume_id"])
+                if protocols and _CEPH_PROTOCOLS.isdisjoint(protocols):
+                    raise _unsupported(found["volume_id"], protocols[0]) from error
+                raise
         return connection_of(found["volume_id"], found["connection_info"])
+
+    def _protocols(self, volume_id: str) -> Sequence[str]:
+        """Return the storage protocols of the volume's back end, or none if Cinder does not tell."""
+        with suppress(JetbridgeError):
+            name = self._client.request(None, "GET", _path("volumes", volume_id))["volume"].get("os-vol-host-attr:host")
+            for pool in self._client.request(None, "GET", "/scheduler-stats/get_pools?detail=true")["pools"]:
+                if pool["name"] == name and (found := pool["capabilities"].get("storage_protocol")):
+                    return [each.lower() for each in ([found] if isinstance(found, str) else found)]
+        return ()
 
     def complete(self, context: RequestContext | None, attachment_id: str) -> None:
         self._client.request(None, "POST", f"{_path('attachments', attachment_id)}/action", json={"os-complete": None})
@@ -127,11 +150,9 @@ class CinderVolumes:
 def connection_of(volume_id: str, info: Mapping[str, Any]) -> VolumeConnection:
     """Read Cinder's ``connection_info``. Raises ``NotSupported`` for any other type than RBD."""
     if (kind := info.get("driver_volume_type")) != RBD:
-        raise NotSupported(
-            reason=f"volume {volume_id} has the connection type {kind}, but only {RBD} is supported. Use a volume type"
-            " that is stored in Ceph."
-        )
+        raise _unsupported(volume_id, kind)
     data = info.get("data", info)
+    limits = ((name, _number(volume_id, data.get("qos_specs") or {}, name)) for name in IO_LIMITS)
     return VolumeConnection(
         kind=RBD,
         volume_id=volume_id,
@@ -141,6 +162,27 @@ def connection_of(volume_id: str, info: Mapping[str, Any]) -> VolumeConnection:
         secret_uuid=data.get("secret_uuid") if data.get("auth_enabled") else None,
         read_only=data.get("access_mode") == "ro",
         discard=bool(data.get("discard")),
+        limits=tuple((name, number) for name, number in limits if number),
+        logical_block_size=_number(volume_id, data, "logical_block_size"),
+        physical_block_size=_number(volume_id, data, "physical_block_size"),
+    )
+
+
+def _number(volume_id: str, values: Mapping[str, Any], name: str) -> int | None:
+    if (value := values.get(name)) is None:
+        return None
+    if not str(value).strip().isdecimal():
+        raise NotSupported(
+            reason=f"Cinder gives volume {volume_id} the setting {name} = {value!r}. An administrator must change it to"
+            " a whole number."
+        )
+    return int(value)
+
+
+def _unsupported(volume_id: str, kind: str | None) -> NotSupported:
+    return NotSupported(
+        reason=f"volume {volume_id} has the connection type {kind}, but only {RBD} is supported. Use a volume type that"
+        " is stored in Ceph."
     )
 
 

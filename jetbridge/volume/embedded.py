@@ -214,7 +214,9 @@ class EmbeddedVolumes:
         self.database.write(write)
         return attachment
 
-    def connect(self, context: RequestContext | None, attachment_id: str, connector: Connector) -> VolumeConnection:
+    def connect(
+        self, context: RequestContext | None, attachment_id: str, connector: Connector, *, renew: bool = False
+    ) -> VolumeConnection:
         def write(conn: Connection) -> VolumeConnection:
             volume, attachment = _lock_attachment(conn, attachment_id)
             if volume.host is None:

@@ -47,9 +47,11 @@ class TracedVolumes:
         with self.span("create_attachment", {"volume": volume_id}):
             return self.volumes.reserve(context, volume_id, server_uuid, connector)
 
-    def connect(self, context: RequestContext | None, attachment_id: str, connector: Connector) -> VolumeConnection:
+    def connect(
+        self, context: RequestContext | None, attachment_id: str, connector: Connector, *, renew: bool = False
+    ) -> VolumeConnection:
         with self.span("connect_attachment", {"attachment": attachment_id, "host": connector.host}):
-            return self.volumes.connect(context, attachment_id, connector)
+            return self.volumes.connect(context, attachment_id, connector, renew=renew)
 
     def complete(self, context: RequestContext | None, attachment_id: str) -> None:
         with self.span("complete_attachment", {"attachment": attachment_id}):

@@ -43,9 +43,12 @@ class Volumes(Protocol):
         Raises ``NotFound``, and ``Invalid`` if another server has the volume or it is not ready.
         """
 
-    def connect(self, context: RequestContext | None, attachment_id: str, connector: Connector) -> VolumeConnection:
+    def connect(
+        self, context: RequestContext | None, attachment_id: str, connector: Connector, *, renew: bool = False
+    ) -> VolumeConnection:
         """Connect the attachment to the host in ``connector``, and return the connection details. It is idempotent.
 
+        With ``renew``, the storage back end is asked again, and the attachment needs another ``complete``.
         Raises ``NotFound``, ``NotSupported`` for another connection type, and ``Conflict`` if a local volume is on
         another host or does not fit on this one.
         """

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
@@ -11,7 +12,7 @@ from jetbridge.conductor.attachments import Attachments, ServerView, reconcile
 from jetbridge.conductor.orphans import SOURCE
 from jetbridge.db import operations
 from jetbridge.db.clock import utcnow
-from jetbridge.errors import Conflict
+from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.journey.spans import HopTracer
 from jetbridge.model.block_device import BlockDevice, BlockDeviceState
 from jetbridge.model.events import HopKind
@@ -19,6 +20,8 @@ from jetbridge.model.volume import Volume, VolumeStatus
 from jetbridge.steps.runner import Interrupted, Job
 from jetbridge.volume.traced import TracedVolumes
 from jetbridge.volume.volumes import Volumes
+
+logger = logging.getLogger(__name__)
 
 Later = Callable[[str, float, Callable[[], None]], None]
 """Runs a piece of work once, after some seconds."""
@@ -89,6 +92,20 @@ class VolumeSteps:
             elif device.state is BlockDeviceState.ATTACHED:
                 attachments.volumes.complete(job.context, device.attachments[claim.compute_node_id].id)
         del job.notes["failure"]
+
+    def renew(self, job: Job) -> None:
+        """Renew the connections of Ceph volumes before the guest is defined again. Without Cinder, keep the stored ones."""
+        with job.database.read() as conn:
+            busy = ServerView.read(conn, job.server.uuid, job.operation.id).busy
+        if busy or (claim := job.current) is None:  # another operation may be changing an attachment
+            return
+        try:
+            for device in job.server.attached_volumes:
+                if device.connection_on(claim.compute_node_id) is not None:
+                    self._attachments(job).renew(device, claim)
+        except JetbridgeError as error:
+            fields = {"request_id": job.context.request_id, "server": job.server.uuid}
+            logger.warning("Server %s keeps its volumes' stored connections: %s", job.server.uuid, error, extra=fields)
 
     def release(self, job: Job) -> None:
         """Free the volume of a shelved server, which has no guest to unplug it from."""

@@ -119,6 +119,13 @@ class DiskLimits:
     read_iops_sec: int | None = value("read_iops_sec", INTEGER, default=None)
     write_iops_sec: int | None = value("write_iops_sec", INTEGER, default=None)
     total_iops_sec: int | None = value("total_iops_sec", INTEGER, default=None)
+    read_bytes_sec_max: int | None = value("read_bytes_sec_max", INTEGER, default=None)
+    write_bytes_sec_max: int | None = value("write_bytes_sec_max", INTEGER, default=None)
+    total_bytes_sec_max: int | None = value("total_bytes_sec_max", INTEGER, default=None)
+    read_iops_sec_max: int | None = value("read_iops_sec_max", INTEGER, default=None)
+    write_iops_sec_max: int | None = value("write_iops_sec_max", INTEGER, default=None)
+    total_iops_sec_max: int | None = value("total_iops_sec_max", INTEGER, default=None)
+    size_iops_sec: int | None = value("size_iops_sec", INTEGER, default=None)
 
 
 @dataclass(frozen=True)
@@ -163,6 +170,8 @@ class Disk:
     serial: str | None = value("serial", default=None)
     alias: str | None = value("alias/@name", default=None)
     address: DriveAddress | None = child("address[@type='drive']", DriveAddress)
+    logical_block_size: int | None = value("blockio/@logical_block_size", INTEGER, default=None)
+    physical_block_size: int | None = value("blockio/@physical_block_size", INTEGER, default=None)
 
 
 @dataclass(frozen=True, kw_only=True)
