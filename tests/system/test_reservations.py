@@ -320,3 +320,11 @@ def test_the_commands_create_list_show_and_cancel(teams, capsys):
     assert json.loads(capsys.readouterr().out) == []
     assert teams.command("list", "--ended") == 0
     assert created["id"] in capsys.readouterr().out
+
+
+def test_a_period_is_read_as_typed_or_refused(teams):
+    gpu_flavor, day, soon = teams.flavor({"pci_passthrough:alias": "GPU:1"}), in_hours(48)[:10], in_hours(5)
+    typed = teams.reserve(gpu_flavor, start=f"{day} 9:00 UTC", duration="1.5 H")
+    assert (typed["start"], typed["end"]) == (f"{day}T09:00:00Z", f"{day}T10:30:00Z")
+    assert teams.reserve(gpu_flavor, start=soon[11:19])["start"] == soon
+    assert "not a period" in teams.refused(400, gpu_flavor, start=f"{day} 09:00-17:00")["message"]

@@ -21,7 +21,6 @@ from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.diagnosis import find_flavor
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
-from jetbridge.api.times import parse_time
 from jetbridge.db import queue, quota_usage, request_specs, reservations, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -30,6 +29,7 @@ from jetbridge.model.footprint import restored
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import RESERVATION_HINT, Reservation, may_use_reservation
 from jetbridge.model.time_limit import DURATION_SYNTAX, MAX_SECONDS, format_duration, parse_duration
+from jetbridge.model.times import read_time
 from jetbridge.model.waiting import PREEMPTIBLE_KEY, is_preemptible
 from jetbridge.quota import demand, reserved
 from jetbridge.steps import reservation_ends
@@ -141,12 +141,12 @@ def _period(call: Call, new: NewReservation) -> tuple[datetime, datetime]:
     if seconds is None:
         raise Invalid(f"Invalid duration {new.duration!r}: write {DURATION_SYNTAX}.")
     try:
-        start = (parse_time("start", None if new.start == "now" else new.start) or now).replace(microsecond=0)
-    except Invalid:
-        raise Invalid(f"Invalid start {new.start!r}: write now, or a time such as 2026-01-31T12:00:00Z.") from None
+        start = now if new.start.strip().lower() == "now" else read_time(new.start, now - CLOCK_SKEW)
+    except ValueError as error:
+        raise Invalid(f"Invalid start {new.start!r}: {error}.") from None
     if start < now - CLOCK_SKEW:
         raise Invalid(f"Invalid start {new.start!r}: it is in the past. The time is now {timestamp(now)}.")
-    start = max(start, now)
+    start = max(start.replace(microsecond=0), now)
     ahead, (max_duration, max_advance) = (start - now).total_seconds(), _member_limits(call)
     if ahead > MAX_SECONDS:
         raise Invalid(f"Invalid start {new.start!r}: it may be at most {format_duration(MAX_SECONDS)} ahead.")
