@@ -7,7 +7,7 @@ and scheduling, and the queue type, are read: its databases, message bus and add
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 from pathlib import Path
@@ -22,7 +22,7 @@ from jetbridge.config.named_sections import family_of, match_section_case
 from jetbridge.config.process_options import QUEUE_SETTINGS
 from jetbridge.config.references import References
 from jetbridge.config.restrictions import ignored_restrictions
-from jetbridge.config.setting import Setting, parse_value
+from jetbridge.config.setting import Setting, has_comment, parse_value
 from jetbridge.config.settings import Settings
 from jetbridge.config.share_options import share_errors, withdrawn_shares
 from jetbridge.errors import InvalidConfiguration
@@ -82,6 +82,7 @@ def read_settings(paths: Sequence[Path]) -> LoadedSettings:
     assigned: dict[str, tuple[Setting, list[Entry]]] = {}  # each option and its entries, by lower-case label
     for file in files:
         for setting, entry in _recognise(file, findings):
+            findings += _swallowed(setting, entry)
             assigned.setdefault(setting.label.lower(), (setting, []))[1].append(_expand(entry, references, findings))
     settings = Settings()
     for setting, entries in assigned.values():
@@ -151,6 +152,18 @@ def _recognise(file: Sequence[Entry], findings: list[Finding]) -> list[tuple[Set
                 renamed.setdefault(old, finding)
     findings += [*renamed.values(), *dropped_findings(unread, unknown)]
     return sorted(known, key=lambda pair: -_rename_count(*pair))
+
+
+def _swallowed(setting: Setting, entry: Entry) -> Iterator[Finding]:
+    """Report a comment or an option that has become part of a value. ``_check_shares`` checks lists of projects."""
+    if setting.name == "projects":
+        return
+    if not setting.secret and has_comment(entry.value):
+        cause = f"the comment is part of the value of {entry.label}"
+        yield Finding("config.swallowed", WARNING, entry.location, cause, "move it to an unindented line of its own")
+    if re.search(r"\n\w+\s*=", entry.value):
+        cause = f"the indented option below is part of the value of {entry.label}"
+        yield Finding("config.swallowed", WARNING, entry.location, cause, "remove the indentation")
 
 
 def _rename_count(setting: Setting, entry: Entry) -> int:

@@ -10,6 +10,7 @@ from __future__ import annotations
 import dataclasses
 import json
 import math
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -171,8 +172,14 @@ def parse_value(setting: Setting, texts: Sequence[str]) -> Any:
     except ValueError as error:
         if "\n" in text:  # a wrongly indented line may hold a password
             raise ValueError(f"{setting.label} is invalid: its value includes the indented line below") from None
-        raise ValueError(f"{setting.label} = {text!r}: {error}") from error
+        cause = "a comment must be on a line of its own" if has_comment(text) else error
+        raise ValueError(f"{setting.label} = {text!r}: {cause}") from error
     return tuple(value) if isinstance(value, list) else value
+
+
+def has_comment(text: str) -> bool:
+    """Return whether a value seems to end in a comment, which the ini format makes part of the value."""
+    return bool(re.search(r"\s[#;]", re.sub(r"\"[^\"]*\"|'[^']*'", "", text)))
 
 
 def default_of(setting: Setting) -> Any:

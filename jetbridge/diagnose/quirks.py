@@ -34,7 +34,7 @@ def check_quirks(machine: Machine) -> None:
     for (group, name), entries in machine.entries.items():
         setting = options.lookup(group, name)
         for entry in entries:
-            report(entry.location, *_spelling_quirks(entry, machine.nova, secret=bool(setting and setting.secret)))
+            report(entry.location, *_spelling_quirks(entry, machine.nova))
             report(
                 entry.location, *(_repeated_keys(entry) if setting and setting.multi else _overridden(entry, entries))
             )
@@ -52,19 +52,13 @@ def check_quirks(machine: Machine) -> None:
         report(alias.location, *_alias_quirks(alias, machine.nova), *_placement_name_quirks(alias.fields))
 
 
-def _spelling_quirks(entry: Entry, nova: bool, *, secret: bool) -> Iterator[Quirk]:
+def _spelling_quirks(entry: Entry, nova: bool) -> Iterator[Quirk]:
     section, name = entry.spelling
     if nova and (name != entry.name or section != entry.section == "DEFAULT"):
         yield "config.spelling", ERROR, f"Nova ignores [{section}]{name}", f"write {entry.label}"
     if nova and entry.name == "device_addresses" and re.search("[A-F]", entry.value):
         cause = f"Nova compares {entry.label} as text, so an upper-case address matches no card"
         yield "config.spelling", ERROR, cause, f"write {entry.value.lower()}"
-    if not secret and re.search(r"\s[#;]", re.sub(r"\"[^\"]*\"|'[^']*'", "", entry.value)):
-        cause = f"the comment is part of the value of {entry.label}"
-        yield "config.swallowed", WARNING, cause, "move it to an unindented line of its own"
-    if re.search(r"\n\w+\s*=", entry.value):
-        cause = f"the indented option below is part of the value of {entry.label}"
-        yield "config.swallowed", WARNING, cause, "remove the indentation"
 
 
 def _overridden(entry: Entry, entries: Sequence[Entry]) -> Iterator[Quirk]:

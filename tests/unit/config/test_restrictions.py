@@ -117,3 +117,10 @@ def test_a_misspelt_policy_rule_of_jetbridge_is_refused(tmp_path):
     (path := tmp_path / "policy.yaml").write_text('"jetbridge:host:token": "!"')
     with pytest.raises(InvalidConfiguration, match="did you mean jetbridge:hosts:token"):
         read_policy_file(path)
+
+
+def test_a_comment_after_a_value_is_named_at_the_start(load):
+    (warning,) = load(jetbridge="[jetbridge]\nimage_dir = /srv/images  # the large disk").warnings
+    assert "the comment is part of the value of [jetbridge]image_dir" in warning
+    with pytest.raises(InvalidConfiguration, match="a comment must be on a line of its own"):
+        load(jetbridge="[jetbridge]\nworkers = 8  # checked")
