@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import Annotated
+from urllib.parse import urlsplit
 
 import typer
 
@@ -35,7 +36,8 @@ def token(
       jetbridge hosts token gpu2 | ssh root@gpu2 jetbridge join - --yes
     """
     from jetbridge.cli.client import connect, segment
-    from jetbridge.cli.output import note, print_json
+    from jetbridge.cli.output import note, print_json, warn
+    from jetbridge.cli.proxies import is_local
 
     body = {"expires_in": expires_in, "addresses": address or []}
     issued = connect(url, state_dir, user, password).post(f"/jetbridge/v1/hosts/{segment(name)}/token", body)
@@ -45,6 +47,8 @@ def token(
     print(issued["token"])
     if issued["host_exists"]:
         note(f"host {name} exists. Use the token only on that machine: it takes over the host's servers")
+    if all(is_local(urlsplit(f"//{each}").hostname or "") for each in issued["addresses"]):
+        warn("no other machine can reach the token's addresses. Check [hosts]listen and the network, or give --address")
     note(
         f"run `jetbridge join TOKEN` as root on {name} before {issued['expires_at']}."
         f" It must reach one of {', '.join(issued['addresses'])}"

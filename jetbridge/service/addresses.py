@@ -3,26 +3,46 @@
 from __future__ import annotations
 
 import json
+import re
 import subprocess
 from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
 
-
-def machine_addresses(*, ipv6: bool) -> list[str]:
-    """Return the global addresses that are not temporary. Those on the interface of a default route come first."""
-    routes = [*_ip("route", "show", "default"), *_ip("-6", "route", "show", "default")]
-    return ordered_addresses(_ip("address", "show", "up"), [route.get("dev") for route in routes], ipv6=ipv6)
+_PRIVATE_BRIDGE = re.compile(r"(virbr|docker|podman|cni-podman|cni|lxcbr|lxdbr|incusbr)\d+|br-[0-9a-f]{12}")
 
 
-def ordered_addresses(interfaces: Sequence[Any], default_route_interfaces: Sequence[str], *, ipv6: bool) -> list[str]:
+def machine_addresses(*, ipv6: bool, private_bridges: bool = True) -> list[str]:
+    """Return the global addresses that are not temporary. Those on the interface of a default route come first.
+
+    Only this machine's guests and containers reach an address on a private bridge, such as libvirt's 192.168.122.1.
+    Another machine is likely to have the same address itself.
+    """
+    routes = [route.get("dev") for family in ("-4", "-6") for route in _ip(family, "route", "show", "default")]
+    interfaces = _ip("-details", "address", "show", "up")
+    return ordered_addresses(interfaces, routes, ipv6=ipv6, private_bridges=private_bridges)
+
+
+def ordered_addresses(
+    interfaces: Sequence[Any], default_route_interfaces: Sequence[str], *, ipv6: bool, private_bridges: bool = True
+) -> list[str]:
+    private = _private_bridges(interfaces).difference(default_route_interfaces)
     found = [
-        (interface.get("ifname") not in default_route_interfaces, address["family"] != "inet", address["local"])
+        (name in private, name not in default_route_interfaces, address["family"] != "inet", address["local"])
         for interface in interfaces
+        if (name := interface.get("ifname")) not in private or private_bridges
         for address in interface.get("addr_info", ())
         if address.get("scope") == "global" and not address.get("temporary") and (ipv6 or address["family"] == "inet")
     ]
-    return [address for *_, address in sorted(found, key=lambda each: each[:2])]
+    return [address for *_, address in sorted(found, key=lambda each: each[:3])]
+
+
+def _private_bridges(interfaces: Sequence[Any]) -> set[str]:
+    """Return the bridges of libvirt and of container engines, and any other that has no port but guests' taps."""
+    kinds = {each.get("ifname", ""): each.get("linkinfo", {}).get("info_kind") for each in interfaces}
+    with_uplink = {each.get("master") for each in interfaces if kinds[each.get("ifname", "")] != "tun"}
+    without_uplink = {name for name, kind in kinds.items() if kind == "bridge"} - with_uplink
+    return without_uplink | set(filter(_PRIVATE_BRIDGE.fullmatch, kinds))
 
 
 def _ip(*arguments: str) -> Any:
