@@ -59,7 +59,11 @@ def redeem(conn: Connection, token: str, credential: str, now: datetime) -> None
     update = host_credentials.update().where(_t.token == token, _t.token_expires_at > now)
     cleared = dict.fromkeys(("token", "token_expires_at", "duplicate_address", "duplicate_seen_at"))
     if not conn.execute(update.values(**cleared, credential=credential, joined_at=now)).rowcount:
-        raise Forbidden(f"The token has expired, was used or was revoked. {_NEW_TOKEN_ADVICE}")
+        expired_at = conn.scalar(sa.select(_t.token_expires_at).where(_t.token == token))
+        cause = "It may also have been replaced by a newer token, or lost in a restore."
+        if expired_at is not None:
+            cause = f"It ended at {expired_at:%F %R} UTC, and the controller's clock says {now:%F %R}."
+        raise Forbidden(f"The token has expired, was used or was revoked. {cause} {_NEW_TOKEN_ADVICE}")
 
 
 def host_of(conn: Connection, credential: str) -> str:
