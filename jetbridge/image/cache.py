@@ -18,6 +18,7 @@ from dataclasses import dataclass
 from pathlib import Path, PosixPath
 from typing import Any
 
+from jetbridge.durable import sync
 from jetbridge.errors import Invalid, NotFound, ServiceUnavailable
 from jetbridge.image.formats import CONVERTED_FORMATS, DISK_FORMATS, inspect, refuse_packed
 from jetbridge.image.permissions import restrict
@@ -108,8 +109,10 @@ class CacheFolder:
             if image["disk_format"] in CONVERTED_FORMATS:
                 convert_to_qcow2(partial, image["disk_format"], _converted(entry), self._require_space)
                 _converted(entry).replace(partial)
+                sync(partial)
             restrict(partial)
             partial.replace(entry)
+            sync(entry.parent)
         finally:
             _discard_partials(entry)
 

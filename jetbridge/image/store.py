@@ -28,6 +28,7 @@ from jetbridge.db import image_users
 from jetbridge.db import images as rows
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
+from jetbridge.durable import sync
 from jetbridge.errors import Conflict, Invalid, NotFound, ServiceUnavailable, TooLarge
 from jetbridge.image import notes, tiny
 from jetbridge.image.formats import inspect, refuse_packed
@@ -485,6 +486,7 @@ class Upload:
                 with self._disk_errors():
                     notes.write(target, replace(self._note, image=image))
             self._path.replace(target)
+            sync(target.parent)
         elif not os.path.samestat(target.stat(), os.fstat(self._file.fileno())):  # unless the transaction is repeated
             raise Conflict(f"Image {image.id} already has a file, which is never replaced. Create a new image.")
         return replace(image, **facts)

@@ -11,6 +11,7 @@ from pathlib import Path, PurePosixPath
 
 import pycdlib
 
+from jetbridge.durable import sync
 from jetbridge.errors import HypervisorError
 from jetbridge.virt.connection import DiskRequest
 
@@ -43,6 +44,7 @@ def create_root_disk(disk: DiskRequest, path: Path, *, host: str) -> None:
         _run(command, operation, host)
         # The folders must be traversable for QEMU's user, so protect the file. libvirt changes its owner at start.
         path.chmod(stat.S_IRUSR | stat.S_IWUSR)
+        sync(path, path.parent)
     except HypervisorError:
         if not existed:
             path.unlink(missing_ok=True)
@@ -97,7 +99,9 @@ def create_config_drive(files: Mapping[str, bytes], path: Path) -> None:
         iso.write(str(unfinished))
         # User data may hold secrets; libvirt gives the file to QEMU's user when the guest starts.
         unfinished.chmod(stat.S_IRUSR | stat.S_IWUSR)
+        sync(unfinished)
         unfinished.replace(path)
+        sync(path.parent)
     finally:
         iso.close()
         unfinished.unlink(missing_ok=True)

@@ -19,6 +19,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from uuid import UUID
 
+from jetbridge.durable import sync
 from jetbridge.errors import HypervisorError
 from jetbridge.virt.disks import publish
 from jetbridge.virt.folders import GuestFolders
@@ -79,6 +80,7 @@ class LibvirtFirmware:
             shutil.rmtree(folder)
         if contents:
             staging.rename(folder)
+            sync(self.swtpm)
 
     def read_nvram(self, name: str) -> bytes:
         """Return the variables of a guest created by Jetbridge's first release, or nothing if it has not run."""

@@ -10,6 +10,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path, PosixPath
 
+from jetbridge.durable import sync
 from jetbridge.errors import HypervisorError
 from jetbridge.model.space import Space
 from jetbridge.space import measure, same_file_system
@@ -73,6 +74,7 @@ class GuestFolders:
                 return self.owner(name) == server_uuid
             staging.mkdir(parents=True, exist_ok=True)
             (staging / OWNER_FILE).write_text(f"{server_uuid}\n")
+            sync(staging / OWNER_FILE, staging)
             try:
                 staging.rename(path)
             except OSError as error:
@@ -80,6 +82,7 @@ class GuestFolders:
                     raise
                 shutil.rmtree(staging)
                 return False
+            sync(self.root)
         return True
 
     def adopt(self, name: str, server_uuid: str) -> None:
@@ -120,6 +123,7 @@ class GuestFolders:
         with self.errors(f"writing {path}"):
             new.touch(0o600)
             new.write_text(text, encoding="utf-8")
+            sync(new)
             new.replace(path)
 
     def reset_console_log(self, name: str) -> None:
@@ -153,6 +157,7 @@ class GuestFolders:
                 path.rename(staging)
             with suppress(FileNotFoundError):
                 shutil.rmtree(staging)
+                sync(self.root)
 
     @contextmanager
     def errors(self, operation: str) -> Iterator[None]:

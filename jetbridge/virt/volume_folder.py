@@ -15,10 +15,11 @@ from contextlib import contextmanager, suppress
 from itertools import islice
 from pathlib import Path, PosixPath
 
+from jetbridge.durable import sync
 from jetbridge.errors import HypervisorError
 from jetbridge.model.space import GIB, Space
 from jetbridge.space import measure
-from jetbridge.virt.disks import publish, sync
+from jetbridge.virt.disks import publish
 from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.storage import ImageFile
 from jetbridge.virt.volumes import PAGE_ENTRIES, VolumeEntry, VolumeFolderFacts, digest_of
@@ -138,6 +139,7 @@ class VolumeFolder(ABC):
         with self._errors(f"extending volume {volume_id}"):
             if self._size(self.path(volume_id)) < size_gb * GIB:
                 self._grow(self.path(volume_id), size_gb)
+                sync(self.path(volume_id))
 
     def delete(self, volume_id: str) -> None:
         """Delete whatever exists of a volume. The file system hands out its blocks again only as zeros."""

@@ -44,7 +44,7 @@ def test_sqlite_is_set_up_for_many_readers_and_one_writer(database: Database) ->
             pragma: conn.exec_driver_sql(f"PRAGMA {pragma}").scalar()
             for pragma in ("journal_mode", "synchronous", "foreign_keys", "busy_timeout")
         }
-    assert values == {"journal_mode": "wal", "synchronous": 1, "foreign_keys": 1, "busy_timeout": 5000}
+    assert values == {"journal_mode": "wal", "synchronous": 2, "foreign_keys": 1, "busy_timeout": 5000}
 
 
 def test_an_error_rolls_back_the_transaction(database: Database) -> None:
