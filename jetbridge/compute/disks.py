@@ -228,7 +228,7 @@ def snapshot(
     with space.copying(host, space.SNAPSHOT, space.snapshot_bytes(host, storage, live=running_domain is not None)):
         try:
             with host.hypervisor_span(context, "snapshot_disk", server.uuid, image=image_id):
-                file = disks.snapshot(storage, running_domain)
+                file = disks.snapshot(storage, running_domain, lambda percent: progress(percent // 2))
             if host.joined:
                 _require_plausible_snapshot(host, server, file)
             progress(50)

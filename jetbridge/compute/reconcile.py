@@ -39,6 +39,8 @@ def reconcile(host: AgentHost, *, starting: bool = False) -> None:
         for repair in (_remove_orphaned_domains, interface.remove_marked_nics):
             if repair(host, view):
                 view = store.view(host)
+        if starting:
+            _remove_partial_copies(host, view)
         _sync_power_states(host, view)
         released_guests.vacate_stopped(host, view)
         _mark_folders_in_service(host, view)
@@ -106,6 +108,13 @@ def _remove_orphaned_domains(host: AgentHost, view: HostView) -> bool:
                 ownership.remove_files(host, None, server)
             removed = True
     return removed
+
+
+def _remove_partial_copies(host: AgentHost, view: HostView) -> None:
+    """End the copies that the previous agent left. Their operation may have failed meanwhile, and will not return."""
+    for server in view.servers.values():
+        if host.connection.folders.owner(server.folder) == server.uuid:
+            host.connection.disks.clear_staging(server.folder)
 
 
 def _mark_folders_in_service(host: AgentHost, view: HostView) -> None:

@@ -12,6 +12,7 @@ from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path, PosixPath
 
+from jetbridge.durable import sync
 from jetbridge.errors import HypervisorError
 from jetbridge.model.space import GIB
 from jetbridge.virt import disk_stream
@@ -152,8 +153,7 @@ class Disks(ABC):
             return False
         self.record_base(target)
         with self.folders.errors(f"linking {path}"):
-            sync(target.parent)
-            sync(self.root)
+            sync(target.parent, self.root)
         return True
 
     def _export(self, file: Path) -> DiskExport:
@@ -179,7 +179,7 @@ class Disks(ABC):
             publish(self._copy(source, remote, staging, image, progress), target)
             self.record_base(target)
 
-    def snapshot(self, folder: str, domain: str | None) -> ImageFile:
+    def snapshot(self, folder: str, domain: str | None, progress: Progress = lambda percent: None) -> ImageFile:
         """Write a standalone image of the root disk beside it. Call ``clear_staging`` afterwards, also after a failure.
 
         ``domain`` is the running guest that has the disk open, if there is one.
@@ -187,7 +187,7 @@ class Disks(ABC):
         disk = self.root_disk(folder)
         with self.folders.errors(f"snapshot of {disk}"):
             target = PosixPath(tempfile.mkdtemp(prefix=_STAGING, dir=disk.parent), "snapshot")
-            return ImageFile(target, self._snapshot(domain, disk, target), target.stat().st_size)
+            return ImageFile(target, self._snapshot(domain, disk, target, progress), target.stat().st_size)
 
     def grow(self, folder: str, size_gb: int) -> None:
         """Enlarge a stopped guest's root disk. Size 0 keeps the current size."""
@@ -202,6 +202,7 @@ class Disks(ABC):
                 raise self._error(operation, reason)
             if size_gb * GIB > current:
                 self._resize(disk, size_gb)
+                sync(disk)
 
     def bases_in_use(self) -> set[HostPath]:
         """Return the image files under all disks on this storage, including other hosts' disks."""
@@ -227,7 +228,12 @@ class Disks(ABC):
     def clear_staging(self, folder: str) -> None:
         """Remove the partial copies that a crash left in the folder, so that their space counts as free."""
         for orphan in self.folders.path(folder).glob(f"{_STAGING}*"):
+            self._end_copy(folder)
             shutil.rmtree(orphan, ignore_errors=True)
+
+    @abstractmethod
+    def _end_copy(self, folder: str) -> None:
+        """Stop a copy of the guest's disks that outlived the process that started it. This never fails."""
 
     @contextmanager
     def staging(self, disk: Path, operation: str) -> Iterator[Path]:
@@ -255,7 +261,7 @@ class Disks(ABC):
         """Make a stopped guest's root disk independent of its image."""
 
     @abstractmethod
-    def _snapshot(self, domain: str | None, disk: Path, target: Path) -> str:
+    def _snapshot(self, domain: str | None, disk: Path, target: Path, progress: Progress) -> str:
         """Write the image to ``target`` and return its format."""
 
     @abstractmethod
@@ -281,8 +287,7 @@ def publish(staged: Path, target: Path, *, replace: bool = False) -> None:
         staged.replace(target)
     else:
         target.hardlink_to(staged)
-    sync(target.parent)
-    sync(target.parent.parent)
+    sync(target.parent, target.parent.parent)
 
 
 def _moves_with_guest(file: Path) -> bool:
@@ -292,11 +297,3 @@ def _moves_with_guest(file: Path) -> bool:
 def _allocated_bytes(file: Path) -> int:
     status = file.stat()
     return min(status.st_size, status.st_blocks * 512)
-
-
-def sync(path: Path) -> None:
-    descriptor = os.open(path, os.O_RDONLY)
-    try:
-        os.fsync(descriptor)
-    finally:
-        os.close(descriptor)

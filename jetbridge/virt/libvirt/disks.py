@@ -7,6 +7,7 @@ import subprocess
 import time
 from collections.abc import Callable, Mapping
 from contextlib import suppress
+from functools import partial
 from operator import methodcaller
 from pathlib import Path, PosixPath
 from typing import Any
@@ -20,6 +21,7 @@ from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.helper import Helper, regain_access
 from jetbridge.virt.image_conversion import inspect_overlay
 from jetbridge.virt.libvirt.backing import Backing
+from jetbridge.virt.libvirt.jobs import abort_own_job
 from jetbridge.virt.libvirt.session import Session
 from jetbridge.virt.storage import DiskExport, Progress, Remote, ScratchKind
 from jetbridge.virt.transfer import copier
@@ -78,10 +80,10 @@ class QcowDisks(Disks):
                 publish(self._convert(disk, staging / "flat"), disk, replace=True)
             self.record_base(disk)
 
-    def _snapshot(self, domain: str | None, disk: Path, target: Path) -> str:
+    def _snapshot(self, domain: str | None, disk: Path, target: Path, progress: Progress) -> str:
         if domain is not None:
             backup = target.with_name(uuid4().hex)
-            self.back_up(domain, {str(disk): backup})
+            self.back_up(domain, {str(disk): backup}, progress=progress)
             self._convert(backup, target)
             backup.unlink()
         else:
@@ -154,10 +156,13 @@ class QcowDisks(Disks):
     ) -> None:
         """Copy a running guest's disks as of one instant: https://libvirt.org/kbase/live_full_disk_backup.html
 
-        ``targets`` has the qcow2 file to write for each disk, by the disk's path or serial. Their names must be random.
-        ``on_started`` runs right after that instant.
+        ``targets`` has the qcow2 file to write for each disk, by the disk's path or serial. Each is in a staging folder,
+        and named by the hex digits of a random UUID. ``on_started`` runs right after that instant.
         """
         libvirt = self._session.libvirt
+        if other := self._on_domain(domain, partial(abort_own_job, libvirt)):
+            reason = f"another program's {other} is running. Retry when `virsh domjobinfo {domain}` shows no job"
+            raise self._error(f"snapshot {domain}", reason)
         document = parse_xml(self._on_domain(domain, lambda guest: guest.XMLDesc()))
         job = etree.Element("domainbackup", mode="push")
         entries = etree.SubElement(job, "disks")
@@ -179,14 +184,20 @@ class QcowDisks(Disks):
                 progress(100 * stats.get("disk_processed", 0) // (stats.get("disk_total") or 1))
                 time.sleep(_POLL_SECONDS)
         except BaseException:
-            with suppress(JetbridgeError):  # the job has ended already
-                self._on_domain(domain, methodcaller("abortJob"))
+            with suppress(JetbridgeError):  # the guest has stopped, or libvirt is unreachable
+                self._on_domain(domain, partial(abort_own_job, libvirt))
             raise
         result = self._on_domain(domain, lambda guest: guest.jobStats(libvirt.VIR_DOMAIN_JOB_STATS_COMPLETED))
         if result["type"] != libvirt.VIR_DOMAIN_JOB_COMPLETED:
             raise self._error(f"snapshot {domain}", result.get("errmsg", "libvirt's backup job did not complete"))
         for target in targets.values():
             target.parent.chmod(0o700)
+
+    def _end_copy(self, folder: str) -> None:
+        with suppress(JetbridgeError):  # the guest is not running, or the next backup aborts the job
+            if uuid := self.folders.owner(folder):
+                libvirt = self._session.libvirt
+                self._session.call("snapshot", lambda virt: abort_own_job(libvirt, virt.lookupByUUIDString(uuid)))
 
     def _on_domain(self, domain: str, call: Callable[[Any], Any]) -> Any:
         return self._session.call("snapshot", lambda virt: call(virt.lookupByName(domain)), subject=domain)
@@ -205,5 +216,5 @@ class QcowDisks(Disks):
         with self.folders.errors(operation):
             done = subprocess.run(command, capture_output=True, text=True)
         if done.returncode:
-            raise self._error(operation, (done.stderr or done.stdout).strip())
+            raise self._error(operation, (done.stderr or done.stdout).strip() or f"exit status {done.returncode}")
         return done.stdout

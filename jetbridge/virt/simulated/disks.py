@@ -80,7 +80,10 @@ class SimulatedDisks(Disks):
         with self._call("flatten_disk", domain=folder), self.staging(disk, f"flattening {disk}") as staging:
             publish(_save(disk, staging / "disk", base=None, data=read_data(disk)), disk, replace=True)
 
-    def _snapshot(self, domain: str | None, disk: Path, target: Path) -> str:
+    def _end_copy(self, folder: str) -> None:
+        """Do nothing: a simulated copy ends with its process."""
+
+    def _snapshot(self, domain: str | None, disk: Path, target: Path, progress: Progress) -> str:
         with self._call("snapshot_disk", domain=disk.parent.name):
             write_image(disk, target)
         return "raw"
