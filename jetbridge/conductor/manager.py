@@ -112,6 +112,9 @@ class Conductor:
         reservation_ends.release_servers(self.database, self.bus, self.settings, "conductor")
         deadlines.shelve_expired(self.database, self.bus, utcnow(), self.settings.service_down_time)
 
+    def delete_empty_snapshots(self) -> None:
+        orphans.delete_empty_snapshots(self.database, self.snapshots)
+
     def skip_blocked_steps(self) -> None:
         """Redirect the operations whose server is being deleted or whose host is down."""
         down_time = self.settings.service_down_time

@@ -10,7 +10,7 @@ from jetbridge.accelerator.bindings import ServerBindings
 from jetbridge.db import consumers, imported_images, interfaces, operations, server_arqs, servers, shelved_firmware
 from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
-from jetbridge.errors import JetbridgeError
+from jetbridge.errors import JetbridgeError, ServerNotFound
 from jetbridge.image.snapshots import Snapshots
 from jetbridge.model.context import RequestContext
 from jetbridge.model.workflow import WORKFLOWS
@@ -21,6 +21,8 @@ logger = logging.getLogger(__name__)
 
 SOURCE = "conductor"
 IMPORT_TIMEOUT = timedelta(minutes=15)
+SNAPSHOT_TIMEOUT = timedelta(minutes=15)
+"""The API creates a snapshot's image before its operation. An older image without an operation never gets data."""
 
 
 def delete_allocation(
@@ -95,6 +97,29 @@ def delete_images(database: Database, snapshots: Snapshots, running_since: datet
         database.write(partial(shelved_firmware.delete, image_id=image_id))
     for image_id in images:
         delete_image(database, snapshots, None, image_id)
+
+
+def delete_empty_snapshots(database: Database, snapshots: Snapshots) -> None:
+    """Delete the images of snapshots that will never get data.
+
+    They remain if the API dies before it queues the operation, or if a failed operation cannot reach the Image service.
+    """
+    try:
+        for image_id, server_uuid in snapshots.queued(utcnow() - SNAPSHOT_TIMEOUT).items():
+            if _is_own_idle_server(database, server_uuid) and not snapshots.has_data(None, image_id):
+                logger.warning("Deleting image %s: the snapshot of server %s never finished", image_id, server_uuid)
+                delete_image(database, snapshots, None, image_id)
+    except JetbridgeError as error:
+        logger.warning("Could not look for the images of unfinished snapshots; will retry: %s", error)
+
+
+def _is_own_idle_server(database: Database, uuid: str) -> bool:
+    with database.read() as conn:
+        try:
+            servers.get(conn, uuid, deleted_too=True)
+        except ServerNotFound:  # it may belong to a Nova that uses the same Glance
+            return False
+        return uuid not in operations.busy_servers(conn)
 
 
 def delete_image(database: Database, snapshots: Snapshots, context: RequestContext | None, image_id: str) -> None:

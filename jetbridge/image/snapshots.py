@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
+from datetime import datetime
 from functools import cached_property
+from typing import Any
 
 from jetbridge.config.settings import Settings
 from jetbridge.db.clock import utcnow
@@ -72,6 +74,25 @@ class Snapshots:
                 return self.directory.path(image_id).exists()
             return bool(self._glance.get(context, image_id)["status"] == "active")
         return False
+
+    def queued(self, before: datetime) -> dict[str, str]:
+        """Return the server's UUID for each snapshot that was created earlier and still waits for its data, by image ID.
+
+        The image of a shelved server is protected, and is not listed.
+        """
+        if self._glance is None:
+            images: list[dict[str, Any]] = [{**each.properties, **vars(each)} for each in self.directory.list()]
+        else:
+            query = {"status": "queued", "image_type": "snapshot", "limit": 1000}
+            listed = self._glance.request(None, "GET", "/images", params=query).json()["images"]
+            images = [{**each, "created_at": datetime.fromisoformat(each["created_at"][:19])} for each in listed]
+        return {
+            each["id"]: each["instance_uuid"]
+            for each in images
+            if (each["status"], each.get("image_type"), each["protected"]) == (ImageStatus.QUEUED, "snapshot", False)
+            and each["created_at"] < before
+            and {"instance_uuid", "base_image_ref"} <= each.keys()
+        }
 
     def delete(self, context: RequestContext | None, image_id: str) -> None:
         """Delete the image, even if it is protected."""

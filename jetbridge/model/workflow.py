@@ -46,9 +46,9 @@ class WorkflowStep:
     """``then`` follows success, and ``on_error`` a failure. Without ``then`` the operation ends, and without ``on_error``
     the periodic pass retries the step.
 
-    ``if_down`` follows when the host's heartbeat has timed out. With ``fenced``, the guest may be running there, so the host
-    must also be forced down. With ``always``, the step runs even if the server is being deleted. It is skipped unless
-    ``when`` holds.
+    ``if_down`` follows when the host's heartbeat has timed out. That is an error, unless the step is ``optional``: the
+    operation's result does not depend on it. With ``fenced``, the guest may be running there, so the host must also be
+    forced down. With ``always``, the step runs even if the server is being deleted. It is skipped unless ``when`` holds.
     """
 
     site: Site
@@ -58,6 +58,7 @@ class WorkflowStep:
     fenced: bool = False
     always: bool = False
     when: Callable[[Server, Details], bool] = lambda server, details: True
+    optional: bool = False
 
 
 @dataclass(frozen=True)
@@ -215,12 +216,13 @@ _BUILD = {
     FAIL: _step(_CONDUCTOR, SETTLE, always=True),
     SETTLE: _settle_volumes_step(),
 }
+# A host that is down removes the guest when it returns.
 _DELETE = {
     "remove-guest": _step(
-        _SOURCE, "free-volumes", on_error=END, if_down="free-volumes", always=True, when=_has_volumes
+        _SOURCE, "free-volumes", on_error=END, if_down="free-volumes", always=True, when=_has_volumes, optional=True
     ),
     "free-volumes": _settle_volumes_step("stop"),
-    "stop": _step(_SOURCE, "forget", on_error=END, if_down="forget", always=True),
+    "stop": _step(_SOURCE, "forget", on_error=END, if_down="forget", always=True, optional=True),
     "forget": _step(_CONDUCTOR, SETTLE, always=True, when=lambda server, details: not server.deleted),
     SETTLE: _settle_volumes_step(),
 }
@@ -266,7 +268,7 @@ _DETACH_VOLUME = {
 
 CLEANUP = {
     RELEASE: _step(_CONDUCTOR, "clean", always=True),
-    "clean": _step(Site.RELEASED, SETTLE, on_error=SETTLE, if_down=SETTLE, always=True),
+    "clean": _step(Site.RELEASED, SETTLE, on_error=SETTLE, if_down=SETTLE, always=True, optional=True),
     SETTLE: _settle_volumes_step("finish"),
     "finish": _step(_CONDUCTOR, always=True),
 }
@@ -275,7 +277,7 @@ CLEANUP = {
 _SCHEDULE = {"schedule": _step(_CONDUCTOR, "reserve", on_error=RELEASE)}
 _WAIT = {WAIT: _step(Site.QUEUE, "schedule", on_error=RELEASE)}
 _RESTORE = {"restore": _step(_SOURCE, RELEASE, on_error=RELEASE, if_down=RELEASE, fenced=True)}
-_HALT = {HALT: _step(_TARGET, "switch-back", if_down="switch-back", fenced=True)}
+_HALT = {HALT: _step(_TARGET, "switch-back", if_down="switch-back", fenced=True, optional=True)}
 _START_ON_TARGET = {
     "switch": _step(_TARGET, "spawn", on_error="switch-back", if_down="switch-back"),
     "spawn": _step(_TARGET, "allocate", on_error=HALT, if_down="switch-back", fenced=True),
@@ -306,7 +308,7 @@ _EVACUATE = {
     **_SCHEDULE,
     **_reserve("shut-down"),
     # The agent of a host that is forced down may still be running, and so may the guest.
-    "shut-down": _step(_SOURCE, "recover-disks", on_error=RELEASE, if_down="recover-disks", fenced=True),
+    "shut-down": _step(_SOURCE, "recover-disks", on_error=RELEASE, if_down="recover-disks", fenced=True, optional=True),
     "recover-disks": _step(_TARGET, "switch", on_error=RELEASE, if_down=RELEASE),
     **_WITHOUT_SOURCE,
 }
@@ -341,11 +343,11 @@ _RECOVER = {
     "free-disk": _step(Site.DISK, "schedule", on_error=RELEASE, if_down=RELEASE),
     **_SCHEDULE,
     **_reserve("set-aside"),
-    "set-aside": _step(_SOURCE, "take-disk", on_error="restore", if_down="take-disk", fenced=True),
+    "set-aside": _step(_SOURCE, "take-disk", on_error="restore", if_down="take-disk", fenced=True, optional=True),
     "take-disk": _step(_TARGET, "switch", on_error="restore", if_down="restore"),
     **_START_ON_TARGET,
     "allocate": _step(_CONDUCTOR, "drop-disk"),
-    "drop-disk": _step(Site.DISK, RELEASE, on_error=RELEASE, if_down=RELEASE),
+    "drop-disk": _step(Site.DISK, RELEASE, on_error=RELEASE, if_down=RELEASE, optional=True),
     **_HALT,
     "switch-back": _step(_SOURCE, "restore", if_down=RELEASE, fenced=True),
     **_RESTORE,

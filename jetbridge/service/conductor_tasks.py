@@ -89,6 +89,9 @@ class ConductorTasks:
     def enforce_deadlines(self) -> None:
         self._conductor.enforce_deadlines()
 
+    def delete_empty_snapshots(self) -> None:
+        self._conductor.delete_empty_snapshots()
+
     def reconcile(self, *, starting: bool = False) -> None:
         """Run one periodic pass. With ``starting``, only recover."""
         self._heartbeat()  # after a suspend, this process must not find its own heartbeat timed out

@@ -246,9 +246,10 @@ class Process:
         self._undo.callback(self._shut_down_pool, self._reporting, "report")
         self._cleaning = ThreadPoolExecutor(self.settings.workers, thread_name_prefix="clean")
         self._stopping = threading.Event()
+        self._undo.callback(self._stop_agents)  # after the long steps, which need libvirt to abort their jobs
         self._undo.callback(self._stop_cleaning)
         self._undo.callback(self._withdraw_services)
-        self._undo.callback(self._stop_agents)
+        self._undo.callback(self._stopping.set)
         self.bus = CheckedBus(make(self._executor))
         self.ticker = Ticker(self._submit)
         self._undo.callback(self.ticker.stop)
@@ -366,6 +367,7 @@ class Process:
         if self.settings.reservations_enabled:  # the next reservation may follow after only the grace and cleaning time
             self.ticker.add("ends", DEADLINE_CHECK_SECONDS, conductor.enforce_deadlines)
         self.ticker.add("purge", HOUR, self._purge, after=60)
+        self.ticker.add("empty snapshots", HOUR, conductor.delete_empty_snapshots, after=60)
 
     def _serve_queue(self, service: QueueService) -> None:
         self.ticker.add("queue", REVIEW_INTERVAL.total_seconds(), service.poll)
@@ -404,8 +406,7 @@ class Process:
             self.agents.stop()
 
     def _stop_cleaning(self) -> None:
-        """End the running cleaners. Queued cleanings are recorded in the database, so the next start runs them."""
-        self._stopping.set()
+        """Wait for the cleaners and long steps to end. Queued ones are in the database, so the next start runs them."""
         self._cleaning.shutdown(cancel_futures=True)
 
     def _shut_down_pool(self, pool: ThreadPoolExecutor, name: str) -> None:

@@ -270,7 +270,7 @@ def fallback_step(
         return workflow.on_delete, DELETED
     if not (down and step.if_down and (fenced or not step.fenced)):
         return None
-    error = f"Host {operation.host} went down in step {operation.step}." if step.if_down != step.then else None
+    error = None if step.optional else f"Host {operation.host} went down in step {operation.step}."
     return step.if_down, operation.reason or error
 
 
@@ -295,7 +295,7 @@ def skip_unsent(conn: Connection, seen: Operation, error: JetbridgeError) -> Ope
     step, details = step_of(operation), Details(**operation.details)
     if (operation.state, operation.step) != ("queued", seen.step) or step.if_down is None or step.fenced:
         return operation
-    if step.if_down != step.then:
+    if not step.optional:
         details.error = details.error or error.message
     if step.if_down == END:
         details.fault_code = error.http_status

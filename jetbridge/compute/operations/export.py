@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from contextlib import ExitStack, nullcontext
+from functools import partial
 from itertools import product
 from typing import Literal
 
@@ -20,6 +21,7 @@ from jetbridge.model.image_use import BOOT_FILES
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
 from jetbridge.model.share import requested_shares
+from jetbridge.model.workflow import END
 from jetbridge.rpc import payloads, replies
 from jetbridge.steps.evictions import CAUSES, overdue
 from jetbridge.steps.runner import Job
@@ -64,10 +66,13 @@ def send(host: AgentHost, job: Job) -> None:
         size = exports.offer(key, request, progress)
     with ExitStack() as undo:
         undo.callback(exports.withdraw, key)
-        job.commit(export={**job.details.export, "size": size, "left_out": list(request.manifest.left_out)})
+        record_progress(0)  # raises if the process is stopping, because the offer ends with it
+        offered = {**job.details.export, "size": size, "left_out": list(request.manifest.left_out)}
         if request.domain is None:
+            job.commit(export=offered)
             exports.wait(key, progress)
-        else:
+        else:  # a later step could run after a restart, and would report success for an archive that is gone
+            host.database.write(partial(job.complete, following=END, export=offered))
             undo.pop_all()
 
 

@@ -161,3 +161,42 @@ def test_an_action_on_a_down_host_waits_for_a_restart_and_then_fails(harness: Ha
     assert harness.history(server)[-1][1] == "Error"
     harness.restart(host)
     harness.assert_runs(server)
+
+
+@pytest.mark.parametrize("kind", ["snapshot", "export"])
+def test_a_copy_on_a_down_host_fails_with_the_cause(harness: Harness, kind: str) -> None:
+    server = harness.boot()
+    harness.go_down(host := harness.get(server).host)
+    harness.begin(server, kind)
+    harness.reconcile()
+    assert harness.history(server)[-1][1].startswith(f"Error: Host {host} went down in step")
+
+
+def test_a_release_whose_host_goes_down_before_it_frees_the_devices_fails(harness: Harness) -> None:
+    server = harness.boot()
+    harness.at("give-back", Killed())
+    harness.begin(server, "stop-and-release")
+    harness.deliver()
+    time_out(harness, host := harness.get(server).host)
+    harness.reconcile()
+    assert harness.history(server)[-1][1] == f"Error: Host {host} went down in step give-back."
+    assert harness.used_gpus() == {host: server}
+
+
+def test_a_step_that_fails_while_its_process_stops_is_repeated(harness: Harness) -> None:
+    server = harness.boot()
+    host = harness.get(server).host
+    stopping = harness.agents[host].host.stopping
+
+    def stop() -> None:
+        stopping.set()
+        harness.write(services.mark_down, host)
+        raise HypervisorError("the connection was closed")
+
+    harness.at("power-off", stop)
+    harness.begin(server, "stop")
+    harness.deliver()
+    assert harness.history(server)[-1] == ("stop", "open")
+    stopping.clear()
+    harness.restart(host)
+    assert (harness.history(server)[-1], harness.guests()) == (("stop", None), {host: "shutoff"})

@@ -62,3 +62,15 @@ def test_every_step_has_one_function_at_its_site_and_every_function_has_a_step(h
     run = [(name, site) for name, site in steps if site not in WAITING_SITES]
     assert harness.conductor._runner.steps.keys() == {name for name, site in run if site is Site.CONDUCTOR}
     assert harness.agents["a"]._runner.steps.keys() == {name for name, site in run if site is not Site.CONDUCTOR}
+
+
+def test_only_steps_that_produce_no_result_may_be_skipped_without_an_error() -> None:
+    optional = {(kind, name) for kind, each in WORKFLOWS.items() for name, step in each.steps.items() if step.optional}
+    # A host removes its old guests when it returns, and one that was forced down runs none.
+    assert {each for each in optional if each[1] not in ("clean", "halt")} == {
+        ("delete", "remove-guest"),
+        ("delete", "stop"),
+        ("evacuation", "shut-down"),
+        ("recovery", "set-aside"),
+        ("recovery", "drop-disk"),
+    }
