@@ -9,6 +9,7 @@ import pytest
 
 from jetbridge.model.workflow import CONNECT, SETTLE, WORKFLOWS
 from jetbridge.steps.observer import Moment
+from tests.kill.results import check_results
 from tests.system.child import KillPoint
 from tests.system.invariants import Journals, check_always
 from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind, flavor, force_down, prepare
@@ -91,6 +92,8 @@ def test_a_workflow_that_is_killed_in_each_step_completes(cloud, case):
         force_down(cloud, "h1", False)
         cloud.until(lambda: cloud.sql("SELECT id FROM claims WHERE role = 'retained'"), "the old disk is retained")
     first, *rest = [KillPoint(name, Moment.CHANGED) for name in step_names(case)]
+    if action == "export":  # its step ends the operation, unless it is interrupted
+        first = KillPoint(first.step, Moment.RECORDED)
     if failing:
         cloud.reload(every_kind(fail={failing: "start_domain"}))
         cloud.write_fleet(every_kind())
@@ -113,6 +116,7 @@ def test_a_workflow_that_is_killed_in_each_step_completes(cloud, case):
     assert (guest.wait_stable(), guest.host) == result, guest.message
     force_down(cloud, "h1", False)
     check_agreement(cloud)
+    check_results(cloud)
     if guest.host is None:
         guest.do("unshelve")
     assert (guest.read(), len(guest.devices)) == (guest.id, 7 if case == "resize" else 4)

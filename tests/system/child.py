@@ -8,6 +8,8 @@ from __future__ import annotations
 import multiprocessing
 import os
 import signal
+import threading
+import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
@@ -19,12 +21,15 @@ import httpx
 
 from jetbridge.config.fleet import Fleet
 from jetbridge.config.settings import Settings
+from jetbridge.db import services
+from jetbridge.db.clock import utcnow
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.events import HopEvent
 from jetbridge.service.allinone import AllInOne
 from jetbridge.steps.observer import Moment, Observer, no_observer
 from jetbridge.virt.simulated.rules import Refused
+from tests.schema import migrated
 from tests.servers.placement import Fork, forks
 from tests.system import foreign, points
 from tests.system.cloud import DEADLINE, SHARED_POOL, Cloud
@@ -57,8 +62,31 @@ class KillPoint:
 class Death:
     """What the service's process does at its kill point."""
 
+    exit_code = -signal.SIGKILL
+
     def strike(self, service: AllInOne, moment: str) -> None:
         os.kill(os.getpid(), signal.SIGKILL)
+
+
+class CleanStop(Death):
+    """Stops the service as SIGTERM does. The stop does not wait for a long step, so that goes on once its host is down."""
+
+    exit_code = 0
+
+    def strike(self, service: AllInOne, moment: str) -> None:
+        def stop() -> None:
+            service.stop()
+            os._exit(0)
+
+        threading.Thread(target=stop).start()
+        thread = threading.current_thread().name
+        if session := service.joined.sessions.get(thread.removeprefix("host-")):
+            session.link.ended.wait(EXIT_SECONDS)  # a request that waits for this step delays the end of the link
+        while thread.startswith("clean"):
+            with service.database.read() as conn:
+                if not services.live_hosts(conn, utcnow(), service.settings.service_down_time):
+                    return
+            time.sleep(0.02)
 
 
 def sent_name(event: HopEvent) -> str:
@@ -83,6 +111,8 @@ class KillableCloud(Cloud):
         assert observe is no_observer, "an observer cannot run in another process: pass a KillPoint"
         if not self.state.exists():
             self.add_foreign_guests()
+            if self.settings.database_connection is None:
+                (self.state / "jetbridge.sqlite3").write_bytes(migrated())
         self._pipe, theirs = FORKS.Pipe()
         arguments = (theirs, self.settings, self.own_fleet(), self.state, kill_point, forks(), self.death)
         self.process = FORKS.Process(target=_serve, args=arguments, daemon=True)
@@ -118,7 +148,8 @@ class KillableCloud(Cloud):
 
     def wait_killed(self) -> None:
         self.process.join(DEADLINE)
-        assert self.process.exitcode == -signal.SIGKILL, f"the child was not killed; exit code: {self.process.exitcode}"
+        code = self.process.exitcode
+        assert code in (-signal.SIGKILL, self.death.exit_code), f"the child was not killed; exit code: {code}"
         self._close_connections()
 
     def only_server(self) -> str:

@@ -3,6 +3,7 @@
 import pytest
 
 from jetbridge.cli.main import run
+from jetbridge.compute import full_disk
 from jetbridge.config.fleet import load_fleet
 from jetbridge.model.server import FULL_DISK
 from jetbridge.virt.simulated import open_fleet_host
@@ -60,10 +61,12 @@ def test_a_host_reboot_starts_it_like_a_running_guest(launch):
     assert "fault" not in cloud.wait(server["id"], "ACTIVE")
 
 
-def test_unpause_works_and_a_later_pause_by_the_owner_lasts(cloud, paused):
-    allow_resume(cloud)
-    cloud.client.post(f"/servers/{paused['id']}/action", json={"unpause": None})  # the agent may be first
-    cloud.wait(paused["id"], "ACTIVE")
+def test_unpause_works_and_a_later_pause_by_the_owner_lasts(cloud, paused, monkeypatch):
+    with monkeypatch.context() as patch:
+        patch.setattr(full_disk, "RESUME_BYTES", 2**60)  # or the agent would resume the guest first
+        allow_resume(cloud)
+        cloud.act(paused["id"], "unpause")
+        assert "fault" not in cloud.wait(paused["id"], "ACTIVE")
     cloud.act(paused["id"], "pause")
     cloud.wait(paused["id"], "PAUSED")
     cloud.agent("h1").periodic()
