@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import sys
 from contextlib import closing
 from datetime import timedelta
@@ -108,11 +109,26 @@ def upgrade(
             connection.write(used_devices.record_restore)
     finally:
         connection.close()
+    _restart_outdated_helper(folder)
     if as_json:
         print_json({"database": connection.shown_url, "upgraded": changed})
     else:
         name = connection.url.database if connection.is_sqlite else connection.shown_url
         typer.echo(f"{name}: {'upgraded' if changed else 'is up to date'}")
+
+
+def _restart_outdated_helper(state: Path) -> None:
+    """The units of earlier releases leave the helper running when the service stops."""
+    from jetbridge.cli.output import note, warn
+    from jetbridge.install import machine
+
+    if not (problem := machine.helper_problem(state)):
+        return
+    if os.geteuid() == 0:
+        machine.systemctl("restart", "jetbridge-helper")
+        note("restarted jetbridge-helper, which ran another version")
+    else:
+        warn(problem)
 
 
 @db.command()

@@ -62,6 +62,8 @@ def doctor(
     """
     if host is None:
         from jetbridge.diagnose.doctor import examine
+        from jetbridge.diagnose.services import helper_findings
+        from jetbridge.install.machine import helper_problem
         from jetbridge.virt.folders import GuestFolders
 
         folder = _state_folder(state_dir)
@@ -70,6 +72,7 @@ def doctor(
         if machine.settings.hosts_controller_only:
             raise CliError("this machine runs no guests ([hosts]controller_only). Check a host with --host NAME")
         link_check = _check_joined(machine, files, folder)
+        machine.findings += helper_findings(machine.name, helper_problem(folder))
         guests = GuestFolders(PosixPath(folder, "instances"), machine.name)
         result = examine(machine, probe, guests if state_dir or folder.is_dir() else None)
         result["checks"] = {**result["checks"], **link_check}

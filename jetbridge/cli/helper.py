@@ -10,8 +10,7 @@ import typer
 
 from jetbridge.cli.options import ConfigFile, StateDir, state_dir_or_default
 from jetbridge.cli.stop_signal import StopSignal
-
-DEFAULT_SOCKET = Path("/run/jetbridge-helper/socket")
+from jetbridge.virt.helper import DEFAULT_SOCKET
 
 
 def helper(

@@ -13,6 +13,9 @@ from jetbridge.db.services import COMPUTE, alive_since
 from jetbridge.db.tables import compute_nodes, instances, pci_devices, provider_reports, services
 from jetbridge.db.tables.servers import NOT_DELETED
 
+NAMED_HOSTS = 20
+"""How many of the hosts that are down are listed."""
+
 _n, _s, _d, _r = compute_nodes.c, services.c, pci_devices.c, provider_reports.c
 
 
@@ -28,6 +31,8 @@ class FleetHealth:
     paused_on_full_disk: dict[str, int]
     report_errors: dict[str, str]
     probe_errors: dict[str, str]
+    helper_problems: dict[str, str]
+    down_hosts: list[str]
 
 
 def read(conn: Connection, heartbeat_cutoff: datetime) -> FleetHealth:
@@ -47,6 +52,8 @@ def read(conn: Connection, heartbeat_cutoff: datetime) -> FleetHealth:
     paused = sa.select(instances.c.host, sa.func.count()).where(NOT_DELETED, instances.c.paused_on_full_disk)
     report_errors = sa.select(_n.host, _r.error).where(exists, _r.compute_node_id == _n.id, _r.error.is_not(None))
     probe_errors = sa.select(_n.host, _n.probe_error).where(exists, _n.probe_error.is_not(None))
+    helper_problems = sa.select(_n.host, _n.helper_problem).where(exists, is_up, _n.helper_problem.is_not(None))
+    down_hosts = sa.select(_n.host).where(exists, ~is_up).order_by(_n.host).limit(NAMED_HOSTS)
     return FleetHealth(
         hosts=hosts,
         up=up,
@@ -56,6 +63,8 @@ def read(conn: Connection, heartbeat_cutoff: datetime) -> FleetHealth:
         paused_on_full_disk=dict(conn.execute(paused.group_by(instances.c.host)).all()),
         report_errors=dict(conn.execute(report_errors.order_by(_n.id)).all()),
         probe_errors=dict(conn.execute(probe_errors.order_by(_n.id)).all()),
+        helper_problems=dict(conn.execute(helper_problems.order_by(_n.id)).all()),
+        down_hosts=list(conn.scalars(down_hosts)) if up < hosts else [],
     )
 
 

@@ -28,6 +28,7 @@ from jetbridge.model.flavor import Flavor
 from jetbridge.service.host_process import own_credential
 from jetbridge.service.statedir import StateDir, make_state_dir
 from jetbridge.virt.folders import untraversable_parent
+from jetbridge.virt.helper import DEFAULT_SOCKET, Helper
 
 NO_LOGIN = "/usr/sbin/nologin"
 _GIB = 1024**3
@@ -203,6 +204,12 @@ def is_running(unit: str) -> bool:
         return False
     state = subprocess.run(["systemctl", "is-active", unit], capture_output=True, text=True, check=False).stdout
     return state.strip() in ("active", "activating", "reloading")
+
+
+def helper_problem(state: Path) -> str | None:
+    """Ask the running helper for its version, if ``state`` is the installed service's folder and the caller may."""
+    is_installed = is_running("jetbridge-helper") and state.resolve() == state_of_host(Path("/")).resolve()
+    return Helper(str(DEFAULT_SOCKET)).problem() if is_installed and os.access(DEFAULT_SOCKET, os.W_OK) else None
 
 
 def is_unused(state: Path) -> bool:

@@ -14,9 +14,11 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from jetbridge import __version__
 from jetbridge.errors import HypervisorError
 
 SOCKET_VARIABLE = "JETBRIDGE_HELPER_SOCKET"
+DEFAULT_SOCKET = Path("/run/jetbridge-helper/socket")
 _POLL_MILLISECONDS = 500
 
 
@@ -32,6 +34,28 @@ class Helper:
 
     def call(self, action: str, cancel: threading.Event | None = None, **arguments: str) -> Any:
         """Return the action's result. Raises ``HypervisorError``."""
+        reply = self._request(action, arguments, cancel)
+        if "error" in reply:
+            cause = f". {problem}" if (problem := self.problem()) else ""
+            raise HypervisorError(f"The privileged helper failed in {action}: {reply['error']}{cause}")
+        return reply["result"]
+
+    def problem(self) -> str | None:
+        """Return the cause and the fix if the helper runs another version than this process, or does not respond."""
+        try:
+            version = self._request("version", {}).get("result")  # earlier releases lack this action
+        except HypervisorError as error:
+            return error.message
+        if version == __version__:
+            return None
+        running = f"version {version}" if version else "an earlier version"
+        also = ", and restart Jetbridge's service if it ran during the upgrade" if version else ""
+        return (
+            f"The privileged helper runs {running} of Jetbridge, not {__version__}."
+            f" Run `systemctl restart jetbridge-helper`{also}"
+        )
+
+    def _request(self, action: str, arguments: dict[str, str], cancel: threading.Event | None = None) -> Any:
         try:
             with socket.socket(socket.AF_UNIX) as channel, channel.makefile("rb") as replies:
                 channel.connect(self.path)
@@ -42,13 +66,10 @@ class Helper:
                     if cancel.is_set():
                         channel.shutdown(socket.SHUT_WR)
                         break
-                reply = json.loads(replies.readline())
+                return json.loads(replies.readline())
         except (OSError, ValueError) as error:
             fix = "Start it with `systemctl start jetbridge-helper`"
             raise HypervisorError(f"The privileged helper does not respond at {self.path}: {error}. {fix}") from error
-        if "error" in reply:
-            raise HypervisorError(f"The privileged helper failed in {action}: {reply['error']}")
-        return reply["result"]
 
 
 def regain_access(helper: Helper | None, path: Path) -> None:

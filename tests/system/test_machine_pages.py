@@ -84,7 +84,8 @@ class Machine:
         self._service: subprocess.Popen[str] | None = None
 
     def run(self, command: str) -> str:
-        if action := {"systemctl start jetbridge": self._start, "systemctl stop jetbridge": self._stop}.get(command):
+        actions = {"systemctl start jetbridge": self._start, "systemctl stop jetbridge": self._stop}
+        if action := actions.get(command.removesuffix(" jetbridge-helper")):
             action()
             return ""
         for shown, real in self._mapped.items():

@@ -13,6 +13,7 @@ from contextlib import AbstractContextManager, ExitStack, contextmanager
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
+from jetbridge import __version__
 from jetbridge.accelerator.device_spec import first_match, parse_accelerator_specs
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Forbidden
@@ -192,6 +193,10 @@ def find_guest_address(machine: Machine, caller: Caller, *, bridge: str, tap: st
     return arp_probe.find_address(GuestLink(bridge, tap, mac), last)
 
 
+def version(machine: Machine, caller: Caller) -> str:
+    return __version__
+
+
 ACTIONS: Mapping[str, Callable[..., object]] = {
     "apparmor_denials": apparmor_denials,
     "change_port": change_port,
@@ -204,4 +209,5 @@ ACTIONS: Mapping[str, Callable[..., object]] = {
     "read_tpm": read_tpm,
     "write_tpm": write_tpm,
     "read_nvram": read_nvram,
+    "version": version,
 }

@@ -20,7 +20,8 @@ logger = logging.getLogger(__name__)
 MAX_REQUEST_BYTES = 8192
 # These change nothing, and come with every periodic pass.
 _PERIODIC_REQUEST_PREFIXES = tuple(
-    b'{"action": "%s",' % action for action in (b"device_users", b"read_tpm", b"read_nvram", b"find_guest_address")
+    b'{"action": "%s",' % action
+    for action in (b"device_users", b"read_tpm", b"read_nvram", b"find_guest_address", b"version")
 )
 _CREDENTIALS = struct.Struct("3I")
 
