@@ -90,8 +90,8 @@ def upgrade(
       jetbridge db upgrade --config-file /etc/jetbridge/jetbridge.conf
     """
     from jetbridge.cli.configuration import database_url, settings_of
-    from jetbridge.cli.output import print_json
-    from jetbridge.db import used_devices
+    from jetbridge.cli.output import print_json, warn
+    from jetbridge.db import used_devices, users
     from jetbridge.db.engine import Database
 
     folder = state_dir_to_query(state_dir)
@@ -107,6 +107,10 @@ def upgrade(
         changed = connection.upgrade()
         if restored:
             connection.write(used_devices.record_restore)
+            connection.write(users.end_short_lived_secrets)
+            warn(
+                "users and hosts have the access that they had at the dump: repeat any later removal, revocation or change of a password"
+            )
     finally:
         connection.close()
     _restart_outdated_helper(folder)

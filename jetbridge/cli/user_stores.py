@@ -117,6 +117,8 @@ class LocalUsers:
             self._database_users.update(name, password=password)
         else:
             editing.set_password(self.path, name, password)
+            if self._database_users:
+                self._database_users.notice_edits()
 
     def remove(self, name: str) -> None:
         in_file, accounts = self._file_entries(), self._database_users.accounts() if self._database_users else {}

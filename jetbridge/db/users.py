@@ -1,29 +1,57 @@
-"""Stores the changes that the API makes to users. The service cannot write to the password file."""
+"""Stores the changes that the API makes to users, and the access that has ended.
+
+The service cannot write to the password file.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Callable, Mapping
 from dataclasses import asdict
+from typing import Any, TypeVar
 
+import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 from sqlalchemy.exc import DBAPIError
 
 from jetbridge.db import locks
 from jetbridge.db.engine import Database
-from jetbridge.db.tables import users
-from jetbridge.model.user import StoredUser
+from jetbridge.db.tables import auth_tokens, console_tickets, ended_access, host_credentials, logins, users
+from jetbridge.model.ended_access import EndedAccess, Key
+from jetbridge.model.user import Login, StoredUser, UserRecords
+
+T = TypeVar("T")
 
 _ALL = users.select()
+_SERIALS = sa.select(logins.c.user_id, logins.c.serial).where(logins.c.serial != "")
 
 
 def read(conn: Connection) -> dict[str, StoredUser]:
     return {row["name"]: StoredUser(**row) for row in conn.execute(_ALL).mappings()}
 
 
-def try_read(database: Database) -> dict[str, StoredUser] | None:
+def read_logins(conn: Connection) -> dict[str, Login]:
+    return {row["user_id"]: Login(**row) for row in conn.execute(logins.select()).mappings()}
+
+
+def read_ended(conn: Connection) -> dict[Key, EndedAccess]:
+    records = (EndedAccess(**row) for row in conn.execute(ended_access.select()).mappings())
+    return {each.key: each for each in records}
+
+
+def read_records(conn: Connection) -> UserRecords:
+    return UserRecords(read(conn), read_logins(conn), read_ended(conn))
+
+
+def read_with_serials(conn: Connection) -> tuple[Mapping[str, StoredUser], Mapping[str, str]]:
+    """Return what each request needs."""
+    return read(conn), dict(conn.execute(_SERIALS).all())
+
+
+def try_read(database: Database, reader: Callable[[Connection], T]) -> T | None:
     """Return None at once if the database is unreachable, or has not been upgraded yet."""
     try:
         with database.read_once() as conn:
-            return read(conn)
+            return reader(conn)
     except DBAPIError:
         return None
 
@@ -32,10 +60,24 @@ def lock(conn: Connection) -> None:
     locks.acquire(conn, "users")
 
 
-def store(conn: Connection, user: StoredUser) -> None:
-    delete(conn, user.name)
-    conn.execute(users.insert().values(asdict(user)))
+def save(conn: Connection, before: UserRecords, after: UserRecords) -> None:
+    save_changes(conn, users, before.users, after.users)
+    save_changes(conn, logins, before.logins, after.logins)
+    save_changes(conn, ended_access, before.ended, after.ended)
 
 
-def delete(conn: Connection, name: str) -> None:
-    conn.execute(users.delete().where(users.c.name == name))
+def save_changes(conn: Connection, table: sa.Table, before: Mapping[Any, Any], after: Mapping[Any, Any]) -> None:
+    """Write the rows that differ."""
+    for key, row in before.items():
+        if after.get(key) != row:
+            conn.execute(table.delete().where(*(column == getattr(row, column.name) for column in table.primary_key)))
+    if new := [asdict(row) for key, row in after.items() if before.get(key) != row]:
+        conn.execute(table.insert(), new)
+
+
+def end_short_lived_secrets(conn: Connection) -> None:
+    """Delete a restored dump's tokens, tickets and invitations, which may have been revoked or used since."""
+    conn.execute(auth_tokens.delete())
+    conn.execute(console_tickets.delete())
+    conn.execute(users.update().values(invitation=None, invitation_expires=None))
+    conn.execute(host_credentials.update().values(token=None, token_expires_at=None))

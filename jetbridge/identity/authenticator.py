@@ -10,6 +10,7 @@ import threading
 import time
 from collections import OrderedDict
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from functools import cache
 from pathlib import Path
 from typing import Protocol
@@ -18,7 +19,8 @@ import bcrypt
 
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
-from jetbridge.errors import Conflict, InvalidConfiguration, Unauthorized
+from jetbridge.errors import Conflict, InvalidConfiguration, ServiceUnavailable, Unauthorized
+from jetbridge.identity import overrides
 from jetbridge.identity.directory import UserDirectory
 from jetbridge.identity.keystone import Keystone
 from jetbridge.identity.overrides import digest as _digest
@@ -39,6 +41,8 @@ from jetbridge.watched import WatchedFile
 logger = logging.getLogger(__name__)
 
 TOKEN_SECONDS = 3600
+EXPIRY_MARGIN_SECONDS = 60
+"""Keystone refuses an expired token like a revoked one, and its clock may be ahead."""
 PASSWORD_CACHE_SIZE = 1024
 MAX_EXCHANGES = 32
 """How often a token can be exchanged in a row. Each exchange adds a lookup to every request."""
@@ -118,10 +122,17 @@ class Authenticator:
             case other:
                 raise InvalidConfiguration(reason=f"[api]auth_strategy={other}: use none, http_basic or keystone")
 
-    def use_stored_users(self, database: Database) -> None:
+    def use_stored_users(self, database: Database, *, records_edits: bool = True) -> None:
         """Apply the changes in the database to the password file's users. Every check then reads the database."""
         if not (self.open_to_all or self.keystone):
-            self._directory = UserDirectory(lambda: self._file_users() or {}, database, self.clock)
+            self._directory = UserDirectory(
+                lambda: self._file_users() or {}, database, self.clock, records_edits=records_edits
+            )
+
+    def notice_edits(self) -> None:
+        """Record what an edit of the password file has ended, before another edit can hide it."""
+        if self._directory:
+            self._directory.notice_edits()
 
     def require_directory(self) -> UserDirectory:
         """Raises ``Conflict`` if this service does not keep the users."""
@@ -191,7 +202,7 @@ class Authenticator:
         token, expires = secrets.token_hex(32), int(self.clock()) + TOKEN_SECONDS
         if self.open_to_all:
             return token, expires
-        credential = _credential(self._entry(principal.user_name))
+        credential = principal.login or _credential(self._entry(principal.user_name))
         if parent is not None:
             chain = self._chain(parent)
             if len(chain) > MAX_EXCHANGES:
@@ -235,6 +246,19 @@ class Authenticator:
             raise Unauthorized(reason="the user was removed, or has a new password or project")
         return entry.principal
 
+    def check_request(self, principal: Principal, method: str, path: str, headers: Mapping[str, str]) -> None:
+        """Raise ``Unauthorized`` if the access has ended with which ``principal`` began this request.
+
+        A transfer may outlast its token, and an outage of Keystone does not end it.
+        """
+        if self.keystone and self.clock() < principal.expires - EXPIRY_MARGIN_SECONDS:
+            with suppress(ServiceUnavailable):
+                self.keystone.identify(method, path, {"x-auth-token": headers["x-auth-token"]})
+        elif principal.login:
+            current = self._entry(principal.user_name).principal
+            if current.login != principal.login or not current.roles >= principal.roles:
+                raise Unauthorized(reason="the user's password, project or roles changed. Log in again")
+
     def _entry_by_id(self, user_id: str) -> PasswordEntry | None:
         return next((each for each in (self.users or {}).values() if each.principal.user_id == user_id), None)
 
@@ -257,8 +281,7 @@ class Authenticator:
 
 
 def _credential(entry: PasswordEntry) -> str:
-    """Return a digest that changes with the user's password or project, which invalidates the user's tokens."""
-    return _digest(f"{entry.bcrypt_hash.decode()}:{entry.principal.project_id}")
+    return entry.principal.login or overrides.credential(entry)
 
 
 @cache

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 import secrets
 import time
 from collections.abc import Callable, Mapping, Sequence
@@ -10,73 +11,128 @@ from typing import Any
 
 from jetbridge import limits
 from jetbridge.db import users as rows
+from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.errors import Conflict, Invalid, NotFound
-from jetbridge.identity import overrides
+from jetbridge.errors import Conflict, Invalid, NotFound, ServiceUnavailable
+from jetbridge.identity import endings, overrides
+from jetbridge.identity.endings import Lines
 from jetbridge.identity.overrides import NO_PASSWORD, Account, digest
 from jetbridge.identity.users import PasswordEntry, hash_password, hashed_line
-from jetbridge.model.user import StoredUser
+from jetbridge.model.user import StoredUser, UserRecords
+
+logger = logging.getLogger(__name__)
 
 INVITATION_HOURS = 72
 RETRY_SECONDS = 2.0
 """How long logins use the last known users after a failed read, so that each does not wait for a dead server."""
 
 
+Accounts = Mapping[str, Account]
+_Stored = tuple[Mapping[str, StoredUser], Mapping[str, str]]
+"""The stored users, and the serials of their logins."""
+
+
 @dataclass(frozen=True)
 class _Snapshot:
-    lines: Mapping[str, PasswordEntry]
-    stored: Mapping[str, StoredUser]
-    accounts: Mapping[str, Account]
+    lines: Lines
+    stored: _Stored
+    accounts: Accounts
     entries: Mapping[str, PasswordEntry]
 
 
 class UserDirectory:
-    """``lines`` returns the password file's users. Every read queries the database, so changes apply at once."""
+    """``lines`` returns the password file's users. Every read queries the database, so changes apply at once.
+
+    A read also records what an edit of the file has ended, unless ``records_edits`` is false.
+    """
 
     def __init__(
         self,
-        lines: Callable[[], Mapping[str, PasswordEntry]],
+        lines: Callable[[], Lines],
         database: Database,
         clock: Callable[[], float] = time.time,
+        *,
+        records_edits: bool = True,
     ) -> None:
+        self._records_edits = records_edits
         self._lines = lines
         self._database = database
         self._clock = clock
-        self._last = _Snapshot({}, {}, {}, {})
+        self._last = _Snapshot({}, ({}, {}), {}, {})
+        self._recorded_lines: Lines | None = None
         self._retry_at = 0.0
 
-    def accounts(self) -> Mapping[str, Account]:
+    def accounts(self) -> Accounts:
         return self._snapshot().accounts
 
     def entries(self) -> Mapping[str, PasswordEntry]:
+        """Return the users by name. Each principal has its ``login``."""
         return self._snapshot().entries
+
+    def notice_edits(self) -> None:
+        """Record what an edit of the password file has ended. Without an edit, the database is not used."""
+        if self._lines() is not self._recorded_lines:
+            self._snapshot()
 
     def _snapshot(self) -> _Snapshot:
         last, lines, stored = self._last, self._lines(), None
-        if time.monotonic() >= self._retry_at and (stored := rows.try_read(self._database)) is None:
+        if time.monotonic() >= self._retry_at and (stored := self._read(lines)) is None:
             self._retry_at = time.monotonic() + RETRY_SECONDS
-        if stored is None:
-            stored = dict(last.stored)
+        stored = stored or last.stored
         if lines is not last.lines or stored != last.stored:
-            accounts = overrides.accounts(lines, stored)
-            last = self._last = _Snapshot(lines, stored, accounts, {name: a.entry for name, a in accounts.items()})
+            users, serials = stored
+            accounts = overrides.accounts(lines, users)
+            entries = {name: _with_login(each.entry, serials) for name, each in accounts.items()}
+            last = self._last = _Snapshot(lines, stored, accounts, entries)
         return last
+
+    def _read(self, lines: Lines) -> _Stored | None:
+        """Read the stored users. If the lines are new, first record their effect."""
+        if lines is self._recorded_lines or not (lines and self._records_edits):  # a missing file removes no user
+            return rows.try_read(self._database, rows.read_with_serials)
+        if (records := rows.try_read(self._database, rows.read_records)) is None:
+            return None
+        if (settled := _settled(lines, records)) != records:
+            try:
+                settled = self._database.write(lambda conn: _save(conn, *self._locked(conn)))
+            except ServiceUnavailable as error:
+                logger.warning("Could not record the changes to the password file; will retry: %s", error)
+                self._retry_at = time.monotonic() + RETRY_SECONDS
+                return settled.users, settled.serials
+        self._recorded_lines = lines
+        return settled.users, settled.serials
+
+    def _locked(self, conn: Connection) -> tuple[Lines, UserRecords, UserRecords]:
+        """Lock the users. Return the lines, the records as stored, and the records with the effect of the lines."""
+        rows.lock(conn)
+        lines, stored = self._lines(), rows.read_records(conn)
+        return lines, stored, _settled(lines, stored)
+
+    def _change(self, change: Callable[[Lines, Accounts], StoredUser]) -> Account:
+        """Store the row that ``change`` returns."""
+
+        def write(conn: Connection) -> Account:
+            lines, before, records = self._locked(conn)
+            row = change(lines, overrides.accounts(lines, records.users))
+            _save(conn, lines, before, replace(records, users={**records.users, row.name: row}))
+            return _account(lines, row)
+
+        return self._database.write(write)
 
     def add(self, name: str, project: str, roles: Sequence[str], password: str | None) -> Account:
         """Add a user. Without a password, the user cannot log in before redeeming an invitation."""
         hashed = NO_PASSWORD if password is None else hash_password(password)
         _check(name, project, roles)
 
-        def write(conn: Connection) -> Account:
-            lines, accounts = self._locked(conn)
+        def added(lines: Lines, accounts: Accounts) -> StoredUser:
             if name in accounts:
                 raise Conflict(f"User {name!r} already exists. Give it a new password or a new invitation instead.")
             limits.USERS.check([*accounts, name])
             new = overrides.unchanged(name, lines.get(name))
-            return _store(conn, lines, replace(new, password_hash=hashed, project=project, roles=",".join(roles)))
+            return replace(new, password_hash=hashed, project=project, roles=",".join(roles))
 
-        return self._database.write(write)
+        return self._change(added)
 
     def update(
         self, key: str, project: str | None = None, roles: Sequence[str] | None = None, password: str | None = None
@@ -89,55 +145,52 @@ class UserDirectory:
         if roles is not None:
             changes["roles"] = ",".join(roles)
 
-        def write(conn: Connection) -> Account:
-            lines, accounts = self._locked(conn)
+        def updated(lines: Lines, accounts: Accounts) -> StoredUser:
             before = find(accounts, key)
-            after = _store(conn, lines, replace(before.stored, **changes))
-            if not after.is_active_admin:
+            after = replace(before.stored, **changes)
+            if not _account(lines, after).is_active_admin:
                 _require_another_admin(accounts, before)
             return after
 
-        return self._database.write(write)
+        return self._change(updated)
 
     def remove(self, key: str) -> Account:
         def write(conn: Connection) -> Account:
-            lines, accounts = self._locked(conn)
+            lines, before, records = self._locked(conn)
+            accounts = overrides.accounts(lines, records.users)
             account = find(accounts, key)
-            name = account.stored.name
             _require_another_admin(accounts, account)
-            if name in lines:
-                rows.store(conn, replace(overrides.unchanged(name, lines[name]), removed=True))
-            else:
-                rows.delete(conn, name)
+            _save(
+                conn, lines, before, replace(records, users=endings.without(lines, records.users, account.stored.name))
+            )
             return account
 
         return self._database.write(write)
 
     def forget(self, name: str) -> None:
         """Delete the stored changes of a user whose line was added to the password file, or deleted from it."""
-        self._database.write(lambda conn: rows.delete(conn, name))
+
+        def write(conn: Connection) -> None:
+            lines, before, records = self._locked(conn)
+            others = {other: row for other, row in records.users.items() if other != name}
+            _save(conn, lines, before, replace(records, users=others))
+
+        self._database.write(write)
 
     def invite(self, key: str, hours: int = INVITATION_HOURS) -> tuple[Account, str]:
         """Return the secret of a new invitation, which replaces any other. Until it is redeemed, the old password works."""
         secret, expires = secrets.token_hex(20), int(self._clock()) + hours * 3600
 
-        def write(conn: Connection) -> Account:
-            lines, accounts = self._locked(conn)
-            stored = find(accounts, key).stored
-            return _store(conn, lines, replace(stored, invitation=digest(secret), invitation_expires=expires))
+        def invited(lines: Lines, accounts: Accounts) -> StoredUser:
+            return replace(find(accounts, key).stored, invitation=digest(secret), invitation_expires=expires)
 
-        return self._database.write(write), secret
+        return self._change(invited), secret
 
     def redeem(self, secret: str, password: str) -> Account:
         """Set the invited user's password, and use up the invitation."""
         self._invited(self.accounts(), secret)  # a wrong secret must cost neither a bcrypt run nor a write lock
         changes = _with_password(password)
-
-        def write(conn: Connection) -> Account:
-            lines, accounts = self._locked(conn)
-            return _store(conn, lines, replace(self._invited(accounts, secret).stored, **changes))
-
-        return self._database.write(write)
+        return self._change(lambda lines, accounts: replace(self._invited(accounts, secret).stored, **changes))
 
     def _invited(self, accounts: Mapping[str, Account], secret: str) -> Account:
         wanted = digest(secret)
@@ -145,12 +198,6 @@ class UserDirectory:
             if account.stored.invitation == wanted and (account.stored.invitation_expires or 0) > self._clock():
                 return account
         raise NotFound("The invitation is unknown, already used or expired. Ask an administrator for a new one.")
-
-    def _locked(self, conn: Connection) -> tuple[Mapping[str, PasswordEntry], Mapping[str, Account]]:
-        """Lock the stored users. Return the password file's users and the resulting accounts."""
-        rows.lock(conn)
-        lines = self._lines()
-        return lines, overrides.accounts(lines, rows.read(conn))
 
 
 def find(accounts: Mapping[str, Account], key: str) -> Account:
@@ -174,11 +221,29 @@ def _with_password(password: str) -> dict[str, Any]:
     return {"password_hash": hash_password(password), "invitation": None, "invitation_expires": None}
 
 
-def _store(conn: Connection, lines: Mapping[str, PasswordEntry], stored: StoredUser) -> Account:
+def _account(lines: Lines, stored: StoredUser) -> Account:
     account = overrides.account(lines.get(stored.name), stored)
     assert account is not None
-    rows.store(conn, stored)
     return account
+
+
+def _settled(lines: Lines, records: UserRecords) -> UserRecords:
+    return endings.settle(lines, records, utcnow(), secrets.token_hex(16))
+
+
+def _save(conn: Connection, lines: Lines, stored: UserRecords, changed: UserRecords) -> UserRecords:
+    """Store changed users, with the access that the change ends."""
+    after = _settled(lines, changed)
+    rows.save(conn, stored, after)
+    for name, line in lines.items():
+        if (key := endings.password_key(line)) in stored.ended and key not in after.ended:
+            logger.warning("The password file has given user %a a password back that had ended", name)
+    return after
+
+
+def _with_login(entry: PasswordEntry, serials: Mapping[str, str]) -> PasswordEntry:
+    login = overrides.credential(entry, serials.get(entry.principal.user_id, ""))
+    return replace(entry, principal=replace(entry.principal, login=login))
 
 
 def _require_another_admin(accounts: Mapping[str, Account], account: Account) -> None:

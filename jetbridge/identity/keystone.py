@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 import requests
-from keystoneauth1 import exceptions, loading, session
+from keystoneauth1 import access, exceptions, loading, session
 from oslo_config import cfg
 
 from jetbridge.config.settings import Settings
@@ -87,7 +87,8 @@ class Keystone:
         if not user.project_id:
             raise Forbidden(reason="the token has no project scope. Log in to a project")
         roles = frozenset(role.lower() for role in user.role_names)
-        return Principal(user.user_id, user.username, user.project_id, user.project_name, roles)
+        expires = access.create(body=request.environ["keystone.token_info"]).expires.timestamp()
+        return Principal(user.user_id, user.username, user.project_id, user.project_name, roles, expires=expires)
 
     def forward(self, method: str, headers: Mapping[str, str], body: Any = None) -> requests.Response:
         """Send a client's request to /v3/auth/tokens, with the client's own credentials only."""

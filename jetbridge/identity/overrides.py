@@ -37,6 +37,11 @@ def digest(text: str) -> str:
     return hashlib.sha256(text.encode(errors="surrogatepass")).hexdigest()
 
 
+def credential(entry: PasswordEntry, serial: str = "") -> str:
+    """Return a digest that changes with the user's password or project, which invalidates the user's tokens."""
+    return digest(f"{entry.bcrypt_hash.decode()}:{entry.principal.project_id}{serial}")
+
+
 def unchanged(name: str, line: PasswordEntry | None) -> StoredUser:
     """Return a row that changes nothing, and records the present state of the user's line."""
     if line is None:

@@ -11,7 +11,7 @@ import logging
 import re
 import uuid
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 import bcrypt
@@ -42,6 +42,10 @@ class Principal:
     project_id: str
     project_name: str
     roles: frozenset[str]
+    login: str = field(default="", compare=False, repr=False)
+    """Changes when the user's access ends. Empty unless the users are in the database."""
+    expires: float = field(default=0.0, compare=False, repr=False)
+    """When a Keystone token expires, as a Unix time."""
 
     def context(self, request_id: str) -> RequestContext:
         return RequestContext(self.user_id, self.project_id, self.roles, request_id)
@@ -153,10 +157,10 @@ def user_line(name: str, password: str, project: str, roles: Iterable[str]) -> s
 
 
 def hashed_line(name: str, password_hash: str, project: str, roles: Iterable[str]) -> str:
-    for field, value in (("user", name), ("project", project), ("role", joined := ",".join(roles))):
+    for what, value in (("user", name), ("project", project), ("role", joined := ",".join(roles))):
         if not value.isprintable() or value != value.strip() or ":" in value or value.startswith("#"):
             raise Invalid(
-                f"Invalid {field} name {value!r}: remove colons, outer spaces, control characters and a leading #."
+                f"Invalid {what} name {value!r}: remove colons, outer spaces, control characters and a leading #."
             )
     line = f"{name}:{password_hash}:{project}:{joined}"
     try:

@@ -1,13 +1,18 @@
-"""A user that was added, changed or removed through the API, as it is stored."""
+"""What the database holds about the users of the embedded identity service."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
+
+from jetbridge.model.ended_access import EndedAccess, Key
 
 
 @dataclass(frozen=True)
 class StoredUser:
-    """A field that is None keeps the value of the user's line in the password file.
+    """A user that was added, changed or removed through the API.
+
+    A field that is None keeps the value of the user's line in the password file.
 
     ``file_password`` and ``file_access`` are digests of that line's hash, and of its project and roles, at the time of
     the change. They are None for a user without a line. ``invitation`` is the SHA-256 of an unused invitation's secret,
@@ -23,3 +28,30 @@ class StoredUser:
     file_access: str | None = None
     invitation: str | None = None
     invitation_expires: int | None = None
+
+
+@dataclass(frozen=True)
+class Login:
+    """A user's password, as a digest of its hash, and project as last seen.
+
+    Tokens and open connections are tied to ``serial``. It is empty at first, and gets a new value with each change, so
+    that undoing the change does not revive them.
+    """
+
+    user_id: str
+    password: str
+    project_id: str
+    serial: str = ""
+
+
+@dataclass(frozen=True)
+class UserRecords:
+    """``users`` are by name, and ``logins`` by the user's id."""
+
+    users: Mapping[str, StoredUser]
+    logins: Mapping[str, Login]
+    ended: Mapping[Key, EndedAccess]
+
+    @property
+    def serials(self) -> dict[str, str]:
+        return {user_id: login.serial for user_id, login in self.logins.items() if login.serial}

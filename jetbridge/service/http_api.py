@@ -20,6 +20,9 @@ from jetbridge.sessions import is_configured
 
 logger = logging.getLogger(__name__)
 
+PASSWORD_FILE_SECONDS = 2.0
+"""How often an idle service looks for an edit of the password file."""
+
 
 def start_http_api(
     process: Process,
@@ -61,6 +64,8 @@ def start_http_api(
     server.start(app, settings)
     process.app = app
     process.on_hangup += [authenticator.principals, authenticator.policy, server.reload_certificate]
+    if authenticator.password_file:
+        process.ticker.add("password file", PASSWORD_FILE_SECONDS, authenticator.notice_edits)
     if server.certificate:
         server.certificate.warn_of_expiry()
         process.ticker.add("certificate", 24 * HOUR, server.certificate.warn_of_expiry)

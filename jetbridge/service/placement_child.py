@@ -49,7 +49,7 @@ def serve(config: ChildConfig, listener: socket.socket, parent_pipe: int) -> Non
         with suppress(InvalidConfiguration):  # the parent logs the cause, and keeps its users too
             authenticator = Authenticator(Path(config.password_file))
     if config.password_file and config.users_database:
-        authenticator.use_stored_users(Database(config.users_database))
+        authenticator.use_stored_users(Database(config.users_database), records_edits=False)
     authenticator.throttle = LoginThrottle(config.failed_login_burst, config.failed_login_delay)
     loopback = is_loopback(config.listen)
     middleware = AuthMiddleware(

@@ -19,6 +19,7 @@ from jetbridge.errors import Conflict, Invalid, JetbridgeError
 from jetbridge.image.permissions import restrict
 from jetbridge.service.backup import DATABASE, DATABASES, IMAGE, MAIN_DATABASE, Entry, Manifest, checksum
 from jetbridge.service.operator_files import recorded, settings_in
+from jetbridge.service.restored_users import keep_access_ended
 from jetbridge.service.statedir import StateDir
 from jetbridge.space import measure
 
@@ -50,12 +51,13 @@ def restore_backup(archive: Path, state: Path, progress: Callable[[str], None]) 
         with tempfile.TemporaryDirectory(prefix=".restore-", dir=state) as scratch:
             staged = _extract(archive, manifest, state, Path(scratch), progress)
             host_advice = _keep_revocations(staged, state)
+            user_advice = keep_access_ended(manifest, staged, state)
             folder.restored.touch()
             replaced_dir = Path(tempfile.mkdtemp(prefix=f"restore-{datetime.now(UTC):%Y%m%d-%H%M%S}-", dir=state))
             done = [_install(entry, source, state, replaced_dir) for entry, source in staged]
         with suppress(OSError):  # fails unless it is empty
             replaced_dir.rmdir()
-        return done + host_advice
+        return done + host_advice + user_advice
     except OSError as error:
         raise JetbridgeError(f"Cannot restore into {state}: {error}. Fix this and restore again") from None
     finally:

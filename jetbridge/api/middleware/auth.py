@@ -14,6 +14,7 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from jetbridge.api.faults import retry_after
 from jetbridge.api.logins import run_throttled
 from jetbridge.api.middleware.guards import refuse
+from jetbridge.api.middleware.transfers import Transfer
 from jetbridge.errors import JetbridgeError, Unauthorized
 from jetbridge.identity.authenticator import TOKEN_SECONDS as TOKEN_SECONDS
 from jetbridge.identity.authenticator import Authenticator as Authenticator
@@ -109,7 +110,11 @@ class AuthenticationMiddleware:
         state.update(
             principal=principal, context=context, authenticator=self.authenticator, bcrypt_threads=self._bcrypt_threads
         )
-        await self.app(scope, receive, send)
+        if scope["type"] != "http" or not (principal.login or principal.expires):
+            await self.app(scope, receive, send)
+            return
+        check = partial(self.authenticator.check_request, principal, scope["method"], scope["path"], request.headers)
+        await Transfer(check, receive, send).run(self.app, scope)
 
     async def _principal(self, request: HTTPConnection) -> Principal:
         authenticator, headers = self.authenticator, request.headers

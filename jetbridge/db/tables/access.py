@@ -33,7 +33,6 @@ logins = Table(
     "logins",
     metadata,
     Column("user_id", short_text(64), primary_key=True),
-    Column("user_name", long_text(), nullable=False),
     Column("password", short_text(64), nullable=False),  # SHA-256 of the bcrypt hash
     Column("project_id", short_text(64), nullable=False),
     Column("serial", short_text(32), nullable=False),

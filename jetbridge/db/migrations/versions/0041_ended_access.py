@@ -18,7 +18,6 @@ def upgrade() -> None:
     op.create_table(
         "logins",
         sa.Column("user_id", short_text(64), primary_key=True),
-        sa.Column("user_name", long_text(), nullable=False),
         sa.Column("password", short_text(64), nullable=False),
         sa.Column("project_id", short_text(64), nullable=False),
         sa.Column("serial", short_text(32), nullable=False),

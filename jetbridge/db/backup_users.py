@@ -1,0 +1,52 @@
+"""Reads the users in an SQLite file of any schema, and adds the record of ended access to an unpacked backup.
+
+The backup keeps its schema revision, because it may be restored in order to go back to an earlier release.
+"""
+
+from __future__ import annotations
+
+import sqlite3
+from collections.abc import Iterator, Mapping
+from contextlib import closing, contextmanager
+from pathlib import Path
+
+import sqlalchemy as sa
+
+from jetbridge.db import users as rows
+from jetbridge.db.tables import console_tickets, ended_access, instances, logins, users
+from jetbridge.model.ended_access import EndedAccess, Key
+from jetbridge.model.user import UserRecords
+
+
+def read(database: Path) -> UserRecords | None:
+    """Return None if the file is missing, empty or damaged."""
+    try:
+        with _connected(database, "ro") as conn:
+            tables = sa.inspect(conn).get_table_names()
+            records = UserRecords(
+                rows.read(conn) if users.name in tables else {},
+                rows.read_logins(conn) if logins.name in tables else {},
+                rows.read_ended(conn) if ended_access.name in tables else {},
+            )
+    except (sqlite3.DatabaseError, sa.exc.DBAPIError):
+        return None
+    return records if instances.name in tables else None
+
+
+def end_access(copy: Path, ended: Mapping[Key, EndedAccess]) -> None:
+    """Store the records, and delete the tickets of consoles and tunnels."""
+    with _connected(copy, "rw") as conn:
+        if sa.inspect(conn).has_table(console_tickets.name):
+            conn.execute(console_tickets.delete())
+        if ended:
+            ended_access.create(conn, checkfirst=True)
+            rows.save_changes(conn, ended_access, rows.read_ended(conn), ended)
+
+
+@contextmanager
+def _connected(database: Path, mode: str) -> Iterator[sa.Connection]:
+    with (
+        closing(sqlite3.connect(f"{database.resolve().as_uri()}?mode={mode}", uri=True)) as connection,
+        sa.create_engine("sqlite://", creator=lambda: connection, poolclass=sa.StaticPool).begin() as conn,
+    ):
+        yield conn

@@ -1,0 +1,92 @@
+"""Decides whose access has ended, by comparing the users with their state as last seen.
+
+The password file is edited by hand, so its changes can only be noticed. Changes through the API take the same path.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import datetime
+
+from jetbridge.identity import overrides
+from jetbridge.identity.overrides import digest
+from jetbridge.identity.users import PasswordEntry
+from jetbridge.model.ended_access import PASSWORD, EndedAccess, Key
+from jetbridge.model.user import Login, StoredUser, UserRecords
+
+Lines = Mapping[str, PasswordEntry]
+
+
+def settle(lines: Lines, records: UserRecords, now: datetime, serial: str) -> UserRecords:
+    """Return the records as they must be for these lines. ``serial`` is a new value for each login that has ended."""
+    users = _apply_pending(lines, _without_superseded(lines, records.users), records.ended)
+    entries = {each.entry.principal.user_id: each.entry for each in overrides.accounts(lines, users).values()}
+    hashes = {user_id: entry.bcrypt_hash.decode() for user_id, entry in entries.items()}
+    ended = {
+        key: replace(each, pending=False) if each.kind == PASSWORD else each for key, each in records.ended.items()
+    }
+
+    changed = {
+        user_id: login.password
+        for user_id, login in records.logins.items()
+        if user_id not in hashes or digest(hashes[user_id]) != login.password
+    }
+    for key, each in ended.items():
+        if each.kind == PASSWORD and each.subject in changed and each.replacement is not None:
+            ended[key] = replace(each, replacement=hashes.get(each.subject))
+    # A line whose password a stored change hides has ended too, even if that happened before logins were recorded.
+    hidden = [key[1:] for key in map(password_key, lines.values()) if key[2] != digest(hashes.get(key[1], ""))]
+    for user_id, secret in (*changed.items(), *hidden):
+        record = EndedAccess(PASSWORD, user_id, secret, hashes.get(user_id), now)
+        ended.setdefault(record.key, record)
+
+    logins = {}
+    for user_id, entry in entries.items():
+        was_put_back = ended.pop(password_key(entry), None) is not None
+        login = Login(user_id, password_key(entry)[2], entry.principal.project_id)
+        before = records.logins.get(user_id, login)
+        has_ended = was_put_back or replace(before, serial="") != login
+        logins[user_id] = replace(login, serial=serial) if has_ended else before
+    return UserRecords(users, logins, ended)
+
+
+def carry_over(records: UserRecords, ended: Mapping[Key, EndedAccess]) -> UserRecords:
+    """Add the records of a later database to those of a backup."""
+    return replace(
+        records, ended={**records.ended, **{key: replace(each, pending=True) for key, each in ended.items()}}
+    )
+
+
+def password_key(entry: PasswordEntry) -> Key:
+    return PASSWORD, entry.principal.user_id, digest(entry.bcrypt_hash.decode())
+
+
+def without(lines: Lines, users: Mapping[str, StoredUser], name: str) -> dict[str, StoredUser]:
+    """Remove a user. The service cannot delete a line, so a row hides it."""
+    if name in lines:
+        return {**users, name: replace(overrides.unchanged(name, lines[name]), removed=True)}
+    return {other: row for other, row in users.items() if other != name}
+
+
+def _without_superseded(lines: Lines, users: Mapping[str, StoredUser]) -> dict[str, StoredUser]:
+    """Drop for good what an edit of a line has replaced, so that undoing the edit does not bring it back.
+
+    The row of a deleted line stays: if the line returns, its old password or a removed user must not.
+    """
+    return {
+        name: overrides.still_valid(name, lines[name], row) if name in lines else row for name, row in users.items()
+    }
+
+
+def _apply_pending(
+    lines: Lines, users: dict[str, StoredUser], ended: Mapping[Key, EndedAccess]
+) -> dict[str, StoredUser]:
+    for name, account in overrides.accounts(lines, users).items():
+        if not ((record := ended.get(password_key(account.entry))) and record.pending):
+            continue
+        if record.replacement is None:
+            users = without(lines, users, name)
+        else:
+            users = {**users, name: replace(account.stored, password_hash=record.replacement)}
+    return users

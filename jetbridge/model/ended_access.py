@@ -1,0 +1,32 @@
+"""The record of a secret that no longer gives access. A restore carries these records over, so that it stays ended."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime
+
+PASSWORD = "password"
+"""The kind of a user's password. Its subject is the user's id."""
+
+Key = tuple[str, str, str]
+"""The kind, the subject and the secret."""
+
+
+@dataclass(frozen=True)
+class EndedAccess:
+    """``secret`` is a digest of the secret's stored hash, so a later secret of the same subject is never affected.
+
+    ``replacement`` is the hash that the subject has now, or None if the subject was removed. ``pending`` marks a record
+    that a restore has carried over. The code that owns the kind applies it before it accepts a login.
+    """
+
+    kind: str
+    subject: str
+    secret: str
+    replacement: str | None
+    ended_at: datetime
+    pending: bool = False
+
+    @property
+    def key(self) -> Key:
+        return self.kind, self.subject, self.secret

@@ -1,0 +1,98 @@
+"""Keeps ended access ended in a restore, and says which access the backup brings back."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
+
+from jetbridge.db import backup_users
+from jetbridge.db.clock import utcnow
+from jetbridge.errors import JetbridgeError
+from jetbridge.identity import endings, overrides
+from jetbridge.identity.overrides import Account
+from jetbridge.identity.users import read_password_file
+from jetbridge.model.user import UserRecords
+from jetbridge.service.backup import MAIN_DATABASE, Entry, Manifest
+from jetbridge.service.operator_files import CONFIGURATION, USERS
+
+UNKNOWN = "users may have the access that they had at the backup: repeat any later removal or change of a password"
+
+Accounts = Mapping[str, Account]
+
+
+def keep_access_ended(manifest: Manifest, staged: Sequence[tuple[Entry, Path]], state: Path) -> list[str]:
+    """Carry the recorded removals and password changes into the unpacked database. Return what the operator must know.
+
+    ``staged`` are the unpacked files, which are not yet in place. The service applies the records when it starts.
+    """
+    unpacked = {entry.path: path for entry, path in staged}
+    copy = unpacked.get(Path(MAIN_DATABASE))
+    lines, is_recreated = _lines_after_restore(manifest, unpacked, state)
+    if copy is None or (backup := backup_users.read(copy)) is None:
+        return [UNKNOWN] if lines and is_recreated else []
+    current = backup_users.read(state / MAIN_DATABASE)
+    if current and lines:  # the service may not have seen the latest edit of the password file
+        current = _settled(lines, endings.carry_over(current, current.ended) if is_recreated else current)
+    restored = endings.carry_over(backup, current.ended if current else {})
+    backup_users.end_access(copy, restored.ended)
+    if not lines:
+        return []
+    in_backup, after = (
+        overrides.accounts(lines, backup.users),
+        overrides.accounts(lines, _settled(lines, restored).users),
+    )
+    report = list(_carried_over(in_backup, after))
+    if report and not backup.logins:
+        report.append("the backup is of an earlier release. If you go back to it, repeat these changes to users")
+    report += _brought_back(overrides.accounts(lines, current.users), in_backup, after) if current else [UNKNOWN]
+    if not any(each.is_active_admin for each in after.values()):
+        report.append(f"no admin is left. To add one, run as root: {_command_to_add_admin(manifest, state)}")
+    return report
+
+
+def _lines_after_restore(
+    manifest: Manifest, unpacked: Mapping[Path, Path], state: Path
+) -> tuple[endings.Lines | None, bool]:
+    """Return the password file's users, if there are any, and whether the restore recreates that file."""
+    for path in (entry.path for entry in manifest.files if entry.purpose == USERS):
+        is_recreated = not (state / path).exists()
+        with suppress(JetbridgeError):  # the service names the invalid line when it starts
+            return read_password_file(unpacked[path] if is_recreated else state / path), is_recreated
+    return None, False
+
+
+def _settled(lines: endings.Lines, records: UserRecords) -> UserRecords:
+    return endings.settle(lines, records, utcnow(), serial="")
+
+
+def _carried_over(in_backup: Accounts, after: Accounts) -> Iterator[str]:
+    for name, account in sorted(in_backup.items()):
+        if name not in after:
+            yield f"user {name} was removed after the backup, and stays removed"
+        elif after[name].entry.bcrypt_hash != account.entry.bcrypt_hash:
+            yield f"user {name} keeps the password that was set after the backup"
+
+
+def _brought_back(before: Accounts, in_backup: Accounts, after: Accounts) -> Iterator[str]:
+    """Name each difference from the replaced database that no record undoes."""
+    for name in sorted(before.keys() - in_backup.keys()):
+        yield f"user {name} is not in the backup, and has no access. `jetbridge user add` adds the user again"
+    for name, account in sorted(after.items()):
+        entry, word = account.entry, shlex.quote(name)
+        if name not in before:
+            yield f"user {name} is back, because no removal is recorded. `jetbridge user remove {word}` ends the access"
+            continue
+        if account.has_password and entry.bcrypt_hash != before[name].entry.bcrypt_hash:
+            yield f"user {name} has the backup's password again. `jetbridge user passwd {word}` changes it"
+        if entry.principal != before[name].entry.principal:
+            yield (
+                f"user {name} is in project {entry.principal.project_name} as {', '.join(sorted(entry.principal.roles))}"
+                f" again. `jetbridge user set {word}` changes that"
+            )
+
+
+def _command_to_add_admin(manifest: Manifest, state: Path) -> str:
+    files = [f"--config-file={state / entry.path}" for entry in manifest.files if entry.purpose == CONFIGURATION]
+    return shlex.join(["jetbridge", "user", "add", "NAME", "--role=admin", f"--state-dir={state}", *files])
