@@ -10,6 +10,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from typing import ClassVar
 
 from cryptography import x509
 from cryptography.exceptions import InvalidSignature
@@ -20,6 +21,9 @@ from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 AUTHORITY_LIFETIME = timedelta(days=30 * 365)
 SERVER_LIFETIME = timedelta(days=10 * 365)
 CLOCK_SKEW = timedelta(days=1)
+RENEWAL_PERIOD = timedelta(days=30)
+"""How long before its expiry a certificate causes a warning."""
+APPLE_MAX_LIFETIME = timedelta(days=825)
 
 
 @dataclass(frozen=True)
@@ -28,6 +32,44 @@ class KeyPair:
 
     certificate: str
     key: str
+
+
+@dataclass(frozen=True)
+class Expiry:
+    """When clients will stop accepting the API's certificate, and the file with the certificate that ends then."""
+
+    file: str
+    time: datetime
+
+    FIX: ClassVar[str] = "repeating `jetbridge init --listen`, or replace the file and reload the service"
+
+    def problem(self, now: datetime) -> str | None:
+        if self.time - now > RENEWAL_PERIOD:
+            return None
+        validity = "expired on" if self.time <= now else "is valid only until"
+        return f"the certificate {self.file} {validity} {self.time:%Y-%m-%d %H:%M} UTC"
+
+    def warning(self, now: datetime) -> str | None:
+        problem = self.problem(now)
+        return problem and f"TLS: {problem}. Renew it by {self.FIX}"
+
+
+def expiry_of(cert_file: str, ca_file: str | None) -> Expiry | None:
+    """Return the earliest end of the certificate and its issuers, or None if a file cannot be read."""
+    try:
+        in_files = [
+            (each, file)
+            for file in filter(None, (cert_file, ca_file))
+            for each in x509.load_pem_x509_certificates(Path(file).read_bytes())
+        ]
+    except (OSError, ValueError):
+        return None
+    chain = [in_files.pop(0)]
+    while issuers := [each for each in in_files if is_issued_by(chain[-1][0], each[0])]:
+        chain.append(max(issuers, key=lambda each: each[0].not_valid_after_utc))  # a renewed authority replaces the old
+        in_files = [each for each in in_files if each not in issuers]
+    first, file = min(chain, key=lambda each: each[0].not_valid_after_utc)
+    return Expiry(file, first.not_valid_after_utc)
 
 
 def new_authority() -> KeyPair:

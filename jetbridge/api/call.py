@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from typing import Annotated, Any
 
@@ -26,6 +27,8 @@ class Call:
     authenticator: Authenticator
     rule: str | None = None
     """The policy rule of the route or action."""
+    check_login: Callable[[], None] = lambda: None
+    """Raises ``Unauthorized`` if the caller's access has ended since the request began."""
 
     def at_least(self, minor: int) -> bool:
         return self.version.minor >= minor
@@ -77,6 +80,7 @@ async def compute_call(request: Request) -> Call:
         url=f"{str(request.base_url).rstrip('/')}/compute/v2.1",
         authenticator=request.state.authenticator,
         rule=getattr(request.state, "rule", None),
+        check_login=request.state.check_login,
     )
 
 

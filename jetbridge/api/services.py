@@ -27,6 +27,7 @@ from jetbridge.volume.volumes import Volumes
 if TYPE_CHECKING:
     from jetbridge.accelerator.client import AcceleratorClient
     from jetbridge.accelerator.service import AcceleratorService
+    from jetbridge.certificates import Expiry
     from jetbridge.db.engine import Database
     from jetbridge.image.store import ImageDirectory
 
@@ -52,6 +53,7 @@ class ApiServices:
     hops: HopTracer = field(default_factory=HopTracer)
     accelerators: AcceleratorService | None = None
     accelerator_client: AcceleratorClient | None = None
+    certificate_expiry: Callable[[], Expiry | None] = lambda: None
     flush_spans: Callable[[], None] = lambda: None
     neutron: NeutronPorts | None = None
     placement: PlacementClient | None = None

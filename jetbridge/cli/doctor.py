@@ -17,7 +17,7 @@ from jetbridge.cli import completion
 from jetbridge.cli.failures import CliError
 from jetbridge.cli.findings import exit_on_error, report
 from jetbridge.cli.options import ConfigFile, Json, Password, ServiceStateDir, Url, User, state_dir_or_default
-from jetbridge.cli.output import cell, note, print_json, print_table
+from jetbridge.cli.output import cell, note, print_json, print_table, warn
 from jetbridge.findings import ERROR, Finding
 
 if TYPE_CHECKING:
@@ -62,7 +62,7 @@ def doctor(
     """
     if host is None:
         from jetbridge.diagnose.doctor import examine
-        from jetbridge.diagnose.services import helper_findings
+        from jetbridge.diagnose.services import certificate_findings, helper_findings
         from jetbridge.install.machine import helper_problem
         from jetbridge.virt.folders import GuestFolders
 
@@ -70,6 +70,8 @@ def doctor(
         files = _files(config_file)
         machine, probe = _this_machine(files, folder)
         if machine.settings.hosts_controller_only:
+            for finding in certificate_findings(machine.settings):
+                warn(f"{finding.cause}: {finding.fix}")
             raise CliError("this machine runs no guests ([hosts]controller_only). Check a host with --host NAME")
         link_check = _check_joined(machine, files, folder)
         machine.findings += helper_findings(machine.name, helper_problem(folder))

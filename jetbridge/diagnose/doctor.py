@@ -9,6 +9,7 @@ from jetbridge.diagnose.lint import lint
 from jetbridge.diagnose.machine import Machine
 from jetbridge.diagnose.platform import check_platform, unchecked
 from jetbridge.diagnose.probe import Probe
+from jetbridge.diagnose.services import certificate_findings
 from jetbridge.findings import ERROR, INFO, WARNING
 from jetbridge.pci.assessment import is_for_compute
 from jetbridge.pci.health import ids_of
@@ -37,6 +38,7 @@ def examine(configured: Machine, probe: Probe, folders: Folders | None = None) -
     if types := {offer.type for each in host_vgpus(hardware.documents, files).parents for offer in each.offers}:
         checks["vGPU types"] = f"{some(types)}; enabled: {some(machine.vgpu_config.types) or 'none'}"
     findings = [each for each in lint([machine]) if each.severity is ERROR or not each.code.startswith(_NON_HOST_CODES)]
+    findings += certificate_findings(machine.settings)
     devices = [
         {
             "address": report["address"],

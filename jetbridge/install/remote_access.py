@@ -14,7 +14,7 @@ import yaml
 from requests.utils import DEFAULT_CA_BUNDLE_PATH
 
 from jetbridge import certificates
-from jetbridge.certificates import KeyPair
+from jetbridge.certificates import RENEWAL_PERIOD, KeyPair
 from jetbridge.config.load import read_settings
 from jetbridge.config.settings import Settings
 from jetbridge.config.yaml_edit import with_values
@@ -23,7 +23,7 @@ from jetbridge.identity.invitation import authority_pem
 from jetbridge.install import addresses
 from jetbridge.install.addresses import LOOPBACK, ApiAddresses, url_of
 from jetbridge.install.plan import CLOUDS, CONFIG, TLS, UNITS, PlannedFile
-from jetbridge.service.http import RENEWAL_PERIOD, reachable_at
+from jetbridge.service.http import reachable_at
 
 UNIT = UNITS / "jetbridge.service"
 _COMMAND = re.compile(r"^ExecStart=.* up\b.*[^\\\n]$", re.MULTILINE)

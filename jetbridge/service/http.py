@@ -8,23 +8,20 @@ import ssl
 import threading
 import time
 from dataclasses import dataclass
-from datetime import UTC, datetime, timedelta
-from pathlib import Path
+from datetime import UTC, datetime
 from urllib.parse import urlsplit
 
 import uvicorn
-from cryptography import x509
 from fastapi import FastAPI
 
 from jetbridge import limits
+from jetbridge.certificates import Expiry, expiry_of
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration, JetbridgeError
 from jetbridge.service.connections import Connections, reserve_descriptors
 
 logger = logging.getLogger(__name__)
 
-RENEWAL_PERIOD = timedelta(days=21)
-"""How long before its expiry a certificate causes a warning. ACME clients renew earlier."""
 START_SECONDS = 30.0
 STOP_SECONDS = 5
 HEAD_LIMIT = 64 * 1024
@@ -51,6 +48,7 @@ class Certificate:
 
     cert_file: str
     key_file: str | None
+    ca_file: str | None = None
 
     @classmethod
     def from_settings(cls, settings: Settings) -> Certificate | None:
@@ -59,25 +57,15 @@ class Certificate:
             if settings.api_ssl_key_file is not None:
                 raise InvalidConfiguration(reason="[api]ssl_key_file is set without [api]ssl_cert_file. Set both")
             return None
-        certificate = cls(settings.api_ssl_cert_file, settings.api_ssl_key_file)
+        certificate = cls(settings.api_ssl_cert_file, settings.api_ssl_key_file, settings.api_ssl_ca_file)
         certificate.check()
         return certificate
 
     def check(self) -> None:
         self.load_into(ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER))
 
-    def warn_of_expiry(self) -> None:
-        try:
-            expiry = x509.load_pem_x509_certificates(Path(self.cert_file).read_bytes())[0].not_valid_after_utc
-        except (OSError, ValueError):  # a reload reports this
-            return
-        if expiry - datetime.now(UTC) < RENEWAL_PERIOD:
-            logger.warning(
-                "The API's certificate %s is valid only until %s. Renew it by repeating `jetbridge init --listen`,"
-                " or replace the file and reload the service",
-                self.cert_file,
-                expiry.date(),
-            )
+    def expiry(self) -> Expiry | None:
+        return expiry_of(self.cert_file, self.ca_file)
 
     def load_into(self, context: ssl.SSLContext) -> None:
         try:
@@ -148,6 +136,7 @@ class HttpServer:
 
     def __init__(self, listen: str, port: int, certificate: Certificate | None = None) -> None:
         self.certificate = certificate
+        self.expiry: Expiry | None = None  # of the certificate as loaded: its file may have been renewed since
         self._socket = bind_socket(listen, port, "--listen or --port (0: any free one)")
         self.port: int = self._socket.getsockname()[1]
         self._listen = listen
@@ -164,6 +153,11 @@ class HttpServer:
         if self.certificate and self._server and self._server.config.ssl:
             self.certificate.check()
             self.certificate.load_into(self._server.config.ssl)
+            self.expiry = self.certificate.expiry()
+
+    def warn_of_expiry(self) -> None:
+        if warning := self.expiry and self.expiry.warning(datetime.now(UTC)):
+            logger.warning("%s", warning)
 
     def start(self, app: FastAPI, settings: Settings = Settings()) -> None:
         """Start the server and wait until it accepts requests. Raises ``JetbridgeError``."""
@@ -176,6 +170,7 @@ class HttpServer:
         connections = Connections(
             reserve_descriptors(settings.max_connections), settings.client_timeout, KEEP_ALIVE_SECONDS
         )
+        self.expiry = self.certificate.expiry() if self.certificate else None
         config = uvicorn.Config(
             connections.application(app, forwarded=bool(settings.trusted_proxies)),
             http=connections.protocol(),

@@ -56,6 +56,7 @@ def start_http_api(
             glance=ImageClient(settings) if glance else None,
             device_limits=UnifiedLimits(settings) if settings.oslo_limit_endpoint_id else None,
             placement=getattr(process, "placement", None),  # a separate API process may have no Placement configured
+            certificate_expiry=lambda: server.expiry,
             flush_spans=process.tracing.flush,
         ),
         authenticator,
@@ -67,8 +68,8 @@ def start_http_api(
     if authenticator.password_file:
         process.ticker.add("password file", PASSWORD_FILE_SECONDS, authenticator.notice_edits)
     if server.certificate:
-        server.certificate.warn_of_expiry()
-        process.ticker.add("certificate", 24 * HOUR, server.certificate.warn_of_expiry)
+        server.warn_of_expiry()
+        process.ticker.add("certificate", 24 * HOUR, server.warn_of_expiry)
     operator_files.record(process.state.path, process.settings)
     write_clouds(
         process.state.clouds,

@@ -15,7 +15,7 @@ from jetbridge.identity.overrides import Account
 from jetbridge.identity.users import read_password_file
 from jetbridge.model.user import UserRecords
 from jetbridge.service.backup import MAIN_DATABASE, Entry, Manifest
-from jetbridge.service.operator_files import CONFIGURATION, USERS
+from jetbridge.service.operator_files import CONFIGURATION, NOTE, USERS
 
 UNKNOWN = "users may have the access that they had at the backup: repeat any later removal or change of a password"
 
@@ -94,5 +94,7 @@ def _brought_back(before: Accounts, in_backup: Accounts, after: Accounts) -> Ite
 
 
 def _command_to_add_admin(manifest: Manifest, state: Path) -> str:
-    files = [f"--config-file={state / entry.path}" for entry in manifest.files if entry.purpose == CONFIGURATION]
-    return shlex.join(["jetbridge", "user", "add", "NAME", "--role=admin", f"--state-dir={state}", *files])
+    """A state folder that no service has used does not know its configuration files."""
+    files = [] if (state / NOTE).exists() else [each.path for each in manifest.files if each.purpose == CONFIGURATION]
+    options = ["--role=admin", f"--state-dir={state}", *(f"--config-file={state / each}" for each in files)]
+    return shlex.join(["jetbridge", "user", "add", "NAME", *options])

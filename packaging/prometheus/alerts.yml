@@ -17,6 +17,11 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations: {summary: "{{ $value | humanize1024 }}B free for {{ $labels.use }} {{ $labels.host }}. Guests pause on a full disk. Run `jetbridge status`."}
+      - alert: JetbridgeCertificateExpiring
+        expr: min by (file) (jetbridge_certificate_expiry_timestamp_seconds) - time() < 30 * 86400
+        for: 1h
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.file }} expires in {{ $value | humanizeDuration }}. Run `jetbridge status`."}
       - alert: JetbridgeDeviceFaulty
         expr: max by (model) (jetbridge_devices{state="faulty"}) > 0
         for: 10m

@@ -12,6 +12,7 @@ from anyio.abc import SocketStream
 from fastapi import APIRouter, Path
 from fastapi.responses import StreamingResponse
 from starlette.concurrency import run_in_threadpool
+from starlette.types import Receive, Scope, Send
 
 from jetbridge.api.agents import call_agent
 from jetbridge.api.call import Call, ComputeCall
@@ -70,7 +71,7 @@ async def download(key: str, export_id: ExportId, call: ComputeCall) -> Streamin
     relay = await connect_relay(await run_in_threadpool(call_agent, call, server, "open_export", request))
     name = quote(f"{server.display_name}.tar", safe="")
     headers = {"Content-Length": str(size), "Content-Disposition": f"attachment; filename*=UTF-8''{name}"}
-    return StreamingResponse(_received(relay), media_type="application/x-tar", headers=headers)
+    return _Download(relay, headers)
 
 
 def _check_volumes(server: Server, *, wanted: bool) -> None:
@@ -84,11 +85,22 @@ def _check_volumes(server: Server, *, wanted: bool) -> None:
         )
 
 
+class _Download(StreamingResponse):
+    """Closes the relay as soon as the response ends, for any reason, because that frees the server."""
+
+    def __init__(self, relay: SocketStream, headers: dict[str, str]) -> None:
+        super().__init__(_received(relay), media_type="application/x-tar", headers=headers)
+        self._relay = relay
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        async with self._relay:
+            await super().__call__(scope, receive, send)
+
+
 async def _received(relay: SocketStream) -> AsyncIterator[bytes]:
-    async with relay:
-        with suppress(anyio.EndOfStream, anyio.BrokenResourceError):
-            while True:
-                yield await relay.receive(CHUNK)
+    with suppress(anyio.EndOfStream, anyio.BrokenResourceError):
+        while True:
+            yield await relay.receive(CHUNK)
 
 
 def _find(call: Call, key: str, export_id: int) -> tuple[Server, Operation]:

@@ -174,6 +174,7 @@ def _receive(call: Call, plan: ImportPlan, reader: archive.Reader) -> Server:
                 raise
             except Invalid as error:
                 raise Invalid(f"The file {member.name} of the export is damaged or unsafe: {error.message}") from None
+        call.check_login()  # storing the last disk may have taken long
         (server,), builds = server_create.create(call, plan.for_create(call), record)
     except Exception:
         _discard(call, store, image_ids)

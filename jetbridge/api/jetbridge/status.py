@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from fastapi import APIRouter
@@ -51,6 +51,7 @@ def status(services: ServicesOf, context: ContextOf) -> Any:
         **versions,
         "database": services.database.shown_url,
         "hosts": {"up": fleet.up, "down": fleet.hosts - fleet.up, "not_reported": fleet.hosts - fleet.reported},
+        "down_hosts": fleet.down_hosts,
         "placement": _placement(services, context, fleet.reported, fleet.hosts),
         "services": [
             {
@@ -67,6 +68,8 @@ def status(services: ServicesOf, context: ContextOf) -> Any:
         "paused_on_full_disk": fleet.paused_on_full_disk,
         "report_errors": fleet.report_errors,
         "probe_errors": fleet.probe_errors,
+        "helper_problems": fleet.helper_problems,
+        "certificate": _certificate(services),
         "devices": dict(sorted(fleet.devices.items())),
         "other_devices": other_devices,
         "devices_of_down_hosts": fleet.conditions.total() - fleet.devices.total(),
@@ -86,6 +89,13 @@ def _versions(same_version: int, others: Sequence[service_rows.Service]) -> dict
             {"binary": row.binary, "host": row.host, "version": row.version or "unknown"} for row in others
         ],
     }
+
+
+def _certificate(services: ApiServices) -> dict[str, str | None] | None:
+    """Return None if this API has no TLS."""
+    if (expiry := services.certificate_expiry()) is None:
+        return None
+    return {"expires_at": f"{expiry.time:%Y-%m-%dT%H:%M:%SZ}", "warning": expiry.warning(datetime.now(UTC))}
 
 
 def _filters(services: ApiServices, context: RequestContext) -> Any:

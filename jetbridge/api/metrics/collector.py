@@ -53,6 +53,9 @@ class Metrics:
         self._findings = Gauge("audit_findings", "Inconsistencies in the last audit.", ("host", "kind"), **common)
         self._unaudited = Gauge("audit_failed_hosts", "Running hosts that the last audit could not check.", **common)
         self._audited = Gauge("audit_timestamp_seconds", "When the last audit ended.", **common)
+        self._certificate = Gauge(
+            "certificate_expiry_timestamp_seconds", "When the API's certificate expires.", ("file",), **common
+        )
         self._queued = Gauge("queue_length", "Requests that wait for devices.", **common)
         self._oldest = Gauge("queue_oldest_seconds", "How long the oldest request has waited.", **common)
         self._waits = Histogram(
@@ -83,6 +86,9 @@ class Metrics:
             self._hosts.labels(state).set(sum(host.state == state for host in hosts))
         for vm_state in VmState:
             self._servers.labels(vm_state.value).set(by_state.get(vm_state, 0))
+        self._certificate.clear()
+        if expiry := self._services.certificate_expiry():
+            self._certificate.labels(expiry.file).set(expiry.time.timestamp())
         return generate_latest(self._registry)
 
     def _report_space(self, conn: Connection) -> None:

@@ -110,11 +110,13 @@ class AuthenticationMiddleware:
         state.update(
             principal=principal, context=context, authenticator=self.authenticator, bcrypt_threads=self._bcrypt_threads
         )
-        if scope["type"] != "http" or not (principal.login or principal.expires):
+        method = scope.get("method", "GET")
+        check = partial(self.authenticator.check_request, principal, method, scope["path"], request.headers)
+        state["check_login"] = check
+        if scope["type"] == "http" and (principal.login or principal.expires):
+            await Transfer(check, receive, send).run(self.app, scope)
+        else:
             await self.app(scope, receive, send)
-            return
-        check = partial(self.authenticator.check_request, principal, scope["method"], scope["path"], request.headers)
-        await Transfer(check, receive, send).run(self.app, scope)
 
     async def _principal(self, request: HTTPConnection) -> Principal:
         authenticator, headers = self.authenticator, request.headers

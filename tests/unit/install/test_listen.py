@@ -9,11 +9,11 @@ import yaml
 from jetbridge import certificates
 from jetbridge.cli.main import run
 from jetbridge.config.load import load_settings
+from jetbridge.diagnose.services import certificate_findings
 from jetbridge.install.addresses import resolve_addresses
 from jetbridge.install.plan import CLOUDS, CONFIG, STATE, TLS
 from jetbridge.install.remote_access import UNIT, with_api_options
 from jetbridge.service.addresses import ordered_addresses
-from jetbridge.service.http import Certificate
 from tests.servers.certificates import Certificates
 
 
@@ -91,15 +91,23 @@ def test_a_new_address_keeps_the_authority_that_clients_trust(root, init):
     assert "Restore it from a backup" in init("--listen", "127.0.0.3", "--yes", code=1)
 
 
-def test_a_certificate_that_expires_soon_is_reported_and_renewed(root, init, monkeypatch, caplog):
+def test_a_certificate_that_expires_within_a_month_is_reported_and_renewed(root, init, monkeypatch):
+    def reported():
+        return [each.cause for each in certificate_findings(load_settings([root / CONFIG]).settings)]
+
     with monkeypatch.context() as earlier:
-        earlier.setattr(certificates, "SERVER_LIFETIME", timedelta(days=3))
+        earlier.setattr(certificates, "SERVER_LIFETIME", timedelta(days=29))
         init("--listen", "127.0.0.2", "--yes")
-    served = Certificate(str(root / TLS / "server.pem"), None)
-    served.warn_of_expiry()
+    assert "server.pem is valid only until" in reported()[0]
     init("--listen", "127.0.0.2", "--yes")
-    served.warn_of_expiry()
-    assert (caplog.text.count("is valid only until"), tls_problem(root, "127.0.0.2")) == (1, None)
+    assert (reported(), tls_problem(root, "127.0.0.2")) == ([], None)
+
+
+def test_an_authority_that_expires_before_its_certificate_is_reported(root, init, monkeypatch):
+    monkeypatch.setattr(certificates, "AUTHORITY_LIFETIME", timedelta(days=3))
+    init("--listen", "127.0.0.2", "--yes")
+    (finding,) = certificate_findings(load_settings([root / CONFIG]).settings)
+    assert "ca.pem is valid only until" in finding.cause
 
 
 def test_the_operators_certificate_is_checked_copied_and_kept(root, init, tmp_path):

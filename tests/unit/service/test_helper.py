@@ -10,7 +10,7 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from jetbridge.errors import HypervisorError
-from jetbridge.service.helper.actions import Machine
+from jetbridge.service.helper.actions import ACTIONS, Machine
 from jetbridge.service.helper.server import serving
 from jetbridge.virt.helper import Helper
 from jetbridge.virt.libvirt.files import LocalHostFiles
@@ -46,6 +46,15 @@ def test_it_sets_a_vgpu_type_and_writes_no_other_file(tmp_path, helper, sysfs):
     for path, text in ((f"/sys/bus/pci/devices/{GPU}/remove", "1"), (type_file(vf), "text"), (type_file(".."), "1")):
         with pytest.raises(HypervisorError, match="not permitted"):
             agent.write_text(path, text)
+
+
+def test_a_helper_of_an_earlier_release_is_named_with_the_fix(helper, monkeypatch):
+    assert helper.problem() is None
+    for action in ("version", "read_tpm"):
+        monkeypatch.delitem(ACTIONS, action)
+    with pytest.raises(HypervisorError, match=r"an earlier version .* Run `systemctl restart jetbridge-helper`$"):
+        helper.call("read_tpm", folder="guest")
+    assert "does not respond" in Helper(f"{helper.path}.gone").problem()
 
 
 def test_it_cleans_only_offered_devices(tmp_path, helper):
