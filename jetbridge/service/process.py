@@ -22,7 +22,7 @@ from jetbridge.accelerator.session import NEEDS_ENDPOINT
 from jetbridge.compute.reporting.report_queue import MAX_CONCURRENT_REPORTS
 from jetbridge.config.fleet import Fleet
 from jetbridge.config.settings import Settings
-from jetbridge.db import commits, operations, queue, services, spans, used_devices, verdicts
+from jetbridge.db import commits, operations, queue, services, spans, verdicts
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -55,6 +55,7 @@ from jetbridge.service.statedir import StateDir, writing
 from jetbridge.service.ticker import Ticker, shut_down_within
 from jetbridge.sessions import is_configured
 from jetbridge.steps.observer import Observer, no_observer
+from jetbridge.steps.restores import record_restore
 
 logger = logging.getLogger(__name__)
 
@@ -197,7 +198,7 @@ class Process:
         self._undo.callback(self.database.close)
         prepare(self.database)
         if self.state.restored.exists():
-            self.database.write(used_devices.record_restore)
+            self.database.write(record_restore)
             self.state.restored.unlink(missing_ok=True)
         self.state.record_database(url, self.database.shown_url, self.settings.origins.get(("database", "connection")))
         self.images = ImageDirectory(
