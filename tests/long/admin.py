@@ -58,9 +58,13 @@ class Admin:
 
     def back_up(self, with_images):
         self.archive.unlink(missing_ok=True)
-        write_backup(
-            self.archive, self.cloud.state, {}, self.cloud.state / "images" if with_images else None, lambda _: None, 90
-        )
+        images = self.cloud.state / "images" if with_images else None
+        for text in write_backup(self.archive, self.cloud.state, {}, images, lambda _: None, None).unfinished:
+            self.counts[f"backed up {text.split()[0]}"] += 1
+
+    def cancel_waiting(self):
+        for (server,) in self.cloud.sql("SELECT instance_uuid FROM builds WHERE state = 'waiting' AND step = 'wait'"):
+            self._request("DELETE", f"/jetbridge/v1/queue/{server}", 404, 409)
 
     def restore(self):
         """Restore the last backup. The service must be stopped."""

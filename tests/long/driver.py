@@ -18,6 +18,7 @@ from tests.long.operations import (
     DISCOVERY_FAULTS,
     FLAVORS,
     HOSTS,
+    QUEUED,
     RELEASING,
     TEMPORARY_FAULTS,
     Act,
@@ -37,13 +38,14 @@ from tests.long.operations import (
 )
 from tests.long.volumes import VolumeUser
 from tests.system.child import KillableCloud
-from tests.system.invariants import ACTIVE_DOMAIN_STATES, Journals, check_always, check_at_rest
+from tests.system.invariants import ACTIVE_DOMAIN_STATES, Journals, check_always, check_at_rest, tables_of
 from tests.system.markers import Markers
 from tests.system.moves import Guest, force_down
 from tests.system.volumes import check_exclusive
 
 SHORT_INTERVALS = replace(Settings(), service_down_time=10, report_interval=1, update_resources_interval=2)
 REST_SECONDS = 90.0
+WAITING = "SELECT id FROM builds WHERE state = 'waiting' AND step = 'wait'"
 
 
 class Driver:
@@ -67,6 +69,8 @@ class Driver:
             if name in RELEASING:
                 keys["jetbridge:release_on_stop"] = "true"
             self._flavors[name] = self.cloud.flavor(name, keys)
+        keys = {"pci_passthrough:alias": "PF:1", "jetbridge:wait": "1d", "jetbridge:release_on_stop": "true"}
+        self._flavors[QUEUED] = self.cloud.flavor(QUEUED, keys)
 
     def close(self) -> None:
         if self.cloud.process is not None:
@@ -81,6 +85,7 @@ class Driver:
             self._restart_killed()  # a kill point was reached; this raises if the process is still running
         self._journals.check()
         check_always(self.cloud)
+        self._check_single_guests()
         self.counts["markers read"], self.counts["cleaned"] = self._markers.found, self._journals.cleaned
 
     def _do(self, operation: Operation) -> None:
@@ -127,7 +132,7 @@ class Driver:
                 if images := self._admin.images():
                     getattr(self._admin, what)(images[number % len(images)]["id"])
             case Backup(with_images):
-                self._settle()
+                self.counts["waiting at backups"] += len(self.cloud.sql(WAITING))
                 self._admin.back_up(with_images)
             case Restore() if self._admin.archive.exists():  # a kill may have prevented the backup
                 self._restore()
@@ -183,15 +188,30 @@ class Driver:
                 name: "whole" if kind in TEMPORARY_FAULTS else kind for name, kind in self.hardware.items()
             }
             self._reload()
-        self._eventually(lambda: check_at_rest(self.cloud))
+        self._eventually(self._check_at_rest)
         self._admin.repair_cleaners()
         self._recover_disks()
         self._markers.write()
         self._eventually(self._volumes.check_attachments)
-        self._eventually(lambda: check_at_rest(self.cloud))  # the last release may have started to delete a volume
+        self._eventually(self._check_at_rest)  # the last release may have started to delete a volume
         self._volumes.renew_markers()
         for row in self.cloud.client.get("/servers/detail").json()["servers"]:
             self.counts[row["status"]] += 1
+
+    def _check_at_rest(self) -> None:
+        """A request may wait for ever, so cancel those that are left when everything else has ended."""
+        self.cloud.until(lambda: not tables_of(self.cloud).builds, "all operations have ended")
+        self._admin.cancel_waiting()
+        check_at_rest(self.cloud)
+
+    def _running(self) -> list[tuple[str, str]]:
+        domains = ((host, each) for host in HOSTS for each in self.cloud.domains(host).values())
+        return sorted((each["uuid"], host) for host, each in domains if each["state"] in ACTIVE_DOMAIN_STATES)
+
+    def _check_single_guests(self) -> None:
+        """The hosts are read one after another, so a guest that moves can appear twice in one reading."""
+        lasting = set(self._running()).intersection(self._running())
+        assert len(lasting) == len(dict(lasting)), f"a server runs twice: {sorted(lasting)}"
 
     def _recover_disks(self) -> None:
         """Recover each displaced disk to its server, without devices if too few are free. Discard the other disks."""
@@ -219,9 +239,15 @@ class Driver:
     def _restore(self) -> None:
         self._settle()
         self._stop()
+        running = self._running()
         self._admin.restore()
         self._markers.displaced()
         self.cloud.start()
+        self._eventually(self._idle)
+        for host in HOSTS:
+            self.cloud.update_resources(host)
+        assert self._running() == running, "the restore started or stopped a guest"
+        self.counts["restored"] += 1
         for image in self._admin.images():
             self._admin.delete(image["id"])
         for (server,) in self.cloud.sql("SELECT uuid FROM instances WHERE deleted = 0"):
@@ -249,19 +275,13 @@ class Driver:
         self.cloud.wait_killed()
         self.counts["died"] += 1
         self._journals.killed()
-        running = [
-            each["uuid"]
-            for host in HOSTS
-            for each in self.cloud.domains(host).values()
-            if each["state"] in ACTIVE_DOMAIN_STATES
-        ]
-        assert len(running) == len(set(running)), "a server runs twice"
+        self._check_single_guests()
         check_exclusive(self.cloud)
         self.cloud.execute_sql("UPDATE services SET forced_down = false")
         check_always(self.cloud)
         self.cloud.start()
         if not any(hardware in DISCOVERY_FAULTS for hardware in self.hardware.values()):
-            self._eventually(lambda: check_at_rest(self.cloud))
+            self._eventually(self._check_at_rest)
 
     def _eventually(self, check: Callable[[], None]) -> None:
         """Retry ``check`` until it passes, checking the invariants between attempts. On timeout, raise its error."""

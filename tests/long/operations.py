@@ -21,6 +21,8 @@ HOSTS = ("h1", "h2", "h3")
 FLAVORS = {"one": "GPU:1", "two": "GPU:2", "vf": "VF:1", "pf": "PF:1", "mixed": "GPU:1,VF:1", "none": ""}
 RELEASING = ("one", "mixed")
 """The flavors with ``jetbridge:release_on_stop``."""
+QUEUED = "queued"
+"""A flavor that waits for a whole network card, of which each host has one, and releases it on stop."""
 POWER = ("os-stop", "os-stop", "os-start", "os-start", "reboot", "jetbridge:release", "jetbridge:startWithoutGpus")
 ALIASES = [
     {"name": "GPU", "vendor_id": "10de", "product_id": "1eb8", "device_type": "type-PCI"},
@@ -109,7 +111,7 @@ class Restart:
 
 @dataclass(frozen=True)
 class Settle:
-    """End the temporary faults and wait until no operation is in progress."""
+    """End the temporary faults, cancel the requests in the queue, and wait until no operation is in progress."""
 
 
 @dataclass(frozen=True)
@@ -122,6 +124,8 @@ class Image:
 
 @dataclass(frozen=True)
 class Backup:
+    """Back up without waiting for the operations that run or wait."""
+
     with_images: bool
 
 
@@ -155,13 +159,17 @@ Operation = UseVolume | Boot | Act | Change | Kill | Restart | Settle | Image | 
 
 
 def operations(seed: int, count: int) -> Iterator[Operation]:
-    """Yield ``count`` operations and a final ``Settle``. The middle one is a ``Kill``, so that short runs have one."""
+    """Yield ``count`` operations and a final ``Settle``. The middle one is a ``Kill``, so that short runs have one.
+
+    They also have a backup and its restore. A backup comes with further requests, which keep the cloud busy.
+    """
     rng = random.Random(seed)
     existing: list[str] = []
     follow_ups: list[Act] = []
     backed_up = False
+    fixed = {count * 5 // 8: "backup", count * 7 // 8: "restore", count // 2: "kill"}
     for number in range(count):
-        match "kill" if number == count // 2 else _kind(rng, len(existing), backed_up):
+        match fixed.get(number) or _kind(rng, len(existing), backed_up):
             case "boot":
                 name = f"s{number:05}"
                 existing.append(name)
@@ -194,7 +202,7 @@ def operations(seed: int, count: int) -> Iterator[Operation]:
                 yield Image(rng.choice(("upload", "edit", "delete", "delete", "delete")), rng.randrange(1000))
             case "backup":
                 backed_up = True
-                yield Backup(rng.random() < 0.5)
+                yield from _busy_backup(rng, number, existing)
             case "restore":
                 backed_up = False
                 yield Restore()
@@ -203,6 +211,18 @@ def operations(seed: int, count: int) -> Iterator[Operation]:
             case "cleaner":
                 yield BreakCleaner(rng.choice(HOSTS))
     yield Settle()
+
+
+def _busy_backup(rng: random.Random, number: int, existing: list[str]) -> Iterator[Operation]:
+    """Back up while requests wait and others run. Then free cards, so that the waiting servers get guests."""
+    queued = [f"s{number:05}-{index}" for index in range(len(HOSTS) + 2)]
+    yield Settle()
+    yield from (Boot(name, QUEUED) for name in queued)
+    for name in rng.sample(existing, min(len(existing), 4)):
+        yield Act(name, rng.choice((*MOVES, "os-start", "os-stop", "unshelve")), rng.choice(sorted(FLAVORS)))
+    yield Backup(rng.random() < 0.5)
+    yield from (Act(name, "delete") for name in queued[: len(HOSTS)])
+    existing.extend(queued[len(HOSTS) :])
 
 
 def turns(seed: int, count: int) -> Iterator[Operation]:

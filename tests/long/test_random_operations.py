@@ -26,6 +26,8 @@ def test_the_invariants_hold_after_every_random_operation(request: pytest.Fixtur
     assert counts["ACTIVE"], counts
     assert counts["ERROR"], counts
     assert counts["died"], counts
+    assert counts["waiting at backups"], counts
+    assert counts["restored"], counts
     assert counts["volume markers read"], counts
 
 

@@ -30,6 +30,8 @@ def test_the_invariants_hold_after_every_random_operation(request: pytest.Fixtur
     counts = run(tmp_path, list(operations(seed, count)), f"pytest tests/long --seed {seed} --operations {count}")
     assert counts["ACTIVE"], counts
     assert counts["died"], counts
+    assert counts["backed up build"], counts
+    assert counts["restored"], counts
 
 
 def test_every_input_gives_a_clear_error_or_a_correct_result(request: pytest.FixtureRequest) -> None:
