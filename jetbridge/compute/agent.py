@@ -307,13 +307,14 @@ class ComputeAgent:
     def _on_event(self, event: HypervisorEvent) -> None:
         if self._retired:
             return
-        if event.kind == "domain-stopped":
+        if event.kind in ("domain-stopped", "domain-changed"):  # a pause or resume is recorded like a stop
             with self._event_lock:
                 if event.name in self._stop_waits.ignored:
                     return
                 if len(self._waiting_events) < MAX_WAITING_EVENTS:
                     self._unrecorded_stops.add(event.name)
-            self._stop_waits.stopped(event.name)
+            if event.kind == "domain-stopped":
+                self._stop_waits.stopped(event.name)
             self._queue_event(("stop", event.name), partial(self._handle_domain_stop, event.name))
         elif event.kind == "domain-io-error":
             # Resuming at once would spin if the guest's disk is on another file system than the one measured.

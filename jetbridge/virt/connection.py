@@ -45,7 +45,8 @@ class DomainInfo:
 
 @dataclass(frozen=True)
 class HypervisorEvent:
-    """``kind``: domain-started, domain-stopped, domain-io-error, device-added, device-removed or network-changed.
+    """``kind``: domain-started, domain-stopped, domain-io-error, device-added, device-removed or network-changed,
+    or domain-changed when a guest pauses, sleeps or continues.
 
     ``name`` is the object's.
     """
@@ -131,13 +132,14 @@ class HypervisorConnection(Protocol):
         """Ask the guest to power off, without waiting for it."""
 
     def destroy_domain(self, name: str) -> None:
-        """Force the domain off. It is not an error if it is not running."""
+        """Force the domain off, and discard a state that libvirt has saved. It is not an error if it is not running."""
 
     def reboot_domain(self, name: str) -> None: ...
 
     def pause_domain(self, name: str) -> None: ...
 
-    def resume_domain(self, name: str) -> None: ...
+    def resume_domain(self, name: str) -> None:
+        """Continue a paused guest, or wake a sleeping one."""
 
     def undefine_domain(self, name: str, *, nvram: bool = False, keep_nvram: bool = False) -> None:
         """Also delete the domain's TPM state. A UEFI guest needs one of the flags. A missing domain is no error."""
@@ -165,7 +167,7 @@ class HypervisorConnection(Protocol):
         """
 
     def resize_volume(self, domain: str, volume_id: str, size_bytes: int) -> None:
-        """Give a running guest's volume a new size. QEMU enlarges the volume if it is still smaller."""
+        """Give a running guest's volume a new size. QEMU enlarges the volume if it is still smaller. It never shrinks."""
 
     # --- mediated devices ---
     def create_mdev(self, xml: str) -> str:
