@@ -80,6 +80,7 @@ class Conductor:
             "reserve-volumes": volumes.reserve,
             "create-volumes": volumes.create,
             "connect-volumes": volumes.connect,
+            "renew-volumes": volumes.renew,
             "release-volume": volumes.release,
             "free-volumes": volumes.reconcile,
             "settle-volumes": volumes.reconcile,

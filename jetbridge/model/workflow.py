@@ -17,6 +17,7 @@ from typing import Any, Literal
 
 from jetbridge.model import states
 from jetbridge.model.server import Server, TaskState
+from jetbridge.model.volume import RBD
 
 Allocation = Mapping[str, Mapping[str, int]]
 """Amounts by resource provider and resource class."""
@@ -162,6 +163,7 @@ HALT = "halt"  # stop the guest on the target host, to roll back or revert
 WAIT = "wait"
 CONNECT = "connect-volumes"
 SETTLE = "settle-volumes"  # delete the volume attachments that the server no longer needs
+RENEW = "renew-volumes"
 EXTEND_VOLUME = "extend-volume"
 DELETE_EVENT = "compute_terminate_instance"
 STOP_AND_RELEASE = "stop-and-release"
@@ -180,6 +182,15 @@ def _creates_volumes(server: Server, details: Details) -> bool:
 
 def _has_existing_volumes(server: Server, details: Details) -> bool:
     return any(each.volume_id for each in server.volumes)
+
+
+def _has_ceph_volumes(server: Server, details: Details) -> bool:
+    connections = (each.connection_on(server.compute_node_id) for each in server.attached_volumes)
+    return any(each is not None and each.kind == RBD for each in connections)
+
+
+def _renew_volumes_step(then: str) -> WorkflowStep:
+    return _step(_CONDUCTOR, then, on_error=then, when=_has_ceph_volumes)
 
 
 def _settle_volumes_step(then: str | None = None) -> WorkflowStep:
@@ -249,7 +260,8 @@ _STOP_AND_RELEASE = {
 _CLAIM_AND_START = {
     "schedule": _step(_CONDUCTOR, "claim-again", on_error=UPDATE_ALLOCATION),
     WAIT: _step(Site.QUEUE, "schedule", on_error=UPDATE_ALLOCATION),
-    "claim-again": _step(_SOURCE, "spawn", on_error="schedule", if_down=UPDATE_ALLOCATION),
+    "claim-again": _step(_SOURCE, RENEW, on_error="schedule", if_down=UPDATE_ALLOCATION),
+    RENEW: _renew_volumes_step("spawn"),
     "spawn": _step(_SOURCE, UPDATE_ALLOCATION, on_error="give-back", if_down=UPDATE_ALLOCATION),
     **_RELEASE_RESOURCES,
 }
@@ -355,8 +367,9 @@ _RECOVER = {
 }
 
 
-def _power(transition: states.Transition, step: str) -> Workflow:
-    steps = {step: _step(_SOURCE, on_error=END, if_down=END)}
+def _power(transition: states.Transition, step: str, *, renews_volumes: bool = False) -> Workflow:
+    steps = {RENEW: _renew_volumes_step(step)} if renews_volumes else {}
+    steps[step] = _step(_SOURCE, on_error=END, if_down=END)
     return Workflow(transition, steps, END, f"compute_{transition.name}_instance", lambda *_: states.TASK_ENDED)
 
 
@@ -386,7 +399,7 @@ POWER: Mapping[str, Workflow] = {
     "start": _power(states.START, "power-on"),
     "stop": _power(states.STOP, "power-off"),
     "reboot": _power(states.SOFT_REBOOT, "reboot"),
-    "hard-reboot": _power(states.HARD_REBOOT, "power-cycle"),
+    "hard-reboot": _power(states.HARD_REBOOT, "power-cycle", renews_volumes=True),
     "pause": _power(states.PAUSE, "pause"),
     "unpause": _power(states.UNPAUSE, "unpause"),
 }

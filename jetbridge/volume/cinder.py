@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import datetime
@@ -9,7 +10,7 @@ from typing import Any
 from urllib.parse import quote
 
 from jetbridge.config.settings import Settings
-from jetbridge.errors import Conflict, Invalid, JetbridgeError, NotFound, NotSupported, ServiceUnavailable
+from jetbridge.errors import Conflict, Invalid, NotFound, NotSupported, ServiceUnavailable
 from jetbridge.model.context import RequestContext
 from jetbridge.model.volume import (
     IO_LIMITS,
@@ -28,7 +29,8 @@ from jetbridge.volume.cinder_client import CinderClient
 KEY = "jetbridge:key"
 """The metadata item by which a volume is found when the response to its creation was lost."""
 
-_CEPH_PROTOCOLS = frozenset(("ceph", RBD))
+_TYPES_BY_CONNECTOR_FIELD = {"initiator": "iscsi", "wwpns": "fibre_channel", "nqn": "nvmeof"}
+"""These back ends fail before they name their type, because our connector lacks the field. Their error names it."""
 
 
 class CinderVolumes:
@@ -119,21 +121,10 @@ class CinderVolumes:
                     "attachment"
                 ]
             except (Invalid, ServiceUnavailable) as error:
-                # Other back ends fail before they name their type, because our connector has no initiator or WWPN.
-                protocols = () if renew else self._protocols(found["volume_id"])
-                if protocols and _CEPH_PROTOCOLS.isdisjoint(protocols):
-                    raise _unsupported(found["volume_id"], protocols[0]) from error
+                if missing := re.search(rf"\b({'|'.join(_TYPES_BY_CONNECTOR_FIELD)})\b", error.message):
+                    raise _unsupported(found["volume_id"], _TYPES_BY_CONNECTOR_FIELD[missing[1]]) from error
                 raise
         return connection_of(found["volume_id"], found["connection_info"])
-
-    def _protocols(self, volume_id: str) -> Sequence[str]:
-        """Return the storage protocols of the volume's back end, or none if Cinder does not tell."""
-        with suppress(JetbridgeError):
-            name = self._client.request(None, "GET", _path("volumes", volume_id))["volume"].get("os-vol-host-attr:host")
-            for pool in self._client.request(None, "GET", "/scheduler-stats/get_pools?detail=true")["pools"]:
-                if pool["name"] == name and (found := pool["capabilities"].get("storage_protocol")):
-                    return [each.lower() for each in ([found] if isinstance(found, str) else found)]
-        return ()
 
     def complete(self, context: RequestContext | None, attachment_id: str) -> None:
         self._client.request(None, "POST", f"{_path('attachments', attachment_id)}/action", json={"os-complete": None})

@@ -153,7 +153,7 @@ def test_a_killed_power_action_completes_after_a_restart(cloud: KillableCloud, k
     if before:
         cloud.act(server_id, before, None)
         cloud.wait(server_id, "SHUTOFF", "PAUSED")
-    cloud.arm(KillPoint(next(iter(POWER[kind].steps)), moment))
+    cloud.arm(KillPoint(list(POWER[kind].steps)[-1], moment))
     with suppress(httpx.TransportError):
         cloud.act(server_id, action, argument)
     cloud.wait_killed()

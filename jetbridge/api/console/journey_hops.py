@@ -79,6 +79,7 @@ WORKFLOW_STEPS = {
     "reserve-volumes": ("Reserve the volumes", "No other server can take them while this one waits for a host."),
     "create-volumes": ("Create the volumes", "They are created for the host that the server has claimed."),
     "connect-volumes": ("Connect the volumes", "The volume service records the attachment, and says how the host reaches the data."),
+    "renew-volumes": ("Renew the volumes' connections", "Ceph's monitors or the volumes' limits may have changed."),
     "plug-volume": ("Attach the volume on the host", "The compute agent adds the volume to the guest as a disk."),
     "unplug-volume": ("Detach the volume on the host", "The volume stays attached unless libvirt confirms that QEMU has closed it."),
     "release-volume": ("Free the volume", "A shelved server has no guest to remove it from."),
