@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
@@ -165,6 +165,11 @@ def listing(conn: Connection, compute_node_ids: Collection[int] | None = None) -
                 hardware[row.numa_topology] = host_topology_from_text(row.numa_topology)
             found.append(_node(row, hardware[row.numa_topology]))
     return found
+
+
+def identities(conn: Connection) -> Sequence[Row[Any]]:
+    """Return each host's ``id``, ``uuid`` and ``hypervisor_hostname``, ordered by id, to choose a page cheaply."""
+    return conn.execute(sa.select(_t.id, _t.uuid, _t.hypervisor_hostname).where(_t.deleted == 0).order_by(_t.id)).all()
 
 
 def traits_of(node: ComputeNode) -> frozenset[str]:

@@ -76,7 +76,7 @@ def _list(listing: HypervisorListing, request: Request, call: Call, path: str, v
     refuse_unknown(call, request.query_params, parameters)
     page = page_of(listing, {})
     with call.services.database.read() as conn:
-        nodes = compute_nodes.listing(conn)
+        nodes: Sequence[Any] = compute_nodes.identities(conn)
         if "hypervisor_hostname_pattern" in parameters and listing.hypervisor_hostname_pattern is not None:
             nodes = _matching(nodes, listing.hypervisor_hostname_pattern)
         more = False
@@ -85,7 +85,7 @@ def _list(listing: HypervisorListing, request: Request, call: Call, path: str, v
         else:
             items = nodes
         with_servers = "with_servers" in parameters and listing.with_servers
-        hosts = _hosts(call, conn, items, with_servers=with_servers)
+        hosts = _hosts(call, conn, compute_nodes.listing(conn, {each.id for each in items}), with_servers=with_servers)
     content: dict[str, Any] = {"hypervisors": [view(call, host) for host in hosts]}
     if more:
         content["hypervisors_links"] = next_link(request, call, path, _key(call, items[-1]))
