@@ -78,6 +78,13 @@ class TooManyLogins(JetbridgeError):
     http_status = 429
 
 
+class ProjectShareUsed(JetbridgeError):
+    """The rest of a capacity that all projects share is kept for the others."""
+
+    template = "The project already has {count} {objects}, which is its share now. Retry when one has ended."
+    http_status = 429
+
+
 class Conflict(JetbridgeError):
     template = "Conflict: {reason}"
     http_status = 409

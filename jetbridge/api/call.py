@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import AsyncIterator, Callable
+from contextlib import nullcontext
 from dataclasses import dataclass, replace
 from typing import Annotated, Any
 
@@ -10,6 +11,7 @@ from fastapi import Depends, Request
 
 from jetbridge.api import microversions, policy
 from jetbridge.api.microversions import Version
+from jetbridge.api.project_shares import SharedCapacity
 from jetbridge.api.services import ApiServices
 from jetbridge.errors import Invalid
 from jetbridge.identity.authenticator import Authenticator
@@ -87,6 +89,23 @@ async def compute_call(request: Request) -> Call:
 ComputeCall = Annotated[Call, Depends(compute_call)]
 ContextOf = Annotated[RequestContext, Depends(context_of)]
 ServicesOf = Annotated[ApiServices, Depends(services_of)]
+
+
+def takes_place_in(capacity: Callable[[ApiServices], SharedCapacity]) -> Any:
+    """Return a route dependency that counts the request for its project until the response has been sent.
+
+    Admins and services are exempt: one service user downloads the images of all hosts.
+    """
+
+    async def hold(context: ContextOf, services: ServicesOf) -> AsyncIterator[None]:
+        is_exempt = context.is_admin or "service" in context.roles
+        with nullcontext() if is_exempt else capacity(services).held(context.project):
+            yield
+
+    return Depends(hold)
+
+
+STREAM = takes_place_in(lambda services: services.streams)
 
 
 def at_version(route: str) -> Any:

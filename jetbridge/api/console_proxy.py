@@ -8,7 +8,7 @@ from __future__ import annotations
 import logging
 import socket
 import struct
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import AsyncExitStack, contextmanager, suppress
 from dataclasses import replace
@@ -58,8 +58,8 @@ NOVNC = f"{PREFIX}novnc"
 NOVNC_PAGE = "vnc_lite.html"
 CONNECT_SECONDS = 10
 CHUNK = 256 * 1024
-OPENING_TUNNELS = 4
-"""How many tunnels wait for their agents at once. A burst must not take the threads of other requests."""
+OPENING_SESSIONS = 4
+"""How many of a project's consoles and tunnels wait for their agents at once. A burst must not hold up others."""
 RECHECK_SECONDS = 2.0
 """How often an open session checks that its user still has access."""
 
@@ -120,7 +120,7 @@ class ConsoleProxy:
         self.app = app
         self._services = services
         self._sessions = OpenSessions(services.settings)
-        self._opening = anyio.CapacityLimiter(OPENING_TUNNELS)
+        self._opening: dict[str, anyio.CapacityLimiter] = defaultdict(partial(anyio.CapacityLimiter, OPENING_SESSIONS))
         # Distributions replace noVNC's bundled libraries with links to their own packages.
         self._files = StaticFiles(directory=services.settings.novnc_dir, check_dir=False, follow_symlink=True)
         self._routes = Router([WebSocketRoute(SOCKET, self._session), Mount(NOVNC, self._file)], redirect_slashes=False)
@@ -146,8 +146,9 @@ class ConsoleProxy:
                 check = partial(authorize, client.state.authenticator, ticket, server)
                 await anyio.to_thread.run_sync(check)
                 stack.enter_context(self._sessions.counted(ticket))
+                stack.enter_context(self._services.streams.held(server.project_id))
                 tunnel = ticket.kind is ConsoleKind.TUNNEL
-                limiter = self._opening if tunnel else None
+                limiter = self._opening[server.project_id]
                 relay = await anyio.to_thread.run_sync(self._open, ticket, server, limiter=limiter)
                 guest = await stack.enter_async_context(await connect_relay(relay))
                 if tunnel:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 import anyio
 
 from jetbridge import limits
+from jetbridge.api.project_shares import SharedCapacity
 from jetbridge.config.settings import Settings
 from jetbridge.image.catalog import EmbeddedCatalog, GlanceCatalog, ImageCatalog
 from jetbridge.image.client import ImageClient
@@ -73,6 +74,16 @@ class ApiServices:
     def import_threads(self) -> anyio.CapacityLimiter:
         """Uploads must not take the threads of other requests."""
         return anyio.CapacityLimiter(limits.IMPORTS.maximum)
+
+    @cached_property
+    def imports(self) -> SharedCapacity:
+        return SharedCapacity("running imports", limits.IMPORTS.maximum)
+
+    @cached_property
+    def streams(self) -> SharedCapacity:
+        """Half of the connections stay for short requests."""
+        total = max(self.settings.max_connections // 2, limits.IMPORTS.maximum)
+        return SharedCapacity("open transfers, consoles and tunnels", total)
 
     @property
     def quotas(self) -> Quotas:

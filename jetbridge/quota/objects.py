@@ -28,6 +28,10 @@ class ObjectLimit:
             quotas.lock(conn, owner)
         else:
             locks.acquire(conn, f"{self.option} {owner}")
+        return self.require_room(conn, settings, owner, added)
+
+    def require_room(self, conn: Connection, settings: Settings, owner: str, added: int) -> int:
+        """Like ``admit``, but without its lock, for a check in advance."""
         remaining = self._maximum(settings) - object_counts.count(conn, self.option, owner)
         if remaining < added:
             raise self._refusal(settings)

@@ -32,6 +32,22 @@ def choose(conn: Connection, size_gb: int, service_down_time: int, *, blank: boo
     return None if blank else best
 
 
+def require_one_with_room(conn: Connection, volumes_gb: int, own_disks_gb: int) -> None:
+    """Raise ``Conflict`` unless an enabled host has room for a server's new volumes beside its own disks."""
+    enabled = {host for host, agent in services.computes(conn).items() if not (agent.disabled or agent.forced_down)}
+    capacities = volume_space.capacities(conn, [node for node in compute_nodes.listing(conn) if node.host in enabled])
+    free = [
+        each.free_gb - (own_disks_gb if each.folder.separate_gb is None else 0)
+        for each in capacities.values()
+        if each.folder.problem is None
+    ]
+    if volumes_gb > (most := max([0, *free])):
+        raise Conflict(
+            f"The server's volumes need {volumes_gb} GiB on one host, but no host has more than {most} GiB left for"
+            " them. Delete unused volumes, snapshots or servers, or ask an admin for more space."
+        )
+
+
 @contextmanager
 def admitting(conn: Connection, host: str | None, size_gb: int) -> Iterator[None]:
     """Check that ``size_gb`` more fits on the host, run the block, and update the host's reserved disk space.

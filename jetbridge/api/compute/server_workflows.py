@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
 from typing import Any
 
@@ -53,14 +54,25 @@ def start(call: Call, loaded: Server, kind: str, spec: RequestSpec | None = None
     return Response(status_code=202)
 
 
-def begin(call: Call, loaded: Server, kind: str, spec: RequestSpec | None = None, **details: Any) -> Operation:
-    """Queue the workflow. Refuse if the server has changed since ``loaded``, from which ``spec`` was derived."""
+def begin(
+    call: Call,
+    loaded: Server,
+    kind: str,
+    spec: RequestSpec | None = None,
+    check: Callable[[Connection], None] = lambda conn: None,
+    **details: Any,
+) -> Operation:
+    """Queue the workflow. Refuse if the server has changed since ``loaded``, from which ``spec`` was derived.
+
+    ``check`` runs in the same transaction, and may refuse too.
+    """
 
     def write(conn: Connection) -> Operation:
         server = find(call, loaded.uuid, conn)
         _check(call, conn, server, kind)
         if _spec_inputs(server) != _spec_inputs(loaded):
             raise Conflict(f"Instance {server.uuid} was changed by another request. Retry.")
+        check(conn)
         admitted = request_specs.to_json(_admit(call, conn, server, kind, spec)) if spec else {}
         return workflows.begin(conn, call.context, server, kind, spec=admitted, **details)
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator
 from contextlib import suppress
+from functools import partial
 from typing import Annotated, Any
 from urllib.parse import quote
 
@@ -15,7 +16,7 @@ from starlette.concurrency import run_in_threadpool
 from starlette.types import Receive, Scope, Send
 
 from jetbridge.api.agents import call_agent
-from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.call import STREAM, Call, ComputeCall
 from jetbridge.api.compute.server_workflows import begin, load_for_workflow
 from jetbridge.api.console_proxy import connect_relay
 from jetbridge.api.fields import Body
@@ -23,8 +24,10 @@ from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
 from jetbridge.archive import CHUNK
-from jetbridge.db import operations
-from jetbridge.errors import Conflict, NotFound
+from jetbridge.db import operations, quotas, servers
+from jetbridge.db.connection import Connection
+from jetbridge.db.server_filter import ServerFilter
+from jetbridge.errors import Conflict, NotFound, ProjectShareUsed
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server, VmState
@@ -54,7 +57,10 @@ def create(key: str, body: NewExport, call: ComputeCall) -> Any:
     _check_volumes(server, wanted=body.volumes)
     volumes = (call.services.volumes.get(call.context, str(each.volume_id)) for each in server.attached_volumes)
     attached = {each.id: {"name": each.name, "size_gb": each.size_gb} for each in volumes}
-    return _view(call, server, begin(call, server, "export", export={"volumes": body.volumes, "attached": attached}))
+    export = {"volumes": body.volumes, "attached": attached}
+    return _view(
+        call, server, begin(call, server, "export", check=partial(_require_share, call, server), export=export)
+    )
 
 
 @router.get("/{export_id}")
@@ -62,7 +68,7 @@ def show(key: str, export_id: ExportId, call: ComputeCall) -> Any:
     return _view(call, *_find(call, key, export_id))
 
 
-@router.get("/{export_id}/file")
+@router.get("/{export_id}/file", dependencies=[STREAM])
 async def download(key: str, export_id: ExportId, call: ComputeCall) -> StreamingResponse:
     server, operation = await run_in_threadpool(_find, call, key, export_id)
     if (size := operation.details["export"].get("size")) is None or operation.reason:
@@ -72,6 +78,16 @@ async def download(key: str, export_id: ExportId, call: ComputeCall) -> Streamin
     name = quote(f"{server.display_name}.tar", safe="")
     headers = {"Content-Length": str(size), "Content-Disposition": f"attachment; filename*=UTF-8''{name}"}
     return _Download(relay, headers)
+
+
+def _require_share(call: Call, server: Server, conn: Connection) -> None:
+    """Leave other projects half of the workers. A stopped server's export holds one for as long as its client takes."""
+    if server.vm_state is VmState.STOPPED and not call.context.is_admin:
+        quotas.lock(conn, server.project_id)
+        exporting = frozenset(each.instance_uuid for each in operations.unfinished(conn) if each.kind == "export")
+        wanted = ServerFilter(project_id=server.project_id, uuids=exporting, vm_states=frozenset({VmState.STOPPED}))
+        if (count := len(servers.find_uuids(conn, wanted))) >= call.services.settings.workers // 2:
+            raise ProjectShareUsed(count=count, objects="running exports of stopped servers")
 
 
 def _check_volumes(server: Server, *, wanted: bool) -> None:

@@ -21,7 +21,7 @@ from starlette.requests import ClientDisconnect
 
 from jetbridge import archive, limits
 from jetbridge.api.agents import send_operations
-from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.call import Call, ComputeCall, takes_place_in
 from jetbridge.api.compute import server_create
 from jetbridge.api.image.routes import merged_chunks
 from jetbridge.api.jetbridge import import_plan
@@ -31,17 +31,19 @@ from jetbridge.api.jetbridge.import_plan import ImportOptions, ImportPlan
 from jetbridge.api.microversions import MAXIMUM
 from jetbridge.api.policy import needs
 from jetbridge.config.volume_options import uses_cinder
-from jetbridge.db import imported_images, servers, shelved_firmware
-from jetbridge.db import volumes as volume_rows
+from jetbridge.db import imported_images, servers, shelved_firmware, volume_lists
 from jetbridge.db.connection import Connection
+from jetbridge.db.volume_lists import VolumeFilter
 from jetbridge.errors import Conflict, Invalid, JetbridgeError, ServiceUnavailable
 from jetbridge.findings import ERROR
 from jetbridge.image.snapshots import Snapshots
 from jetbridge.model.server import Server
 from jetbridge.model.waiting import wait_seconds
+from jetbridge.quota import objects
 from jetbridge.quota import volumes as volume_quotas
 from jetbridge.quota.images import image_allowance, require_space
 from jetbridge.quota.resources import GIGABYTES, VOLUMES
+from jetbridge.volume import hosts as volume_hosts
 
 logger = logging.getLogger(__name__)
 
@@ -53,7 +55,9 @@ _HEARTBEAT_SECONDS = 30.0
 router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
 
-@router.post("/imports", dependencies=[needs("jetbridge:servers:import")])
+@router.post(
+    "/imports", dependencies=[needs("jetbridge:servers:import"), takes_place_in(lambda services: services.imports)]
+)
 async def create(
     request: Request,
     call: ComputeCall,
@@ -113,11 +117,15 @@ def _import(call: Call, body: Iterable[bytes], options: ImportOptions, only_chec
 def _name_clashes(call: Call, plan: ImportPlan) -> list[str]:
     """Warn of the names that the project uses already. Clients refuse a name that two objects have."""
     project, name = call.context.project, plan.body.server.name
+    names = dict.fromkeys(each.volume.name for each in plan.manifest.files if each.volume and each.volume.name)
     with call.services.database.read() as conn:
         clashes = [("server", name)] if servers.by_name(conn, name, project_id=project) else []
-        taken = {each.name for each in volume_rows.listing(conn, project_id=project) if not each.snapshot_of}
-    names = dict.fromkeys(each.volume.name for each in plan.manifest.files if each.volume)
-    clashes += [("volume", each) for each in names if each and each in taken]
+        taken = {
+            each
+            for each in names
+            if volume_lists.count(conn, VolumeFilter(False, {"project_id": project, "name": each}))
+        }
+    clashes += [("volume", each) for each in names if each in taken]
     return [
         f"Another {noun} is also named {shared!r}, so commands need their IDs. Rename one with"
         f" `openstack {noun} set --name NAME ID`."
@@ -127,12 +135,16 @@ def _name_clashes(call: Call, plan: ImportPlan) -> list[str]:
 
 def _require_capacity(call: Call, plan: ImportPlan) -> None:
     """Refuse before the upload if the server or its images would not fit now."""
+    settings, project = call.services.settings, call.context.project
+    volumes = [each.volume.size_gb for each in plan.manifest.files if each.volume]
     with call.services.database.read() as conn:
         size = sum(each.size for each in plan.manifest.files if each.name in plan.images)
-        require_space(image_allowance(conn, call.context.project), size)
-        volumes = [each.volume.size_gb for each in plan.manifest.files if each.volume]
-        if volumes and not uses_cinder(call.services.settings):
-            volume_quotas.admit(conn, call.context.project, {VOLUMES: len(volumes), GIGABYTES: sum(volumes)})
+        require_space(image_allowance(conn, project), size)
+        if volumes and not uses_cinder(settings):
+            volume_quotas.admit(conn, project, {VOLUMES: len(volumes), GIGABYTES: sum(volumes)})
+            objects.VOLUMES.require_room(conn, settings, project, len(volumes))
+            own_disks_gb = plan.flavor.ephemeral_gb + (0 if plan.manifest.boot_volume else plan.flavor.root_gb)
+            volume_hosts.require_one_with_room(conn, sum(volumes), own_disks_gb)
     for finding in try_schedule(call, plan.flavor, None, 1, None)["findings"]:
         if finding["severity"] == ERROR and (finding["code"] == "request.quota" or not wait_seconds(plan.flavor)):
             raise Conflict(
