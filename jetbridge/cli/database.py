@@ -12,7 +12,7 @@ from typing import Annotated
 import typer
 
 from jetbridge.cli.failures import NOT_FOUND, CliError
-from jetbridge.cli.options import ConfigFile, DatabaseUrl, Json, StateDir, state_dir_to_query
+from jetbridge.cli.options import ConfigFile, DatabaseUrl, Json, StateDir, state_dir_to_administer
 
 db = typer.Typer(no_args_is_help=True, help="Upgrade or purge the database.")
 
@@ -49,7 +49,7 @@ def _existing_url(config_file: ConfigFile, database: str | None, state_dir: Path
     from jetbridge.cli.configuration import database_url, settings_of
     from jetbridge.service.statedir import StateDir
 
-    folder = state_dir_to_query(state_dir)
+    folder = state_dir_to_administer(state_dir)
     url = database_url(settings_of(config_file, database), folder)
     if url == StateDir(folder).database_url and not (folder / "jetbridge.sqlite3").is_file():
         raise CliError(
@@ -71,7 +71,7 @@ def upgrade(
         bool,
         typer.Option(
             "--restored",
-            help="You restored the database from a dump: treat the free devices as used, so that they are cleaned.",
+            help="You restored the database from a dump: cancel its unfinished operations, and have its devices cleaned.",
         ),
     ] = False,
     as_json: Json = False,
@@ -91,10 +91,11 @@ def upgrade(
     """
     from jetbridge.cli.configuration import database_url, settings_of
     from jetbridge.cli.output import print_json, warn
-    from jetbridge.db import used_devices, users
+    from jetbridge.db import users
     from jetbridge.db.engine import Database
+    from jetbridge.steps.restores import record_restore
 
-    folder = state_dir_to_query(state_dir)
+    folder = state_dir_to_administer(state_dir)
     settings = settings_of(config_file, database)
     url = database_url(settings, folder)
     if settings.database_connection is None:
@@ -106,7 +107,7 @@ def upgrade(
     try:
         changed = connection.upgrade()
         if restored:
-            connection.write(used_devices.record_restore)
+            connection.write(record_restore)
             connection.write(users.end_short_lived_secrets)
             warn(
                 "users and hosts have the access that they had at the dump: repeat any later removal, revocation or change of a password"
