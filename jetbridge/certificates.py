@@ -100,7 +100,12 @@ def new_server(authority: KeyPair, hosts: Sequence[str]) -> KeyPair:
 
 def load(pem: str) -> x509.Certificate:
     """Return the first certificate. Raises ``ValueError``."""
-    return x509.load_pem_x509_certificates(pem.encode())[0]
+    return load_all(pem)[0]
+
+
+def load_all(pem: str) -> list[x509.Certificate]:
+    """Raises ``ValueError``."""
+    return x509.load_pem_x509_certificates(pem.encode(errors="replace"))
 
 
 def hosts_of(certificate: x509.Certificate) -> list[str]:
@@ -118,13 +123,19 @@ def is_issued_by(certificate: x509.Certificate, issuer: x509.Certificate) -> boo
     return False
 
 
-def handshake_problem(cert_file: Path, key_file: Path, ca_file: Path, host: str) -> str | None:
-    """Run a TLS handshake in memory, and return why a client that trusts ``ca_file`` would refuse ``host``."""
+def handshake_problem(cert_file: Path, key_file: Path, ca_file: Path, host: str, *, strict: bool = False) -> str | None:
+    """Run a TLS handshake in memory, and return why a client that trusts ``ca_file`` would refuse ``host``.
+
+    ``strict`` applies the rules of Python 3.13, also on an earlier version.
+    """
     try:
         server_context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         server_context.load_cert_chain(cert_file, key_file, password="")
         to_server, to_client = ssl.MemoryBIO(), ssl.MemoryBIO()
-        client = ssl.create_default_context(cafile=ca_file).wrap_bio(to_client, to_server, server_hostname=host)
+        client_context = ssl.create_default_context(cafile=ca_file)
+        if strict:
+            client_context.verify_flags |= ssl.VERIFY_X509_STRICT | ssl.VERIFY_X509_PARTIAL_CHAIN
+        client = client_context.wrap_bio(to_client, to_server, server_hostname=host)
         server = server_context.wrap_bio(to_server, to_client, server_side=True)
         for side in (client, server) * 3:
             with suppress(ssl.SSLWantReadError):

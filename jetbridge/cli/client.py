@@ -63,6 +63,16 @@ class Client:
                 f"cannot load the CA file {self.verify}: {error}. Correct cacert or OS_CACERT", USAGE
             ) from None
 
+    def _tls_advice(self, error: Exception) -> str:
+        if "mismatch" in str(error):
+            return "Use the certificate's name. `jetbridge login https://NAME:PORT` stores it"
+        if isinstance(self.verify, str) and self.verify != os.environ.get("OS_CACERT"):
+            return (
+                f"Your clouds.yaml trusts only {self.verify}. If the service has a new certificate authority, ask for a"
+                " new invitation and give it to `jetbridge login`, or correct cacert there"
+            )
+        return "Use the certificate's name, and give its authority in OS_CACERT"
+
     def websocket_tls(self) -> ssl.SSLContext | None:
         import httpx
 
@@ -142,11 +152,7 @@ class Client:
                     UNREACHABLE,
                 ) from None
             if "SSL" in str(error):
-                raise CliError(
-                    f"TLS to {self.base} failed: {error}. Use the certificate's name, and give its authority in"
-                    " OS_CACERT",
-                    UNREACHABLE,
-                ) from None
+                raise CliError(f"TLS to {self.base} failed: {error}. {self._tls_advice(error)}", UNREACHABLE) from None
             if self.base.startswith("https:") and urlsplit(self.base).hostname not in _LOCAL:
                 raise CliError(
                     f"nothing listens at {self.base}, or it cannot be reached: {error}. Check the service and the"

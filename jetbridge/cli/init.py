@@ -8,6 +8,7 @@ import re
 import shlex
 import textwrap
 from collections.abc import Sequence
+from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 from urllib.parse import urlsplit
@@ -22,10 +23,27 @@ from jetbridge.cli.up import DEFAULT_PORT
 if TYPE_CHECKING:
     from jetbridge.install.gpus import Gpu
     from jetbridge.install.plan import PlannedFile
+    from jetbridge.install.remote_access import RemoteAccess, Request
     from jetbridge.model.flavor import Flavor
 
 SYSTEM = Path("/")
 _REMOTE = "Remote access"
+
+
+@dataclass(frozen=True)
+class _Setup:
+    """What ``init`` has shown, and will do."""
+
+    root: Path
+    state: Path
+    runs_guests: bool
+    remote: RemoteAccess | None
+    new_files: Sequence[PlannedFile]
+    changed_files: Sequence[PlannedFile]
+    flavors: Sequence[Flavor]
+    needs_account: bool
+    needs_rule: bool
+    needs_restart: bool
 
 
 def _pem_option(flag: str, text: str) -> Any:
@@ -91,100 +109,136 @@ def init(
 
       jetbridge init --root /tmp/preview --yes
     """
-    from jetbridge.install import machine, plan
-    from jetbridge.install.apparmor_rules import CpuMapRule
-    from jetbridge.install.gpus import propose_flavors
-    from jetbridge.install.remote_access import Request, plan_remote_access
+    from jetbridge.install.remote_access import Request
 
     if listen is None and (name or cert):
         raise CliError("--name and --cert need --listen ADDRESS", USAGE)
     if cert is None and (key or ca):
         raise CliError("--key and --ca need --cert FILE", USAGE)
     root = root.resolve()
-    # The state folder as the systemd units name it, without the --root prefix.
-    state_in_units = state_dir.resolve() if state_dir else machine.installed_state(root) or SYSTEM / plan.STATE
-    if port and listen is None and (installed_port := machine.installed_port(root)) not in (None, str(port)):
-        raise CliError(
-            f"--port {port} differs from the installed port {installed_port}. Leave it out, or add --listen ADDRESS, which"
-            " changes the port and turns on TLS",
-            USAGE,
-        )
-    runs_guests = _runs_guests(root, controller_only)
-    state, gpus = root / state_in_units.relative_to(SYSTEM), scan_gpus() if runs_guests else ()
+    request = None if listen is None else Request(listen, name or (), port, cert, key, ca)
+    if port and request is None:
+        _refuse_new_port(root, port)
     try:
-        if state_dir:
-            machine.check_state(state_in_units, root)
-        planned = plan.plan_files(
-            root,
-            gpus,
-            kvm=machine.has_kvm(),
-            port=port or DEFAULT_PORT,
-            state=state_in_units,
-            controller_only=not runs_guests,
-        )
-        request = None if listen is None else Request(listen, name or (), port, cert, key, ca)
-        remote = request and plan_remote_access(root, request, _missing(planned, root))
-        files, changed_files = show_files(planned, remote.files if remote else (), root)
-        rule = CpuMapRule(root)
-        if needs_rule := runs_guests and rule.is_missing:
-            typer.echo(rule.plan)
-        needs_restart = bool(changed_files) and root == SYSTEM and machine.is_running("jetbridge")
-        if needs_restart:
-            typer.echo("restart the service jetbridge. Guests keep running")
-        # Propose GPU flavors only with a new configuration: an existing one may lack their aliases.
-        aliased_gpus = gpus if any(file.path == root / plan.CONFIG for file in files) else ()
-        creates_files = bool(_missing(planned, root))
-        flavors = _show_flavors(propose_flavors(aliased_gpus, machine.host_size(state)), state) if creates_files else ()
-        needs_account = root == SYSTEM and machine.find_account() is None
-        if needs_account:
-            typer.echo(f"create the system user {plan.ACCOUNT}{', in the group libvirt' if runs_guests else ''}")
-        if root == SYSTEM and runs_guests:
+        setup = _show_plan(root, state_dir, port or DEFAULT_PORT, request, _runs_guests(root, controller_only))
+        if root == SYSTEM and setup.runs_guests:
             check_programs(dry_run, "For a machine that only controls other hosts, add --controller-only")
-        if not (files or changed_files or needs_account or needs_rule):
+        if not (setup.new_files or setup.changed_files or setup.needs_account or setup.needs_rule):
             typer.echo("Nothing to do.")
             return
         if root == SYSTEM:
-            check_machine(dry_run, runs_guests)
+            check_machine(dry_run, setup.runs_guests)
+        if setup.remote:
+            _warn_of_consequences(setup.remote, setup.state)
         if dry_run:
             return
         confirm(yes, "nothing was written")
-        account = (machine.find_account() or machine.create_account(state, runs_guests)) if root == SYSTEM else None
-        if flavors:
-            machine.create_state(state, flavors, account)
-        for file in files:
-            machine.write_file(file, account)
-        if needs_rule:
-            rule.add()
-        for file in changed_files:
-            typer.echo(f"the previous {file.path.name} is {machine.replace_file(file)}")
-        if changed_files and root == SYSTEM and machine.has_systemd():
-            machine.systemctl("daemon-reload")
-        if needs_restart:
-            machine.systemctl("restart", "jetbridge")
+        _apply(setup)
     except OSError as error:
         raise CliError(f"set-up failed: {error}. Correct this, or use sudo, and repeat the command") from None
-    start_command = ["jetbridge", "up", f"--config-file={root / plan.CONFIG}", f"--state-dir={state}"]
-    start_command += (
-        [f"--port={remote.port}", f"--listen={remote.bind}"] if remote else [f"--port={port or DEFAULT_PORT}"]
+    _print_next_steps(setup, port or DEFAULT_PORT)
+
+
+def _refuse_new_port(root: Path, port: int) -> None:
+    from jetbridge.install.machine import installed_port
+
+    if (installed := installed_port(root)) not in (None, str(port)):
+        raise CliError(
+            f"--port {port} differs from the installed port {installed}. Leave it out, or add --listen ADDRESS, which"
+            " changes the port and turns on TLS",
+            USAGE,
+        )
+
+
+def _show_plan(root: Path, state_dir: Path | None, port: int, request: Request | None, runs_guests: bool) -> _Setup:
+    from jetbridge.install import machine, plan
+    from jetbridge.install.apparmor_rules import CpuMapRule
+    from jetbridge.install.gpus import propose_flavors
+    from jetbridge.install.remote_access import plan_remote_access
+
+    # The state folder as the systemd units name it, without the --root prefix.
+    state_in_units = state_dir.resolve() if state_dir else machine.installed_state(root) or SYSTEM / plan.STATE
+    state, gpus = root / state_in_units.relative_to(SYSTEM), scan_gpus() if runs_guests else ()
+    if state_dir:
+        machine.check_state(state_in_units, root)
+    planned = plan.plan_files(
+        root, gpus, kvm=machine.has_kvm(), port=port, state=state_in_units, controller_only=not runs_guests
     )
+    remote = plan_remote_access(root, request, _missing(planned, root)) if request else None
+    files, changed_files = show_files(planned, remote.files if remote else (), root)
+    rule = CpuMapRule(root)
+    if needs_rule := runs_guests and rule.is_missing:
+        typer.echo(rule.plan)
+    if needs_restart := bool(changed_files) and root == SYSTEM and machine.is_running("jetbridge"):
+        typer.echo("restart the service jetbridge. Guests keep running")
+    # Propose GPU flavors only with a new configuration: an existing one may lack their aliases.
+    aliased_gpus = gpus if any(file.path == root / plan.CONFIG for file in files) else ()
+    creates_files = bool(_missing(planned, root))
+    flavors = _show_flavors(propose_flavors(aliased_gpus, machine.host_size(state)), state) if creates_files else ()
+    if needs_account := root == SYSTEM and machine.find_account() is None:
+        typer.echo(f"create the system user {plan.ACCOUNT}{', in the group libvirt' if runs_guests else ''}")
+    return _Setup(
+        root, state, runs_guests, remote, files, changed_files, flavors, needs_account, needs_rule, needs_restart
+    )
+
+
+def _warn_of_consequences(remote: RemoteAccess, state: Path) -> None:
+    from jetbridge.install import cut_off
+
+    for text in remote.warnings:
+        warn(text)
+    if remote.before:
+        for text in cut_off.consequences(remote, remote.before, cut_off.read_clients(remote.before, state)):
+            warn(text)
+
+
+def _apply(setup: _Setup) -> None:
+    from jetbridge.install import machine
+    from jetbridge.install.apparmor_rules import CpuMapRule
+
+    account = None
+    if setup.root == SYSTEM:
+        account = machine.find_account() or machine.create_account(setup.state, setup.runs_guests)
+    if setup.flavors:
+        machine.create_state(setup.state, setup.flavors, account)
+    for file in setup.new_files:
+        machine.write_file(file, account)
+    if setup.needs_rule:
+        CpuMapRule(setup.root).add()
+    for file in setup.changed_files:
+        typer.echo(f"the previous {file.path.name} is {machine.replace_file(file)}")
+    if setup.changed_files and setup.root == SYSTEM and machine.has_systemd():
+        machine.systemctl("daemon-reload")
+    if setup.needs_restart:
+        machine.systemctl("restart", "jetbridge")
+
+
+def _print_next_steps(setup: _Setup, port: int) -> None:
+    from jetbridge.install import plan
+
+    root, remote = setup.root, setup.remote
+    start_command = ["jetbridge", "up", f"--config-file={root / plan.CONFIG}", f"--state-dir={setup.state}"]
+    start_command += [f"--port={remote.port}", f"--listen={remote.bind}"] if remote else [f"--port={port}"]
     typer.echo("\nDone. Next:")
-    if not needs_restart:
+    if not setup.needs_restart:
         typer.echo("  " + ("systemctl enable --now jetbridge" if root == SYSTEM else shlex.join(start_command)))
     typer.echo(f"  export OS_CLIENT_CONFIG_FILE={shlex.quote(str(root / plan.CLOUDS))} OS_CLOUD=jetbridge")
-    if not runs_guests:
+    if not setup.runs_guests:
         typer.echo("  jetbridge hosts token NAME")
     if remote:
-        typer.echo("  jetbridge user add NAME --invite")
-        from jetbridge.api.middleware.guards import is_loopback
+        _print_remote_steps(remote)
 
-        if is_loopback(urlsplit(remote.url).hostname or ""):
-            typer.echo(f"Only this machine reaches {remote.url}. For other computers, give --listen its DNS name.")
-        else:
-            typer.echo(
-                f"Other computers use {remote.url}. If this machine has a firewall, open TCP port {remote.port}."
-            )
-        if remote.is_guess:
-            note("if clients reach this machine by another name or address, repeat the command with --name")
+
+def _print_remote_steps(remote: RemoteAccess) -> None:
+    from jetbridge.api.middleware.guards import is_loopback
+
+    typer.echo("  jetbridge user add NAME --invite")
+    if is_loopback(urlsplit(remote.url).hostname or ""):
+        typer.echo(f"Only this machine reaches {remote.url}. For other computers, give --listen its DNS name.")
+    else:
+        typer.echo(f"Other computers use {remote.url}. If this machine has a firewall, open TCP port {remote.port}.")
+    if remote.is_guess:
+        note("if clients reach this machine by another name or address, repeat the command with --name")
 
 
 def _runs_guests(root: Path, controller_only: bool) -> bool:

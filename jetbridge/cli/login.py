@@ -81,6 +81,8 @@ def login(
     cloud_name = _free_name(entries, cloud or DEFAULT_CLOUD, entry)
     if _mapping(entries.get(cloud_name)).get("verify") is False:
         entry["verify"] = True
+    if invitation and not ca_file and _mapping(entries.get(cloud_name)).get("cacert"):
+        entry["cacert"] = None  # the service has changed to a public authority
     if SYSTEM_CLOUDS.exists() and not clouds.path.exists():
         warn(f"`openstack` reads only the first clouds.yaml that it finds, so {clouds.path} hides {SYSTEM_CLOUDS}")
     clouds.update(cloud_name, entry)

@@ -45,6 +45,11 @@ def listing(conn: Connection) -> dict[str, HostCredential]:
     return {row.host: from_row(HostCredential, row) for row in conn.execute(sa.select(host_credentials))}
 
 
+def joined_hosts(conn: Connection) -> list[str]:
+    """Return the hosts that have a valid credential."""
+    return list(conn.scalars(sa.select(_t.host).where(_t.credential.is_not(None))))
+
+
 def issue(conn: Connection, host: str, token: str, expires_at: datetime) -> None:
     """Replace the host's token. Its credential stays valid until the token is redeemed."""
     values = {"token": token, "token_expires_at": expires_at}

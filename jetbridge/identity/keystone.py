@@ -87,7 +87,8 @@ class Keystone:
         if not user.project_id:
             raise Forbidden(reason="the token has no project scope. Log in to a project")
         roles = frozenset(role.lower() for role in user.role_names)
-        expires = access.create(body=request.environ["keystone.token_info"]).expires.timestamp()
+        expiry = access.create(body=request.environ["keystone.token_info"]).expires
+        expires = expiry.timestamp() if expiry else 0.0
         return Principal(user.user_id, user.username, user.project_id, user.project_name, roles, expires=expires)
 
     def forward(self, method: str, headers: Mapping[str, str], body: Any = None) -> requests.Response:

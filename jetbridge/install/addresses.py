@@ -37,7 +37,7 @@ def resolve_addresses(listen: str, names: Sequence[str], before: str | None) -> 
     listen, given_names = _host("--listen", listen), [_host("--name", name) for name in names]
     if wildcard := next((name for name in given_names if name in WILDCARDS), None):
         raise Invalid(f"Clients cannot connect to --name {wildcard}. Give this machine's name or address.")
-    if not _is_address(listen):
+    if not is_address(listen):
         bind = "127.0.0.1" if listen == "localhost" else "::" if _has_ipv6_address(listen) else "0.0.0.0"
         return ApiAddresses(bind, (*given_names, listen))
     if listen not in WILDCARDS:
@@ -49,7 +49,7 @@ def resolve_addresses(listen: str, names: Sequence[str], before: str | None) -> 
         return ApiAddresses(listen, (*given_names, listen))
     local_addresses = machine_addresses(ipv6=listen == "::")
     previous_host = (
-        [before] if before and before not in LOOPBACK and (before in local_addresses or not _is_address(before)) else []
+        [before] if before and before not in LOOPBACK and (before in local_addresses or not is_address(before)) else []
     )
     host_name = [name for name in [socket.gethostname().lower()] if _DNS_NAME.fullmatch(name)]
     if not (hosts := (*given_names, *previous_host, *local_addresses, *host_name)):
@@ -63,7 +63,7 @@ def url_of(host: str, port: int) -> str:
 
 def _host(option: str, text: str) -> str:
     host = text.lower().removesuffix(".")
-    if "%" not in host and _is_address(bare := host.removeprefix("[").removesuffix("]")):
+    if "%" not in host and is_address(bare := host.removeprefix("[").removesuffix("]")):
         return str(ipaddress.ip_address(bare))
     if not _DNS_NAME.fullmatch(host):
         raise Invalid(
@@ -73,7 +73,7 @@ def _host(option: str, text: str) -> str:
     return host
 
 
-def _is_address(host: str) -> bool:
+def is_address(host: str) -> bool:
     with suppress(ValueError):
         ipaddress.ip_address(host)
         return True

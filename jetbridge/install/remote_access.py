@@ -11,10 +11,11 @@ from typing import Any
 from urllib.parse import urlsplit
 
 import yaml
+from cryptography import x509
 from requests.utils import DEFAULT_CA_BUNDLE_PATH
 
 from jetbridge import certificates
-from jetbridge.certificates import RENEWAL_PERIOD, KeyPair
+from jetbridge.certificates import APPLE_MAX_LIFETIME, RENEWAL_PERIOD, KeyPair
 from jetbridge.config.load import read_settings
 from jetbridge.config.settings import Settings
 from jetbridge.config.yaml_edit import with_values
@@ -43,13 +44,21 @@ class Request:
 
 @dataclass(frozen=True)
 class RemoteAccess:
-    """``files`` have their final content, whether or not they exist."""
+    """``files`` have their final content, whether or not they exist.
+
+    ``chain`` is the certificate with its intermediates, and ``ca`` the file of a private authority. ``warnings`` name the
+    clients that will refuse the certificate. ``before`` are the settings of an existing installation.
+    """
 
     files: list[PlannedFile]
     bind: str
     port: int
     url: str
     is_guess: bool
+    chain: Sequence[x509.Certificate]
+    ca: Path | None
+    warnings: Sequence[str]
+    before: Settings | None
 
 
 @dataclass(frozen=True)
@@ -60,6 +69,7 @@ class _Tls:
     ca: Path | None
     host: str
     covers_loopback: bool
+    strict_problem: str | None = None
 
 
 def plan_remote_access(root: Path, request: Request, planned: Sequence[PlannedFile]) -> RemoteAccess:
@@ -101,7 +111,30 @@ def plan_remote_access(root: Path, request: Request, planned: Sequence[PlannedFi
         local_url = reachable_at(api_addresses.bind, port, "https") if tls.covers_loopback else url
         old_bind = re.findall(r" --listen[ =](\S+)", command)
         files.append(_with_new_api_url(clouds, {*LOOPBACK, *old_bind, old_host or ""}, old_port, local_url, tls.ca))
-    return RemoteAccess(files, api_addresses.bind, port, url, api_addresses.is_guess and tls.covers_loopback)
+    chain = certificates.load_all(
+        next((each.text for each in tls.files if each.path == tls.cert), "") or _read(tls.cert)
+    )
+    is_guess, before = (
+        api_addresses.is_guess and tls.covers_loopback,
+        None if config.path in planned_by_path else settings,
+    )
+    return RemoteAccess(
+        files, api_addresses.bind, port, url, is_guess, chain, tls.ca, [*_refusals(tls, chain[0])], before
+    )
+
+
+def _refusals(tls: _Tls, certificate: x509.Certificate) -> Iterator[str]:
+    if tls.strict_problem:
+        yield (
+            f"clients on Python 3.13 or later, which include `jetbridge` and `openstack` on Debian 13, will refuse this"
+            f" certificate: {tls.strict_problem}. The authority needs critical basicConstraints and keyUsage=keyCertSign,"
+            " and the certificate an authorityKeyIdentifier"
+        )
+    if certificate.not_valid_after_utc - certificate.not_valid_before_utc > APPLE_MAX_LIFETIME:
+        yield (
+            f"Safari refuses this certificate, because it is valid for more than {APPLE_MAX_LIFETIME.days} days. To use"
+            " the web console in Safari, give --cert a shorter one"
+        )
 
 
 def _existing(path: Path) -> PlannedFile:
@@ -180,7 +213,8 @@ def _tls(folder: Path, request: Request, api_addresses: ApiAddresses, settings: 
             return _generate_certificate(folder, api_addresses)
         cert, ca = Path(settings.api_ssl_cert_file), settings.api_ssl_ca_file
         key, ca_file = Path(settings.api_ssl_key_file or cert), Path(ca) if ca else None
-        return _Tls([], cert, key, ca_file, _certified_host(cert, key, ca_file, request, api_addresses), False)
+        host = _certified_host(cert, key, ca_file, request, api_addresses)
+        return _Tls([], cert, key, ca_file, host, False, _strict_problem(cert, key, ca_file, host))
     except ValueError as error:
         source = request.cert or settings.api_ssl_cert_file or folder
         raise Invalid(f"Cannot use the certificate or key in {source}: {error}. They must be in PEM format.") from None
@@ -230,7 +264,13 @@ def _copy_certificate(folder: Path, request: Request, api_addresses: ApiAddresse
     ]
     if trusted:
         files.append(PlannedFile(ca, authority_pem(str(trusted)), 0o644, f"the certificates of {trusted}"))
-    return _Tls(files, cert, key, ca if trusted else None, host, False)
+    return _Tls(
+        files, cert, key, ca if trusted else None, host, False, _strict_problem(request.cert, source_key, trusted, host)
+    )
+
+
+def _strict_problem(cert: Path, key: Path, ca: Path | None, host: str) -> str | None:
+    return certificates.handshake_problem(cert, key, ca or Path(DEFAULT_CA_BUNDLE_PATH), host, strict=True)
 
 
 def _certified_host(cert: Path, key: Path, ca: Path | None, request: Request, api_addresses: ApiAddresses) -> str:

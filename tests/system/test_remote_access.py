@@ -4,19 +4,24 @@ import io
 import json
 import shlex
 import socket
+import ssl
 import subprocess
 import sys
 import tarfile
+from dataclasses import replace
 from types import SimpleNamespace
 
+import httpx
 import pytest
 import yaml
 
 from jetbridge.cli.client import connect
 from jetbridge.cli.main import run
 from jetbridge.install.plan import CLOUDS, CONFIG, STATE, TLS
+from tests.servers.certificates import Certificates
 from tests.system.clients import openstack_client
 from tests.system.cloud import Cloud, fleet, gpu, host
+from tests.system.teams import with_users
 
 pytestmark = [pytest.mark.slow, pytest.mark.all_in_one]
 
@@ -143,6 +148,37 @@ def test_a_second_computer_is_told_how_to_follow_a_new_password(machine, clouds,
     assert f"run `jetbridge login {machine.url}`" in jetbridge("servers", code=1)
     for address in (f"{machine.url}/ui/", f"{machine.url}/ui/#/servers", machine.url.removeprefix("https://")):
         assert "logged in as eve" in jetbridge("login", address, "--password-stdin", typed="changed elsewhere\n")
+    assert list(cloud_entries(clouds)) == ["work", "jetbridge"]
+
+
+def test_the_advice_after_a_change_to_a_public_authority_works(tmp_path, clouds, jetbridge, monkeypatch):
+    def start(private, port=0):
+        files = Certificates(tmp_path)
+        tls = {"api_ssl_cert_file": files.cert_file, "api_ssl_key_file": files.key_file}
+        cloud.settings = replace(users, **tls, api_ssl_ca_file=files.ca_file if private else None)
+        cloud.start(port=port)
+        return files.ca_file
+
+    def log_in():
+        authority = ssl.create_default_context(cafile=tmp_path / "ca.pem")
+        invited = httpx.post(
+            f"{cloud.url}/jetbridge/v1/users/ana/invitation", auth=("admin", "secret"), verify=authority
+        )
+        invitation = invited.json()["invitation"]["url"]
+        jetbridge("login", invitation, "--password-stdin", typed="chosen secret\n")
+        jetbridge("servers")
+
+    cloud, users = Cloud(tmp_path), with_users(tmp_path)
+    cloud.write_fleet(fleet(host("gpu1", [])))
+    try:
+        start(private=True)
+        log_in()
+        cloud.stop()
+        monkeypatch.setenv("SSL_CERT_FILE", start(private=False, port=int(cloud.url.rpartition(":")[2])))
+        assert "ask for a new invitation" in jetbridge("servers", code=4)
+        log_in()
+    finally:
+        cloud.stop()
     assert list(cloud_entries(clouds)) == ["work", "jetbridge"]
 
 

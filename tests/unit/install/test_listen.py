@@ -1,5 +1,10 @@
 """jetbridge init --listen: the certificate, and the changes to a new or an existing installation."""
 
+import re
+import sqlite3
+import subprocess
+import sys
+from contextlib import closing
 from datetime import timedelta
 from pathlib import Path
 
@@ -10,10 +15,12 @@ from jetbridge import certificates
 from jetbridge.cli.main import run
 from jetbridge.config.load import load_settings
 from jetbridge.diagnose.services import certificate_findings
+from jetbridge.identity import editing
 from jetbridge.install.addresses import resolve_addresses
-from jetbridge.install.plan import CLOUDS, CONFIG, STATE, TLS
+from jetbridge.install.plan import CLOUDS, CONFIG, STATE, TLS, USERS
 from jetbridge.install.remote_access import UNIT, with_api_options
 from jetbridge.service.addresses import ordered_addresses
+from tests.schema import migrated
 from tests.servers.certificates import Certificates
 
 
@@ -108,6 +115,60 @@ def test_an_authority_that_expires_before_its_certificate_is_reported(root, init
     init("--listen", "127.0.0.2", "--yes")
     (finding,) = certificate_findings(load_settings([root / CONFIG]).settings)
     assert "ca.pem is valid only until" in finding.cause
+
+
+@pytest.fixture
+def team(root, init):
+    """An installation at 127.0.0.1 with the member ana and the joined host gpu7."""
+    init("--listen", "127.0.0.1", "--yes")
+    editing.add_user(root / USERS, "ana", "secret", "lab", ["member"])
+    (root / STATE / "jetbridge.sqlite3").write_bytes(migrated())
+    with closing(sqlite3.connect(root / STATE / "jetbridge.sqlite3")) as database, database:
+        database.execute("INSERT INTO host_credentials (host, credential) VALUES ('gpu7', 'digest')")
+
+
+@pytest.mark.parametrize(
+    ("words", "warning", "names_hosts"),
+    [
+        ("127.0.0.2", "this cuts off the users admin, ana at https://127.0.0.1:8774", True),
+        ("127.0.0.1 --port 9000", "each runs `jetbridge login https://127.0.0.1:9000`", False),
+        ("0.0.0.0 --name gpu.example.org", "admin, ana are cut off once https://127.0.0.1:8774 no longer leads", True),
+    ],
+)
+def test_a_new_address_first_names_whom_it_cuts_off(root, init, team, words, warning, names_hosts):
+    unit = (root / UNIT).read_text()
+    output = init("--listen", *words.split(), code=2)
+    assert warning in output
+    assert ("the joined hosts gpu7" in output, "jetbridge hosts token" in output) == (names_hosts, names_hosts)
+    assert (root / UNIT).read_text() == unit
+
+
+def test_a_new_authority_first_names_whom_it_cuts_off_but_a_renewal_names_nobody(root, init, team, tmp_path):
+    own = Certificates(tmp_path)
+    files = ("--cert", own.cert_file, "--key", own.key_file, "--ca", own.ca_file)
+    output = init("--listen", "127.0.0.1", *files, "--dry-run")
+    assert re.search("cuts off the users admin, ana, .* `jetbridge user invite NAME`", output)
+    assert ("gpu7" in output, "Safari" in output, "Python 3.13" in output) == (False, False, False)
+    (root / TLS / "server.pem").unlink()
+    assert not re.search("cuts? off", init("--listen", "127.0.0.1", "--yes"))
+
+
+def test_the_clients_that_will_refuse_a_certificate_are_named(init, tmp_path):
+    def openssl(words):
+        key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"]
+        subprocess.run(["openssl", "req", "-x509", *key, *words.split()], cwd=tmp_path, check=True, capture_output=True)
+
+    openssl("-subj /CN=authority -keyout ca.key -out ca.pem")
+    openssl(
+        "-subj /CN=gpu -addext subjectAltName=IP:127.0.0.1 -CA ca.pem -CAkey ca.key -keyout key -out cert -days 900"
+    )
+    files = ("--cert", tmp_path / "cert", "--key", tmp_path / "key", "--ca", tmp_path / "ca.pem")
+    if sys.version_info >= (3, 13):
+        assert "Clients would refuse" in init("--listen", "127.0.0.1", *files, "--dry-run", code=1)
+    else:
+        assert re.search(
+            r"warning: .*Python 3.13.*\nwarning: Safari", init("--listen", "127.0.0.1", *files, "--dry-run")
+        )
 
 
 def test_the_operators_certificate_is_checked_copied_and_kept(root, init, tmp_path):
