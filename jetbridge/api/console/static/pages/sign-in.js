@@ -48,7 +48,8 @@ export function signInPage(strategy, signedIn) {
 export function invitationPage(invitation, signedIn) {
   document.title = "Invitation · Jetbridge";
   const accept = form(newPassword(), "Accept invitation", async ({ password }) => {
-    const { user } = await send("POST", `${OURS}/invitations/redeem`, { secret: invitation.split(".")[0], password });
+    const secret = invitation.replace(/[\s>]/g, "").match(/^\w*/)?.[0]; // e-mail may wrap or quote the link
+    const { user } = await send("POST", `${OURS}/invitations/redeem`, { secret, password });
     history.replaceState(null, "", href([]));
     await signIn({ user: user.name, password });
     await signedIn();
