@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -11,14 +12,18 @@ from jetbridge.cli.output import note, warn
 from jetbridge.config.load import load_settings
 from jetbridge.config.outside import outside_services
 from jetbridge.config.settings import Settings
+from jetbridge.findings import ERROR
 from jetbridge.service.statedir import DATABASE_NOTE, StateDir
 
 
 def settings_of(config_files: Sequence[Path] | None, database: str | None = None) -> Settings:
     """Load the settings and print their warnings. ``database`` overrides the files."""
     loaded = load_settings(config_files or [])
-    for warning in loaded.warnings:
-        warn(warning)
+    for finding in loaded.findings:
+        if finding.severity is ERROR:
+            print(f"error: {finding}", file=sys.stderr)
+        else:
+            warn(str(finding))
     if not database:
         return loaded.settings
     origins = {option: file for option, file in loaded.settings.origins.items() if option != ("database", "connection")}

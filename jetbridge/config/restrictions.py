@@ -9,6 +9,8 @@ from jetbridge.config import options
 from jetbridge.config.ini import OUR_FILES, Entry, is_ours
 from jetbridge.config.named_sections import family_of
 from jetbridge.config.setting import Setting, parse_value
+from jetbridge.config.sides import side_of
+from jetbridge.errors import InvalidConfiguration
 from jetbridge.findings import ERROR, Finding
 
 _ONLY_IN_JETBRIDGE = re.compile(
@@ -42,6 +44,14 @@ def ignored_restrictions(file: Sequence[Entry], assigned: Assigned) -> Iterator[
             yield from _unread(entry, setting, assigned, is_nova=is_nova)
         if is_ours(entry.path):
             yield from _indented(entry)
+
+
+def refuse_in_host_config(config: Mapping[str, Mapping[str, object]], origin: str) -> None:
+    """Raise ``InvalidConfiguration`` if a fleet file gives one host a restriction that only the control plane reads."""
+    for setting in _RESTRICTING:
+        if setting.name in config.get(setting.group, ()) and side_of(setting) == "control plane":
+            cause = f"{setting.label} restricts access, but has no effect in a host's config"
+            raise InvalidConfiguration(reason=f"{origin}: {cause}; move it to the config at the top of the file")
 
 
 def _unread(entry: Entry, setting: Setting, assigned: Assigned, *, is_nova: bool) -> Iterator[Finding]:

@@ -16,6 +16,7 @@ from jetbridge.config.device_options import read_nvlink_options
 from jetbridge.config.fleet import Fleet, load_fleet
 from jetbridge.config.options import AGENT_FIELDS, SETTINGS
 from jetbridge.config.overrides import apply_overrides
+from jetbridge.config.restrictions import refuse_in_host_config
 from jetbridge.config.settings import Settings, naming_origin
 from jetbridge.db import hosts, services
 from jetbridge.db.connection import Connection
@@ -206,7 +207,10 @@ class FleetAgents:
             host_name(database, folder, host.name, configured=True, inferred=hosts_of_guests(database, connection))
 
     def _settings(self, host: FleetHost) -> Settings:
-        return apply_overrides(self._base, host.config, f"{self._fleet.path}, host {host.name}")
+        origin = f"{self._fleet.path}, host {host.name}"
+        settings = apply_overrides(self._base, host.config, origin)
+        refuse_in_host_config(host.config, origin)
+        return settings
 
     def _apply_host_change(self, host: FleetHost, settings: Settings) -> None:
         before = self._hosts[host.name]

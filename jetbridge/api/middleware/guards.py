@@ -47,6 +47,12 @@ def check_listen(settings: Settings, listen: str) -> None:
         settings.auth_strategy == "http_basic" and settings.http_basic_auth_user_file
     ):
         return
+    origin = settings.origins.get(("api", "http_basic_auth_user_file"))
+    if settings.http_basic_auth_user_file and origin and ("api", "auth_strategy") not in settings.origins:
+        raise InvalidConfiguration(
+            reason=f"{origin} names a password file, but no [api]auth_strategy, so every caller would be an admin. Set"
+            " auth_strategy = http_basic, or auth_strategy = none if that is intended"
+        )
     if not is_loopback(public.hostname or ""):
         raise InvalidConfiguration(
             reason=f"[api]public_endpoint={public.geturl()} needs auth_strategy http_basic or keystone"

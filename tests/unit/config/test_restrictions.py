@@ -2,8 +2,11 @@
 
 import pytest
 
+from jetbridge.api.middleware.guards import check_listen
+from jetbridge.cli.configuration import settings_of
 from jetbridge.config.load import load_settings
 from jetbridge.config.overrides import apply_overrides
+from jetbridge.config.restrictions import refuse_in_host_config
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.findings import ERROR
@@ -124,3 +127,22 @@ def test_a_comment_after_a_value_is_named_at_the_start(load):
     assert "the comment is part of the value of [jetbridge]image_dir" in warning
     with pytest.raises(InvalidConfiguration, match="a comment must be on a line of its own"):
         load(jetbridge="[jetbridge]\nworkers = 8  # checked")
+
+
+def test_a_password_file_without_a_strategy_stops_the_api(load):
+    named = "[api]\nhttp_basic_auth_user_file = /etc/jetbridge/users\n"
+    with pytest.raises(InvalidConfiguration, match="every caller would be an admin"):
+        check_listen(load(jetbridge=named).settings, "127.0.0.1")
+    check_listen(load(jetbridge=f"{named}auth_strategy = none").settings, "127.0.0.1")
+
+
+def test_one_host_of_a_fleet_cannot_have_the_control_planes_restrictions():
+    refuse_in_host_config({"vnc": {"enabled": False}, "pci": {"cleaner": "/bin/wipe"}}, "host h1")
+    with pytest.raises(InvalidConfiguration, match=r"host h1: \[api\]auth_strategy restricts access"):
+        refuse_in_host_config({"api": {"auth_strategy": "http_basic"}}, "host h1")
+
+
+def test_the_start_reports_a_withdrawn_share_as_an_error_and_goes_on(tmp_path, capsys):
+    (path := tmp_path / "jetbridge.conf").write_text("[share_a]\npath = /a\nprojects = vision # not: speech, audio")
+    assert settings_of([path]).shares == {}
+    assert capsys.readouterr().err.startswith(f"error: {path}:3: [share_a]projects")
