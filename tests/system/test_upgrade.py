@@ -1,5 +1,6 @@
 """The current code opens the state folders and backups that the releases wrote."""
 
+import gzip
 import json
 import shutil
 import sqlite3
@@ -12,19 +13,24 @@ from alembic.migration import MigrationContext
 from alembic.operations import Operations
 from alembic.script import ScriptDirectory
 
+from jetbridge.cli.main import run
 from jetbridge.config.settings import Settings
 from jetbridge.db import migrations
+from jetbridge.hostlink.credentials import Credential
 from jetbridge.service.restore import restore_backup
 from jetbridge.service.statedir import make_state_dir
 from jetbridge.virt.guest import parse_domain
 from tests.system.allocations import check_allocations
+from tests.system.block_storage import BlockStorage
 from tests.system.cloud import Cloud
 from tests.system.conftest import on_every_database
 from tests.system.invariants import check_at_rest
+from tests.system.joined import JoinedCloud
 from tests.system.moves import Guest, check_agreement, delete_all
+from tests.system.volumes import Volume
 
-FIRST, SECOND = (Path(__file__).parents[1] / f"data/{name}-release" for name in ("first", "second"))
-REVISIONS = {FIRST: "0012", SECOND: "0022"}
+FIRST, SECOND, THIRD = (Path(__file__).parents[1] / f"data/{name}-release" for name in ("first", "second", "third"))
+REVISIONS = {FIRST: "0012", SECOND: "0022", THIRD: "0040"}
 HOSTS = ("pci", "mdev", "vendor", "cyborg", "alias")
 STATUSES = {
     **dict.fromkeys(("alias", "placement", "mdev", "vendor", "cyborg", "sriov"), "ACTIVE"),
@@ -149,3 +155,44 @@ def test_a_backup_of_the_second_release_restores_its_shelved_server(tmp_path, re
     shelved = guests_by_name(cloud)["shelved"]
     assert shelved.do("unshelve") == "ACTIVE"
     assert shelved.read() == shelved.id
+
+
+def start_with_released_credentials(cloud, request):
+    for name, stored in json.loads((THIRD / "credentials.json").read_text()).items():
+        cloud.credentials[name] = Credential(**{**stored, "addresses": [f"127.0.0.1:{cloud._port}"]})
+    cloud.start()
+    request.addfinalizer(cloud.stop)
+
+
+@on_every_database
+@pytest.mark.all_in_one
+def test_joined_hosts_of_the_third_release_connect_and_keep_their_servers_and_volumes(tmp_path, database, request):
+    cloud = JoinedCloud(tmp_path, Settings(database_connection=database))
+    restore(cloud, THIRD)
+    start_with_released_credentials(cloud, request)
+    guests, storage = guests_by_name(cloud), BlockStorage(cloud)
+    check_agreement(cloud)
+    assert guests["running"].do("reboot", {"type": "HARD"}) == guests["released"].do("os-start") == "ACTIVE"
+    assert [(guest.read(), len(guest.devices)) for guest in guests.values()] == [
+        (each.id, 1) for each in guests.values()
+    ]
+    [volume], [snapshot] = Volume.of(guests["running"]), storage.ok("GET", "/snapshots")["snapshots"]
+    assert (volume.read_in(guests["running"]), storage.show(volume.id)["metadata"]) == (volume.id, {"team": "vision"})
+    (copy := Volume.create(cloud, snapshot_id=snapshot["id"])).attach(guests["running"]).raise_for_status()
+    assert copy.wait("in-use").read_in(guests["running"]) == volume.id
+
+
+@pytest.mark.slow
+@pytest.mark.all_in_one
+def test_a_backup_and_an_export_of_the_third_release_open(tmp_path, request):
+    cloud = JoinedCloud(tmp_path)
+    restore(cloud, THIRD)
+    restore_backup(THIRD / "backup.tar.gz", cloud.state, print)
+    cloud.execute_sql("DELETE FROM volumes WHERE snapshot_of IS NOT NULL")  # its host has the release's description
+    start_with_released_credentials(cloud, request)
+    assert len(BlockStorage(cloud).ok("GET", "/snapshots")["snapshots"]) == 1
+    (tmp_path / "vm.tar").write_bytes(gzip.decompress((THIRD / "export.tar.gz").read_bytes()))
+    assert run(["import", str(tmp_path / "vm.tar"), "--name", "imported", "--url", cloud.url]) == 0
+    guests = guests_by_name(cloud)
+    [original], [copy] = Volume.of(guests["running"]), Volume.of(guests["imported"])
+    assert (guests["imported"].read(), copy.read_in(guests["imported"])) == (guests["running"].id, original.id)
