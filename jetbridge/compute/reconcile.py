@@ -25,7 +25,7 @@ logger = logging.getLogger(__name__)
 
 
 def reconcile(host: AgentHost, *, starting: bool = False) -> None:
-    """Run one pass. With ``starting``, no operation can be running on this host."""
+    """Run one pass. With ``starting``, no operation can be running, but a joined host's earlier call may hold a lock."""
     try:
         node = store.node(host)
         if node.probe_error is not None:
@@ -113,8 +113,9 @@ def _remove_orphaned_domains(host: AgentHost, view: HostView) -> bool:
 def _remove_partial_copies(host: AgentHost, view: HostView) -> None:
     """End the copies that the previous agent left. Their operation may have failed meanwhile, and will not return."""
     for server in view.servers.values():
-        if host.connection.folders.owner(server.folder) == server.uuid:
-            host.connection.disks.clear_staging(server.folder)
+        with host.locks.try_hold(server.uuid) as free:
+            if free and host.connection.folders.owner(server.folder) == server.uuid:
+                host.connection.disks.clear_staging(server.folder)
 
 
 def _mark_folders_in_service(host: AgentHost, view: HostView) -> None:

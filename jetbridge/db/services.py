@@ -57,8 +57,12 @@ def register(
     new_id: Callable[[], str],
     *,
     now: datetime | None = None,
+    is_up: bool = True,
 ) -> None:
-    """Record that the process ``owner`` runs ``binary`` on ``hosts``. Existing rows keep their id and disabled flag."""
+    """Record that the process ``owner`` runs ``binary`` on ``hosts``. Existing rows keep their id and disabled flag.
+
+    Without ``is_up``, they also keep their last heartbeat.
+    """
     at = now or utcnow()
     stored = sa.select(_t.host).where(_t.binary == binary, _t.deleted == 0)
     known = set(conn.scalars(stored.where(_t.host.in_(hosts)) if len(hosts) <= MAX_IDS else stored))
@@ -67,7 +71,7 @@ def register(
         conn.execute(
             services.update()
             .where(_t.binary == binary, _t.deleted == 0, _t.host == sa.bindparam("its_host"))
-            .values(owner=owner, topic=topic, last_seen_up=at, version=__version__),
+            .values(owner=owner, topic=topic, last_seen_up=at if is_up else _t.last_seen_up, version=__version__),
             existing,
         )
     fresh = [host for host in dict.fromkeys(hosts) if host not in known]

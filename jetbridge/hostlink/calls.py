@@ -16,7 +16,7 @@ from typing import Any, Protocol, get_type_hints
 
 from pydantic import ConfigDict, TypeAdapter
 
-from jetbridge.limits import HOST_REPLY_BYTES, HOST_REPLY_ITEMS
+from jetbridge.limits import HOST_BULK_BYTES, HOST_REPLY_BYTES, HOST_REPLY_ITEMS
 from jetbridge.virt.cleaner import Cleaner
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
 from jetbridge.virt.consoles import Consoles
@@ -67,6 +67,12 @@ class Transfers(Protocol):
     def prune(self, cached: Sequence[str], in_use: Sequence[str]) -> None: ...
 
 
+class LeftoverCalls(Protocol):
+    """Implemented and documented by ``leftovers.Leftovers``."""
+
+    def locks(self) -> list[str]: ...
+
+
 CONNECTION_INTERFACES: Mapping[str, type] = {
     "dhcp": Dhcp,
     "consoles": Consoles,
@@ -88,17 +94,19 @@ INTERFACES: Mapping[str, type] = {
     "fabric_manager": FabricManager,
     "switch": Switch,
     "transfers": Transfers,
+    "leftovers": LeftoverCalls,
 }
 
 QUICK_SECONDS, LONG_SECONDS = 300.0, 7 * 24 * 3600.0
-REPLY_BYTES, FIRMWARE_REPLY_BYTES = HOST_REPLY_BYTES.maximum, 96 << 20
 _REPLY_LIMIT_OVERRIDES = {
     "connection.capabilities": 4 << 20,
     "connection.domain_capabilities": 1 << 20,
     "connection.networks": 256 << 10,
-    "disks.facts": 256 << 10,
+    "disks.facts": 1 << 20,
+    "firmware.files": HOST_BULK_BYTES.maximum,
+    "firmware.current": HOST_BULK_BYTES.maximum,
 }
-"""Lower size limits for the results that the control plane stores or caches."""
+"""The results that the control plane stores or caches have lower size limits, and firmware state has a higher one."""
 
 _LOCAL_METHODS = ("connection.close", "connection.subscribe", "folders.path")
 _LONG_CALLS = frozenset(
@@ -106,10 +114,10 @@ _LONG_CALLS = frozenset(
         *("connection.start_domain", "connection.delete_guest_files", "cleaner.run"),
         *("disks.insert_iso", "disks.provide_scratch_disk", "disks.fetch", "disks.flatten", "disks.snapshot"),
         *("exports.offer", "exports.wait", "exports.restore", "transfers.fetch_image", "transfers.upload_image"),
-        *("volumes.create", "volumes.copy", "volumes.delete"),
+        *("volumes.create", "volumes.copy", "volumes.delete", "firmware.files", "firmware.current", "firmware.put"),
     )
 )
-"""The calls with a long timeout. Their duration grows with the guest's disks or memory."""
+"""The calls with a long timeout. Their duration grows with the guest's disks, firmware or memory."""
 _BASE64 = ConfigDict(ser_json_bytes="base64", val_json_bytes="base64")
 
 
@@ -130,9 +138,7 @@ class Call:
 
     @property
     def reply_bytes(self) -> int:
-        if self.name.startswith("firmware."):
-            return FIRMWARE_REPLY_BYTES
-        return _REPLY_LIMIT_OVERRIDES.get(self.name, REPLY_BYTES)
+        return _REPLY_LIMIT_OVERRIDES.get(self.name, HOST_REPLY_BYTES.maximum)
 
     @cached_property
     def signature(self) -> inspect.Signature:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import secrets
 from collections.abc import Callable
 from concurrent.futures import Executor
 from pathlib import Path
@@ -14,6 +15,7 @@ from jetbridge.hostlink import wire
 from jetbridge.hostlink.agent import HostAgent
 from jetbridge.hostlink.calls import CALLS, CONNECTION_INTERFACES
 from jetbridge.hostlink.credentials import Credential
+from jetbridge.hostlink.leftovers import Leftovers
 from jetbridge.hostlink.transfers import HostTransfers
 from jetbridge.image.cache import CacheFolder
 from jetbridge.virt.cleaner import Cleaner
@@ -36,6 +38,7 @@ def host_agent(
     helper: Helper | None = None,
     switch: Switch | None = None,
     on_change: Callable[[str], None] = lambda state: None,
+    duplicate_mark: Path | None = None,
 ) -> HostAgent:
     fmpm, root = settings.pci_fabric_manager_command, connection.folders.root
     cache = CacheFolder(Path(root, IMAGE_CACHE), settings.image_cache_keep_seconds, settings.min_free_disk_mb)
@@ -48,6 +51,7 @@ def host_agent(
         "fabric_manager": None if fmpm is None else FabricManager(fmpm, credential.host),
         "switch": switch,
         "transfers": HostTransfers(lambda ticket, end: agent.open_stream(ticket, end), cache),
+        "leftovers": Leftovers(),
     }
     hello = wire.Hello(
         protocol=wire.PROTOCOL,
@@ -57,7 +61,9 @@ def host_agent(
         has_cleaner=settings.pci_cleaner is not None,
         guest_folders=str(root),
         disk_gb=disk_gb,
+        run_id=secrets.token_hex(16),
+        takes_envelopes=True,
     )
-    agent: HostAgent = HostAgent(credential, parts, hello, threads, on_change)
+    agent: HostAgent = HostAgent(credential, parts, hello, threads, on_change, duplicate_mark)
     connection.subscribe(agent.notify)
     return agent

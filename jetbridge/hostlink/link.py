@@ -9,21 +9,24 @@ import secrets
 import socket
 import threading
 import time
-from collections.abc import Callable, Iterator, MutableMapping
+from collections.abc import Callable, Iterator, MutableMapping, Sequence
 from concurrent.futures import Future, wait
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Any
 
 from websockets.asyncio.server import ServerConnection, broadcast
-from websockets.exceptions import ConnectionClosed
+from websockets.exceptions import ConnectionClosed, ConnectionClosedOK
+from websockets.frames import CloseCode
 
 from jetbridge.errors import HypervisorError
-from jetbridge.hostlink import wire
+from jetbridge.hostlink import streams, wire
 from jetbridge.hostlink.agent import outdated
 from jetbridge.hostlink.calls import Call, OversizedReply
 from jetbridge.hostlink.credentials import digest
-from jetbridge.hostlink.wire import Hello, Message
+from jetbridge.hostlink.wire import Envelope, Hello, Message
+from jetbridge.limits import HOST_BULK_BYTES
 from jetbridge.virt.connection import HypervisorEvent, LinkLost
 
 logger = logging.getLogger(__name__)
@@ -36,7 +39,19 @@ BURST, PER_SECOND = 500, 50
 """A host's events and reports of progress are read at this rate at most."""
 REPLY_UNIT = 128 << 10
 """The number of reply bytes that count as one event in that rate limit. This bounds the time spent on parsing."""
-_MAX_NOTIFICATION_BYTES = 512
+
+
+class _RateLimit:
+    """A token bucket."""
+
+    def __init__(self) -> None:
+        self._tokens, self._last_refill = float(BURST), time.monotonic()
+
+    def pause_after(self, cost: float) -> float:
+        """Take tokens, and return the seconds until the bucket is no longer overdrawn."""
+        now = time.monotonic()
+        self._tokens, self._last_refill = min(BURST, self._tokens + PER_SECOND * (now - self._last_refill)) - cost, now
+        return max(-self._tokens / PER_SECOND, 0)
 
 
 @dataclass
@@ -71,6 +86,7 @@ class Ticket:
 
 @dataclass
 class _Pending:
+    name: str
     reply: Future[Message] = field(default_factory=Future)
     percent: int = 0
 
@@ -79,6 +95,9 @@ class Link:
     """Sends calls to one host. Calls block, and may come from any thread.
 
     ``tickets`` is the listener's table of unused stream tickets, keyed by the digest of their secret.
+    ``held_locks`` returns the locks of the calling thread.
+    Once the link has ended, ``failure`` says why, unless the host's agent was stopped. If a message was too large for
+    the connection, ``oversized`` has the calls that were waiting.
     """
 
     def __init__(
@@ -90,6 +109,10 @@ class Link:
         tickets: MutableMapping[str, Ticket],
     ) -> None:
         self.host, self.credential, self.hello = host, credential, hello
+        self.address = str(websocket.remote_address[0]).removeprefix("::ffff:")
+        self.failure: str | None = None
+        self.oversized: frozenset[str] = frozenset()
+        self.held_locks: Callable[[], Sequence[str]] = tuple
         self.on_event: Callable[[HypervisorEvent], None] = lambda event: None
         self.ended = threading.Event()
         self.streams: set[ServerConnection] = set()
@@ -97,19 +120,21 @@ class Link:
         self._pending: dict[int, _Pending] = {}
         self._numbers = itertools.count(1)
         self._lock = threading.Lock()
+        self._streaming_result, self._stream_rate = threading.Lock(), _RateLimit()
 
     def call(self, call: Call, *positional: Any, **named: Any) -> Any:
         """Raises the host's error, ``NotSupported`` if its agent lacks the call, and ``LinkLost``. Nothing is resent."""
         if call.name not in self.hello.calls:
             raise outdated(self.host, call.name)
-        arguments, number, pending = call.bind(*positional, **named), next(self._numbers), _Pending()
-        request = Message("call", number, call.name, call.encode_arguments(arguments))
-        with self._lock:
-            if self.ended.is_set():
-                raise LinkLost
-            self._pending[number] = pending
-        self.send(request)
-        reply = self._wait(call, number, pending, arguments)
+        arguments = call.bind(*positional, **named)
+        body = call.encode_arguments(arguments)
+        if len(body) > HOST_BULK_BYTES.maximum:
+            reason = f"the request has more than {HOST_BULK_BYTES.maximum} bytes"
+            raise HypervisorError(operation=call.name, host=self.host, reason=reason)
+        if self.hello.takes_envelopes:
+            reply = self._exchange_with_streams(call, body, arguments)
+        else:
+            reply = self._exchange("call", call, body, arguments)
         try:
             if reply.kind == "result":
                 return call.decode_result(reply.body)
@@ -136,11 +161,20 @@ class Link:
         with suppress(RuntimeError):  # the listener has stopped
             self._loop.call_soon_threadsafe(broadcast, [self._websocket], message.encode())
 
-    def close(self, reason: str) -> None:
+    async def answers(self, seconds: float) -> bool:
+        """Return whether the host answers a ping in time."""
+        with suppress(ConnectionClosed, TimeoutError):
+            async with asyncio.timeout(seconds):
+                await (await self._websocket.ping())
+            return not self.ended.is_set()
+        return False
+
+    def close(self, reason: str, *, is_failure: bool = True) -> None:
         """End the session and its streams, and tell the host why. Waiting calls raise ``LinkLost``."""
         with self._lock:
             if self.ended.is_set():
                 return
+            self.failure = reason if is_failure else None
             self.ended.set()
             waiting, self._pending = self._pending, {}
         logger.warning("The link to host %s has ended: %s", self.host, reason)
@@ -160,22 +194,66 @@ class Link:
             asyncio.run_coroutine_threadsafe(close(), self._loop)
 
     async def receive(self) -> None:
-        """Read the host's messages until the session ends. A token bucket limits their rate."""
-        tokens, last_refill = float(BURST), time.monotonic()
+        """Read the host's messages until the session ends, at a limited rate."""
+        rate = _RateLimit()
         try:
             while not self.ended.is_set():
                 message = Message.decode(await self._websocket.recv())
-                is_reply = message.kind in ("result", "error")
+                is_reply = message.kind in ("result", "streamed-result", "error")
                 (self._handle_reply if is_reply else self._handle_notification)(message)
-                cost, now = len(message.body) / REPLY_UNIT if is_reply else 1, time.monotonic()
-                tokens, last_refill = min(BURST, tokens + PER_SECOND * (now - last_refill)) - cost, now
-                if tokens < 0 or not is_reply:
-                    await asyncio.sleep(max(-tokens / PER_SECOND, 0))
+                if (pause := rate.pause_after(len(message.body) / REPLY_UNIT if is_reply else 1)) or not is_reply:
+                    await asyncio.sleep(pause)
+        except ConnectionClosedOK:
+            self.close("its agent closed the connection", is_failure=False)
         except ConnectionClosed as error:
+            if error.sent and error.sent.code == CloseCode.MESSAGE_TOO_BIG:
+                self.oversized = frozenset(each.name for each in self._pending.copy().values())
             self.close(f"the connection was lost ({str(error)[:200]!a})")
         except ValueError as error:
             self.close(f"it sent an invalid message ({str(error)[:200]!a})")
         await self._websocket.wait_closed()
+
+    def _exchange(self, kind: str, call: Call, body: bytes, arguments: dict[str, Any]) -> Message:
+        number, pending = next(self._numbers), _Pending(call.name)
+        with self._lock:
+            if self.ended.is_set():
+                raise LinkLost
+            self._pending[number] = pending
+        self.send(Message(kind, number, call.name, body))
+        return self._wait(call, number, pending, arguments)
+
+    def _exchange_with_streams(self, call: Call, body: bytes, arguments: dict[str, Any]) -> Message:
+        """Like ``_exchange``, but large arguments and a large result each pass through a stream."""
+        chunks: list[bytes] = []
+        with ExitStack() as tickets:
+            result = tickets.enter_context(self.ticket(partial(self._read_result, call.reply_bytes, chunks)))
+            locks = tuple(self.held_locks())
+            envelope = Envelope(result_ticket=result.secret, result_bytes=call.reply_bytes, locks=locks)
+            if len(body) > wire.INLINE_BYTES:
+                envelope.arguments_ticket = tickets.enter_context(self.ticket(partial(_send, body))).secret
+                body = str(len(body)).encode()
+            reply = self._exchange(
+                "enveloped-call", call, envelope.model_dump_json().encode() + b"\n" + body, arguments
+            )
+        if reply.kind != "streamed-result":
+            return reply
+        try:
+            result.wait()
+            if str(sum(map(len, chunks))) != reply.name:
+                raise OSError("the stream of its reply ended early")
+        except OSError as error:
+            raise HypervisorError(operation=call.name, host=self.host, reason=str(error)) from None
+        return Message("result", body=b"".join(chunks))
+
+    def _read_result(self, limit: int, chunks: list[bytes], stream: socket.socket) -> None:
+        """Read one of the host's large results at a time, at a limited rate."""
+        with self._streaming_result:
+            size = 0
+            for chunk in streams.received(stream):
+                if (size := size + len(chunk)) > limit:
+                    raise OSError(f"the reply has more than {limit} bytes")
+                chunks.append(chunk)
+                self.ended.wait(self._stream_rate.pause_after(len(chunk) / REPLY_UNIT))
 
     def _handle_reply(self, reply: Message) -> None:
         with self._lock:
@@ -185,7 +263,7 @@ class Link:
         pending.reply.set_result(reply)
 
     def _handle_notification(self, message: Message) -> None:
-        if len(message.body) > _MAX_NOTIFICATION_BYTES:
+        if len(message.body) > wire.NOTIFICATION_BYTES:
             raise ValueError(f"an oversized {message.kind}")
         if message.kind == "event":
             self.on_event(HypervisorEvent(message.name, message.body.decode(errors="replace")))
@@ -216,3 +294,7 @@ class Link:
         if failure is not None:
             raise failure
         return reply
+
+
+def _send(data: bytes, stream: socket.socket) -> None:
+    stream.sendall(data)

@@ -8,11 +8,11 @@ import re
 import socket
 import ssl
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Coroutine
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from http import HTTPStatus
-from typing import Protocol
+from typing import Any, Protocol
 from weakref import WeakKeyDictionary
 
 from websockets.asyncio.server import Server, ServerConnection, serve
@@ -21,10 +21,10 @@ from websockets.http11 import Request, Response
 
 from jetbridge.errors import Forbidden, JetbridgeError
 from jetbridge.hostlink import frames, streams, wire
-from jetbridge.hostlink.calls import FIRMWARE_REPLY_BYTES
 from jetbridge.hostlink.credentials import digest
 from jetbridge.hostlink.link import Link, Ticket
 from jetbridge.hostlink.wire import Hello, Message
+from jetbridge.limits import HOST_BULK_BYTES
 from jetbridge.virt.relay import keep_alive
 
 logger = logging.getLogger(__name__)
@@ -44,7 +44,11 @@ class Listener:
     """``on_link`` receives each new session. It runs on the listener's thread, and must not block."""
 
     def __init__(
-        self, port: socket.socket, tls: ssl.SSLContext, credentials: Credentials, on_link: Callable[[Link], None]
+        self,
+        port: socket.socket,
+        tls: ssl.SSLContext,
+        credentials: Credentials,
+        on_link: Callable[[Link], Coroutine[Any, Any, None]],
     ) -> None:
         self._port, self._tls, self._credentials, self._on_link = port, tls, credentials, on_link
         self._tickets: dict[str, Ticket] = {}
@@ -68,7 +72,7 @@ class Listener:
                 ping_interval=None,
                 open_timeout=wire.HANDSHAKE_SECONDS,
                 close_timeout=2,
-                max_size=FIRMWARE_REPLY_BYTES,
+                max_size=HOST_BULK_BYTES.maximum,  # an older agent streams no results
                 max_queue=2,
                 logger=_library_log,
             )
@@ -135,12 +139,12 @@ class Listener:
         finally:
             if self._awaiting_hello.get(host) is connection:
                 del self._awaiting_hello[host]
-        self._on_link(link)
-        pings = asyncio.create_task(_ping(connection, link))
+        tasks = [asyncio.create_task(self._on_link(link)), asyncio.create_task(_ping(link))]
         try:
             await link.receive()
         finally:
-            pings.cancel()
+            for task in tasks:
+                task.cancel()
             link.close("the controller is stopping")
 
     async def _stream(self, connection: ServerConnection, ticket: Ticket) -> None:
@@ -156,14 +160,10 @@ class Listener:
             ticket.link.streams.discard(connection)
 
 
-async def _ping(connection: ServerConnection, link: Link) -> None:
+async def _ping(link: Link) -> None:
     """Ping a session until it ends. Streams are not pinged: a reader that pauses would miss the pong."""
-    with suppress(ConnectionClosed):
-        while True:
-            await asyncio.sleep(wire.PING_SECONDS)
-            try:
-                async with asyncio.timeout(2 * wire.PING_SECONDS):
-                    await (await connection.ping())
-            except TimeoutError:
-                link.close("it does not answer pings")
-                return
+    while True:
+        await asyncio.sleep(wire.PING_SECONDS)
+        if not await link.answers(2 * wire.PING_SECONDS):
+            link.close("it does not answer pings")
+            return

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import socket
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 
 from websockets.asyncio.connection import Connection
@@ -13,6 +13,9 @@ from websockets.exceptions import ConnectionClosed
 CHUNK = 1 << 20
 IDLE_SECONDS = 300.0
 """A transfer fails if no byte moves for this long."""
+
+OpenStream = Callable[[str, socket.socket], None]
+"""Joins a socket to the stream that a ticket names."""
 
 
 async def bridge(websocket: Connection, end: socket.socket) -> None:
@@ -45,6 +48,18 @@ async def bridge(websocket: Connection, end: socket.socket) -> None:
         except* (OSError, ConnectionClosed):
             pass
     await websocket.close()
+
+
+def opened(open_stream: OpenStream, ticket: str) -> socket.socket:
+    """Return the host's end of a stream. Raises ``OSError``."""
+    ours, theirs = socket.socketpair()
+    ours.settimeout(IDLE_SECONDS)
+    try:
+        open_stream(ticket, theirs)
+    except OSError:
+        ours.close()
+        raise
+    return ours
 
 
 def received(stream: socket.socket, size: int | None = None) -> Iterator[bytes]:

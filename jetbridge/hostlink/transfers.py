@@ -3,25 +3,24 @@
 from __future__ import annotations
 
 import socket
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import asdict, dataclass
 
 from jetbridge.hostlink import streams
 from jetbridge.hostlink.calls import ImageRecord
 from jetbridge.image.cache import CacheFolder
+from jetbridge.limits import HOST_REPLY_ITEMS
 from jetbridge.virt.relay import serve_once
 from jetbridge.virt.storage import ImageFile
 
 LOOPBACK = "127.0.0.1"
-
-OpenStream = Callable[[str, socket.socket], None]
 
 
 @dataclass(frozen=True)
 class HostTransfers:
     """Implements ``calls.Transfers``."""
 
-    open_stream: OpenStream
+    open_stream: streams.OpenStream
     cache: CacheFolder
 
     def connect(self, ticket: str, port: int) -> None:
@@ -32,13 +31,13 @@ class HostTransfers:
 
     def fetch_image(self, ticket: str, image: ImageRecord) -> ImageFile:
         def download() -> Iterator[bytes]:
-            with self.stream(ticket) as stream:
+            with streams.opened(self.open_stream, ticket) as stream:
                 yield from streams.received(stream, image.size)
 
         return self.cache.provide(asdict(image), download)
 
     def upload_image(self, ticket: str, file: ImageFile) -> None:
-        with open(file.path, "rb") as data, self.stream(ticket) as stream:
+        with open(file.path, "rb") as data, streams.opened(self.open_stream, ticket) as stream:
             stream.sendfile(data)
             stream.shutdown(socket.SHUT_WR)
             stream.settimeout(None)
@@ -48,13 +47,7 @@ class HostTransfers:
         return self.cache.must_download(name)
 
     def cached(self) -> list[str]:
-        return self.cache.cached()
+        return self.cache.cached()[: HOST_REPLY_ITEMS.maximum]  # later passes prune the rest
 
     def prune(self, cached: Sequence[str], in_use: Sequence[str]) -> None:
         self.cache.prune(cached, in_use)
-
-    def stream(self, ticket: str) -> socket.socket:
-        ours, theirs = socket.socketpair()
-        ours.settimeout(streams.IDLE_SECONDS)
-        self.open_stream(ticket, theirs)
-        return ours

@@ -1,7 +1,7 @@
 """The messages of a session. Each is one WebSocket message: a line with its kind, number and name, and a JSON body.
 
-control plane ── call, cancel ──────────────────────> host
-control plane <── hello, result, error, progress, event ── host
+control plane ── call, enveloped-call, cancel, ready, duplicate, refused ──> host
+control plane <── hello, result, streamed-result, error, progress, event ── host
 """
 
 from __future__ import annotations
@@ -27,6 +27,9 @@ HANDSHAKE_SECONDS = 80.0
 """The maximum handshake timeout. It is long because the handshakes of all hosts share one thread."""
 HELLO_BYTES = 1 << 20
 ERROR_CHARACTERS = 4096
+INLINE_BYTES = 256 << 10
+"""Larger arguments and results use a stream, so that they delay neither other calls nor pings."""
+NOTIFICATION_BYTES = 512
 
 
 @dataclass(frozen=True)
@@ -56,6 +59,7 @@ class Hello(BaseModel):
     """The first message of a host. Its name is not in here: only the credential decides that.
 
     ``calls`` omits the interfaces that the host has not configured. ``options`` has the form of a fleet file's config.
+    ``run_id`` changes when the agent restarts. ``is_duplicate`` says that this machine was refused as a host's copy.
     """
 
     protocol: int
@@ -65,6 +69,21 @@ class Hello(BaseModel):
     has_cleaner: bool
     guest_folders: Annotated[str, Field(max_length=4096, pattern=r"^/[^\x00-\x1f]*$")]
     disk_gb: Annotated[int, Field(ge=0, lt=1 << 31)]
+    run_id: _Word | None = None
+    is_duplicate: bool = False
+    takes_envelopes: bool = False
+
+
+class Envelope(BaseModel):
+    """The first line of the body of an ``enveloped-call``. The arguments follow it, unless they have a ticket.
+
+    ``locks`` are those that the caller holds, such as a server's.
+    """
+
+    result_ticket: str
+    result_bytes: int
+    arguments_ticket: str | None = None
+    locks: tuple[str, ...] = ()
 
 
 class _Error(BaseModel):
@@ -75,15 +94,17 @@ class _Error(BaseModel):
 
 def encode_error(error: Exception) -> bytes:
     if not isinstance(error, JetbridgeError):
-        return json.dumps({"code": HypervisorError.__name__, "message": error_text(error)}).encode()
-    facts = {name: value if isinstance(value, int | None) else str(value) for name, value in error.facts.items()}
-    return json.dumps({"code": error.code, "message": error.message, "facts": facts}).encode()
+        return json.dumps({"code": HypervisorError.__name__, "message": _printable(error_text(error))}).encode()
+    facts = {
+        key: value if isinstance(value, int | None) else _printable(str(value)) for key, value in error.facts.items()
+    }
+    return json.dumps({"code": error.code, "message": _printable(error.message), "facts": facts}).encode()
 
 
 def decode_error(body: bytes) -> JetbridgeError:
     """Rebuild a host's error. Raises ``ValueError``."""
     if len(body) > HELLO_BYTES:
-        raise ValueError("an oversized error")
+        return HypervisorError(f"The host reported an error of more than {HELLO_BYTES} bytes. See its log.")
     sent = _Error.model_validate_json(body)
     named_class = getattr(errors, sent.code, None)
     error_class = (

@@ -75,6 +75,7 @@ class AgentResources:
     """The resources that all agents of a process share.
 
     ``lock_hosts`` reserves the named hosts for this process, and raises if another process serves one of them.
+    ``counts_as_up`` says whether the registration of a host is a heartbeat.
 
     ``reporting`` runs the reports to Placement. On ``executor`` they would wait behind hundreds of builds, and a new
     host would get none of those builds. ``cleaning`` runs the operator's cleaner, which can take minutes per device and
@@ -99,6 +100,7 @@ class AgentResources:
     stopping: threading.Event
     lock_hosts: Callable[[Collection[str]], None] = lambda hosts: None
     neutron: Ports | None = None
+    counts_as_up: Callable[[], bool] = lambda: True
 
     def agent(
         self,
@@ -217,7 +219,14 @@ class Agents:
         resources.lock_hosts(hosts)
         resources.database.write(
             lambda conn: services.register(
-                conn, hosts, COMPUTE, "compute", resources.owner, resources.new_id, now=resources.now()
+                conn,
+                hosts,
+                COMPUTE,
+                "compute",
+                resources.owner,
+                resources.new_id,
+                now=resources.now(),
+                is_up=resources.counts_as_up(),
             )
         )
 

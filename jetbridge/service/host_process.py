@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from jetbridge.errors import InvalidConfiguration
-from jetbridge.hostlink.credentials import Credential
+from jetbridge.hostlink.credentials import Credential, digest
 from jetbridge.service.host_name_file import stored_host_name
 from jetbridge.service.logs import log_to_file, stop_logging
 from jetbridge.service.statedir import StateDir, owner_only, writing
@@ -37,6 +37,11 @@ def credential_path(state: Path, host: str) -> Path:
 def link_state_path(state: Path, host: str) -> Path:
     """One line that says whether the host is connected, or why not."""
     return state / f"link-{host}.txt"
+
+
+def duplicate_mark_path(state: Path, credential: Credential) -> Path:
+    """Exists if this machine was refused as a host's copy. A new token gives another credential, and so ends that."""
+    return link_state_path(state, f"{credential.host}@{digest(credential.secret)[:16]}")
 
 
 def stored_credentials(state: Path) -> list[Path]:
@@ -138,6 +143,7 @@ class HostProcess:
             helper=host.helper,
             switch=host.switch,
             on_change=partial(self._write_link_state, name),
+            duplicate_mark=duplicate_mark_path(self._state.path, credential),
         )
         yield name, agent
 
@@ -159,7 +165,14 @@ class HostProcess:
                 yield (
                     host.name,
                     host_agent(
-                        joined[host.name], settings, connection, files, host.disk_gb, self._threads, on_change=record
+                        joined[host.name],
+                        settings,
+                        connection,
+                        files,
+                        host.disk_gb,
+                        self._threads,
+                        on_change=record,
+                        duplicate_mark=duplicate_mark_path(self._state.path, joined[host.name]),
                     ),
                 )
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 
 
 class ServerLocks:
@@ -17,13 +17,14 @@ class ServerLocks:
     def __init__(self) -> None:
         self._table_lock = threading.Lock()
         self._locks: dict[str, tuple[threading.Lock, int]] = {}
+        self._holders: dict[str, int] = {}  # the thread that holds each lock
 
     @contextmanager
     def hold(self, server: str) -> Iterator[None]:
         """Wait for the server's lock and hold it."""
         lock = self._add_user(server)
         try:
-            with lock:
+            with lock, self._held(server):
                 yield
         finally:
             self._remove_user(server)
@@ -35,12 +36,24 @@ class ServerLocks:
         try:
             taken = lock.acquire(blocking=False)
             try:
-                yield taken
+                with self._held(server) if taken else nullcontext():
+                    yield taken
             finally:
                 if taken:
                     lock.release()
         finally:
             self._remove_user(server)
+
+    def held_by_this_thread(self) -> list[str]:
+        return [server for server, thread in self._holders.copy().items() if thread == threading.get_ident()]
+
+    @contextmanager
+    def _held(self, server: str) -> Iterator[None]:
+        self._holders[server] = threading.get_ident()
+        try:
+            yield
+        finally:
+            del self._holders[server]
 
     def _add_user(self, server: str) -> threading.Lock:
         with self._table_lock:

@@ -40,6 +40,7 @@ class VolumeFolder(ABC):
         self._configured = configured is not None
         self._host, self._errors = folders.host, folders.errors
         self.root = PosixPath(configured or folders.root.with_name(DEFAULT_FOLDER)).absolute()
+        self._digests: dict[str, tuple[object, str]] = {}  # each with the version of the file that it was read from
 
     def facts(self) -> VolumeFolderFacts:
         folder_id = None
@@ -97,7 +98,7 @@ class VolumeFolder(ABC):
     def entries(self, after: str = "") -> list[VolumeEntry]:
         """Return a page of the volumes that have a file, by ascending ID. The last page is not full."""
         sizes = ((each, self.size_gb(each)) for each in self._ids() if each > after)
-        found = (VolumeEntry(each, size, digest_of(self.note(each))) for each, size in sizes if size is not None)
+        found = (VolumeEntry(each, size, self._digest(each)) for each, size in sizes if size is not None)
         return list(islice(found, PAGE_ENTRIES))
 
     def note(self, volume_id: str) -> str:
@@ -109,6 +110,17 @@ class VolumeFolder(ABC):
     def notes(self) -> dict[str, str]:
         """Return all descriptions at once. It is the only listing that an agent without ``entries`` has."""
         return {each: self.note(each) for each in self._ids()}
+
+    def _digest(self, volume_id: str) -> str:
+        """Read a description only if its file has changed, because it can take megabytes."""
+        try:
+            status = self.path(volume_id).with_suffix(".json").stat()
+        except OSError:
+            return digest_of("")
+        version, known = (status.st_ino, status.st_size, status.st_ctime_ns), self._digests.get(volume_id)
+        if known is None or known[0] != version:
+            known = self._digests[volume_id] = version, digest_of(self.note(volume_id))
+        return known[1]
 
     def _ids(self) -> list[str]:
         with self._errors(f"listing {self.root}"):
@@ -148,6 +160,7 @@ class VolumeFolder(ABC):
             shutil.rmtree(self._staging(volume_id), ignore_errors=True)
             for suffix in (".raw", ".new", ".json"):
                 file.with_suffix(suffix).unlink(missing_ok=True)
+            self._digests.pop(volume_id, None)
             if self.root.exists():
                 sync(self.root)
 

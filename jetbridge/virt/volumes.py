@@ -10,7 +10,7 @@ import xxhash
 from jetbridge.model.space import Space
 from jetbridge.virt.storage import HostPath, ImageFile
 
-PAGE_ENTRIES = 1000
+PAGE_ENTRIES = 200
 
 
 @dataclass(frozen=True)

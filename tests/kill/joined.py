@@ -18,7 +18,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.hostlink import agent, credentials
 from jetbridge.service.fleet_agents import fleet_settings
 from jetbridge.service.host_process import HostProcess, credential_path, write_credential
-from jetbridge.service.joined import hosts
+from jetbridge.service.joined import hosts, stability
 from jetbridge.service.statedir import make_state_dir
 from jetbridge.steps.observer import Moment, no_observer
 from jetbridge.virt.connection import LinkLost
@@ -44,6 +44,7 @@ def reconnect_at_once(assign=setattr):
     """Shorten the pauses between sessions. A test has many faults in a row, and would mostly wait."""
     assign(agent, "RETRY_SECONDS", (0.05, 0.1))
     assign(hosts, "SESSION_SECONDS", 0.0)
+    assign(stability, "STABLE_SECONDS", 0.0)
 
 
 def host_of_this_thread():

@@ -51,7 +51,7 @@ def _methods() -> Iterator[tuple[type, str, Call | None]]:
     """Yield each method that reaches a host. The image calls have no ``Call``: the link has its own for them."""
     for name, call in CALLS.items():
         interface, method = name.split(".")
-        if interface != "transfers":
+        if interface not in ("transfers", "leftovers"):
             yield SIMULATED.get(interface, INTERFACES[interface]), method, call
     for method, declared in vars(ImageFiles).items():
         if inspect.isfunction(declared) and method[0] != "_":

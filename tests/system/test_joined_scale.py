@@ -44,7 +44,7 @@ def calls_during(cloud, name, work):
     """Return the names of the calls that the host's agent runs."""
     agent, names = cloud.agents[name], []
     run = agent._run
-    agent._run = lambda session, request, cancel: names.append(request.name) or run(session, request, cancel)
+    agent._run = lambda session, request: names.append(request.name) or run(session, request)
     try:
         work()
     finally:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import binascii
+import json
 from collections.abc import Mapping
 from ipaddress import IPv4Address, IPv6Address
 from typing import Annotated, Any, Literal
@@ -186,6 +187,7 @@ class CreateServer(Body):
         for name, why in UNSUPPORTED_HINTS.items():
             if name in given:
                 raise Invalid(f"Invalid scheduler hint {name}={given[name]!r}: {why}. Leave the hint out.")
+        limits.SCHEDULER_HINTS.check(json.dumps(given).encode())  # a server's folder describes it with its hints
         return {name: (value,) if isinstance(value, str) else tuple(value) for name, value in given.items()}
 
 

@@ -30,6 +30,8 @@ from jetbridge.model.time_limit import parse_duration
 logger = logging.getLogger(__name__)
 
 MAX_TOKEN_SECONDS = 7 * 24 * 3600
+DUPLICATE_SHOWN = timedelta(minutes=5)
+"""How long a second machine with a host's credential is listed after its last attempt to connect."""
 Name = Annotated[str, Path(pattern=r"^[A-Za-z0-9][A-Za-z0-9._-]{0,199}$")]
 
 
@@ -85,6 +87,11 @@ def summary(conn: Connection) -> dict[str, Any]:
         "on_database": len(hosts - joined.keys()),
         "other_versions": dict(versions),
         "problems": {host: each.problem for host, each in sorted(joined.items()) if each.credential and each.problem},
+        "duplicates": {
+            host: each.duplicate_address
+            for host, each in sorted(joined.items())
+            if each.credential and each.duplicate_seen_at and utcnow() - each.duplicate_seen_at < DUPLICATE_SHOWN
+        },
         "never_connected": sorted(host for host, each in joined.items() if each.credential and not each.agent_version),
         "revoked": sorted(host for host, each in joined.items() if host in hosts and not each.credential),
     }

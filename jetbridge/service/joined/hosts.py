@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import ipaddress
 import logging
 import socket
@@ -31,9 +32,11 @@ from jetbridge.model.operation import IN_PROGRESS
 from jetbridge.rpc import payloads, replies
 from jetbridge.service.addresses import machine_addresses
 from jetbridge.service.agents import AgentResources
+from jetbridge.service.joined import duplicates
 from jetbridge.service.joined.database import SharedDatabase
 from jetbridge.service.joined.lane import BoundedExecutor
 from jetbridge.service.joined.session import Session
+from jetbridge.service.joined.stability import Stability
 from jetbridge.service.open_files import raise_limit
 
 logger = logging.getLogger(__name__)
@@ -75,6 +78,8 @@ class JoinedHosts:
         self._credentials = _StoredCredentials(shared.database, is_own)
         self.sessions: dict[str, Session] = {}
         self._newest_links: dict[str, Link] = {}  # the newest link of each host that has a thread
+        self._stability: dict[str, Stability] = {}
+        self._too_many_notes: set[str] = set()  # the hosts whose older agent cannot list its volumes in one message
         self._registrations, self._starts = threading.Semaphore(STARTS_AT_ONCE), threading.Semaphore(STARTS_AT_ONCE)
         database: Any = SharedDatabase(shared.database)
         self._session_resources = replace(
@@ -141,37 +146,60 @@ class JoinedHosts:
 
     def tick(self) -> None:
         """Open the port once a host has a token, end revoked sessions, and record the heartbeats of the others."""
+        sessions = self.sessions.copy()
+        registered = {host for host, each in sessions.items() if each.is_registered}
         with self._shared.database.read() as conn:
-            credentials = host_credentials.listing(conn)
+            credentials, agents = host_credentials.listing(conn), services.computes(conn, registered)
         if credentials and self._listener is None:
             self.listen()
-        owners = []
-        for host, session in list(self.sessions.items()):
+        for host, session in sessions.items():
             if host not in credentials or credentials[host].credential != session.link.credential:
-                session.link.close("its credential was revoked or replaced")
-            elif not session.link.ended.is_set():
-                owners.append(session.owner)
+                session.link.close("its credential was revoked or replaced", is_failure=False)
+            elif host in agents and agents[host].owner != session.owner:
+                session.link.close("another process has taken over the host")
+        live = [each for each in sessions.values() if not each.link.ended.is_set()]
+        up = [each for each in live if each.counts_as_up()]
 
         def beat(conn: Connection) -> None:
-            services.heartbeat(conn, *owners)
-            operations.heartbeat(conn, *owners)
+            services.heartbeat(conn, *(each.owner for each in up))
+            operations.heartbeat(conn, *(each.owner for each in live))
 
-        if owners:
+        if live:
             self._shared.database.write(beat)
+        for session in up:
+            if session.agent and credentials[session.link.host].problem:
+                session.record(None)
 
     def stop(self) -> None:
         with self._opening, self._lock:
             self._stopped = True
             links, sessions = list(self._newest_links.values()), list(self.sessions.values())
         for link in links:
-            link.close("the controller is stopping")
+            link.close("the controller is stopping", is_failure=False)
         deadline = time.monotonic() + STOP_SECONDS
         for session in sessions:
             session.finished.wait(max(deadline - time.monotonic(), 0))
         if self._listener is not None:
             self._listener.stop()
 
-    def _on_link(self, link: Link) -> None:
+    async def _on_link(self, link: Link) -> None:
+        """Give the link a session, unless another machine is the host."""
+        is_duplicate, checked = link.hello.is_duplicate, None
+        while not is_duplicate and (earlier := self._newest_links.get(link.host)) and earlier is not checked:
+            checked = earlier
+            if await duplicates.is_other_machine(link, earlier):
+                session = self.sessions.get(link.host)
+                # Until the other machine has registered, it may itself prove to be the copy.
+                is_duplicate = session is not None and session.link is earlier and session.is_registered
+                if not is_duplicate:
+                    link.close(f"another machine is connecting as host {link.host}")
+                    return
+        if is_duplicate:
+            await asyncio.to_thread(duplicates.refuse, self._session_resources.database, link)
+        elif not link.ended.is_set():
+            self._queue_session(link)
+
+    def _queue_session(self, link: Link) -> None:
         with self._lock:
             if self._stopped:
                 link.close("the controller is stopping")
@@ -186,13 +214,19 @@ class JoinedHosts:
         """Run one host's sessions, starting each only after all threads of the previous session have ended."""
         while True:
             began = time.monotonic()
-            session = self.sessions[link.host] = Session(link, self._session_resources, self._settings, self._images)
+            if link.host in self._too_many_notes:
+                link.hello = link.hello.model_copy(update={"calls": link.hello.calls - {"volumes.notes"}})
+            stability = self._stability.get(link.host, Stability())
+            session = Session(link, self._session_resources, self._settings, self._images, stability)
+            self.sessions[link.host] = session
             try:
                 _run_with_slot(self._registrations, session.register)
                 _run_with_slot(self._starts, session.start)
                 link.ended.wait()
             finally:
-                session.finish()
+                self._stability[link.host] = session.finish()
+            if "volumes.notes" in link.oversized:
+                self._too_many_notes.add(link.host)
             time.sleep(max(began + SESSION_SECONDS - time.monotonic(), 0))
             with self._lock:
                 del self.sessions[link.host]

@@ -1,0 +1,139 @@
+"""The agent of a release, run from this repository's history, serves the current controller."""
+
+import os
+import subprocess
+import sys
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+
+from jetbridge import limits
+from jetbridge.cli.main import run
+from jetbridge.service.host_process import credential_path, link_state, write_credential
+from jetbridge.service.joined import duplicates
+from jetbridge.service.statedir import make_state_dir
+from tests.kill.joined import cut
+from tests.system.block_storage import BlockStorage
+from tests.system.cloud import fleet, gpu, host
+from tests.system.joined import JoinedCloud
+from tests.system.moves import Guest, check_agreement, delete_all, post
+from tests.system.volumes import Volume
+
+pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
+COMMIT, VERSION = "6439fcd", "0.2+g6439fcd"
+GPU = {"pci_passthrough:alias": "GPU:1"}
+
+
+@pytest.fixture(scope="module")
+def release(tmp_path_factory):
+    """Return a folder with the release's package."""
+    folder = tmp_path_factory.mktemp("release")
+    package = subprocess.run(
+        ["git", "archive", COMMIT, "jetbridge"], cwd=Path(__file__).parents[2], capture_output=True
+    )
+    if package.returncode:
+        pytest.skip(f"this checkout lacks commit {COMMIT}")
+    subprocess.run(["tar", "-x"], input=package.stdout, cwd=folder, check=True)
+    (folder / "jetbridge/build_version.py").write_text(f"VERSION = {VERSION!r}\n")
+    return folder
+
+
+@contextmanager
+def released_agent(release, cloud, state):
+    make_state_dir(state)
+    write_credential(credential_path(state, "old"), cloud.credentials["old"])
+    program = [sys.executable, "-c", "from jetbridge.cli.main import main; main()"]
+    command = [*program, "compute", "--fleet", cloud.fleet_file, "--state-dir", state]
+    with subprocess.Popen(command, cwd=release, env={**os.environ, "PYTHONPATH": str(release)}) as process:
+        try:
+            yield
+        finally:
+            process.terminate()
+
+
+@pytest.fixture(scope="module")
+def cloud(release, tmp_path_factory):
+    """The host ``old`` has the release's agent, and ``new`` the current one."""
+    cloud, state = JoinedCloud(tmp_path_factory.mktemp("state")), tmp_path_factory.mktemp("old")
+    cloud.write_fleet(fleet(host("new", [gpu(1)])))
+    with ExitStack() as undo:
+        undo.callback(cloud.stop)
+        cloud.start()
+        cloud.write_fleet(fleet(host("new", [gpu(1)]), host("old", [gpu(1)])))
+        cloud.join(cloud.token("old"))
+        (state / "sim").symlink_to(cloud.state / "sim")
+        undo.enter_context(released_agent(release, cloud, state))
+        assert wait_for_session(cloud).link.hello.version == VERSION
+        cloud.wait_hosts_reported()
+        yield cloud
+
+
+def wait_for_session(cloud, *, after=None):
+    def serving():
+        session = cloud.service.joined.sessions.get("old")
+        return session if session and session is not after and session.agent else None
+
+    return cloud.until(serving, "the released agent is connected")
+
+
+def test_it_boots_snapshots_and_exports_a_server_with_a_volume_across_a_cut_link(cloud, tmp_path):
+    guest, storage = Guest.boot(cloud, GPU, on="old"), BlockStorage(cloud)
+    volume = Volume.attached_with_marker(guest)
+    storage.delete(storage.snapshot(volume.id, force=True), "snapshot")
+    assert guest.do("createImage", {"name": "snapshot"}) == "ACTIVE"
+    assert cloud.sql("SELECT status FROM images WHERE name = 'snapshot'") == [("active",)]
+    cut((earlier := wait_for_session(cloud)).link)
+    wait_for_session(cloud, after=earlier)
+    assert [guest.do("os-stop"), guest.do("os-start")] == ["SHUTOFF", "ACTIVE"]
+    assert [guest.do("reboot", {"type": kind}) for kind in ("SOFT", "HARD")] == ["ACTIVE"] * 2
+    assert post(cloud, f"/compute/v2.1/servers/{guest.id}/action", {"os-getConsoleOutput": {}})["output"]
+    assert run(["export", guest.id, str(tmp_path / "vm.tar"), "--volumes", "--url", cloud.url]) == 0
+    assert (guest.wait_stable(), guest.read(), volume.read_in(guest)) == ("ACTIVE", guest.id, volume.id)
+    check_agreement(cloud)
+
+    volume.detach(guest)
+    cloud.execute_sql("DELETE FROM volumes")  # as after a restore
+    cloud.update_resources("old")
+    assert volume.status == "available"
+    storage.delete(volume.id)
+    delete_all(cloud)
+
+
+def test_it_exchanges_servers_with_a_current_agent_and_shelves_them(cloud):
+    guest = Guest.boot(cloud, GPU, on="old")
+    for target in ("new", "old"):
+        assert (guest.do("migrate"), guest.do("confirmResize"), guest.host) == ("VERIFY_RESIZE", "ACTIVE", target)
+    assert (guest.do("shelve"), guest.do("unshelve", {"host": "old"})) == ("SHELVED_OFFLOADED", "ACTIVE")
+    assert guest.read() == guest.id
+    delete_all(cloud)
+
+
+def test_its_clone_is_refused(cloud, release, tmp_path):
+    session = wait_for_session(cloud)
+    with released_agent(release, cloud, tmp_path):
+        cloud.until(lambda: "another machine is host old" in link_state(tmp_path, "old"), "the clone is refused")
+    assert not session.link.ended.is_set()
+
+
+def test_its_refused_clone_is_recognised_by_an_address_that_the_host_does_not_share():
+    def was_refused(address, host_address):
+        link = SimpleNamespace(address=address, hello=SimpleNamespace(run_id=None))
+        return duplicates.was_refused(link, SimpleNamespace(address=host_address, duplicate_address="192.0.2.2"))
+
+    assert was_refused("192.0.2.2", host_address="192.0.2.1")
+    assert not was_refused("192.0.2.1", host_address="192.0.2.1")
+    assert not was_refused("192.0.2.2", host_address="192.0.2.2")
+
+
+def test_descriptions_that_it_cannot_list_in_one_message_end_only_one_session(cloud):
+    guest = Guest.boot(cloud, {}, on="old")
+    volume, earlier = Volume.attached_with_marker(guest), wait_for_session(cloud)
+    volume.file.with_suffix(".json").write_text(" " * limits.HOST_BULK_BYTES.maximum)
+    cut(earlier.link)
+    session = wait_for_session(cloud, after=earlier)
+    cloud.update_resources("old")
+    assert guest.do("os-stop") == "SHUTOFF"
+    assert "Upgrade Jetbridge on old" in cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").text
+    assert not session.link.ended.is_set()
