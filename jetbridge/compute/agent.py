@@ -14,6 +14,7 @@ from functools import partial
 from jetbridge.compute import disks, full_disk, lost_disks, ownership, quarantine, queries, space, store, volume_records
 from jetbridge.compute.audit import audit_message
 from jetbridge.compute.devices.base import Background, CleansDevices, FollowUp, WaitsForConnection, drivers_with
+from jetbridge.compute.helper_check import HelperCheck
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.compute.operations import export, power, recovery, resume
@@ -64,6 +65,7 @@ class ComputeAgent:
         self.host = host
         self._process_handlers = process_handlers or {}
         self.providers = ProviderReport(host)
+        self._helper_check = HelperCheck(host)
         self._inventory_lock = threading.Lock()  # an older scan must not be stored after a newer one
         self._run_in_background = background
         self._run_long_work = cleaning or background
@@ -110,6 +112,7 @@ class ComputeAgent:
             self._run_later(f"full disk of {self.host.name}", full_disk.CHECK_SECONDS, self._check_paused_guests)
 
     def _run_start_checks(self) -> None:
+        self._helper_check.run()
         self._check_paused_guests()
         for driver in drivers_with(WaitsForConnection, self.host.drivers):
             driver.check_connections()
@@ -137,6 +140,7 @@ class ComputeAgent:
         try:
             self._check_paused_guests()
             self._report_storage()
+            self._helper_check.run()
             self.inventory()
             dead = dead_owners()
             self.resume_workflows(dead)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from jetbridge.compute.helper_check import helper_problem
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import compute_nodes, device_health
 from jetbridge.diagnose.doctor import examine
@@ -9,6 +10,7 @@ from jetbridge.diagnose.machine import Machine
 from jetbridge.diagnose.platform import check_space
 from jetbridge.diagnose.probe import Probe, probe_through
 from jetbridge.diagnose.record import record
+from jetbridge.diagnose.services import helper_findings
 from jetbridge.model.context import RequestContext
 from jetbridge.rpc import replies
 from jetbridge.rpc.bus import Handler, Payload
@@ -24,6 +26,7 @@ def diagnosis_handlers(host: AgentHost) -> dict[str, Handler]:
         holds = {address: each.hold for address, each in records.items() if each.hold}
         is_real = bool(host.files.list_dir("/proc"))
         machine, folders = Machine(host.name, host.settings, holds=holds), host.connection.folders
+        machine.findings += helper_findings(host.name, helper_problem(host.files))
         if not is_real:  # the only check of the folder that applies to a simulated host
             check_space(machine, folders)
         return examine(machine, probe(), folders if is_real else None)

@@ -231,5 +231,8 @@ class HostFiles(Protocol):
     def denials(self) -> Sequence[Denial] | None:
         """Return the files that AppArmor denied to guests, or None if the logs cannot be read."""
 
+    def helper_problem(self) -> str | None:
+        """Return the cause and the fix if the privileged helper has another version, or does not respond."""
+
     def write_text(self, path: str, text: str) -> None:
         """Log the write, then perform it. Raises ``HypervisorError``."""

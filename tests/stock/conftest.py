@@ -2,24 +2,15 @@ import shutil
 
 import pytest
 
-from lab.stock_host import RELEASES, install, stock_host
-from tests.guest.installed import build_wheel
-from tests.stock.server import Server, tutorial
-
-SHARE_PACKAGES = {"debian12": [], "debian13": ["virtiofsd"]}
-"""The packages that docs/how-to/shares.md adds."""
+from lab.stock_host import RELEASES, stock_host
+from tests.stock.server import Server, install_tutorial
 
 
 @pytest.fixture(scope="session", params=RELEASES)
 def installed(request, tmp_path_factory):
     """A release after the tutorial's "Install", with a wheel of this checkout."""
     folder = tmp_path_factory.mktemp(request.param)
-    wheel = build_wheel(folder)
-    lines = [command.text for command in tutorial("install")]
-    packages = [word for line in lines if line.startswith("apt ") for word in line.split()[3:]]
-    packages += SHARE_PACKAGES[request.param]
-    commands = "\n".join(line for line in lines if not line.startswith("apt "))
-    install(request.param, packages, wheel, commands.replace("'.[", f"'{wheel.name}["), folder)
+    install_tutorial(request.param, folder)
     yield folder
     shutil.rmtree(folder)
 

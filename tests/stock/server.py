@@ -2,6 +2,7 @@
 
 import base64
 import re
+import shutil
 from functools import cached_property
 
 import httpx
@@ -9,18 +10,34 @@ import yaml
 
 from jetbridge.image import tiny
 from lab.cache import PROJECT, run
-from tests.guest.installed import Machine, until
+from lab.stock_host import install
+from tests.guest.installed import Machine, build_wheel, until
 from tests.system.transcript import commands_of, matches
 
 CONFIG = "/etc/jetbridge/jetbridge.conf"
 SECONDS = 1800
 # Debian's profile for all libvirt guests denies this read. swtpm works without the file.
 SWTPM_PROBE = re.compile(r'name="/etc/ssl/openssl.cnf" pid=\d+ comm="swtpm" requested_mask="r" ')
+SHARE_PACKAGES = {"debian12": [], "debian13": ["virtiofsd"]}
+"""The packages that docs/how-to/shares.md adds."""
 
 
 def tutorial(*kinds):
     page = PROJECT / "docs/tutorials/gpu-machine.md"
     return sorted((each for kind in kinds for each in commands_of(page, f"console {kind}")), key=lambda each: each.line)
+
+
+def install_tutorial(release, folder, earlier_wheel=None):
+    """Run the tutorial's "Install" with a wheel of this checkout, and then replace it with any ``earlier_wheel``."""
+    wheel = build_wheel(folder)
+    lines = [command.text for command in tutorial("install")]
+    packages = [word for line in lines if line.startswith("apt ") for word in line.split()[3:]]
+    packages += SHARE_PACKAGES[release]
+    commands = "\n".join(line for line in lines if not line.startswith("apt "))
+    if earlier_wheel:
+        shutil.copy(earlier_wheel, folder)
+        commands += f"\n/opt/jetbridge/bin/pip install {earlier_wheel.name}; rm {earlier_wheel.name}"
+    install(release, packages, wheel, commands.replace("'.[", f"'{wheel.name}["), folder)
 
 
 class Server(Machine):

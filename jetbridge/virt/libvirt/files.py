@@ -61,6 +61,9 @@ class LocalHostFiles:
     def denials(self) -> Sequence[Denial] | None:
         return read_denials(self._helper)
 
+    def helper_problem(self) -> str | None:
+        return self._helper.problem() if self._helper else None
+
     def write_text(self, path: str, text: str) -> None:
         # Log first, so that a write that hangs in the kernel can be identified.
         logger.info("host %s: writing %r to %s", self._host, text, path)

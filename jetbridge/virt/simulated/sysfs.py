@@ -140,6 +140,9 @@ class SimulatedHostFiles:
     def denials(self) -> Sequence[Denial] | None:
         return ()
 
+    def helper_problem(self) -> str | None:
+        return None
+
     def _device_file(self, address: str) -> tuple[str, str]:
         """Return the folder of the function that lists its device file, and that file."""
         parts = self._source.parts()
