@@ -105,7 +105,10 @@ def _links(report: Report) -> Lines:
     for name, hosts_of_version in links["other_versions"].items():
         yield f"version  {name}: the agent on {some(hosts_of_version, 10)}", "yellow"
     for host, problem in links["problems"].items():
-        yield f"{host} is refused: {problem}", "red"
+        yield f"{host} is not served: {problem}", "red"
+    for host, address in links.get("duplicates", {}).items():
+        advice = "Stop its agent, or join it under another name"
+        yield f"a second machine, at {address}, has the credential of {host} and is refused. {advice}", "red"
     for host in links.get("never_connected", ()):
         yield f"{host} has joined, but has not connected yet. Run `jetbridge doctor` on it", "yellow"
     for host in links.get("revoked", ()):

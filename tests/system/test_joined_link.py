@@ -275,11 +275,11 @@ def wait_refused(cloud, clone):
     cloud.until(lambda: "another machine is host h1" in clone.state, "the clone is refused", lambda: clone.state)
 
 
-def test_a_clone_is_refused_and_reported_and_stays_refused_while_the_host_is_away(cloud, start_clone):
+def test_a_clone_is_refused_and_reported_and_stays_refused_while_the_host_is_away(cloud, start_clone, capsys):
     session = session_of(cloud)
     wait_refused(cloud, start_clone())
     assert not session.link.ended.is_set()
-    assert cloud.client.get(f"{cloud.url}/jetbridge/v1/status").json()["links"]["duplicates"] == {"h1": "127.0.0.1"}
+    assert "second machine, at 127.0.0.1, has the credential of h1" in status(cloud, capsys)
 
     cloud.stop_host("h1")
     wait_refused(cloud, start_clone())  # as after the clone's reboot
