@@ -13,9 +13,11 @@ from pathlib import Path
 import sqlalchemy as sa
 
 from jetbridge.db import users as rows
-from jetbridge.db.tables import console_tickets, ended_access, instances, logins, users
+from jetbridge.db.tables import console_tickets, ended_access, logins, services, users
 from jetbridge.model.ended_access import EndedAccess, Key
 from jetbridge.model.user import UserRecords
+
+_SERVICES = sa.select(services.c.uuid)
 
 
 def read(database: Path) -> UserRecords | None:
@@ -23,14 +25,20 @@ def read(database: Path) -> UserRecords | None:
     try:
         with _connected(database, "ro") as conn:
             tables = sa.inspect(conn).get_table_names()
-            records = UserRecords(
+            conn.execute(_SERVICES).all()  # fails unless it is Jetbridge's database
+            return UserRecords(
                 rows.read(conn) if users.name in tables else {},
                 rows.read_logins(conn) if logins.name in tables else {},
                 rows.read_ended(conn) if ended_access.name in tables else {},
             )
     except (sqlite3.DatabaseError, sa.exc.DBAPIError):
         return None
-    return records if instances.name in tables else None
+
+
+def have_common_history(first: Path, second: Path) -> bool:
+    """Return False if one was created anew, as after the loss of the other. Each service's row gets a random UUID."""
+    with _connected(first, "ro") as one, _connected(second, "ro") as other:
+        return not set(one.scalars(_SERVICES)).isdisjoint(other.scalars(_SERVICES))
 
 
 def end_access(copy: Path, ended: Mapping[Key, EndedAccess]) -> None:

@@ -46,7 +46,10 @@ def keep_access_ended(manifest: Manifest, staged: Sequence[tuple[Entry, Path]], 
     report = list(_carried_over(in_backup, after))
     if report and not backup.logins:
         report.append("the backup is of an earlier release. If you go back to it, repeat these changes to users")
-    report += _brought_back(overrides.accounts(lines, current.users), in_backup, after) if current else [UNKNOWN]
+    if current and backup_users.have_common_history(copy, state / MAIN_DATABASE):
+        report += _brought_back(overrides.accounts(lines, current.users), in_backup, after)
+    else:
+        report.append(UNKNOWN)
     if not any(each.is_active_admin for each in after.values()):
         report.append(f"no admin is left. To add one, run as root: {_command_to_add_admin(manifest, state)}")
     return report

@@ -15,6 +15,7 @@ from jetbridge.db.engine import Database
 from jetbridge.identity import editing
 from jetbridge.identity.directory import UserDirectory
 from jetbridge.identity.users import read_password_file, stable_id
+from tests.schema import migrated
 from tests.system.cloud import fleet, host, running
 from tests.system.moves import Guest, flavor
 from tests.system.teams import Teams, with_users
@@ -193,8 +194,9 @@ def test_a_restore_keeps_removals_and_new_passwords_and_names_what_it_brings_bac
         with closing(sqlite3.connect(cloud.state / "jetbridge.sqlite3")) as database, database:
             database.execute("DELETE FROM ended_access")
         assert any("user leaver is back, because no removal is recorded" in line for line in restore())
-        (cloud.state / "jetbridge.sqlite3").write_bytes(b"damaged" * 1000)
-        assert "repeat any later removal" in restore()[0]
+        for lost in (migrated(), b"damaged" * 1000):
+            (cloud.state / "jetbridge.sqlite3").write_bytes(lost)
+            assert "repeat any later removal" in restore()[0]
 
 
 def test_a_backup_of_an_earlier_release_keeps_its_schema_and_a_lost_password_file_revives_no_user(tmp_path, capsys):
