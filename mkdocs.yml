@@ -49,6 +49,7 @@ nav:
   - Maintenance:
       - how-to/backup.md
       - how-to/recover-a-disk.md
+      - how-to/lost-controller.md
       - how-to/upgrade.md
       - how-to/monitoring.md
       - how-to/housekeeping.md

@@ -10,8 +10,8 @@ import typer
 from jetbridge.cli.devices import Host
 from jetbridge.cli.failures import USAGE, CliError
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User, runs_subcommand
+from jetbridge.cli.recovery import PATH, Recovery
 
-PATH = "/jetbridge/v1/disks"
 REQUEST_SECONDS = 3600.0
 """Before it answers, the service may have to checksum a large image."""
 
@@ -66,13 +66,21 @@ def list_disks(
 
 @disks.command()
 def recover(
-    disk: Disk,
+    disk: Annotated[str | None, typer.Argument(help="The disk's id, as `jetbridge disks` shows it.")] = None,
     host: DiskHost = None,
+    every: Annotated[
+        bool, typer.Option("--all", help="Recover every volume and image, and the disk that each server last used.")
+    ] = False,
     server: Annotated[str | None, typer.Option(help="Give the disk to this server instead of its own.")] = None,
     flavor: Annotated[
         str | None, typer.Option(help="Use this flavor instead of the one the disk last ran with.")
     ] = None,
     to_host: Annotated[str | None, typer.Option(help="Run the server on this host.")] = None,
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show what cannot be verified.")] = False,
+    yes: Annotated[
+        bool,
+        typer.Option("--yes", "-y", help="Do not ask before a joined host's word replaces a disk or gets it an image."),
+    ] = False,
     as_json: Json = False,
     url: Url = None,
     state_dir: ServiceStateDir = None,
@@ -82,34 +90,35 @@ def recover(
     """Give a disk back to its server, and wait until that is done.
 
     A running guest restarts. If the server has another disk now, that one is
-    kept and listed. A server or image that the database does not know is
-    recorded again.
+    kept and listed. A server, image or volume that the database does not know
+    is recorded again.
 
     [bold]Examples[/bold]
 
       jetbridge disks recover instance-0000002a
 
       jetbridge disks recover instance-0000002a --flavor cpu.large --to-host gpu002
-    """
-    from jetbridge.cli.client import connect, segment
-    from jetbridge.cli.drain import COMPUTE, progress_bar, wait_for_action
-    from jetbridge.cli.output import cell, print_json
 
+      jetbridge disks recover --all
+    """
+    from jetbridge.cli.client import connect
+    from jetbridge.cli.output import print_json
+
+    if every == (disk is not None):
+        raise CliError("name one disk, or give --all. `jetbridge disks` lists them", USAGE)
+    if every and (server or flavor or to_host):
+        raise CliError("--server, --flavor and --to-host are for one disk. Name it in place of --all", USAGE)
     client = connect(url, state_dir, user, password)
     client.seconds = REQUEST_SECONDS
-    body = {"host": host, "server": server, "flavor": flavor, "to_host": to_host}
-    result = client.post(f"{PATH}/{segment(disk)}/recover", body)
-    text = f"image {disk} is in the image list again"
-    if result["server"] is not None:
-        with progress_bar(f"recovering {disk} into server {result['server']}") as show:
-            wait_for_action(client, result["server"], "recoverDisk", show)
-        recovered = client.get(f"{COMPUTE}/servers/{result['server']}")["server"]
-        result["status"] = recovered["status"]
-        text = f"server {cell(recovered['name'])} has disk {disk} and is {recovered['status']}"
+    recovery = Recovery(client, yes=yes, dry_run=dry_run, quiet=as_json)
+    if disk is not None:
+        result = recovery.one(disk, {"host": host, "server": server, "flavor": flavor, "to_host": to_host})
+    else:
+        result = recovery.all(host)
     if as_json:
         print_json(result)
-    else:
-        print(text)
+    if failed := result.get("failed"):
+        raise CliError(f"{len(failed)} of the disks could not be recovered. Fix the cause and repeat the command")
 
 
 @disks.command()

@@ -11,7 +11,18 @@ from contextvars import copy_context
 from dataclasses import replace
 from functools import partial
 
-from jetbridge.compute import disks, full_disk, lost_disks, ownership, quarantine, queries, space, store, volume_records
+from jetbridge.compute import (
+    disks,
+    full_disk,
+    lost_disks,
+    lost_volumes,
+    ownership,
+    quarantine,
+    queries,
+    space,
+    store,
+    volume_records,
+)
 from jetbridge.compute.audit import audit_message
 from jetbridge.compute.devices.base import Background, CleansDevices, FollowUp, WaitsForConnection, drivers_with
 from jetbridge.compute.helper_check import HelperCheck
@@ -187,6 +198,7 @@ class ComputeAgent:
             "open_disk": partial(disks.handle_open, self.host),
             "measure_disks": partial(disks.handle_measure, self.host),
             "discard_disk": self._discard_disk,
+            "recover_volume": self._recover_volume,
             "console_output": self._console_output,
             "list_consoles": partial(queries.list_consoles, self.host),
             "open_console": partial(queries.open_console, self.host),
@@ -264,6 +276,11 @@ class ComputeAgent:
         recovery.discard(self.host, context, payload)
         self._refresh_inventory()  # the discarded disk's guest may have held devices
         self._run_in_background(self.periodic)
+        return {}
+
+    def _recover_volume(self, context: RequestContext, payload: payloads.RecoverVolume) -> replies.Done:
+        lost_volumes.recover(self.host, context, payload)
+        self._run_in_background(self._run_follow_ups)
         return {}
 
     def _scan(self, context: RequestContext, payload: payloads.Empty) -> replies.Scan:

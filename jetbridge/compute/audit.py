@@ -60,7 +60,7 @@ def _findings(host: AgentHost) -> list[AuditFinding]:
     findings += manual_edits.findings(host, view)
     findings += released_guests.findings(view)
     findings += shares.findings(host, view)
-    findings += [_lost_disk_finding(disk, view) for disk in lost_disks.find(host)]
+    findings += [_lost_disk_finding(host, disk, view) for disk in lost_disks.find(host)]
     findings += volume_records.findings(host)
     findings += _reverted_resizes(host, view)
     findings += [_retained_disk_finding(host, claim) for claim in view.claims if claim.role is Role.RETAINED]
@@ -119,13 +119,19 @@ def _removal_commands(info: DomainInfo) -> list[str]:
     return [*stop, f"virsh undefine --nvram {info.uuid}"]
 
 
-def _lost_disk_finding(disk: UnusedDisk, view: HostView) -> AuditFinding:
+def _lost_disk_finding(host: AgentHost, disk: UnusedDisk, view: HostView) -> AuditFinding:
     name = f"{disk.note.name} ({disk.server})" if disk.note else disk.server
     guest = view.domains.get(str(disk.server)) if disk.guest else None
     by_hand = [*(_removal_commands(guest) if guest else ()), shlex.join(["rm", "-r", str(disk.path)])]
+    server, caution = store.server(host, str(disk.server)), "After a restore it may be the newest one."
+    if disk.joined and server is not None and server.host not in (None, host.name):
+        caution = (
+            f"The server is on host {server.host}, and only this host says that the disk is its own. Recover it only if"
+            " the server moved here after the backup of a restored database."
+        )
     text = (
-        f"holds a disk of server {name} that the database has no record of, and is left alone. After a restore it may be"
-        f" the newest one. {disk.advice} (or: {'; '.join(by_hand)})"
+        f"holds a disk of server {name} that the database has no record of, and is left alone. {caution}"
+        f" {disk.advice} (or: {'; '.join(by_hand)})"
     )
     return AuditFinding("domains", disk.id, text)
 

@@ -31,7 +31,7 @@ from jetbridge.virt.guest import GuestDevices, GuestOptions, build_domain, guest
 from jetbridge.virt.guest.manual import keep_devices
 from jetbridge.virt.guest.regenerate import keep_layout
 from jetbridge.virt.guest.vacate import vacated
-from jetbridge.virt.storage import HostPath, ImageFile
+from jetbridge.virt.storage import IMAGE_CACHE, HostPath, ImageFile
 from jetbridge.virt.vfio import is_group_busy
 from jetbridge.virt.xml import passthrough_elements
 
@@ -279,8 +279,17 @@ def _options(host: AgentHost, node: ComputeNode) -> GuestOptions:
 def _boot_file(
     host: AgentHost, context: RequestContext, server: Server, properties: Mapping[str, str], name: str
 ) -> HostPath | None:
-    image = properties.get(name)
-    return _image_file(host, context, server, image).path if image else None
+    if not (image := properties.get(name)):
+        return None
+    try:
+        return _image_file(host, context, server, image).path
+    except BuildAborted as error:
+        # The image of a recovered server may have been lost with the controller.
+        is_lost = isinstance(error.__cause__, NotFound) and server.launched_at is not None
+        for cached in host.image_files.cached() if is_lost else ():
+            if cached.startswith(f"{image}.") and not host.image_files.must_download(cached):
+                return host.connection.folders.path(IMAGE_CACHE) / cached
+        raise
 
 
 def _image_file(host: AgentHost, context: RequestContext, server: Server, image_id: str) -> ImageFile:

@@ -13,12 +13,14 @@ from jetbridge.compute import shares
 from jetbridge.compute.devices.base import DiscoversDevices, Scan, drivers_with
 from jetbridge.compute.holders import RUNNING, known_guests
 from jetbridge.compute.host import AgentHost, log_fields
+from jetbridge.config.setting import MAX_INT
 from jetbridge.config.settings import Settings
 from jetbridge.db import compute_nodes, networks, used_devices, volume_space
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.networks import HostNetwork
 from jetbridge.errors import DomainNotFound, HostNotFound, HypervisorError, JetbridgeError
+from jetbridge.model.disk import fit_columns, is_uuid
 from jetbridge.numa.networks import with_networks
 from jetbridge.numa.pages import ForeignMemory, with_reserved_pages
 from jetbridge.virt.capabilities import HostResources, host_resources, max_vcpus
@@ -65,9 +67,12 @@ def take_inventory(host: AgentHost, *, starting: bool = False) -> ComputeNode:
 def _probe(host: AgentHost, drivers: Sequence[DiscoversDevices]) -> Probe:
     """Query the hypervisor. Change nothing."""
     try:
-        node = _read_node(host)
+        node = _storable(_read_node(host))
         host_networks = tuple(
-            HostNetwork(found.name, found.kind) for found in host.connection.networks() if found.active
+            HostNetwork(found.name, found.kind)
+            for found in host.connection.networks()
+            # A name that is a UUID would be taken for the ID of a network that other hosts serve.
+            if found.active and found.name and fit_columns(found.name) and not is_uuid(found.name)
         )
     except HypervisorError as error:
         return Probe(_empty_node(host), error=error.message)
@@ -120,6 +125,15 @@ def _read_node(host: AgentHost) -> ComputeNode:
         numa=resources.topology and with_reserved_pages(resources.topology, foreign),
         cpu_info=json.dumps(info, sort_keys=True),
     )
+
+
+def _storable(node: ComputeNode) -> ComputeNode:
+    """Raise ``HypervisorError`` for a number that would overflow the sums over all hosts."""
+    for name in ("memory_mb", "reserved_memory_mb", "hypervisor_version"):
+        if not 0 <= getattr(node, name) <= MAX_INT:
+            reason = f"the host's {name} is not between 0 and {MAX_INT}"
+            raise HypervisorError(operation="discovery", host=node.host, reason=reason)
+    return node
 
 
 def _foreign_memory(host: AgentHost) -> list[ForeignMemory]:

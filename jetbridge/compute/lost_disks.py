@@ -3,24 +3,42 @@
 from __future__ import annotations
 
 import logging
+import re
+from contextlib import suppress
+from dataclasses import replace
 
+from jetbridge.compute import lost_volumes, signatures
 from jetbridge.compute.holders import RUNNING, uses_folder
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.db import claims, compute_nodes, lost_disks, operations, request_specs, server_notes, services
+from jetbridge.db import (
+    claims,
+    compute_nodes,
+    lost_disks,
+    operations,
+    request_specs,
+    server_notes,
+    services,
+    used_devices,
+)
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, HypervisorError, JetbridgeError
-from jetbridge.limits import LOST_DISKS
+from jetbridge.errors import Conflict, DomainNotFound, GuestXmlInvalid, HypervisorError, JetbridgeError
+from jetbridge.limits import LOST_DISKS, SERVER_VOLUMES
 from jetbridge.model.claim import Claim
-from jetbridge.model.disk import DiskKind, UnusedDisk
+from jetbridge.model.disk import DiskKind, UnusedDisk, fit_columns, is_uuid
 from jetbridge.model.image_use import images_of
 from jetbridge.virt.connection import DomainInfo
+from jetbridge.virt.guest.volumes import slots_of
+from jetbridge.virt.xml import parse_xml
 
 logger = logging.getLogger(__name__)
+
+_FOLDER_NAME = re.compile(r"\w[\w.+-]{0,254}")  # it appears in the commands that `audit` advises
 
 
 def write_server_note(host: AgentHost, claim: Claim) -> None:
     """Describe the server in its folder, so that it can be recovered without the database."""
     text = server_notes.to_text(server_notes.describe(claim.server, claim.spec))
+    text = signatures.signed(host, text, _scope(host, claim.server.folder))
     try:
         host.connection.folders.store_note(claim.server.folder, text)
     except HypervisorError as error:  # the guest can run without it
@@ -32,11 +50,17 @@ def write_server_note(host: AgentHost, claim: Claim) -> None:
         )
 
 
+def _scope(host: AgentHost, folder: str) -> str:
+    return f"{host.name}/{folder}\n"
+
+
 def find(host: AgentHost) -> list[UnusedDisk]:
     """Return the guest folders that no claim names. Raises ``HypervisorError``."""
     folders = host.connection.folders
     # List the folders first: a new folder's claim is then in the database already.
-    owners = {name: uuid for name, uuid in folders.owners().items() if uuid and not name.startswith(".")}
+    owners = {
+        name: str(uuid) for name, uuid in folders.owners().items() if is_uuid(uuid or "") and _is_guest_folder(name)
+    }
     if not owners:
         return []
     with host.database.read() as conn:
@@ -49,6 +73,11 @@ def find(host: AgentHost) -> list[UnusedDisk]:
     return [_describe(host, name, uuid) for name, uuid in lost if folders.owner(name) == uuid]
 
 
+def _is_guest_folder(name: str) -> bool:
+    """A name that is a UUID would be taken for an image or a volume."""
+    return _FOLDER_NAME.fullmatch(name) is not None and not is_uuid(name)
+
+
 def _describe(host: AgentHost, name: str, server_uuid: str) -> UnusedDisk:
     facts = host.connection.disks.facts(name)
     note = server_notes.from_text(facts.note)
@@ -57,20 +86,39 @@ def _describe(host: AgentHost, name: str, server_uuid: str) -> UnusedDisk:
     if spec is not None and not facts.base_known:
         base = spec.image_ref
     guest = guest_on(host, server_uuid, name)
-    return UnusedDisk(
+    volumes, has_devices = _attached(host, name, guest)
+    disk = UnusedDisk(
         id=name,
         kind=DiskKind.LOST,
         host=host.name,
         server=server_uuid,
         note=note,
         path=str(host.connection.folders.path(name)),
-        size=facts.size,
+        size=min(max(facts.size, 0), 2**63),
         modified=facts.modified,
-        base=base,
-        images=images_of(base, spec.image_properties if spec else {}),
+        base=base if fit_columns(base) else None,
         guest=guest.state if guest else None,
-        storage=host.connection.disks.storage_id(),
+        storage=host.connection.disks.storage_id()[:255],
+        volumes=volumes,
+        has_devices=has_devices,
+        joined=host.joined,
     )
+    if not host.joined:
+        return replace(disk, images=images_of(base, spec.image_properties if spec else {}))
+    # A joined host has its own copy of an image, so it protects only those that the controller gave to this guest.
+    if note and spec and note.uuid == server_uuid and signatures.is_authentic(host, facts.note, _scope(host, name)):
+        return replace(disk, signed=True, images=images_of(spec.image_ref, spec.image_properties))
+    return disk
+
+
+def _attached(host: AgentHost, folder: str, guest: DomainInfo | None) -> tuple[dict[str, int | None], bool]:
+    """Return the slots of the guest's volumes, and whether it has devices. Unlike the note, the domain is current."""
+    with suppress(DomainNotFound, GuestXmlInvalid):
+        xml = host.connection.domain_xml(guest.name) if guest else host.connection.folders.definition(folder)
+        if xml:
+            slots = [(volume, slot) for volume, slot in slots_of(xml).items() if is_uuid(volume)]
+            return dict(slots[: SERVER_VOLUMES.maximum]), parse_xml(xml).find("devices/hostdev") is not None
+    return {}, False
 
 
 def guest_on(host: AgentHost, server_uuid: str, folder: str) -> DomainInfo | None:
@@ -79,12 +127,16 @@ def guest_on(host: AgentHost, server_uuid: str, folder: str) -> DomainInfo | Non
 
 
 def require_no_other_guest(host: AgentHost, server_uuid: str) -> None:
-    """Raise ``Conflict`` if another host has reported that the server runs there, on a disk that the database has lost."""
+    """Raise ``Conflict`` if another host has reported that the server runs there, on a disk that the database has lost.
+
+    A joined host must not keep another host's server off. It counts only after a restore, and with a signed note.
+    """
     with host.database.read() as conn:
         running = [
             disk
             for disk in lost_disks.listing(conn)
             if disk.server == server_uuid and disk.guest in RUNNING and disk.host != host.name
+            if not disk.joined or (disk.signed and used_devices.was_ever_restored(conn))
         ]
         agents = services.computes(conn, {str(disk.host) for disk in running}) if running else {}
     for disk in running:
@@ -96,9 +148,9 @@ def require_no_other_guest(host: AgentHost, server_uuid: str) -> None:
 
 
 def report(host: AgentHost) -> None:
-    """Store the lost folders, which protects their images. If the host cannot be read, the last report stays."""
+    """Store the lost disks, which protects their images. If the host cannot be read, the last report stays."""
     try:
-        _store(host, find(host))
+        _store(host, [*find(host), *lost_volumes.find(host)])
     except JetbridgeError as error:
         logger.warning("Could not report the lost disks of host %s; will retry: %s", host.name, error)
 
@@ -115,6 +167,6 @@ def _store(host: AgentHost, found: list[UnusedDisk]) -> None:
         lost_disks.replace(conn, node.id, found)
 
     host.database.write(write)
-    for disk in found:
-        if disk.id not in {each.id for each in stored}:
-            logger.warning("The database has no record of the disk in %s. %s", disk.path, disk.advice)
+    known = {each.id for each in stored}
+    for disk in (each for each in found if each.id not in known):
+        logger.warning("The database has no record of the disk %s. %s", disk.path or disk.id, disk.advice)

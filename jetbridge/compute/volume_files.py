@@ -5,17 +5,16 @@ A volume's *note* is a JSON copy of its database row, stored beside its file for
 
 from __future__ import annotations
 
-import hmac
-import json
 from contextlib import suppress
 from dataclasses import replace
 
 from pydantic import TypeAdapter
 
+from jetbridge.compute import signatures
 from jetbridge.compute.devices.base import FollowUp
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
-from jetbridge.db import host_credentials, volumes
+from jetbridge.db import volumes
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, DomainNotFound
 from jetbridge.model.local_volume import LocalVolume
@@ -89,22 +88,7 @@ def prepare(host: AgentHost, volume: LocalVolume) -> str:
 def note_of(host: AgentHost, volume: LocalVolume) -> str:
     """Return the row that a recovery would create from the volume's file. A joined host gets it signed."""
     at_rest = replace(volume, status=VolumeStatus.AVAILABLE, growth_gb=0, folder_id=None, fault=None, updated_at=None)
-    note = NOTE.dump_json(at_rest).decode()
-    if not host.joined:
-        return note
-    fields = json.loads(note)
-    with host.database.read() as conn:
-        return json.dumps({**fields, "signature": host_credentials.signature(conn, json.dumps(fields))})
-
-
-def is_authentic(host: AgentHost, note: str) -> bool:
-    """Verify the signature of a joined host's note, so that it cannot forge volumes or claim unassigned ones."""
-    if not host.joined:
-        return True
-    fields = json.loads(note)
-    signature = str(fields.pop("signature", "")).encode(errors="replace")
-    with host.database.read() as conn:
-        return hmac.compare_digest(signature, host_credentials.signature(conn, json.dumps(fields)).encode())
+    return signatures.signed(host, NOTE.dump_json(at_rest).decode())
 
 
 def running_guest(host: AgentHost, volume_id: str) -> DomainInfo | None:

@@ -12,10 +12,10 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from jetbridge.compute import volume_files
+from jetbridge.compute import signatures, volume_files
 from jetbridge.compute.devices.base import AuditFinding
 from jetbridge.compute.host import AgentHost
-from jetbridge.db import volume_space, volumes
+from jetbridge.db import lost_disks, volume_space, volumes
 from jetbridge.db.connection import Connection
 from jetbridge.db.volume_space import VolumeFolder
 from jetbridge.errors import HypervisorError, JetbridgeError
@@ -31,12 +31,12 @@ logger = logging.getLogger(__name__)
 def reconcile(host: AgentHost) -> None:
     """Report the folder, and record the files that a restored database lacks. A failure is only logged."""
     try:
-        if _report_folder(host) is None and (entries := _entries(host)):
+        if _report_folder(host) is None and (files := entries(host)):
             with host.database.read() as conn:
                 changed_at = {each.id: each.updated_at for each in volumes.without_metadata(conn, host.name)}
             checked = host.checked_volumes.copy()
             host.checked_volumes.clear()
-            for entry in entries:
+            for entry in files:
                 is_unchanged = entry in checked and entry.id in changed_at and checked[entry] == changed_at[entry.id]
                 if is_unchanged or _matches_its_row(host, entry):
                     host.checked_volumes[entry] = changed_at.get(entry.id)
@@ -48,16 +48,16 @@ def reconcile(host: AgentHost) -> None:
         logger.warning("Could not check the volume folder of host %s; will retry: %s", host.name, error)
 
 
-def _entries(host: AgentHost) -> list[VolumeEntry]:
+def entries(host: AgentHost) -> list[VolumeEntry]:
     """List the volume folder. Raises ``HypervisorError``."""
-    entries = page = host.connection.volumes.entries()
+    found = page = host.connection.volumes.entries()
     while len(page) == PAGE_ENTRIES:
         page = host.connection.volumes.entries(page[-1].id)
-        entries = entries + page
-        if len(entries) > HOST_VOLUMES.maximum:
+        found = found + page
+        if len(found) > HOST_VOLUMES.maximum:
             reason = f"it has more than {HOST_VOLUMES.maximum} volumes and snapshots"
             raise HypervisorError(operation="listing the volumes", host=host.name, reason=reason)
-    return entries
+    return found
 
 
 def _matches_its_row(host: AgentHost, entry: VolumeEntry) -> bool:
@@ -92,7 +92,7 @@ def _record(host: AgentHost, volume_id: str, note: str) -> None:
     if (size_gb := host.connection.volumes.size_gb(volume_id)) is None:
         return
     observed_fields = {"host": host.name, "folder_id": host.connection.volumes.initialise(), "size_gb": size_gb}
-    from_note = _volume_from_note(host, volume_id, note)
+    from_note = verified(host, volume_id, note)
     if volume := host.database.write(partial(_store, volume_id, from_note, observed_fields, trusted=not host.joined)):
         host.connection.volumes.store_note(volume_id, volume_files.note_of(host, volume))
 
@@ -101,6 +101,9 @@ def _store(
     volume_id: str, from_note: LocalVolume | None, observed_fields: dict[str, Any], conn: Connection, *, trusted: bool
 ) -> LocalVolume | None:
     volume = volumes.find(conn, volume_id)
+    if not trusted:  # the size counts against the project's quota on every host
+        granted = max((each.size_gb for each in (volume, from_note) if each), default=1)
+        observed_fields = {**observed_fields, "size_gb": min(max(observed_fields["size_gb"], 1), granted)}
     if volume is None and from_note is not None:
         logger.warning("%s of project %s was missing from the database, and is back", from_note, from_note.project_id)
         return volumes.create(conn, replace(from_note, **observed_fields))
@@ -112,26 +115,28 @@ def _store(
     return volume if current == volume else volumes.save(conn, current)
 
 
-def _volume_from_note(host: AgentHost, volume_id: str, note: str) -> LocalVolume | None:
-    """Return the volume that a note describes, if this host wrote the note for this file."""
+def verified(host: AgentHost, volume_id: str, note: str) -> LocalVolume | None:
+    """Return the volume that a note describes, if the note was written for this file on this host."""
     try:
         volume = volume_files.NOTE.validate_json(note)
     except ValidationError:
         return None
     is_own = (volume.id, volume.host) == (volume_id, host.name)
-    return volume if is_own and volume_files.is_authentic(host, note) else None
+    return volume if is_own and signatures.is_authentic(host, note) else None
 
 
 def findings(host: AgentHost) -> list[AuditFinding]:
     if problem := volume_files.folder_problem(host):
         return [AuditFinding("volumes", host.name, f"cannot use its volumes: {problem}")]
     files = host.connection.volumes
-    present = {each.id for each in _entries(host)}
+    present = {each.id for each in entries(host)}
     with host.database.read() as conn:
         known = {each.id: each for each in volumes.without_metadata(conn, host.name)}
         unknown = [key for key in present - known.keys() if volumes.find(conn, key) is None]
         orphans = volumes.orphaned_attachments(conn, host=host.name)
+        lost = [each for each in lost_disks.listing(conn, host.name) if each.volume and each.id in present]
     texts = {key: f"is not in the database, and is left alone. Its file is {files.path(key)}" for key in unknown}
+    texts |= {each.id: f"is not in the database, and is left alone. {each.advice}" for each in lost}
     for key, volume in known.items():
         if volume.status == VolumeStatus.DELETING and volume.fault:
             texts[key] = f"cannot be deleted yet: {volume.fault}"

@@ -1,6 +1,6 @@
-"""Stores orphaned guest folders: those on a host that belong to no claim. Writers hold the host's lock.
+"""Stores the guest folders and volume files that a host has without a record. Writers hold the host's lock.
 
-The column ``facts`` holds each folder's ``UnusedDisk`` as JSON.
+The column ``facts`` holds each one's ``UnusedDisk`` as JSON.
 """
 
 from __future__ import annotations
@@ -36,3 +36,7 @@ def replace(conn: Connection, node_id: int, disks: Sequence[UnusedDisk]) -> None
     for disk in disks:
         facts = _DISK_JSON.dump_json(disk).decode()
         conn.execute(lost_disks.insert().values(compute_node_id=node_id, folder=disk.id, facts=facts))
+
+
+def forget(conn: Connection, node_id: int, disk_id: str) -> None:
+    conn.execute(lost_disks.delete().where(_t.compute_node_id == node_id, _t.folder == disk_id))

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
 import sqlalchemy as sa
 from sqlalchemy.engine import Row
 
+from jetbridge.db.batches import LookupQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, from_row, to_row
 from jetbridge.db.connection import Connection, is_writer
@@ -17,6 +19,7 @@ from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.volume import Attachment
 
 _t, _a = volumes.c, volume_attachments.c
+_PLACED = LookupQuery(sa.select(_t.id).where(_t.host.is_not(None)), _t.id)
 
 
 def find(conn: Connection, volume_id: str) -> LocalVolume | None:
@@ -37,6 +40,11 @@ def without_metadata(conn: Connection, host: str) -> list[LocalVolume]:
     columns = [each for each in _t if each.name not in ("metadata", "image_metadata")]
     rows = conn.execute(sa.select(*columns).where(_t.host == host))
     return [from_row(LocalVolume, row, metadata={}, image_metadata={}) for row in rows]
+
+
+def placed_among(conn: Connection, volume_ids: Sequence[str]) -> set[str]:
+    """Return those of the IDs that have a row with a host."""
+    return {row.id for row in _PLACED.among(conn, volume_ids)}
 
 
 def create(conn: Connection, volume: LocalVolume) -> LocalVolume:

@@ -3,8 +3,12 @@
 from __future__ import annotations
 
 import enum
-from dataclasses import dataclass
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from typing import Any
+
+_UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
 
 @dataclass(frozen=True)
@@ -26,19 +30,33 @@ class ServerNote:
     nics: tuple[NicNote, ...] = ()
 
 
+@dataclass(frozen=True)
+class VolumeNote:
+    """What a lost volume's own description says."""
+
+    name: str | None
+    project_id: str
+    size_gb: int
+    snapshot_of: str | None = None
+
+
 class DiskKind(enum.StrEnum):
     LOST = "lost"  # a guest folder that no claim names
     RETAINED = "retained"  # a guest folder that an evacuation, a recovery or a failed operation left behind
     SHELVED = "shelved"  # a shelve image that its server's record does not name
     IMAGE = "image"  # any other image file without a record
+    VOLUME = "volume"  # a volume or snapshot file without a record, whose description cannot be verified
 
 
 @dataclass(frozen=True)
 class UnusedDisk:
-    """``id`` is the name of a guest folder, or an image ID. Only a folder has a ``host``.
+    """``id`` is the name of a guest folder, or an image or volume ID. An image has no ``host``.
 
     ``base`` is the image under the root disk; ``images`` also has its kernel and ramdisk.
     ``guest`` is the state of the domain that uses the folder. ``storage`` is equal on hosts with shared storage.
+    ``volumes`` has the slot of each volume of that domain, and ``has_devices`` says whether it has a host's device.
+
+    With ``joined``, a joined host has reported all this. ``signed`` is then set if the controller wrote the ``note``.
     """
 
     id: str
@@ -54,11 +72,31 @@ class UnusedDisk:
     guest: str | None = None
     storage: str | None = None
     image_name: str | None = None
+    volume: VolumeNote | None = None
+    volumes: Mapping[str, int | None] = field(default_factory=dict)
+    has_devices: bool = False
+    joined: bool = False
+    signed: bool = False
+
+    @property
+    def verified(self) -> bool:
+        return self.signed or not self.joined
 
     @property
     def advice(self) -> str:
         name = f"{self.id} --host {self.host}" if self.host else self.id
+        if self.kind is DiskKind.VOLUME:
+            return f"To use it: jetbridge disks recover {name}"
         return f"To use it: jetbridge disks recover {name}. To delete it: jetbridge disks discard {name}"
+
+
+def is_uuid(text: str) -> bool:
+    return _UUID.fullmatch(text) is not None
+
+
+def fit_columns(*texts: str | None) -> bool:
+    """Return whether every database can store these texts of a description as names."""
+    return all(len(text) <= 255 and "\0" not in text for text in texts if text)
 
 
 def revert_advice(server_uuid: str) -> str:

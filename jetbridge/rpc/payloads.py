@@ -76,6 +76,12 @@ class DiscardDisk(OneServer):
     force: bool
 
 
+class RecoverVolume(TypedDict):
+    volume_id: str
+    project_id: str
+    size_gb: int
+
+
 class CleanDevice(TypedDict):
     address: str
     by_hand: bool
@@ -178,6 +184,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "open_disk": Method(OpenDisk, replies.ConsoleEndpoint),
         "measure_disks": Method(ExportDisks, replies.DiskUsage),
         "discard_disk": Method(DiscardDisk),
+        "recover_volume": Method(RecoverVolume),
         "update_resources": Method(Empty),
         "scan": Method(Empty, replies.Scan),
         "doctor": Method(Empty, replies.Examination),

@@ -6,7 +6,10 @@ import zlib
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from ipaddress import IPv4Address, IPv4Interface, ip_address
+from itertools import islice
 from typing import Protocol
+
+_MAX_TRIES = 1 << 16  # a joined host can report a range of billions of unusable addresses
 
 
 @dataclass(frozen=True)
@@ -35,7 +38,8 @@ class Subnet:
 
     def free_address(self, mac: str, excluded: Collection[str]) -> str | None:
         """Return a free address. The search starts at a hash of the MAC, so hosts rarely choose the same one."""
-        candidates = (address for address in self._addresses(zlib.crc32(mac.encode())) if address not in excluded)
+        tried = islice(self._addresses(zlib.crc32(mac.encode())), _MAX_TRIES)
+        candidates = (address for address in tried if address not in excluded)
         return next((address for address in candidates if self.obstacle(address, mac) is None), None)
 
     def _addresses(self, offset: int) -> Iterator[str]:

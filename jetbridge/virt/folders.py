@@ -14,12 +14,12 @@ from jetbridge.durable import sync
 from jetbridge.errors import HypervisorError
 from jetbridge.model.space import Space
 from jetbridge.space import measure, same_file_system
+from jetbridge.virt.storage import IMAGE_CACHE as IMAGE_CACHE
 from jetbridge.virt.storage import HostPath
 
 OWNER_FILE = "owner"
 NOTE_FILE = ".server.json"
 CONSOLE_LOG = "console.log"
-IMAGE_CACHE = "_base"
 _IN_SERVICE = ".in-service"
 _DEFINITION = ".definition.xml"
 

@@ -22,7 +22,7 @@ def inspect_overlay(disk: Path) -> Any:
     from oslo_utils.imageutils import format_inspector  # 7 MB
 
     try:
-        header = format_inspector.QcowInspector.from_file(str(disk))
+        header: Any = format_inspector.QcowInspector.from_file(str(disk))
         header.check_unknown_features()
         header.check_data_file()
     except (format_inspector.ImageFormatError, format_inspector.SafetyViolation) as error:

@@ -16,6 +16,8 @@ ScratchKind = Literal["ephemeral", "swap"]
 Progress = Callable[[int], None]
 """Receives the percentage copied. An exception from it cancels the copy."""
 
+IMAGE_CACHE = "_base"
+"""The folder of downloaded images, beside the guest folders."""
 EPHEMERAL_DISK = "ephemeral.qcow2"
 NVRAM, TPM_SAVED = "nvram.fd", "tpm.saved"
 EMPTY_TPM_STATE = b"{}"

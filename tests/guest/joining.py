@@ -23,12 +23,12 @@ cat /proc/sys/kernel/random/boot_id >>/mnt/boots; mkdir /www; cp /mnt/boots /www
 httpd -h /www; echo boots: $(cat /www/boots) address: $(ip -4 -o address show eth0 | grep -o '[0-9.]*/')"""
 
 
-def follow(machine, kind, part=slice(None), **words):
+def follow(machine, kind, part=slice(None), guide=GUIDE, **words):
     """Run the commands in the guide's ``console KIND`` code blocks, check their output, and return the last output.
 
     ``part`` selects some of the commands. ``words`` maps placeholders in the guide to their values.
     """
-    for command in commands_of(GUIDE, f"console {kind}")[part]:
+    for command in commands_of(guide, f"console {kind}")[part]:
         text, expected = command.text, command.output
         for old, new in words.items():
             text, expected = text.replace(old, new), tuple(line.replace(old, new) for line in expected)

@@ -10,7 +10,7 @@ from jetbridge.cli.failures import NOT_FOUND, USAGE
 from jetbridge.cli.main import run
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data
-from tests.system.cloud import fleet, gpu, host
+from tests.system.cloud import DEPLOYMENT, JOINED, fleet, gpu, host
 from tests.system.moves import Guest, check_agreement, every_kind, flavor, force_down, post, prepare
 from tests.system.teams import VISION, Teams, with_users
 from tests.system.test_restore import copy_databases
@@ -65,7 +65,10 @@ def audit(cloud):
 
 
 def recover(cloud, disk, **body):
-    guest = Guest(cloud, post(cloud, f"/jetbridge/v1/disks/{disk['id']}/recover", body)["server"])
+    path = f"/jetbridge/v1/disks/{disk['id']}/recover"
+    risks = post(cloud, path, {**body, "dry_run": True})["risks"]
+    assert DEPLOYMENT == JOINED or not risks
+    guest = Guest(cloud, post(cloud, path, {**body, "accept": risks})["server"])
     guest.wait_stable()
     return guest
 
@@ -126,6 +129,18 @@ def test_a_refusal_names_only_the_callers_own_servers(launch, tmp_path):
     refusal = teams.send("DELETE", image_url(cloud, teams.image), user="ana")
     assert (refusal.status_code, own in refusal.text, other in refusal.text) == (409, True, False)
     assert "1 server of another project" in refusal.text
+
+
+def test_a_member_cannot_take_the_id_of_a_lost_image_that_a_server_needs(launch, tmp_path):
+    teams = Teams(launch(fleet(host("h1", [gpu(1)])), with_users(tmp_path)))
+    cloud = teams.cloud
+    teams.image = upload(cloud, visibility="public")
+    teams.boot(flavor(cloud, {}), "ana")
+    cloud.execute_sql("DELETE FROM images WHERE id = :id", id=teams.image)
+    (cloud.state / "images" / teams.image).unlink()
+    url, body = f"{cloud.url}/image/v2/images", {"id": teams.image}
+    assert teams.send("POST", url, body, user="bo").status_code == 409
+    assert cloud.client.post(url, json=body).status_code == 201
 
 
 def test_a_guest_that_the_restore_forgot_keeps_its_image_and_becomes_a_server_again(cloud):

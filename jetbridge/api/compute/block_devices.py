@@ -87,7 +87,7 @@ def new_devices(
         uuid, mapping, bus = new_id(), each.mapping, "scsi"
         if mapping.boots:
             bus = settings.text("hw_disk_bus", "virtio")
-            device = BlockDevice(uuid, None, _ROOT_NAMES.get(bus, "/dev/sda"), None)
+            device = boot_device(uuid, settings)
         else:
             device = data_device(uuid, flavor, settings, devices)
         if mapping.disk_bus not in (None, bus):
@@ -107,9 +107,16 @@ def new_devices(
     return tuple(devices)
 
 
-def data_device(uuid: str, flavor: Flavor, settings: GuestSettings, others: Sequence[BlockDevice]) -> BlockDevice:
-    """Return a row in the first free slot, with the name that Linux is likely to give the disk."""
-    slot = next(number for number in count() if number not in {each.slot for each in others})
+def boot_device(uuid: str, settings: GuestSettings) -> BlockDevice:
+    return BlockDevice(uuid, None, _ROOT_NAMES.get(settings.text("hw_disk_bus", "virtio"), "/dev/sda"), None)
+
+
+def data_device(
+    uuid: str, flavor: Flavor, settings: GuestSettings, others: Sequence[BlockDevice], slot: int | None = None
+) -> BlockDevice:
+    """Return a row in ``slot`` or the first free one, with the name that Linux is likely to give the disk."""
+    if slot is None:
+        slot = next(number for number in count() if number not in {each.slot for each in others})
     flavor_disks = 1 + bool(flavor.ephemeral_gb) + bool(flavor.swap_mb)
     earlier_sd_disks = 0 if settings.text("hw_disk_bus", "virtio") == "virtio" else flavor_disks
     return BlockDevice(uuid, None, f"/dev/sd{drive_letters(earlier_sd_disks + slot)}", slot)

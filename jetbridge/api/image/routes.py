@@ -16,6 +16,7 @@ from jetbridge import limits
 from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.image import views
 from jetbridge.api.policy import needs
+from jetbridge.db import image_users
 from jetbridge.errors import Conflict, Forbidden, Invalid, JetbridgeError, NotFound
 from jetbridge.image import fields
 from jetbridge.image.access import require_change, require_use
@@ -23,6 +24,7 @@ from jetbridge.image.client import CLAIM_HEADER
 from jetbridge.image.query import SORT_KEYS, ImageQuery, select
 from jetbridge.image.store import ImageDirectory
 from jetbridge.model.image import Image, ImageStatus
+from jetbridge.model.image_use import Use
 
 LIMIT = 1000
 PATCH_TYPES = (
@@ -169,7 +171,13 @@ def create(
     context: ContextOf,
     body: Annotated[dict[str, Any], Body()],
 ) -> Any:
-    image = images.create(fields.new_image(context, body, services.new_id()))
+    image = fields.new_image(context, body, services.new_id())
+    if "id" in body and not context.is_admin:
+        with services.database.read() as conn:
+            # The image of a recovered server may be lost. Whoever takes its ID chooses what that server boots.
+            if any(user.use is Use.BASE for user in image_users.find(conn, image.id)):
+                raise Conflict(f"Image ID {image.id} already exists!")
+    image = images.create(image)
     response.headers["Location"] = f"{str(request.base_url).rstrip('/')}/image/v2/images/{image.id}"
     return views.image_view(image)
 

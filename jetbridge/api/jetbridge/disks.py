@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Annotated, Any
 
 from fastapi import APIRouter
+from pydantic import Field
 
 from jetbridge.api import fields
 from jetbridge.api.call import ComputeCall
@@ -12,11 +13,13 @@ from jetbridge.api.jetbridge import recovery, unused_disks
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.db import compute_nodes, servers
+from jetbridge.errors import Conflict
 from jetbridge.image.snapshots import Snapshots
-from jetbridge.model.disk import UnusedDisk
+from jetbridge.model.disk import DiskKind, UnusedDisk
 from jetbridge.model.server import Server
 
 DISCARD_SECONDS = 120.0
+MAX_RISKS = 1000
 
 
 class Recover(fields.Body):
@@ -24,6 +27,8 @@ class Recover(fields.Body):
     server: fields.Line | None = None
     flavor: fields.Line | None = None
     to_host: fields.HostName | None = None
+    dry_run: bool = False
+    accept: Annotated[tuple[fields.LongDescription, ...], Field(max_length=MAX_RISKS)] = ()
 
 
 router = APIRouter(prefix=PREFIX, include_in_schema=False)
@@ -32,24 +37,39 @@ router = APIRouter(prefix=PREFIX, include_in_schema=False)
 @router.get("/disks", dependencies=[needs("jetbridge:disks:list")])
 def index(call: ComputeCall, host: str | None = None) -> Any:
     found = unused_disks.listing(call.services, call.context, host)
+    everywhere = (
+        unused_disks.listing(call.services, call.context) if host else found
+    )  # another host may have a newer one
     with call.services.database.read() as conn:
         if host is not None:
             compute_nodes.of_host(conn, host)
         owners = servers.get_many(conn, [disk.server for disk in found if disk.server])
-    return {"disks": [_view(disk, owners.get(str(disk.server))) for disk in found]}
+        latest = {(disk.host, disk.id) for disk in unused_disks.latest(conn, everywhere)}
+    views = (_view(disk, owners.get(str(disk.server))) | {"latest": (disk.host, disk.id) in latest} for disk in found)
+    return {"disks": list(views)}
 
 
 @router.post("/disks/{disk_id}/recover", status_code=202, dependencies=[needs("jetbridge:disks:recover")])
 def recover(call: ComputeCall, disk_id: str, body: Recover | None = None) -> Any:
     body = body or Recover()
     disk = unused_disks.find(call.services, call.context, disk_id, body.host)
-    server = recovery.recover(call, disk, recovery.Overrides(body.server, body.flavor, body.to_host))
-    return {"disk": disk.id, "server": server.uuid if server else None}
+    outcome = recovery.recover(call, disk, recovery.Choices(**body.model_dump(exclude={"host"})))
+    return {
+        "disk": disk.id,
+        "kind": disk.kind.value,
+        "host": disk.host,
+        "server": outcome.server,
+        "unverified": outcome.review.unverified,
+        "risks": outcome.review.risks,
+        "warnings": outcome.warnings,
+    }
 
 
 @router.delete("/disks/{disk_id}", dependencies=[needs("jetbridge:disks:discard")])
 def discard(call: ComputeCall, disk_id: str, host: str | None = None, force: bool = False) -> Any:
     disk = unused_disks.find(call.services, call.context, disk_id, host)
+    if disk.kind is DiskKind.VOLUME:
+        raise Conflict(f"Disk {disk.id} is a volume. Recover it, and then run `openstack volume delete {disk.id}`.")
     with call.services.database.read() as conn:
         recovery.require_idle(conn, disk)
     if disk.host is not None:
@@ -71,7 +91,8 @@ def discard(call: ComputeCall, disk_id: str, host: str | None = None, force: boo
 
 
 def _view(disk: UnusedDisk, owner: Server | None) -> dict[str, Any]:
-    name, project = (disk.note.name, disk.note.project_id) if disk.note else (disk.image_name, None)
+    note = disk.note or disk.volume
+    name, project = (note.name, note.project_id) if note else (disk.image_name, None)
     return {
         "id": disk.id,
         "kind": disk.kind.value,
@@ -84,4 +105,6 @@ def _view(disk: UnusedDisk, owner: Server | None) -> dict[str, Any]:
         "size": disk.size,
         "modified": disk.modified,
         "guest": disk.guest,
+        "snapshot_of": disk.volume.snapshot_of if disk.volume else None,
+        "verified": disk.verified,
     }

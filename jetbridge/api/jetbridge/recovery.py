@@ -5,47 +5,134 @@ A disk's ``note`` is the description of its server that was saved with the disk.
 
 from __future__ import annotations
 
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
+from pathlib import Path
 
 from jetbridge.api.call import Call
 from jetbridge.api.compute.server_create import requested_flavor
 from jetbridge.api.compute.server_workflows import next_spec, require_up
 from jetbridge.api.compute.servers import SOURCE, refuse_locked
+from jetbridge.api.jetbridge import recovered_volumes, unused_disks
 from jetbridge.api.jetbridge.access import find_server
-from jetbridge.db import compute_nodes, flavors, operations, request_specs, restores, servers
+from jetbridge.db import compute_nodes, flavors, lost_disks, operations, request_specs, restores, servers
+from jetbridge.db import volumes as volume_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, NotFound, ServerNotFound
+from jetbridge.errors import Conflict, Invalid, NotFound, ServerNotFound
+from jetbridge.image import notes
 from jetbridge.model.disk import DiskKind, ServerNote, UnusedDisk
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.image import Image
+from jetbridge.model.footprint import reduced, releases_on_stop
+from jetbridge.model.image import Image, Visibility
 from jetbridge.model.image_use import images_of
 from jetbridge.model.operation import Operation
+from jetbridge.model.recovery import Review, review_folder, review_volume
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.server import NetworkRequest, PowerState, Server, VmState
+from jetbridge.model.server import Footprint, NetworkRequest, PowerState, Server, VmState
+from jetbridge.model.share import SHARE_HINT, requested_shares
 from jetbridge.network.nics import ResolvedNic, nic_of
 from jetbridge.steps import workflows
 
 
 @dataclass(frozen=True)
-class Overrides:
-    """The caller's choices that replace the disk's own server and flavor, and the scheduler's host."""
+class Choices:
+    """The caller's choices. The first three replace the disk's own server and flavor, and the scheduler's host.
+
+    ``accept`` has the risks that the caller consents to. A host may change its word after they were shown.
+    """
 
     server: str | None = None
     flavor: str | None = None
     to_host: str | None = None
+    accept: Collection[str] = ()
+    dry_run: bool = False
 
 
-def recover(call: Call, disk: UnusedDisk, overrides: Overrides) -> Server | None:
-    """Return the server whose recovery has started, or None for a plain image, whose record is only restored."""
-    if disk.kind is DiskKind.IMAGE and overrides.server is None:
-        _adopt(call, disk.id, call.context.project)
-        return None
-    server, is_new = _server_for(call, disk, overrides.server)
-    spec = _spec_for(call, disk, server, overrides, is_new)
-    for image_id in (*images_of(spec.image_ref, spec.image_properties), *(() if disk.host else (disk.id,))):
-        _adopt(call, image_id, server.project_id)
+@dataclass(frozen=True)
+class Outcome:
+    """``server`` is the UUID of the server whose recovery has started. An image or a volume is only recorded."""
+
+    server: str | None = None
+    review: Review = field(default_factory=Review)
+    warnings: Sequence[str] = ()
+
+
+def recover(call: Call, disk: UnusedDisk, choices: Choices) -> Outcome:
+    """Raises ``Conflict`` if the caller has not accepted a risk."""
+    if disk.kind is DiskKind.IMAGE and choices.server is None:
+        if not choices.dry_run:
+            _adopt(call, disk.id, call.context.project)
+        return Outcome()
+    with call.services.database.read() as conn:
+        lost = unused_disks.deduplicated(lost_disks.listing(conn))
+    if disk.kind is DiskKind.VOLUME:
+        return _recover_volume(call, disk, lost, choices)
+    server, is_new = _server_for(call, disk, choices.server)
+    spec = _spec_for(call, disk, server, choices, is_new)
+    volumes = recovered_volumes.plan(call, disk, server, spec, lost)
+    named = None if is_new or choices.server else server
+    review = review_folder(disk, named, lost, _unverified_images(call, disk, spec, None if is_new else server))
+    review = sum((_review_volume(call, each, lost) for each in volumes.lost), review)
+    if not choices.dry_run:
+        _require_consent(disk, review, choices)
+        for image_id in (*images_of(spec.image_ref, spec.image_properties), *(() if disk.host else (disk.id,))):
+            _adopt(call, image_id, server.project_id)
+        for each in volumes.lost:
+            recovered_volumes.recover(call, each)
+        _start(call, disk, server, spec, volumes.hosts, is_new)
+    return Outcome(server.uuid, review, volumes.warnings)
+
+
+def _recover_volume(call: Call, disk: UnusedDisk, lost: Sequence[UnusedDisk], choices: Choices) -> Outcome:
+    if choices.server or choices.flavor or choices.to_host:
+        raise Invalid(
+            f"Disk {disk.id} is a volume, which takes no --server, --flavor or --to-host. Attach it afterwards."
+        )
+    review = _review_volume(call, disk, lost)
+    if not choices.dry_run:
+        _require_consent(disk, review, choices)
+        recovered_volumes.recover(call, disk)
+    return Outcome(review=review)
+
+
+def _review_volume(call: Call, disk: UnusedDisk, lost: Sequence[UnusedDisk]) -> Review:
+    with call.services.database.read() as conn:
+        return review_volume(disk, lost, is_recorded=volume_rows.find(conn, disk.id) is not None)
+
+
+def _unverified_images(call: Call, disk: UnusedDisk, spec: RequestSpec, known: Server | None) -> dict[str, str]:
+    """Return the images, with their projects, that are not public and that only the host says the disk needs."""
+    if not disk.joined:
+        return {}
+    unverified = set(images_of(spec.image_ref, spec.image_properties)).difference(disk.images)
+    if known is not None:
+        with call.services.database.read() as conn:
+            stored = request_specs.get(conn, known.uuid)
+        unverified.difference_update(images_of(stored.image_ref, stored.image_properties))
+    found = {}
+    for image_id in sorted(unverified):
+        image, file = _image(call, image_id), _unrecorded_file(call, image_id)
+        if file is not None and (note := notes.read(file)) is not None:
+            image = note.image
+        is_public = image is not None and image.visibility is Visibility.PUBLIC
+        if (image or file) and not is_public:
+            found[image_id] = image.owner if image else "unknown"
+    return found
+
+
+def _require_consent(disk: UnusedDisk, review: Review, choices: Choices) -> None:
+    if risks := [each for each in review.risks if each not in choices.accept]:
+        raise Conflict(
+            f"Disk {disk.id} needs your consent: {'; '.join(risks)}. If you trust the host, run"
+            f" `jetbridge disks recover {disk.id} --host {disk.host}`, which asks."
+        )
+
+
+def _start(
+    call: Call, disk: UnusedDisk, server: Server, spec: RequestSpec, volumes: Mapping[str, str | None], is_new: bool
+) -> None:
     was_running = server.vm_state in (VmState.ACTIVE, VmState.PAUSED) or disk.guest in ("running", "paused")
 
     def write(conn: Connection) -> Operation:
@@ -54,6 +141,7 @@ def recover(call: Call, disk: UnusedDisk, overrides: Overrides) -> Server | None
             request_specs.create(conn, spec)
         if restores.with_cancelled_build(conn, [server.uuid]):  # the disk shows that the build has ended since
             servers.update(conn, server.uuid, launched_at=utcnow())
+        recovered_volumes.attach(call, conn, disk, servers.get(conn, server.uuid), spec, volumes)
         stored = servers.get(conn, server.uuid)
         refuse_locked(call, stored)
         require_idle(conn, disk)
@@ -77,7 +165,6 @@ def recover(call: Call, disk: UnusedDisk, overrides: Overrides) -> Server | None
         return operation
 
     workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)
-    return server
 
 
 def require_idle(conn: Connection, disk: UnusedDisk) -> None:
@@ -87,9 +174,13 @@ def require_idle(conn: Connection, disk: UnusedDisk) -> None:
 
 
 def _adopt(call: Call, image_id: str, owner: str) -> None:
-    images = call.services.images
-    if call.services.glance is None and any(path.name == image_id for path in images.unrecorded_files()):
-        images.adopt(image_id, owner)
+    if _unrecorded_file(call, image_id) is not None:
+        call.services.images.adopt(image_id, owner)
+
+
+def _unrecorded_file(call: Call, image_id: str) -> Path | None:
+    files = () if call.services.glance else call.services.images.unrecorded_files()
+    return next((path for path in files if path.name == image_id), None)
 
 
 def _server_for(call: Call, disk: UnusedDisk, named: str | None) -> tuple[Server, bool]:
@@ -143,26 +234,51 @@ def _from_note(call: Call, note: ServerNote) -> Server:
     )
 
 
-def _spec_for(call: Call, disk: UnusedDisk, server: Server, overrides: Overrides, is_new: bool) -> RequestSpec:
+def _spec_for(call: Call, disk: UnusedDisk, server: Server, choices: Choices, is_new: bool) -> RequestSpec:
     """Return the request for the server as it was with this disk: it may have been resized or rebuilt since."""
     disk_spec = request_specs.from_json(disk.note.spec) if disk.note else None
     flavor = disk_spec.flavor if disk_spec and disk.server == server.uuid else server.flavor
     with call.services.database.read() as conn:
         spec = (
-            RequestSpec(server.uuid, server.project_id, flavor, None)
+            RequestSpec(server.uuid, server.project_id, flavor, None, hints=_share_hints(disk_spec))
             if is_new
             else request_specs.get(conn, server.uuid)
         )
-        if overrides.flavor is not None:
-            flavor = _flavor(call, conn, overrides.flavor)
-            flavor = replace(flavor, image_gb=0 if flavor.root_gb else (disk_spec or spec).flavor.root_disk_gb)
-        host = compute_nodes.of_host(conn, overrides.to_host).host if overrides.to_host else None
+        if choices.flavor is not None:
+            flavor = _flavor(call, conn, choices.flavor)
+            earlier = (disk_spec or spec).flavor
+            image_gb = 0 if flavor.root_gb else earlier.root_disk_gb
+            flavor = replace(flavor, image_gb=image_gb, volume_backed=earlier.volume_backed)
+        host = compute_nodes.of_host(conn, choices.to_host).host if choices.to_host else None
     if disk_spec is not None:
         spec = replace(spec, image_ref=disk_spec.image_ref, image_properties=disk_spec.image_properties)
     if disk.base not in (None, spec.image_ref):
         base = _image(call, str(disk.base))
         spec = replace(spec, image_ref=disk.base, image_properties=base.properties if base else spec.image_properties)
-    return next_spec(call, server, spec, flavor=flavor, host=host)
+    if host is None and server.host is None and choices.server is None and _must_stay(call, disk, spec):
+        host = disk.host
+    spec = next_spec(call, server, spec, flavor=flavor, host=host)
+    return reduced(spec, Footprint.DISKS_ONLY, ()) if is_new and _was_released(disk, spec) else spec
+
+
+def _share_hints(spec: RequestSpec | None) -> dict[str, tuple[str, ...]]:
+    """Return the hints that are still valid for a server that is recorded again. Its group and reservation are lost."""
+    shares = requested_shares(spec.hints) if spec else ()
+    return {SHARE_HINT: shares} if shares else {}
+
+
+def _must_stay(call: Call, disk: UnusedDisk, spec: RequestSpec) -> bool:
+    """A host's word alone puts no server on another host. And only this host has a copy of a lost kernel."""
+    boot_files = images_of(None, spec.image_properties)
+    return not disk.verified or any(not (_image(call, each) or _unrecorded_file(call, each)) for each in boot_files)
+
+
+def _was_released(disk: UnusedDisk, spec: RequestSpec) -> bool:
+    """Released servers can outnumber the host's GPUs, so they must not claim any."""
+    flavor_has_devices = any(not each.from_port for each in spec.pci_requests) or any(
+        each.resources for each in spec.groups
+    )
+    return disk.guest == "shutoff" and not disk.has_devices and (flavor_has_devices or releases_on_stop(spec.flavor))
 
 
 def _flavor(call: Call, conn: Connection, key: str) -> Flavor:

@@ -1,4 +1,4 @@
-"""Lists the disks that no server uses: lost and retained guest folders, and images that lost their record."""
+"""Lists the disks that no server uses: lost and retained guest folders, and images and volumes without a record."""
 
 from __future__ import annotations
 
@@ -10,8 +10,10 @@ from typing import Any
 from jetbridge.api.services import ApiServices
 from jetbridge.db import claims, lost_disks, operations, server_notes, servers
 from jetbridge.db.connection import Connection
+from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import Conflict, JetbridgeError, NotFound
 from jetbridge.image import notes
+from jetbridge.model import recovery
 from jetbridge.model.context import RequestContext
 from jetbridge.model.disk import DiskKind, UnusedDisk
 from jetbridge.model.image import ImageStatus
@@ -20,12 +22,13 @@ from jetbridge.model.image import ImageStatus
 def listing(services: ApiServices, context: RequestContext, host: str | None = None) -> list[UnusedDisk]:
     """Return the unused disks. With ``host``, return only that host's folders."""
     with services.database.read() as conn:
-        found = [*_deduplicated(lost_disks.listing(conn, host)), *retained(conn, host)]
+        found = [*deduplicated(lost_disks.listing(conn, host)), *retained(conn, host)]
     return found if host else [*found, *images(services, context)]
 
 
 def find(services: ApiServices, context: RequestContext, disk_id: str, host: str | None) -> UnusedDisk:
     found = [disk for disk in listing(services, context, host) if disk.id == disk_id]
+    found = [disk for disk in found if disk.host is None] or found  # a host must not hide an image by taking its ID
     if not found:
         raise NotFound(f"There is no unused disk {disk_id}{f' on host {host}' if host else ''}. See `jetbridge disks`.")
     if len(found) > 1:
@@ -33,11 +36,26 @@ def find(services: ApiServices, context: RequestContext, disk_id: str, host: str
     return found[0]
 
 
-def _deduplicated(disks: list[UnusedDisk]) -> list[UnusedDisk]:
-    """List each folder once, although all hosts on shared storage report it. Prefer the host that runs its guest."""
+def deduplicated(disks: list[UnusedDisk]) -> list[UnusedDisk]:
+    """List each folder once, although all hosts on shared storage report it. Prefer the host that runs its guest.
+
+    A joined host cannot hide another host's guest by reporting the same storage.
+    """
     ranked = sorted(disks, key=lambda disk: (disk.guest is not None, disk.guest != "shutoff"))
     chosen = {(disk.storage, disk.id, disk.server): disk for disk in ranked}
-    return [disk for disk in disks if chosen[disk.storage, disk.id, disk.server] is disk]
+    return [
+        disk
+        for disk in disks
+        if (best := chosen[disk.storage, disk.id, disk.server]) is disk or disk.volume or (best.joined and disk.guest)
+    ]
+
+
+def latest(conn: Connection, disks: list[UnusedDisk]) -> list[UnusedDisk]:
+    """Return the disks that `disks recover --all` takes."""
+    uuids = frozenset(disk.server for disk in disks if disk.server)
+    existing = servers.get_many(conn, list(uuids))
+    recorded = servers.find_uuids(conn, ServerFilter(uuids=uuids, deleted=None)) if uuids else ()
+    return recovery.latest(disks, existing, set(recorded) - existing.keys())
 
 
 def retained(conn: Connection, host: str | None) -> list[UnusedDisk]:

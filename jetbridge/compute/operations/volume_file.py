@@ -52,6 +52,7 @@ def extend(host: AgentHost, job: Job) -> None:
             host.connection.volumes.grow(volume.id, size_gb)
         elif (host.connection.volumes.size_gb(volume.id) or 0) < size_gb:
             host.connection.resize_volume(domain, volume.id, size_gb * GIB)
+        volume_files.prepare(host, replace(volume, size_gb=size_gb))  # after a restore, only the note proves the size
     _finish(host, job, status=VolumeStatus.AVAILABLE, size_gb=size_gb, growth_gb=0)
 
 

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from itertools import count
 
 from jetbridge.errors import NotSupported
+from jetbridge.limits import SERVER_VOLUMES
 from jetbridge.model.block_device import drive_letters
 from jetbridge.model.volume import LOCAL, RBD, VolumeConnection
 from jetbridge.virt.guest import mapping
@@ -60,8 +61,11 @@ def volume_disk(volume: GuestVolume, target: str, bus: str, address: DriveAddres
 def scsi_disk(volume: GuestVolume, controller: int) -> Disk:
     """Build a SCSI disk with a fixed address. Otherwise libvirt would add a controller for every few disks."""
     assert volume.slot is not None
-    target = f"sd{drive_letters(_FIRST_TARGET + volume.slot)}"
-    return volume_disk(volume, target, "scsi", DriveAddress(controller, target=volume.slot + 1))
+    return volume_disk(volume, _scsi_target(volume.slot), "scsi", DriveAddress(controller, target=volume.slot + 1))
+
+
+def _scsi_target(slot: int) -> str:
+    return f"sd{drive_letters(_FIRST_TARGET + slot)}"
 
 
 def hot_plug_xml(domain_xml: str, volume: GuestVolume) -> list[str]:
@@ -83,6 +87,17 @@ def volumes_of(domain_xml: str) -> dict[str, str]:
     """Return the ``<disk>`` of each volume in any domain's XML, by volume ID."""
     disks = mapping.read(domain_xml).findall("devices/disk")
     return {volume: mapping.to_text(deepcopy(disk)) for disk in disks if (volume := volume_of(disk))}
+
+
+def slots_of(domain_xml: str) -> dict[str, int | None]:
+    """Return the slot of each volume in a domain, by volume ID. The boot volume has None."""
+    slots = {_scsi_target(slot): slot for slot in range(SERVER_VOLUMES.maximum)}
+    return {
+        volume: slots.get(target.get("dev", ""))
+        for disk in mapping.read(domain_xml).findall("devices/disk")
+        if (volume := volume_of(disk))
+        for target in disk.findall("target")
+    }
 
 
 def target_of(domain_xml: str, volume_id: str) -> str | None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 from contextlib import suppress
 from dataclasses import replace
+from ipaddress import ip_address
 
 from jetbridge.compute import store
 from jetbridge.compute.holders import known_guests
@@ -98,6 +99,8 @@ def find_bridge_address(host: AgentHost, domain: str, nic: NetworkRequest) -> st
     if address is None:
         table = neighbours(host.files.read_text("/proc/net/arp") or "", nic.network)
         address = {mac: each for each, mac in table.items()}.get(nic.mac)
+    if address and not _is_ip_address(address):  # a joined host can report any text
+        return None
     if address and not nic.requested_ips:
         _record_addresses(host, nic, (address,))
     return address
@@ -136,7 +139,7 @@ def _requested_address(host: AgentHost, nic: NetworkRequest, subnet: Subnet) -> 
 
 def _automatic_address(host: AgentHost, nic: NetworkRequest, subnet: Subnet) -> str:
     for address in (subnet.address_of(nic.mac), *nic.fixed_ips):
-        if address and subnet.obstacle(address, nic.mac) is None:
+        if address and _is_ip_address(address) and subnet.obstacle(address, nic.mac) is None:
             return address
     with host.database.read() as conn:
         assigned_addresses = ports.addresses(conn, nic.network_id)
@@ -156,6 +159,12 @@ def _record_addresses(host: AgentHost, nic: NetworkRequest, addresses: tuple[str
 
     if addresses != nic.fixed_ips:
         host.database.write(write)
+
+
+def _is_ip_address(text: str) -> bool:
+    with suppress(ValueError):
+        return "%" not in text and ip_address(text) is not None
+    return False
 
 
 def _is_managed(host: AgentHost, nic: NetworkRequest) -> bool:

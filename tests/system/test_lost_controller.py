@@ -1,0 +1,181 @@
+"""Joined hosts rebuild a lost controller, and a host's description of a disk counts only for its own guests."""
+
+import json
+import shutil
+from uuid import uuid4
+
+import pytest
+
+from jetbridge.cli.failures import USAGE
+from jetbridge.cli.main import run
+from jetbridge.virt.folders import NOTE_FILE
+from tests.schema import migrated
+from tests.system import volumes
+from tests.system.cloud import fleet, gpu, host
+from tests.system.joined import JoinedCloud
+from tests.system.moves import Guest, check_agreement, flavor, post
+from tests.system.test_lost_disks import audit, image_url, unused_disks, upload
+from tests.system.volumes import GPU, Volume
+
+pytestmark = pytest.mark.all_in_one
+
+
+def joined(folder):
+    cloud = JoinedCloud(folder)
+    cloud.write_fleet(fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)])))
+    try:
+        cloud.start()
+        yield cloud
+    finally:
+        cloud.stop()
+
+
+@pytest.fixture
+def cloud(tmp_path):
+    yield from joined(tmp_path)
+
+
+def lose_controller(cloud):
+    """Delete everything but the hosts' own files, and join them again."""
+    cloud.stop()
+    for path in (each for each in cloud.state.iterdir() if each.name != "sim"):
+        shutil.rmtree(path) if path.is_dir() else path.unlink()
+    (cloud.state / "jetbridge.sqlite3").write_bytes(migrated())
+    cloud.credentials.clear()
+    cloud.start()
+
+
+def recover(cloud, *arguments):
+    return run(["disks", "recover", *arguments, "--url", cloud.url])
+
+
+def described(guest):
+    server = guest.cloud.show(guest.id)
+    fields = ("name", "tenant_id", "status", "flavor", "OS-EXT-SRV-ATTR:host")
+    attachments = guest.cloud.client.get(f"/servers/{guest.id}/os-volume_attachments").json()["volumeAttachments"]
+    return [server[each] for each in fields], sorted((each["volumeId"], each["device"]) for each in attachments)
+
+
+@pytest.mark.slow
+def test_one_command_brings_back_every_server_with_its_volumes_and_project(cloud, capsys):
+    releasing = {**GPU, "jetbridge:release_on_stop": "true"}
+    released = Guest.boot(cloud, releasing, on="h2")
+    released.do("os-stop")
+    kernel = upload(cloud, disk_format="aki", container_format="aki")
+    running = Guest(cloud, cloud.boot(flavor(cloud, GPU), host="h2", imageRef=upload(cloud, kernel_id=kernel)))
+    running.wait_stable()
+    running.write(running.id)
+    detached, data = Volume.attached_with_marker(running), Volume.attached_with_marker(running)
+    detached.detach(running)
+    snapshot = post(cloud, "/volume/v3/snapshots", {"snapshot": {"volume_id": detached.wait("available").id}})
+    cloud.until(lambda: not cloud.sql("SELECT id FROM volumes WHERE status != 'available'"), "the snapshot exists")
+    booted = volumes.boot(cloud, volumes.new("image", uuid=upload(cloud), boot_index=0), image=False, host="h1")
+    [root] = Volume.of(booted)
+    root.write("root")
+    guests, rows = (released, running, booted), "SELECT id, project_id, host, size_gb, snapshot_of FROM volumes"
+    before = [described(each) for each in guests], sorted(cloud.sql(rows))
+
+    lose_controller(cloud)
+    assert f"jetbridge disks recover {snapshot['snapshot']['id']} --host h2" in audit(cloud)
+    assert (recover(cloud, "--all", "--dry-run"), cloud.sql(rows)) == (0, [])
+    assert recover(cloud, "--all") == 0, capsys.readouterr().err
+    assert f"only host h2 says that volume {data.id} has 1 GiB" in capsys.readouterr().err
+    assert ([described(each) for each in guests], sorted(cloud.sql(rows))) == before
+    assert (running.read(), data.read_in(running), root.read_in(booted)) == (running.id, data.id, "root")
+    assert (running.running_on, len(running.devices), unused_disks(cloud)) == (["h2"], 1, [])
+    assert running.do("reboot", {"type": "HARD"}) == "ACTIVE"
+    volumes.check_attachments(cloud)
+    check_agreement(cloud)
+
+
+@pytest.mark.slow
+def test_a_server_that_is_recovered_alone_brings_its_volume(cloud):
+    guest = Guest.boot(cloud, {}, on="h2")
+    data, folder = Volume.attached_with_marker(guest), guest.disk.parent
+    note = json.loads((folder / NOTE_FILE).read_text())
+    del note["signature"]  # as earlier releases wrote it
+    (folder / NOTE_FILE).write_text(json.dumps(note))
+    lose_controller(cloud)
+    assert recover(cloud, folder.name) == 0
+    assert (guest.host, guest.read(), data.read_in(guest), data.status) == ("h2", guest.id, data.id, "in-use")
+
+
+@pytest.fixture(scope="module")
+def shared(tmp_path_factory):
+    """A cloud with a guest on each host."""
+    for cloud in joined(tmp_path_factory.mktemp("shared")):
+        cloud.victim, cloud.own = Guest.boot(cloud, {}, on="h1"), Guest.boot(cloud, {}, on="h2")
+        yield cloud
+
+
+def forged_folder(cloud, server, change=lambda note: None):
+    """Copy the folder of h2's guest, with a description that names ``server``. Return its name."""
+    source = cloud.own.disk.parent
+    folder = shutil.copytree(source, source.with_name(f"instance-{uuid4().hex[:8]}"), symlinks=True)
+    (folder / "owner").write_text(server)
+    note = json.loads((folder / NOTE_FILE).read_text().replace(cloud.own.id, server))
+    change(note)
+    (folder / NOTE_FILE).write_text(json.dumps(note))
+    cloud.update_resources("h2")
+    return folder.name
+
+
+def test_a_hosts_word_alone_does_not_replace_the_disk_of_another_hosts_server(shared, capsys):
+    victim, name = shared.victim, forged_folder(shared, shared.victim.id)
+    before = victim.disk, shared.show(victim.id)
+    assert "The server is on host h1, and only this host says" in audit(shared)
+    assert shared.client.post(f"{shared.url}/jetbridge/v1/disks/{name}/recover").status_code == 409
+    assert (recover(shared, name), recover(shared, "--all", "--yes")) == (USAGE, 0)
+    assert f"replaces that of server {victim.id} on host h1" in capsys.readouterr().err
+    assert (victim.disk, shared.show(victim.id)) == before
+    domain = shared.hypervisor("h2").domain_xml(shared.own.disk.parent.name)
+    for own, forged in ((shared.own.id, victim.id), (shared.own.disk.parent.name, name)):
+        domain = domain.replace(own, forged)
+    shared.hypervisor("h2").define_domain(domain)
+    shared.hypervisor("h2").start_domain(name)
+    shared.update_resources("h2")
+    assert (victim.do("os-stop"), victim.do("os-start")) == ("SHUTOFF", "ACTIVE")  # h2 cannot keep it off
+    assert (recover(shared, name, "--yes"), victim.read()) == (0, shared.own.id)
+    assert recover(shared, before[0].parent.name, "--host", "h1") == 0  # the database itself has kept that disk
+    assert victim.read() == victim.id
+
+
+def test_a_hosts_word_alone_neither_gets_nor_pins_an_image(shared, capsys):
+    private = upload(shared, disk_format="aki", container_format="aki", owner="another")
+    name = forged_folder(
+        shared, str(uuid4()), lambda note: note["spec"]["image"]["properties"].update(kernel_id=private)
+    )
+    assert recover(shared, name) == USAGE
+    assert f"host h2 can get image {private}, which belongs to project another" in capsys.readouterr().err
+    assert list((shared.state / "sim").rglob(f"{private}*")) == []
+    assert shared.client.delete(image_url(shared, private)).status_code == 204
+
+
+def test_a_guests_definition_cannot_claim_the_volume_of_another_host(shared):
+    owner = Guest.boot(shared, {}, on="h1")
+    (volume := Volume.attached_with_marker(owner)).detach(owner)
+    volume.wait("available")
+    name = forged_folder(shared, server := str(uuid4()))
+    disk = f"<disk><target dev='sdaa'/><alias name='ua-volume-{volume.id}'/></disk>"
+    shared.hypervisor("h2").folders.store_definition(name, f"<domain><devices>{disk}</devices></domain>")
+    shared.update_resources("h2")
+    [warning] = post(shared, f"/jetbridge/v1/disks/{name}/recover", {})["warnings"]
+    assert "is not stored on host h2" in warning
+    guest = Guest(shared, server)
+    assert (guest.wait_stable(), guest.host, volume.status) == ("ACTIVE", "h2", "available")
+
+
+def test_a_hosts_volume_neither_grows_nor_pins_another_hosts_volume_on_its_word(shared):
+    own, other = Volume.attached_with_marker(shared.own), Volume.attached_with_marker(Guest.boot(shared, {}, on="h1"))
+    file, snapshot = own.file, str(uuid4())
+    note = json.loads(file.with_suffix(".json").read_text())
+    for volume_id in (snapshot, other.id):
+        shutil.copy(file, file.with_stem(volume_id))
+    file.with_name(f"{snapshot}.json").write_text(json.dumps({**note, "id": snapshot, "snapshot_of": other.id}))
+    shared.hypervisor("h2").volumes.grow(own.id, 5000)
+    shared.update_resources("h2")
+    refusal = shared.client.post(f"{shared.url}/jetbridge/v1/disks/{snapshot}/recover")
+    assert (refusal.status_code, "on the same host" in refusal.text) == (409, True)
+    assert shared.sql("SELECT DISTINCT size_gb, snapshot_of FROM volumes") == [(1, None)]
+    for volume_id in (snapshot, other.id):
+        file.with_stem(volume_id).unlink()
