@@ -79,6 +79,14 @@ def new_authority() -> KeyPair:
     return _pair(builder.add_extension(_key_usage(signs_certificates=True), True).sign(key, hashes.SHA256()), key)
 
 
+def new_link_certificate() -> KeyPair:
+    """Return a certificate that hosts pin. Its dates ignore the clock, which may be wrong here or on a host."""
+    key = ec.generate_private_key(ec.SECP256R1())
+    name, always = _subject(f"Jetbridge link {secrets.token_hex(4)}"), (datetime(1970, 1, 1), datetime(9999, 12, 31))
+    builder = x509.CertificateBuilder(name, name, key.public_key(), x509.random_serial_number(), *always)
+    return _pair(builder.sign(key, hashes.SHA256()), key)
+
+
 def new_server(authority: KeyPair, hosts: Sequence[str]) -> KeyPair:
     signer = serialization.load_pem_private_key(authority.key.encode(), None)
     if (

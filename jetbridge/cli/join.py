@@ -179,7 +179,8 @@ def _redeem_token(token: JoinToken, credential: Credential, state: Path) -> None
 
 
 def _start(state: Path, host: str) -> None:
-    """Restart the agent, and wait until it has connected to the controller."""
+    """Restart the agent, and wait until the host can take servers."""
+    from jetbridge.hostlink.wire import NOT_READY_YET
     from jetbridge.install import machine
     from jetbridge.install.plan import HOST_UNIT
     from jetbridge.service.host_process import NOT_RUNNING, link_state, link_state_path
@@ -191,12 +192,11 @@ def _start(state: Path, host: str) -> None:
     path.unlink(missing_ok=True)
     machine.systemctl("start", HOST_UNIT)
     deadline = time.monotonic() + LINK_SECONDS
-    while not link.startswith("connected") and time.monotonic() < deadline:
+    while not link.startswith("connected") or NOT_READY_YET in link:
+        if time.monotonic() > deadline:
+            problem = f"the host has joined, but is not ready ({link}). See `journalctl -u {HOST_UNIT}`"
+            raise CliError(problem, UNREACHABLE)
         time.sleep(0.5)
         if (latest := link_state(state, host)) not in (link, NOT_RUNNING):
             note(link := latest)
-    if not link.startswith("connected"):
-        raise CliError(
-            f"the host has joined, but is not connected ({link}). See `journalctl -u {HOST_UNIT}`", UNREACHABLE
-        )
     typer.echo(f"\nHost {host} has joined. `jetbridge hosts` on the controller lists it.")

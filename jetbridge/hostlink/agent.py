@@ -235,7 +235,8 @@ class HostAgent:
             session.running[message.number][1].cancel.set()
         elif message.kind == "ready":
             self._was_ready = True
-            self._set_state(f"connected to {session.address}")
+            obstacle = f", but {message.body.decode(errors='replace')}" if message.body else ""
+            self._set_state(f"connected to {session.address}{obstacle}")
         elif message.kind == "duplicate":
             self._mark_as_duplicate()
         elif message.kind == "refused":

@@ -31,6 +31,9 @@ INLINE_BYTES = 256 << 10
 """Larger arguments and results use a stream, so that they delay neither other calls nor pings."""
 NOTIFICATION_BYTES = 512
 
+NOT_READY_YET = "it cannot take servers yet"
+"""Starts the body of a ``ready`` message whose obstacle can end without an admin."""
+
 
 @dataclass(frozen=True)
 class Message:

@@ -16,7 +16,7 @@ from functools import partial
 from typing import Any
 from urllib.parse import urlsplit
 
-from jetbridge.certificates import KeyPair, new_authority
+from jetbridge.certificates import KeyPair, new_link_certificate
 from jetbridge.config.settings import Settings
 from jetbridge.db import host_credentials, operations, services
 from jetbridge.db.clock import utcnow
@@ -96,7 +96,7 @@ class JoinedHosts:
         If another conductor on this machine listens on the port, stand by. ``tick`` binds the port once it is free.
         """
         with self._opening:
-            pair = self._shared.database.write(partial(host_credentials.certificate, create=new_authority))
+            pair = self._shared.database.write(partial(host_credentials.certificate, create=new_link_certificate))
             if self._listener is None and not self._stopped:
                 raise_limit()  # each host has a connection, and one more for each transfer
                 try:
@@ -119,7 +119,9 @@ class JoinedHosts:
         names = [listen]
         if listen in ("::", "0.0.0.0"):
             public = urlsplit(self._settings.api_public_endpoint or "").hostname
-            names = [*filter(None, [public]), *machine_addresses(ipv6=listen == "::")[:8]] or ["127.0.0.1"]
+            names = [public] if public and public not in ("localhost", "127.0.0.1", "::1") else []
+            names += machine_addresses(ipv6=listen == "::", private_bridges=False)[:8]
+            names = names or ["127.0.0.1"]
         own_addresses = [
             f"[{name}]:{self.port}" if ":" in name else f"{name}:{self.port}" for name in dict.fromkeys(names)
         ]
@@ -222,7 +224,7 @@ class JoinedHosts:
             try:
                 _run_with_slot(self._registrations, session.register)
                 _run_with_slot(self._starts, session.start)
-                link.ended.wait()
+                session.serve()
             finally:
                 self._stability[link.host] = session.finish()
             if "volumes.notes" in link.oversized:

@@ -22,11 +22,10 @@ from jetbridge.hostlink.calls import CALLS
 from jetbridge.hostlink.files import FilesProxy
 from jetbridge.hostlink.link import Link
 from jetbridge.hostlink.proxies import ConnectionProxy, Proxy
-from jetbridge.hostlink.wire import Message
 from jetbridge.image.files import ImageStore
 from jetbridge.service.agents import AgentResources, Agents, HostParts
 from jetbridge.service.fleet_agents import check_host_options
-from jetbridge.service.joined import duplicates
+from jetbridge.service.joined import duplicates, readiness
 from jetbridge.service.joined.bus import MAX_CALLERS, SessionBus
 from jetbridge.service.joined.images import JoinedImages
 from jetbridge.service.joined.lane import BoundedExecutor
@@ -36,6 +35,9 @@ from jetbridge.steps.locks import ServerLocks
 from jetbridge.virt.connection import LinkLost
 
 logger = logging.getLogger(__name__)
+
+REPORT_SECONDS = 10
+"""How long ``ready`` waits for the first report of the host to Placement."""
 
 LEFTOVER_SECONDS = 1.0
 """How often a session asks whether the calls of earlier sessions have ended."""
@@ -110,9 +112,17 @@ class Session:
             self._hold_leftover_locks()
             self._agents.start([self._registered])
             self.agent, self._ready_at = self._registered, time.monotonic()
-            link.send(Message("ready"))
             logger.info("Host %s has connected, with Jetbridge %s", link.host, link.hello.version)
             self.record(None if self.counts_as_up() else self._stability.problem)
+
+    def serve(self) -> None:
+        """Tell a started host when it can take servers, and wait until the link ends."""
+        if self.agent is not None:
+            for _ in range(REPORT_SECONDS):
+                if self.link.ended.is_set() or self._agents.wait_for_reports(1):
+                    break
+            readiness.announce(self.link, self._resources.database, has_placement=self._resources.placement is not None)
+        self.link.ended.wait()
 
     def finish(self) -> Stability:
         """Wait for the threads of an ended link, and let another session take the host. Return what that one inherits.
