@@ -29,6 +29,7 @@ from jetbridge.virt.config_drive import config_drive_files
 from jetbridge.virt.connection import DiskRequest
 from jetbridge.virt.guest import GuestDevices, GuestOptions, build_domain, guest_spec
 from jetbridge.virt.guest.manual import keep_devices
+from jetbridge.virt.guest.pcie_ports import with_spare_ports
 from jetbridge.virt.guest.regenerate import keep_layout
 from jetbridge.virt.guest.vacate import vacated
 from jetbridge.virt.storage import IMAGE_CACHE, HostPath, ImageFile
@@ -127,6 +128,8 @@ def define_domain(
     if previous:
         xml = keep_devices(xml, previous)
         xml = keep_layout(xml, previous) if f"/{claim.server.folder}/" in previous else xml
+    if not host.settings.num_pcie_ports:
+        xml = with_spare_ports(xml)
     firmware.install(host, claim, xml)
     with host.hypervisor_span(
         context, "define_domain", claim.server.uuid, domain=claim.server.domain_name, xml=passthrough_elements(xml)

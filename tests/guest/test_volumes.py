@@ -9,7 +9,7 @@ import httpx
 import pytest
 
 from jetbridge.config.settings import Settings
-from jetbridge.model.volume import RBD, VolumeConnection
+from jetbridge.model.volume import IO_LIMITS, RBD, VolumeConnection
 from jetbridge.service.allinone import AllInOne
 from jetbridge.virt.guest import GuestOptions, build_domain, parse_domain
 from jetbridge.virt.guest.volumes import GuestVolume, hot_plug_xml
@@ -170,7 +170,9 @@ def test_libvirt_accepts_rbd_disks_in_a_definition_and_added_to_it(host, model):
     def volume(slot):
         uuid = f"00000000-0000-4000-8000-{slot or 0:012}"
         monitors = (("192.0.2.1", "6789"), ("2001:db8::1", "6789"))
-        return GuestVolume(VolumeConnection(RBD, uuid, f"volumes/{uuid}", monitors, "cinder", SERVER.uuid), slot)
+        connection = VolumeConnection(RBD, uuid, f"volumes/{uuid}", monitors, "cinder", SERVER.uuid)
+        limits = tuple((name, 100) for name in IO_LIMITS if not name.startswith("total"))
+        return GuestVolume(replace(connection, limits=limits, logical_block_size=4096, physical_block_size=4096), slot)
 
     options = {"image_properties": {"hw_scsi_model": model}, "options": GuestOptions(virt_type="qemu")}
     guest = translate(volumes=[volume(None), volume(1)], **options).guest
@@ -181,6 +183,7 @@ def test_libvirt_accepts_rbd_disks_in_a_definition_and_added_to_it(host, model):
         stored = parse_domain(libvirt.domain_xml(guest.name))
         libvirt.undefine_domain(guest.name)
     assert [(len(each.hosts), each.auth.username, each.format) for each in stored.disks] == [(2, "cinder", "raw")] * 3
+    assert {(each.limits.write_iops_sec_max, each.logical_block_size) for each in stored.disks} == {(100, 4096)}
     assert [each.model for each in stored.controllers if each.kind == "scsi"] == list(
         dict.fromkeys((model, "virtio-scsi"))
     )

@@ -14,7 +14,7 @@ from jetbridge.limits import SERVER_VOLUMES
 from jetbridge.model.block_device import drive_letters
 from jetbridge.model.volume import LOCAL, RBD, VolumeConnection
 from jetbridge.virt.guest import mapping
-from jetbridge.virt.guest.spec import CephAuth, Controller, Disk, DriveAddress, NetworkHost
+from jetbridge.virt.guest.spec import CephAuth, Controller, Disk, DiskLimits, DriveAddress, NetworkHost
 from jetbridge.virt.storage import HostPath
 from jetbridge.virt.xml import Element
 
@@ -55,6 +55,9 @@ def volume_disk(volume: GuestVolume, target: str, bus: str, address: DriveAddres
         serial=connection.volume_id,
         alias=_ALIAS + connection.volume_id,
         address=address,
+        limits=DiskLimits(**dict(connection.limits)) if connection.limits else None,
+        logical_block_size=connection.logical_block_size,
+        physical_block_size=connection.physical_block_size,
     )
 
 

@@ -11,6 +11,8 @@ from jetbridge.model.volume import LOCAL, RBD, VolumeConnection
 from jetbridge.virt.guest import build_domain
 from jetbridge.virt.guest.manual import manual_edits
 from jetbridge.virt.guest.volumes import GuestVolume, hot_plug_xml, target_of, volumes_of
+from jetbridge.virt.xml import parse_xml
+from jetbridge.volume.cinder import connection_of
 from tests.unit.virt.guests import FILES, translate
 
 ID = "00000000-0000-4000-8000-000000000001"
@@ -35,6 +37,23 @@ def test_an_rbd_disk_names_its_monitors_and_its_secret():
         </disk>"""
         ).split()
     )
+
+
+CEPH = {"driver_volume_type": "rbd", "name": "pool/a", "hosts": ["192.0.2.1"], "ports": ["6789"]}
+
+
+def test_cinders_qos_specs_and_block_sizes_reach_the_disk():
+    specs = {"read_iops_sec": "100", "read_iops_sec_max": 200, "write_iops_sec": "0", "of_the_back_end": "x"}
+    connection = connection_of(ID, {**CEPH, "qos_specs": specs, "logical_block_size": "4096"})
+    *_, disk = hot_plug_xml(build_domain(translate().guest), GuestVolume(connection, 0))
+    root = parse_xml(disk)
+    assert {each.tag: each.text for each in root.find("iotune")} == {"read_iops_sec": "100", "read_iops_sec_max": "200"}
+    assert dict(root.find("blockio").attrib) == {"logical_block_size": "4096"}
+
+
+def test_a_qos_spec_that_is_no_number_is_refused_by_name():
+    with pytest.raises(NotSupported, match="read_iops_sec = '1k'"):
+        connection_of(ID, {**CEPH, "qos_specs": {"read_iops_sec": "1k"}})
 
 
 def test_another_connection_type_is_refused_by_name():
