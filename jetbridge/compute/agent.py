@@ -8,7 +8,6 @@ import time
 from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from contextvars import copy_context
-from dataclasses import replace
 from functools import partial
 
 from jetbridge.compute import (
@@ -83,8 +82,7 @@ class ComputeAgent:
         self._run_later = later
         self._reports = reports or ReportQueue(background)
         self._stop_waits = power.StopWaits()
-        runner = workflow_runner(host, self._stop_waits, self.refresh_host, self.providers.run)
-        self._runner = replace(runner, stopping=lambda: self._retired)
+        self._runner = workflow_runner(host, self._stop_waits, self.refresh_host, self.providers.run)
         self._event_lock = threading.Lock()
         self._unrecorded_stops: set[str] = set()  # domains that stopped while their server was busy
         self._waiting_events: set[tuple[str, str]] = set()

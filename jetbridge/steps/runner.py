@@ -135,7 +135,7 @@ class Runner:
 
     A host runs one operation of a server at a time. The conductor locks only the operation, not the server.
 
-    Once the process is ``exiting``, no step begins. One that then fails stays recorded as running, as after a kill, so
+    Once the process is ``stopping``, no step begins. One that then fails stays recorded as running, as after a kill, so
     the next process repeats it.
     """
 
@@ -149,7 +149,6 @@ class Runner:
     observe: Observer
     stopping: Callable[[], bool] = lambda: False
     check_link: Callable[[], None] = lambda: None
-    exiting: Callable[[], bool] = lambda: False
 
     def run(self, context: RequestContext, server_uuid: str, operation_id: int) -> None:
         """Run the operation's steps until one belongs to another service. A duplicate message does nothing."""
@@ -174,7 +173,7 @@ class Runner:
                     self._run(None, uuid, each.id, dead_owners)
 
     def send(self, context: RequestContext, operation: Operation) -> None:
-        if self.exiting():  # the periodic pass finds the step
+        if self.stopping():  # the periodic pass finds the step
             return
         source = f"compute:{self.host}" if self.host else "conductor"
         workflows.send(self.database, self.bus, context, operation, source, self.service_down_time)
@@ -196,7 +195,7 @@ class Runner:
             details.error = ". Then: ".join(filter(None, (details.error, error)))
             details.error_code = details.error_code or type(cause).__name__
         advanced = workflows.at_step(conn, server, stored, details, name, job.result)
-        if self.exiting():  # its hosts count as down, but only until the process is back
+        if self.stopping():  # its hosts count as down, but only until the process is back
             return operations.save(conn, advanced)
         advanced = workflows.after_fallbacks(
             conn, server, replace(advanced, heartbeat=utcnow()), self.service_down_time
@@ -231,7 +230,7 @@ class Runner:
                 return None  # its message may still arrive, and only that has the user's token
             return self._mark_running(conn, context, server, operation)
 
-        job = None if self.exiting() else self.database.write(take)
+        job = None if self.stopping() else self.database.write(take)
         while job is not None:
             outcome = self._run_step(job)
             operation = outcome.operation if isinstance(outcome, Job) else outcome
@@ -266,12 +265,12 @@ class Runner:
                 return job.completed
         except Interrupted:
             self.check_link()
-            if self.exiting():
+            if self.stopping():
                 return operation
             next_step = name
         except Exception as error:
             self.check_link()  # a lost link also breaks transfers, which is no reason to roll back
-            if self.exiting():
+            if self.stopping():
                 logger.warning("%s is left for the next start: %s", step_label, error_text(error), extra=fields)
                 return operation
             next_step = step.on_error or name

@@ -21,7 +21,7 @@ from jetbridge.model.space import GIB, Space
 from jetbridge.space import measure
 from jetbridge.virt.disks import publish
 from jetbridge.virt.folders import GuestFolders
-from jetbridge.virt.storage import ImageFile
+from jetbridge.virt.storage import ImageFile, Progress
 from jetbridge.virt.volumes import PAGE_ENTRIES, VolumeEntry, VolumeFolderFacts, digest_of
 
 DEFAULT_FOLDER = "volumes"
@@ -139,10 +139,17 @@ class VolumeFolder(ABC):
         with self._staged(volume_id) as file:
             self._create(file, size_gb, image)
 
-    def copy(self, volume_id: str, size_gb: int, source_id: str, domain: str | None) -> None:
+    def copy(
+        self,
+        volume_id: str,
+        size_gb: int,
+        source_id: str,
+        domain: str | None,
+        progress: Progress = lambda percent: None,
+    ) -> None:
         """Create a copy of a volume as of one instant. ``domain`` is the running guest that has the source open."""
         with self._staged(volume_id) as file:
-            self._copy(self.path(source_id), file, domain)
+            self._copy(self.path(source_id), file, domain, progress)
             if self._size(file) < size_gb * GIB:
                 self._grow(file, size_gb)
 
@@ -190,7 +197,7 @@ class VolumeFolder(ABC):
     def _create(self, file: Path, size_gb: int, image: ImageFile | None) -> None: ...
 
     @abstractmethod
-    def _copy(self, source: Path, file: Path, domain: str | None) -> None: ...
+    def _copy(self, source: Path, file: Path, domain: str | None, progress: Progress) -> None: ...
 
     @abstractmethod
     def _grow(self, file: Path, size_gb: int) -> None: ...

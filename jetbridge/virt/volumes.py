@@ -8,7 +8,7 @@ from typing import Protocol
 import xxhash
 
 from jetbridge.model.space import Space
-from jetbridge.virt.storage import HostPath, ImageFile
+from jetbridge.virt.storage import HostPath, ImageFile, Progress
 
 PAGE_ENTRIES = 200
 
@@ -50,6 +50,13 @@ class VolumeFiles(Protocol):
     def notes(self) -> dict[str, str]: ...
     def store_note(self, volume_id: str, text: str) -> None: ...
     def create(self, volume_id: str, size_gb: int, image: ImageFile | None) -> None: ...
-    def copy(self, volume_id: str, size_gb: int, source_id: str, domain: str | None) -> None: ...
+    def copy(
+        self,
+        volume_id: str,
+        size_gb: int,
+        source_id: str,
+        domain: str | None,
+        progress: Progress = lambda percent: None,
+    ) -> None: ...
     def grow(self, volume_id: str, size_gb: int) -> None: ...
     def delete(self, volume_id: str) -> None: ...

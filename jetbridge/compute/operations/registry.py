@@ -92,5 +92,5 @@ def workflow_runner(
         down_time,
         host.observe,
         check_link=host.check_link,
-        exiting=lambda: not host.joined and host.stopping.is_set(),  # a joined host has ``check_link`` for that
+        stopping=lambda: not host.joined and host.stopping.is_set(),  # a joined host has ``check_link`` for that
     )

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from jetbridge.compute import volume_files
@@ -36,12 +37,19 @@ def _write(host: AgentHost, job: Job, volume: LocalVolume) -> None:
                 volume_files.require_file(host, source)
                 # A running guest's volume is converted from a temporary backup.
                 _require_space(host, host.connection.volumes.allocated(source.id) * (2 if domain else 1))
-                host.connection.volumes.copy(volume.id, volume.size_gb, source.id, domain)
+                host.connection.volumes.copy(
+                    volume.id, volume.size_gb, source.id, domain, partial(_check_stopping, host)
+                )
                 return
     image = host.image_files.fetch(job.context, volume.image_id) if volume.image_id else None
     if image is not None:
         _require_space(host, image.size)
     host.connection.volumes.create(volume.id, volume.size_gb, image)
+
+
+def _check_stopping(host: AgentHost, percent: int) -> None:
+    if host.stopping.is_set():
+        raise Interrupted
 
 
 def extend(host: AgentHost, job: Job) -> None:

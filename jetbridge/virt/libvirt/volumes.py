@@ -9,7 +9,7 @@ from uuid import uuid4
 
 from jetbridge.model.space import GIB, size_text
 from jetbridge.virt.libvirt.disks import QcowDisks
-from jetbridge.virt.storage import ImageFile
+from jetbridge.virt.storage import ImageFile, Progress
 from jetbridge.virt.volume_folder import VolumeFolder
 
 
@@ -32,12 +32,12 @@ class RawVolumes(VolumeFolder):
             self._disks.qemu_img("convert", "-O", "raw", source, file, disk_format=disk_format)
         os.truncate(file, size_gb * GIB)
 
-    def _copy(self, source: Path, file: Path, domain: str | None) -> None:
+    def _copy(self, source: Path, file: Path, domain: str | None, progress: Progress) -> None:
         if domain is None:
             self._disks.qemu_img("convert", "-O", "raw", source, file, disk_format="raw")
             return
         backup = file.with_name(uuid4().hex)
-        self._disks.back_up(domain, {str(source): backup})
+        self._disks.back_up(domain, {str(source): backup}, progress=progress)
         file.touch(0o600)
         self._disks.qemu_img("convert", "-O", "raw", backup, file)
 

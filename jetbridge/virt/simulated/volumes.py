@@ -9,7 +9,7 @@ from pathlib import Path
 from jetbridge.model.space import GIB
 from jetbridge.virt.disks import publish
 from jetbridge.virt.simulated.disks import read_data
-from jetbridge.virt.storage import ImageFile
+from jetbridge.virt.storage import ImageFile, Progress
 from jetbridge.virt.volume_folder import VolumeFolder
 
 
@@ -21,7 +21,7 @@ class SimulatedVolumes(VolumeFolder):
         file.write_text(json.dumps({"base": image and str(image.path), "size_gb": size_gb}))
         file.write_text(json.dumps({"base": None, "size_gb": size_gb, "data": read_data(file)}))
 
-    def _copy(self, source: Path, file: Path, domain: str | None) -> None:
+    def _copy(self, source: Path, file: Path, domain: str | None, progress: Progress) -> None:
         shutil.copyfile(source, file)
 
     def _grow(self, file: Path, size_gb: int) -> None:
