@@ -13,7 +13,7 @@ from jetbridge.db.batches import batches
 from jetbridge.db.connection import Connection
 from jetbridge.db.paging import EVERYTHING, Page, scan
 from jetbridge.db.tables import volume_attachments, volumes
-from jetbridge.db.volumes import _attachment, _volume
+from jetbridge.db.volumes import attachment_of, volume_of
 from jetbridge.model.local_volume import STATUS_BY_ATTACHMENT, LocalVolume
 from jetbridge.model.volume import Attachment, VolumeStatus
 
@@ -49,7 +49,7 @@ def matching(conn: Connection, wanted: VolumeFilter, page: Page = EVERYTHING) ->
     """Yield the volumes or snapshots after the page's marker, newest first by default. Raises ``Invalid``."""
     query = sa.select(volumes).where(*_conditions(wanted))
     rows = scan(conn, query, page, keys=_FIELDS, default=(("created_at", "desc"),), unique=_t.id)
-    return (each for each in map(_volume, rows) if wanted.metadata.items() <= each.metadata.items())
+    return (each for each in map(volume_of, rows) if wanted.metadata.items() <= each.metadata.items())
 
 
 def count(conn: Connection, wanted: VolumeFilter) -> int:
@@ -62,7 +62,7 @@ def attachments(conn: Connection, volume_ids: Sequence[str]) -> dict[str, list[A
     found = defaultdict(list)
     for batch in batches(volume_ids):
         for row in conn.execute(sa.select(volume_attachments).where(_a.volume_id.in_(batch)).order_by(_a.id)):
-            found[row.volume_id].append(_attachment(row))
+            found[row.volume_id].append(attachment_of(row))
     return found
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
@@ -26,13 +25,13 @@ def find(conn: Connection, volume_id: str) -> LocalVolume | None:
     """Return a volume or snapshot. A writer holds its row lock, which also guards its attachments."""
     query = sa.select(volumes).where(_t.id == volume_id)
     row = conn.execute(query.with_for_update() if is_writer(conn) else query).first()
-    return None if row is None else _volume(row)
+    return None if row is None else volume_of(row)
 
 
 def listing(conn: Connection, **equal: str) -> list[LocalVolume]:
     """Return the volumes and snapshots that have these column values, newest first."""
     query = sa.select(volumes).filter_by(**equal).order_by(_t.created_at.desc(), _t.id)
-    return [_volume(row) for row in conn.execute(query)]
+    return [volume_of(row) for row in conn.execute(query)]
 
 
 def without_metadata(conn: Connection, host: str) -> list[LocalVolume]:
@@ -80,23 +79,16 @@ def usage(conn: Connection, project_id: str) -> tuple[int, int, int]:
 
 def attachments(conn: Connection, **equal: str) -> list[Attachment]:
     """Return the attachments that have these column values."""
-    return [_attachment(row) for row in conn.execute(sa.select(volume_attachments).filter_by(**equal).order_by(_a.id))]
-
-
-def attachments_by_volume(conn: Connection, **equal: str) -> dict[str, list[Attachment]]:
-    """Return the attachments of the volumes that have these column values."""
-    found = defaultdict(list)
-    query = sa.select(volume_attachments).where(_a.volume_id.in_(sa.select(_t.id).filter_by(**equal))).order_by(_a.id)
-    for row in conn.execute(query):
-        found[row.volume_id].append(_attachment(row))
-    return found
+    return [
+        attachment_of(row) for row in conn.execute(sa.select(volume_attachments).filter_by(**equal).order_by(_a.id))
+    ]
 
 
 def orphaned_attachments(conn: Connection, **equal: str) -> list[Attachment]:
     """Return the attachments whose server is deleted, of the volumes that have these column values."""
     server_exists = sa.exists().where(instances.c.uuid == _a.instance_uuid, instances.c.deleted == 0)
     query = sa.select(volume_attachments).where(_a.volume_id.in_(sa.select(_t.id).filter_by(**equal)), ~server_exists)
-    return [_attachment(row) for row in conn.execute(query)]
+    return [attachment_of(row) for row in conn.execute(query)]
 
 
 def save_attachment(conn: Connection, attachment: Attachment) -> None:
@@ -115,9 +107,9 @@ def _columns(volume: LocalVolume) -> dict[str, Any]:
     return to_row(volumes, volume, status=str(volume.status), metadata=metadata, image_metadata=image)
 
 
-def _volume(row: Row[Any]) -> LocalVolume:
+def volume_of(row: Row[Any]) -> LocalVolume:
     return from_row(LocalVolume, row, metadata=decoded(row.metadata), image_metadata=decoded(row.image_metadata))
 
 
-def _attachment(row: Row[Any]) -> Attachment:
+def attachment_of(row: Row[Any]) -> Attachment:
     return from_row(Attachment, row, server_uuid=row.instance_uuid)
