@@ -58,6 +58,18 @@ def test_stalled_imports_leave_room_for_other_projects(teams):
     teams.cloud.until(lambda: teams.send("POST", path, content=data, user="ana").is_success, "the places are free")
 
 
+def test_stalled_uploads_leave_room_for_other_projects(teams):
+    def new_file(user):
+        image = teams.ok("POST", "/image/v2/images", {"disk_format": "raw", "container_format": "bare"}, user)
+        return image["file"].replace("/v2", "/image/v2")
+
+    with ExitStack() as stack:
+        assert sum(stall(stack, teams, f"PUT {new_file('ana')}") for _ in range(9)) == 8
+        assert teams.send("GET", f"/image/v2/images/{teams.image}/file", user="ana").status_code == 429
+        headers = {"Content-Type": "application/octet-stream"}
+        teams.ok("PUT", new_file("bo"), content=bytes(512), headers=headers, user="bo")
+
+
 def test_exports_that_wait_for_their_client_leave_workers_for_other_projects(teams):
     def export(user):
         server = teams.boot(flavor(teams.cloud, {}), user)["id"]

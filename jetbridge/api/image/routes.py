@@ -13,7 +13,7 @@ from fastapi.responses import FileResponse, JSONResponse
 from starlette.concurrency import run_in_threadpool
 
 from jetbridge import limits
-from jetbridge.api.call import ContextOf, ServicesOf
+from jetbridge.api.call import STREAM, ContextOf, ServicesOf
 from jetbridge.api.image import views
 from jetbridge.api.policy import needs
 from jetbridge.db import image_users
@@ -206,7 +206,7 @@ def delete(images: ImagesOf, image_id: str, context: ContextOf) -> None:
     images.delete(image_id, project=context.project_scope)
 
 
-@router.put("/v2/images/{image_id}/file", status_code=204, dependencies=[needs("upload_image")])
+@router.put("/v2/images/{image_id}/file", status_code=204, dependencies=[needs("upload_image"), STREAM])
 async def upload(images: ImagesOf, image_id: str, request: Request, context: ContextOf) -> None:
     content_type = request.headers.get("content-type", "").partition(";")[0].strip().lower()
     if content_type != "application/octet-stream":
@@ -229,7 +229,7 @@ async def upload(images: ImagesOf, image_id: str, request: Request, context: Con
         await run_in_threadpool(writer.close)
 
 
-@router.get("/v2/images/{image_id}/file", dependencies=[needs("download_image")])
+@router.get("/v2/images/{image_id}/file", dependencies=[needs("download_image"), STREAM])
 def download(images: ImagesOf, image_id: str, context: ContextOf) -> Response:
     image = images.get(image_id)
     require_use(context, image)
