@@ -61,6 +61,11 @@ class Membership:
             found[key] = found.get(key, frozenset()) | {value.strip() for value in text.split(",")}
         return found
 
+    def admits(self, project_id: str) -> bool:
+        """Return whether the host is not reserved for other projects."""
+        lists = [projects for key, projects in self.metadata.items() if key.startswith(TENANT_KEY)]
+        return not lists or any(project_id in projects for projects in lists)
+
     @cached_property
     def zone(self) -> str:
         return min((value for key, value in self.pairs if key == ZONE_KEY), default=DEFAULT_ZONE)

@@ -98,8 +98,8 @@ class EmbeddedVolumes:
             from_snapshot=new.snapshot_id is not None,
         )
         if (source_id := new.snapshot_id or new.source_volume_id) is None:
-            down_time = self.settings.service_down_time
-            return replace(volume, host=new.host or hosts.choose(conn, new.size_gb, down_time, blank=not new.image_id))
+            host = new.host or hosts.choose(conn, new.size_gb, volume.project_id, self.settings, blank=not new.image_id)
+            return replace(volume, host=host)
         source = visible(conn, context, source_id, snapshot=volume.from_snapshot)
         if new.size_gb < source.size_gb:
             raise Invalid(f"{source} has {source.size_gb} GiB, but size is {new.size_gb}. A copy cannot be smaller.")
@@ -151,7 +151,7 @@ class EmbeddedVolumes:
                 raise Invalid(f"{volume} has {volume.size_gb} GiB, but new_size is {size_gb}. A volume can only grow.")
             volume_quotas.admit(conn, project, {GIGABYTES: growth})
             if volume.host is None:
-                hosts.choose(conn, size_gb, self.settings.service_down_time, blank=True)
+                hosts.choose(conn, size_gb, project, self.settings, blank=True)
                 rows.save(conn, replace(volume, size_gb=size_gb))
                 return []
             with hosts.admitting(conn, volume.host, growth):

@@ -5,14 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from jetbridge.db import compute_nodes, services, volume_space
+from jetbridge.config.settings import Settings
+from jetbridge.db import aggregates, compute_nodes, services, volume_space
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.volume_space import Capacity
 from jetbridge.errors import Conflict
 
 
-def choose(conn: Connection, size_gb: int, service_down_time: int, *, blank: bool) -> str | None:
+def choose(conn: Connection, size_gb: int, project_id: str, settings: Settings, *, blank: bool) -> str | None:
     """Return the usable host with the most free capacity. Raises ``Conflict`` if the volume fits nowhere.
 
     Return None for a blank volume if there are several hosts. It is then created on the host of the first server that
@@ -22,7 +23,11 @@ def choose(conn: Connection, size_gb: int, service_down_time: int, *, blank: boo
     if len(nodes) == 1:
         return nodes[0].host
     agents, now = services.computes(conn), utcnow()
-    usable = {host for host, agent in agents.items() if agent.is_alive(now, service_down_time) and not agent.disabled}
+    down_time = settings.service_down_time
+    usable = {host for host, agent in agents.items() if agent.is_alive(now, down_time) and not agent.disabled}
+    if "AggregateMultiTenancyIsolation" in settings.enabled_filters:  # the host gets the volume's image and data
+        members = aggregates.memberships(conn)
+        usable -= {node.host for node in nodes if node.id in members and not members[node.id].admits(project_id)}
     capacities = volume_space.capacities(conn, [node for node in nodes if node.host in usable])
     free = {host: each.free_gb for host, each in capacities.items() if each.folder.problem is None}
     if not free:

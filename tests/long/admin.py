@@ -74,8 +74,9 @@ class Admin:
             shutil.rmtree(replaced)
 
     def recover(self, disk, **options):
-        body = {"host": disk["host"], **options}
-        self._request("POST", f"/jetbridge/v1/disks/{disk['id']}/recover", json=body)
+        path, body = f"/jetbridge/v1/disks/{disk['id']}/recover", {"host": disk["host"], **options}
+        risks = self._request("POST", path, json={**body, "dry_run": True}).json()["risks"]
+        self._request("POST", path, json={**body, "accept": risks})
         self.counts[f"recovered {disk['kind']}"] += 1
 
     def discard(self, disk):

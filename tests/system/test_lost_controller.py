@@ -2,6 +2,7 @@
 
 import json
 import shutil
+from contextlib import contextmanager
 from uuid import uuid4
 
 import pytest
@@ -15,14 +16,15 @@ from tests.system.cloud import fleet, gpu, host
 from tests.system.joined import JoinedCloud
 from tests.system.moves import Guest, check_agreement, flavor, post
 from tests.system.test_lost_disks import audit, image_url, unused_disks, upload
+from tests.system.test_used_devices import Cleaner
 from tests.system.volumes import GPU, Volume
 
 pytestmark = pytest.mark.all_in_one
 
 
-def joined(folder):
+def joined(folder, **config):
     cloud = JoinedCloud(folder)
-    cloud.write_fleet(fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)])))
+    cloud.write_fleet(fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)]), **config))
     try:
         cloud.start()
         yield cloud
@@ -35,12 +37,14 @@ def cloud(tmp_path):
     yield from joined(tmp_path)
 
 
-def lose_controller(cloud):
+def lose_controller(cloud, *, restored=False):
     """Delete everything but the hosts' own files, and join them again."""
     cloud.stop()
     for path in (each for each in cloud.state.iterdir() if each.name != "sim"):
         shutil.rmtree(path) if path.is_dir() else path.unlink()
     (cloud.state / "jetbridge.sqlite3").write_bytes(migrated())
+    if restored:
+        assert run(["db", "upgrade", "--restored", "--state-dir", str(cloud.state)]) == 0
     cloud.credentials.clear()
     cloud.start()
 
@@ -98,6 +102,18 @@ def test_a_server_that_is_recovered_alone_brings_its_volume(cloud):
     lose_controller(cloud)
     assert recover(cloud, folder.name) == 0
     assert (guest.host, guest.read(), data.read_in(guest), data.status) == ("h2", guest.id, data.id, "in-use")
+
+
+@pytest.mark.slow
+def test_a_recovery_waits_for_the_cleaning_of_its_guests_gpu(tmp_path):
+    (cleaner := Cleaner(tmp_path)).repair()
+    with contextmanager(joined)(tmp_path, pci={"cleaner": cleaner.command}) as cloud:
+        guest = Guest.boot(cloud, GPU, on="h2")
+        lose_controller(cloud, restored=True)
+        cloud.until(lambda: cloud.sql("SELECT id FROM device_cleanings WHERE state = 'done'"), "h1's GPU is clean")
+        (tmp_path / "wipe").write_text(f"{(tmp_path / 'wipe').read_text()}sleep 2\n")
+        assert recover(cloud, "--all") == 0
+        assert (guest.running_on, len(guest.devices), len(cleaner.calls)) == (["h2"], 1, 2)
 
 
 @pytest.fixture(scope="module")
@@ -179,3 +195,14 @@ def test_a_hosts_volume_neither_grows_nor_pins_another_hosts_volume_on_its_word(
     assert shared.sql("SELECT DISTINCT size_gb, snapshot_of FROM volumes") == [(1, None)]
     for volume_id in (snapshot, other.id):
         file.with_stem(volume_id).unlink()
+
+
+def test_a_host_that_is_reserved_for_another_project_gets_no_volume_with_an_image(shared):
+    aggregate = post(shared, "/compute/v2.1/os-aggregates", {"aggregate": {"name": "reserved"}})["aggregate"]
+    path = f"/compute/v2.1/os-aggregates/{aggregate['id']}/action"
+    post(shared, path, {"set_metadata": {"metadata": {"filter_tenant_id": "another"}}})
+    for reserved, other in (("h1", "h2"), ("h2", "h1")):
+        post(shared, path, {"add_host": {"host": reserved}})
+        volume = Volume.create(shared, imageRef=shared.image())
+        post(shared, path, {"remove_host": {"host": reserved}})
+        assert shared.sql("SELECT host FROM volumes WHERE id = :id", id=volume.id) == [(other,)]

@@ -10,6 +10,7 @@ from jetbridge.cli.failures import NOT_FOUND, USAGE
 from jetbridge.cli.main import run
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data
+from tests.system import volumes
 from tests.system.cloud import DEPLOYMENT, JOINED, fleet, gpu, host
 from tests.system.moves import Guest, check_agreement, every_kind, flavor, force_down, post, prepare
 from tests.system.teams import VISION, Teams, with_users
@@ -190,6 +191,20 @@ def test_a_disk_from_after_the_backup_is_listed_and_recovered(cloud, change):
     assert cloud.sql("SELECT id FROM images WHERE protected") == []
     cloud.update_resources("h1")
     cloud.update_resources("h2")
+    check_agreement(cloud)
+
+
+def test_servers_from_after_the_backup_come_back_with_their_volumes(cloud):
+    restore = back_up(cloud)
+    guest = Guest.boot(cloud, {}, on="h2")
+    data = volumes.Volume.attached_with_marker(guest)
+    booted = volumes.boot(cloud, volumes.new("image", uuid=cloud.image(), boot_index=0), image=False)
+    [root] = volumes.Volume.of(booted)
+    root.write("root")
+    restore()
+    assert run(["disks", "recover", "--all", "--url", cloud.url]) == 0
+    assert (guest.host, guest.read(), data.read_in(guest), root.read_in(booted)) == ("h2", guest.id, data.id, "root")
+    volumes.check_attachments(cloud)
     check_agreement(cloud)
 
 

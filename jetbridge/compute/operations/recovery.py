@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+
 from jetbridge.compute import disks, firmware, lost_disks, ownership, store
+from jetbridge.compute.holders import devices_of
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import guest, power, shelve
-from jetbridge.db import claims, operations
+from jetbridge.db import claims, cleanings, operations
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
 from jetbridge.rpc import payloads
 from jetbridge.steps.runner import Job
+
+POLL_SECONDS = 0.5
 
 
 def free_disk(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
@@ -19,11 +24,29 @@ def free_disk(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     _require_unused_disk(host, folder, owner)
     if host.connection.disks.paths(folder).root_disk is None and not any(each.boots for each in job.server.volumes):
         raise Conflict(f"Folder {folder} on host {host.name} holds no root disk. Discard it")
-    if lost_disks.guest_on(host, owner, folder) is not None:
+    devices: Collection[str] = ()
+    if (info := lost_disks.guest_on(host, owner, folder)) is not None:
+        devices = devices_of(host, [info]).keys()
         power.shut_down_domain(host, job.context, owner, waits, host.shutdown_seconds)
         firmware.save_to_folder(host, owner)
         ownership.undefine_domain(host, job.context, owner)
     _update_resources(host, job.context)
+    if devices and host.settings.pci_cleaner:
+        _wait_for_cleaning(host, job, devices)
+        _update_resources(host, job.context)
+
+
+def _wait_for_cleaning(host: AgentHost, job: Job, addresses: Collection[str]) -> None:
+    """After a restore, the guest's devices count as used. Its server may fit nowhere until they are clean."""
+    node_id, check_cancelled = store.node(host).id, guest.progress_of(host, job)
+    while True:
+        with host.database.read() as conn:
+            last = cleanings.last_of_host(conn, node_id)
+        if not any(last[each].state == cleanings.RUNNING for each in addresses if each in last):
+            return
+        host.stopping.wait(POLL_SECONDS)
+        host.check_link()
+        check_cancelled(0)
 
 
 def set_aside(host: AgentHost, job: Job, waits: power.StopWaits) -> None:

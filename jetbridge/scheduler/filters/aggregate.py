@@ -73,8 +73,7 @@ class AggregateMultiTenancyIsolation(ProfileFilter):
         return spec.project_id
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
-        lists = [projects for key, projects in state.aggregates.metadata.items() if key.startswith(TENANT_KEY)]
-        if not lists or any(spec.project_id in projects for projects in lists):
+        if state.aggregates.admits(spec.project_id):
             return None
         return Reason(
             "aggregate.tenant",
