@@ -22,9 +22,10 @@ from jetbridge.errors import Forbidden, InvalidConfiguration, ServiceUnavailable
 from jetbridge.hostlink.calls import CALLS
 from jetbridge.hostlink.frames import CONTROL_FRAMES
 from jetbridge.hostlink.wire import Message
+from jetbridge.network.embedded import network_id
 from jetbridge.service.joined.bus import SessionBus
 from jetbridge.service.joined.hosts import JoinedHosts
-from jetbridge.virt.connection import DomainInfo, HypervisorEvent
+from jetbridge.virt.connection import DomainInfo, HypervisorEvent, NetworkInfo
 from jetbridge.virt.storage import DiskExport, Remote
 from tests.system.block_storage import BlockStorage
 from tests.system.cloud import fleet, gpu, host
@@ -199,6 +200,10 @@ OVERSIZED_INVENTORIES = {
         with_numa_cells("<cell id='0'><cpus><cpu id='0' siblings='0-65535'/></cpus></cell>"),
         "threads per CPU core",
     ),
+    "memory": (
+        with_numa_cells("<cell id='0'><memory unit='TiB'>999999999999</memory><cpus><cpu id='0'/></cpus></cell>"),
+        "memory_mb is not between",
+    ),
     "bytes": (with_capabilities(" " * (5 << 20)), "the reply has more than 4194304 bytes"),
     "devices": (
         with_altered_reply("connection", "node_devices", lambda found: ["<device/>"] * 10_001),
@@ -282,6 +287,14 @@ def test_a_host_can_restore_its_own_volume_records_but_cannot_forge_others(cloud
     for left in (*file.parent.glob("*.raw"), *file.parent.glob("*.json")):
         left.unlink()
     delete_all(cloud)
+
+
+def test_a_host_cannot_name_its_network_after_the_id_of_another(cloud, restart_h2):
+    default = network_id("default")
+    restart_h2(with_altered_reply("connection", "networks", lambda found: [*found, NetworkInfo(default, "bridge")]))
+    cloud.wait_connected("h2")
+    assert cloud.client.get(f"{cloud.url}/network/v2.0/networks/{default}").json()["network"]["name"] == "default"
+    assert cloud.sql("SELECT name FROM host_networks WHERE name = :name", name=default) == []
 
 
 def test_a_flood_of_events_causes_few_scans(cloud, restart_h2):
