@@ -58,9 +58,7 @@ def find(host: AgentHost) -> list[UnusedDisk]:
     """Return the guest folders that no claim names. Raises ``HypervisorError``."""
     folders = host.connection.folders
     # List the folders first: a new folder's claim is then in the database already.
-    owners = {
-        name: str(uuid) for name, uuid in folders.owners().items() if is_uuid(uuid or "") and _is_guest_folder(name)
-    }
+    owners = {name: uuid for name, uuid in folders.owners().items() if uuid and _is_guest_folder(host, name, uuid)}
     if not owners:
         return []
     with host.database.read() as conn:
@@ -73,9 +71,11 @@ def find(host: AgentHost) -> list[UnusedDisk]:
     return [_describe(host, name, uuid) for name, uuid in lost if folders.owner(name) == uuid]
 
 
-def _is_guest_folder(name: str) -> bool:
-    """A name that is a UUID would be taken for an image or a volume."""
-    return _FOLDER_NAME.fullmatch(name) is not None and not is_uuid(name)
+def _is_guest_folder(host: AgentHost, name: str, owner: str) -> bool:
+    """A joined host can report any text, or a UUID that would be taken for an image or a volume."""
+    if host.joined:
+        return is_uuid(owner) and _FOLDER_NAME.fullmatch(name) is not None and not is_uuid(name)
+    return not name.startswith(".")
 
 
 def _describe(host: AgentHost, name: str, server_uuid: str) -> UnusedDisk:
