@@ -96,10 +96,11 @@ class ComputeAgent:
         Returns the servers that could not be resumed, for ``retry_resume``.
         """
         volume_records.reconcile(self.host)
+        may_resume = not replaces_agent and resume.is_wanted(self.host)  # the inventory ends a restore
         self.inventory(starting=True)
         self.providers.check()
         self._resume_cleaning(dead_owners, starting=not replaces_agent)
-        failed = {} if replaces_agent else resume.resume_guests(self.host, self._runner)
+        failed = resume.resume_guests(self.host, self._runner) if may_resume else {}
         reconcile(self.host, starting=not replaces_agent)
         lost_disks.report(self.host)
         self.host.connection.subscribe(self._on_event)

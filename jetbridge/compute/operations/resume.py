@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Mapping
+from contextlib import suppress
 from functools import partial
 
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.db import actions, servers
+from jetbridge.db import actions, compute_nodes, servers, used_devices
 from jetbridge.db.connection import Connection
-from jetbridge.errors import HypervisorError, JetbridgeError
+from jetbridge.errors import HostNotFound, HypervisorError, JetbridgeError
 from jetbridge.model import states
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.operation import Operation
@@ -27,10 +28,17 @@ Failed = Mapping[str, str]
 """Maps each server that failed to resume to the request ID of its last attempt."""
 
 
+def is_wanted(host: AgentHost) -> bool:
+    """Return whether to resume guests. After a restore, an active server may have been stopped or moved since."""
+    if not host.settings.resume_guests_state_on_host_boot:
+        return False
+    with suppress(HostNotFound), host.database.read() as conn:
+        return not used_devices.is_restored(conn, compute_nodes.of_host(conn, host.name).id)
+    return False
+
+
 def resume_guests(host: AgentHost, runner: Runner) -> Failed:
     """Start the active servers whose guests are off. Call before reconciliation, which would record them as stopped."""
-    if not host.settings.resume_guests_state_on_host_boot:
-        return {}
     with host.database.read() as conn:
         placed = servers.of_host(conn, host.name)
     try:
