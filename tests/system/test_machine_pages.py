@@ -23,8 +23,11 @@ pytestmark = pytest.mark.slow
 GUIDES = Path(__file__).parents[2] / "docs/how-to"
 KIND = "console machine"
 PAGES = sorted(page.name for page in GUIDES.glob("*.md") if commands_of(page, KIND))
-IN_CI = ("backup.md", "export.md", "snapshots.md")
-"""The pages that users follow to save their data. `make test-load` runs all."""
+IN_CI = (
+    *("backup.md", "export.md", "snapshots.md", "recover-a-disk.md", "upgrade.md"),
+    *("volumes.md", "shares.md", "images.md", "authentication.md", "remote-access.md"),
+)
+"""The main guides. `make test-load` runs all."""
 
 FLEET = """
 hosts: [{name: gpu1, hardware: [t4x4], numa: {cells: 2, cpus_per_cell: 16, memory_mb_per_cell: 65536}}]
