@@ -117,8 +117,12 @@ def add_largest_volumes(cloud, guest, count):
     first.attach(guest).raise_for_status()
     first.wait("in-use").detach(guest)
     for _ in range(count - 1):
-        copy = send(cloud, "/volume/v3/volumes", {"volume": {**body, "source_volid": first.id}})
-        Volume(cloud, copy["volume"]["id"]).wait("available")
+        send(cloud, "/volume/v3/volumes", {"volume": {**body, "source_volid": first.id}})
+        cloud.until(
+            lambda: len(cloud.sql("SELECT id FROM builds WHERE state IN ('queued', 'running')")) < 4,
+            "the host keeps up",
+        )
+    cloud.until(lambda: cloud.sql("SELECT DISTINCT status FROM volumes") == [("available",)], "the volumes exist")
     send(cloud, f"/volume/v3/volumes/{first.id}/action", {"os-set_image_metadata": {"metadata": largest_metadata()}})
     return first
 
