@@ -167,7 +167,7 @@ def listing(conn: Connection, compute_node_ids: Collection[int] | None = None) -
     return found
 
 
-def identities(conn: Connection) -> Sequence[Row[Any]]:
+def identities(conn: Connection) -> Sequence[Any]:
     """Return each host's ``id``, ``uuid`` and ``hypervisor_hostname``, ordered by id, to choose a page cheaply."""
     return conn.execute(sa.select(_t.id, _t.uuid, _t.hypervisor_hostname).where(_t.deleted == 0).order_by(_t.id)).all()
 
