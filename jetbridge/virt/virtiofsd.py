@@ -17,6 +17,11 @@ DAEMONS = ("/usr/libexec/virtiofsd", "/usr/lib/qemu/virtiofsd")
 
 # Without CAP_FSETID, the kernel clears the setuid bit of an existing file when a guest writes to it.
 _CAPABILITIES = "modcaps=-mknod:-setfcap:-fsetid"
+# By default, both daemons keep a descriptor for each file in the guest's cache, and a large data set uses them all up.
+# The Rust daemon can keep file handles instead. QEMU's older one can only make the guest forget each file that it
+# closes; cache=none would do that too, but breaks mmap.
+_RUST_OPTIONS = (f"--{_CAPABILITIES}", "--inode-file-handles=prefer")
+_QEMU_OPTIONS = ("-o", _CAPABILITIES, "-o", "timeout=0,no_readdirplus")
 _MODE_ARGUMENT = {"chmod": 1, "fchmod": 1, "fchmodat": 2, "mknod": 1, "mknodat": 2, "creat": 1, "open": 2, "openat": 3}
 
 _CLONE_NEWNS = 0x20000
@@ -83,7 +88,7 @@ def main(program: str, *given: str) -> None:
     if arguments != ["--print-capabilities"]:
         _remount(_shared_folder(arguments), read_only=os.path.basename(program) != WRITABLE)
         _forbid_setuid()
-        arguments += [f"--{_CAPABILITIES}"] if "--shared-dir" in arguments else ["-o", _CAPABILITIES]
+        arguments += _RUST_OPTIONS if "--shared-dir" in arguments else _QEMU_OPTIONS
     os.execv(daemon, [daemon, *arguments])
 
 
