@@ -22,6 +22,8 @@ from jetbridge.virt.simulated.machine import SimulatedMachine
 from jetbridge.virt.simulated.sysfs import SimulatedHostFiles
 from tests.unit.extra_specs.samples import guest_of
 
+pytestmark = pytest.mark.ci
+
 
 class Simulated:
     def __init__(self, folder):

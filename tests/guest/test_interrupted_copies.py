@@ -97,7 +97,7 @@ def assert_succeeded(guest):
     check_results(guest.cloud)
 
 
-@pytest.mark.parametrize("how", ["stopped", "killed", "killed-and-file-deleted"])
+@pytest.mark.parametrize("how", [pytest.param("stopped", marks=pytest.mark.ci), "killed", "killed-and-file-deleted"])
 def test_an_interrupted_snapshot_completes_and_the_next_one_works(cloud, guest, how):
     with slow_backup(guest):
         image = snapshot(guest)
