@@ -174,7 +174,8 @@ class Client:
         except (httpx.InvalidURL, httpx.UnsupportedProtocol, ValueError):
             raise CliError(f"{self.base!r} is not an address: write --url http://HOST:PORT", USAGE) from None
         except httpx.TransportError as error:
-            fix = " If it has TLS, use https:// in clouds.yaml or --url." if self.base.startswith("http:") else ""
+            fix = " If it has TLS, give `jetbridge login` a new invitation, or use https:// in clouds.yaml or --url."
+            fix = fix if self.base.startswith("http:") else ""
             raise CliError(f"{self.base} did not return a valid HTTP response: {error}{fix}", UNREACHABLE) from None
         challenge = re.fullmatch(r'Keystone uri="(.+)"', response.headers.get("www-authenticate", ""))
         if self.login and (challenge or (self.from_catalog and "x-openstack-request-id" not in response.headers)):
