@@ -20,6 +20,7 @@ from jetbridge.model.waiting import WAIT_KEY, wait_seconds
 from jetbridge.quota import demand
 from jetbridge.quota.resources import devices_of
 from jetbridge.reasons import OTHER_DEVICES, counted
+from jetbridge.steps import restores
 
 MAX_EXAMINED = 100
 MAX_NAMED = 3
@@ -56,7 +57,7 @@ def advice_while_waiting(conn: Connection, context: RequestContext, spec: Reques
 
 def with_advice(conn: Connection, context: RequestContext, server: Server, fault: Fault) -> Fault:
     """Add the advice to the fault of a server that found no host. Use the full message, which ends with a hint."""
-    if server.host is not None or server.deleted:
+    if server.host is not None or server.deleted or fault.message.startswith(restores.REASON):
         return fault
     stored = verdicts.of_server(conn, server.uuid)
     last_attempt = [each.group for each in stored if each.attempt == stored[-1].attempt]

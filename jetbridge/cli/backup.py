@@ -92,6 +92,6 @@ def restore(
         return
     for line in (*changes, *(f"not in the backup: {part}" for part in manifest.left_out)):
         typer.echo(line)
-    if manifest.unfinished:
-        typer.echo(f"the next start cancels {_summary(manifest.unfinished)}")
+    for operation in manifest.unfinished:
+        typer.echo(f"the next start cancels the unfinished {operation}")
     typer.echo("Start the service, then run `jetbridge audit` to find guests that changed since the backup.")

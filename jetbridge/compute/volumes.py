@@ -84,8 +84,9 @@ def _volumes_by_domain(host: AgentHost) -> Iterator[tuple[DomainInfo, set[str]]]
 
 
 def findings(host: AgentHost, view: HostView) -> list[AuditFinding]:
-    found = []
-    for info, in_domain in _volumes_by_domain(host):
+    found, domains = [], list(_volumes_by_domain(host))
+    holders = {volume: info.name for info, in_domain in domains for volume in in_domain}
+    for info, in_domain in domains:
         server = view.servers.get(info.uuid)
         if info.uuid in view.busy or (server is None and info.uuid in view.claimants):
             continue
@@ -96,6 +97,9 @@ def findings(host: AgentHost, view: HostView) -> list[AuditFinding]:
             text = f"has volume {volume}, which the database does not attach to it"
             found.append(AuditFinding("domains", info.name, f"{text}. {fix}" if server else text))
         for volume in sorted(recorded - in_domain) if server and not server.stale_definition else ():
-            fix = f"Add it with {reboot}, or run `openstack server remove volume {info.uuid} {volume}`"
+            remove = f"`openstack server remove volume {info.uuid} {volume}`"
+            fix = f"Add it with {reboot}, or run {remove}"
+            if volume in holders:  # a reboot would stop the guest, and then fail to start it
+                fix = f"It cannot start again while {holders[volume]} has that volume. To leave it there, run {remove}"
             found.append(AuditFinding("domains", info.name, f"lacks its volume {volume}. {fix}"))
     return found

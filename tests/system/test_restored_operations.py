@@ -225,12 +225,14 @@ def test_a_create_that_waited_at_the_backup_has_one_guest_with_its_data(queued, 
     waiter.write("results")
     cloud.stop()
     assert run(["restore", str(archive), "--yes", *state]) == 0
+    assert f"the next start cancels the unfinished build of {waiter.id}\n" in capsys.readouterr().out
     if source == "dump":
         (cloud.state / "restored").unlink()
         assert run(["db", "upgrade", "--restored", *state]) == 0
     cloud.start()
     remove(on_h2)
     assert "jetbridge disks" in cloud.wait(waiter.id, "ERROR")["fault"]["message"]
+    assert "such resources" not in cloud.wait(waiter.id, "ERROR")["fault"]["message"]
     assert waiter.running_on == ["h1"]
     recover(cloud, *unused_disks(cloud))
     assert (waiter.wait_stable(), len(waiter.running_on), waiter.read()) == ("ACTIVE", 1, "results")

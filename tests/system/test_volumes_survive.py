@@ -191,7 +191,8 @@ def test_a_restored_database_does_not_put_a_volume_into_two_guests_or_erase_it(c
     restore_backup(tmp_path / "backup", cloud.state, lambda _: None)
     cloud.start()
     cloud.update_resources("h1")
-    assert f"lacks its volume {moved.id}" in findings(cloud)
+    assert f"lacks its volume {moved.id}. It cannot start again while" in findings(cloud)
+    assert f"reboot --hard {first.id}" not in findings(cloud)
     assert f"openstack server add volume {second.id} {spare.id}" in findings(cloud)
 
     assert "is still in another guest" in spare.attach(third).text
