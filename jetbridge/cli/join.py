@@ -127,7 +127,11 @@ def _check_identity(name: str, root: Path, state: Path) -> None:
             " `jetbridge uninstall` is enough, and the guests keep running"
         )
     if (known := stored_host_name(state)) not in (None, name) and any((state / "instances").glob("*/owner")):
-        raise CliError(f"this machine has guests as host {known}, but the token is for {name}. Ask for one for {known}")
+        raise CliError(
+            f"this machine has guests as host {known}, but the token is for {name}. Ask for one for {known}, unless"
+            f" this machine is a clone of {known}. On a clone, unmount any shared storage, delete the copied guests"
+            " with `jetbridge uninstall --purge`, and repeat the command"
+        )
 
 
 def _record_host_name(state: Path, name: str) -> None:

@@ -107,7 +107,7 @@ def _links(report: Report) -> Lines:
     for host, problem in links["problems"].items():
         yield f"{host} is not served: {problem}", "red"
     for host, address in links.get("duplicates", {}).items():
-        advice = "Stop its agent, or join it under another name"
+        advice = "On a clone, unmount any shared storage, run `jetbridge uninstall --purge`, and join under a new name"
         yield f"a second machine, at {address}, has the credential of {host} and is refused. {advice}", "red"
     for host in links.get("never_connected", ()):
         yield f"{host} has joined, but has not connected yet. Run `jetbridge doctor` on it", "yellow"

@@ -135,7 +135,8 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
     if installation.is_joined:
         warn(
             "the controller keeps this host and its servers in its records. Drain the host first, or delete its servers."
-            " Then remove it there with `openstack compute service delete`"
+            " Then remove it there with `openstack compute service delete`. If this machine is a clone of the host,"
+            " do none of that: the records are the original's"
         )
     if not (installation.units or plan.guests or plan.paths or rules or has_cpu_map_rule or removes_account):
         typer.echo("Nothing to do.")

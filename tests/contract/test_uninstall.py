@@ -116,6 +116,7 @@ def test_a_joined_host_keeps_the_folders_that_may_be_another_hosts(machine):
     for name in ("credential-gpu2.json", "compute.log", f"volumes/{volume}.raw", f"volumes/{volume}.json"):
         (machine.state / name).touch()
     assert "has joined a controller" in machine.run("init", "--yes", code=1)
+    assert "is a clone of the host, do none of that" in machine.run("uninstall", "--purge", code=2)
     machine.run("uninstall", "--purge", "--yes")
     assert machine.domains() == {}
     assert machine.files() == {machine.state / "instances/instance-00000002/owner"}

@@ -281,9 +281,10 @@ def wait_refused(cloud, clone):
 
 def test_a_clone_is_refused_and_reported_and_stays_refused_while_the_host_is_away(cloud, start_clone, capsys):
     session = session_of(cloud)
-    wait_refused(cloud, start_clone())
+    wait_refused(cloud, clone := start_clone())
     assert not session.link.ended.is_set()
-    assert "second machine, at 127.0.0.1, has the credential of h1" in status(cloud, capsys)
+    assert "second machine, at 127.0.0.1, has the credential of h1" in (report := status(cloud, capsys))
+    assert all("`jetbridge uninstall --purge`" in advice for advice in (report, clone.state))
 
     cloud.stop_host("h1")
     wait_refused(cloud, start_clone())  # as after the clone's reboot

@@ -44,6 +44,7 @@ def refuse(database: Database, link: Link) -> None:
         )
     link.send(Message("duplicate"))
     link.close(
-        f"another machine is host {link.host}, and this one has a copy of its credential. Join this machine with a token"
-        f" for another name. If this one is the real {link.host}, stop the other, and join with a new token for {link.host}"
+        f"another machine is host {link.host}, and this one has a copy of its credential. Unmount any shared storage,"
+        " delete the copied guests with `jetbridge uninstall --purge`, and join under a new name."
+        f" If this one is the real {link.host}, stop the other instead, and join with a new token for {link.host}"
     )
