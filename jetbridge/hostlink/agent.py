@@ -6,6 +6,7 @@ import asyncio
 import logging
 import random
 import socket
+import ssl
 import threading
 from collections.abc import Callable, Mapping
 from concurrent.futures import Executor, Future
@@ -125,6 +126,12 @@ class HostAgent:
             await self._serve(address)
         except InvalidStatus as refusal:
             return f"refused by {address}: {bytes(refusal.response.body).decode(errors='replace').strip()}"
+        except ssl.SSLCertVerificationError:
+            return (
+                f"no link to {address}: it has another certificate than the controller that this host joined."
+                " If the controller was reinstalled or restored, join again with a token from"
+                f" `jetbridge hosts token {self._credential.host}`"
+            )
         except (OSError, WebSocketException, JetbridgeError, ValueError) as error:
             return f"no link to {address}: {error}"
         return f"no link to {address}"

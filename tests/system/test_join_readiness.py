@@ -43,6 +43,16 @@ def test_a_certificate_that_is_not_valid_by_the_hosts_clock_is_accepted(cloud, d
     assert cloud.agents["h1"].state.startswith("connected")
 
 
+def test_a_host_of_a_reinstalled_controller_says_to_join_again(cloud):
+    cloud.start()
+    cloud.stop_host("h1")
+    pinned = certificates.new_link_certificate().certificate
+    cloud.credentials["h1"] = cloud.credentials["h1"].model_copy(update={"certificate": pinned})
+    cloud.start_host("h1")
+    agent = cloud.agents["h1"]
+    cloud.until(lambda: "`jetbridge hosts token h1`" in agent.state, "the host gives the fix", lambda: agent.state)
+
+
 def test_the_link_certificate_does_not_depend_on_a_clock():
     made = certificates.load(certificates.new_link_certificate().certificate)
     assert (made.not_valid_before_utc.year, made.not_valid_after_utc.year) == (1970, 9999)
