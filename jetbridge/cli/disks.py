@@ -10,7 +10,7 @@ import typer
 from jetbridge.cli.devices import Host
 from jetbridge.cli.failures import USAGE, CliError
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User, runs_subcommand
-from jetbridge.cli.recovery import PATH, Recovery
+from jetbridge.cli.recovery import PATH, Recovery, unused_disks
 
 REQUEST_SECONDS = 3600.0
 """Before it answers, the service may have to checksum a large image."""
@@ -45,7 +45,7 @@ def list_disks(
     from jetbridge.cli.output import print_json, print_table
     from jetbridge.model.space import size_text
 
-    found = connect(url, state_dir, user, password).get(PATH, host=host)["disks"]
+    found = unused_disks(connect(url, state_dir, user, password), host)
     if as_json:
         print_json(found)
         return

@@ -16,6 +16,17 @@ if TYPE_CHECKING:
 PATH = "/jetbridge/v1/disks"
 
 
+def unused_disks(client: Client, host: str | None) -> list[dict[str, Any]]:
+    """Return the unused disks, and warn if a host cannot report its own."""
+    from jetbridge.cli.output import cell, warn
+    from jetbridge.reasons import some
+
+    listing = client.get(PATH, host=host)
+    if down := listing.get("down_hosts"):
+        warn(f"the disks of hosts that are down may not be listed: {cell(some(down, 10))}. See `jetbridge status`")
+    return list(listing["disks"])
+
+
 @dataclass(frozen=True)
 class Recovery:
     """With ``quiet``, results are only returned."""
@@ -54,7 +65,7 @@ class Recovery:
         """Recover one disk after another, so that each guest frees its devices for its own server."""
         from jetbridge.cli.output import cell, note, warn
 
-        found = self.client.get(PATH, host=host)["disks"]
+        found = unused_disks(self.client, host)
         recovered, failed = [], []
         for disk in sorted((each for each in found if each["latest"]), key=_order):
             try:

@@ -78,6 +78,11 @@ def test_commands_name_a_host_that_is_not_connected(tmp_path, capsys):
         cloud.join(cloud.token("new"))
         run(["status", "--url", cloud.url])
         assert re.findall(r"(\S+) has joined, but has not connected", capsys.readouterr().out) == ["new"]
+        for command in (["disks"], ["disks", "recover", "--all"]):
+            assert run([*command, "--url", cloud.url]) == 0
+            assert "hosts that are down may not be listed: new." in " ".join(capsys.readouterr().err.split())
+        assert run(["disks", "--host", "h1", "--url", cloud.url]) == 0
+        assert "down" not in capsys.readouterr().err
         cloud.stop_host("h1")
         assert run(["audit", "--url", cloud.url]) == 1
         assert "agent of host h1 is not running, or not connected" in " ".join(capsys.readouterr().out.split())
@@ -155,7 +160,8 @@ def test_join_keeps_an_agents_files_and_lists_its_old_credentials(launch, tmp_pa
         path.write_text(text)
     store_host_name(state, "gpu2")
     assert run(["join", token(cloud, "gpu3"), "--yes", "--root", str(root)]) == 1
-    assert "Ask for one for gpu2" in capsys.readouterr().err
+    refusal = " ".join(capsys.readouterr().err.split())
+    assert re.search("Ask for one for gpu2, unless this machine is a clone .* `jetbridge uninstall --purge`", refusal)
     assert run(["join", token(cloud, "gpu2"), "--yes", "--root", str(root), "--state-dir", "/srv/gpu"]) == 0
     errors = capsys.readouterr().err
     assert re.findall(rf"{root}/(\S+): a joined host does not need", errors) == [

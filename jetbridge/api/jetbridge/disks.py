@@ -45,8 +45,9 @@ def index(call: ComputeCall, host: str | None = None) -> Any:
             compute_nodes.of_host(conn, host)
         owners = servers.get_many(conn, [disk.server for disk in found if disk.server])
         latest = {(disk.host, disk.id) for disk in unused_disks.latest(conn, everywhere)}
+        down = unused_disks.down_hosts(conn, call.services.settings.service_down_time)
     views = (_view(disk, owners.get(str(disk.server))) | {"latest": (disk.host, disk.id) in latest} for disk in found)
-    return {"disks": list(views)}
+    return {"disks": list(views), "down_hosts": [each for each in down if host in (None, each)]}
 
 
 @router.post("/disks/{disk_id}/recover", status_code=202, dependencies=[needs("jetbridge:disks:recover")])

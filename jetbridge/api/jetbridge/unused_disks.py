@@ -8,7 +8,9 @@ from datetime import UTC, datetime
 from typing import Any
 
 from jetbridge.api.services import ApiServices
-from jetbridge.db import claims, lost_disks, operations, server_notes, servers
+from jetbridge.db import claims, host_credentials, lost_disks, operations, server_notes, servers
+from jetbridge.db import services as service_rows
+from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import Conflict, JetbridgeError, NotFound
@@ -24,6 +26,13 @@ def listing(services: ApiServices, context: RequestContext, host: str | None = N
     with services.database.read() as conn:
         found = [*deduplicated(lost_disks.listing(conn, host)), *retained(conn, host)]
     return found if host else [*found, *images(services, context)]
+
+
+def down_hosts(conn: Connection, service_down_time: int) -> list[str]:
+    """Return the hosts whose disks may be missing from the listing, including those that have never connected."""
+    joined = {host for host, each in host_credentials.listing(conn).items() if each.credential}
+    known = service_rows.hosts_of(conn, service_rows.COMPUTE) | joined
+    return sorted(known - service_rows.live_hosts(conn, utcnow(), service_down_time))
 
 
 def find(services: ApiServices, context: RequestContext, disk_id: str, host: str | None) -> UnusedDisk:
