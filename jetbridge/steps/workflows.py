@@ -45,9 +45,6 @@ from jetbridge.rpc.bus import Bus, Payload
 
 logger = logging.getLogger(__name__)
 
-_SHOW_CAUSE = ("start", "reboot", "hard-reboot", "unpause", STOP_AND_RELEASE, CLAIM_AND_START)
-"""The short operations that put the cause of a failure into their action's message, where members can read it."""
-
 DELETED = "The server was deleted."
 _ADVICE_BY_SITE = {
     Site.USER: "Confirm or revert it",
@@ -226,7 +223,7 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
     if result and servers.transition(conn, uuid, result, **changes) and error and is_fault:
         faults.add(conn, uuid, details.fault_code, error, host=operation.host)
     if error is not None:
-        note = f"Error: {error}" if is_long or operation.kind in _SHOW_CAUSE else None
+        note = f"Error: {error}" if is_long or operation.kind in (STOP_AND_RELEASE, CLAIM_AND_START) else None
     elif details.disk_left_behind and details.action == states.RECOVER.name:
         note = "The server runs on the recovered disk. Its previous disk is kept: see `jetbridge disks`."
     elif details.disk_left_behind and server.flavor.volume_backed:

@@ -108,7 +108,6 @@ def test_a_start_is_retried_only_if_the_iommu_group_is_busy(launch: Launch) -> N
     cloud.reload(fleet_with_vgpu(**failing("internal error: qemu unexpectedly closed the monitor", 1)))
     assert run_action(cloud, server_id, "os-start")["status"] == "SHUTOFF"
     assert start_results(cloud) == [True, False, False, False]
-    assert "qemu unexpectedly closed the monitor" in last_action(cloud, server_id)["message"]
     cloud.reload(fleet_with_vgpu(**failing(GROUP_BUSY, 1)))
     assert run_action(cloud, server_id, "os-start")["status"] == "ACTIVE"
     assert start_results(cloud) == [True, False, False, False, False, True]

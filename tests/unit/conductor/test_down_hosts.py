@@ -158,8 +158,7 @@ def test_an_action_on_a_down_host_waits_for_a_restart_and_then_fails(harness: Ha
     assert harness.history(server)[-1][1] == "open"
     harness.age_operations()
     harness.reconcile()
-    result, _, cause = harness.history(server)[-1][1].partition(": ")
-    assert (result, bool(cause)) == ("Error", kind in ("reboot", "hard-reboot"))
+    assert harness.history(server)[-1][1] == "Error"
     harness.restart(host)
     harness.assert_runs(server)
 
