@@ -160,7 +160,7 @@ def _start(text: str) -> str:
     from jetbridge.model.time_limit import DURATION_SYNTAX, parse_duration
 
     text = text.strip()
-    if text.lower() == "now" or text[:1].isdigit():
+    if text.lower() == "now" or (text[:1].isdigit() and parse_duration(text) is None):
         return text
     if not text.startswith("+"):
         raise CliError(
