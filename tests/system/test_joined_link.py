@@ -177,7 +177,8 @@ def use_every_limit(cloud, folder, volumes, nvram_bytes):
 def test_a_host_keeps_its_session_with_all_of_a_members_data_at_its_limit(cloud, tmp_path, volumes, nvram_bytes):
     session = session_of(cloud)
     guest = use_every_limit(cloud, tmp_path, volumes, nvram_bytes)
-    assert WIDE in cloud.agent("h1").host.connection.disks.facts(guest.disk.parent.name).note
+    note = cloud.agent("h1").host.connection.disks.facts(guest.disk.parent.name).note
+    assert json.loads(note)["name"] == WIDE * 255
     assert not session.link.ended.is_set()
 
 
