@@ -30,7 +30,7 @@ from jetbridge.virt.connection import DiskRequest
 from jetbridge.virt.guest import GuestDevices, GuestOptions, build_domain, guest_spec
 from jetbridge.virt.guest.manual import keep_devices
 from jetbridge.virt.guest.pcie_ports import with_spare_ports
-from jetbridge.virt.guest.regenerate import keep_layout
+from jetbridge.virt.guest.regenerate import keep_layout, keeps_buses
 from jetbridge.virt.guest.vacate import vacated
 from jetbridge.virt.storage import IMAGE_CACHE, HostPath, ImageFile
 from jetbridge.virt.vfio import is_group_busy
@@ -125,10 +125,12 @@ def define_domain(
     devices = sum((driver.guest_devices(context, claim) for driver in drivers), GuestDevices())
     devices += GuestDevices(filesystems=shares.filesystems(host, claim))
     xml = domain_xml(host, context, claim, devices)
+    has_new_buses = True
     if previous:
         xml = keep_devices(xml, previous)
-        xml = keep_layout(xml, previous) if f"/{claim.server.folder}/" in previous else xml
-    if not host.settings.num_pcie_ports:
+        if f"/{claim.server.folder}/" in previous:
+            has_new_buses, xml = not keeps_buses(xml, previous), keep_layout(xml, previous)
+    if has_new_buses and not host.settings.num_pcie_ports:
         xml = with_spare_ports(xml)
     firmware.install(host, claim, xml)
     with host.hypervisor_span(

@@ -20,6 +20,7 @@ from jetbridge.hostlink.credentials import Credential
 from jetbridge.service.restore import restore_backup
 from jetbridge.service.statedir import make_state_dir
 from jetbridge.virt.guest import parse_domain
+from jetbridge.virt.simulated.guest import with_ports
 from tests.system.allocations import check_allocations
 from tests.system.block_storage import BlockStorage
 from tests.system.cloud import Cloud
@@ -82,7 +83,8 @@ def move_to_server(path, url, revision):
 
 def definitions(cloud):
     """Return the parts of each domain that a hard reboot must not change. It does enable discards."""
-    texts = [domain["xml"] for host in HOSTS for domain in cloud.domains(host).values()]
+    # Earlier simulators did not store the PCIe ports that libvirt adds.
+    texts = [with_ports(domain["xml"]) for host in HOSTS for domain in cloud.domains(host).values()]
     guests = [parse_domain(text.replace(' discard="unmap"', "")) for text in texts]
     kept = ("uuid", "disks", "hostdevs", "mdevs", "interfaces", "controllers", "vcpu_pins", "firmware")
     return {guest.name: {name: getattr(guest, name) for name in kept} for guest in guests}

@@ -17,9 +17,9 @@ _CONVENTIONAL_MODELS = frozenset(
 
 
 def with_spare_ports(xml: str) -> str:
-    """Add spare ports to a new PCI tree. One that libvirt has already laid out belongs to an installed system, and stays."""
+    """Add spare ports to a new PCI tree."""
     root = mapping.read(xml)
-    if not is_pcie(root) or root.find("devices/controller/target[@chassis]") is not None:
+    if not is_pcie(root):
         return xml
     add_ports(root, SPARE_PORTS - free_ports(root))
     return mapping.to_text(root)

@@ -23,13 +23,23 @@ def keep_layout(regenerated: str, previous: str) -> str:
     _replace(new, "pm", old.findall("pm"))
     devices, old_devices = new.findall("devices")[0], old.findall("devices")[0]
     _keep_disk_buses(devices, old_devices)
-    restored = _restored_hostdevs(devices, old_devices)
-    if not restored or _has_free_slots(devices, old_devices, list(restored.values())):
+    if _fits_old_buses(devices, old_devices):
+        restored = _restored_hostdevs(devices, old_devices)
         _keep_addresses(devices, old_devices)
         _keep_controllers(devices, old_devices)
         for device, address in restored.items():
             _replace(device, _PCI_ADDRESS, [address])
     return mapping.to_text(new)
+
+
+def keeps_buses(regenerated: str, previous: str) -> bool:
+    """Return whether ``keep_layout`` gives the guest its previous PCI tree, rather than the generated one."""
+    return _fits_old_buses(*(mapping.read(text).findall("devices")[0] for text in (regenerated, previous)))
+
+
+def _fits_old_buses(new: Element, old: Element) -> bool:
+    restored = _restored_hostdevs(new, old)
+    return not restored or _has_free_slots(new, old, list(restored.values()))
 
 
 def _restored_hostdevs(new: Element, old: Element) -> dict[Element, Element]:
