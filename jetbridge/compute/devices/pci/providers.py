@@ -117,9 +117,16 @@ def _apply_report(
     devices = list(devices)
     tree = _tree(host, node, devices, observed)
     one_time_use_providers = {provider.name for provider in tree.providers if ONE_TIME_USE in provider.traits}
+    # Cards can be renumbered during a report. A provider that still offers the previous card's class is not theirs yet.
+    outdated = {
+        provider.name
+        for provider in tree.providers
+        if provider.name in observed and observed[provider.name].reserved.keys() - provider.inventories.keys()
+    }
     changed = []
     for device in devices:
-        name = tree.devices.get(device.address, "")
+        if (name := tree.devices.get(device.address, "")) in outdated:
+            continue
         extra = {key: value for key, value in device.extra_info.items() if key != "rp_uuid"}
         if name in uuids:
             extra["rp_uuid"] = uuids[name]
