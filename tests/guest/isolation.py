@@ -5,6 +5,7 @@ import re
 from tests.stock.server import CONFIG
 
 NEIGHBOUR = "192.168.122.77"
+MANY_FILES = 200
 
 USER_DATA = f"""modprobe virtiofs
 for name in set results; do mkdir -p /shares/$name; mount -t virtiofs $name /shares/$name; done
@@ -14,6 +15,7 @@ try read 'grep sample set/file && grep sample set/disk/file'
 try remount-and-write 'mount -o remount,rw set; echo x >set/new || echo x >set/file || rm set/file || chmod 777 set'
 try write-below 'echo x >set/disk/new'
 try write 'echo result >results/file && mkdir -p results/folder && cp /bin/busybox results/program && chmod 755 results/program'
+try many 'mkdir results/many; cd results/many; for n in $(seq {MANY_FILES}); do echo $n >$n; done; ls -l >/dev/null && cat * >/dev/null'
 try setuid 'chmod u+s results/program'
 try setgid 'chmod g+s results/program'
 try copy-setuid 'cp /bin/busybox /tmp/s; chmod 4755 /tmp/s; cp -p /tmp/s results/copy; test -u results/copy'
@@ -59,6 +61,11 @@ class Isolation:
         assert [name for name in ("setuid", "setgid", "copy-setuid", "device") if tried[name]] == []
         assert machine.shell(f"cat {folder}/results/file") == "result\n"
         assert machine.shell(rf"find {folder}/results -perm /6000 -o -type b -o -type c") == ""
+
+    def test_virtiofsd_keeps_no_descriptor_for_each_file_that_the_guest_has_read(self, machine, tried):
+        assert tried["many"]
+        counts = machine.shell("for pid in $(pgrep -x virtiofsd); do ls /proc/$pid/fd | wc -l; done").split()
+        assert max(map(int, counts)) < MANY_FILES / 2
 
     def test_the_guest_cannot_use_a_neighbours_address(self, machine, tried):
         assert (tried["own-address"], tried["other-address"]) == (True, False)
