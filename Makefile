@@ -26,7 +26,7 @@ test-fresh: setup-fresh
 
 # Every suite, which takes hours. RESUME=1 skips the suites that have passed, and SUITES="test-kill lab" runs only those.
 test-release: setup
-	$(BIN)/python -m scripts.suites release $(if $(RESUME),--resume) $(SUITES)
+	$(BIN)/python -m scripts.suites release $(if $(filter-out 0,$(RESUME)),--resume) $(SUITES)
 
 # The tests that `make test` leaves out: PostgreSQL, MariaDB, RabbitMQ and the slow system tests.
 test-slow: setup-servers
@@ -69,7 +69,7 @@ test-failover: setup-servers
 # Randomised tests that take hours. SEED=NUMBER repeats a run.
 test-long: setup-servers
 	$(PYTEST) --all tests/long $(addprefix --ignore=tests/long/test_,load.py failover.py rabbitmq_cluster.py) $(if $(SEED),--seed $(SEED)) $(if $(OPERATIONS),--operations $(OPERATIONS))
-	$(PYTEST) --timeout 0 --long tests/unit/compute/test_tracker_properties.py tests/system/test_api_properties.py
+	$(PYTEST) --timeout 0 --long tests/unit/compute/test_tracker_properties.py tests/system/test_api_properties.py tests/system/test_lying_host.py $(if $(SEED),--hypothesis-seed $(SEED))
 
 check: setup-test
 	$(BIN)/ruff check .

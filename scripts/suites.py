@@ -5,6 +5,8 @@ from __future__ import annotations
 import argparse
 import json
 import os
+import shutil
+import signal
 import subprocess
 import sys
 import threading
@@ -65,37 +67,64 @@ def table(suites: Sequence[str], results: dict[str, Result]) -> str:
     return "\n".join(lines)
 
 
-class Run:
-    """Runs suites in ``project``. ``folder`` keeps each suite's log, and the results for a later ``resume``."""
+def describe_plans() -> str:
+    return "\n\n".join("\n  make ".join([f"{name} runs:", *suites_of(plan)]) for name, plan in PLANS.items())
 
-    def __init__(self, project: Path, folder: Path, *, resume: bool) -> None:
+
+def commit_of(project: Path) -> str:
+    """Return the checked-out commit, or an empty string for a source folder without Git."""
+    if not shutil.which("git"):
+        return ""
+    describe = ["git", "describe", "--always", "--dirty", "--exclude=*"]
+    return subprocess.run(describe, cwd=project, capture_output=True, text=True).stdout.strip()
+
+
+class Run:
+    """Runs suites in ``project``. ``folder`` keeps each suite's log, and the results for later runs."""
+
+    def __init__(self, project: Path, folder: Path) -> None:
         self._project, self._folder, self._record = project, folder, folder / "results.json"
         self._lock = threading.Lock()
+        self._running: set[subprocess.Popen[bytes]] = set()
+        self.stopped_by: int | None = None
         folder.mkdir(parents=True, exist_ok=True)
-        if not resume:
-            self._record.unlink(missing_ok=True)
         stored = json.loads(self._record.read_text()) if self._record.exists() else {}
         self.results = {suite: Result(**result) for suite, result in stored.items()}
 
-    def run(self, plan: Sequence[Phase], wanted: Sequence[str]) -> None:
-        """Run those of the ``wanted`` suites that have not passed yet."""
+    def run(self, plan: Sequence[Phase], wanted: Sequence[str], *, resume: bool) -> None:
+        """Run the ``wanted`` suites, and keep the results of all others. ``resume`` skips those that have passed."""
+        if not resume:
+            self.results = {suite: result for suite, result in self.results.items() if suite not in wanted}
+            self._save()
 
         def run_lane(lane: Lane) -> None:
             for suite in lane:
-                if suite in wanted and not (suite in self.results and self.results[suite].passed):
+                passed = suite in self.results and self.results[suite].passed
+                if suite in wanted and not passed and not self.stopped_by:
                     self._run_suite(suite)
 
         for phase in plan:
             with ThreadPoolExecutor(len(phase)) as pool:
                 others = [pool.submit(run_lane, lane) for lane in phase[1:]]
-                run_lane(phase[0])  # in the main thread, so that Ctrl-C ends a release run
+                run_lane(phase[0])
                 for other in others:
                     other.result()
 
+    def stop(self, number: int, _frame: object = None) -> None:
+        """Handle a signal: start no further suite, and let the running ones end without a result."""
+        self.stopped_by = number
+        if number != signal.SIGINT:  # the terminal sends Ctrl-C to the suites too, and pytest then cleans up
+            for make in self._running.copy():
+                make.terminate()
+
+    def _save(self) -> None:
+        draft = self._record.with_suffix(".new")
+        draft.write_text(json.dumps({suite: asdict(result) for suite, result in self.results.items()}, indent=2))
+        draft.replace(self._record)
+
     def _run_suite(self, suite: str) -> None:
         log = self._folder / f"{suite.replace(' ', '-')}.log"
-        describe = ["git", "describe", "--always", "--dirty", "--exclude=*"]
-        commit = subprocess.run(describe, cwd=self._project, capture_output=True, text=True).stdout.strip()
+        commit = commit_of(self._project)
         options = f"{os.environ.get('PYTEST_ADDOPTS', '')} --durations={SLOWEST_TESTS}"
         # Variables of the calling make, such as SUITES, must not reach the suite's make.
         environment = {**os.environ, "MAKEFLAGS": "", "PYTEST_ADDOPTS": options}
@@ -103,7 +132,7 @@ class Run:
             print(f"== make {suite}: started, writing to {log}", flush=True)
         start = time.monotonic()
         with log.open("w") as output:
-            done = subprocess.run(
+            make = subprocess.Popen(
                 ["make", *suite.split()],
                 cwd=self._project,
                 env=environment,
@@ -111,35 +140,51 @@ class Run:
                 stdout=output,
                 stderr=output,
             )
-        result = Result(done.returncode == 0, time.monotonic() - start, commit)
+        self._running.add(make)
+        if self.stopped_by:  # the signal came while make was starting
+            make.terminate()
+        result = Result(make.wait() == 0, time.monotonic() - start, commit)
+        self._running.remove(make)
         with self._lock:
+            if self.stopped_by and not result.passed:
+                print(f"== make {suite}: interrupted", flush=True)
+                return
             self.results[suite] = result
-            self._record.write_text(json.dumps({name: asdict(each) for name, each in self.results.items()}, indent=2))
+            self._save()
             outcome = "passed" if result.passed else "FAILED"
             print(f"== make {suite}: {outcome} in {result.seconds / 60:.1f} minutes")
             print(log.read_text(errors="replace"), flush=True)
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(prog="python -m scripts.suites", description=__doc__)
+    parser = argparse.ArgumentParser(
+        prog="python -m scripts.suites",
+        description=__doc__,
+        epilog=describe_plans(),
+        formatter_class=argparse.RawDescriptionHelpFormatter,
+    )
     parser.add_argument("plan", choices=PLANS)
-    parser.add_argument("targets", nargs="*", help="run only the suites of these make targets")
-    parser.add_argument("--resume", action="store_true", help="keep the last run's results, and skip what passed")
+    parser.add_argument("targets", nargs="*", default=[], help="run only the suites of these make targets")
+    parser.add_argument("--resume", action="store_true", help="skip the suites that have passed")
     arguments = parser.parse_intermixed_args()
     plan = PLANS[arguments.plan]
     suites = suites_of(plan)
     targets = dict.fromkeys(suite.split()[0] for suite in suites)
     if unknown := [target for target in arguments.targets if target not in targets]:
-        parser.error(f"there is no suite {unknown[0]}. Choose from: {', '.join(targets)}")
+        parser.error(f"the {arguments.plan} plan has no suite {unknown[0]!r}. Choose from: {', '.join(targets)}")
     wanted = [suite for suite in suites if suite.split()[0] in (arguments.targets or targets)]
-    run = Run(ROOT, ROOT / ".suites" / arguments.plan, resume=arguments.resume)
+    if os.geteuid() != 0:
+        print("Warning: the fresh root and the suites with real guests fail without root.", file=sys.stderr)
+    run = Run(ROOT, ROOT / ".suites" / arguments.plan)
+    for number in (signal.SIGINT, signal.SIGTERM):
+        signal.signal(number, run.stop)
     start = time.monotonic()
     try:
-        run.run(plan, wanted)
-    except KeyboardInterrupt:
-        return 130
+        run.run(plan, wanted, resume=arguments.resume)
     finally:
         print(f"{table(suites, run.results)}\nThis run took {(time.monotonic() - start) / 60:.1f} minutes.")
+    if run.stopped_by:
+        return 128 + run.stopped_by
     return 0 if all(run.results[suite].passed for suite in wanted) else 1
 
 

@@ -1,6 +1,12 @@
 """The runner of CI and of the release run, on a project whose Makefile has three small targets."""
 
+import os
 import re
+import shutil
+import signal
+import subprocess
+import sys
+import time
 
 import pytest
 
@@ -15,10 +21,10 @@ SUITES = suites_of(PLAN)
 def run(tmp_path):
     (tmp_path / "Makefile").write_text(MAKEFILE)
 
-    def start(*, resume=False):
+    def start(wanted=SUITES, *, resume=False):
         (tmp_path / "ran").write_text("")
-        started = Run(tmp_path, tmp_path / "results", resume=resume)
-        started.run(PLAN, SUITES)
+        started = Run(tmp_path, tmp_path / "results")
+        started.run(PLAN, wanted, resume=resume)
         return (tmp_path / "ran").read_text().splitlines(), table(SUITES, started.results)
 
     return start
@@ -36,6 +42,46 @@ def test_a_run_goes_on_after_a_failure_and_resumes_with_the_failed_suite(run, tm
     assert re.findall("passed|FAILED", results) == ["passed"] * 3
 
     assert run()[0] == ["first", "second two", "third"]
+
+
+def test_a_partial_run_keeps_the_other_results(run):
+    run()
+    ran, results = run(["third"])
+    assert ran == ["third"]
+    assert re.findall("passed|FAILED", results) == ["passed"] * 3
+
+
+def test_a_run_needs_no_git(run, tmp_path, monkeypatch):
+    for program in ("make", "echo", "test"):
+        (tmp_path / program).symlink_to(shutil.which(program))
+    monkeypatch.setenv("PATH", str(tmp_path))
+    assert run()[1].count("passed") == 3
+
+
+@pytest.mark.parametrize(("send", "number"), [(os.killpg, signal.SIGINT), (os.kill, signal.SIGTERM)])
+def test_a_signal_ends_every_lane_and_prints_the_table(tmp_path, send, number):
+    script = tmp_path / "scripts/suites.py"
+    script.parent.mkdir()
+    shutil.copy(ROOT / "scripts/suites.py", script)
+    (tmp_path / "Makefile").write_text(".DEFAULT:\n\techo $$$$ >$@.new; mv $@.new $@.pid; exec sleep 60\n")
+    runner = subprocess.Popen([sys.executable, script, "ci"], stdout=subprocess.PIPE, text=True, process_group=0)
+    while len(started := list(tmp_path.glob("*.pid"))) < len(CI[0]):
+        assert runner.poll() is None
+        time.sleep(0.05)
+    send(runner.pid, number)
+    output = runner.communicate(timeout=50)[0]
+    assert runner.returncode == 128 + number
+    assert output.count(": started") == output.count(": interrupted") == len(started)
+    assert output.count("not run") == len(suites_of(CI))
+    assert not any(os.path.exists(f"/proc/{int(file.read_text())}") for file in started)
+
+
+def test_a_target_names_every_test_file_that_does_more_with_long():
+    makefile = (ROOT / "Makefile").read_text()
+    recipes = " ".join(re.findall(r"(?m)^\t.* --long .*", makefile))
+    files = [file for file in ROOT.glob("tests/**/test_*.py") if re.search(r'getoption\("--long"', file.read_text())]
+    assert files
+    assert [file for file in files if str(file.relative_to(ROOT)) not in recipes] == []
 
 
 def test_the_release_run_covers_every_test_target():
