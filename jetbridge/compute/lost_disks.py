@@ -134,8 +134,8 @@ def require_no_other_guest(host: AgentHost, server_uuid: str) -> None:
     with host.database.read() as conn:
         running = [
             disk
-            for disk in lost_disks.listing(conn)
-            if disk.server == server_uuid and disk.guest in RUNNING and disk.host != host.name
+            for disk in lost_disks.of_server(conn, server_uuid)
+            if disk.guest in RUNNING and disk.host != host.name
             if not disk.joined or (disk.signed and used_devices.was_ever_restored(conn))
         ]
         agents = services.computes(conn, {str(disk.host) for disk in running}) if running else {}

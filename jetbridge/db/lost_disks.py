@@ -5,7 +5,7 @@ The column ``facts`` holds each one's ``UnusedDisk`` as JSON.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace as with_fields
 
 import sqlalchemy as sa
@@ -24,10 +24,19 @@ _ALL = (
     .order_by(_nodes.host, _t.folder)
 )
 _OF_HOST = _ALL.where(_nodes.host == sa.bindparam("host"))
+_MENTIONING = _ALL.where(_t.facts.contains(sa.bindparam("text")))
 
 
 def listing(conn: Connection, host: str | None = None) -> list[UnusedDisk]:
-    rows = conn.execute(_ALL) if host is None else conn.execute(_OF_HOST, {"host": host})
+    return _disks(conn.execute(_ALL) if host is None else conn.execute(_OF_HOST, {"host": host}))
+
+
+def of_server(conn: Connection, server_uuid: str) -> list[UnusedDisk]:
+    """Return one server's lost disks, without decoding those of the whole fleet."""
+    return [disk for disk in _disks(conn.execute(_MENTIONING, {"text": server_uuid})) if disk.server == server_uuid]
+
+
+def _disks(rows: Iterable[sa.Row[str, str]]) -> list[UnusedDisk]:
     return [with_fields(_DISK_JSON.validate_json(row.facts), host=row.host) for row in rows]
 
 
