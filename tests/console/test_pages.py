@@ -15,7 +15,7 @@ def test_the_fleet_counts_devices_and_filters_hosts(page, demo):
     expect(page.locator(".models li", has_text="Tesla T4")).to_contain_text("11 of 12 free")
     expect(page.locator(".models li", has_text="A40-12Q")).to_contain_text("7 of 8 free")
     expect(page.locator(".models li", has_text="V100")).to_contain_text("1 of 2 free")
-    expect(page.locator(".list li", has_text="h100.x2")).to_contain_text("7 more")
+    expect(page.locator(".list li", has_text="h100.x2")).to_contain_text("3 more")
     expect(page.locator(".list li", has_text="v100.x1")).to_contain_text("1 × Tesla V100")
     expect(page.locator(".list li", has_text="A40-12Q")).to_contain_text("7 more")
     expect(page.locator(".list li", has_text="t4.x6")).to_contain_text("None fit")
@@ -30,6 +30,14 @@ def test_the_fleet_counts_devices_and_filters_hosts(page, demo):
     page.get_by_label("Host state").select_option("down")
     link(page, "Clear the filters").click()
     expect(names).to_have_count(8)
+
+
+def test_the_demo_has_a_waiting_request_a_reservation_and_a_volume(page, demo):
+    visit(page, demo, "queue")
+    expect(page.locator("tr", has_text="next-run")).to_contain_text("h100.x8")
+    expect(page.locator("main")).to_contain_text("workshop")
+    visit(page, demo, "volumes")
+    expect(page.locator("tr", has_text="results")).to_contain_text("training")
 
 
 def test_a_host_page_draws_the_topology_and_leads_to_a_device_history(page, demo):

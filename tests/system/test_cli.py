@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import json
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -444,6 +445,14 @@ def test_piped_demo_output_is_plain_text() -> None:
         "the request is gone",
     ):
         assert words in done.stdout
+    table = done.stdout.partition("\nSummary: ")[2].split("\n\n")[1].splitlines()
+    assert max(map(len, table)) <= 80
+    assert [tuple(re.split(r"  +", row)[:2]) for row in table[1:]] == [
+        ("Alias passthrough", "pci_passthrough:alias=GPU:1"),
+        ("PCI in Placement", "pci_passthrough:alias=GPU:1"),
+        ("vGPU", "resources:VGPU=1"),
+        ("Cyborg", "accel:device_profile=infer"),
+    ]
 
 
 @pytest.mark.parametrize(

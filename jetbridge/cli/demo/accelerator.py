@@ -28,6 +28,7 @@ class AcceleratorResults:
     server: str = ""
     arq: Mapping[str, Any] = field(default_factory=dict)
     states: list[tuple[str, str]] = field(default_factory=list)
+    address: str = ""
     hostdev: str = ""
 
     def to_json(self) -> dict[str, Any]:
@@ -58,7 +59,7 @@ def run_accelerator_demo(run: DemoRun, printer: Printer) -> AcceleratorResults:
     (results.arq,) = client.get(f"{API}/accelerator_requests", instance=results.server)["arqs"]
     results.states = _states(run.results.events)
     info = results.arq["attach_handle_info"]
-    address = f"{info['domain']}:{info['bus']}:{info['device']}.{info['function']}"
+    address = results.address = f"{info['domain']}:{info['bus']}:{info['device']}.{info['function']}"
     document = client.get(f"/jetbridge/v1/servers/{results.server}/xml")
     results.hostdev = hostdev_of(document["xml"], address)
     printer.chapter("The bound device", "")

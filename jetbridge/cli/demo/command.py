@@ -57,7 +57,8 @@ def demo(
 
       jetbridge demo --fleet my-fleet.yaml
     """
-    from jetbridge.cli.output import print_json
+    from jetbridge.cli.demo.summary import COLUMNS, summary
+    from jetbridge.cli.output import plain_table, print_json
     from jetbridge.config.fleet import load_fleet
 
     if serve and fleet:
@@ -73,6 +74,8 @@ def demo(
     printer = Printer(quiet=as_json)
     results = _run_demos(load_fleet(path), printer)
     accelerated = _run_accelerator_demo(printer) if fleet is None else None
+    printer.say("\nSummary: each server was booted with its device on a simulated host, and deleted.\n", "bold")
+    printer.say(plain_table(COLUMNS, summary(results, accelerated)))
     printer.say(
         f"Next: `{_program()} demo --serve` for the web console, or docs/tutorials/simulated-fleet.md",
         "dim",

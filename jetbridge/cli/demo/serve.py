@@ -8,6 +8,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import typer
@@ -24,6 +25,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.service.allinone import AllInOne
 
 FLEET = Path(__file__).with_name("served-fleet.yaml")
+BLOCK_STORAGE = "/volume/v3"
 ALIAS = "pci_passthrough:alias"
 
 
@@ -44,6 +46,11 @@ WITH_PLACEMENT = (
     Example("transcode", "a Cyborg device profile", "v100.x1", 8, {"accel:device_profile": "v100"}),
     Example("too-large", "a request that no host can serve", "t4.x6", 16, {ALIAS: "T4:6"}, "ERROR"),
     Example("bad-host", "a failed start that is undone", "l40s.x1", 8, {ALIAS: "L40S:1"}, "ERROR"),
+)
+TURNS = {ALIAS: "H100:8", "jetbridge:time_limit": "8h", "jetbridge:release_on_stop": "true", "jetbridge:wait": "7d"}
+TAKING_TURNS = (
+    Example("pretrain", "a time limit", "h100.x8", 32, TURNS),
+    Example("next-run", "a request that waits in the queue", "h100.x8", 32, TURNS, "BUILD"),
 )
 
 
@@ -77,8 +84,9 @@ def example_cloud(folder: Path, port: int = 0) -> Iterator[str]:
             lambda: all(each["rp_uuid"] for each in client.get(f"{JETBRIDGE_API}/devices")["devices"]),
             "the PCI providers",
         )
-        for example in WITH_PLACEMENT:
-            _boot(client, example)
+        servers = {example.server: _boot(client, example) for example in (*WITH_PLACEMENT, *TAKING_TURNS)}
+        _attach_volume(client, servers["training"])
+        _reserve(client, BY_ALIAS.flavor)
         yield client.base
 
 
@@ -94,10 +102,12 @@ def _running(fleet: Fleet, folder: Path, port: int) -> Iterator[Client]:
         service.stop()
 
 
-def _boot(client: Client, example: Example) -> None:
-    sizes = {"vcpus": example.vcpus, "ram": example.vcpus * 4096, "disk": 20}
-    client.post(f"{COMPUTE}/flavors", {"flavor": {"id": example.flavor, "name": example.flavor, **sizes}})
-    client.post(f"{COMPUTE}/flavors/{example.flavor}/os-extra_specs", {"extra_specs": example.extra_specs})
+def _boot(client: Client, example: Example) -> str:
+    """Create the example's server, wait until it has been built or is in the queue, and return its ID."""
+    if client.get_or_none(f"{COMPUTE}/flavors/{example.flavor}", "flavor") is None:
+        sizes = {"vcpus": example.vcpus, "ram": example.vcpus * 4096, "disk": 20}
+        client.post(f"{COMPUTE}/flavors", {"flavor": {"id": example.flavor, "name": example.flavor, **sizes}})
+        client.post(f"{COMPUTE}/flavors/{example.flavor}/os-extra_specs", {"extra_specs": example.extra_specs})
     body = {
         "name": example.server,
         "description": f"Example of {example.shows}",
@@ -105,13 +115,38 @@ def _boot(client: Client, example: Example) -> None:
         "imageRef": client.get("/image/v2/images", name="tiny")["images"][0]["id"],
         "networks": "auto",
     }
-    path = f"{COMPUTE}/servers/" + client.post(f"{COMPUTE}/servers", {"server": body}, version="2.37")["server"]["id"]
-    _wait(lambda: client.get(path)["server"]["status"] != "BUILD", f"server {example.server}")
+    uuid: str = client.post(f"{COMPUTE}/servers", {"server": body}, version="2.37")["server"]["id"]
+    path = f"{COMPUTE}/servers/{uuid}"
+    if example.status == "BUILD":
+        _wait(lambda: bool(client.get(f"{JETBRIDGE_API}/queue")["queue"]), f"server {example.server} to join the queue")
+    else:
+        _wait(lambda: client.get(path)["server"]["status"] != "BUILD", f"server {example.server}")
     server = client.get(path)["server"]
     if server["status"] != example.status:
         reason = server.get("fault", {}).get("message", "no fault was recorded")
         raise CliError(f"server {example.server} is {server['status']} instead of {example.status}: {reason}")
-    note(f"  {example.server:<10} {server['status']:<7} {example.shows}")
+    _announce(example.server, server["status"], example.shows)
+    return uuid
+
+
+def _attach_volume(client: Client, server: str) -> None:
+    volume = client.post(f"{BLOCK_STORAGE}/volumes", {"volume": {"name": "results", "size": 10}})["volume"]["id"]
+    path = f"{BLOCK_STORAGE}/volumes/{volume}"
+    _wait(lambda: client.get(path)["volume"]["status"] == "available", "the volume")
+    client.post(f"{COMPUTE}/servers/{server}/os-volume_attachments", {"volumeAttachment": {"volumeId": volume}})
+    _wait(lambda: client.get(path)["volume"]["status"] == "in-use", "the volume's attachment")
+    _announce("results", "in-use", "a volume of the server training")
+
+
+def _reserve(client: Client, flavor: str) -> None:
+    start = (datetime.now(UTC) + timedelta(days=1)).strftime("%Y-%m-%dT%H:00Z")
+    body = {"name": "workshop", "flavor": flavor, "count": 4, "start": start, "duration": "8h"}
+    granted = client.post(f"{JETBRIDGE_API}/reservations", {"reservation": body})["reservation"]
+    _announce("workshop", granted["status"], f"a reservation of four {flavor} servers for tomorrow")
+
+
+def _announce(name: str, status: str, shows: str) -> None:
+    note(f"  {name:<10} {status:<10} {shows}")
 
 
 def _wait(ready: Callable[[], bool], subject: str) -> None:

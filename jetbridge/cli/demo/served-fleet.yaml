@@ -32,6 +32,7 @@ hosts:
     simulate:
       fail: {start_domain: {error: "internal error: cannot set up guest memory 'pc.ram': Cannot allocate memory"}}
 config:
+  reservations: {enabled: true}
   pci:
     alias:
       - {name: T4, vendor_id: "10de", product_id: "1eb8", device_type: type-PCI}
