@@ -70,8 +70,6 @@ nav:
       - concepts/models.md
       - concepts/alias-passthrough.md
       - concepts/pci-in-placement.md
-      - concepts/vgpu.md
-      - concepts/cyborg.md
       - concepts/devices.md
       - concepts/gpu-hosts.md
       - concepts/guests.md
@@ -81,7 +79,6 @@ nav:
       - concepts/packing.md
       - concepts/order-of-turns.md
       - concepts/placement.md
-      - concepts/journeys.md
       - concepts/security.md
   - Reference:
       - reference/hosts.md
@@ -89,10 +86,15 @@ nav:
       - reference/configuration.md
       - reference/options.md
       - reference/flavor-keys.md
+      - reference/operations.md
+      - reference/restore.md
+      - reference/api.md
+      - reference/export-format.md
       - reference/fleet-file.md
       - reference/limits.md
       - reference/policy.md
       - reference/errors.md
+      - reference/finding-codes.md
       - reference/database.md
       - reference/performance.md
       - reference/glossary.md

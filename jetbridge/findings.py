@@ -1,4 +1,4 @@
-"""The result type of all diagnostic checks. docs/troubleshooting.md lists the codes."""
+"""The result type of all diagnostic checks. docs/reference/finding-codes.md lists the codes."""
 
 from __future__ import annotations
 

@@ -4,12 +4,14 @@ import json
 
 import pytest
 
-from lab.cache import LabError
+from lab.cache import PROJECT, LabError
 from lab.private_host import private_host
 from tests.guest import joining
 from tests.guest.joining import STATE, act, assert_reachable, follow, host_of, join, new_host, next_boot
 
 pytestmark = pytest.mark.timeout(2400)
+
+GUIDE = PROJECT / "docs/how-to/rename-or-replace-a-host.md"
 
 # The agent's first periodic pass adds .in-service, whether or not the host joins.
 PRINT_GUEST_STATE = f"""cat /run/libvirt/qemu/*.pid; virsh dumpxml $(virsh list --name)
@@ -38,9 +40,9 @@ def test_the_guest_runs_on_and_can_then_move_to_another_host(machines):
     with pytest.raises(LabError, match="an installation of its own"):
         join(controller, old, "gpubox")
 
-    follow(old, "old-machine")
+    follow(old, "old-machine", guide=GUIDE)
     controller.shell(f"cp {old.host.folder}/machine.tar.gz .")
-    follow(controller, "take-over")
+    follow(controller, "take-over", guide=GUIDE)
     with pytest.raises(LabError, match="has guests as host gpubox"):
         join(controller, old, "another")
     join(controller, old, "gpubox")

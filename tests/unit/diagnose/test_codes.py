@@ -1,4 +1,4 @@
-"""docs/troubleshooting.md lists every finding code."""
+"""docs/reference/finding-codes.md lists every finding code."""
 
 import re
 from pathlib import Path
@@ -24,4 +24,4 @@ def test_every_code_is_documented():
     problems = find_in_files(r'Problem\(\s*"(\w+)"', "jetbridge/pci/health.py", "jetbridge/pci/assessment.py")
     codes |= {f"device.{code.replace('_', '-')}" for code in problems}
     assert len(codes) > 50
-    assert codes <= find_in_files(f"`({CODE})`", "docs/troubleshooting.md")
+    assert codes <= find_in_files(f"`({CODE})`", "docs/reference/finding-codes.md")
