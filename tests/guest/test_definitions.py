@@ -63,6 +63,10 @@ def pci_addresses(libvirt, name):
     return {(each.getparent().tag, *map(each.get, ("bus", "slot", "function"))) for each in found}
 
 
+def canonical(xml):
+    return etree.canonicalize(xml, strip_text=True)
+
+
 def test_every_accepted_combination_is_defined_and_regenerated_in_place(libvirt, traits, tmp_path):
     simulator, _ = open_simulated_host(tmp_path, "vcpus: 4")
     rng, defined, refusals = random.Random(27), 0, {}
@@ -85,7 +89,7 @@ def test_every_accepted_combination_is_defined_and_regenerated_in_place(libvirt,
             libvirt.define_domain(with_spare_ports(build_domain(guest)))
             laid_out = libvirt.domain_xml(guest.name)
             assert not is_pcie(root := etree.fromstring(laid_out)) or free_ports(root) >= SPARE_PORTS, written
-            assert with_spare_ports(laid_out) == laid_out
+            assert canonical(with_spare_ports(laid_out)) == canonical(laid_out), written
         except HypervisorError as error:
             refusals[error.message] = written
     assert refusals == {}
