@@ -35,7 +35,7 @@ from tests.system import foreign, points
 from tests.system.cloud import DEADLINE, SHARED_POOL, Cloud
 
 FORKS = multiprocessing.get_context("forkserver")
-FORKS.set_forkserver_preload(["tests.system.child"])
+FORKS.set_forkserver_preload(["tests.system.preload"])
 
 
 T = TypeVar("T")
