@@ -128,13 +128,23 @@ class Machine:
                 raise LabError(f"L1 ended while it started; its console:\n{self.console_tail()}") from None
 
     def wait_for_reset(self, seconds: float) -> None:
-        """Wait until QEMU reports that L1 has reset itself."""
+        """Wait until QEMU reports that L1 has reset itself. Give up when its console has been silent for ``seconds``."""
+        console, events = self.folder / "console.log", b""
         with contextlib.closing(socket.socket(socket.AF_UNIX)) as channel:
             channel.settimeout(seconds)
             channel.connect(str(self.folder / "monitor.sock"))
             channel.sendall(b'{"execute": "qmp_capabilities"}\n')
-            if not any(json.loads(line).get("event") == "RESET" for line in channel.makefile("rb")):
-                raise LabError(f"L1 ended instead of resetting; its console:\n{self.console_tail()}")
+            while not any(json.loads(line).get("event") == "RESET" for line in events.split(b"\n")[:-1]):
+                printed = console.stat().st_size
+                try:
+                    received = channel.recv(65536)
+                except TimeoutError:
+                    if console.stat().st_size > printed:
+                        continue
+                    raise LabError(f"L1 hangs in its shutdown; its console:\n{self.console_tail()}") from None
+                if not received:
+                    raise LabError(f"L1 ended instead of resetting; its console:\n{self.console_tail()}")
+                events += received
 
     def console_tail(self, lines: int = 30) -> str:
         with contextlib.suppress(OSError):
