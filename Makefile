@@ -122,7 +122,7 @@ test-stock-short: setup-lab
 	$(BIN)/pytest tests/stock -k "TestOneBoot and debian12"
 
 mutants: setup-test
-	$(BIN)/python -m tests.mutants
+	$(BIN)/python -m tests.mutants $(if $(SEED),--seed $(SEED))
 
 setup: $(VENV)/.run
 	@$(BIN)/versioningit --write >/dev/null

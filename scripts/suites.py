@@ -36,7 +36,7 @@ _RELEASE_SUITES = (
     *("test-kill", "test-guest", "test-stock", "lab"),
     *("test-joined", "test-services", "test-placement", "test-load", "test-failover"),
     "test-long SEED=1 OPERATIONS=5000",
-    *("test-peer", "test-cyborg", "test-openstack", "test-tempest", "mutants"),
+    *("test-peer", "test-cyborg", "test-openstack", "test-tempest", "mutants SEED=1"),
 )
 RELEASE: Sequence[Phase] = ((_RELEASE_SUITES,),)
 

@@ -30,7 +30,6 @@ from tests.mutants.changes import Change, changes
 ROOT = Path(__file__).parents[2]
 PACKAGES = ("pci", "numa", "mdev")
 EQUIVALENT = Path(__file__).with_name("equivalent.yaml")
-COPIED_PATHS = ("jetbridge", "tests/__init__.py", "tests/unit/__init__.py", "tests/cases")
 TESTED_WITH = {
     **{f"jetbridge/pci/{module}.py": "fit" for module in ("eligible", "explain", "pool")},
     **{f"jetbridge/numa/{module}.py": "usage_and_serial" for module in ("serial", "topology", "usage")},
@@ -130,13 +129,10 @@ def _equivalent(mutations: Sequence[Change]) -> set[tuple[str, str, str]]:
 
 
 def _copy(folder: Path) -> Path:
-    for name in (*COPIED_PATHS, *(f"tests/unit/{package}" for package in PACKAGES)):
-        source, target = ROOT / name, folder / name
-        target.parent.mkdir(parents=True, exist_ok=True)
-        if source.is_dir():
-            shutil.copytree(source, target, ignore=shutil.ignore_patterns("__pycache__"))
-        elif source.exists():
-            shutil.copy(source, target)
+    """Copy the package and the tests. The project's conftest.py files stay behind, because they load the services."""
+    ignore = shutil.ignore_patterns("__pycache__", "conftest.py", "node_modules")
+    for name in ("jetbridge", "tests"):
+        shutil.copytree(ROOT / name, folder / name, ignore=ignore)
     (folder / "conftest.py").write_text(CONFTEST, encoding="utf-8")
     return folder
 
