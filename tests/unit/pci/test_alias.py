@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from jetbridge.errors import PciInvalidAlias
-from jetbridge.pci.alias import parse_aliases
+from jetbridge.pci.alias import find_alias, parse_aliases
 from jetbridge.pci.request import Alias, NumaPolicy
 from tests.unit.pci.build import cases
 
@@ -71,3 +71,10 @@ def test_a_resource_class_replaces_the_ids_with_pci_in_placement() -> None:
 
 def test_no_lines_give_an_empty_table() -> None:
     assert parse_aliases([]) == {}
+
+
+@pytest.mark.parametrize(("suffix", "device_type"), [("", "type-PCI"), ("-pf", "type-PF"), ("-vf", "type-VF")])
+def test_a_built_in_alias_selects_the_ids_and_the_type_in_its_name(suffix, device_type):
+    properties = {"vendor_id": "10de", "product_id": "1eb8", "dev_type": device_type}
+    expected = Alias(name=f"10de-1eb8{suffix}", numa_policy=NumaPolicy.LEGACY, properties=(properties,))
+    assert find_alias(expected.name, {}) == expected

@@ -16,7 +16,7 @@ from jetbridge.errors import InvalidConfiguration
 from jetbridge.pci.device import DeviceType, PciDevice
 from jetbridge.pci.fit import fit, pick_devices
 from jetbridge.pci.health import DeviceState, HealthRecord, faulty_devices_in, next_record
-from jetbridge.pci.nvlink import managed_fabric, parse_groups, parse_module_ids
+from jetbridge.pci.nvlink import ListedPartition, managed_fabric, parse_groups, parse_module_ids
 from jetbridge.pci.pool import pools_of
 from jetbridge.pci.renumber import find_moves, new_address
 from jetbridge.pci.request import PciRequest
@@ -142,3 +142,10 @@ def test_old_and_new_fabric_managers_are_understood_alike(tmp_path, new):
     assert not any(each.active for each in listed)
     with pytest.raises(InvalidConfiguration, match="without an address"):
         managed_fabric(listed, {}, [GPU], ())
+
+
+def test_only_partitions_that_others_activated_withhold_their_gpus():
+    modules = {1: "0000:01:00.0", 2: "0000:02:00.0", 3: "0000:03:00.0"}
+    listed = [ListedPartition(str(module), module < 3, {module: ""}) for module in modules]
+    problems = managed_fabric(listed, modules, modules.values(), ours={"2"}).problems
+    assert {gpu: problem.code for gpu, problem in problems.items()} == {"0000:01:00.0": "foreign_partition"}

@@ -1,0 +1,23 @@
+"""Which reported functions a host offers, and which must stay with it."""
+
+import pytest
+
+from jetbridge.pci.assessment import Usage, group_in_use
+from jetbridge.pci.health import allowed_by
+from tests.unit.pci.build import report, specs
+
+GPU, NEIGHBOUR = "0000:01:00.0", "0000:02:00.0"
+
+
+def test_each_function_gets_the_first_line_that_matches_it():
+    lines = specs(f'{{"address": "{GPU}"}}', '{"vendor_id": "10de"}')
+    reports = [report(GPU), report(NEIGHBOUR), report("0000:03:00.0", "8086:1521")]
+    assert allowed_by(lines, {each["address"]: each for each in reports}) == {GPU: lines[0], NEIGHBOUR: lines[1]}
+
+
+@pytest.mark.parametrize(("driver", "code"), [("vmd", "group_not_viable"), ("nvme", None)])
+def test_an_idle_group_member_keeps_the_gpu_with_the_host_only_if_it_is_a_vmd_controller(driver, code):
+    group = {"iommu_group": 7, "iommu_members": [GPU, NEIGHBOUR], "class": "0x010400"}
+    reports = {GPU: report(GPU, **group), NEIGHBOUR: report(NEIGHBOUR, "8086:28c0", driver=driver, **group)}
+    problem = group_in_use(GPU, reports, {NEIGHBOUR: Usage()}, allowed={GPU})
+    assert (problem and problem.code) == code
