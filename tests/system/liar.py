@@ -2,7 +2,9 @@
 
 import dataclasses
 import re
+from contextlib import suppress
 from pathlib import PurePosixPath
+from random import Random
 
 from jetbridge.errors import HostNotFound, HypervisorError, JetbridgeError, ServerNotFound
 from jetbridge.hostlink.calls import CALLS
@@ -10,14 +12,19 @@ from jetbridge.hostlink.calls import CALLS
 NUMBERS = (0, -1, 1, 2**31 - 1, 2**31, 10**14, 2**63 - 1, 2**63, 10**400)
 TEXTS = ("", "\0", "../..", "x" * 300, "x" * 70_000, "é\n\x1b[2J", "%s {0} <a>", "{}", "[]", "null", "h1", "default")
 ERRORS = (HypervisorError, JetbridgeError, HostNotFound, ServerNotFound)
+ATTEMPTS = 20  # to find a lie that the link accepts
 VALUE = re.compile(r"""(?<==['"])[^'"<]+|(?<=>)[^<>\s][^<>]*(?=</)|(?<=": ")[^"]+|(?<=": )\d+""")  # in XML and JSON
 
 
 class Liar:
     """Falsifies the calls in ``lying``. ``swaps`` has pairs of a name of its own and the same name of another host's."""
 
-    def __init__(self, random, swaps):
-        self.random, self.swaps, self.lying, self.called, self.told = random, swaps, (), set(), []
+    def __init__(self, swaps):
+        self.swaps, self.lying, self.called, self.told = swaps, {}, set(), []
+
+    def lie_in(self, names, seed):
+        """Each call has its own generator, because threads make the calls in no fixed order."""
+        self.told, self.lying = [], {name: _Falsifier(Random(f"{seed} {name}"), self.swaps) for name in names}
 
     def install(self, agent):
         for interface, part in agent._parts.items():
@@ -25,18 +32,26 @@ class Liar:
 
     def reply(self, name, truth):
         self.called.add(name)
-        if name not in self.lying:
+        if (falsifier := self.lying.get(name)) is None:
             return truth
-        if self.random.random() < 0.05:
-            raise self.random.choice(ERRORS)(self.random.choice(TEXTS))
-        # The four lists of a batch each have their own type.
-        lie, call = tuple(map(self.falsify, truth)) if name == "batch.read" else self.falsify(truth), CALLS[name]
-        try:
-            call.decode_result(call.encode_result(lie))
-        except ValueError:  # such as a state that the type does not list
-            return truth
-        self.told.append((name, _difference(ascii(truth), ascii(lie))))
-        return lie
+        random, falsify, call = falsifier.random, falsifier.falsify, CALLS[name]
+        if random.random() < 0.05:
+            error = random.choice(ERRORS)(random.choice(TEXTS))
+            self.told.append((name, f"{error!a:.100}"))
+            raise error
+        for _ in range(ATTEMPTS):
+            # The four lists of a batch each have their own type.
+            lie = tuple(map(falsify, truth)) if name == "batch.read" else falsify(truth)
+            with suppress(ValueError):  # such as a state that the type does not list
+                call.decode_result(call.encode_result(lie))
+                self.told.append((name, _difference(ascii(truth), ascii(lie))))
+                return lie
+        return truth
+
+
+class _Falsifier:
+    def __init__(self, random, swaps):
+        self.random, self.swaps = random, swaps
 
     def falsify(self, value):
         choice = self.random.choice

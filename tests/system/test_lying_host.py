@@ -48,7 +48,10 @@ READS = [
 LARGEST_RATIOS = {f"{each}_allocation_ratio": 10**9 for each in ("cpu", "ram", "disk")}
 FALSE_SHARE = {"path": "/set", "projects": "*", "description": "\0\x1b[2J"}
 STORED = ("connection.capabilities", "connection.node_devices", "connection.networks", "disks.facts", "folders.space")
-"""The replies that other requests read later. The rounds take turns with them."""
+"""The replies that other requests read later. The rounds take turns with them.
+
+Each is the only lie of its first round, because another lie can end the pass before the controller makes this call.
+"""
 IN_BACKGROUND = ("services", "host_credentials", "host_audits", "provider_reports", "queue_entries")
 """The tables that h1's own agent and the scheduler write meanwhile."""
 
@@ -114,7 +117,7 @@ def test_false_replies_of_one_host_change_no_other_host_and_break_no_other_reque
         (own.disk.parent.name, victim.disk.parent.name),
         ("default", network_id("default")),
     ]
-    liar = Liar(random := Random(seed), swaps)
+    liar = Liar(swaps)
 
     def start_lying(agent):
         liar.install(agent)
@@ -126,18 +129,16 @@ def test_false_replies_of_one_host_change_no_other_host_and_break_no_other_reque
     cloud.wait_connected("h2")
     for name in ("h1", "h2"):
         cloud.update_resources(name)
-    calls, told = sorted(liar.called), set()
+    calls = sorted(liar.called)
 
     for number in range(ROUNDS * (5 if request.config.getoption("--long") else 1)):
         cloud.wait_for_reports(60)
-        before, liar.told, liar.lying = (
-            records_of(cloud, victim),
-            [],
-            [STORED[number % len(STORED)], *random.sample(calls, 2)],
-        )
+        before, stored = records_of(cloud, victim), STORED[number % len(STORED)]
+        others = Random(f"{seed} {number}").sample(calls, 2) if number >= len(STORED) else []
+        liar.lie_in([stored, *others], f"{seed} {number}")
         run_pass(cloud)
-        told |= {name for name, _ in liar.told}
         where = f"seed {seed}, round {number}: {liar.told!a:.3000}"
+        assert others or stored in dict(liar.told), f"the controller has stopped asking for {stored}; {where}"
         responses = [cloud.client.get(f"{cloud.url}{path}") for path in READS]
         assert records_of(cloud, victim) == before, where
 
@@ -157,5 +158,4 @@ def test_false_replies_of_one_host_change_no_other_host_and_break_no_other_reque
             cloud.wait_gone(guest.id)
             cloud.update_resources("h1")
 
-    assert told >= set(STORED), "the controller has stopped asking"
     assert (victim.running_on, victim.read(), volume.read_in(victim)) == (["h1"], victim.id, volume.id)
