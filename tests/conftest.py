@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from datetime import timedelta
 
 import hypothesis
 import pytest
 
 from jetbridge.cli import memory
+from jetbridge.db import clock
 from tests.servers.databases import SERVERS, DatabaseServer
 from tests.servers.rabbitmq import RabbitNode
 
@@ -70,6 +72,13 @@ def _needs_server(item: pytest.Item) -> bool:
 def _require_all(config: pytest.Config, server: str) -> None:
     if not _runs_all(config):
         pytest.fail(f"This test needs {server}. Mark it slow, or pass --all.")  # a skip would keep it out of CI
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _reset_clock() -> Iterator[None]:
+    """Undo ``Cloud.advance`` once a file's clouds have stopped."""
+    yield
+    clock.ahead = timedelta(0)
 
 
 @pytest.fixture(scope="session")

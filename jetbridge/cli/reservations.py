@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, timedelta
 from typing import Annotated, Any
 
 import typer
@@ -157,6 +157,7 @@ def delete(
 
 def _start(text: str) -> str:
     """Turn a delay into a time. The API reads any other time, by its own clock."""
+    from jetbridge.db.clock import utcnow
     from jetbridge.model.time_limit import DURATION_SYNTAX, parse_duration
 
     text = text.strip()
@@ -168,7 +169,7 @@ def _start(text: str) -> str:
         )
     if (seconds := parse_duration(text[1:])) is None:
         raise CliError(f"invalid --start {text!r}: after the plus sign, write {DURATION_SYNTAX}", USAGE)
-    return (datetime.now(UTC) + timedelta(seconds=seconds)).isoformat()
+    return (utcnow() + timedelta(seconds=seconds)).replace(tzinfo=UTC).isoformat()
 
 
 def _status(view: Mapping[str, Any]) -> str:

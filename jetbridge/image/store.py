@@ -17,7 +17,7 @@ import tempfile
 import uuid
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import datetime
 from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any
@@ -26,6 +26,7 @@ from jetbridge import limits
 from jetbridge.config.settings import Settings
 from jetbridge.db import image_users
 from jetbridge.db import images as rows
+from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.durable import sync
@@ -55,10 +56,6 @@ _UPLOAD_SUFFIX = ".uploading"
 BUILTIN_MARKER = ".builtin-installed"
 
 
-def utc_now() -> datetime:
-    return datetime.now(UTC).replace(tzinfo=None)
-
-
 class ImageDirectory:
     """The stored images. ``folder`` is created if it is missing, and several processes can share it.
 
@@ -72,7 +69,7 @@ class ImageDirectory:
         *,
         max_bytes: int = MAX_BYTES,
         min_free_mb: int | None = None,
-        clock: Callable[[], datetime] = utc_now,
+        clock: Callable[[], datetime] = utcnow,
         settings: Settings = Settings(),
     ) -> None:
         self.database = database

@@ -34,6 +34,7 @@ class Task:
     submit: Submit | None = None  # None: the ticker's pool
     rate: int | None = None
     slot: int = 0
+    skipped: float = 0.0  # the seconds that ``Ticker.skip`` has passed since the task last became due
 
 
 class Timers(Protocol):
@@ -100,6 +101,14 @@ class Ticker:
         with self._condition:
             self._tasks.pop(name, None)
 
+    def skip(self, seconds: float) -> None:
+        """Act as if ``seconds`` had passed. A task that is running now runs again that much earlier."""
+        with self._condition:
+            for task in self._tasks.values():
+                task.skipped += seconds
+            self._waiting[:] = [(due - seconds, number, task) for due, number, task in self._waiting]
+            self._condition.notify()
+
     def with_submit(self, submit: Submit) -> Timers:
         """Return a view of this ticker whose tasks run on other threads."""
         view = copy.copy(self)
@@ -137,6 +146,7 @@ class Ticker:
             if self._slots.get(task.slot) is task:
                 del self._slots[task.slot]
             if self._tasks.get(task.name) is task:
+                task.skipped = 0.0
                 due.append(task)
                 if not task.repeats:
                     del self._tasks[task.name]
@@ -171,7 +181,7 @@ class Ticker:
     def _reschedule(self, task: Task) -> None:
         with self._condition:
             if self._tasks.get(task.name) is task:
-                self._schedule(self._monotonic() + task.seconds, task)
+                self._schedule(self._monotonic() + max(task.seconds - task.skipped, 0.0), task)
 
 
 def shut_down_within(pool: ThreadPoolExecutor, seconds: float) -> bool:

@@ -13,6 +13,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
+from datetime import timedelta
 from multiprocessing.connection import Connection
 from pathlib import Path
 from typing import Any, TypeVar
@@ -21,6 +22,7 @@ import httpx
 
 from jetbridge.config.fleet import Fleet
 from jetbridge.config.settings import Settings
+from jetbridge.db import clock as service_clock
 from jetbridge.db import services
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import JetbridgeError
@@ -31,7 +33,7 @@ from jetbridge.steps.observer import Moment, Observer, no_observer
 from jetbridge.virt.simulated.rules import Refused
 from tests.schema import migrated
 from tests.servers.placement import Fork, forks
-from tests.system import foreign, points
+from tests.system import clock, foreign, points
 from tests.system.cloud import DEADLINE, SHARED_POOL, Cloud
 
 FORKS = multiprocessing.get_context("forkserver")
@@ -115,7 +117,7 @@ class KillableCloud(Cloud):
                 (self.state / "jetbridge.sqlite3").write_bytes(migrated())
         self._pipe, theirs = FORKS.Pipe()
         arguments = (theirs, self.settings, self.own_fleet(), self.state, kill_point, forks(), self.death)
-        self.process = FORKS.Process(target=_serve, args=arguments, daemon=True)
+        self.process = FORKS.Process(target=_serve, args=(*arguments, service_clock.ahead), daemon=True)
         self.process.start()
         theirs.close()
         self.url = self._receive_reply()
@@ -130,6 +132,12 @@ class KillableCloud(Cloud):
         """Run a picklable function in the service's process."""
         self._pipe.send(function)
         return self._receive_reply()
+
+    def advance(self, **period: float) -> None:
+        """Advance the clock of this process and the child's. A later child starts with the advanced clock."""
+        super().advance(**period)
+        if self.process is not None:
+            self._send_command(timedelta(**period))
 
     def arm(self, kill_point: KillPoint) -> None:
         """Set the kill point of the running process."""
@@ -215,7 +223,9 @@ def _serve(
     kill_point: KillPoint | None,
     spawn: Fork,
     death: Death,
+    clock_ahead: timedelta,
 ) -> None:
+    service_clock.ahead = clock_ahead
     kill_points = [] if kill_point is None else [kill_point]
     seen: dict[tuple[str, str], int] = {}
 
@@ -239,6 +249,7 @@ def _serve(
             events=lambda event: observe(sent_name(event), SENT),
         )
         pipe.send(service.start())
+        clock.SERVICES.add(service)
     except JetbridgeError as error:
         pipe.send(AssertionError(f"the child didn't start: {error}"))
         return
@@ -252,6 +263,9 @@ def _serve(
                 seen.clear()
                 kill_points[:] = [command]
                 pipe.send("armed")
+            case timedelta():
+                clock.advance(command)
+                pipe.send("done")
             case FailedWrites(host):
                 connection = service.agents[host].host.connection
                 for domain in connection.domains():

@@ -8,6 +8,7 @@ import weakref
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import asdict, replace
+from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -19,6 +20,7 @@ from sqlalchemy.engine import URL
 from jetbridge.compute.agent import ComputeAgent
 from jetbridge.config.fleet import Fleet, load_fleet
 from jetbridge.config.settings import Settings
+from jetbridge.db.clock import utcnow
 from jetbridge.db.url import parse
 from jetbridge.model.events import HopEvent
 from jetbridge.service.allinone import AllInOne
@@ -29,7 +31,7 @@ from jetbridge.virt.simulated.state import Store
 from tests.schema import migrated
 from tests.servers.external_placement import chosen_placement
 from tests.servers.placement import forks
-from tests.system import foreign
+from tests.system import clock, foreign
 
 ALL_IN_ONE, SEPARATE, JOINED = "all-in-one", "separate", "joined"
 DEPLOYMENT = os.environ.get("JETBRIDGE_TEST_DEPLOYMENT", ALL_IN_ONE)
@@ -148,6 +150,7 @@ class Cloud:
         )
         self.url = service.start()
         self.service = service
+        clock.SERVICES.add(service)
         self.client = httpx.Client(
             base_url=f"{self.url}/compute/v2.1",
             headers={"OpenStack-API-Version": "compute 2.96"},
@@ -159,8 +162,19 @@ class Cloud:
     def stop(self) -> None:
         if self.service is not None:
             self.client.close()
+            clock.SERVICES.discard(self.service)
             self.service.stop()
             self.service = None
+
+    def advance(self, **period: float) -> None:
+        """Advance the clock by ``timedelta(**period)``. The periodic tasks that become due start, but may not have ended."""
+        clock.advance(timedelta(**period))
+
+    def advance_to(self, moment: datetime | str) -> None:
+        """Advance the clock to ``moment``, which is naive UTC or a time from the API, unless it has passed."""
+        if isinstance(moment, str):
+            moment = datetime.fromisoformat(moment).replace(tzinfo=None)
+        self.advance(seconds=max((moment - utcnow()).total_seconds(), 0))
 
     # --- user actions ---
 

@@ -1,0 +1,90 @@
+"""Advances the clock of the services in this process, as if they had been running all the while.
+
+The heartbeats of live services and operations advance with the clock. No transaction is open meanwhile, so none can
+compare an old heartbeat with the new time and find a host down.
+"""
+
+from __future__ import annotations
+
+import threading
+import time
+import weakref
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import timedelta
+
+import sqlalchemy as sa
+
+from jetbridge.db import clock
+from jetbridge.db.tables import builds, imported_images, services
+from jetbridge.service.allinone import AllInOne
+
+SERVICES: weakref.WeakSet[AllInOne] = weakref.WeakSet()
+"""The running services of this process. They share its clock."""
+
+HEARTBEATS = (services.c.last_seen_up, builds.c.heartbeat, imported_images.c.heartbeat)
+DRAIN_SECONDS = 0.5
+
+_gate = threading.Condition()
+_closed_by: threading.Thread | None = None
+_held_back = 0
+
+
+def advance(period: timedelta) -> None:
+    running = list(SERVICES)
+    with _no_transactions(running):
+        for service in running:
+            _advance_heartbeats(service, period)
+        clock.ahead += period
+    for service in running:
+        service.ticker.skip(max(period.total_seconds(), 0))
+
+
+def _advance_heartbeats(service: AllInOne, period: timedelta) -> None:
+    alive_since = clock.utcnow() - timedelta(seconds=service.settings.service_down_time)
+    engine = sa.create_engine(service.database.url)  # the waiting threads may hold all of the service's connections
+    try:
+        with engine.begin() as conn:
+            for column in HEARTBEATS:
+                for beat in conn.scalars(
+                    sa.select(column).where(column >= alive_since).distinct().order_by(column.desc())
+                ).all():
+                    conn.execute(column.table.update().where(column == beat).values({column: beat + period}))
+    finally:
+        engine.dispose()
+
+
+@sa.event.listens_for(sa.pool.Pool, "checkout")
+def _wait_at_gate(*_: object) -> None:
+    global _held_back
+    if _closed_by not in (None, threading.current_thread()):
+        with _gate:
+            _held_back += 1
+            _gate.wait_for(lambda: _closed_by is None)
+            _held_back -= 1
+
+
+def _set_gate(closed_by: threading.Thread | None) -> None:
+    global _closed_by
+    with _gate:
+        _closed_by = closed_by
+        _gate.notify_all()
+
+
+@contextmanager
+def _no_transactions(running: list[AllInOne]) -> Iterator[None]:
+    """Hold back new transactions, and wait for the open ones. Try again if one of those waits for a held-back thread."""
+    pools = {engine.pool for each in running for engine in (each.database.engine, each.database._reader)}
+    try:
+        while True:
+            _set_gate(threading.current_thread())
+            end = time.monotonic() + DRAIN_SECONDS
+            while time.monotonic() < end:
+                if _held_back >= sum(pool.checkedout() for pool in pools):
+                    yield
+                    return
+                time.sleep(0.002)
+            _set_gate(None)
+            time.sleep(0.02)
+    finally:
+        _set_gate(None)
