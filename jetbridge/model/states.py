@@ -89,6 +89,7 @@ REVERT = Transition("revertResize", (VmState.RESIZED,), TaskState.RESIZE_REVERTI
 RECOVER = Transition(
     "recoverDisk", (*_ACTIVE_OR_STOPPED, VmState.PAUSED, VmState.ERROR, VmState.SHELVED_OFFLOADED), TaskState.REBUILDING
 )
+REPLACE_DEVICES = Transition("replaceDevices", (VmState.STOPPED, VmState.ERROR), None)
 # A power task on a dead host never ends.
 _POWER_TASKS = tuple(each.task for each in (START, STOP, SOFT_REBOOT, HARD_REBOOT, PAUSE, UNPAUSE))
 EVACUATE = Transition(

@@ -4,6 +4,8 @@ Each step is idempotent and runs at one site: the conductor or a host. After a c
 failure leads to other steps, which roll back. The source's disk is deleted only by ``clean``, after ``release`` has
 recorded that decision.
 
+Each workflow also declares when it may start. Code elsewhere reads these properties, and does not test an operation's kind.
+
 In the tables, ``_step(SITE, NEXT, ...)`` is a ``WorkflowStep``.
 """
 
@@ -11,12 +13,14 @@ from __future__ import annotations
 
 import enum
 from collections import Counter
-from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Callable, Collection, Mapping
+from dataclasses import KW_ONLY, dataclass, field, replace
 from typing import Any, Literal
 
-from jetbridge.model import states
-from jetbridge.model.server import Server, TaskState
+from jetbridge.model import needs, states
+from jetbridge.model.footprint import releases_on_stop
+from jetbridge.model.needs import Host, Needs, Overdue, Overlap, Quota
+from jetbridge.model.server import Footprint, Server, TaskState
 from jetbridge.model.volume import RBD
 
 Allocation = Mapping[str, Mapping[str, int]]
@@ -40,6 +44,22 @@ class Site(enum.Enum):
     USER = enum.auto()  # nothing runs until the user decides
     LEADER = enum.auto()  # nothing runs until the first build of the same request has been scheduled
     QUEUE = enum.auto()  # nothing runs until the scheduler has devices for it
+
+
+class Subject(enum.Enum):
+    """What an operation is stored under. A host is stored under its compute node's UUID."""
+
+    SERVER = enum.auto()
+    VOLUME = enum.auto()
+    HOST = enum.auto()
+
+
+class ImageRole(enum.Enum):
+    """What the image that an operation names is for."""
+
+    SNAPSHOT = enum.auto()  # it is written for the user
+    SHELVED_DISK = enum.auto()  # it is written to become the server's only disk
+    RECOVERED_DISK = enum.auto()  # it is read
 
 
 @dataclass(frozen=True)
@@ -74,15 +94,54 @@ class Workflow:
 
     With ``owns_allocations``, it may allocate before its claim exists, and removes its allocations itself. They are not
     orphans while it runs.
+
+    ``needs`` says when it may start. Only a server has states, so another ``subject`` has no transition or needs.
     """
 
-    transition: states.Transition
+    transition: states.Transition | None
     steps: Mapping[str, WorkflowStep]
     on_delete: str = END
     event: str | None = None
     result: Callable[[Server, bool], states.Transition | None] = lambda server, failed: None
     long: bool = False
     owns_allocations: bool = False
+    _: KW_ONLY
+    subject: Subject = Subject.SERVER
+    needs: Needs = field(default_factory=Needs)
+    cancellable: Collection[str] = ()  # the steps in which its owner can cancel it
+    creates: bool = False  # its subject has no disk, guest or file before it
+    deletes: bool = False
+    changes_devices: bool = False  # actions with ``Overlap.DEVICE`` or ``Overlap.POWER`` may start beside it
+    may_stay: bool = False  # its new claim may be on the server's own host
+    is_migration: bool = False  # it is listed in ``os-migrations``, and kept for that
+    copies_disks: bool = False  # from the source's guest folder to the target's
+    abandons_disk: bool = False  # it does not need the source's guest folder
+    frees_devices: bool = False  # its server holds no GPUs afterwards
+    image: ImageRole | None = None
+    after_restore: str = "Repeat it, unless `jetbridge disks` shows an administrator a newer disk of this server."
+
+    @property
+    def may_wait(self) -> bool:
+        return WAIT in self.steps
+
+
+@dataclass(frozen=True)
+class Action:
+    """Something that can be asked of a server. It starts the workflow ``kind``, if it has one.
+
+    ``transition`` replaces the workflow's own. ``instead`` returns the action that this one means for some servers.
+    """
+
+    needs: Needs
+    transition: states.Transition | None = None
+    kind: str | None = None
+    instead: Callable[[Server], Action | None] = lambda server: None
+    cancels: bool = False  # it needs an operation that is in a cancellable step
+
+    @property
+    def claims(self) -> bool:
+        """Whether it asks the scheduler for a new claim."""
+        return self.kind is not None and "schedule" in WORKFLOWS[self.kind].steps
 
 
 @dataclass
@@ -94,7 +153,7 @@ class Details:
     action: str
     start_guest: bool
     project_id: str
-    old_flavor_id: int
+    old_flavor_id: int | None  # None without a server. Earlier releases stored 0.
     source: str | None = None
     source_host: str | None = None
     target: str | None = None
@@ -367,20 +426,37 @@ _RECOVER = {
 }
 
 
-def _power(transition: states.Transition, step: str, *, renews_volumes: bool = False) -> Workflow:
+_SERVERS, _SHELVE_RULE = "os_compute_api:servers", "os_compute_api:os-shelve"
+_VOLUMES_RULE, _NICS_RULE = "os_compute_api:os-volumes-attachments", "os_compute_api:os-attach-interfaces"
+_AT_ANY_TIME = Needs(host=Host.ANY, overlap=Overlap.ANY, overdue=Overdue.ALLOWED)
+
+
+def _power(
+    transition: states.Transition, step: str, rule: str, *, renews_volumes: bool = False, **more: Any
+) -> Workflow:
     steps = {RENEW: _renew_volumes_step(step)} if renews_volumes else {}
     steps[step] = _step(_SOURCE, on_error=END, if_down=END)
-    return Workflow(transition, steps, END, f"compute_{transition.name}_instance", lambda *_: states.TASK_ENDED)
+    event, required = f"compute_{transition.name}_instance", Needs(rule=rule, host=Host.TRIED, overlap=Overlap.POWER)
+    return Workflow(transition, steps, END, event, lambda *_: states.TASK_ENDED, needs=replace(required, **more))
 
 
-def _long(transition: states.Transition, steps: Mapping[str, WorkflowStep]) -> Workflow:
-    return Workflow(transition, steps, RELEASE, result=_settled_result, long=True, owns_allocations=True)
+def _device_change(
+    transition: states.Transition, steps: Mapping[str, WorkflowStep], on_delete: str, rule: str, host: Host
+) -> Workflow:
+    required = Needs(rule=rule, host=host, overlap=Overlap.DEVICE)
+    return Workflow(transition, steps, on_delete, needs=required, changes_devices=True)
 
 
-def _volume_workflow(step: str) -> Workflow:
+def _long(transition: states.Transition, steps: Mapping[str, WorkflowStep], required: Needs, **more: Any) -> Workflow:
+    required = replace(required, conditions=(needs.has_run, *required.conditions))
     return Workflow(
-        states.CREATE, {step: _step(_SOURCE, on_error="fail-volume"), "fail-volume": _step(_SOURCE)}, long=True
+        transition, steps, RELEASE, result=_settled_result, long=True, owns_allocations=True, needs=required, **more
     )
+
+
+def _volume_workflow(step: str, *, creates: bool = False) -> Workflow:
+    steps = {step: _step(_SOURCE, on_error="fail-volume"), "fail-volume": _step(_SOURCE)}
+    return Workflow(None, steps, long=True, subject=Subject.VOLUME, creates=creates)
 
 
 def _settled_result(server: Server, failed: bool) -> states.Transition:
@@ -396,32 +472,66 @@ def _delete_result(server: Server, failed: bool) -> states.Transition | None:
 
 
 POWER: Mapping[str, Workflow] = {
-    "start": _power(states.START, "power-on"),
-    "stop": _power(states.STOP, "power-off"),
-    "reboot": _power(states.SOFT_REBOOT, "reboot"),
-    "hard-reboot": _power(states.HARD_REBOOT, "power-cycle", renews_volumes=True),
-    "pause": _power(states.PAUSE, "pause"),
-    "unpause": _power(states.UNPAUSE, "unpause"),
+    "start": _power(states.START, "power-on", f"{_SERVERS}:start"),
+    "stop": _power(states.STOP, "power-off", f"{_SERVERS}:stop", overdue=Overdue.ALLOWED),
+    "reboot": _power(states.SOFT_REBOOT, "reboot", f"{_SERVERS}:reboot"),
+    "hard-reboot": _power(states.HARD_REBOOT, "power-cycle", f"{_SERVERS}:reboot", renews_volumes=True),
+    "pause": _power(states.PAUSE, "pause", "os_compute_api:os-pause-server:pause"),
+    "unpause": _power(states.UNPAUSE, "unpause", "os_compute_api:os-pause-server:unpause", overdue=Overdue.ALLOWED),
 }
 NIC_CHANGES: Mapping[str, Workflow] = {
-    "attach": Workflow(states.ATTACH, _ATTACH),
-    "detach": Workflow(states.DETACH, _DETACH),
+    "attach": _device_change(states.ATTACH, _ATTACH, END, f"{_NICS_RULE}:create", Host.TRIED),
+    "detach": _device_change(states.DETACH, _DETACH, END, f"{_NICS_RULE}:delete", Host.TRIED),
 }
 VOLUME_CHANGES: Mapping[str, Workflow] = {
-    "attach-volume": Workflow(states.ATTACH_VOLUME, _ATTACH_VOLUME, SETTLE),
-    "detach-volume": Workflow(states.DETACH_VOLUME, _DETACH_VOLUME, SETTLE),
-    EXTEND_VOLUME: Workflow(states.EXTEND_VOLUME, {"grow-volume": _step(_SOURCE, on_error=END, if_down=END)}),
+    "attach-volume": _device_change(states.ATTACH_VOLUME, _ATTACH_VOLUME, SETTLE, f"{_VOLUMES_RULE}:create", Host.UP),
+    "detach-volume": _device_change(states.DETACH_VOLUME, _DETACH_VOLUME, SETTLE, f"{_VOLUMES_RULE}:delete", Host.UP),
+    EXTEND_VOLUME: Workflow(
+        states.EXTEND_VOLUME,
+        {"grow-volume": _step(_SOURCE, on_error=END, if_down=END)},
+        needs=replace(_AT_ANY_TIME, unlocked=False),
+        changes_devices=True,
+    ),
 }
-DEVICE_CHANGES = (*NIC_CHANGES, *VOLUME_CHANGES)
-"""These and the power actions may overlap: the host runs them one after another."""
 WORKFLOWS: Mapping[str, Workflow] = {
-    "build": Workflow(states.CREATE, _BUILD, "roll-back", "conductor_schedule_and_build_instances", _build_result),
-    "delete": Workflow(states.DELETE, _DELETE, event=DELETE_EVENT, result=_delete_result),
+    "build": Workflow(
+        states.CREATE,
+        _BUILD,
+        "roll-back",
+        "conductor_schedule_and_build_instances",
+        _build_result,
+        needs=replace(_AT_ANY_TIME, rule=f"{_SERVERS}:create"),
+        cancellable=(WAIT,),
+        creates=True,
+        after_restore="If the server was built after the backup, an administrator can recover it with"
+        " `jetbridge disks`. Otherwise delete it and create it again.",
+    ),
+    "delete": Workflow(
+        states.DELETE,
+        _DELETE,
+        event=DELETE_EVENT,
+        result=_delete_result,
+        needs=replace(_AT_ANY_TIME, rule=f"{_SERVERS}:delete", repeatable=True),
+        deletes=True,
+        frees_devices=True,
+        after_restore="Delete the server again.",
+    ),
     **POWER,
     **NIC_CHANGES,
     **VOLUME_CHANGES,
     STOP_AND_RELEASE: Workflow(
-        states.STOP_AND_RELEASE, _STOP_AND_RELEASE, END, "compute_stop_instance", _settled_result
+        states.STOP_AND_RELEASE,
+        _STOP_AND_RELEASE,
+        END,
+        "compute_stop_instance",
+        _settled_result,
+        needs=Needs(
+            rule="jetbridge:servers:release",
+            overdue=Overdue.ALLOWED,
+            conditions=(needs.has_run, needs.has_host),
+            helps=needs.is_not_released,
+        ),
+        frees_devices=True,
     ),
     CLAIM_AND_START: Workflow(
         states.START,
@@ -430,35 +540,165 @@ WORKFLOWS: Mapping[str, Workflow] = {
         "compute_start_instance",
         _settled_result,
         owns_allocations=True,
+        needs=Needs(rule=f"{_SERVERS}:start", quota=Quota.INCREASE),
+        cancellable=(WAIT,),
+        may_stay=True,
     ),
-    "resize": _long(states.RESIZE, _MOVE),
-    "migration": _long(states.MIGRATE, _MOVE),
-    "evacuation": _long(states.EVACUATE, _EVACUATE),
-    "shelve": _long(states.SHELVE, _SHELVE),
-    "unshelve": _long(states.UNSHELVE, _UNSHELVE),
-    "snapshot": _long(states.SNAPSHOT, _SNAPSHOT),
-    "export": _long(states.EXPORT, _EXPORT),
-    "recovery": _long(states.RECOVER, _RECOVER),
-    "rebuild": _long(states.REBUILD, _REBUILD),
-    # These belong to a local volume or snapshot, and have no server. They wait for a host that is down.
-    "volume-create": _volume_workflow("create-volume-file"),
+    "resize": _long(
+        states.RESIZE,
+        _MOVE,
+        Needs(rule=f"{_SERVERS}:resize", quota=Quota.SECOND_HOST_OR_STAY),
+        may_stay=True,
+        is_migration=True,
+        copies_disks=True,
+    ),
+    "migration": _long(
+        states.MIGRATE,
+        _MOVE,
+        Needs(rule="os_compute_api:os-migrate-server:migrate", quota=Quota.SECOND_HOST),
+        is_migration=True,
+        copies_disks=True,
+    ),
+    "evacuation": _long(
+        states.EVACUATE,
+        _EVACUATE,
+        Needs(rule="os_compute_api:os-evacuate", host=Host.FORCED_DOWN),
+        is_migration=True,
+        abandons_disk=True,
+    ),
+    "shelve": _long(
+        states.SHELVE,
+        _SHELVE,
+        Needs(rule=f"{_SHELVE_RULE}:shelve", overdue=Overdue.IF_SHELVED, conditions=(needs.has_no_ephemeral_disk,)),
+        frees_devices=True,
+        image=ImageRole.SHELVED_DISK,
+    ),
+    "unshelve": _long(
+        states.UNSHELVE,
+        _UNSHELVE,
+        Needs(rule=f"{_SHELVE_RULE}:unshelve", quota=Quota.INCREASE, conditions=(needs.has_shelved_disk,)),
+        cancellable=(WAIT,),
+    ),
+    "snapshot": _long(
+        states.SNAPSHOT,
+        _SNAPSHOT,
+        Needs(
+            rule=f"{_SERVERS}:create_image",
+            unlocked=False,
+            root_disk="an image cannot hold. Use `openstack volume snapshot create --force`",
+            quiet_disk=True,
+        ),
+        image=ImageRole.SNAPSHOT,
+    ),
+    "export": _long(states.EXPORT, _EXPORT, Needs(rule="jetbridge:servers:export", unlocked=False, quiet_disk=True)),
+    "recovery": _long(
+        states.RECOVER,
+        _RECOVER,
+        Needs(rule="jetbridge:disks:recover", host=Host.OTHER_UP, overdue=Overdue.ALLOWED, quota=Quota.INCREASE),
+        may_stay=True,
+        abandons_disk=True,
+        image=ImageRole.RECOVERED_DISK,
+    ),
+    "rebuild": _long(
+        states.REBUILD,
+        _REBUILD,
+        Needs(rule=f"{_SERVERS}:rebuild", root_disk="a rebuild would erase. Create a new server instead"),
+    ),
+    # These belong to a local volume or snapshot. They wait for a host that is down.
+    "volume-create": _volume_workflow("create-volume-file", creates=True),
     "volume-extend": _volume_workflow("extend-volume-file"),
-    "volume-delete": Workflow(states.DELETE, {"delete-volume-file": _step(_SOURCE)}, long=True),
-    # A drain belongs to a host and has no server. It starts a migration for each of the host's servers.
-    "drain": Workflow(states.MIGRATE, {"move-servers": _step(_CONDUCTOR)}),
+    "volume-delete": Workflow(
+        None, {"delete-volume-file": _step(_SOURCE)}, long=True, subject=Subject.VOLUME, deletes=True
+    ),
+    # A drain starts a migration for each of the host's servers.
+    "drain": Workflow(None, {"move-servers": _step(_CONDUCTOR)}, subject=Subject.HOST, cancellable=("move-servers",)),
 }
 """By the operation's kind."""
+
+
+def kinds_with(has_property: Callable[[Workflow], bool]) -> tuple[str, ...]:
+    """Return the kinds whose workflow has a property, for a query."""
+    return tuple(kind for kind, workflow in WORKFLOWS.items() if has_property(workflow))
+
+
+def _starts(kind: str, transition: states.Transition | None = None, **changed_needs: Any) -> Action:
+    workflow = WORKFLOWS[kind]
+    return Action(replace(workflow.needs, **changed_needs), transition or workflow.transition, kind)
+
+
+def _where(applies: Callable[[Server], object], variant: Action, usual: Action) -> Action:
+    return replace(usual, instead=lambda server: variant if applies(server) else None)
+
+
+ACTIONS: Mapping[str, Action] = {
+    "start": _where(
+        lambda server: server.footprint is not Footprint.FULL,
+        _starts(CLAIM_AND_START, repeatable=True),
+        _starts("start"),
+    ),
+    "start-without-gpus": _starts(CLAIM_AND_START, conditions=(needs.lacks_gpus,)),
+    "release": _starts(STOP_AND_RELEASE, conditions=(needs.has_run, needs.has_host, needs.is_not_running)),
+    "stop": _where(
+        lambda server: server.launched_at and (releases_on_stop(server.flavor) or server.is_released),
+        Action(replace(POWER["stop"].needs, overlap=Overlap.NONE), states.STOP, STOP_AND_RELEASE),
+        _starts("stop"),
+    ),
+    "reboot": _starts("reboot"),
+    # A server that runs without its GPUs stays without them.
+    "hard-reboot": _where(
+        lambda server: server.is_released,
+        _starts(CLAIM_AND_START, states.HARD_REBOOT, rule=f"{_SERVERS}:reboot"),
+        _starts("hard-reboot"),
+    ),
+    **{kind: _starts(kind) for kind in ("pause", "unpause", "snapshot", "export", "shelve", "unshelve", "resize")},
+    "migrate": _starts("migration"),
+    # The other copy is deleted, so the one that stays must be reachable.
+    "confirm": Action(replace(_AT_ANY_TIME, rule=f"{_SERVERS}:confirm_resize", host=Host.UP), states.CONFIRM),
+    "revert": Action(replace(_AT_ANY_TIME, rule=f"{_SERVERS}:revert_resize", host=Host.OTHER_UP), states.REVERT),
+    "rebuild": _starts("rebuild"),
+    "evacuate": _starts("evacuation"),
+    "cancel": Action(replace(_AT_ANY_TIME, rule="jetbridge:queue:cancel"), cancels=True),
+    "replace-devices": Action(
+        Needs(
+            rule="jetbridge:devices:replace",
+            unlocked=False,
+            host=Host.TRIED,
+            overdue=Overdue.ALLOWED,
+            conditions=(needs.has_host,),
+            helps=needs.is_not_released,
+        ),
+        states.REPLACE_DEVICES,
+    ),
+    "reset-state": Action(
+        Needs(
+            rule="os_compute_api:os-admin-actions:reset_state",
+            unlocked=False,
+            host=Host.ANY,
+            overdue=Overdue.ALLOWED,
+            conditions=(needs.is_not_shelved,),
+            helps=needs.has_host,
+        )
+    ),
+    "delete": _starts("delete"),
+    "force-delete": _starts("delete", rule="os_compute_api:os-deferred-delete:force"),
+    **{kind: _starts(kind) for kind in ("attach", "detach", "attach-volume", "detach-volume", "recovery")},
+    "edit": Action(_AT_ANY_TIME),  # its metadata, security groups or volume attachments
+    "evict-by-release": _starts(STOP_AND_RELEASE),
+    "evict-by-shelve": _starts("shelve", states.SHELVE_EXPIRED),
+}
+"""Everything that can be asked of an existing server, by the name that ``allowed-actions`` uses."""
 
 DECISIONS = {states.CONFIRM.name: "check-disk", states.REVERT.name: HALT}
 """The step that follows ``verify``, by the user's action."""
 
-MAY_STAY = ("resize", "recovery", CLAIM_AND_START)
-"""The workflows whose new claim may be on the server's own host."""
-
 CONFINED_BY_QUOTA = "The quota does not cover devices on two hosts at once, so only the server's own host was tried."
 """Explains the refusal of a resize that names a host."""
 
-MIGRATION_KINDS = ("resize", "migration", "evacuation")
+MIGRATION_KINDS = kinds_with(lambda workflow: workflow.is_migration)
+
+# Public names of earlier releases.
+MAY_STAY = kinds_with(lambda workflow: workflow.may_stay)
+DEVICE_CHANGES = kinds_with(lambda workflow: workflow.changes_devices)
 
 
 def surplus(allocation: Allocation, held: Allocation) -> Allocation:

@@ -19,7 +19,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server
 from jetbridge.model.states import Transition
-from jetbridge.model.workflow import CLEANUP, WORKFLOWS, Details, Site, is_deleting
+from jetbridge.model.workflow import CLEANUP, WORKFLOWS, Details, Site, Workflow, is_deleting
 from jetbridge.rpc.bus import Bus
 from jetbridge.steps import workflows
 from jetbridge.steps.locks import ServerLocks
@@ -58,6 +58,10 @@ class Job:
     @property
     def database(self) -> Database:
         return self.runner.database
+
+    @property
+    def workflow(self) -> Workflow:
+        return WORKFLOWS[self.operation.kind]
 
     @property
     def server(self) -> Server:

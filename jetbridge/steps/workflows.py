@@ -21,7 +21,9 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import Conflict, JetbridgeError, ServerNotFound, UnknownDestination
 from jetbridge.model import states
+from jetbridge.model.admission import obstacle
 from jetbridge.model.context import RequestContext
+from jetbridge.model.needs import Overlap
 from jetbridge.model.operation import UNFINISHED, Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server, VmState
@@ -29,15 +31,13 @@ from jetbridge.model.states import Transition
 from jetbridge.model.workflow import (
     CLAIM_AND_START,
     DECISIONS,
-    DEVICE_CHANGES,
     END,
-    EXTEND_VOLUME,
     FOLLOW,
-    POWER,
     STOP_AND_RELEASE,
     WORKFLOWS,
     Details,
     Site,
+    Workflow,
     WorkflowStep,
     is_deleting,
 )
@@ -46,10 +46,6 @@ from jetbridge.rpc.bus import Bus, Payload
 logger = logging.getLogger(__name__)
 
 DELETED = "The server was deleted."
-_ADVICE_BY_SITE = {
-    Site.USER: "Confirm or revert it",
-    Site.QUEUE: "It waits for devices: see `jetbridge queue`, which can cancel it",
-}
 _HOST_SITES = (Site.SOURCE, Site.TARGET, Site.RELEASED, Site.DISK)
 
 
@@ -65,13 +61,14 @@ def begin(
 ) -> Operation:
     """Queue a workflow for a server that this transaction has read. Call ``announce`` after the commit.
 
-    ``transition`` and ``step`` replace the workflow's first ones. Raises ``ServerInvalidState`` or ``Conflict``.
+    ``transition`` and ``step`` replace the workflow's first ones. Admit the action with ``steps/admission.py`` first:
+    this function checks only the state and the overlap, and raises ``ServerInvalidState`` or ``Conflict``.
     """
     workflow = WORKFLOWS[kind]
     transition = transition or workflow.transition
+    assert transition is not None
     transition.check(server)
-    if kind not in ("build", "delete", EXTEND_VOLUME):
-        require_idle(conn, server, kind)
+    make_way(conn, server, workflow.needs.overlap, kind)
     if workflow.long:
         details["source"] = _source_claim(conn, server, kind)
     initial_details = Details(
@@ -106,14 +103,14 @@ def begin_builds(
 def begin_drain(conn: Connection, context: RequestContext, node: ComputeNode, moves: list[dict[str, Any]]) -> Operation:
     """Queue a drain. It is stored under the compute node's UUID, in place of a server's."""
     caller = replace(context, token=None).to_message()
-    details = Details(str(uuid4()), caller, "drain", False, context.project, 0, source_host=node.host, moves=moves)
+    details = Details(str(uuid4()), caller, "drain", False, context.project, None, source_host=node.host, moves=moves)
     return go_to(conn, None, operations.new(node.uuid, "drain"), details, "move-servers")
 
 
 def begin_on_host(conn: Connection, context: RequestContext, uuid: str, kind: str, host: str) -> Operation:
     """Queue a workflow for an object on a host, such as a volume. It is stored under that object's UUID."""
     caller = replace(context, token=None).to_message()
-    details = Details(str(uuid4()), caller, kind, False, context.project, 0, source_host=host)
+    details = Details(str(uuid4()), caller, kind, False, context.project, None, source_host=host)
     details.has_token = bool(context.token)
     return go_to(conn, None, operations.new(uuid, kind), details, next(iter(WORKFLOWS[kind].steps)))
 
@@ -125,18 +122,21 @@ def proceed(conn: Connection, context: RequestContext, server: Server, transitio
     return _start_action(conn, context, server, operation, transition, DECISIONS[transition.name])
 
 
-def require_idle(conn: Connection, server: Server, kind: str) -> None:
-    """Raise ``Conflict`` if an unfinished operation rules out one of this kind.
-
-    A power operation is ended instead: the state table admits only the actions that may replace it.
-    """
-    for operation in operations.unfinished(conn, instance_uuid=server.uuid):
-        if operation.kind in POWER:
-            details = replace(Details(**operation.details), error=f"A later {kind} replaced this operation.")
+def make_way(conn: Connection, server: Server, overlap: Overlap, name: str) -> None:
+    """End the power operations that a new action replaces. Raises ``Conflict`` if another operation rules it out."""
+    if overlap is Overlap.ANY:
+        return
+    unfinished = operations.unfinished(conn, instance_uuid=server.uuid)
+    if error := obstacle(overlap, server, unfinished):
+        raise error
+    for operation in unfinished:
+        if workflow_of(operation).needs.overlap is Overlap.POWER:
+            details = replace(Details(**operation.details), error=f"A later {name} replaced this operation.")
             go_to(conn, server, operation, details, END)
-        elif operation.kind not in DEVICE_CHANGES or kind not in (*DEVICE_CHANGES, *POWER):
-            fix = _ADVICE_BY_SITE.get(step_of(operation).site, "Wait for it. If its host is dead, force that host down")
-            raise Conflict(f"Instance {server.uuid} has an unfinished {operation.kind} (step {operation.step}). {fix}.")
+
+
+def require_idle(conn: Connection, server: Server, kind: str) -> None:
+    make_way(conn, server, Overlap.NONE, kind)
 
 
 def refuse_data_loss(kind: str, spec: RequestSpec) -> None:
@@ -236,8 +236,12 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
         actions.set_message(conn, uuid, request_id, note)
 
 
+def workflow_of(operation: Operation) -> Workflow:
+    return WORKFLOWS[operation.kind]
+
+
 def step_of(operation: Operation) -> WorkflowStep:
-    return WORKFLOWS[operation.kind].steps[str(operation.step)]
+    return workflow_of(operation).steps[str(operation.step)]
 
 
 def load(conn: Connection, seen: Operation) -> tuple[Server, Operation]:

@@ -1,0 +1,217 @@
+"""Decides whether an action may start, from what the workflow table declares. Pure.
+
+``steps/admission.py`` loads the facts. The quota and the scheduler have the last word on an action that claims resources.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+
+from jetbridge.errors import Conflict, Forbidden, Invalid, JetbridgeError, ServerInvalidState
+from jetbridge.model import needs as conditions
+from jetbridge.model.eviction import CAUSES, Eviction
+from jetbridge.model.needs import Condition, Host, Overdue, Overlap
+from jetbridge.model.operation import Operation
+from jetbridge.model.server import Footprint, Server, VmState
+from jetbridge.model.workflow import ACTIONS, WORKFLOWS, Action, Site
+
+
+@dataclass(frozen=True)
+class Caller:
+    """``allows`` evaluates a policy rule for the server. With ``may_overstay``, the caller can postpone an eviction."""
+
+    allows: Callable[[str], bool]
+    is_admin: bool
+    may_overstay: bool
+
+
+SERVICE = Caller(lambda rule: True, is_admin=True, may_overstay=True)
+"""The service itself, when it evicts a server or returns one to the queue."""
+
+
+@dataclass(frozen=True)
+class Facts:
+    """What admission needs to know about one server. See ``Host.OTHER_UP`` for the other host."""
+
+    server: Server
+    unfinished: Sequence[Operation] = ()
+    host_is_up: bool = True
+    host_is_forced_down: bool = False
+    other_host_is_up: bool = True
+    eviction: Eviction | None = None
+    locked_by_admin: bool = False
+    needs_quiesce: bool = False
+
+
+def resolve(name: str, server: Server) -> Action:
+    """Return what the named action means for this server: the start of a released server also claims, for example."""
+    action = ACTIONS[name]
+    return action.instead(server) or action
+
+
+def refusal(action: Action, facts: Facts, caller: Caller) -> JetbridgeError | None:
+    """Return the error with which the action is refused, or None. Its advice names only what the caller may do."""
+    error, remedies = next(_objections(action, facts, caller), (None, ()))
+    if error is not None:
+        usable = (text for name, text in remedies if is_offered(name, facts, caller))
+        if remedy := next(usable, None):
+            error.message = f"{error.message.rstrip('.')}. {remedy.format(uuid=facts.server.uuid)}"
+            error.args = (error.message,)
+    return error
+
+
+def is_offered(name: str, facts: Facts, caller: Caller) -> bool:
+    """Return whether the action would be admitted and is of use."""
+    action = resolve(name, facts.server)
+    return not (any(_objections(action, facts, caller)) or _futility(action, facts))
+
+
+def reason_to_withhold(name: str, facts: Facts, caller: Caller) -> str | None:
+    """Return why ``is_offered`` is false, or None."""
+    action = resolve(name, facts.server)
+    error = refusal(action, facts, caller)
+    return error.message if error else _futility(action, facts)
+
+
+def under_way(action: Action, facts: Facts) -> Operation | None:
+    """Return the operation that a repeatable action asks for again. A start counts once it has joined the queue."""
+    if not action.needs.repeatable or action.transition is None:
+        return None
+    for operation in facts.unfinished:
+        details = operation.details
+        is_same = details["action"] == action.transition.name and not (details.get("spec") or {}).get("omitted")
+        if is_same and (not WORKFLOWS[operation.kind].may_wait or details.get("waited") or details.get("preempted")):
+            return operation
+    return None
+
+
+def cancellable(facts: Facts) -> Operation | None:
+    return next((each for each in facts.unfinished if each.step in WORKFLOWS[each.kind].cancellable), None)
+
+
+def obstacle(overlap: Overlap, server: Server, unfinished: Sequence[Operation]) -> Conflict | None:
+    """Return the error for the first unfinished operation that a new one cannot overlap or replace."""
+    if overlap is Overlap.ANY:
+        return None
+    for operation in unfinished:
+        other = WORKFLOWS[operation.kind].needs.overlap
+        is_device_change = WORKFLOWS[operation.kind].changes_devices
+        if other is not Overlap.POWER and not (is_device_change and overlap is not Overlap.NONE):
+            fix = _WAITING.get(_site(operation), "Wait for it. If its host is dead, force that host down")
+            return Conflict(
+                f"Instance {server.uuid} has an unfinished {operation.kind} (step {operation.step}). {fix}."
+            )
+    return None
+
+
+_Remedies = Sequence[tuple[str, str]]
+"""Actions that would remove an objection, best first, each with the sentence that suggests it."""
+
+_WAITING = {Site.USER: "Confirm or revert it", Site.QUEUE: "It waits for devices: see `jetbridge queue`"}
+_CANCEL = ("cancel", "Cancel that with `jetbridge queue --cancel {uuid}`.")
+_STOP = ("stop", "Stop it first: openstack server stop {uuid}")
+_RELEASE = ("release", "First run: jetbridge release {uuid}")
+_BY_STATE: dict[VmState, _Remedies] = {
+    VmState.PAUSED: [("unpause", "Unpause it to use it again.")],
+    VmState.SHELVED_OFFLOADED: [("unshelve", "Unshelve it to use it again.")],
+}
+_BY_CONDITION: dict[Condition, _Remedies] = {
+    conditions.is_not_running: [_STOP],
+    conditions.lacks_gpus: [_RELEASE],
+    conditions.is_released: [_RELEASE, _STOP],
+    conditions.has_no_ephemeral_disk: [
+        ("release", "To free its devices, run: jetbridge release {uuid}"),
+        ("stop", "To free its devices, stop it and then release it."),
+    ],
+}
+
+
+def _objections(action: Action, facts: Facts, caller: Caller) -> Iterator[tuple[JetbridgeError, _Remedies]]:
+    """Yield the reasons to refuse, in the order in which a caller should learn of them."""
+    server, needs = facts.server, action.needs
+    instance = f"Instance {server.uuid}"
+    if needs.rule is not None and not caller.allows(needs.rule):
+        yield Forbidden(f"Policy doesn't allow {needs.rule} to be performed."), ()
+    if needs.unlocked and server.locked and not caller.is_admin:
+        fix = "an administrator must unlock it first" if facts.locked_by_admin else "unlock it first"
+        yield Conflict(f"{instance} is locked: {fix}."), ()
+    if under_way(action, facts):
+        return
+    if needs.host is Host.TRIED and server.host is None and server.vm_state is VmState.ERROR:
+        yield Conflict(f"{instance} was never placed on a host: it can only be deleted."), ()
+    if action.cancels and cancellable(facts) is None:
+        text = f"Server {server.display_name} does not wait for devices. `jetbridge queue` lists those that do."
+        yield Conflict(text), ()
+    yield from _state_objections(action, facts)
+    if needs.root_disk is not None and server.flavor.volume_backed:
+        yield Invalid(f"{instance} boots from a volume, which {needs.root_disk}."), ()
+    yield from _eviction_objections(needs.overdue, facts, caller)
+    for condition in needs.conditions:
+        if text := condition(server):
+            yield Conflict(f"{instance} {text}"), _BY_CONDITION.get(condition, ())
+    yield from _host_objections(needs.host, facts)
+    if needs.quiet_disk and facts.needs_quiesce and server.vm_state is not VmState.STOPPED:
+        cause = "has os_require_quiesce, and Jetbridge cannot freeze a running guest's file systems"
+        yield Conflict(f"The image of server {server.uuid} {cause}."), [_STOP]
+    if error := obstacle(needs.overlap, server, facts.unfinished):
+        yield error, [_CANCEL]
+
+
+def _state_objections(action: Action, facts: Facts) -> Iterator[tuple[JetbridgeError, _Remedies]]:
+    server = facts.server
+    if action.transition is None:
+        return
+    try:
+        action.transition.check(server)
+    except ServerInvalidState as error:
+        remedies = _BY_STATE.get(server.vm_state, ())
+        if any(_site(each) is Site.QUEUE for each in facts.unfinished):
+            error.message, remedies = f"{error.message}. {_WAITING[Site.QUEUE]}.", [_CANCEL]
+        elif server.vm_state is VmState.RESIZED and server.task_state is None:
+            error.message += ". Its resize or migration must be confirmed or reverted first."
+        elif action.claims and server.footprint is Footprint.WITHOUT_GPUS and server.vm_state is VmState.ACTIVE:
+            error.message += ". It runs without its GPUs."
+            remedies = [("stop", "To claim them, run `openstack server stop {uuid}` and start it again.")]
+        error.args = (error.message,)
+        yield error, remedies
+
+
+def _eviction_objections(overdue: Overdue, facts: Facts, caller: Caller) -> Iterator[tuple[JetbridgeError, _Remedies]]:
+    if facts.eviction is None or overdue is Overdue.ALLOWED or caller.may_overstay:
+        return
+    subject = f"Instance {facts.server.uuid} {CAUSES[facts.eviction]}"
+    if not facts.eviction.shelves(facts.server):
+        yield Conflict(f"{subject} and will be released. Retry after that."), ()
+    elif overdue is not Overdue.IF_SHELVED:
+        yield Conflict(f"{subject} and will be shelved. Unshelve it then for a new period."), ()
+
+
+def _host_objections(need: Host, facts: Facts) -> Iterator[tuple[JetbridgeError, _Remedies]]:
+    host = facts.server.host
+    if (need is Host.UP and not facts.host_is_up) or (need is Host.OTHER_UP and not facts.other_host_is_up):
+        yield Conflict(_host_is_down(facts.server)), ()
+    elif need is Host.FORCED_DOWN and host is not None and not facts.host_is_forced_down:
+        text = (
+            f"Compute service of {host} is still in use. Power the host off, so that the server cannot run twice, and"
+            f" run: openstack compute service set --down {host} nova-compute."
+        )
+        yield Invalid(text), [("migrate", "To leave a working host, use migrate.")]
+
+
+def _futility(action: Action, facts: Facts) -> str | None:
+    """Return why an action that would be admitted is of no use."""
+    if action.needs.host is Host.TRIED and not facts.host_is_up:
+        return _host_is_down(facts.server)
+    if (operation := under_way(action, facts)) and WORKFLOWS[operation.kind].may_wait:
+        return f"Instance {facts.server.uuid} is already being started. See `jetbridge queue`."
+    text = action.needs.helps(facts.server)
+    return text and f"Instance {facts.server.uuid} {text}"
+
+
+def _host_is_down(server: Server) -> str:
+    return f"The host with the disk of instance {server.uuid} is down. Retry when it is back."
+
+
+def _site(operation: Operation) -> Site:
+    return WORKFLOWS[operation.kind].steps[str(operation.step)].site

@@ -1,0 +1,27 @@
+"""The causes for which a server must give up its devices."""
+
+from __future__ import annotations
+
+import enum
+
+from jetbridge.model.footprint import releases_on_stop
+from jetbridge.model.server import Server
+
+
+class Eviction(enum.StrEnum):
+    """Each value is the user ID in the server's action history, which shows the owner why the server was stopped."""
+
+    TIME_LIMIT = "time-limit"
+    RESERVATION = "reservation"
+    PREEMPTION = "preemption"
+
+    def shelves(self, server: Server) -> bool:
+        """Return whether the server is shelved. Otherwise it is released, and keeps its disks on its host."""
+        return self is Eviction.TIME_LIMIT and not releases_on_stop(server.flavor)
+
+
+CAUSES = {
+    Eviction.TIME_LIMIT: "has reached its time limit",
+    Eviction.RESERVATION: "has reached the end of its reservation",
+    Eviction.PREEMPTION: "is being preempted",
+}

@@ -1,0 +1,123 @@
+"""Loads the facts for ``model/admission.py``, and reserves quota. The API, drains, the queue and evictions use it alike.
+
+In a write transaction, read the server first: that locks it, so the facts hold until the commit.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from jetbridge.db import operations, request_specs, reservations, server_locks, services, time_limits
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.errors import OverQuota
+from jetbridge.extra_specs.resolve import stored_settings
+from jetbridge.model.admission import Caller, Facts, refusal, resolve
+from jetbridge.model.context import RequestContext
+from jetbridge.model.eviction import Eviction
+from jetbridge.model.needs import Quota
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Footprint, Server
+from jetbridge.model.time_limit import limit_seconds
+from jetbridge.model.workflow import Action
+from jetbridge.policy.engine import allowed
+from jetbridge.quota.checks import Quotas
+
+PREEMPTION_NOTICE = timedelta(seconds=30)
+"""How long ``Server.preempted_at`` stays valid. The scheduler renews it for as long as it needs the devices."""
+
+
+def caller_of(context: RequestContext, server: Server) -> Caller:
+    """Return the caller of an API request, with the policy's rules applied to this server."""
+    return Caller(
+        lambda rule: allowed(context, rule, server.project_id, server.user_id),
+        context.is_admin,
+        allowed(context, "jetbridge:servers:extend:beyond_max"),
+    )
+
+
+def delegate_of(context: RequestContext) -> Caller:
+    """Return the caller for whom a service continues a request. Only the API has the policy, and it has checked it."""
+    return Caller(lambda rule: True, context.is_admin, may_overstay=context.is_admin)
+
+
+def load(
+    conn: Connection, server: Server, down_time: int, *, other_host: str | None = None, for_copy: bool = True
+) -> Facts:
+    """Return the facts about a server. ``other_host`` defaults to the source of its unconfirmed move.
+
+    Without ``for_copy``, leave out what only a copy of a running guest's disk depends on.
+    """
+    now, unfinished = utcnow(), operations.unfinished(conn, instance_uuid=server.uuid)
+    other_host = other_host or next(
+        (each.details["source_host"] for each in unfinished if each.state == "waiting"), None
+    )
+    agents = services.computes(conn, [host for host in (server.host, other_host) if host])
+    up = {None, *(host for host, agent in agents.items() if agent.is_alive(now, down_time))}
+    return Facts(
+        server,
+        unfinished,
+        host_is_up=server.host in up,
+        host_is_forced_down=any(agent.forced_down for host, agent in agents.items() if host == server.host),
+        other_host_is_up=other_host in up,
+        eviction=overdue(conn, server, now),
+        locked_by_admin=server.locked and server_locks.holder(conn, server.uuid) == server_locks.ADMIN,
+        needs_quiesce=for_copy and _needs_quiesce(conn, server),
+    )
+
+
+def require(
+    conn: Connection, caller: Caller, server: Server, name: str, down_time: int, *, other_host: str | None = None
+) -> tuple[Action, Facts]:
+    """Return what the named action means for the server, and the facts that admit it. Raises its refusal."""
+    action = resolve(name, server)
+    facts = load(conn, server, down_time, other_host=other_host, for_copy=action.needs.quiet_disk)
+    if error := refusal(action, facts, caller):
+        raise error
+    return action, facts
+
+
+def reserve_quota(
+    conn: Connection, quotas: Quotas, context: RequestContext, server: Server, need: Quota, spec: RequestSpec
+) -> RequestSpec:
+    """Reserve the quota for a new claim, or only check it in a read transaction. Raises ``OverQuota``.
+
+    Return the request, which the quota may confine to the server's host.
+    """
+    request_id = context.request_id
+    if need is Quota.INCREASE:
+        quotas.reserve(conn, server, spec, request_id)
+    elif need is Quota.SECOND_HOST and not context.is_admin:  # a full quota must not stop a drain
+        quotas.reserve_move(conn, server, spec, request_id)
+    elif need is Quota.SECOND_HOST_OR_STAY:
+        try:
+            quotas.reserve_move(conn, server, spec, request_id)
+        except OverQuota:  # on its own host, the server's two claims share their devices
+            quotas.reserve(conn, server, spec, request_id)
+            return replace(spec, force_host=server.host)
+    return spec
+
+
+def overdue(conn: Connection, server: Server, now: datetime) -> Eviction | None:
+    """Return the reason why the server must release its devices now, or None."""
+    if server.host is None or server.is_released:
+        return None
+    if server.preempted_at is not None and now - server.preempted_at < PREEMPTION_NOTICE:
+        return Eviction.PREEMPTION
+    ends = {Eviction.RESERVATION: reservation_end(conn, server), Eviction.TIME_LIMIT: deadline(conn, server)}
+    return next((eviction for eviction, end in ends.items() if end is not None and end <= now), None)
+
+
+def deadline(conn: Connection, server: Server) -> datetime | None:
+    timer = None if limit_seconds(server.flavor) is None else time_limits.of_server(conn, server)
+    return timer.deadline(server.flavor) if timer else None
+
+
+def reservation_end(conn: Connection, server: Server) -> datetime | None:
+    return reservations.end_times(conn, server.uuid).get(server.uuid) if server.footprint is Footprint.FULL else None
+
+
+def _needs_quiesce(conn: Connection, server: Server) -> bool:
+    properties = request_specs.get(conn, server.uuid).image_properties
+    return bool(stored_settings(server.flavor, properties).flag("os_require_quiesce"))
