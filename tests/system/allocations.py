@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import sqlite3
 from collections import Counter
 from collections.abc import Collection
+from contextlib import closing
 from dataclasses import replace
 
 from jetbridge.placement.client import PlacementClient
@@ -72,6 +74,26 @@ def over_allocated(cloud: Cloud) -> list[str]:
     return found
 
 
+def _allocations(cloud: Cloud, uuids: Collection[str]) -> dict[str, dict[str, dict[str, int]]]:
+    """Return these providers' allocations by consumer. The embedded Placement's file is much quicker than its API."""
+    file = cloud.state / "placement.sqlite3"
+    if cloud.settings.placement_endpoint_override is not None or not file.exists():
+        client = client_of(cloud)
+        return {uuid: {key: dict(has) for key, has in client.provider_allocations(uuid).items()} for uuid in uuids}
+    with closing(sqlite3.connect(file, timeout=cloud.deadline)) as conn:
+        rows = conn.execute(
+            "SELECT p.uuid, a.consumer_id, c.name, a.used FROM resource_providers p"
+            " LEFT JOIN allocations a ON a.resource_provider_id = p.id"
+            " LEFT JOIN resource_classes c ON c.id = a.resource_class_id"
+        ).fetchall()
+    found: dict[str, dict[str, dict[str, int]]] = {}
+    for provider, consumer, resource_class, used in rows:
+        by_consumer = found.setdefault(provider, {})
+        if consumer is not None:
+            by_consumer.setdefault(consumer, {})[resource_class] = used
+    return found
+
+
 def placement_mismatches(cloud: Cloud) -> list[str]:
     """List the differences between Placement's allocations and our database. The cloud must be at rest."""
     consumer = "CASE c.role WHEN 'current' THEN c.instance_uuid ELSE c.uuid END"
@@ -84,10 +106,12 @@ def placement_mismatches(cloud: Cloud) -> list[str]:
     devices = Counter(
         cloud.sql(f"SELECT rp_uuid, {consumer} FROM pci_devices d JOIN claims c ON c.uuid = d.claim_uuid")
     )
-    client = client_of(cloud)
-    found = []
-    for uuid, node, kind, name in cloud.sql("SELECT uuid, compute_node_id, kind, name FROM placement_providers"):
-        allocated = {consumer: dict(amounts) for consumer, amounts in client.provider_allocations(uuid).items()}
+    known = cloud.sql("SELECT uuid, compute_node_id, kind, name FROM placement_providers")
+    allocations, found = _allocations(cloud, [row[0] for row in known]), []
+    for uuid, node, kind, name in known:
+        if (allocated := allocations.get(uuid)) is None:
+            found.append(f"{name} is not in Placement")
+            continue
         on_node = {server for server, (where, _, _) in servers.items() if where == node}
         if kind == "pci":
             wanted = {server: count for (provider, server), count in devices.items() if provider == uuid}

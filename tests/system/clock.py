@@ -24,6 +24,7 @@ SERVICES: weakref.WeakSet[AllInOne] = weakref.WeakSet()
 
 HEARTBEATS = (services.c.last_seen_up, builds.c.heartbeat, imported_images.c.heartbeat)
 DRAIN_SECONDS = 0.5
+TASK_SECONDS = 60.0
 
 _gate = threading.Condition()
 _closed_by: threading.Thread | None = None
@@ -38,6 +39,27 @@ def advance(period: timedelta) -> None:
         clock.ahead += period
     for service in running:
         service.ticker.skip(max(period.total_seconds(), 0))
+
+
+def finish_tasks(service: AllInOne) -> None:
+    """Wait until no periodic task is due or running."""
+    ticker, end = service.ticker, time.monotonic() + TASK_SECONDS
+    unfinished = {name for name, task in ticker._tasks.items() if task.repeats}
+    while unfinished and time.monotonic() < end:
+        with ticker._condition:
+            unfinished &= ticker._tasks.keys()
+            unfinished -= {task.name for due, _, task in ticker._waiting if due > time.monotonic()}
+        time.sleep(0.005)
+
+
+def finish_queue_pass(service: AllInOne) -> None:
+    """Return once the queue has acted on everything that was committed before this call."""
+    queue = service.ticker._tasks["queue"].work.__self__
+    with queue._lock:  # this pass may have read an earlier state
+        pass
+    queue.poll()
+    with queue._lock:  # ``poll`` leaves the work to a pass that began meanwhile
+        pass
 
 
 def _advance_heartbeats(service: AllInOne, period: timedelta) -> None:

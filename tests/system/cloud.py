@@ -267,6 +267,21 @@ class Cloud:
         finally:
             engine.dispose()
 
+    def snapshot(self, queries: Mapping[str, str]) -> dict[str, list[dict[str, Any]]]:
+        """Return the rows of each query, all read in one transaction."""
+        sqlite = self.database_url.get_backend_name() == "sqlite"
+        engine = sa.create_engine(self.database_url, isolation_level="AUTOCOMMIT" if sqlite else "REPEATABLE READ")
+        try:
+            with engine.connect() as conn:
+                if sqlite:  # the driver opens no transaction for a SELECT, so the reads would be inconsistent
+                    conn.exec_driver_sql("BEGIN")
+                rows = {name: [dict(row) for row in conn.execute(sa.text(q)).mappings()] for name, q in queries.items()}
+                if sqlite:
+                    conn.exec_driver_sql("ROLLBACK")
+                return rows
+        finally:
+            engine.dispose()
+
     def execute_sql(self, statement: str, **values: Any) -> None:
         """Run a write statement, to simulate a crash or a manual edit."""
         engine = sa.create_engine(self.database_url)
@@ -299,8 +314,8 @@ class Cloud:
 
     def domains(self, host_name: str) -> dict[str, dict[str, Any]]:
         """Return the simulated hypervisor's domains by name, without those of ``add_foreign_guests``."""
-        held: dict[str, dict[str, Any]] = simulated(self.state, host_name)["domains"]
-        return {name: each for name, each in held.items() if name not in self.foreign.get(host_name, ())}
+        held = Store(host_name, self.state / "sim" / host_name).load().domains
+        return {name: vars(each) for name, each in held.items() if name not in self.foreign.get(host_name, ())}
 
     def resource_snapshot(self) -> dict[str, Any]:
         """Return a snapshot of the resource tables and hypervisors, to check that a request changed nothing."""

@@ -1,7 +1,5 @@
 """Guests of another system on simulated hosts, under the names that our first servers would get."""
 
-from dataclasses import asdict
-
 from jetbridge.virt.simulated.state import Domain, Store
 
 GUESTS = {"instance-00000001": "running", "instance-00000002": "shutoff"}
@@ -25,8 +23,8 @@ def add_guests(folder):
 
 def snapshot(folder):
     """Return the domain and files of each foreign name."""
-    domains = asdict(Store(folder.name, folder).load())["domains"]
+    domains = Store(folder.name, folder).load().domains
     return {
-        name: (domains.get(name), {path.name: path.read_bytes() for path in folder.glob(f"guests/{name}/*")})
+        name: (domains.get(name), {path.name: path.read_bytes() for path in (folder / "guests" / name).glob("*")})
         for name in FOLDERS
     }

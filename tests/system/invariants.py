@@ -9,8 +9,6 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-import sqlalchemy as sa
-
 from jetbridge.model.server import PowerState
 from jetbridge.virt.folders import IMAGE_CACHE
 from tests.system import foreign
@@ -30,8 +28,10 @@ _QUERIES = {
     " WHERE d.deleted = 0 AND n.deleted = 0",
     "servers": "SELECT * FROM instances WHERE deleted = 0",
     "builds": "SELECT * FROM builds WHERE state IN ('running', 'queued')",
+    "waiting": "SELECT instance_uuid FROM builds WHERE state = 'waiting' AND step = 'wait'",
     "claims": "SELECT * FROM claims",
-    "extra": "SELECT instance_uuid, pci_requests FROM instance_extra",
+    "extra": "SELECT instance_uuid, pci_requests FROM instance_extra JOIN instances i ON i.uuid = instance_uuid"
+    " WHERE i.deleted = 0",
     "actions": "SELECT * FROM instance_actions WHERE finish_time IS NULL",
     "handles": "SELECT h.address, r.instance_uuid FROM attach_handles h JOIN accelerator_requests r ON r.uuid = h.arq_uuid"
     " WHERE h.attach_type = 'PCI'",
@@ -46,6 +46,7 @@ class Tables:
     devices: list[Row]
     servers: list[Row]
     builds: list[Row]
+    waiting: list[Row]
     extra: list[Row]
     actions: list[Row]
     faults: list[Row]
@@ -54,19 +55,7 @@ class Tables:
 
 
 def tables_of(cloud: Cloud) -> Tables:
-    sqlite = cloud.database_url.get_backend_name() == "sqlite"
-    level = "AUTOCOMMIT" if sqlite else "REPEATABLE READ"
-    engine = sa.create_engine(cloud.database_url, isolation_level=level)
-    try:
-        with engine.connect() as conn:
-            if sqlite:  # the driver opens no transaction for a SELECT, so the reads would be inconsistent
-                conn.exec_driver_sql("BEGIN")
-            rows = {name: [dict(row) for row in conn.execute(sa.text(q)).mappings()] for name, q in _QUERIES.items()}
-            if sqlite:
-                conn.exec_driver_sql("ROLLBACK")
-            return Tables(**rows)  # type: ignore[arg-type]
-    finally:
-        engine.dispose()
+    return Tables(**cloud.snapshot(_QUERIES))
 
 
 def check_always(cloud: Cloud) -> Tables:
@@ -137,24 +126,29 @@ def _is_companion(device: Row, requests: str) -> bool:
     return bool(companion or nvswitch) and f'"{device["product_id"]}"' not in requests
 
 
-def check_at_rest(cloud: Cloud) -> None:
+def check_at_rest(cloud: Cloud, *, queue: bool = False) -> None:
     """Check that no request or claim is pending, and that the hypervisors and Placement match the database.
 
-    After a restart, operations resume in the background, so this first waits for them.
+    After a restart, operations resume in the background, so this first waits for them. With ``queue``, requests may
+    wait in the queue.
     """
     cloud.until(lambda: not tables_of(cloud).builds, "all operations have ended", lambda: tables_of(cloud).builds)
     tables = check_always(cloud)
     assert [row for row in tables.devices if row["status"] == "claimed"] == []
-    assert tables.actions == [], f"unfinished actions: {_describe_unfinished(tables)}"
+    waiting = {row["instance_uuid"] for row in tables.waiting if queue}
+    assert {row["instance_uuid"] for row in tables.actions} <= waiting, (
+        f"unfinished actions: {_describe_unfinished(tables)}"
+    )
     faults = {row["instance_uuid"] for row in tables.faults}
     for server in tables.servers:
-        assert server["task_state"] is None, server
-        assert server["vm_state"] != "building", server
+        assert server["task_state"] is None or server["uuid"] in waiting, server
+        assert server["vm_state"] != "building" or server["uuid"] in waiting, server
         if server["vm_state"] == "error":
             assert server["uuid"] in faults, f"in ERROR without a reason: {server}"
     current = {row["uuid"] for row in tables.claims if row["role"] == "current"}
     outgoing = {(row["instance_uuid"], row["host"]) for row in tables.claims if row["role"] == "outgoing"}
-    assert {uuid for uuid, _ in outgoing} == {row["uuid"] for row in tables.servers if row["vm_state"] == "resized"}
+    resized = {row["uuid"] for row in tables.servers if row["vm_state"] == "resized"}
+    assert {uuid for uuid, _ in outgoing} - waiting == resized
     assert [row for row in tables.claims if row["role"] in ("incoming", "released")] == []
     addresses: dict[str, list[str]] = {}
     for row in tables.devices:
