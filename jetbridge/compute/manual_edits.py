@@ -15,6 +15,7 @@ from jetbridge.db import actions
 from jetbridge.errors import Conflict, DomainNotFound
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
+from jetbridge.model.server import Server
 from jetbridge.virt.guest.manual import manual_edits
 
 logger = logging.getLogger(__name__)
@@ -76,12 +77,21 @@ def _changes(host: AgentHost, claim: Claim) -> list[_Change]:
                 for edit in manual_edits(connection.domain_xml(info.name), None, assigned)
                 if edit.text not in defined
             ]
-        changes += [
-            _Change(f"libvirt snapshot {name}", Scope.FOLDER)
-            for name, xml in connection.domain_snapshots(info.name).items()
-            if f"/{claim.server.folder}/" in xml  # libvirt also lists the snapshots of earlier folders
-        ]
+        changes += [_Change(text, Scope.FOLDER) for text in _snapshots(host, info.name, claim.server.folder)]
     return changes
+
+
+def _snapshots(host: AgentHost, domain: str, folder: str) -> list[str]:
+    found = host.connection.domain_snapshots(domain)  # libvirt also lists the snapshots of earlier folders
+    return [f"libvirt snapshot {name}" for name, xml in found.items() if f"/{folder}/" in xml]
+
+
+def tied_to_host(host: AgentHost, server: Server) -> list[str]:
+    """Name the manual changes that outlast a release, and that a move to another host would lose."""
+    if (info := host.connection.domain_by_uuid(server.uuid)) is None:
+        return []
+    edits = manual_edits(host.connection.domain_xml(info.name, defined=True), None, ())
+    return [*(edit.text for edit in edits if edit.kept), *_snapshots(host, info.name, server.folder)]
 
 
 def require_folder_replaceable(host: AgentHost, claim: Claim) -> None:

@@ -9,7 +9,7 @@ import logging
 from contextlib import suppress
 from functools import partial
 
-from jetbridge.compute import claims, firmware, ownership, released_guests, store
+from jetbridge.compute import claims, firmware, mobility, ownership, released_guests, store
 from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.holders import orphaned_domains
 from jetbridge.compute.host import AgentHost, log_fields
@@ -43,6 +43,7 @@ def reconcile(host: AgentHost, *, starting: bool = False) -> None:
             _remove_partial_copies(host, view)
         _sync_power_states(host, view)
         released_guests.vacate_stopped(host, view)
+        mobility.measure_released(host, view)
         _mark_folders_in_service(host, view)
         firmware.back_up_all(host, view)
     except HypervisorError as error:

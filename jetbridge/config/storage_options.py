@@ -8,7 +8,7 @@ from pathlib import Path
 from oslo_config import types
 
 from jetbridge.config.service_options import service_options
-from jetbridge.config.setting import UserPath, integer, settings_of, text
+from jetbridge.config.setting import UserPath, flag, integer, settings_of, text
 
 _GLANCE = service_options(
     "glance",
@@ -57,6 +57,18 @@ class StorageOptions:
         "system, but at most 5 GiB.",
         minimum=0,
         maximum=2**30,
+    )
+    move_on_start: bool = flag(
+        "[jetbridge]move_on_start",
+        True,
+        "Let a start move a released server to another host if its own has no room.",
+    )
+    max_concurrent_copies: int = integer(
+        "[jetbridge]max_concurrent_copies",
+        2,
+        "A start that moves a server waits while either host takes part in this many copies. Migrations count, but do "
+        "not wait.",
+        maximum=1000,
     )
     migration_inbound_addr: str = text(
         "[libvirt]migration_inbound_addr",

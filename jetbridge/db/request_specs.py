@@ -71,6 +71,7 @@ def to_json(spec: RequestSpec) -> dict[str, Any]:
         "requested_resources": groups_to_json(spec.groups),
         "port_device_profiles": dict(spec.port_profiles),
         **({"omitted": _omitted_to_json(spec.omitted)} if spec.omitted else {}),
+        **({"home": spec.home} if spec.home else {}),
     }
 
 
@@ -93,6 +94,7 @@ def from_json(value: Mapping[str, Any]) -> RequestSpec:
         groups=groups_from_json(value.get("requested_resources", ())),
         port_profiles=value.get("port_device_profiles", {}),
         omitted=_omitted_from_json(value["omitted"]) if "omitted" in value else None,
+        home=value.get("home"),
     )
 
 

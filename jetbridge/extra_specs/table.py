@@ -8,6 +8,7 @@ from functools import partial
 
 from jetbridge.extra_specs.key import BOOLEAN, TEXT, Conflict, Effect, Key, Syntax, Value, integer, matching, one_of
 from jetbridge.model.footprint import RELEASE_KEY
+from jetbridge.model.mobility import STAY_KEY
 from jetbridge.model.time_limit import DURATION_SYNTAX, LIMIT_KEY, MAX_KEY, parse_duration
 from jetbridge.model.waiting import PREEMPTIBLE_KEY, WAIT_KEY
 
@@ -137,6 +138,7 @@ KEYS: tuple[Key, ...] = (
     _scheduling("aggregate_instance_extra_specs:*", "", TEXT, "Required metadata of the host's aggregates."),
     _scheduling(LIMIT_KEY, "", _DURATION, "Shelve or release the server after this time, such as `8h`."),
     _scheduling(RELEASE_KEY, "", BOOLEAN, "A stopped server gives back its GPUs, CPUs and memory."),
+    _scheduling(STAY_KEY, "", BOOLEAN, "A start never moves the released server to another host."),
     _scheduling(MAX_KEY, "", _DURATION, "The total time up to which the owner can extend the limit."),
     _scheduling(WAIT_KEY, "", _DURATION, "How long a create, start or unshelve waits for devices instead of failing."),
     _scheduling(PREEMPTIBLE_KEY, "", BOOLEAN, "May use idle or reserved devices, and is stopped when they are needed."),

@@ -12,6 +12,14 @@ from jetbridge.model.server_group import ServerGroup
 
 
 @dataclass(frozen=True)
+class MoveBarriers:
+    """What keeps a start from copying the disks to other hosts. A copy to one in ``unencrypted`` could be read."""
+
+    home_is_down: bool = False
+    unencrypted: frozenset[str] = frozenset()
+
+
+@dataclass(frozen=True)
 class Constraints:
     """``members`` are the group's other servers. ``hosts`` maps them, and the servers named in hints, to their hosts.
 
@@ -25,6 +33,7 @@ class Constraints:
     device_classes: frozenset[DeviceClass] = frozenset()  # of all hosts
     withdrawn_shares: frozenset[str] = frozenset()  # requested, but no longer offered to the project by any host
     volume_hosts: Mapping[str, str | None] = field(default_factory=dict)  # host -> one of the server's local volumes
+    barriers: MoveBarriers | None = None  # set for a start that may move its server
 
     @cached_property
     def members_by_host(self) -> Mapping[str, int]:

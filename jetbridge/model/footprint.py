@@ -94,5 +94,10 @@ def reduced_like(spec: RequestSpec, footprint: Footprint, held: RequestSpec) -> 
     return reduced(full, footprint, kept)
 
 
+def keeps_drive(held: RequestSpec) -> bool:
+    """Return whether a released server has a passed drive. Only that makes it keep an alias or its device profile."""
+    return _PROFILE_KEY in held.flavor.extra_specs or any(not each.from_port for each in held.pci_requests)
+
+
 def releases_on_stop(flavor: Flavor) -> bool:
     return lenient_bool(flavor.extra_specs.get(RELEASE_KEY, ""))

@@ -33,7 +33,8 @@ class RequestSpec:
 
     ``force_host`` is the only host allowed (``--host``, ``--availability-zone nova:HOST``). ``hints`` are scheduler
     hints by name. ``groups`` are the Placement request groups besides CPUs, memory and disk, derived from the flavor.
-    ``port_profiles`` maps a port's id to its device profile, if it has one.
+    ``port_profiles`` maps a port's id to its device profile, if it has one. ``home`` is set in the request of a start:
+    it is the host that has the server's disks.
     """
 
     instance_uuid: str
@@ -51,6 +52,7 @@ class RequestSpec:
     port_profiles: Mapping[str, str] = field(default_factory=dict)
     constraints: Constraints = UNCONSTRAINED  # not stored: the scheduler reads them before each decision
     omitted: Omitted | None = None
+    home: str | None = None
 
     @property
     def required_shares(self) -> frozenset[str]:

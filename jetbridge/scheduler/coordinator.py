@@ -16,7 +16,7 @@ from functools import partial
 from itertools import count
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import aggregates, block_devices, consumers, providers, server_groups, servers, shares
+from jetbridge.db import aggregates, block_devices, consumers, mobility, providers, server_groups, servers, shares
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -89,6 +89,8 @@ def with_constraints(conn: Connection, spec: RequestSpec, settings: Settings) ->
         found = replace(found, project_has_aggregate=aggregates.has_tenant_filter_for(conn, spec.project_id))
     if names := requested_shares(spec.hints):
         found = replace(found, withdrawn_shares=frozenset(names - shares.of_project(conn, spec.project_id).keys()))
+    if spec.home is not None and spec.force_host is None:
+        found = replace(found, barriers=mobility.barriers(conn, spec.home, utcnow(), settings.service_down_time))
     return replace(spec, constraints=found)
 
 

@@ -9,16 +9,18 @@ import logging
 from collections.abc import Callable
 from dataclasses import replace
 
-from jetbridge.compute import claims, domain, firmware, manual_edits, ownership, store
+from jetbridge.compute import claims, domain, firmware, manual_edits, mobility, ownership, store
 from jetbridge.compute.devices.base import FollowUp, HostTransaction
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.operations import guest, power
 from jetbridge.db import claims as claim_rows
 from jetbridge.db import request_specs, servers, time_limits
 from jetbridge.errors import ClaimLost, JetbridgeError
+from jetbridge.model.claim import Claim
 from jetbridge.model.footprint import reduced
 from jetbridge.model.server import Footprint
 from jetbridge.model.verdict import Selection
+from jetbridge.model.workflow import Allocation
 from jetbridge.steps.runner import Job
 
 logger = logging.getLogger(__name__)
@@ -44,6 +46,7 @@ def release_resources(host: AgentHost, job: Job, report: Callable[[], None]) -> 
     kept_devices = {address: request for driver in drivers for address, request in driver.kept(context, claim).items()}
     job.commit(lambda conn: servers.update(conn, uuid, stale_definition=True))
     domain.vacate(host, context, uuid, kept_devices)
+    mobility.try_to_measure(host, claim)
     reduced_claim = replace(
         claim, spec=reduced(claim.spec, Footprint.DISKS_ONLY, set(kept_devices.values())), topology=None
     )
@@ -68,15 +71,19 @@ def release_resources(host: AgentHost, job: Job, report: Callable[[], None]) -> 
 
 
 def claim_again(host: AgentHost, job: Job) -> None:
+    grow_claim(host, job, job.source, job.details.allocations[str(job.details.target)])
+
+
+def grow_claim(host: AgentHost, job: Job, held: Claim, allocation: Allocation) -> None:
     """Grow the released server's claim to the resources that the scheduler selected."""
     details = job.details
-    selection = replace(Selection.from_message(details.selection), allocation=details.allocations[str(details.target)])
-    enlarged_claim = replace(job.source, spec=request_specs.from_json(details.spec))
+    selection = replace(Selection.from_message(details.selection), allocation=allocation)
+    enlarged_claim = replace(held, spec=replace(request_specs.from_json(details.spec), home=None))
     try:
         ownership.destroy_domain(host, job.context, job.server.uuid)  # an administrator may have started it by hand
-        claims.grow(host, job.context, job.source, enlarged_claim, selection, job.complete)
+        claims.grow(host, job.context, held, enlarged_claim, selection, job.complete)
     except ClaimLost:
         raise  # another server won the race, and the scheduler may find other devices
     except JetbridgeError:
-        job.commit(failed_hosts=[host.name])
+        job.commit(failed_hosts=[*details.failed_hosts, host.name])
         raise

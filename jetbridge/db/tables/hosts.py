@@ -29,6 +29,8 @@ compute_nodes = Table(
     Column("helper_problem", long_text()),  # the privileged helper has another version, or does not respond
     Column("host_ip", short_text(64)),
     Column("shares", long_text()),  # JSON: the dataset shares that it offers
+    Column("storage_id", short_text(64)),  # equal on hosts that share their guest folders
+    Column("copy_rate", BigInteger),  # bytes per second of the last start that copied disks to or from it
     Column("reported", Boolean, nullable=False, default=False),  # its resource providers are in Placement
     Column("deleted", Integer, nullable=False, default=0),
     *timestamps(),

@@ -1,6 +1,6 @@
 """Tables for servers, their claims and their groups."""
 
-from sqlalchemy import Boolean, Column, Index, Integer, Table, UniqueConstraint, and_
+from sqlalchemy import BigInteger, Boolean, Column, Index, Integer, Table, UniqueConstraint, and_
 
 from jetbridge.db.tables.base import metadata, timestamps
 from jetbridge.db.types import long_text, moment, short_text
@@ -122,6 +122,11 @@ claims = Table(
     Column("request_spec", long_text()),
     Column("folder", short_text(255)),
     Column("keep_disk", Boolean, nullable=False),
+    # As measured when the server was last released.
+    Column("disk_bytes", BigInteger),
+    Column("image_bytes", BigInteger),
+    Column("volume_bytes", BigInteger),
+    Column("manual_edits", short_text(255)),
     Column("created_at", moment()),
     UniqueConstraint("uuid"),
     Index("ix_claims_instance", "instance_uuid"),

@@ -10,7 +10,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.model.aggregate import TENANT_KEY
 from jetbridge.pci.parsing import nearest
-from jetbridge.scheduler.filters import affinity, aggregate, counts, hypervisor
+from jetbridge.scheduler.filters import affinity, aggregate, counts, home, hypervisor
 from jetbridge.scheduler.filters.base import FilterFactory, HostFilter
 from jetbridge.scheduler.filters.devices import DeviceFilter, PciPassthroughFilter
 from jetbridge.scheduler.filters.host import AvailabilityZoneFilter, ComputeFilter, ResourceFilter
@@ -123,6 +123,7 @@ def active_filters(settings: Settings, installed: Mapping[str, FilterFactory]) -
     that the demand is never ignored.
     """
     implied: list[HostFilter] = [
+        home.HomeHostFilter(),
         affinity.VolumeHostFilter(),
         aggregate.AggregateInstanceExtraSpecsFilter(unscoped=False),
         hypervisor.ComputeCapabilitiesFilter(unscoped=False),

@@ -1,0 +1,116 @@
+"""Stores and reads the facts for ``model/mobility.py``, so that no decision about a start has to call a host."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import asdict, fields
+from datetime import datetime
+
+import sqlalchemy as sa
+
+from jetbridge.db import compute_nodes, host_credentials, pci_devices, request_specs, services, tables
+from jetbridge.db.batches import LookupQuery
+from jetbridge.db.connection import Connection
+from jetbridge.model import mobility
+from jetbridge.model.capacity import disk_gb
+from jetbridge.model.claim import Role
+from jetbridge.model.constraints import MoveBarriers
+from jetbridge.model.footprint import keeps_drive
+from jetbridge.model.mobility import HostStorage, Measurement
+from jetbridge.model.server import Server
+from jetbridge.model.share import requested_shares, usable
+from jetbridge.model.space import GIB
+from jetbridge.pci.used import is_drive
+
+_c, _n, _i = tables.claims.c, tables.compute_nodes.c, tables.instances.c
+
+_MEASUREMENT = sa.select(*(_c[each.name] for each in fields(Measurement))).where(
+    _c.instance_uuid == sa.bindparam("server"), _c.role == Role.CURRENT.value, _c.disk_bytes.is_not(None)
+)
+_STORAGE = LookupQuery(sa.select(_n.host, _n.storage_id, _n.copy_rate).where(_n.deleted == 0), _n.host)
+_HOSTS_WITH_IMAGE = sa.select(_i.host).where(_i.image_ref == sa.bindparam("image"), tables.NOT_DELETED).distinct()
+
+
+def why_stay(conn: Connection, server: Server, *, enabled: bool) -> str | None:
+    """Return why a start cannot move a server that is on a host, or None. ``enabled`` is ``[jetbridge]move_on_start``."""
+    assert server.compute_node_id is not None
+    spec, measured = request_specs.get(conn, server.uuid), measurement(conn, server.uuid)
+    if server.is_released:
+        has_drive = keeps_drive(spec)
+    else:
+        has_drive = any(is_drive(each.extra_info.get("class")) for each in pci_devices.of_instance(conn, server.uuid))
+    names = requested_shares(spec.hints)
+    offered = usable(compute_nodes.get(conn, server.compute_node_id).shares, server.project_id) if names else {}
+    return mobility.why_stay(
+        server,
+        enabled=enabled,
+        has_drive=has_drive,
+        writable_shares=[name for name in names if name in offered and offered[name].writable],
+        manual_edits=measured.manual_edits if measured else None,
+    )
+
+
+def copy_seconds(conn: Connection, server: Server, hosts: Collection[str]) -> dict[str, float]:
+    """Estimate the time to copy a server to each of these hosts. It is 0 for its own host.
+
+    A server that has not been measured counts with its flavor's disks. A host has an image if a server there uses it.
+    """
+    size = measurement(conn, server.uuid) or Measurement(disk_gb(server.flavor) * GIB)
+    rows = _STORAGE.among(conn, sorted({*hosts, str(server.host)}))
+    storage = {row.host: HostStorage(row.storage_id, row.copy_rate) for row in rows}
+    with_image = set(conn.scalars(_HOSTS_WITH_IMAGE, {"image": server.image_ref})) if size.image_bytes else set()
+    source = storage.get(str(server.host), HostStorage())
+    return {
+        host: mobility.copy_seconds(size, source, storage.get(host, HostStorage()), has_image=host in with_image)
+        if host != server.host
+        else 0.0
+        for host in hosts
+    }
+
+
+def barriers(conn: Connection, home: str, now: datetime, down_time: int) -> MoveBarriers:
+    """Return what keeps a start from copying disks from the host ``home`` to others."""
+    agent = services.computes(conn, [home]).get(home)
+    if agent is None or not agent.is_alive(now, down_time):
+        return MoveBarriers(home_is_down=True)
+    joined = host_credentials.joined_hosts(conn)
+    if not joined or agent.owner is None:
+        return MoveBarriers()
+    # Two database agents use SSH. Any other copy is relayed between the processes that run the two hosts' agents.
+    peers = services.computes(conn, None if home in joined else joined)
+    remote = (host for host, each in peers.items() if each.owner and _machine(each.owner) != _machine(agent.owner))
+    return MoveBarriers(unencrypted=frozenset(remote))
+
+
+def _machine(owner: str) -> str:
+    return owner.partition(":")[0]
+
+
+def measurement(conn: Connection, server_uuid: str) -> Measurement | None:
+    """Return the last measurement of the server's current claim."""
+    row = conn.execute(_MEASUREMENT, {"server": server_uuid}).first()
+    return None if row is None else Measurement(*row)
+
+
+def settled_claims(conn: Connection, compute_node_id: int) -> frozenset[str]:
+    """Return the host's claims that have been measured and had no manual edits."""
+    query = sa.select(_c.uuid).where(
+        _c.compute_node_id == compute_node_id, _c.disk_bytes.is_not(None), _c.manual_edits.is_(None)
+    )
+    return frozenset(conn.scalars(query))
+
+
+def save_measurement(conn: Connection, claim_uuid: str, measured: Measurement) -> None:
+    conn.execute(tables.claims.update().where(_c.uuid == claim_uuid).values(asdict(measured)))
+
+
+def storage_of(conn: Connection, host: str) -> HostStorage:
+    return next((HostStorage(row.storage_id, row.copy_rate) for row in _STORAGE.among(conn, [host])), HostStorage())
+
+
+def save_storage_id(conn: Connection, compute_node_id: int, storage_id: str) -> None:
+    conn.execute(tables.compute_nodes.update().where(_n.id == compute_node_id).values(storage_id=storage_id))
+
+
+def save_copy_rate(conn: Connection, compute_node_id: int, bytes_per_second: int) -> None:
+    conn.execute(tables.compute_nodes.update().where(_n.id == compute_node_id).values(copy_rate=bytes_per_second))
