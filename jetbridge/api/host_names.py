@@ -37,7 +37,9 @@ def hidden_hosts(conn: Connection, context: RequestContext, texts: Iterable[str 
     return compute_nodes.names_among(conn, words)
 
 
-def visible_faults(conn: Connection, context: RequestContext, servers: Sequence[Server]) -> dict[str, faults.Fault]:
+def visible_faults(
+    conn: Connection, context: RequestContext, servers: Sequence[Server], down_time: int
+) -> dict[str, faults.Fault]:
     """Return the newest fault of each server, as the caller may see it. A full disk is a fault only while it lasts."""
     found = faults.latest(conn, [server.uuid for server in servers])
     for server in servers:
@@ -58,7 +60,7 @@ def visible_faults(conn: Connection, context: RequestContext, servers: Sequence[
         for uuid, fault in found.items()
     }
     if len(servers) == 1:  # a list would repeat the queries for each failed server
-        return {uuid: with_advice(conn, context, servers[0], fault) for uuid, fault in visible.items()}
+        return {uuid: with_advice(conn, context, servers[0], fault, down_time) for uuid, fault in visible.items()}
     return visible
 
 

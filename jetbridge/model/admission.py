@@ -10,6 +10,7 @@ from dataclasses import dataclass
 
 from jetbridge.errors import Conflict, Forbidden, Invalid, JetbridgeError, ServerInvalidState
 from jetbridge.model import needs as conditions
+from jetbridge.model import states
 from jetbridge.model.eviction import CAUSES, Eviction
 from jetbridge.model.needs import Condition, Host, Overdue, Overlap
 from jetbridge.model.operation import Operation
@@ -117,7 +118,7 @@ _BY_STATE: dict[VmState, _Remedies] = {
     VmState.SHELVED_OFFLOADED: [("unshelve", "Unshelve it to use it again.")],
 }
 _BY_CONDITION: dict[Condition, _Remedies] = {
-    conditions.is_not_running: [_STOP],
+    conditions.is_not_running: [_STOP, ("unpause", "Unpause and stop it first.")],
     conditions.lacks_gpus: [_RELEASE],
     conditions.is_released: [_RELEASE, _STOP],
     conditions.has_no_ephemeral_disk: [
@@ -148,8 +149,8 @@ def _objections(action: Action, facts: Facts, caller: Caller) -> Iterator[tuple[
         yield Invalid(f"{instance} boots from a volume, which {needs.root_disk}."), ()
     yield from _eviction_objections(needs.overdue, facts, caller)
     for condition in needs.conditions:
-        if text := condition(server):
-            yield Conflict(f"{instance} {text}"), _BY_CONDITION.get(condition, ())
+        if unmet := condition(server):
+            yield Conflict(f"{instance} {unmet}"), _BY_CONDITION.get(condition, ())
     yield from _host_objections(needs.host, facts)
     if needs.quiet_disk and facts.needs_quiesce and server.vm_state is not VmState.STOPPED:
         cause = "has os_require_quiesce, and Jetbridge cannot freeze a running guest's file systems"
@@ -170,7 +171,11 @@ def _state_objections(action: Action, facts: Facts) -> Iterator[tuple[JetbridgeE
             error.message, remedies = f"{error.message}. {_WAITING[Site.QUEUE]}.", [_CANCEL]
         elif server.vm_state is VmState.RESIZED and server.task_state is None:
             error.message += ". Its resize or migration must be confirmed or reverted first."
-        elif action.claims and server.footprint is Footprint.WITHOUT_GPUS and server.vm_state is VmState.ACTIVE:
+        elif (
+            action.transition is states.START
+            and server.footprint is Footprint.WITHOUT_GPUS
+            and server.vm_state is VmState.ACTIVE
+        ):
             error.message += ". It runs without its GPUs."
             remedies = [("stop", "To claim them, run `openstack server stop {uuid}` and start it again.")]
         error.args = (error.message,)

@@ -26,16 +26,7 @@ class Transition:
     def check(self, server: Server) -> None:
         """Raise ``ServerInvalidState`` unless the action may start."""
         if server.vm_state not in self.vm_states:
-            error_fields = {
-                "action": self.name,
-                "server": server.uuid,
-                "attr": "vm_state",
-                "state": str(server.vm_state),
-            }
-            message = ServerInvalidState.template.format(**error_fields)
-            if server.task_state is None and VmState.RESIZED not in self.vm_states and server.vm_state in _ADVICE:
-                message += f". {_ADVICE[server.vm_state]}"
-            raise ServerInvalidState(message, **error_fields)
+            raise ServerInvalidState(action=self.name, server=server.uuid, attr="vm_state", state=str(server.vm_state))
         if server.task_state not in self.task_states:
             raise ServerInvalidState(
                 action=self.name, server=server.uuid, attr="task_state", state=str(server.task_state)
@@ -43,12 +34,6 @@ class Transition:
 
 
 _ACTIVE_OR_STOPPED = (VmState.ACTIVE, VmState.STOPPED)
-_ADVICE = {
-    VmState.RESIZED: "Its resize or migration must be confirmed or reverted first.",
-    VmState.PAUSED: "Unpause it to use it again.",
-    VmState.SHELVED_OFFLOADED: "Unshelve it to use it again.",
-}
-
 _ANY_STATE = tuple(VmState)
 _ANY_TASK = (None, *TaskState)
 NOT_DELETING = tuple(task for task in _ANY_TASK if task is not TaskState.DELETING)
@@ -89,7 +74,7 @@ REVERT = Transition("revertResize", (VmState.RESIZED,), TaskState.RESIZE_REVERTI
 RECOVER = Transition(
     "recoverDisk", (*_ACTIVE_OR_STOPPED, VmState.PAUSED, VmState.ERROR, VmState.SHELVED_OFFLOADED), TaskState.REBUILDING
 )
-REPLACE_DEVICES = Transition("replaceDevices", (VmState.STOPPED, VmState.ERROR), None)
+REPLACE_DEVICES = Transition("replaceDevices", STOP_AND_RELEASE.vm_states, None)
 # A power task on a dead host never ends.
 _POWER_TASKS = tuple(each.task for each in (START, STOP, SOFT_REBOOT, HARD_REBOOT, PAUSE, UNPAUSE))
 EVACUATE = Transition(

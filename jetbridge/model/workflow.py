@@ -137,11 +137,16 @@ class Action:
     kind: str | None = None
     instead: Callable[[Server], Action | None] = lambda server: None
     cancels: bool = False  # it needs an operation that is in a cancellable step
+    without_gpus: bool = False
+
+    @property
+    def workflow(self) -> Workflow:
+        return WORKFLOWS[str(self.kind)]
 
     @property
     def claims(self) -> bool:
         """Whether it asks the scheduler for a new claim."""
-        return self.kind is not None and "schedule" in WORKFLOWS[self.kind].steps
+        return self.kind is not None and "schedule" in self.workflow.steps
 
 
 @dataclass
@@ -636,7 +641,7 @@ ACTIONS: Mapping[str, Action] = {
         _starts(CLAIM_AND_START, repeatable=True),
         _starts("start"),
     ),
-    "start-without-gpus": _starts(CLAIM_AND_START, conditions=(needs.lacks_gpus,)),
+    "start-without-gpus": replace(_starts(CLAIM_AND_START, conditions=(needs.lacks_gpus,)), without_gpus=True),
     "release": _starts(STOP_AND_RELEASE, conditions=(needs.has_run, needs.has_host, needs.is_not_running)),
     "stop": _where(
         lambda server: server.launched_at and (releases_on_stop(server.flavor) or server.is_released),
@@ -664,7 +669,7 @@ ACTIONS: Mapping[str, Action] = {
             unlocked=False,
             host=Host.TRIED,
             overdue=Overdue.ALLOWED,
-            conditions=(needs.has_host,),
+            conditions=(needs.has_host, needs.is_not_running),
             helps=needs.is_not_released,
         ),
         states.REPLACE_DEVICES,
@@ -685,6 +690,7 @@ ACTIONS: Mapping[str, Action] = {
     "edit": Action(_AT_ANY_TIME),  # its metadata, security groups or volume attachments
     "evict-by-release": _starts(STOP_AND_RELEASE),
     "evict-by-shelve": _starts("shelve", states.SHELVE_EXPIRED),
+    "requeue": _starts(CLAIM_AND_START, host=Host.ANY),  # after a preemption
 }
 """Everything that can be asked of an existing server, by the name that ``allowed-actions`` uses."""
 

@@ -99,7 +99,8 @@ class Quotas:
         held = headroom.servers.get(server.uuid, Counter())
         amounts = target(held, headroom.kinds)
         require(headroom.allowances, amounts - held)
-        quota_usage.reserve(conn, server, request_id, amounts)
+        if is_writer(conn):  # a dry run only checks
+            quota_usage.reserve(conn, server, request_id, amounts)
 
     def check(
         self,

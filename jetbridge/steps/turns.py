@@ -10,7 +10,6 @@ from typing import Any
 
 from jetbridge.db import claims, request_specs, servers
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict
 from jetbridge.model import states
 from jetbridge.model.context import RequestContext
 from jetbridge.model.footprint import reduced_like, restored
@@ -36,9 +35,6 @@ def begin_release(
     The guest is forced off after ``grace_seconds``, by default its usual shutdown timeout. A ``preempted`` server
     then returns to the queue.
     """
-    if server.host is None or server.launched_at is None:
-        (transition or states.STOP_AND_RELEASE).check(server)
-        raise Conflict(f"Instance {server.uuid} has never run or is on no host, so it cannot be released. Delete it.")
     if server.preempted_at is not None:
         servers.update(conn, server.uuid, preempted_at=None)
     details: dict[str, Any] = {

@@ -19,13 +19,12 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.errors import Conflict, JetbridgeError, ServerNotFound, UnknownDestination
+from jetbridge.errors import JetbridgeError, ServerNotFound, UnknownDestination
 from jetbridge.model import states
 from jetbridge.model.admission import obstacle
 from jetbridge.model.context import RequestContext
 from jetbridge.model.needs import Overlap
 from jetbridge.model.operation import UNFINISHED, Operation
-from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.states import Transition
 from jetbridge.model.workflow import (
@@ -70,7 +69,7 @@ def begin(
     transition.check(server)
     make_way(conn, server, workflow.needs.overlap, kind)
     if workflow.long:
-        details["source"] = _source_claim(conn, server, kind)
+        details["source"] = source.uuid if (source := claims.current(conn, server)) else None
     initial_details = Details(
         uuid=str(uuid4()),
         context={},
@@ -133,34 +132,6 @@ def make_way(conn: Connection, server: Server, overlap: Overlap, name: str) -> N
         if workflow_of(operation).needs.overlap is Overlap.POWER:
             details = replace(Details(**operation.details), error=f"A later {name} replaced this operation.")
             go_to(conn, server, operation, details, END)
-
-
-def require_idle(conn: Connection, server: Server, kind: str) -> None:
-    make_way(conn, server, Overlap.NONE, kind)
-
-
-def refuse_data_loss(kind: str, spec: RequestSpec) -> None:
-    """Raise ``Conflict`` if an operation of this kind would delete the server's ephemeral disk."""
-    uuid = spec.instance_uuid
-    if kind == "shelve" and spec.flavor.ephemeral_gb:
-        raise Conflict(
-            f"Instance {uuid} has an ephemeral disk, which shelving would delete. Resize it to free its devices."
-        )
-
-
-def _source_claim(conn: Connection, server: Server, kind: str) -> str | None:
-    """Return the UUID of the claim that a long workflow starts from. Raises ``Conflict`` if its disk cannot be used."""
-    if server.launched_at is None:
-        raise Conflict(f"Instance {server.uuid} has never run, so it has no disk. Delete it and create it again.")
-    if kind == "unshelve" and server.shelved_image is None and not server.flavor.volume_backed:
-        raise Conflict(
-            f"The recovery of instance {server.uuid} failed. An administrator can repeat it with `jetbridge disks`."
-        )
-    source = claims.current(conn, server)
-    if source is None:
-        return None
-    refuse_data_loss(kind, source.spec)
-    return source.uuid
 
 
 def _start_action(

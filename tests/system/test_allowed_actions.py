@@ -1,53 +1,184 @@
-"""The actions that the API reports as allowed on a server."""
+"""What ``allowed-actions`` offers and what refusals suggest is what the API accepts from that caller."""
 
-import bcrypt
+import pytest
 
-from jetbridge.config.settings import Settings
-from tests.system.cloud import fleet, host, running
-from tests.system.moves import Guest, force_down
+from tests.system.cloud import fleet, gpu, host, running
+from tests.system.moves import force_down
+from tests.system.queues import RELEASE, WAIT, Queue, gpus
+from tests.system.teams import with_users
 
-ALWAYS = {"reset-state", "delete", "force-delete"}
+pytestmark = pytest.mark.all_in_one
+
+DELETES = {"delete", "force-delete"}
+COPIES = {"snapshot", "export"}
+REQUESTS = {
+    "start": {"os-start": None},
+    "start-without-gpus": {"jetbridge:startWithoutGpus": None},
+    "release": {"jetbridge:release": None},
+    "stop": {"os-stop": None},
+    "reboot": {"reboot": {"type": "SOFT"}},
+    "hard-reboot": {"reboot": {"type": "HARD"}},
+    "pause": {"pause": None},
+    "unpause": {"unpause": None},
+    "snapshot": {"createImage": {"name": "copy"}},
+    "shelve": {"shelve": None},
+    "unshelve": {"unshelve": None},
+    "migrate": {"migrate": None},
+    "confirm": {"confirmResize": None},
+    "revert": {"revertResize": None},
+    "evacuate": {"evacuate": {}},
+}
 
 
-def allowed(cloud, server):
-    return set(cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{server}/allowed-actions").json()["actions"])
+@pytest.fixture(scope="module")
+def shared(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("allowed")
+    settings = with_users(folder)
+    users = settings.http_basic_auth_user_file
+    secret = users.read_text().split(":")[1]
+    users.write_text(f"{users.read_text()}\nrita:{secret}:vision:reader")
+    with running(folder, fleet(host("h1", [gpu(1)])), settings) as cloud:
+        queue = Queue(cloud)
+        for name, specs in {
+            "cpu": {},
+            "one": gpus(1),
+            "turns": gpus(1) | RELEASE,
+            "waits": gpus(1) | RELEASE | WAIT,
+        }.items():
+            cloud.flavor(name, specs, id=name)
+        cloud.flavor("scratch", gpus(1), id="scratch", **{"OS-FLV-EXT-DATA:ephemeral": 1})
+        yield queue
 
 
-def test_a_paused_server_offers_a_hard_reboot_and_on_a_dead_host_an_evacuation(launch):
-    cloud = launch(fleet(host("h1", [])))
-    guest = Guest.boot(cloud, {})
-    guest.do("pause")
-    paused = {"hard-reboot", "unpause", "snapshot", "export", "shelve", *ALWAYS}
-    assert allowed(cloud, guest.id) == paused
-    force_down(cloud, "h1")
-    assert allowed(cloud, guest.id) == {*paused, "evacuate"}
-    force_down(cloud, "h1", False)
+@pytest.fixture
+def queue(shared):
+    yield shared
+    force_down(shared.cloud, "h1", False)
+    shared.limit(cores=-1)
+    for server in shared.listed():
+        shared.remove(server)
+    shared.delete_all()
 
 
-def test_a_server_that_found_no_host_offers_no_guest_action(launch):
-    cloud = launch(fleet(host("h1", [])))
-    server = cloud.boot(cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"}))
-    cloud.wait(server, "ERROR")
-    assert allowed(cloud, server) == ALWAYS
+def dry_run(queue, server, user="ana"):
+    return queue.ok("GET", f"/jetbridge/v1/servers/{server}/allowed-actions", user=user)
 
 
-def test_the_role_and_a_lock_limit_the_actions(tmp_path):
-    hashed = bcrypt.hashpw(b"secret", bcrypt.gensalt(4)).decode()
-    (tmp_path / "users").write_text(
-        "".join(f"{role}:{hashed}:vision:{role}\n" for role in ("admin", "member", "reader"))
+def offered(queue, server, user="ana"):
+    return set(dry_run(queue, server, user)["actions"])
+
+
+def refusal(queue, server, name, user="ana"):
+    """Return the refusal of an action, after checking that the dry run gives the same reason."""
+    reason = dry_run(queue, server, user)["withheld"][name]
+    response = queue.send("POST", f"/servers/{server}/action", REQUESTS[name], user)
+    assert response.is_client_error, name
+    (error,) = response.json().values()
+    assert error["message"] == reason
+    return reason
+
+
+def stopped(queue, flavor, user="ana"):
+    server = queue.run(flavor, user)
+    queue.act(server, "os-stop")
+    queue.cloud.wait(server, "SHUTOFF")
+    return server
+
+
+def test_the_role_and_a_lock_limit_the_actions(queue):
+    server = queue.run("cpu")
+    assert offered(queue, server, "rita") == set()
+    assert offered(queue, server, "admin") - offered(queue, server) == {"reset-state"}
+    assert "No valid host" in refusal(queue, server, "migrate", "admin")
+    queue.act(server, "lock")
+    assert offered(queue, server) == COPIES
+    assert "an administrator must unlock it" in refusal(queue, server, "stop")
+    assert "stop" in offered(queue, server, "admin")
+
+
+def test_a_server_on_a_host_that_is_down_can_only_be_deleted(queue):
+    server = queue.run("cpu")
+    queue.act(server, "pause")
+    queue.cloud.wait(server, "PAUSED")
+    assert offered(queue, server) == {"hard-reboot", "unpause", "shelve", *COPIES, *DELETES}
+    assert "Unpause it" in refusal(queue, server, "stop")
+    force_down(queue.cloud, "h1")
+    assert offered(queue, server) == DELETES
+    assert "Unpause it" not in refusal(queue, server, "stop")
+    for name in "shelve", "snapshot":
+        assert "is down" in refusal(queue, server, name)
+    assert dry_run(queue, server, "admin")["lacking_resources"] == ["evacuate"]
+
+
+def test_a_server_that_found_no_host_can_only_be_deleted(queue):
+    queue.run("one")
+    server = queue.boot("one")["id"]
+    assert offered(queue, server, "admin") == DELETES
+    for name in REQUESTS.keys() - {"migrate", "evacuate"}:
+        refusal(queue, server, name)
+
+
+def test_a_server_with_an_ephemeral_disk_is_offered_a_release_in_place_of_shelving(queue):
+    server = stopped(queue, "scratch")
+    assert f"jetbridge release {server}" in refusal(queue, server, "shelve")
+    advice = queue.refusal("one")
+    assert (f"jetbridge release {server}" in advice, "server shelve" in advice) == (True, False)
+
+
+def test_a_stopped_server_in_error_is_offered_a_release(queue):
+    server = stopped(queue, "one")
+    queue.act(server, "os-resetState", {"state": "error"})
+    assert "release" in offered(queue, server)
+    assert f"jetbridge release {server}" in queue.refusal("one")
+    queue.act(server, "jetbridge:release")
+    queue.cloud.wait(server, "SHUTOFF")
+    assert "release" not in offered(queue, server)
+
+
+def test_a_start_beside_busy_gpus_is_withheld_and_its_advice_works(queue):
+    server, holder = stopped(queue, "turns"), queue.run("one")
+    assert dry_run(queue, server)["lacking_resources"] == ["start", "hard-reboot"]
+    reason = refusal(queue, server, "start")
+    assert f"jetbridge start --without-gpus {server}" in reason
+    assert f"`openstack server stop {holder}` and then `jetbridge release {holder}`" in reason
+    queue.act(holder, "lock")
+    assert holder not in refusal(queue, server, "start")
+    assert "start-without-gpus" in offered(queue, server)
+
+
+def test_a_start_without_gpus_is_suggested_only_if_it_fits(queue):
+    server, hypervisor = stopped(queue, "turns"), queue.ok("GET", "/os-services?binary=nova-compute")["services"][0]
+    queue.ok("PUT", f"/os-services/{hypervisor['id']}", {"status": "disabled"})
+    try:
+        assert "without its GPUs" not in refusal(queue, server, "start")
+        refusal(queue, server, "start-without-gpus")
+    finally:
+        queue.ok("PUT", f"/os-services/{hypervisor['id']}", {"status": "enabled"})
+
+
+def test_a_start_above_the_quota_is_withheld(queue):
+    server = stopped(queue, "turns")
+    queue.limit(cores=0)
+    assert "Quota exceeded" in refusal(queue, server, "start")
+
+
+def test_a_waiting_start_can_be_repeated_and_other_actions_name_the_queue(queue):
+    server = stopped(queue, "waits")
+    holder = queue.run("one", "bo")
+    assert "start" in offered(queue, server)
+    queue.act(server, "os-start")
+    place = queue.wait_queued(server)
+    queue.ok("POST", f"/servers/{server}/action", REQUESTS["start"], "ana")
+    assert queue.wait_queued(server)["since"] == place["since"]
+    assert offered(queue, server) == {"cancel", *DELETES}
+    (planned,) = (
+        each for each in queue.ok("GET", "/jetbridge/v1/hosts/h1/drain-plan")["servers"] if each["id"] == server
     )
-    settings = Settings(auth_strategy="http_basic", http_basic_auth_user_file=tmp_path / "users")
-    with running(tmp_path, fleet(host("h1", [])), settings) as cloud:
-
-        def allowed_for(user):
-            cloud.client.auth = (user, "secret")
-            return allowed(cloud, server)
-
-        cloud.client.auth = ("admin", "secret")
-        server = cloud.boot(cloud.flavor("small", {}))
-        cloud.wait(server, "ACTIVE")
-        assert allowed_for("reader") == set()
-        assert allowed_for("admin") - allowed_for("member") == {"migrate", "reset-state"}
-        cloud.act(server, "lock")
-        assert allowed_for("member") == {"snapshot", "export"}
-        assert "stop" in allowed_for("admin")
+    refusals = [
+        queue.send("POST", f"/jetbridge/v1/servers/{server}/exports", {}, "ana").text,
+        queue.send("POST", f"/servers/{server}/os-interface", {"interfaceAttachment": {}}, "ana").text,
+        planned["reason"],
+    ]
+    assert [text for text in refusals if "jetbridge queue" not in text] == []
+    queue.remove(holder)
+    queue.cloud.wait(server, "ACTIVE")

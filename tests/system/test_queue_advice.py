@@ -75,7 +75,7 @@ def test_a_refused_action_says_how_to_leave_the_queue_and_how_to_get_the_gpus_ba
     queue.run("one", "bo")
     queue.act(server, "os-start")
     queue.wait_queued(server)
-    for action in "os-stop", "os-start", "jetbridge:startWithoutGpus", "shelve":
+    for action in "os-stop", "jetbridge:startWithoutGpus", "shelve":
         assert f"jetbridge queue --cancel {server}" in conflict(queue, server, action)
     command("queue", "--cancel", server)
     queue.cloud.wait(server, "SHUTOFF")

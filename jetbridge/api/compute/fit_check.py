@@ -14,20 +14,23 @@ from jetbridge.api.compute.servers import SOURCE
 from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.db import request_specs
 from jetbridge.errors import Conflict, JetbridgeError
+from jetbridge.model.needs import Quota
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.server import Footprint, Server
-from jetbridge.model.workflow import CLAIM_AND_START, CONFINED_BY_QUOTA, MAY_STAY, WAIT, WORKFLOWS
+from jetbridge.model.server import Server
+from jetbridge.model.workflow import CONFINED_BY_QUOTA, Action
 
 logger = logging.getLogger(__name__)
 
 
-def require_fit(call: Call, server: Server, kind: str, spec: RequestSpec) -> None:
+def require_fit(call: Call, server: Server, action: Action, spec: RequestSpec, *, may_wait: bool = True) -> None:
     """Raise ``Conflict`` if the scheduler would refuse the workflow now. If it cannot tell, the workflow decides."""
-    context, may_wait = call.context, WAIT in WORKFLOWS[kind].steps
+    context, workflow = call.context, action.workflow
+    may_wait = may_wait and workflow.may_wait
+    assert workflow.transition is not None
     payload = {
         "server_uuid": server.uuid,
         "spec": request_specs.to_json(spec),
-        "exclude_hosts": [server.host] if server.host and kind not in MAY_STAY else [],
+        "exclude_hosts": [server.host] if server.host and not workflow.may_stay else [],
         "may_wait": may_wait,
     }
     try:
@@ -41,14 +44,14 @@ def require_fit(call: Call, server: Server, kind: str, spec: RequestSpec) -> Non
         refusal = hide_admin_commands(
             context, redact_hosts(hidden_hosts(conn, context, [reply["refusal"]]), reply["refusal"])
         )
-        holders = advice(conn, context, spec, reply["rules"], may_wait=may_wait)
+        holders = advice(
+            conn, context, spec, reply["rules"], call.services.settings.service_down_time, may_wait=may_wait
+        )
     sentences = [
-        f"Cannot '{WORKFLOWS[kind].transition.name}' instance {server.uuid}.",
+        f"Cannot '{workflow.transition.name}' instance {server.uuid}.",
         f"{refusal.rstrip('.')}.",
         holders,
     ]
-    if kind == "resize" and spec.force_host is not None:
+    if action.needs.quota is Quota.SECOND_HOST_OR_STAY and spec.force_host is not None:
         sentences.insert(1, CONFINED_BY_QUOTA)
-    if kind == CLAIM_AND_START and spec.footprint is Footprint.FULL and spec.pins_memory:
-        sentences.append(f"To start it without its GPUs: `jetbridge start --without-gpus {server.uuid}`.")
     raise Conflict(" ".join(filter(None, sentences)))

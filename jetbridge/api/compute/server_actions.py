@@ -5,7 +5,6 @@ The server's row is locked while its state is checked, so only one of two concur
 
 from __future__ import annotations
 
-import logging
 from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Annotated, Any, Literal
@@ -16,15 +15,13 @@ from pydantic import BeforeValidator, Field, StringConstraints
 
 from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api import fields
-from jetbridge.api.agents import call_agent, send_operations
+from jetbridge.api.agents import call_agent
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute import remote_consoles, server_moves, server_rebuild, server_turns, servers
 from jetbridge.api.compute.action_arguments import no_argument, parse_argument
-from jetbridge.api.compute.overdue import refuse_overdue
 from jetbridge.api.compute.security_groups import change_group
 from jetbridge.api.compute.server_requests import SecurityGroup
-from jetbridge.api.compute.servers import find
-from jetbridge.api.compute.servers import refuse_locked as refuse_locked
+from jetbridge.api.compute.servers import admit, find
 from jetbridge.api.fields import MAX_INT, Description
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
@@ -38,16 +35,13 @@ from jetbridge.errors import (
     HypervisorError,
     Invalid,
     JetbridgeError,
-    ServerInvalidState,
     ServiceUnavailable,
 )
-from jetbridge.model import states
-from jetbridge.model.operation import Operation
+from jetbridge.model import states, workflow
 from jetbridge.model.server import Server, VmState
 from jetbridge.pci.port import ACCELERATOR_VNICS
 from jetbridge.steps import workflows
 
-logger = logging.getLogger(__name__)
 router = APIRouter(tags=["servers"])
 
 OVERRIDE_LOCK = "os_compute_api:os-lock-server:unlock:unlock_override"
@@ -81,33 +75,15 @@ class ResetState(fields.Body):
     state: Literal["active", "error"]
 
 
-def _power(call: Call, server_id: str, kind: str) -> Response:
-    def write(conn: Connection) -> Operation:
-        server = find(call, server_id, conn)
-        refuse_locked(call, server)
-        if server.host is None and server.vm_state is VmState.ERROR:
-            raise Conflict(f"Instance {server.uuid} was never placed on a host: it can only be deleted.")
-        operation = server_turns.begin_power(call, conn, server, kind)
-        if kind not in ("stop", "unpause"):
-            refuse_overdue(call, conn, server)
-        return operation
-
-    server_turns.refuse_busy(call, server_id, kind)
-    operation = call.services.database.write(write)
-    logger.info("[%s] server %s: %s accepted", call.context.request_id, operation.instance_uuid, kind)
-    send_operations(call, [operation])
-    return Response(status_code=202)
-
-
 def _without_argument(action: str, call: Call, server_id: str, argument: Any) -> Response:
     no_argument(action, argument)
-    return _power(call, server_id, action.removeprefix("os-"))
+    return server_turns.power(call, server_id, action.removeprefix("os-"))
 
 
 def _force_delete(call: Call, server_id: str, argument: Any) -> Response:
     """Delete the server normally: deletes are never deferred, and work in every state."""
     no_argument("forceDelete", argument)
-    servers.delete(server_id, call)
+    servers.begin_delete(call, server_id, "force-delete")
     return Response(status_code=202)
 
 
@@ -115,10 +91,10 @@ def _reset_state(call: Call, server_id: str, argument: Any) -> Response:
     state = VmState(parse_argument(ResetState, "os-resetState", argument).state)
 
     def write(conn: Connection) -> None:
-        server = find(call, server_id, conn)
-        workflows.require_idle(conn, server, "reset")
-        if server.vm_state is VmState.SHELVED_OFFLOADED or (server.host is None and state is VmState.ACTIVE):
-            raise Conflict(f"Instance {server.uuid} is on no host, so it cannot become {state}. Unshelve or delete it.")
+        server, action, _ = admit(call, conn, server_id, "reset-state")
+        workflows.make_way(conn, server, action.needs.overlap, "reset")
+        if server.host is None and state is VmState.ACTIVE:
+            raise Conflict(f"Instance {server.uuid} is on no host, so it cannot become {state}. Delete it.")
         db.transition(conn, server.uuid, states.to_state(state))
         message = f"An administrator reset the server's state to {state}."
         actions.finish_all(conn, server.uuid, error=message)
@@ -131,7 +107,7 @@ def _reset_state(call: Call, server_id: str, argument: Any) -> Response:
 
 def _reboot(call: Call, server_id: str, argument: Any) -> Response:
     hard = parse_argument(Reboot, "reboot", argument).type == "HARD"
-    return _power(call, server_id, "hard-reboot" if hard else "reboot")
+    return server_turns.power(call, server_id, "hard-reboot" if hard else "reboot")
 
 
 def _console_output(call: Call, server_id: str, argument: Any) -> Response:
@@ -177,40 +153,44 @@ def _set_lock(call: Call, server_id: str, *, locked: bool, reason: str | None) -
 
 
 def _security_group(call: Call, server_id: str, argument: Any, *, member: bool) -> Response:
-    server = find(call, server_id)
-    refuse_locked(call, server)
+    with call.services.database.read() as conn:
+        server, *_ = admit(call, conn, server_id, "edit")
     change_group(call, server, parse_argument(SecurityGroup, "security group", argument).name, member=member)
     return Response(status_code=202)
+
+
+def _rule(name: str) -> str:
+    return str(workflow.ACTIONS[name].needs.rule)
 
 
 ACTIONS: Mapping[str, tuple[str, Callable[[Call, str, Any], Response]]] = {
     # action: policy rule, handler
     "addSecurityGroup": ("os_compute_api:os-security-groups:add", partial(_security_group, member=True)),
     "removeSecurityGroup": ("os_compute_api:os-security-groups:remove", partial(_security_group, member=False)),
-    "os-start": ("os_compute_api:servers:start", partial(_without_argument, "os-start")),
-    "os-stop": ("os_compute_api:servers:stop", partial(_without_argument, "os-stop")),
-    "jetbridge:release": ("jetbridge:servers:release", server_turns.release),
-    "jetbridge:startWithoutGpus": ("os_compute_api:servers:start", server_turns.start_without_gpus),
-    "reboot": ("os_compute_api:servers:reboot", _reboot),
+    "os-start": (_rule("start"), partial(_without_argument, "os-start")),
+    "os-stop": (_rule("stop"), partial(_without_argument, "os-stop")),
+    "jetbridge:release": (_rule("release"), server_turns.release),
+    "jetbridge:startWithoutGpus": (_rule("start-without-gpus"), server_turns.start_without_gpus),
+    "reboot": (_rule("reboot"), _reboot),
     "os-getConsoleOutput": ("os_compute_api:os-console-output", _console_output),
     "os-getSerialConsole": (remote_consoles.RULE, partial(remote_consoles.action, "serial")),
     "os-getVNCConsole": (remote_consoles.RULE, partial(remote_consoles.action, "vnc")),
     "lock": ("os_compute_api:os-lock-server:lock", _lock),
     "unlock": ("os_compute_api:os-lock-server:unlock", _unlock),
-    "pause": ("os_compute_api:os-pause-server:pause", partial(_without_argument, "pause")),
-    "unpause": ("os_compute_api:os-pause-server:unpause", partial(_without_argument, "unpause")),
-    "forceDelete": ("os_compute_api:os-deferred-delete:force", _force_delete),
-    "os-resetState": ("os_compute_api:os-admin-actions:reset_state", _reset_state),
-    "createImage": ("os_compute_api:servers:create_image", server_rebuild.create_image),
-    "rebuild": ("os_compute_api:servers:rebuild", server_rebuild.rebuild),
-    "shelve": ("os_compute_api:os-shelve:shelve", server_moves.shelve),
+    "pause": (_rule("pause"), partial(_without_argument, "pause")),
+    "unpause": (_rule("unpause"), partial(_without_argument, "unpause")),
+    "forceDelete": (_rule("force-delete"), _force_delete),
+    "os-resetState": (_rule("reset-state"), _reset_state),
+    "createImage": (_rule("snapshot"), server_rebuild.create_image),
+    "rebuild": (_rule("rebuild"), server_rebuild.rebuild),
+    "shelve": (_rule("shelve"), server_moves.shelve),
     "shelveOffload": ("os_compute_api:os-shelve:shelve_offload", server_moves.shelve_offload),
-    "unshelve": ("os_compute_api:os-shelve:unshelve", server_moves.unshelve),
-    "resize": ("os_compute_api:servers:resize", server_moves.resize),
-    "confirmResize": ("os_compute_api:servers:confirm_resize", server_moves.confirm),
-    "revertResize": ("os_compute_api:servers:revert_resize", server_moves.revert),
-    "migrate": ("os_compute_api:os-migrate-server:migrate", server_moves.migrate),
-    "evacuate": ("os_compute_api:os-evacuate", server_moves.evacuate),
+    "unshelve": (_rule("unshelve"), server_moves.unshelve),
+    "resize": (_rule("resize"), server_moves.resize),
+    "confirmResize": (_rule("confirm"), server_moves.confirm),
+    "revertResize": (_rule("revert"), server_moves.revert),
+    "migrate": (_rule("migrate"), server_moves.migrate),
+    "evacuate": (_rule("evacuate"), server_moves.evacuate),
 }
 
 
@@ -255,9 +235,4 @@ def act(
     if name not in ACTIONS:
         raise Invalid(f"There is no such action: {name!r}. Use one of {', '.join(ACTIONS)}.")
     rule, handler = ACTIONS[name]
-    try:
-        return handler(call.with_rule(rule), server_id, argument)
-    except ServerInvalidState as error:
-        if hint := server_turns.state_hint(call, server_id, name):
-            error.message = f"{error.message.rstrip('.')}. {hint}"
-        raise
+    return handler(call.with_rule(rule), server_id, argument)

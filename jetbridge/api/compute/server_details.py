@@ -10,10 +10,9 @@ from pydantic import Field
 from jetbridge import limits
 from jetbridge.api.call import Call, ComputeCall, at_version
 from jetbridge.api.compute.security_groups import group_view, groups_of
-from jetbridge.api.compute.server_actions import refuse_locked
 from jetbridge.api.compute.server_requests import MAX_TAGS, Tags
 from jetbridge.api.compute.server_views import addresses
-from jetbridge.api.compute.servers import find
+from jetbridge.api.compute.servers import admit, find
 from jetbridge.api.fields import Body, Metadata, MetadataKey, MetadataValue, Tag
 from jetbridge.api.policy import needs
 from jetbridge.db import server_labels as labels
@@ -44,8 +43,7 @@ class MetadataItem(Body):
 
 def _change_metadata(call: Call, server_id: str, values: dict[str, str], *, replace: bool) -> dict[str, str]:
     def write(conn: Connection) -> dict[str, str]:
-        server = find(call, server_id, conn)
-        refuse_locked(call, server)
+        server, *_ = admit(call, conn, server_id, "edit")
         if not replace and values.keys() - server.metadata.keys():
             limits.METADATA.check({*server.metadata, *values})
         call.services.quotas.check(
@@ -93,8 +91,7 @@ def set_metadata_item(server_id: str, key: str, body: MetadataItem, call: Comput
 )
 def delete_metadata_item(server_id: str, key: str, call: ComputeCall) -> Response:
     def write(conn: Connection) -> None:
-        server = find(call, server_id, conn)
-        refuse_locked(call, server)
+        server, *_ = admit(call, conn, server_id, "edit")
         if not labels.delete_metadata(conn, server.uuid, key):
             raise NotFound(f"Metadata item {key!r} was not found on server {server_id}.")
 

@@ -11,9 +11,7 @@ from pydantic import Field
 from jetbridge import limits
 from jetbridge.api.agents import call_agent, cancel_unsent, send_operations
 from jetbridge.api.call import Call, ComputeCall
-from jetbridge.api.compute.overdue import refuse_overdue
-from jetbridge.api.compute.server_actions import refuse_locked
-from jetbridge.api.compute.servers import find
+from jetbridge.api.compute.servers import admit, find
 from jetbridge.api.fields import Body, IpAddress, Line, Tag
 from jetbridge.api.host_names import redact_host_in_errors
 from jetbridge.api.microversions import check_request
@@ -170,9 +168,7 @@ def _begin(
     call: Call, server_id: str, kind: str, nic: dict[str, Any], device: PciRequest | None = None
 ) -> tuple[Server, Operation]:
     def write(conn: Connection) -> tuple[Server, Operation]:
-        server = find(call, server_id, conn)
-        refuse_locked(call, server)
-        refuse_overdue(call, conn, server)
+        server, *_ = admit(call, conn, server_id, kind)
         operation = workflows.begin(conn, call.context, server, kind, nic=nic)
         if device is not None:
             call.services.quotas.reserve_port(conn, server, device, call.context.request_id)

@@ -15,16 +15,18 @@ from jetbridge.api.compute.action_arguments import no_argument, parse_argument
 from jetbridge.api.compute.server_create import requested_flavor
 from jetbridge.api.compute.server_images import check_size
 from jetbridge.api.compute.server_requests import FlavorRef
-from jetbridge.api.compute.server_workflows import load_for_workflow, next_spec, require_up, start
-from jetbridge.api.compute.servers import SOURCE, find, refuse_locked
+from jetbridge.api.compute.server_workflows import load_for_workflow, next_spec, start
+from jetbridge.api.compute.servers import SOURCE, admit, find
 from jetbridge.api.compute.zones import require_zone
 from jetbridge.api.microversions import check_request
-from jetbridge.db import compute_nodes, servers
+from jetbridge.db import compute_nodes, servers, time_limits
+from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, HostNotFound, Invalid, NotFound
-from jetbridge.model import states
+from jetbridge.model.flavor import Flavor
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
+from jetbridge.model.time_limit import limit_seconds
 from jetbridge.steps import workflows
 
 STOPPED_AFTER_EVACUATION_SINCE = 95
@@ -75,10 +77,22 @@ def resize(call: Call, server_id: str, argument: Any) -> Response:
     if server.image_ref:
         with suppress(NotFound):
             check_size(new, call.services.image_catalog.get(call.context, server.image_ref))
+    _require_time_left(call, server, new)
     response = start(call, server, "resize", next_spec(call, server, spec, flavor=new))
     if mode := body.disk_config:
         call.services.database.write(lambda conn: servers.update(conn, server.uuid, auto_disk_config=mode == "AUTO"))
     return response
+
+
+def _require_time_left(call: Call, server: Server, flavor: Flavor) -> None:
+    """Raise ``Conflict`` if the server would be evicted right after the resize."""
+    with call.services.database.read() as conn:
+        timer = None if limit_seconds(server.flavor) is None else time_limits.of_server(conn, server)
+    if timer is not None and timer.has_ended(flavor, utcnow()):
+        raise Conflict(
+            f"Instance {server.uuid} has run longer than the time limit of flavor {flavor.name}."
+            " A new period begins when it starts after a release or an unshelve."
+        )
 
 
 def migrate(call: Call, server_id: str, argument: Any) -> Response:
@@ -86,41 +100,37 @@ def migrate(call: Call, server_id: str, argument: Any) -> Response:
     check_request("migrate", body.model_fields_set, call.version)
     if body.host is not None:
         call.require("os_compute_api:os-migrate-server:migrate:host")
-    server, spec = load_for_workflow(call, server_id, "migration")
-    return start(call, server, "migration", next_spec(call, server, spec, host=_destination(call, server, body.host)))
+    server, spec = load_for_workflow(call, server_id, "migrate")
+    return start(call, server, "migrate", next_spec(call, server, spec, host=_destination(call, server, body.host)))
 
 
 def evacuate(call: Call, server_id: str, argument: Any) -> Response:
     body = parse_argument(Evacuate, "evacuate", argument)
     check_request("evacuate", body.model_fields_set, call.version)
-    server, spec = load_for_workflow(call, server_id, "evacuation")
+    server, spec = load_for_workflow(call, server_id, "evacuate")
     spec = next_spec(call, server, spec, host=_destination(call, server, body.host))
     start_guest = server.vm_state is not VmState.STOPPED and not call.at_least(STOPPED_AFTER_EVACUATION_SINCE)
-    start(call, server, "evacuation", spec, start_guest=start_guest, needs_shared_storage=body.onSharedStorage)
+    start(call, server, "evacuate", spec, start_guest=start_guest, needs_shared_storage=body.onSharedStorage)
     return Response(status_code=200)
 
 
 def confirm(call: Call, server_id: str, argument: Any) -> Response:
     no_argument("confirmResize", argument)
-    _confirm_or_revert(call, server_id, states.CONFIRM)
+    _confirm_or_revert(call, server_id, "confirm")
     return Response(status_code=204)
 
 
 def revert(call: Call, server_id: str, argument: Any) -> Response:
     no_argument("revertResize", argument)
-    _confirm_or_revert(call, server_id, states.REVERT)
+    _confirm_or_revert(call, server_id, "revert")
     return Response(status_code=202)
 
 
-def _confirm_or_revert(call: Call, server_id: str, transition: states.Transition) -> None:
+def _confirm_or_revert(call: Call, server_id: str, name: str) -> None:
     def write(conn: Connection) -> Operation:
-        server = find(call, server_id, conn)
-        refuse_locked(call, server)
-        operation = workflows.proceed(conn, call.context, server, transition)
-        # The other copy is deleted, so the one that stays must be reachable.
-        require_up(
-            call, conn, server, operation.details["source_host" if transition is states.REVERT else "target_host"]
-        )
+        server, action, _ = admit(call, conn, server_id, name)
+        assert action.transition is not None
+        operation = workflows.proceed(conn, call.context, server, action.transition)
         return workflows.skip_blocked_steps(conn, operation, call.services.settings.service_down_time)
 
     workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)

@@ -21,14 +21,13 @@ from jetbridge.api.compute.server_workflows import load_for_workflow, start
 from jetbridge.api.compute.servers import SOURCE
 from jetbridge.api.microversions import check_request
 from jetbridge.db import compute_nodes, request_specs
-from jetbridge.errors import Conflict, Invalid, JetbridgeError
-from jetbridge.extra_specs.resolve import stored_settings
+from jetbridge.errors import Invalid, JetbridgeError
 from jetbridge.image.fields import BASE, READ_ONLY
 from jetbridge.image.snapshots import Snapshots, describe
 from jetbridge.model import states
 from jetbridge.model.image import Image
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.server import Server, VmState
+from jetbridge.model.server import Server
 from jetbridge.numa.request import guest_topology
 from jetbridge.pci.flavor import flavor_policy
 from jetbridge.placement.host_traits import with_host_traits
@@ -58,17 +57,10 @@ class Rebuild(AccessFields):
 def create_image(call: Call, server_id: str, argument: Any) -> Response:
     body = parse_argument(CreateImage, "createImage", argument)
     server, spec = load_for_workflow(call, server_id, "snapshot")
-    quiesce = stored_settings(server.flavor, spec.image_properties).flag("os_require_quiesce")
-    if quiesce and server.vm_state in (VmState.ACTIVE, VmState.PAUSED):
-        raise Conflict(
-            f"The image of server {server.uuid} has os_require_quiesce, and Jetbridge cannot freeze a running guest's file"
-            " systems. Stop the server, then take the snapshot."
-        )
     metadata = limits.IMAGE_PROPERTIES.check(body.metadata or {})
     if reserved := sorted(metadata.keys() & (BASE | READ_ONLY)):
         raise Invalid(f"Invalid metadata key {reserved[0]!r}: it is a field of the image. Use another key.")
-    with call.services.database.read() as conn:
-        require_space(image_allowance(conn, server.project_id), 1)
+    check_snapshot(call, server)
     image = describe(call.services.new_id(), body.name, server, spec.image_properties, metadata)
     snapshots = Snapshots(call.services.settings, call.services.images)
     snapshots.create(call.context, image)
@@ -80,6 +72,12 @@ def create_image(call: Call, server_id: str, argument: Any) -> Response:
     if call.at_least(IMAGE_ID_IN_BODY_SINCE):
         return JSONResponse({"image_id": image.id}, 202)
     return Response(status_code=202, headers={"Location": f"{call.url}/images/{image.id}"})
+
+
+def check_snapshot(call: Call, server: Server) -> None:
+    """Raise ``OverQuota`` if the project has no space for another image."""
+    with call.services.database.read() as conn:
+        require_space(image_allowance(conn, server.project_id), 1)
 
 
 def rebuild(call: Call, server_id: str, argument: Any) -> Response:

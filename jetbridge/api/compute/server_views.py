@@ -94,7 +94,7 @@ def related_data(call: Call, conn: Connection, servers: Sequence[Server]) -> Rel
     failed = [server for server in servers if status(server) in _WITH_FAULT or server.paused_on_full_disk]
     hosts = {server.host for server in servers if server.host}
     public = RelatedData(
-        faults=visible_faults(conn, call.context, failed),
+        faults=visible_faults(conn, call.context, failed, call.services.settings.service_down_time),
         zones=aggregates.zones(conn, hosts),
         security_groups=names_of(call, servers),
         groups=server_groups.of_servers(conn, [server.uuid for server in servers]) if call.at_least(71) else {},

@@ -14,9 +14,7 @@ from jetbridge.api import fields
 from jetbridge.api.agents import SOURCE, send_operations
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.block_devices import attachable, data_device, node_of, require_one_host
-from jetbridge.api.compute.overdue import refuse_overdue
-from jetbridge.api.compute.server_workflows import require_up
-from jetbridge.api.compute.servers import find, refuse_locked
+from jetbridge.api.compute.servers import admit, find
 from jetbridge.api.host_names import redact_host_in_errors
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
@@ -106,8 +104,7 @@ def attach(server_id: str, body: AttachVolume, call: ComputeCall) -> dict[str, A
     uuid = call.services.new_id()
 
     def write(conn: Connection) -> tuple[Server, BlockDevice, Operation]:
-        server = _find_changeable_server(call, conn, server_id)
-        refuse_overdue(call, conn, server)
+        server, *_ = admit(call, conn, server_id, "attach-volume")
         limits.SERVER_VOLUMES.check((*server.volumes, attachment))
         settings = stored_settings(server.flavor, request_specs.get(conn, server.uuid).image_properties)
         device = replace(
@@ -134,8 +131,7 @@ def update(server_id: str, volume_id: str, body: UpdateAttachment, call: Compute
     check_request("volume-attachment-update", attachment.model_fields_set, call.version)
 
     def write(conn: Connection) -> None:
-        server = find(call, server_id, conn)
-        refuse_locked(call, server)
+        server, *_ = admit(call, conn, server_id, "edit")
         device = _device(server, volume_id)
         if attachment.volumeId != volume_id:
             raise Invalid(
@@ -159,12 +155,11 @@ def detach(server_id: str, volume_id: str, call: ComputeCall) -> Response:
     """Detach a volume. The response waits until the guest has released it."""
 
     def write(conn: Connection) -> tuple[Server, Operation]:
-        server = _find_changeable_server(call, conn, server_id)
-        refuse_overdue(call, conn, server)
-        device = _device(server, volume_id)
+        device = _device(find(call, server_id, conn), volume_id)
         if device.boots:
-            raise Invalid(f"Cannot detach a root device volume: server {server.uuid} boots from volume {volume_id}.")
-        for each in operations.unfinished(conn, instance_uuid=server.uuid):
+            raise Invalid(f"Cannot detach a root device volume: server {server_id} boots from volume {volume_id}.")
+        server, _, facts = admit(call, conn, server_id, "detach-volume")
+        for each in facts.unfinished:
             if each.details.get("volume") == device.uuid:
                 raise Conflict(f"Volume {volume_id} has an unfinished {each.kind} (step {each.step}). Wait for it.")
         return server, workflows.begin(conn, call.context, server, "detach-volume", volume=device.uuid)
@@ -186,14 +181,6 @@ def on_volume_extended(call: Call, server: Server, volume_id: str | None) -> boo
 
     workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)
     return True
-
-
-def _find_changeable_server(call: Call, conn: Connection, server_id: str) -> Server:
-    server = find(call, server_id, conn)
-    refuse_locked(call, server)
-    if server.host is not None:
-        require_up(call, conn, server, server.host)
-    return server
 
 
 def _device(server: Server, volume_id: str) -> BlockDevice:

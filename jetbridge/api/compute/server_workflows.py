@@ -11,128 +11,85 @@ from fastapi import Response
 from jetbridge.api.call import Call
 from jetbridge.api.compute.fit_check import require_fit
 from jetbridge.api.compute.flavor_resources import requested_groups
-from jetbridge.api.compute.overdue import refuse_overdue, refuse_overdue_resize
 from jetbridge.api.compute.server_create import host_traits, required_host_networks, with_network_affinity
 from jetbridge.api.compute.server_profiles import port_groups, profile_groups
-from jetbridge.api.compute.servers import SOURCE, find, refuse_locked
-from jetbridge.db import request_specs, services
-from jetbridge.db.clock import utcnow
+from jetbridge.api.compute.servers import SOURCE, admit
+from jetbridge.db import request_specs
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, Invalid, OverQuota
+from jetbridge.errors import Conflict
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import reduced_like, restored
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
-from jetbridge.model.workflow import MIGRATION_KINDS, WORKFLOWS
+from jetbridge.model.workflow import ACTIONS, Action
 from jetbridge.network.nics import ResolvedNic
 from jetbridge.numa.request import guest_topology
 from jetbridge.pci.flavor import requests_from_flavor
 from jetbridge.placement.groups import groups_of, pci_groups
 from jetbridge.placement.host_traits import with_host_traits
-from jetbridge.steps import workflows
-
-# Workflows that a server booted from a volume refuses, each with the end of its error message.
-_NEED_ROOT_DISK = {
-    "snapshot": "an image cannot hold. Use `openstack volume snapshot create --force`",
-    "rebuild": "a rebuild would erase. Create a new server instead",
-}
+from jetbridge.steps import admission, workflows
 
 
-def load_for_workflow(call: Call, server_id: str, kind: str) -> tuple[Server, RequestSpec]:
-    """Return the server and its request spec, if its state allows the workflow."""
+def load_for_workflow(call: Call, server_id: str, name: str) -> tuple[Server, RequestSpec]:
+    """Return the server and its request spec, if the named action is admitted."""
     with call.services.database.read() as conn:
-        server = find(call, server_id, conn)
-        _check(call, conn, server, kind)
-        spec = request_specs.get(conn, server.uuid)
-    workflows.refuse_data_loss(kind, spec)
-    return server, spec
+        server, *_ = admit(call, conn, server_id, name)
+        return server, request_specs.get(conn, server.uuid)
 
 
-def start(call: Call, loaded: Server, kind: str, spec: RequestSpec | None = None, **details: Any) -> Response:
-    begin(call, loaded, kind, spec, **details)
+def start(call: Call, loaded: Server, name: str, spec: RequestSpec | None = None, **details: Any) -> Response:
+    begin(call, loaded, name, spec, **details)
     return Response(status_code=202)
 
 
 def begin(
     call: Call,
     loaded: Server,
-    kind: str,
+    name: str,
     spec: RequestSpec | None = None,
     check: Callable[[Connection], None] = lambda conn: None,
     **details: Any,
 ) -> Operation:
-    """Queue the workflow. Refuse if the server has changed since ``loaded``, from which ``spec`` was derived.
+    """Queue the named action's workflow. Refuse if the server has changed since ``loaded``, from which ``spec`` was derived.
 
     ``check`` runs in the same transaction, and may refuse too.
     """
 
     def write(conn: Connection) -> Operation:
-        server = find(call, loaded.uuid, conn)
-        _check(call, conn, server, kind)
-        if _spec_inputs(server) != _spec_inputs(loaded):
-            raise Conflict(f"Instance {server.uuid} was changed by another request. Retry.")
+        server, action, _ = admit(call, conn, loaded.uuid, name)
+        require_unchanged(server, loaded)
         check(conn)
-        admitted = request_specs.to_json(_admit(call, conn, server, kind, spec)) if spec else {}
-        return workflows.begin(conn, call.context, server, kind, spec=admitted, **details)
+        admitted = request_specs.to_json(_within_quota(call, conn, server, action, spec)) if spec else {}
+        return workflows.begin(conn, call.context, server, str(action.kind), spec=admitted, **details)
 
-    if spec is not None and kind in (*MIGRATION_KINDS, "unshelve"):
-        # Check the quota before the fit, because the quota may restrict the request to the server's host.
-        # The quota reservation counts only once the action has begun.
-        require_fit(
-            call, loaded, kind, call.services.database.write(lambda conn: _admit(call, conn, loaded, kind, spec))
-        )
+    if spec is not None and ACTIONS[name].claims:
+        check_claim(call, loaded, name, spec)
     operation = call.services.database.write(write)
     workflows.announce(call.services.bus, call.context, operation, SOURCE)
     return operation
 
 
+def check_claim(call: Call, server: Server, name: str, spec: RequestSpec) -> None:
+    """Raise if the quota or the scheduler would refuse a new claim now. The quota may confine it to the server's host."""
+    with call.services.database.read() as conn:
+        spec = _within_quota(call, conn, server, ACTIONS[name], spec)
+    require_fit(call, server, ACTIONS[name], spec)
+
+
+def require_unchanged(server: Server, loaded: Server) -> None:
+    if _spec_inputs(server) != _spec_inputs(loaded):
+        raise Conflict(f"Instance {server.uuid} was changed by another request. Retry.")
+
+
 def _spec_inputs(server: Server) -> tuple[object, ...]:
     """Return what a request spec depends on. A resize or rebuild gives the server another folder."""
-    return server.folder, server.footprint, server.networks, [each.volume_id for each in server.attached_volumes]
+    volumes = [each.volume_id for each in server.attached_volumes]
+    return server.folder, server.flavor, server.footprint, server.networks, volumes
 
 
-def _admit(call: Call, conn: Connection, server: Server, kind: str, spec: RequestSpec) -> RequestSpec:
-    """Reserve the quota for the new claim. Return its request, which the quota may confine to the server's host."""
-    quotas, request_id = call.services.quotas, call.context.request_id
-    if kind == "unshelve":
-        quotas.reserve(conn, server, spec, request_id)
-    elif kind == "migration" and not call.context.is_admin:  # a full quota must not stop a drain
-        quotas.reserve_move(conn, server, spec, request_id)
-    elif kind == "resize":
-        refuse_overdue_resize(conn, server, spec.flavor)
-        try:
-            quotas.reserve_move(conn, server, spec, request_id)
-        except OverQuota:  # on its own host, the server's two claims share their devices
-            quotas.reserve(conn, server, spec, request_id)
-            return replace(spec, force_host=server.host)
-    return spec
-
-
-def _check(call: Call, conn: Connection, server: Server, kind: str) -> None:
-    if kind not in ("snapshot", "export"):
-        refuse_locked(call, server)
-    WORKFLOWS[kind].transition.check(server)
-    if server.flavor.volume_backed and kind in _NEED_ROOT_DISK:
-        raise Invalid(f"Instance {server.uuid} boots from a volume, which {_NEED_ROOT_DISK[kind]}.")
-    if server.host is None:
-        return
-    refuse_overdue(call, conn, server, shelving=kind == "shelve")
-    if kind != "evacuation":
-        require_up(call, conn, server, server.host)
-    elif not any(agent.forced_down for agent in services.computes(conn, [server.host]).values()):
-        raise Invalid(
-            f"Compute service of {server.host} is still in use. Power the host off, so that the server cannot run"
-            " twice, and"
-            f" run: openstack compute service set --down {server.host} nova-compute. To leave a working host, use"
-            " migrate."
-        )
-
-
-def require_up(call: Call, conn: Connection, server: Server, host: str) -> None:
-    agent = services.computes(conn, [host]).get(host)
-    if agent is None or not agent.is_alive(utcnow(), call.services.settings.service_down_time):
-        raise Conflict(f"The host with the disk of instance {server.uuid} is down. Retry when it is back.")
+def _within_quota(call: Call, conn: Connection, server: Server, action: Action, spec: RequestSpec) -> RequestSpec:
+    return admission.reserve_quota(conn, call.services.quotas, call.context, server, action.needs.quota, spec)
 
 
 def next_spec(

@@ -20,13 +20,15 @@ from jetbridge.api.fields import Body, Description, Hostname, Name
 from jetbridge.api.microversions import check_request
 from jetbridge.api.paging import next_link, split_page
 from jetbridge.api.policy import needs
-from jetbridge.db import actions, operations
+from jetbridge.db import actions
 from jetbridge.db import servers as db
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, Invalid
+from jetbridge.errors import Invalid
+from jetbridge.model.admission import Facts, under_way
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server
-from jetbridge.steps import workflows
+from jetbridge.model.workflow import Action
+from jetbridge.steps import admission, workflows
 
 logger = logging.getLogger(__name__)
 router = APIRouter(tags=["servers"])
@@ -52,10 +54,13 @@ def find(call: Call, server_id: str, conn: Connection | None = None) -> Server:
     return server
 
 
-def refuse_locked(call: Call, server: Server) -> None:
-    """Raise ``Conflict`` if the server is locked. Locks do not apply to administrators."""
-    if server.locked and not call.allowed("context_is_admin"):
-        raise Conflict(f"Instance {server.uuid} is locked: unlock it first.")
+def admit(
+    call: Call, conn: Connection, server_id: str, name: str, *, other_host: str | None = None
+) -> tuple[Server, Action, Facts]:
+    """Return a server, what the named action means for it, and the facts that admit it. Raises the refusal."""
+    server, down_time = find(call, server_id, conn), call.services.settings.service_down_time
+    caller = admission.caller_of(call.context, server)
+    return server, *admission.require(conn, caller, server, name, down_time, other_host=other_host)
 
 
 @router.post(
@@ -155,18 +160,22 @@ def update(server_id: str, body: UpdateServer, call: ComputeCall) -> dict[str, A
 @router.delete("/servers/{server_id}", status_code=204, dependencies=[needs("os_compute_api:servers:delete")])
 def delete(server_id: str, call: ComputeCall) -> Response:
     """Delete a server. Repeating the request sends the unfinished delete again."""
+    begin_delete(call, server_id, "delete")
+    return Response(status_code=204)
+
+
+def begin_delete(call: Call, server_id: str, name: str) -> None:
     database, context = call.services.database, call.context
 
     def write(conn: Connection) -> list[Operation]:
-        server = find(call, server_id, conn)
-        refuse_locked(call, server)
-        earlier = operations.unfinished(conn, instance_uuid=server.uuid)
-        if unfinished := [each for each in earlier if each.kind == "delete"]:
+        server, action, facts = admit(call, conn, server_id, name)
+        earlier = facts.unfinished
+        if unfinished := under_way(action, facts):
             actions.start(
                 conn, server.uuid, "delete", context.request_id, user_id=context.user, project_id=context.project
             )
             actions.finish(conn, server.uuid, context.request_id)
-            return unfinished
+            return [unfinished]
         operation = workflows.begin(conn, context, server, "delete")
         return [
             *(workflows.skip_blocked_steps(conn, each, call.services.settings.service_down_time) for each in earlier),
@@ -178,4 +187,3 @@ def delete(server_id: str, call: ComputeCall) -> Response:
     for each in earlier:
         workflows.announce(call.services.bus, context, each, SOURCE)
     workflows.send(database, call.services.bus, context, operation, SOURCE, call.services.settings.service_down_time)
-    return Response(status_code=204)

@@ -1,4 +1,7 @@
-"""/jetbridge/v1/servers/ID/allowed-actions: the actions that the server's state and the policy allow the caller."""
+"""/jetbridge/v1/servers/ID/allowed-actions: a dry run of each action for the caller. Nothing is reserved.
+
+An action that takes a flavor or an image is offered if the server admits it; its argument may still be refused.
+"""
 
 from __future__ import annotations
 
@@ -9,78 +12,74 @@ from fastapi import APIRouter
 
 from jetbridge.api import policy
 from jetbridge.api.call import Call, ComputeCall
-from jetbridge.api.compute.server_actions import ACTIONS
+from jetbridge.api.compute.server_rebuild import check_snapshot
+from jetbridge.api.compute.server_turns import check_start
+from jetbridge.api.compute.server_workflows import check_claim, load_for_workflow, next_spec
 from jetbridge.api.compute.servers import find
 from jetbridge.api.jetbridge.access import PREFIX
-from jetbridge.db import services as service_rows
-from jetbridge.db.clock import utcnow
-from jetbridge.errors import ServerInvalidState
-from jetbridge.model import states
-from jetbridge.model.server import Footprint, Server, VmState
+from jetbridge.api.jetbridge.exports import check_export
+from jetbridge.errors import JetbridgeError
+from jetbridge.model.admission import reason_to_withhold, resolve
+from jetbridge.model.server import Server
+from jetbridge.steps import admission
 
-_RULES = {name: rule for name, (rule, _) in ACTIONS.items()}
+Check = Callable[[Call, Server, str], None]
 
-REQUIREMENTS: Mapping[str, tuple[str, states.Transition | None]] = {
-    # action: policy rule, and the transition that must be possible (None: any state)
-    "start": (_RULES["os-start"], states.START),
-    "start-without-gpus": (_RULES["jetbridge:startWithoutGpus"], states.START),
-    "release": (_RULES["jetbridge:release"], states.STOP_AND_RELEASE),
-    "stop": (_RULES["os-stop"], states.STOP),
-    "reboot": (_RULES["reboot"], states.SOFT_REBOOT),
-    "hard-reboot": (_RULES["reboot"], states.HARD_REBOOT),
-    "pause": (_RULES["pause"], states.PAUSE),
-    "unpause": (_RULES["unpause"], states.UNPAUSE),
-    "snapshot": (_RULES["createImage"], states.SNAPSHOT),
-    "export": ("jetbridge:servers:export", states.EXPORT),
-    "shelve": (_RULES["shelve"], states.SHELVE),
-    "unshelve": (_RULES["unshelve"], states.UNSHELVE),
-    "resize": (_RULES["resize"], states.RESIZE),
-    "migrate": (_RULES["migrate"], states.MIGRATE),
-    "confirm": (_RULES["confirmResize"], states.CONFIRM),
-    "revert": (_RULES["revertResize"], states.REVERT),
-    "rebuild": (_RULES["rebuild"], states.REBUILD),
-    "evacuate": (_RULES["evacuate"], states.EVACUATE),
-    "replace-devices": ("jetbridge:devices:replace", states.START),  # it prepares the next start
-    "reset-state": (_RULES["os-resetState"], None),
-    "delete": ("os_compute_api:servers:delete", None),
-    "force-delete": (_RULES["forceDelete"], None),
+
+def _check_start(call: Call, server: Server, name: str) -> None:
+    if resolve(name, server).claims:
+        check_start(call, server.uuid, name)
+
+
+def _check_move(call: Call, server: Server, name: str) -> None:
+    check_claim(call, server, name, next_spec(call, *load_for_workflow(call, server.uuid, name)))
+
+
+LISTED: Mapping[str, Check | None] = {
+    "start": _check_start,
+    "start-without-gpus": _check_start,
+    "cancel": None,
+    "release": None,
+    "stop": None,
+    "reboot": None,
+    "hard-reboot": _check_start,
+    "pause": None,
+    "unpause": None,
+    "snapshot": lambda call, server, name: check_snapshot(call, server),
+    "export": lambda call, server, name: check_export(call, server),
+    "shelve": None,
+    "unshelve": _check_move,
+    "resize": None,
+    "migrate": _check_move,
+    "confirm": None,
+    "revert": None,
+    "rebuild": None,
+    "evacuate": _check_move,
+    "replace-devices": None,
+    "reset-state": None,
+    "delete": None,
+    "force-delete": None,
 }
-IGNORE_LOCK = ("snapshot", "export", "replace-devices", "reset-state")
-CONDITIONS: Mapping[str, Callable[[Server], bool]] = {
-    "start-without-gpus": lambda server: server.footprint is not Footprint.FULL,
-    "release": lambda server: server.vm_state is VmState.STOPPED and not server.is_released,
-    "replace-devices": lambda server: not server.is_released,
-    "snapshot": lambda server: not server.flavor.volume_backed,
-    "rebuild": lambda server: not server.flavor.volume_backed,
-}
-"""What an action needs besides its transition."""
-
+"""The actions of ``model.workflow.ACTIONS`` that are listed, each with its handler's check of quotas and free resources."""
 
 router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
 
 @router.get("/servers/{server_id}/allowed-actions", dependencies=[policy.needs("os_compute_api:servers:show")])
 def allowed_actions(server_id: str, call: ComputeCall) -> Any:
+    """``withheld`` has the reason for each other action. ``lacking_resources`` names those that the server admits."""
     with call.services.database.read() as conn:
         server = find(call, server_id, conn)
-        agents = service_rows.computes(conn, [server.host or ""]).values()
-    allowed = [name for name in REQUIREMENTS if _is_allowed(call, server, name)]
-    host_is_up = any(agent.is_alive(utcnow(), call.services.settings.service_down_time) for agent in agents)
-    return {"actions": [name for name in allowed if name != "evacuate" or not host_is_up]}
-
-
-def _is_allowed(call: Call, server: Server, name: str) -> bool:
-    rule, transition = REQUIREMENTS[name]
-    if not policy.allowed(call.context, rule, server.project_id, server.user_id):
-        return False
-    if server.locked and name not in IGNORE_LOCK and not call.context.is_admin:
-        return False
-    if name in CONDITIONS and not CONDITIONS[name](server):
-        return False
-    if transition is None:
-        return True
-    try:
-        transition.check(server)
-    except ServerInvalidState:
-        return False
-    return server.host is not None or server.vm_state is not VmState.ERROR  # a failed build can only be deleted
+        facts = admission.load(conn, server, call.services.settings.service_down_time)
+    caller, withheld, lacking = admission.caller_of(call.context, server), {}, []
+    for name, check in LISTED.items():
+        if reason := reason_to_withhold(name, facts, caller):
+            withheld[name] = reason
+        elif check is not None:
+            try:
+                check(call, server, name)
+            except JetbridgeError as error:
+                withheld[name] = error.message
+                lacking.append(name)
+    actions = [name for name in LISTED if name not in withheld]
+    return {"actions": actions, "withheld": withheld, "lacking_resources": lacking}

@@ -105,7 +105,7 @@ def _plan(call: Call, host: str, confirmed: Mapping[str, str] | None = None) -> 
     for server in on_host.values():
         try:
             _require_no_pending_move(server, host)
-            specs[server.uuid] = next_spec(call, *load_for_workflow(call, server.uuid, "migration"))
+            specs[server.uuid] = next_spec(call, *load_for_workflow(call, server.uuid, "migrate"))
         except (Conflict, Forbidden, Invalid, NotFound) as error:
             blocked.append(_move(server, reason=error.message))
     request = {"host": host, "specs": [request_specs.to_json(spec) for spec in specs.values()]}

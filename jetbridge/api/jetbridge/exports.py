@@ -25,10 +25,9 @@ from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
 from jetbridge.archive import CHUNK
 from jetbridge.db import operations, quotas, servers
-from jetbridge.db.connection import Connection
+from jetbridge.db.connection import Connection, is_writer
 from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import Conflict, NotFound, ProjectShareUsed
-from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server, VmState
 
@@ -46,14 +45,7 @@ router = APIRouter(prefix=f"{PREFIX}/servers/{{key}}/exports", include_in_schema
 
 @router.post("", status_code=202)
 def create(key: str, body: NewExport, call: ComputeCall) -> Any:
-    server, spec = load_for_workflow(call, find_server(call.services, call.context, key).uuid, "export")
-    quiesce = stored_settings(server.flavor, spec.image_properties).flag("os_require_quiesce")
-    if quiesce and server.vm_state is not VmState.STOPPED:
-        raise Conflict(
-            f"The image of server {server.uuid} has os_require_quiesce, and Jetbridge cannot freeze a running"
-            " guest's"
-            " file systems. Stop the server, then export it."
-        )
+    server, _ = load_for_workflow(call, find_server(call.services, call.context, key).uuid, "export")
     _check_volumes(server, wanted=body.volumes)
     volumes = (call.services.volumes.get(call.context, str(each.volume_id)) for each in server.attached_volumes)
     attached = {each.id: {"name": each.name, "size_gb": each.size_gb} for each in volumes}
@@ -80,10 +72,18 @@ async def download(key: str, export_id: ExportId, call: ComputeCall) -> Streamin
     return _Download(relay, headers)
 
 
+def check_export(call: Call, server: Server) -> None:
+    """Raise if even the smallest export of an admitted server would be refused now."""
+    _check_volumes(server, wanted=server.flavor.volume_backed)
+    with call.services.database.read() as conn:
+        _require_share(call, server, conn)
+
+
 def _require_share(call: Call, server: Server, conn: Connection) -> None:
     """Leave other projects half of the workers. A stopped server's export holds one for as long as its client takes."""
     if server.vm_state is VmState.STOPPED and not call.context.is_admin:
-        quotas.lock(conn, server.project_id)
+        if is_writer(conn):
+            quotas.lock(conn, server.project_id)
         exporting = frozenset(each.instance_uuid for each in operations.unfinished(conn) if each.kind == "export")
         wanted = ServerFilter(project_id=server.project_id, uuids=exporting, vm_states=frozenset({VmState.STOPPED}))
         if (count := len(servers.find_uuids(conn, wanted))) >= call.services.settings.workers // 2:

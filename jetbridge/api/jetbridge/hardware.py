@@ -7,14 +7,15 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Body
 
-from jetbridge.api.call import ContextOf, ServicesOf
+from jetbridge.api.call import ComputeCall, ContextOf, ServicesOf
+from jetbridge.api.compute.servers import admit
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.hosts import pci_address
 from jetbridge.api.jetbridge.views import health_view, partition_view
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.db import compute_nodes, device_health, nvlink, pci_devices, used_devices, vgpus
-from jetbridge.errors import Conflict, Invalid
+from jetbridge.errors import Invalid
 from jetbridge.mdev.values import address_of
 from jetbridge.model.context import RequestContext
 from jetbridge.pci.device import Devices
@@ -42,10 +43,11 @@ def enable(
 
 
 @router.post("/servers/{key}/replace-devices", dependencies=[needs("jetbridge:devices:replace")])
-def replace_devices(services: ServicesOf, context: ContextOf, key: str) -> Any:
-    server = find_server(services, context, key)
-    if server.host is None:
-        raise Conflict(f"Server {server.uuid} is on no host, so it has no devices to replace.")
+def replace_devices(key: str, call: ComputeCall) -> Any:
+    services, context = call.services, call.context
+    uuid = find_server(services, context, key).uuid
+    with services.database.read() as conn:
+        server, *_ = admit(call, conn, uuid, "replace-devices")
     payload = {"server_uuid": server.uuid}
     return services.bus.call(context, "compute", "replace_devices", payload, source="api", server=server.host)
 

@@ -9,7 +9,7 @@ from fastapi import APIRouter, Response
 
 from jetbridge.api.call import ComputeCall
 from jetbridge.api.compute.server_views import timestamp
-from jetbridge.api.compute.servers import SOURCE, find, refuse_locked
+from jetbridge.api.compute.servers import SOURCE, admit
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.capacity import requested_devices
 from jetbridge.api.jetbridge.names import Names, NamesOf
@@ -17,7 +17,8 @@ from jetbridge.api.policy import needs
 from jetbridge.db import queue
 from jetbridge.db.connection import Connection
 from jetbridge.db.queue import QueuedRequest
-from jetbridge.errors import Conflict, WaitEnded
+from jetbridge.errors import WaitEnded
+from jetbridge.model.admission import cancellable
 from jetbridge.model.operation import Operation
 from jetbridge.rpc.replies import QueuePlace
 from jetbridge.steps import waiting, workflows
@@ -40,14 +41,10 @@ def cancel(key: str, call: ComputeCall) -> Response:
     uuid = find_server(call.services, call.context, key).uuid
 
     def write(conn: Connection) -> Operation:
-        server = find(call, uuid, conn)
-        refuse_locked(call, server)
-        entry, error = queue.of_server(conn, uuid), WaitEnded(reason="it was cancelled.")
-        operation = waiting.give_up(conn, uuid, entry.operation_id, error) if entry else None
-        if operation is None:
-            raise Conflict(
-                f"Server {server.display_name} does not wait for devices. `jetbridge queue` lists those that do."
-            )
+        *_, facts = admit(call, conn, uuid, "cancel")
+        waits = cancellable(facts)
+        operation = waits and waiting.give_up(conn, uuid, waits.id, WaitEnded(reason="it was cancelled."))
+        assert operation is not None
         return operation
 
     workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)

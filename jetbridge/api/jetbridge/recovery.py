@@ -12,8 +12,8 @@ from pathlib import Path
 
 from jetbridge.api.call import Call
 from jetbridge.api.compute.server_create import requested_flavor
-from jetbridge.api.compute.server_workflows import next_spec, require_up
-from jetbridge.api.compute.servers import SOURCE, refuse_locked
+from jetbridge.api.compute.server_workflows import next_spec
+from jetbridge.api.compute.servers import SOURCE
 from jetbridge.api.jetbridge import recovered_volumes, unused_disks
 from jetbridge.api.jetbridge.access import find_server
 from jetbridge.db import compute_nodes, flavors, lost_disks, operations, request_specs, restores, servers
@@ -33,7 +33,7 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, NetworkRequest, PowerState, Server, VmState
 from jetbridge.model.share import SHARE_HINT, requested_shares
 from jetbridge.network.nics import ResolvedNic, nic_of
-from jetbridge.steps import workflows
+from jetbridge.steps import admission, workflows
 
 
 @dataclass(frozen=True)
@@ -143,10 +143,9 @@ def _start(
             servers.update(conn, server.uuid, launched_at=utcnow())
         recovered_volumes.attach(call, conn, disk, servers.get(conn, server.uuid), spec, volumes)
         stored = servers.get(conn, server.uuid)
-        refuse_locked(call, stored)
+        caller, down_time = admission.delegate_of(call.context), call.services.settings.service_down_time
         require_idle(conn, disk)
-        if disk.host is not None:
-            require_up(call, conn, stored, disk.host)
+        action, _ = admission.require(conn, caller, stored, "recovery", down_time, other_host=disk.host)
         operation = workflows.begin(
             conn,
             call.context,
@@ -161,7 +160,7 @@ def _start(
             keep_image=disk.kind is DiskKind.IMAGE,
             disk_left_behind=stored.host is not None,  # until its host reports that there is no such disk
         )
-        call.services.quotas.reserve(conn, stored, spec, call.context.request_id)
+        admission.reserve_quota(conn, call.services.quotas, call.context, stored, action.needs.quota, spec)
         return operation
 
     workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)

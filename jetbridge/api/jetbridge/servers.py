@@ -35,7 +35,7 @@ def views(services: ApiServices, context: RequestContext, found: list[Server]) -
     with services.database.read() as conn:
         devices = kinds.of_servers(conn, ids)
         failed = [server for server in found if server.vm_state == "error" or server.paused_on_full_disk]
-        reasons = visible_faults(conn, context, failed)
+        reasons = visible_faults(conn, context, failed, services.settings.service_down_time)
     return [
         server_view(
             server,
@@ -79,7 +79,7 @@ def explanations(services: ServicesOf, key: str, context: ContextOf) -> Any:
     server = find_server(services, context, key, deleted_too=True)
     with services.database.read() as conn:
         stored = verdicts.of_server(conn, server.uuid)
-        fault = visible_faults(conn, context, [server]).get(server.uuid)
+        fault = visible_faults(conn, context, [server], services.settings.service_down_time).get(server.uuid)
         warnings = [
             *ineffective_spec_warnings(server.flavor.extra_specs),
             *unattached_devices(conn, services.aliases, server.flavor),
@@ -87,7 +87,9 @@ def explanations(services: ServicesOf, key: str, context: ContextOf) -> Any:
         entry = queue.of_server(conn, server.uuid)
         waits = []
         if entry and entry.since and entry.parked:
-            holders = advice_while_waiting(conn, context, queue.request(conn, server.uuid)[0])
+            holders = advice_while_waiting(
+                conn, context, queue.request(conn, server.uuid)[0], services.settings.service_down_time
+            )
             waits = ["it waits for devices: see `jetbridge queue`", *filter(None, [holders])]
     return {
         "server": server.uuid,

@@ -19,7 +19,7 @@ from jetbridge.model.drain import Move
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import Details
-from jetbridge.steps import workflows
+from jetbridge.steps import admission, workflows
 from jetbridge.steps.runner import Job
 
 ACTIVE_MOVE_STATES = ("moving", "confirming")
@@ -33,7 +33,7 @@ def move_servers(job: Job) -> None:
         _, stored = job.check(conn)  # locks the drain, so a cancellation comes before or after the start of a move
         details, hosts_up = Details(**stored.details), services.live_hosts(conn, utcnow(), job.runner.service_down_time)
         moves = [Move(**each) for each in details.moves]
-        queued = _Drain(conn, context, stored.id, details, hosts_up).advance(moves)
+        queued = _Drain(conn, context, stored.id, details, hosts_up, job.runner.service_down_time).advance(moves)
         job.complete(
             conn, again=any(move.state in ACTIVE_MOVE_STATES for move in moves), moves=[vars(move) for move in moves]
         )
@@ -52,6 +52,7 @@ class _Drain:
     operation_id: int
     details: Details
     hosts_up: frozenset[str]
+    down_time: int
 
     def advance(self, moves: list[Move]) -> Operation | None:
         for move in moves:
@@ -81,6 +82,7 @@ class _Drain:
             raise Conflict(
                 "Its flavor, image or NICs have changed since the plan, or it was released. Repeat the drain."
             )
+        admission.require(self.conn, admission.delegate_of(self.context), server, "migrate", self.down_time)
         queued = workflows.begin(self.conn, self.context, server, "migration", spec=move.spec, parent=self.operation_id)
         move.state, move.migration, move.spec = "moving", queued.id, None
         return queued

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from pathlib import Path
 from typing import Any
 
@@ -75,6 +76,8 @@ def test_an_action_in_the_wrong_state_is_409(
     cloud: Cloud, running: str, body: Any, vm_state: VmState, task_state: TaskState | None, expected: str
 ) -> None:
     cloud.update_server(running, vm_state=vm_state, task_state=task_state)
+    if vm_state is VmState.SHELVED_OFFLOADED:
+        cloud.update_server(running, launched_at=datetime(2026, 1, 1), shelved_image="its-disk")
     response = post_action(cloud, running, body)
     assert response.status_code == 409
     assert "conflictingRequest" in response.json()
