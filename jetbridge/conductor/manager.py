@@ -8,7 +8,7 @@ from datetime import datetime
 from functools import cached_property, partial
 
 from jetbridge.accelerator.bindings import ServerBindings
-from jetbridge.conductor import attachments, deadlines, orphans
+from jetbridge.conductor import attachments, confirmations, orphans
 from jetbridge.conductor.operations.build import BuildSteps
 from jetbridge.conductor.operations.drain import move_servers
 from jetbridge.conductor.operations.move import MoveSteps
@@ -25,9 +25,10 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.events import HopKind
 from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
+from jetbridge.quota.checks import Quotas
 from jetbridge.rpc import payloads
 from jetbridge.rpc.bus import Bus
-from jetbridge.steps import preemption, reservation_ends, waiting, workflows
+from jetbridge.steps import evictions, waiting, workflows
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.observer import Observer
 from jetbridge.steps.runner import Job, Runner
@@ -50,6 +51,7 @@ class Conductor:
     observe: Observer
     later: Later = lambda name, seconds, work: None
     hops: HopTracer = field(default_factory=HopTracer)
+    quotas: Quotas = field(default_factory=Quotas)
 
     @cached_property
     def volumes(self) -> Volumes:
@@ -84,7 +86,7 @@ class Conductor:
             "release-volume": volumes.release,
             "free-volumes": volumes.reconcile,
             "settle-volumes": volumes.reconcile,
-            "requeue": preemption.requeue,
+            "requeue": partial(evictions.requeue, self.quotas),
             "move-servers": move_servers,
         }
         down_time = self.settings.service_down_time
@@ -97,7 +99,7 @@ class Conductor:
         """Resume operations whose message was lost or whose process died, enforce deadlines, and remove orphans."""
         database, down_time = self.database, self.settings.service_down_time
         self.skip_blocked_steps()
-        deadlines.confirm_overdue(database, self.settings.resize_confirm_window, down_time)
+        confirmations.confirm_overdue(database, self.settings.resize_confirm_window, down_time)
         for operation in self._runner.pending():
             self._runner.resume(operation, dead_owners)
         orphans.delete_arqs(database, self.bindings)
@@ -110,8 +112,7 @@ class Conductor:
 
     def enforce_deadlines(self) -> None:
         """Release or shelve the servers whose reservation or time limit has ended."""
-        reservation_ends.release_servers(self.database, self.bus, self.settings, "conductor")
-        deadlines.shelve_expired(self.database, self.bus, utcnow(), self.settings.service_down_time)
+        evictions.evict_overdue(self.database, self.bus, self.settings, "conductor")
 
     def delete_empty_snapshots(self) -> None:
         orphans.delete_empty_snapshots(self.database, self.snapshots)

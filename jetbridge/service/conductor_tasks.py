@@ -12,6 +12,7 @@ from jetbridge.conductor.operations.volumes import Later
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
+from jetbridge.identity.limits import UnifiedLimits
 from jetbridge.image.snapshots import Snapshots
 from jetbridge.image.store import ImageDirectory
 from jetbridge.journey.spans import HopTracer
@@ -19,6 +20,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.network.ports import Ports
 from jetbridge.placement.aggregates import MirrorRepair
 from jetbridge.placement.client import PlacementClient
+from jetbridge.quota.checks import Quotas
 from jetbridge.rpc import payloads
 from jetbridge.rpc.bus import Bus, Handler
 from jetbridge.steps.observer import Observer
@@ -58,6 +60,7 @@ class ConductorTasks:
         self._heartbeat = heartbeat
         self._dead_owners = dead_owners
         self._aggregates = MirrorRepair(database, placement.by("conductor"))
+        has_limits = settings.oslo_limit_endpoint_id and settings.auth_strategy == "keystone"
         self._conductor = Conductor(
             database,
             bus,
@@ -70,6 +73,7 @@ class ConductorTasks:
             observe,
             later,
             hops,
+            Quotas(UnifiedLimits(settings) if has_limits else None),
         )
 
     def handlers(self) -> Mapping[str, Handler]:

@@ -1,76 +1,175 @@
-"""Decides when a server must give up its devices: at a time limit, at the end of a reservation, or by preemption.
+"""Takes a server's devices from it: at a time limit, at the end of a reservation, or by preemption.
 
-Such an eviction can start only on an idle server. An overdue server must therefore not begin new tasks, or prolong its
-present one.
+An evicted server keeps its data, and is never deleted. An eviction can start only on an idle server, so admission
+refuses new tasks to one that is overdue.
 """
 
 from __future__ import annotations
 
-import enum
+import logging
 from datetime import datetime, timedelta
+from functools import partial
 from uuid import uuid4
 
-from jetbridge.db import actions, queue, reservations, time_limits
+from jetbridge.config.settings import Settings
+from jetbridge.db import actions, claims, queue, reservations, servers, time_limits
+from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
+from jetbridge.db.engine import Database
+from jetbridge.errors import Conflict, JetbridgeError, OverQuota
+from jetbridge.model import states
+from jetbridge.model.admission import SERVICE, refusal
 from jetbridge.model.context import RequestContext
+from jetbridge.model.eviction import CAUSES, Eviction
 from jetbridge.model.footprint import releases_on_stop
-from jetbridge.model.server import Footprint, Server
-from jetbridge.model.time_limit import limit_seconds
+from jetbridge.model.operation import Operation
+from jetbridge.model.server import Footprint, Server, VmState
+from jetbridge.model.time_limit import Timer
 from jetbridge.model.waiting import is_preemptible
+from jetbridge.model.workflow import ACTIONS
+from jetbridge.quota.checks import Quotas
+from jetbridge.rpc.bus import Bus
+from jetbridge.steps import admission, turns, workflows
+from jetbridge.steps.runner import Job
 
-PREEMPTION_NOTICE = timedelta(seconds=30)
-"""How long ``Server.preempted_at`` stays valid. The scheduler renews it for as long as it needs the devices."""
+logger = logging.getLogger(__name__)
 
-
-class Eviction(enum.StrEnum):
-    """Each value is the user ID in the server's action history, which shows the owner why the server was stopped."""
-
-    TIME_LIMIT = "time-limit"
-    RESERVATION = "reservation"
-    PREEMPTION = "preemption"
-
-    def context(self, server: Server) -> RequestContext:
-        return RequestContext(self.value, server.project_id, frozenset({"admin"}), f"req-{uuid4()}")
-
-    def failed_within(self, conn: Connection, server: Server, pause: timedelta, now: datetime) -> bool:
-        """Return whether the server's last action is a recent attempt at this eviction that failed."""
-        return any(
-            action.user_id == self and action.message and now - (action.finish_time or now) < pause
-            for action in actions.of_server(conn, server.uuid, limit=1)
-        )
+RETRY_RELEASE_AFTER = timedelta(minutes=1)
+RETRY_SHELVE_AFTER = timedelta(minutes=15)
+"""Each failed shelve restarts the guest."""
 
 
-CAUSES = {
-    Eviction.TIME_LIMIT: "has reached its time limit",
-    Eviction.RESERVATION: "has reached the end of its reservation",
-    Eviction.PREEMPTION: "is being preempted",
-}
+def evict(conn: Connection, server: Server, cause: Eviction, settings: Settings) -> Operation | None:
+    """Queue the release or shelve of a server that this transaction has read, or the confirmation that must precede it.
 
-
-def overdue(conn: Connection, server: Server, now: datetime) -> Eviction | None:
-    """Return the reason why the server must release its devices now, or None."""
-    if server.host is None or server.is_released:
+    Announce the operation after the commit. None: the server holds nothing, or cannot be evicted now; ask again later.
+    """
+    if server.deleted or server.host is None or server.is_released:
         return None
-    if server.preempted_at is not None and now - server.preempted_at < PREEMPTION_NOTICE:
-        return Eviction.PREEMPTION
-    ends = {Eviction.RESERVATION: _reservation_end(conn, server), Eviction.TIME_LIMIT: _deadline(conn, server)}
-    return next((eviction for eviction, end in ends.items() if end is not None and end <= now), None)
+    now, shelves = utcnow(), cause.shelves(server)
+    is_unconfirmed = server.vm_state is VmState.RESIZED  # its old claim holds devices too
+    if cause is Eviction.PREEMPTION and not (is_unconfirmed or is_preemptible(server.flavor)):
+        return None
+    action = ACTIONS["confirm" if is_unconfirmed else "evict-by-shelve" if shelves else "evict-by-release"]
+    facts = admission.load(conn, server, settings.service_down_time, for_copy=False)
+    if error := refusal(action, facts, SERVICE):
+        if facts.host_is_up and not facts.unfinished:  # waiting will not help
+            logger.warning("Server %s %s, but cannot be evicted: %s", server.uuid, CAUSES[cause], error)
+        if cause is Eviction.PREEMPTION and is_preemptible(server.flavor):
+            _give_notice(conn, server, now)
+        return None
+    if _failed_within(conn, server, cause, RETRY_SHELVE_AFTER if shelves else RETRY_RELEASE_AFTER, now):
+        return None
+    context = _context(server, cause)
+    logger.info(
+        "Server %s %s", server.uuid, CAUSES[cause], extra={"request_id": context.request_id, "server": server.uuid}
+    )
+    if is_unconfirmed:  # the next call looks at the new flavor
+        return workflows.proceed(conn, context, server, states.CONFIRM)
+    runs = server.vm_state in (VmState.ACTIVE, VmState.PAUSED)
+    if shelves:
+        return workflows.begin(conn, context, server, str(action.kind), transition=action.transition, start_guest=runs)
+    return turns.begin_release(
+        conn,
+        context,
+        server,
+        grace_seconds=None if cause is Eviction.TIME_LIMIT else settings.queue_grace_seconds,
+        preempted=runs and cause is Eviction.PREEMPTION,  # a server that its owner has stopped stays stopped
+    )
+
+
+def preempt(conn: Connection, server_uuid: str, settings: Settings) -> Operation | None:
+    return evict(conn, servers.get(conn, server_uuid, deleted_too=True), Eviction.PREEMPTION, settings)
+
+
+def evict_overdue(database: Database, bus: Bus, settings: Settings, source: str, now: datetime | None = None) -> None:
+    """Evict the servers whose reservation or time limit has ended by ``now``. A later call retries those that cannot be."""
+    now = now or utcnow()
+    with database.read() as conn:
+        due = [uuid for uuid, end in reservations.end_times(conn).items() if end <= now]
+        due += [server.uuid for server, timer in time_limits.running(conn) if _has_expired(conn, server, timer, now)]
+    for uuid in dict.fromkeys(due):
+        try:
+            operation = database.write(partial(_evict_if_overdue, uuid, settings, now))
+        except JetbridgeError as error:
+            logger.warning("Could not evict server %s; will retry: %s", uuid, error, extra={"server": uuid})
+            continue
+        if operation is not None:
+            workflows.announce(bus, RequestContext.from_message(operation.details["context"]), operation, source)
+
+
+def requeue(quotas: Quotas, job: Job) -> None:
+    """End a preempted server's release and begin its start in one transaction, so that a crash cannot lose its place."""
+    context, without_gpus = _context(job.server, Eviction.PREEMPTION), job.details.without_gpus
+
+    def write(conn: Connection) -> Operation | None:
+        job.complete(conn)
+        server = servers.get(conn, job.server.uuid)
+        try:
+            admission.require(conn, SERVICE, server, "requeue", job.runner.service_down_time)
+            return turns.begin_start(conn, context, server, quotas, without_gpus=without_gpus, preempted=True)
+        except (Conflict, OverQuota) as error:
+            message = f"Not returned to the queue. {error.message}"
+            actions.set_message(conn, server.uuid, job.context.request_id, message)
+            return None
+
+    if operation := job.database.write(write):
+        job.runner.send(context, operation)
 
 
 def promised_from(conn: Connection, server: Server, now: datetime) -> datetime | None:
     """Return the time from which the scheduler may have promised this server's devices to other requests, or None."""
     if is_preemptible(server.flavor):
         return now
-    deadline = _deadline(conn, server)
+    deadline = admission.deadline(conn, server)
     if deadline and not (releases_on_stop(server.flavor) or queue.has_promises(conn, now)):
         deadline = None
-    return min(filter(None, (deadline, _reservation_end(conn, server))), default=None)
+    return min(filter(None, (deadline, admission.reservation_end(conn, server))), default=None)
 
 
-def _deadline(conn: Connection, server: Server) -> datetime | None:
-    timer = None if limit_seconds(server.flavor) is None else time_limits.of_server(conn, server)
-    return timer.deadline(server.flavor) if timer else None
+def holds_resources(server: Server) -> bool:
+    """Return whether a server that started in a reservation still has its resources, or is getting them."""
+    if server.host is None:
+        return server.task_state is not None or server.vm_state is VmState.BUILDING
+    return server.footprint is Footprint.FULL
 
 
-def _reservation_end(conn: Connection, server: Server) -> datetime | None:
-    return reservations.end_times(conn, server.uuid).get(server.uuid) if server.footprint is Footprint.FULL else None
+def _evict_if_overdue(uuid: str, settings: Settings, now: datetime, conn: Connection) -> Operation | None:
+    """Check again under the server's lock, because a start, an extension or another conductor may have come first."""
+    server = servers.get(conn, uuid, deleted_too=True)
+    if server.task_state is not None and not server.deleted:
+        return None
+    if (end := reservations.end_times(conn, uuid).get(uuid)) is not None and end <= now:
+        if not server.deleted and holds_resources(server):
+            return evict(conn, server, Eviction.RESERVATION, settings)
+        reservations.set_membership(conn, uuid, None)
+    if _has_expired(conn, server, time_limits.of_server(conn, server), now):
+        return evict(conn, server, Eviction.TIME_LIMIT, settings)
+    return None
+
+
+def _has_expired(conn: Connection, server: Server, timer: Timer | None, now: datetime) -> bool:
+    if timer is None:
+        return False
+    flavors = [server.flavor]
+    if server.vm_state is VmState.RESIZED:  # the server still holds the old flavor's devices
+        flavors += [claim.spec.flavor for claim in claims.of_server(conn, server) if claim.live]
+    return any(timer.has_ended(flavor, now) for flavor in flavors)
+
+
+def _give_notice(conn: Connection, server: Server, now: datetime) -> None:
+    """Bar a busy server from new tasks, for as long as the scheduler keeps asking for its devices."""
+    if server.preempted_at is None or now - server.preempted_at > admission.PREEMPTION_NOTICE / 2:
+        servers.update(conn, server.uuid, preempted_at=now)
+
+
+def _context(server: Server, cause: Eviction) -> RequestContext:
+    return RequestContext(cause.value, server.project_id, frozenset({"admin"}), f"req-{uuid4()}")
+
+
+def _failed_within(conn: Connection, server: Server, cause: Eviction, pause: timedelta, now: datetime) -> bool:
+    """Return whether the server's last action is a recent attempt at this eviction that failed."""
+    return any(
+        action.user_id == cause and action.message and now - (action.finish_time or now) < pause
+        for action in actions.of_server(conn, server.uuid, limit=1)
+    )

@@ -7,8 +7,9 @@ from datetime import timedelta
 
 import pytest
 
-from jetbridge.conductor.deadlines import shelve_expired
+from jetbridge.config.settings import Settings
 from jetbridge.db.clock import utcnow
+from jetbridge.steps.evictions import evict_overdue
 from tests.system.clients import openstack_client
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.teams import Teams, with_users
@@ -84,7 +85,7 @@ def test_a_time_limit_releases_instead_of_shelving_and_a_start_begins_a_new_peri
     cloud = teams.cloud
     server = teams.boot(cloud.flavor("scratch", FLAVORS["turns-8h"], **{"OS-FLV-EXT-DATA:ephemeral": 1}))["id"]
     [first] = cloud.sql("SELECT started_at FROM time_limits WHERE instance_uuid = :id", id=server)
-    shelve_expired(cloud.service.database, cloud.service.bus, utcnow() + timedelta(hours=9), service_down_time=10**7)
+    evict_overdue(cloud.service.database, cloud.service.bus, Settings(), "conductor", utcnow() + timedelta(hours=9))
     assert (cloud.wait(server, "SHUTOFF")["jetbridge:footprint"], cloud.owned_addresses(server)) == ("disks_only", [])
     assert teams.ok("GET", "/jetbridge/v1/deadlines")["deadlines"] == []
     act_and_wait(teams, server, "os-start")

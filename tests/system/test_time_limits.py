@@ -6,8 +6,9 @@ from datetime import timedelta
 import pytest
 
 from jetbridge.cli.main import run
-from jetbridge.conductor.deadlines import shelve_expired
+from jetbridge.config.settings import Settings
 from jetbridge.db.clock import utcnow
+from jetbridge.steps.evictions import evict_overdue
 from tests.system.cloud import fleet, host, running
 from tests.system.teams import Teams, host_of, with_users
 from tests.system.test_quotas import T4_CLASS, T4S, refusal
@@ -46,7 +47,7 @@ def teams(shared_teams):
 def status_after_hours(teams, server, hours):
     """Run the conductor's check as if this much time had passed, and return the server's status."""
     service = teams.cloud.service
-    shelve_expired(service.database, service.bus, utcnow() + timedelta(hours=hours), service_down_time=10**7)
+    evict_overdue(service.database, service.bus, Settings(), "conductor", utcnow() + timedelta(hours=hours))
     return teams.cloud.wait(server, "ACTIVE", "SHUTOFF", "ERROR", "VERIFY_RESIZE", SHELVED)["status"]
 
 
@@ -83,7 +84,7 @@ def test_a_server_with_a_disk_above_the_image_size_limit_is_shelved_at_its_deadl
     cloud.wait_hosts_reported()
     server = cloud.boot(cloud.flavor("large", ONE_GPU | LIMITED, disk=1500))
     cloud.wait(server, "ACTIVE")
-    shelve_expired(cloud.service.database, cloud.service.bus, utcnow() + timedelta(hours=9), service_down_time=10**7)
+    evict_overdue(cloud.service.database, cloud.service.bus, Settings(), "conductor", utcnow() + timedelta(hours=9))
     cloud.wait(server, SHELVED)
     cloud.act(server, "unshelve")
     assert cloud.wait(server, "ACTIVE")["flavor"]["disk"] == 1500

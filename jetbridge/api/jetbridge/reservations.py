@@ -32,7 +32,7 @@ from jetbridge.model.time_limit import DURATION_SYNTAX, MAX_SECONDS, format_dura
 from jetbridge.model.times import read_time
 from jetbridge.model.waiting import PREEMPTIBLE_KEY, is_preemptible
 from jetbridge.quota import demand, reserved
-from jetbridge.steps import reservation_ends
+from jetbridge.steps import evictions
 
 RULE = "jetbridge:reservations:"
 CLOCK_SKEW = timedelta(minutes=5)
@@ -94,7 +94,7 @@ def delete(key: str, call: ComputeCall) -> Response:
         reservations.cancel(conn, _find(call, conn, key).id, utcnow())
 
     call.services.database.write(cancel)
-    reservation_ends.release_servers(call.services.database, call.services.bus, call.services.settings, "api")
+    evictions.evict_overdue(call.services.database, call.services.bus, call.services.settings, "api")
     with suppress(JetbridgeError):  # the scheduler's periodic pass serves the queue too
         call.services.bus.cast(call.context, "scheduler", "serve_queue", {}, source="api")
     return Response(status_code=204)
@@ -214,9 +214,7 @@ def _views(call: Call, conn: Connection, found: Sequence[Reservation]) -> list[d
     now, ids = utcnow(), {each.id for each in found}
     reservation_by_server = {server: uuid for server, uuid in reservations.members(conn).items() if uuid in ids}
     active_members = [
-        each
-        for each in servers.get_many(conn, reservation_by_server).values()
-        if reservation_ends.holds_resources(each)
+        each for each in servers.get_many(conn, reservation_by_server).values() if evictions.holds_resources(each)
     ]
     return [
         {

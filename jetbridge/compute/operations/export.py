@@ -16,6 +16,7 @@ from jetbridge.errors import Conflict
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.context import RequestContext
+from jetbridge.model.eviction import CAUSES
 from jetbridge.model.footprint import restored
 from jetbridge.model.image_use import BOOT_FILES
 from jetbridge.model.request_spec import RequestSpec
@@ -23,7 +24,7 @@ from jetbridge.model.server import Server
 from jetbridge.model.share import requested_shares
 from jetbridge.model.workflow import END
 from jetbridge.rpc import payloads, replies
-from jetbridge.steps.evictions import CAUSES, overdue
+from jetbridge.steps.admission import overdue
 from jetbridge.steps.runner import Job
 from jetbridge.virt.exports import ExportRequest, VolumeSource
 from jetbridge.virt.storage import GuestFiles
