@@ -13,6 +13,7 @@ from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import DomainNotFound, JetbridgeError
 from jetbridge.model.claim import Role
 from jetbridge.model.server import Server
+from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.virt.children import paths_of
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest import host_backed_paths, hostdevs_of, mdevs_of
@@ -77,7 +78,7 @@ def known_guests(host: AgentHost, uuids: Iterable[str]) -> frozenset[str]:
 def _was_scheduled_to_host(conn: Connection, host: AgentHost, server: Server) -> bool:
     if any(claim.host == host.name and claim.role is not Role.RETAINED for claim in claims.of_server(conn, server)):
         return True
-    builds = [each for each in operations.of_server(conn, server.uuid) if each.kind == "build"]
+    builds = [each for each in operations.of_server(conn, server.uuid) if WORKFLOWS[each.kind].creates]
     # A build that failed permanently does not record its last host.
     return any(
         each.state == "failed" or host.name in each.tried_hosts or (each.host == host.name and each.state != "done")

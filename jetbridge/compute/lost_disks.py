@@ -26,6 +26,7 @@ from jetbridge.limits import LOST_DISKS, SERVER_VOLUMES
 from jetbridge.model.claim import Claim
 from jetbridge.model.disk import DiskKind, UnusedDisk, fit_columns, is_uuid
 from jetbridge.model.image_use import images_of
+from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest.volumes import slots_of
 from jetbridge.virt.xml import parse_xml
@@ -63,7 +64,9 @@ def find(host: AgentHost) -> list[UnusedDisk]:
         return []
     with host.database.read() as conn:
         claimed = claims.folders(conn, set(owners.values()))
-        building = {each.instance_uuid for each in operations.in_progress_at(conn, host.name) if each.kind == "build"}
+        building = {
+            each.instance_uuid for each in operations.in_progress_at(conn, host.name) if WORKFLOWS[each.kind].creates
+        }
     lost = [(name, uuid) for name, uuid in owners.items() if (uuid, name) not in claimed and uuid not in building]
     if len(lost) > LOST_DISKS.maximum:
         reason = f"it has {len(lost)} guest folders that no server uses, and at most {LOST_DISKS.maximum} are listed"

@@ -61,10 +61,10 @@ class Conductor:
 
     @cached_property
     def _runner(self) -> Runner:
-        build = BuildSteps(self.settings, self.placement, self.bindings)
         move = MoveSteps(self.settings, self.placement, self.snapshots)
         hop_kind = HopKind.REST if uses_cinder(self.settings) else HopKind.LIBRARY
-        volumes = VolumeSteps(self.volumes, self.later, self.hops, hop_kind)
+        volumes = VolumeSteps(self.volumes, self.later, self.hops, hop_kind, uses_cinder(self.settings))
+        build = BuildSteps(self.settings, self.placement, self.bindings, volumes.create_before_wait)
         steps: Mapping[str, Callable[[Job], None]] = {
             "select-host": build.select_host,
             "bind-arqs": build.bind_arqs,

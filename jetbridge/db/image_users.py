@@ -13,6 +13,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.tables import claims, instances, request_specs
 from jetbridge.model.claim import Role
 from jetbridge.model.image_use import ImageUser, Use, images_of
+from jetbridge.model.workflow import WORKFLOWS, ImageRole
 
 _i, _c, _s = instances.c, claims.c, request_specs.c
 _EXISTING_SERVERS = sa.select(_i.uuid, _i.display_name, _i.project_id).where(_i.deleted == 0).order_by(_i.id)
@@ -30,7 +31,11 @@ def disk_owners(conn: Connection, image_id: str) -> list[ImageUser]:
     in_progress = [each for each in operations.unfinished(conn) if each.step != "finish"]
     off_host = sa.or_(_i.host.is_(None), _i.uuid.in_([each.instance_uuid for each in in_progress]))
     users = [
-        _user(row, Use.SNAPSHOT if each.kind == "snapshot" else Use.DISK, each.details.get("source"))
+        _user(
+            row,
+            Use.SNAPSHOT if WORKFLOWS[each.kind].image is ImageRole.SNAPSHOT else Use.DISK,
+            each.details.get("source"),
+        )
         for each in in_progress
         if each.details.get("image_id") == image_id
         for row in conn.execute(_EXISTING_SERVERS.where(_i.uuid == each.instance_uuid))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
@@ -18,7 +18,7 @@ from jetbridge.db.paging import EVERYTHING, Page, scan
 from jetbridge.db.tables import builds
 from jetbridge.errors import Invalid, NotFound
 from jetbridge.model.operation import IN_PROGRESS, UNFINISHED, Operation
-from jetbridge.model.workflow import MIGRATION_KINDS
+from jetbridge.model.workflow import Subject, Workflow, kinds_with
 
 _t = builds.c
 
@@ -31,6 +31,14 @@ _BUSY = sa.select(_t.instance_uuid).where(_t.state.in_(IN_PROGRESS))
 _RUNNING_OWNERS = sa.select(_t.owner).where(_t.state == "running").distinct()
 _INSERT = builds.insert()
 _UPDATE = builds.update().where(_t.id == sa.bindparam("operation"))
+
+
+def whose_workflow(has_property: Callable[[Workflow], bool]) -> sa.ColumnElement[bool]:
+    """Return the SQL condition that an operation's workflow has a property."""
+    return one_of(_t.kind, kinds_with(has_property))
+
+
+IS_BUILD = whose_workflow(lambda each: each.creates and each.subject is Subject.SERVER)
 
 
 def new(instance_uuid: str, kind: str) -> Operation:
@@ -110,7 +118,7 @@ def migrations(conn: Connection, project_id: str | None, page: Page) -> Iterator
     def with_details(page: Page, **wanted: object) -> Iterator[Operation]:
         wanted = {key: value for key, value in wanted.items() if value is not None}
         texts = (_t.details.contains(canonical({key: value})[1:-1], autoescape=True) for key, value in wanted.items())
-        query = sa.select(builds).where(_t.kind.in_(MIGRATION_KINDS), *texts)
+        query = sa.select(builds).where(whose_workflow(lambda each: each.is_migration), *texts)
         rows = scan(conn, query, page, keys={"id": _t.id}, default=(("id", "desc"),), unique=_t.id)
         return (each for each in map(_operation, rows) if wanted.items() <= each.details.items())
 
@@ -131,9 +139,8 @@ def heartbeat(conn: Connection, *owners: str, now: datetime | None = None) -> in
 def purge(conn: Connection, older_than: datetime) -> int:
     """Delete the operations that ended earlier, except the migration history. Return their number."""
     ended = sa.func.coalesce(_t.updated_at, _t.created_at)
-    return conn.execute(
-        builds.delete().where(_t.state.not_in(UNFINISHED), _t.kind.not_in(MIGRATION_KINDS), ended < older_than)
-    ).rowcount
+    is_history = whose_workflow(lambda each: each.is_migration)
+    return conn.execute(builds.delete().where(_t.state.not_in(UNFINISHED), ~is_history, ended < older_than)).rowcount
 
 
 def _load(conn: Connection, query: sa.Select[Any], values: Mapping[str, object] | None = None) -> tuple[Operation, ...]:

@@ -15,6 +15,7 @@ from sqlalchemy.engine import Connection
 from jetbridge.db import locks, request_specs
 from jetbridge.db.batches import one_of
 from jetbridge.db.codec import canonical, decoded
+from jetbridge.db.operations import IS_BUILD
 from jetbridge.db.tables import builds, claims, instances, queue_entries, reservations
 from jetbridge.model.claim import LIVE_ROLES
 from jetbridge.model.operation import UNFINISHED
@@ -65,7 +66,7 @@ _STORED_FIELDS = [name for name in Entry._fields if name != "parked"]
 _CLAIMED = sa.exists().where(
     _c.instance_uuid == _t.instance_uuid,
     one_of(_c.role, LIVE_ROLES),
-    (_b.kind == "build") | (_c.uuid == _t.claim_uuid),
+    IS_BUILD | (_c.uuid == _t.claim_uuid),
 )
 _UNFINISHED = sa.and_(_b.id == _t.operation_id, one_of(_b.state, UNFINISHED))
 _IS_ACTIVE = sa.and_(_UNFINISHED, one_of(_b.step, BEFORE_CLAIM), _t.compute_node_id.is_(None) | ~_CLAIMED)

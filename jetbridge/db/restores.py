@@ -10,6 +10,7 @@ import sqlalchemy as sa
 from jetbridge.db import block_devices, claims, compute_nodes, pci_devices, tables, used_devices, vgpus, volumes
 from jetbridge.db.codec import decoded
 from jetbridge.db.connection import Connection
+from jetbridge.db.operations import IS_BUILD
 from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.claim import Claim
 from jetbridge.model.image import ImageStatus
@@ -78,7 +79,7 @@ def with_cancelled_build(conn: Connection, server_uuids: Collection[str]) -> fro
     query = (
         sa.select(_b.instance_uuid, _b.details)
         .join_from(tables.builds, tables.instances, _i.uuid == _b.instance_uuid)
-        .where(_i.uuid.in_(list(server_uuids)), _i.launched_at.is_(None), _b.kind == "build", _b.state == "failed")
+        .where(_i.uuid.in_(list(server_uuids)), _i.launched_at.is_(None), IS_BUILD, _b.state == "failed")
     )
     rows = conn.execute(query) if server_uuids else ()
     return frozenset(row.instance_uuid for row in rows if (decoded(row.details) or {}).get("error_code") == CANCELLED)

@@ -118,6 +118,8 @@ class Workflow:
     abandons_disk: bool = False  # it does not need the source's guest folder
     frees_devices: bool = False  # its server holds no GPUs afterwards
     image: ImageRole | None = None
+    # What its owner reads in the list of actions after a failure. With "ours", the hypervisor's own words are left out.
+    shows_errors: Literal["all", "ours"] | None = None
     after_restore: str = "Repeat it, unless `jetbridge disks` shows an administrator a newer disk of this server."
 
     @property
@@ -442,7 +444,15 @@ def _power(
     steps = {RENEW: _renew_volumes_step(step)} if renews_volumes else {}
     steps[step] = _step(_SOURCE, on_error=END, if_down=END)
     event, required = f"compute_{transition.name}_instance", Needs(rule=rule, host=Host.TRIED, overlap=Overlap.POWER)
-    return Workflow(transition, steps, END, event, lambda *_: states.TASK_ENDED, needs=replace(required, **more))
+    return Workflow(
+        transition,
+        steps,
+        END,
+        event,
+        lambda *_: states.TASK_ENDED,
+        needs=replace(required, **more),
+        shows_errors="ours",
+    )
 
 
 def _device_change(
@@ -455,7 +465,15 @@ def _device_change(
 def _long(transition: states.Transition, steps: Mapping[str, WorkflowStep], required: Needs, **more: Any) -> Workflow:
     required = replace(required, conditions=(needs.has_run, *required.conditions))
     return Workflow(
-        transition, steps, RELEASE, result=_settled_result, long=True, owns_allocations=True, needs=required, **more
+        transition,
+        steps,
+        RELEASE,
+        result=_settled_result,
+        long=True,
+        owns_allocations=True,
+        needs=required,
+        shows_errors="all",
+        **more,
     )
 
 
@@ -537,6 +555,7 @@ WORKFLOWS: Mapping[str, Workflow] = {
             helps=needs.is_not_released,
         ),
         frees_devices=True,
+        shows_errors="all",
     ),
     CLAIM_AND_START: Workflow(
         states.START,
@@ -548,6 +567,7 @@ WORKFLOWS: Mapping[str, Workflow] = {
         needs=Needs(rule=f"{_SERVERS}:start", quota=Quota.INCREASE),
         cancellable=(WAIT,),
         may_stay=True,
+        shows_errors="all",
     ),
     "resize": _long(
         states.RESIZE,

@@ -17,18 +17,12 @@ from jetbridge.model.claim import Role
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server
 from jetbridge.model.volume import VolumeStatus
-from jetbridge.model.workflow import END, UPDATE_ALLOCATION, WORKFLOWS, Details, Site, is_deleting
+from jetbridge.model.workflow import END, UPDATE_ALLOCATION, WORKFLOWS, Details, ImageRole, Site, Workflow, is_deleting
 from jetbridge.steps import workflows
 
 logger = logging.getLogger(__name__)
 
 REASON = "The database was restored from a backup in which this request was unfinished, so it was cancelled."
-_ADVICE = {
-    "build": "If the server was built after the backup, an administrator can recover it with `jetbridge disks`."
-    " Otherwise delete it and create it again.",
-    "delete": "Delete the server again.",
-}
-_DEFAULT_ADVICE = "Repeat it, unless `jetbridge disks` shows an administrator a newer disk of this server."
 _ALLOCATION_STEPS = ("finish", UPDATE_ALLOCATION)
 """The conductor's steps that make Placement agree with the server's current claim."""
 
@@ -38,7 +32,7 @@ def record_restore(conn: Connection) -> int:
     used_devices.record_restore(conn)
     cancelled = 0
     # A server keeps the task of its delete until that ends, so the deletes come first.
-    for seen in sorted(operations.unfinished(conn), key=lambda each: each.kind != "delete"):
+    for seen in sorted(operations.unfinished(conn), key=lambda each: not WORKFLOWS[each.kind].deletes):
         server, operation = workflows.lock(conn, seen.instance_uuid, seen.id)
         if server and workflows.step_of(operation).site is Site.USER and not is_deleting(server):
             _keep_old_disk(conn, server)
@@ -60,9 +54,10 @@ def _keep_old_disk(conn: Connection, server: Server) -> None:
 
 
 def _cancel(conn: Connection, server: Server | None, operation: Operation) -> None:
+    workflow = WORKFLOWS[operation.kind]
     details = replace(
         Details(**operation.details),
-        error=f"{REASON} {_ADVICE.get(operation.kind, _DEFAULT_ADVICE)}" if server else REASON,
+        error=f"{REASON} {workflow.after_restore}" if server else REASON,
         error_code=restores.CANCELLED,
         has_token=False,
         preempted=False,  # or the release would be followed by a start
@@ -71,11 +66,11 @@ def _cancel(conn: Connection, server: Server | None, operation: Operation) -> No
     if server is None:
         details.moves = [_cancelled_move(move) for move in details.moves]
         _forget_volume_work(conn, operation.instance_uuid)
-    elif operation.kind == "build" and not server.deleted:
+    elif workflow.creates and not server.deleted:
         _forget_build(conn, server)
     elif not server.deleted:
-        _forget_server_work(conn, server, operation.kind, details)
-    last_step = next((name for name in _ALLOCATION_STEPS if name in WORKFLOWS[operation.kind].steps), END)
+        _forget_server_work(conn, server, workflow, details)
+    last_step = next((name for name in _ALLOCATION_STEPS if name in workflow.steps), END)
     workflows.go_to(conn, server, operation, details, last_step)
 
 
@@ -97,13 +92,13 @@ def _forget_build(conn: Connection, server: Server) -> None:
             restores.forget_block_device(conn, server.uuid, device)
 
 
-def _forget_server_work(conn: Connection, server: Server, kind: str, details: Details) -> None:
+def _forget_server_work(conn: Connection, server: Server, workflow: Workflow, details: Details) -> None:
     for claim in claims.of_server(conn, server):
         if claim.role is Role.CURRENT:
             restores.allocate_devices(conn, claim)
         elif claim.uuid in (details.source, details.target) and claim.role is not Role.RELEASED:
             restores.forget_claim(conn, claim)
-    if kind in ("shelve", "snapshot") and details.image_id:
+    if workflow.image in (ImageRole.SHELVED_DISK, ImageRole.SNAPSHOT) and details.image_id:
         restores.forget_unwritten_image(conn, details.image_id)
     # The conductor deletes the image of a server that is on a host. By now, it may be the only disk.
     if server.host is not None and server.shelved_image is not None:

@@ -14,12 +14,13 @@ from datetime import timedelta
 from typing import Any
 from uuid import uuid4
 
+from jetbridge import errors
 from jetbridge.db import actions, claims, consumers, faults, host_credentials, operations, servers, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.errors import JetbridgeError, ServerNotFound, UnknownDestination
+from jetbridge.errors import Conflict, HypervisorError, JetbridgeError, ServerNotFound, UnknownDestination
 from jetbridge.model import states
 from jetbridge.model.admission import obstacle
 from jetbridge.model.context import RequestContext
@@ -28,11 +29,9 @@ from jetbridge.model.operation import UNFINISHED, Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.states import Transition
 from jetbridge.model.workflow import (
-    CLAIM_AND_START,
     DECISIONS,
     END,
     FOLLOW,
-    STOP_AND_RELEASE,
     WORKFLOWS,
     Details,
     Site,
@@ -186,7 +185,7 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
     """Give the server its final state, and finish the user's action with the operation's error, if it has one."""
     if server is None or server.deleted:  # the delete has finished all actions
         return
-    details, is_long, uuid = Details(**operation.details), WORKFLOWS[operation.kind].long, server.uuid
+    details, uuid = Details(**operation.details), server.uuid
     request_id, error, note = details.context["request_id"], details.error, None
     changes: servers.Changes = {"launched_at": utcnow()} if result is states.BUILT else {"progress": 0}
     # An operation that was replaced or never ran must not hide the fault of a server in ERROR.
@@ -194,7 +193,7 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
     if result and servers.transition(conn, uuid, result, **changes) and error and is_fault:
         faults.add(conn, uuid, details.fault_code, error, host=operation.host)
     if error is not None:
-        note = f"Error: {error}" if is_long or operation.kind in (STOP_AND_RELEASE, CLAIM_AND_START) else None
+        note = _error_note(workflow_of(operation), details)
     elif details.disk_left_behind and details.action == states.RECOVER.name:
         note = "The server runs on the recovered disk. Its previous disk is kept: see `jetbridge disks`."
     elif details.disk_left_behind and server.flavor.volume_backed:
@@ -205,6 +204,18 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
     actions.finish(conn, uuid, request_id, error=error)
     if note is not None:
         actions.set_message(conn, uuid, request_id, note)
+
+
+def _error_note(workflow: Workflow, details: Details) -> str | None:
+    """Return what the server's owner reads of a failure. The hypervisor may name host paths and other projects' guests."""
+    if workflow.shows_errors is None:
+        return None
+    error_class = getattr(errors, details.error_code or Conflict.__name__, HypervisorError)
+    if workflow.shows_errors == "ours" and issubclass(error_class, HypervisorError):
+        return (
+            f"Error: The hypervisor could not {details.action} the guest. An administrator can read why in the event."
+        )
+    return f"Error: {details.error}"
 
 
 def workflow_of(operation: Operation) -> Workflow:

@@ -147,7 +147,7 @@ def test_a_resize_to_a_limit_that_has_already_ended_is_refused(teams):
     server = teams.boot("one-month")["id"]
     backdate_start(teams, hours=9)
     response = act(teams, server, "resize", {"flavorRef": "two-8h"})
-    assert (response.status_code, "Shelve and unshelve" in response.text) == (409, True)
+    assert (response.status_code, "A new period begins" in response.text) == (409, True)
 
 
 def test_an_owner_cannot_postpone_the_shelve_by_keeping_the_server_busy(teams):

@@ -20,6 +20,7 @@ from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.context import RequestContext
+from jetbridge.model.workflow import WORKFLOWS, Subject
 
 RESOURCES = ("audit", "devices", "fleet/reload", "hosts", "pools", "scan", "servers", "status")
 
@@ -37,7 +38,11 @@ def status(services: ServicesOf, context: ContextOf) -> Any:
     now, down_time = utcnow(), services.settings.service_down_time
     cutoff = now - timedelta(seconds=down_time)
     with services.database.read() as conn:
-        drains = [drain.view(conn, each) for each in operations.unfinished(conn) if each.kind == "drain"]
+        drains = [
+            drain.view(conn, each)
+            for each in operations.unfinished(conn)
+            if WORKFLOWS[each.kind].subject is Subject.HOST
+        ]
         fleet = fleet_health.read(conn, cutoff)
         other_devices = inventory.other_devices(inventory.by_host(conn, now, down_time))
         control_services = service_rows.control_services(conn)

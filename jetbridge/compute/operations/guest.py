@@ -67,7 +67,7 @@ def power_off(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
 
 def shut_down(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     """Stop the source guest of a move or shelve, and unbind its ports and accelerators."""
-    if job.operation.kind not in ("evacuation", "recovery"):
+    if not job.workflow.abandons_disk:
         ownership.require_folder(host, job.server)
         manual_edits.require_folder_replaceable(host, job.source)
     ending = manual_edits.Scope.FOLDER if job.details.target_host == host.name else manual_edits.Scope.HOST

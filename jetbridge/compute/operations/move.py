@@ -35,7 +35,7 @@ def reserve(host: AgentHost, job: Job) -> None:
                     f"Host {host.name} has a guest of this server that is newer than the database. Run `jetbridge audit`"
                 )
             ownership.destroy_domain(host, job.context, server.uuid)
-        if job.operation.kind in ("resize", "migration"):
+        if job.workflow.copies_disks:
             disks.require_space_for_copy(host, job.context, job.server)
         claims.reserve(host, job.context, wanted, selection, lambda conn, fit: job.save(conn, shared=fit.shared))
     except ClaimLost:

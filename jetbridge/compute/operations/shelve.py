@@ -9,6 +9,7 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import guest
 from jetbridge.db import shelved_firmware
 from jetbridge.errors import Conflict
+from jetbridge.model.workflow import ImageRole
 from jetbridge.steps.runner import Job
 
 
@@ -30,7 +31,7 @@ def upload(host: AgentHost, job: Job) -> None:
             raise Conflict(f"Image {image_id} already has data that this operation did not upload. Retry the action")
         return
     ownership.require_folder(host, server)
-    if job.operation.kind == "shelve":
+    if job.workflow.image is ImageRole.SHELVED_DISK:
         _save_firmware(host, job, image_id)
     job.commit(upload_started=True)
     disks.snapshot(

@@ -66,7 +66,7 @@ def extend(host: AgentHost, job: Job) -> None:
 
 def record_failure(host: AgentHost, job: Job) -> None:
     """Record the error on the volume. One that could not be extended stays usable."""
-    status = VolumeStatus.ERROR if job.operation.kind == "volume-create" else VolumeStatus.AVAILABLE
+    status = VolumeStatus.ERROR if job.workflow.creates else VolumeStatus.AVAILABLE
     _finish(host, job, status=status, growth_gb=0, fault=job.details.error)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -34,6 +35,8 @@ class BuildSteps:
     settings: Settings
     placement: PlacementClient
     bindings: ServerBindings
+    before_wait: Callable[[Job], None]
+    """Does what needs the user's token, which would not outlive a wait in the queue."""
 
     def select_host(self, job: Job) -> None:
         """Select a host for this build and its followers (the other builds of the same request), or reschedule it."""
@@ -65,6 +68,7 @@ class BuildSteps:
 
     def _enter_queue(self, job: Job) -> None:
         """Join the queue. Followers then ask for their own hosts, and wait if they must."""
+        self.before_wait(job)
         if job.details.target_host:  # the failed attempt's allocation would block the queue
             delete_allocation(job.database, self.placement, job.context, job.server.uuid)
 

@@ -15,7 +15,8 @@ from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict
 from jetbridge.image.snapshots import Snapshots, describe
 from jetbridge.model import states
 from jetbridge.model.claim import Role
-from jetbridge.model.workflow import CONFINED_BY_QUOTA, MAY_STAY, Allocation, is_deleting, surplus
+from jetbridge.model.needs import Quota
+from jetbridge.model.workflow import CONFINED_BY_QUOTA, Allocation, ImageRole, is_deleting, surplus
 from jetbridge.placement.client import PlacementClient
 from jetbridge.steps import waiting
 from jetbridge.steps.runner import Job
@@ -45,7 +46,7 @@ class MoveSteps:
                 consumers.record(conn, consumer)
 
         job.commit(note_consumers, target=target, target_host=None, attempts=details.attempts + 1)
-        excluded_source = [details.source_host] if details.source_host and job.operation.kind not in MAY_STAY else []
+        excluded_source = [details.source_host] if details.source_host and not job.workflow.may_stay else []
         request = {
             "server_uuid": uuid,
             "claim_uuid": target,
@@ -59,7 +60,8 @@ class MoveSteps:
             if waiting.must_wait(job, error):
                 waiting.enter_queue(job, attempts=details.attempts)
                 return
-            if not isinstance(error, NoValidHost) or job.operation.kind != "resize" or not details.spec["force_hosts"]:
+            is_confined = job.workflow.needs.quota is Quota.SECOND_HOST_OR_STAY and details.spec["force_hosts"]
+            if not isinstance(error, NoValidHost) or not is_confined:
                 raise
             raise NoValidHost(f"{CONFINED_BY_QUOTA} {error.message}") from error
         job.commit(
@@ -144,11 +146,15 @@ class MoveSteps:
             self.allocate(job)
         if server.flavor.volume_backed and server.host is not None:
             job.commit(lambda conn: shelved_firmware.delete(conn, server.uuid))
-        if job.operation.kind == "recovery":
+        if job.workflow.image is ImageRole.RECOVERED_DISK:
             self._finish_recovery(job)
-        elif job.operation.kind == "snapshot" and details.error is not None:
+        elif job.workflow.image is ImageRole.SNAPSHOT and details.error is not None:
             self._delete_unused_copy(job, str(details.image_id))
-        elif server.shelved_image is not None and job.operation.kind == "shelve" and server.host is not None:
+        elif (
+            server.shelved_image is not None
+            and job.workflow.image is ImageRole.SHELVED_DISK
+            and server.host is not None
+        ):
             self._delete_unused_copy(job, server.shelved_image)
         elif server.shelved_image is not None and (server.host is not None or server.deleted):
             self._delete_image(job, server.shelved_image)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, replace
 from functools import partial
 
@@ -37,6 +37,7 @@ class VolumeSteps:
     later: Later
     hops: HopTracer
     hop_kind: HopKind
+    in_cinder: bool
 
     def reserve(self, job: Job) -> None:
         """Reserve the existing volumes of a new server, which may have to wait for a host."""
@@ -60,13 +61,20 @@ class VolumeSteps:
             pause = min(max(waited / 4, _POLL_SECONDS[0]), _POLL_SECONDS[1])
             self.later(f"volumes of operation {job.operation.id}", pause, partial(_resend_step, job))
 
+    def create_before_wait(self, job: Job) -> None:
+        """Create a new server's volumes in Cinder before it joins the queue, while the user's token is still at hand."""
+        for device in job.server.attached_volumes if self.in_cinder else ():
+            if device.source is not None and device.volume_id is None:
+                volume = self._traced(job).create(job.context, device.source)
+                self._attachments(job).save(replace(device, volume_id=volume.id), "volume_id")
+
     def _create(self, job: Job, device: BlockDevice) -> Volume:
         if device.volume_id is not None:
             return self.volumes.get(job.context, device.volume_id)
         assert device.source is not None
         if (claim := job.current) is None:
             raise Interrupted  # the server was deleted
-        with _conflict_as_host_failure(job):
+        with nullcontext() if self.in_cinder else _conflict_as_host_failure(job):
             volume = self._traced(job).create(job.context, replace(device.source, host=claim.host))
         device = replace(device, volume_id=volume.id, compute_node_id=claim.compute_node_id if volume.host else None)
         self._attachments(job).save(device, "volume_id", "compute_node_id")
@@ -87,7 +95,7 @@ class VolumeSteps:
                 continue
             with _conflict_as_host_failure(job):
                 device = attachments.connect(device, claim)
-            if job.operation.kind == "build":  # this workflow has no step ``settle-volumes``
+            if job.workflow.creates:  # this workflow has no step ``settle-volumes``
                 attachments.keep(device, {claim.compute_node_id})
             elif device.state is BlockDeviceState.ATTACHED:
                 attachments.volumes.complete(job.context, device.attachments[claim.compute_node_id].id)
@@ -119,7 +127,7 @@ class VolumeSteps:
         # While another operation runs, only a row that belongs to this one is safe to change.
         if not view.busy or job.details.volume:
             devices = _selected_devices(job, view.server.volumes)
-            reconcile(self._attachments(job), view, devices, build_failed=job.operation.kind == "build")
+            reconcile(self._attachments(job), view, devices, build_failed=job.workflow.creates)
 
     def _attachments(self, job: Job) -> Attachments:
         return Attachments(self._traced(job), job.context, job.server.uuid, job.commit)

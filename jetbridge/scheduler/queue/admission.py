@@ -102,7 +102,7 @@ class Admissions:
             operation = _operation_awaiting_host(conn, spec.instance_uuid)
             if operation is None or WAIT not in WORKFLOWS[operation.kind].steps:
                 return False
-            seconds = wait_seconds(spec.flavor, spec.hints if operation.kind == "build" else None)
+            seconds = wait_seconds(spec.flavor, spec.hints if WORKFLOWS[operation.kind].creates else None)
             waits = bool(seconds or operation.details.get("preempted"))
             if not (waits or operation.details.get("waited") or _may_preempt(conn)):
                 return False
@@ -227,4 +227,4 @@ class NeverFits(Exception):
 def _operation_awaiting_host(conn: Connection, server_uuid: str) -> Operation | None:
     """Return the server's operation that is waiting for the scheduler."""
     found = operations.unfinished(conn, instance_uuid=server_uuid)
-    return next((each for each in found if each.host is None and each.kind != "delete"), None)
+    return next((each for each in found if each.host is None and not WORKFLOWS[each.kind].deletes), None)

@@ -113,7 +113,7 @@ def test_an_action_on_an_unreachable_host_is_503_and_leaves_no_task(
     assert "gpu001" in message(response)
     assert cloud.get(f"/servers/{running}").json()["server"]["OS-EXT-STS:task_state"] is None
     with cloud.database.read() as conn:
-        assert actions.of_server(conn, running)[0].message == "Error"
+        assert actions.of_server(conn, running)[0].message.startswith("Error: ")
 
 
 @pytest.mark.parametrize(

@@ -158,7 +158,7 @@ def test_an_action_on_a_down_host_waits_for_a_restart_and_then_fails(harness: Ha
     assert harness.history(server)[-1][1] == "open"
     harness.age_operations()
     harness.reconcile()
-    assert harness.history(server)[-1][1] == "Error"
+    assert harness.history(server)[-1][1].startswith("Error")
     harness.restart(host)
     harness.assert_runs(server)
 
