@@ -18,6 +18,7 @@ from jetbridge.db import (
     compute_nodes,
     device_profiles,
     holdings,
+    needed,
     pci_devices,
     server_arqs,
     used_devices,
@@ -37,6 +38,7 @@ from jetbridge.model.accelerator import (
 from jetbridge.model.context import RequestContext
 from jetbridge.policy.engine import allowed, require
 from jetbridge.quota import objects
+from jetbridge.reasons import some
 
 logger = logging.getLogger(__name__)
 
@@ -121,6 +123,11 @@ class AcceleratorService:
                     raise Conflict(
                         f"Device profile {profile.name} is used by accelerator request {users[0].uuid}: delete its"
                         " server, or it, first"
+                    )
+                if servers := needed.device_profile(conn, profile.name):
+                    raise Conflict(
+                        f"Device profile {profile.name} is needed at the next start of these servers: {some(servers)}."
+                        " Give them another flavor, or delete them, first"
                     )
                 device_profiles.delete(conn, key)
 

@@ -7,12 +7,13 @@ from typing import Any
 
 import sqlalchemy as sa
 
-from jetbridge.db import lost_disks, operations
+from jetbridge.db import lost_disks, needed, operations
 from jetbridge.db.codec import decoded
 from jetbridge.db.connection import Connection
 from jetbridge.db.tables import claims, instances, request_specs
 from jetbridge.model.claim import Role
 from jetbridge.model.image_use import ImageUser, Use, images_of
+from jetbridge.model.server import VmState
 from jetbridge.model.workflow import WORKFLOWS, ImageRole
 
 _i, _c, _s = instances.c, claims.c, request_specs.c
@@ -20,7 +21,8 @@ _EXISTING_SERVERS = sa.select(_i.uuid, _i.display_name, _i.project_id).where(_i.
 
 
 def find(conn: Connection, image_id: str) -> list[ImageUser]:
-    return [*disk_owners(conn, image_id), *_base_image_users(conn, image_id), *_lost_folders(conn, image_id)]
+    finders = (disk_owners, _base_image_users, _copiers, _lost_folders)
+    return [user for finder in finders for user in finder(conn, image_id)]
 
 
 def disk_owners(conn: Connection, image_id: str) -> list[ImageUser]:
@@ -61,6 +63,17 @@ def _base_image_users(conn: Connection, image_id: str) -> Iterator[ImageUser]:
             yield from (
                 _user(row, Use.BASE) for row in conn.execute(_EXISTING_SERVERS.where(_i.uuid == each.instance_uuid))
             )
+
+
+def _copiers(conn: Connection, image_id: str) -> Iterator[ImageUser]:
+    """Yield the new servers that have yet to copy the image into a volume, or into an imported disk."""
+    imports = (
+        each for each in operations.unfinished(conn) if image_id in (each.details.get("imported") or {}).values()
+    )
+    uuids = [*needed.volume_source(conn, image_id), *(each.instance_uuid for each in imports)]
+    query = _EXISTING_SERVERS.where(_i.uuid.in_(uuids), _i.vm_state == VmState.BUILDING.value)
+    for row in conn.execute(query) if uuids else ():
+        yield _user(row, Use.SOURCE)
 
 
 def _lost_folders(conn: Connection, image_id: str) -> Iterator[ImageUser]:

@@ -12,7 +12,7 @@ from dataclasses import replace
 from typing import Any
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import interfaces, networks, provider_networks
+from jetbridge.db import interfaces, needed, networks, provider_networks
 from jetbridge.db import ports as rows
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -22,6 +22,7 @@ from jetbridge.model.network import DEVICE_OWNER, Binding, Network, NewPort, Por
 from jetbridge.network.nics import DEFAULT
 from jetbridge.pci.port import VnicType, without_binding
 from jetbridge.quota import objects
+from jetbridge.reasons import some
 
 _NAMESPACE = uuid.UUID("0e0c6a0e-6c0a-5c5d-8f3c-3b6d2f9a5d11")
 
@@ -89,6 +90,8 @@ class EmbeddedPorts:
         def write(conn: Connection) -> None:
             if count := rows.of_network(conn, network.id):
                 raise Conflict(f"Network {network.name} has {count} ports: delete them first.")
+            if waiting := needed.network(conn, network.id):
+                raise Conflict(f"Network {network.name} is needed by servers that are not built yet: {some(waiting)}.")
             provider_networks.delete(conn, network.id)
 
         self._database.write(write)

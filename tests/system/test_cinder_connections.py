@@ -9,7 +9,7 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from jetbridge.virt.guest.volumes import volumes_of
-from tests.system.cloud import Cloud, fleet, host
+from tests.system.cloud import Cloud, fleet, gpu, host
 from tests.system.moves import Guest
 
 pytestmark = pytest.mark.all_in_one
@@ -22,9 +22,14 @@ class Cinder(HTTPServer):
 
     def __init__(self):
         super().__init__(("127.0.0.1", 0), Handler)
-        self.attachments, self.back_end, self.failure = {}, {}, None
+        self.attachments, self.back_end, self.failure, self.created = {}, {}, None, []
 
     def answer(self, method, collection, key, body):
+        if (collection, key) == ("volumes", "detail"):
+            return 200, {"volumes": self.created}
+        if (collection, key) == ("volumes", None):
+            self.created.append({**body["volume"], "id": str(uuid4()), "status": "creating"})
+            return 202, {"volume": self.created[-1]}
         if collection == "volumes":
             return 200, {"volume": {"id": key, "size": 1, "status": "available"}}
         if key == "detail":
@@ -67,7 +72,7 @@ def cinder():
 def cloud(cinder, tmp_path_factory):
     url = f"http://127.0.0.1:{cinder.server_port}/v3"
     cloud = Cloud(tmp_path_factory.mktemp("cinder"), Settings(cinder_endpoint_override=url))
-    cloud.write_fleet(fleet(host("h1", [])))
+    cloud.write_fleet(fleet(host("h1", [gpu(1)])))
     cloud.start()
     try:
         cloud.wait_hosts_reported()
@@ -106,3 +111,16 @@ def test_an_iscsi_volume_is_refused_by_its_type(cloud, cinder):
     cinder.failure = 400, NO_INITIATOR
     refused = attach(Guest.boot(cloud, {}), str(uuid4()))
     assert (refused.status_code, "has the connection type iscsi" in refused.text) == (400, True)
+
+
+def test_a_create_makes_its_boot_volume_before_it_waits(cloud, cinder):
+    """Only the user's token puts the volume into the user's project, and it is gone after the wait."""
+    specs = {"pci_passthrough:alias": "GPU:1", "jetbridge:wait": "1h"}
+    holder, image = Guest.boot(cloud, specs), cloud.image()
+    cinder.back_end, cinder.failure = {"hosts": ["192.0.2.1"]}, None
+    mapping = {"source_type": "image", "uuid": image, "destination_type": "volume", "volume_size": 1, "boot_index": 0}
+    guest = Guest(cloud, cloud.boot(cloud.flavor("waits", specs), imageRef="", block_device_mapping_v2=[mapping]))
+    cloud.until(lambda: cloud.sql("SELECT id FROM builds WHERE step = 'wait' AND state = 'waiting'"), "it waits")
+    (volume,) = cinder.created
+    cloud.delete(holder.id)
+    assert (guest.wait_stable(), list(volumes_of(guest.xml)), cinder.created) == ("ACTIVE", [volume["id"]], [volume])

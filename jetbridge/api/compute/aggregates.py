@@ -13,7 +13,7 @@ from jetbridge.api.compute.server_views import microseconds
 from jetbridge.api.fields import MAX_INT, Body, HostName, MetadataKey, MetadataValue, Name
 from jetbridge.api.policy import needs
 from jetbridge.db import aggregates as db
-from jetbridge.db import compute_nodes
+from jetbridge.db import compute_nodes, queue
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, NotFound
@@ -187,6 +187,12 @@ def _zone_problem(conn: Connection, before: Aggregate, after: Aggregate) -> str 
         return (
             f"these servers would leave their requested availability zone: {some(servers)}. Move or delete them first"
         )
+    if before.zone not in (None, DEFAULT_ZONE, *db.zone_names(conn)) and (
+        waiting := [
+            each.spec.instance_uuid for each in queue.listing(conn) if each.spec.availability_zone == before.zone
+        ]
+    ):
+        return f"these servers wait for a host in availability zone {before.zone}: {some(waiting)}. Cancel them first"
     return None
 
 

@@ -32,11 +32,11 @@ from jetbridge.api.compute.server_requests import (
 )
 from jetbridge.api.compute.server_shares import check_shares
 from jetbridge.api.compute.zones import require_zone
-from jetbridge.db import compute_nodes, keypairs, request_specs, servers
+from jetbridge.db import compute_nodes, keypairs, needed, request_specs, servers
 from jetbridge.db import ports as port_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.errors import HostNotFound, Invalid, NotFound
+from jetbridge.errors import HostNotFound, Invalid, NotFound, PortInUse
 from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.extra_specs.traits import required_traits
 from jetbridge.model.flavor import Flavor
@@ -172,6 +172,8 @@ def create(
         count = quotas.admit(conn, sample, call.context.user, minimum, maximum)
         if planned.new.metadata:
             quotas.check(conn, call.context, METADATA_ITEMS, len(planned.new.metadata))
+        for nic in planned.nics:
+            require_unpromised(conn, nic.port.id if nic.port else None, nic.network.id, nic.fixed_ips)
         drafts = [_draft(call, planned, index, count) for index in range(count)]
         join_group(call, conn, planned.hints, [server.uuid for server, _ in drafts])
         stored = tuple(_store(call, conn, planned, *draft) for draft in drafts)
@@ -317,6 +319,14 @@ def _resolve_nics(call: Call, requested: Requested) -> tuple[ResolvedNic, ...]:
             if taken := port_rows.addresses(conn, nic.network.id).intersection(nic.fixed_ips):
                 raise Invalid(f"Fixed IP {min(taken)} is already in use on network {nic.network.name}. Choose another.")
     return nics
+
+
+def require_unpromised(conn: Connection, port_id: str | None, network_id: str | None, addresses: Sequence[str]) -> None:
+    """Raise if a server that is not built yet will need the port or an address. The Network service does not know that."""
+    if holders := port_id and needed.port(conn, port_id):
+        raise PortInUse(port=port_id, server=holders[0])
+    if taken := addresses and network_id and needed.fixed_ips(conn, network_id).intersection(addresses):
+        raise Invalid(f"Fixed IP {min(taken)} is already in use by a server that is not built yet. Choose another.")
 
 
 def with_network_affinity(topology: GuestTopology | None, nics: Sequence[ResolvedNic]) -> GuestTopology | None:

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from contextlib import suppress
+from functools import partial
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Response
@@ -11,6 +13,7 @@ from pydantic import Field
 from jetbridge import limits
 from jetbridge.api.agents import call_agent, cancel_unsent, send_operations
 from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.compute.server_create import require_unpromised
 from jetbridge.api.compute.servers import admit, find
 from jetbridge.api.fields import Body, IpAddress, Line, Tag
 from jetbridge.api.host_names import redact_host_in_errors
@@ -105,7 +108,12 @@ def attach(server_id: str, body: AttachInterface, call: ComputeCall) -> dict[str
         "fixed_ips": [fixed.ip_address for fixed in attachment.fixed_ips],
         "tag": attachment.tag,
     }
-    server, operation = _begin(call, server_id, "attach", nic, _device_request(call, server_id, attachment.port_id))
+    device, addresses = (
+        _device_request(call, server_id, attachment.port_id),
+        [each.ip_address for each in attachment.fixed_ips],
+    )
+    check = partial(require_unpromised, port_id=attachment.port_id, network_id=attachment.net_id, addresses=addresses)
+    server, operation = _begin(call, server_id, "attach", nic, device, check)
     details = _run_to_end(call, server, operation)
     attached = [each for each in find(call, server_id).networks if each.id == details.nic["id"]]
     if not attached:
@@ -165,10 +173,16 @@ def _device_request(call: Call, server_id: str, port_id: str | None) -> PciReque
 
 
 def _begin(
-    call: Call, server_id: str, kind: str, nic: dict[str, Any], device: PciRequest | None = None
+    call: Call,
+    server_id: str,
+    kind: str,
+    nic: dict[str, Any],
+    device: PciRequest | None = None,
+    check: Callable[[Connection], None] = lambda conn: None,
 ) -> tuple[Server, Operation]:
     def write(conn: Connection) -> tuple[Server, Operation]:
         server, *_ = admit(call, conn, server_id, kind)
+        check(conn)
         operation = workflows.begin(conn, call.context, server, kind, nic=nic)
         if device is not None:
             call.services.quotas.reserve_port(conn, server, device, call.context.request_id)

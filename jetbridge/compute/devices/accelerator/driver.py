@@ -27,10 +27,10 @@ from jetbridge.compute.devices.base import (
     Scan,
 )
 from jetbridge.compute.devices.functions import device_reports, function_facts
-from jetbridge.db import pci_devices, server_arqs, used_devices
+from jetbridge.db import accelerators, pci_devices, server_arqs, used_devices
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.errors import AcceleratorRequestOpFailed, DeviceIdentityMismatch, InvalidConfiguration
-from jetbridge.model.accelerator import ServerArq
+from jetbridge.model.accelerator import AcceleratorCondition, AttachHandle, ServerArq
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.provider import ObservedProvider
@@ -127,6 +127,17 @@ class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders):
     def teardown(self, context: RequestContext | None, claim: Claim) -> None:
         if self._arqs(claim):
             requests.drop_accelerators(self.host, context, claim.server.uuid)
+            self._refresh_if_lost(claim.compute_node_id)
+
+    def _refresh_if_lost(self, node_id: int) -> None:
+        """Offer a renumbered card at its new address as soon as no ARQ has the old one."""
+        if self._lost_handles(node_id):
+            self.host.follow_ups.update((FollowUp.INVENTORY, FollowUp.REPORT))
+
+    def _lost_handles(self, node_id: int) -> list[AttachHandle]:
+        with self.host.database.read() as conn:
+            handles = [handle for each in accelerators.of_host(conn, node_id) for handle in each.handles]
+        return [handle for handle in handles if handle.condition is AcceleratorCondition.LOST]
 
     def release(self, tx: HostTransaction, claim: Claim) -> None:
         """Queue the functions for cleaning. ``teardown`` is too early, because a revert binds them again after it."""
@@ -143,6 +154,7 @@ class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders):
     def vacate(self, context: RequestContext, claim: Claim, after: Claim) -> None:
         if requested_profiles(after.spec) != requested_profiles(claim.spec):
             self._drop(context, claim.server.uuid, keep_ports=True)
+            self._refresh_if_lost(claim.compute_node_id)
 
     def shrink(self, tx: HostTransaction, claim: Claim, after: Claim) -> None:
         self._queue_cleaning(tx, claim, [arq.address for arq in server_arqs.of_server(tx.conn, claim.server.uuid)])
@@ -165,7 +177,23 @@ class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders):
     def audit(self, view: HostView) -> Sequence[AuditFinding]:
         with self.host.database.read() as conn:
             arqs = server_arqs.of_host(conn, view.node.hypervisor_hostname)
-        return [
+        owners = {arq.arq_uuid: arq.instance_uuid for arq in arqs}
+        handles = [each for each in self._lost_handles(view.node.id) if each.arq_uuid in owners]
+        # A card that has only left [accelerator]device_spec still works.
+        reports = device_reports(self.host, None, only=[each.address for each in handles]) if handles else {}
+        identities = {arq.arq_uuid: arq.identity for arq in arqs}
+        lost = [
+            AuditFinding(
+                "devices",
+                handle.address,
+                f"is an accelerator of server {owners[handle.arq_uuid]}, but is gone or has another address. Stop and"
+                " release the server; its next start binds another",
+            )
+            for handle in handles
+            if handle.address not in reports
+            or identities[handle.arq_uuid] not in (None, identity_of(reports[handle.address]))
+        ]
+        return lost + [
             AuditFinding(
                 "devices", str(arq.arq_uuid), f"is an ARQ of server {arq.instance_uuid}, which is not on this host"
             )
