@@ -24,7 +24,8 @@ def queue(
     """List the requests that wait for devices, or cancel one.
 
     A create, start or unshelve waits if its flavor has the property
-    jetbridge:wait. After a cancel, a stopped or shelved server stays so.
+    jetbridge:wait. A start can also be cancelled while it copies its server
+    to another host. After a cancel, a stopped or shelved server stays so.
     A new server becomes ERROR: delete it. `jetbridge explain SERVER` says
     which servers hold the devices, and whether they are stopped.
 

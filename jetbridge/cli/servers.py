@@ -51,7 +51,7 @@ def servers(
             each["id"],
             each["name"],
             _state(each),
-            each["task_state"],
+            _task(each),
             each.get("host"),
             each["flavor"],
             each["held_as"],
@@ -59,6 +59,12 @@ def servers(
         for each in found
     ]
     print_table(columns, rows, empty="there are no servers: make one with `openstack server create`")
+
+
+def _task(server: Mapping[str, Any]) -> str | None:
+    notes = {"waiting": "waits to copy", "running": f"copying, {server.get('progress')}%"}
+    note = notes.get(server.get("copy") or "")
+    return f"{server['task_state']} ({note})" if note else server["task_state"]
 
 
 def _state(server: Mapping[str, Any]) -> str:

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Callable
+from functools import partial
 from typing import TYPE_CHECKING, Annotated, Any
 from urllib.parse import quote
 
@@ -31,9 +33,9 @@ def release(
 ) -> None:
     """Give back the GPUs, CPUs and memory of a stopped server.
 
-    Its disks, addresses, TPM and passed drives stay on its host. The next
-    start claims equivalent devices there. A flavor with
-    jetbridge:release_on_stop=true does this at every stop.
+    It keeps its disks, addresses, TPM and passed drives. The next start claims
+    equivalent devices. A flavor with jetbridge:release_on_stop=true does this
+    at every stop.
 
     [bold]Examples[/bold]
 
@@ -44,7 +46,7 @@ def release(
     from jetbridge.cli.client import connect
 
     client = connect(url, state_dir, user, password)
-    _run(client, server, "jetbridge:release", "is released", wait=not no_wait, as_json=as_json)
+    _run(client, server, {"jetbridge:release": None}, "is released", wait=not no_wait, as_json=as_json)
 
 
 def start(
@@ -52,6 +54,7 @@ def start(
     without_gpus: Annotated[
         bool, typer.Option("--without-gpus", help="Claim only CPUs and memory. The server must be released.")
     ] = False,
+    stay: Annotated[bool, typer.Option("--stay", help="Start only on the server's own host.")] = False,
     no_wait: NoWait = False,
     as_json: Json = False,
     url: Url = None,
@@ -60,6 +63,10 @@ def start(
     password: Password = None,
 ) -> None:
     """Start a stopped server, with or without its GPUs, and wait for the result.
+
+    If its own host has no room, a released server moves to another one with
+    its disks. `jetbridge queue --cancel SERVER` cancels that. The property
+    jetbridge:stay_on_host=true keeps a server on its host at every start.
 
     Without its GPUs, a server can copy files while another one has the card.
     After the next stop, a normal start claims the GPUs again.
@@ -72,11 +79,14 @@ def start(
     """
     from jetbridge.cli.client import connect
 
-    action, result = ("jetbridge:startWithoutGpus", "runs without its GPUs") if without_gpus else ("os-start", "runs")
+    action: dict[str, Any] = {"jetbridge:startWithoutGpus" if without_gpus else "os-start": None}
+    if stay:
+        action = {"jetbridge:startOnHost": {"without_gpus": without_gpus}}
+    result = "runs without its GPUs" if without_gpus else "runs"
     _run(connect(url, state_dir, user, password), server, action, result, wait=not no_wait, as_json=as_json)
 
 
-def _run(client: Client, key: str, action: str, result: str, *, wait: bool, as_json: bool) -> None:
+def _run(client: Client, key: str, action: dict[str, Any], result: str, *, wait: bool, as_json: bool) -> None:
     """Send ``action`` to the server whose name or id is ``key``. ``result`` completes the message "Server NAME ..."."""
     from jetbridge.cli.output import cell, print_json
 
@@ -85,17 +95,33 @@ def _run(client: Client, key: str, action: str, result: str, *, wait: bool, as_j
 
     uuid = show(key)["id"]
     path = f"/compute/v2.1/servers/{uuid}"
-    client.post(f"{path}/action", {action: None})
+    client.post(f"{path}/action", action)
     request_id = client.get(f"{path}/os-instance-actions")["instanceActions"][0]["request_id"]
     polls = 0
     while (server := show(uuid))["task_state"] is not None and wait:
-        if (polls := polls + 1) == 10:
+        if server.get("copy"):
+            _follow_copy(partial(show, uuid), server)
+        elif (polls := polls + 1) == 10:
             typer.echo("Still waiting. Ctrl-C does not cancel the request; `jetbridge queue` shows waits.", err=True)
         time.sleep(POLL_SECONDS)
     message = client.get(f"{path}/os-instance-actions/{request_id}")["instanceAction"]["message"] or ""
     if message.startswith("Error"):
         raise CliError(f"server {cell(server['name'])}: {message.removeprefix('Error: ')}")
+    if message:
+        typer.echo(cell(message), err=True)
     if as_json:
         print_json(server)
     else:
         typer.echo(f"Server {cell(server['name'])} {result}." if wait else "The request is accepted.")
+
+
+def _follow_copy(show: Callable[[], Any], server: Any) -> None:
+    """Show the progress of a start that moves its server, until the copy has ended."""
+    from jetbridge.cli.transfer import bar
+
+    cancel = f"jetbridge queue --cancel {server['id']}"
+    typer.echo(f"The server is moving to a host with free devices. Ctrl-C does not stop it; `{cancel}` does.", err=True)
+    with bar("Copying its disks", 100) as advance:
+        while (server := show())["copy"]:
+            advance(server["progress"])
+            time.sleep(POLL_SECONDS)

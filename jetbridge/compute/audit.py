@@ -52,7 +52,9 @@ def _findings(host: AgentHost) -> list[AuditFinding]:
     domains = list(view.domains.values())
     placed = {uuid: server.domain_name for uuid, server in view.servers.items()}
     findings = [finding for driver in host.drivers for finding in driver.audit(view)]
-    findings += _domain_findings(placed, view.busy, domains, orphaned_domains(host, domains, view.claimants, view.busy))
+    # A start that has moved its server may wait for devices before it defines the domain.
+    busy = view.busy | {uuid for uuid, server in view.servers.items() if server.is_released and server.task_state}
+    findings += _domain_findings(placed, busy, domains, orphaned_domains(host, domains, view.claimants, view.busy))
     findings += _unknown_guests(host, domains, placed)
     findings += _guests_of_other_hosts(host, view)
     findings += full_disk.findings(host, domains)

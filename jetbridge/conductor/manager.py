@@ -12,6 +12,7 @@ from jetbridge.conductor import attachments, confirmations, orphans
 from jetbridge.conductor.operations.build import BuildSteps
 from jetbridge.conductor.operations.drain import move_servers
 from jetbridge.conductor.operations.move import MoveSteps
+from jetbridge.conductor.operations.move_and_start import MoveAndStartSteps, return_stranded
 from jetbridge.conductor.operations.turns import update_allocation
 from jetbridge.conductor.operations.volumes import Later, VolumeSteps
 from jetbridge.config.settings import Settings
@@ -62,6 +63,7 @@ class Conductor:
     @cached_property
     def _runner(self) -> Runner:
         move = MoveSteps(self.settings, self.placement, self.snapshots)
+        start = MoveAndStartSteps(self.settings, self.placement)
         hop_kind = HopKind.REST if uses_cinder(self.settings) else HopKind.LIBRARY
         volumes = VolumeSteps(self.volumes, self.later, self.hops, hop_kind, uses_cinder(self.settings))
         build = BuildSteps(self.settings, self.placement, self.bindings, volumes.create_before_wait)
@@ -79,6 +81,12 @@ class Conductor:
             "release": move.release,
             "finish": move.finish,
             "update-allocation": partial(update_allocation, self.placement),
+            "begin-move": start.begin,
+            "reschedule": start.reschedule,
+            "await-copy": start.await_copy,
+            "allocate-disks": start.allocate_disks,
+            "schedule-devices": start.schedule_devices,
+            "finish-start": start.finish,
             "reserve-volumes": volumes.reserve,
             "create-volumes": volumes.create,
             "connect-volumes": volumes.connect,
@@ -86,7 +94,7 @@ class Conductor:
             "release-volume": volumes.release,
             "free-volumes": volumes.reconcile,
             "settle-volumes": volumes.reconcile,
-            "requeue": partial(evictions.requeue, self.quotas),
+            "requeue": partial(evictions.requeue, self.quotas, self.settings),
             "move-servers": move_servers,
         }
         down_time = self.settings.service_down_time
@@ -99,6 +107,7 @@ class Conductor:
         """Resume operations whose message was lost or whose process died, enforce deadlines, and remove orphans."""
         database, down_time = self.database, self.settings.service_down_time
         self.skip_blocked_steps()
+        return_stranded(self._runner)
         confirmations.confirm_overdue(database, self.settings.resize_confirm_window, down_time)
         for operation in self._runner.pending():
             self._runner.resume(operation, dead_owners)

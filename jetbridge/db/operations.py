@@ -29,6 +29,7 @@ _UNFINISHED = _ALL.where(_t.state.in_(UNFINISHED))
 _UNFINISHED_OF_SERVER = _OF_SERVER.where(one_of(_t.state, UNFINISHED))
 _BUSY = sa.select(_t.instance_uuid).where(_t.state.in_(IN_PROGRESS))
 _RUNNING_OWNERS = sa.select(_t.owner).where(_t.state == "running").distinct()
+_SAVED_FIELDS = ("kind", "host", "step", "state", "owner", "reason", "attempts")
 _INSERT = builds.insert()
 _UPDATE = builds.update().where(_t.id == sa.bindparam("operation"))
 
@@ -52,12 +53,12 @@ def save(conn: Connection, operation: Operation) -> Operation:
     details, now = operation.details, utcnow()
     if operation.state not in UNFINISHED and details.get("changes"):  # a rebuild's user data and password
         details = {**details, "changes": {}}
-    values = {name: getattr(operation, name) for name in ("host", "step", "state", "owner", "reason", "attempts")}
+    values = {name: getattr(operation, name) for name in _SAVED_FIELDS}
     values |= {"details": canonical(details), "tried_hosts": canonical(list(operation.tried_hosts)), "heartbeat": now}
     if operation.id:
         conn.execute(_UPDATE, {"operation": operation.id, "updated_at": now, **values})
         return replace(operation, details=details, heartbeat=now)
-    values |= {"instance_uuid": operation.instance_uuid, "kind": operation.kind, "created_at": now}
+    values |= {"instance_uuid": operation.instance_uuid, "created_at": now}
     key = conn.execute(_INSERT, values).inserted_primary_key
     assert key is not None
     return replace(operation, id=key[0])

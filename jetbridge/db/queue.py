@@ -22,7 +22,19 @@ from jetbridge.model.operation import UNFINISHED
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.workflow import CLAIM, FOLLOW, SELECT_HOST, WAIT
 
-BEFORE_CLAIM = (SELECT_HOST, FOLLOW, WAIT, "bind-arqs", CLAIM, "roll-back", "schedule", "reserve", "claim-again")
+BEFORE_CLAIM = (
+    SELECT_HOST,
+    FOLLOW,
+    WAIT,
+    "bind-arqs",
+    CLAIM,
+    "roll-back",
+    "schedule",
+    "reserve",
+    "claim-again",
+    "schedule-devices",
+    "claim-devices",
+)
 """The steps in which an operation may still need the host that was promised to it."""
 
 

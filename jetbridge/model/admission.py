@@ -76,13 +76,14 @@ def reason_to_withhold(name: str, facts: Facts, caller: Caller) -> str | None:
 
 
 def under_way(action: Action, facts: Facts) -> Operation | None:
-    """Return the operation that a repeatable action asks for again. A start counts once it has joined the queue."""
+    """Return the operation that a repeatable action asks for again. A start counts once it waits or moves."""
     if not action.needs.repeatable or action.transition is None:
         return None
     for operation in facts.unfinished:
         details = operation.details
-        is_same = details["action"] == action.transition.name and not (details.get("spec") or {}).get("omitted")
-        if is_same and (not WORKFLOWS[operation.kind].may_wait or details.get("waited") or details.get("preempted")):
+        workflow = WORKFLOWS[operation.kind]
+        is_same = details["action"] == action.transition.name and not details.get("without_gpus")
+        if is_same and (not workflow.may_wait or workflow.long or details.get("waited") or details.get("preempted")):
             return operation
     return None
 

@@ -15,6 +15,7 @@ import enum
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import KW_ONLY, dataclass, field, replace
+from itertools import takewhile
 from typing import Any, Literal
 
 from jetbridge.model import needs, states
@@ -189,7 +190,7 @@ class Details:
     preserve_ephemeral: bool = False
     followers: list[int] = field(default_factory=list)  # the builds that are scheduled together with this one
     binds_arqs: bool = False
-    may_run: bool = False  # the build has reached the step that starts its guest
+    may_run: bool = False  # the guest may have run on the target host
     failure: BuildFailure | None = None
     suspects: list[str] = field(default_factory=list)  # the devices that a failed start named
     nic: dict[str, Any] = field(default_factory=dict)  # the NIC that is being attached or detached
@@ -203,7 +204,7 @@ class Details:
     volume_gb: int = 0
     export: dict[str, Any] = field(default_factory=dict)  # an export's options, and then its size
     imported: dict[str, str] | None = None  # the images that a build copies into the guest's disks, by role
-    without_gpus: bool = False  # the server ran without its GPUs until this release
+    without_gpus: bool = False  # the server starts without its GPUs, or ran so until this release
 
     def host_of(self, site: Site) -> str | None:
         return {
@@ -234,6 +235,10 @@ EXTEND_VOLUME = "extend-volume"
 DELETE_EVENT = "compute_terminate_instance"
 STOP_AND_RELEASE = "stop-and-release"
 CLAIM_AND_START = "claim-and-start"
+MOVE_AND_START = "move-and-start"
+AWAIT_COPY = "await-copy"  # wait until both hosts are below their limit of concurrent copies
+COPY_STEPS = ("copy-disks", "transfer-disks")  # these count towards that limit
+MOVE_EVENT = "compute_move_disks"
 UPDATE_ALLOCATION = "update-allocation"
 WAIT_EVENT = "conductor_wait_for_devices"
 
@@ -253,6 +258,18 @@ def _has_existing_volumes(server: Server, details: Details) -> bool:
 def _has_ceph_volumes(server: Server, details: Details) -> bool:
     connections = (each.connection_on(server.compute_node_id) for each in server.attached_volumes)
     return any(each is not None and each.kind == RBD for each in connections)
+
+
+def _changes_host(server: Server, details: Details) -> bool:
+    return details.target_host != details.source_host
+
+
+def _never_ran_on_target(server: Server, details: Details) -> bool:
+    return not details.may_run
+
+
+def _returns_to_queue(server: Server, details: Details) -> bool:
+    return details.preempted and server.is_released and not (details.cancelled or is_deleting(server))
 
 
 def _renew_volumes_step(then: str) -> WorkflowStep:
@@ -324,7 +341,9 @@ _STOP_AND_RELEASE = {
 }
 # A start that fails releases the resources that it claimed.
 _CLAIM_AND_START = {
-    "schedule": _step(_CONDUCTOR, "claim-again", on_error=UPDATE_ALLOCATION),
+    "schedule": _step(_CONDUCTOR, "begin-move", on_error=UPDATE_ALLOCATION),
+    # If it runs, the operation continues as ``MOVE_AND_START``.
+    "begin-move": _step(_CONDUCTOR, "claim-again", on_error=UPDATE_ALLOCATION, when=_changes_host),
     WAIT: _step(Site.QUEUE, "schedule", on_error=UPDATE_ALLOCATION),
     "claim-again": _step(_SOURCE, RENEW, on_error="schedule", if_down=UPDATE_ALLOCATION),
     RENEW: _renew_volumes_step("spawn"),
@@ -382,6 +401,34 @@ _MOVE = {
     **_RESTORE,
     **CLEANUP,
 }
+# The server moves while it is released, and then claims its devices. No step is fenced, because a guest can be running
+# only with ``may_run``. The server then stays on the target, and ``release`` retains the source's disk.
+_MOVE_AND_START = {
+    "reserve": _step(_TARGET, CONNECT, on_error="reschedule", if_down="reschedule"),
+    "reschedule": _step(_CONDUCTOR, on_error=RELEASE),  # the operation continues as ``CLAIM_AND_START``
+    CONNECT: _step(_CONDUCTOR, "hand-over", on_error=RELEASE, when=_has_volumes),
+    "hand-over": _step(_SOURCE, AWAIT_COPY, on_error="restore", if_down=RELEASE),
+    AWAIT_COPY: _step(_CONDUCTOR, "transfer-disks", on_error="restore"),
+    "transfer-disks": _step(_TARGET, "switch", on_error="restore", if_down="restore"),
+    "switch": _step(_TARGET, "allocate-disks", on_error="switch-back", if_down="switch-back"),
+    "allocate-disks": _step(_CONDUCTOR, "schedule-devices"),
+    "schedule-devices": _step(_CONDUCTOR, "claim-devices", on_error="switch-back"),
+    WAIT: _step(Site.QUEUE, "schedule-devices", on_error="switch-back"),
+    "claim-devices": _step(_TARGET, "start-guest", on_error="schedule-devices", if_down="switch-back"),
+    "start-guest": _step(_TARGET, RELEASE, on_error="give-back", if_down="switch-back"),
+    "give-back": _step(_TARGET, HALT, on_error=HALT, if_down="switch-back"),
+    HALT: _step(_TARGET, "switch-back", if_down="switch-back", when=_never_ran_on_target),
+    "switch-back": _step(_SOURCE, "restore", if_down=RELEASE, when=_never_ran_on_target),
+    "restore": _step(_SOURCE, RELEASE, on_error=RELEASE, if_down=RELEASE, when=_never_ran_on_target),
+    RELEASE: CLEANUP[RELEASE],
+    "clean": CLEANUP["clean"],
+    SETTLE: _settle_volumes_step("finish-start"),
+    "finish-start": _step(_CONDUCTOR, "requeue", always=True),
+    "requeue": _step(_CONDUCTOR, when=_returns_to_queue),
+}
+STEPS_BEFORE_DEVICES = ("begin-move", *takewhile(lambda name: name != "schedule-devices", _MOVE_AND_START))
+"""The steps in which a start moves its server, and has yet to ask for the devices on the new host."""
+
 _EVACUATE = {
     **_SCHEDULE,
     **_reserve("shut-down"),
@@ -435,6 +482,7 @@ _RECOVER = {
 
 _SERVERS, _SHELVE_RULE = "os_compute_api:servers", "os_compute_api:os-shelve"
 _VOLUMES_RULE, _NICS_RULE = "os_compute_api:os-volumes-attachments", "os_compute_api:os-attach-interfaces"
+_START_NEEDS = Needs(rule=f"{_SERVERS}:start", quota=Quota.INCREASE)
 _AT_ANY_TIME = Needs(host=Host.ANY, overlap=Overlap.ANY, overdue=Overdue.ALLOWED)
 
 
@@ -564,10 +612,17 @@ WORKFLOWS: Mapping[str, Workflow] = {
         "compute_start_instance",
         _settled_result,
         owns_allocations=True,
-        needs=Needs(rule=f"{_SERVERS}:start", quota=Quota.INCREASE),
+        needs=_START_NEEDS,
         cancellable=(WAIT,),
         may_stay=True,
         shows_errors="all",
+    ),
+    MOVE_AND_START: _long(
+        states.START,
+        _MOVE_AND_START,
+        _START_NEEDS,
+        cancellable=(*STEPS_BEFORE_DEVICES[1:], "schedule-devices", WAIT, "claim-devices"),
+        copies_disks=True,
     ),
     "resize": _long(
         states.RESIZE,

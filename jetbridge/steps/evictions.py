@@ -98,8 +98,11 @@ def evict_overdue(database: Database, bus: Bus, settings: Settings, source: str,
             workflows.announce(bus, RequestContext.from_message(operation.details["context"]), operation, source)
 
 
-def requeue(quotas: Quotas, job: Job) -> None:
-    """End a preempted server's release and begin its start in one transaction, so that a crash cannot lose its place."""
+def requeue(quotas: Quotas, settings: Settings, job: Job) -> None:
+    """End a preempted server's release and begin its start in one transaction, so that a crash cannot lose its place.
+
+    After a failed move, it waits for its own host. Otherwise it could be copied again and again without running.
+    """
     context, without_gpus = _context(job.server, Eviction.PREEMPTION), job.details.without_gpus
 
     def write(conn: Connection) -> Operation | None:
@@ -107,7 +110,10 @@ def requeue(quotas: Quotas, job: Job) -> None:
         server = servers.get(conn, job.server.uuid)
         try:
             admission.require(conn, SERVICE, server, "requeue", job.runner.service_down_time)
-            return turns.begin_start(conn, context, server, quotas, without_gpus=without_gpus, preempted=True)
+            stay = job.workflow.copies_disks
+            return turns.begin_start(
+                conn, context, server, quotas, settings, without_gpus=without_gpus, stay=stay, preempted=True
+            )
         except (Conflict, OverQuota) as error:
             message = f"Not returned to the queue. {error.message}"
             actions.set_message(conn, server.uuid, job.context.request_id, message)

@@ -23,7 +23,7 @@ from jetbridge.steps import workflows
 logger = logging.getLogger(__name__)
 
 REASON = "The database was restored from a backup in which this request was unfinished, so it was cancelled."
-_ALLOCATION_STEPS = ("finish", UPDATE_ALLOCATION)
+_ALLOCATION_STEPS = ("finish", "finish-start", UPDATE_ALLOCATION)
 """The conductor's steps that make Placement agree with the server's current claim."""
 
 

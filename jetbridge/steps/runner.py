@@ -29,7 +29,9 @@ logger = logging.getLogger(__name__)
 
 
 class Interrupted(Exception):
-    """The step must stop without a result: the process is stopping, the server is being deleted, or the step was skipped."""
+    """The step must stop without a result: the process is stopping, the server is being deleted, or the step was skipped
+    or cancelled.
+    """
 
 
 @dataclass
@@ -94,6 +96,8 @@ class Job:
         server, stored = workflows.lock(conn, self.operation.instance_uuid, self.operation.id)
         if not self.owns(stored) or (is_deleting(server) and not workflows.step_of(stored).always):
             raise Interrupted
+        if workflows.is_cancelled(stored):
+            raise Interrupted
         return server, stored
 
     def check_cancelled(self) -> None:
@@ -127,6 +131,12 @@ class Job:
         stored = replace(stored, details={**stored.details, **changes})
         following = stored.step if again else following or workflows.step_of(stored).then
         self.completed = self.runner.advance(conn, self, server, stored, following)
+
+    def continue_as(self, conn: Connection, kind: str, **changes: Any) -> None:
+        """Like ``complete``, but go on with the first step of another workflow. The row and the action stay the same."""
+        server, stored = self.check(conn)
+        stored = replace(stored, kind=kind, details={**stored.details, **changes})
+        self.completed = self.runner.advance(conn, self, server, stored, next(iter(WORKFLOWS[kind].steps)))
 
     def owns(self, stored: Operation) -> bool:
         mine = self.operation

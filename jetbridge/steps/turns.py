@@ -8,7 +8,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from jetbridge.db import claims, request_specs, servers
+from jetbridge.config.settings import Settings
+from jetbridge.db import claims, mobility, request_specs, servers
 from jetbridge.db.connection import Connection
 from jetbridge.model import states
 from jetbridge.model.context import RequestContext
@@ -17,7 +18,9 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.workflow import CLAIM_AND_START, STOP_AND_RELEASE
+from jetbridge.pci.port import VnicType
 from jetbridge.quota.checks import Quotas
+from jetbridge.sessions import is_configured
 from jetbridge.steps import workflows
 
 
@@ -45,13 +48,26 @@ def begin_release(
     return workflows.begin(conn, context, server, STOP_AND_RELEASE, transition=transition, **details)
 
 
-def start_spec(conn: Connection, server: Server, *, without_gpus: bool = False) -> RequestSpec:
-    """Return what the server must claim on its own host in order to start."""
+def why_stay(conn: Connection, server: Server, settings: Settings) -> str | None:
+    """Return why a start cannot move this stopped server, as a clause that follows "because", or None."""
+    if reason := mobility.why_stay(conn, server, enabled=settings.move_on_start):
+        return reason
+    return None if server.is_released else "it is not released"
+
+
+def start_spec(
+    conn: Connection, server: Server, settings: Settings, *, without_gpus: bool = False, stay: bool = False
+) -> RequestSpec:
+    """Return what the server must claim in order to start. It is confined to its host if it cannot move, or is to ``stay``."""
     current_spec = request_specs.get(conn, server.uuid)
     new_spec = (
         reduced_like(current_spec, Footprint.WITHOUT_GPUS, current_spec) if without_gpus else restored(current_spec)
     )
-    return replace(new_spec, force_host=server.host)
+    # NICs may have been attached or detached since the request was stored. Neutron's networks reach every host.
+    nics = () if is_configured(settings, "neutron") else server.networks
+    networks = tuple(nic.network for nic in nics if nic.vnic_type is VnicType.NORMAL)
+    stays = stay or why_stay(conn, server, settings) is not None
+    return replace(new_spec, networks=networks, home=server.host, force_host=server.host if stays else None)
 
 
 def begin_start(
@@ -59,14 +75,17 @@ def begin_start(
     context: RequestContext,
     server: Server,
     quotas: Quotas,
+    settings: Settings,
     *,
     without_gpus: bool = False,
+    stay: bool = False,
     transition: states.Transition | None = None,
     preempted: bool = False,
 ) -> Operation:
     """Queue the start of a server that does not hold its whole flavor. Raises ``OverQuota``."""
     (transition or states.START).check(server)
-    spec, claim = start_spec(conn, server, without_gpus=without_gpus), claims.current(conn, server)
+    spec = start_spec(conn, server, settings, without_gpus=without_gpus, stay=stay)
+    claim = claims.current(conn, server)
     assert claim is not None
     assert server.footprint is not Footprint.FULL
     quotas.reserve(conn, server, spec, context.request_id)
@@ -74,6 +93,7 @@ def begin_start(
         "spec": request_specs.to_json(spec),
         "source": claim.uuid,
         "start_guest": True,
+        "without_gpus": without_gpus,
         "preempted": preempted,
     }
     return workflows.begin(conn, context, server, CLAIM_AND_START, transition=transition, **details)

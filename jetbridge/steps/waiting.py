@@ -6,9 +6,9 @@ import logging
 from dataclasses import replace
 from typing import Any
 
-from jetbridge.db import actions
+from jetbridge.db import actions, operations
 from jetbridge.db.connection import Connection
-from jetbridge.errors import JetbridgeError, ServiceUnavailable, WaitsForDevices
+from jetbridge.errors import JetbridgeError, ServiceUnavailable, WaitEnded, WaitsForDevices
 from jetbridge.model.operation import Operation
 from jetbridge.model.workflow import WAIT, WAIT_EVENT, Details
 from jetbridge.steps import workflows
@@ -31,7 +31,7 @@ def enter_queue(job: Job, **changes: Any) -> None:
             actions.start_event(conn, uuid, request_id, WAIT_EVENT)
         # The user's token would not outlive the wait, so the later steps run as the service user.
         cleared: dict[str, Any] = {"target_host": None, "error": None, "error_code": None, "has_token": False}
-        job.complete(conn, following=WAIT, waited=True, **cleared, **changes)
+        job.complete(conn, following=WAIT, waited=True, **(cleared | changes))
 
     job.database.write(write)
     if not job.details.waited:
@@ -65,6 +65,15 @@ def give_up(conn: Connection, server_uuid: str, operation_id: int, error: Jetbri
         Details(**operation.details), error=error.message, error_code=error.code, fault_code=error.http_status
     )
     return workflows.go_to(conn, server, operation, details, workflows.step_of(operation).on_error)
+
+
+def cancel(conn: Connection, server_uuid: str, operation_id: int, down_time: int) -> Operation:
+    """Fail an operation that is in a cancellable step. A step that is running notices that itself, and stops."""
+    _, operation = workflows.lock(conn, server_uuid, operation_id)
+    error = WaitEnded(reason="it was cancelled.")
+    failure = {"error": error.message, "error_code": error.code, "fault_code": error.http_status}
+    operation = operations.save(conn, replace(operation, details={**operation.details, **failure, "cancelled": True}))
+    return workflows.skip_blocked_steps(conn, operation, down_time)
 
 
 def waits_in_queue(operation: Operation) -> bool:

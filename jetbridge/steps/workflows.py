@@ -239,10 +239,16 @@ def lock(conn: Connection, uuid: str, operation_id: int) -> tuple[Server | None,
         return None, operations.lock(conn, operation_id)
 
 
+def is_cancelled(operation: Operation) -> bool:
+    """Return whether the owner has cancelled the operation, and its present step must give way to ``on_error``."""
+    is_cancellable = operation.step in workflow_of(operation).cancellable and step_of(operation).on_error is not None
+    return is_cancellable and bool(operation.details.get("cancelled"))
+
+
 def fallback_step(
     conn: Connection, server: Server | None, operation: Operation, down_time: int
 ) -> tuple[str, str | None] | None:
-    """Return another step and an error if the present step cannot run: the server is being deleted, or the host is down."""
+    """Return another step and an error if the present step cannot run: a delete or a cancel has come, or the host is down."""
     if operation.state not in UNFINISHED:
         return None
     workflow, step, now = WORKFLOWS[operation.kind], step_of(operation), utcnow()
@@ -254,6 +260,8 @@ def fallback_step(
     # A running step notices the delete itself, and the cleanup must come after it.
     if is_deleting(server) and not step.always and (down or operation.state != "running"):
         return workflow.on_delete, DELETED
+    if is_cancelled(operation) and (down or operation.state != "running"):
+        return str(step.on_error), operation.details["error"]
     if not (down and step.if_down and (fenced or not step.fenced)):
         return None
     error = None if step.optional else f"Host {operation.host} went down in step {operation.step}."

@@ -7,7 +7,7 @@ from contextlib import suppress
 import httpx
 import pytest
 
-from jetbridge.model.workflow import CONNECT, SETTLE, WORKFLOWS
+from jetbridge.model.workflow import CONNECT, MOVE_AND_START, SETTLE, WORKFLOWS
 from jetbridge.steps.observer import Moment
 from tests.kill.results import check_results
 from tests.system.child import KillPoint
@@ -51,8 +51,8 @@ def step_names(case):
 def test_the_cases_cover_every_step_of_every_long_workflow():
     """A step's ``site`` is where it runs. The same step name can run at several sites."""
     killed = {(name, WORKFLOWS[CASES[case][0]].steps[name].site) for case in CASES for name in step_names(case)}
-    # test_volume_files.py covers the volume workflows.
-    long = [each for kind, each in WORKFLOWS.items() if each.long and not kind.startswith("volume-")]
+    # test_volume_files.py and test_move_and_start.py cover the others.
+    long = [each for kind, each in WORKFLOWS.items() if each.long and not kind.startswith(("volume-", MOVE_AND_START))]
     assert killed == {
         (name, step.site) for each in long for name, step in each.steps.items() if name not in ("verify", "wait")
     }

@@ -23,7 +23,12 @@ CASES = {
 
 
 def test_every_step_is_killed():
-    steps = {*WORKFLOWS[STOP_AND_RELEASE].steps, *WORKFLOWS[CLAIM_AND_START].steps} - {WAIT, RENEW, "requeue"}
+    steps = {*WORKFLOWS[STOP_AND_RELEASE].steps, *WORKFLOWS[CLAIM_AND_START].steps} - {
+        WAIT,
+        RENEW,
+        "requeue",
+        "begin-move",
+    }
     assert {name for _, killed, _ in CASES.values() for name in killed} == steps
 
 

@@ -28,6 +28,7 @@ CI_FAULTS = {
     "export": (STOPPED,),
     "rebuild": (STOPPED,),
     "migration": (STOPPED, Fault.LINK),
+    "move-and-start": (Fault.LINK,),
     "volume-create": (STOPPED,),
     "build": (STOPPED, Fault.CONTROLLER),
     "shelve": (Fault.AGENT,),
@@ -94,6 +95,16 @@ power_case("pause", "pause", "pause", status="PAUSED")
 power_case("unpause", "unpause", "unpause", after="pause")
 power_case("stop-and-release", "give-back", "os-stop", specs=RELEASES, status="SHUTOFF")
 power_case("claim-and-start", "spawn", "os-start", after="os-stop", specs=RELEASES)
+
+
+@case("move-and-start", "transfer-disks", "hand-over", "switch", "claim-devices", "start-guest", "clean")
+def move_and_start(cloud, interrupted):
+    guest = Guest.boot(cloud, RELEASES)
+    guest.do("os-stop")
+    Guest.boot(cloud, {"pci_passthrough:alias": "GPU:2"})
+    with interrupted():
+        cloud.act(guest.id, "os-start")
+    assert_runs(guest, on="h2")
 
 
 def add_nic(guest):

@@ -28,6 +28,7 @@ from tests.system.moves import (
 pytestmark = pytest.mark.all_in_one
 
 RELEASE_ON_STOP = {"jetbridge:release_on_stop": "true"}
+STAY = {"jetbridge:stay_on_host": "true"}
 RELEASE, WITHOUT_GPUS = "jetbridge:release", "jetbridge:startWithoutGpus"
 
 
@@ -110,7 +111,7 @@ def domain(guest):
     "specs", [{"pci_passthrough:alias": "GPU:4"}, {"resources:VGPU": "2"}, KINDS["accelerator"]], ids=str
 )
 def test_two_servers_take_turns_and_a_start_says_at_once_that_the_devices_are_busy(cloud, specs):
-    mine = boot_and_release(cloud, specs)
+    mine = boot_and_release(cloud, specs | STAY)
     yours = Guest.boot(cloud, specs | RELEASE_ON_STOP)
     assert f"openstack server stop {yours.id}" in refusal(mine, "os-start"), "the other host does not count"
     assert f"jetbridge start --without-gpus {mine.id}" in refusal(mine, "reboot", {"type": "HARD"})
@@ -240,7 +241,7 @@ def test_the_commands_release_and_start(cloud, capsys):
 
 
 def test_of_two_starts_at_once_only_one_gets_the_devices(cloud):
-    guests = [boot_and_release(cloud, {"pci_passthrough:alias": "GPU:4"}) for _ in range(2)]
+    guests = [boot_and_release(cloud, {"pci_passthrough:alias": "GPU:4"} | STAY) for _ in range(2)]
     with ThreadPoolExecutor() as pool:
         statuses = list(pool.map(lambda guest: guest.attempt("os-start"), guests))
     assert sorted(statuses) == ["ACTIVE", "SHUTOFF"]

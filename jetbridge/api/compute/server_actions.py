@@ -171,6 +171,7 @@ ACTIONS: Mapping[str, tuple[str, Callable[[Call, str, Any], Response]]] = {
     "os-stop": (_rule("stop"), partial(_without_argument, "os-stop")),
     "jetbridge:release": (_rule("release"), server_turns.release),
     "jetbridge:startWithoutGpus": (_rule("start-without-gpus"), server_turns.start_without_gpus),
+    "jetbridge:startOnHost": (_rule("start"), server_turns.start_on_host),
     "reboot": (_rule("reboot"), _reboot),
     "os-getConsoleOutput": ("os_compute_api:os-console-output", _console_output),
     "os-getSerialConsole": (remote_consoles.RULE, partial(remote_consoles.action, "serial")),

@@ -1,6 +1,6 @@
 """The power actions, which include those that release a server's GPUs, CPUs and memory, and that claim them again.
 
-A released server keeps its disks on its host, and must claim the other resources again to start. ``footprint`` says
+A released server keeps its disks, and must claim the other resources again to start. ``footprint`` says
 how much of its flavor a server holds.
 """
 
@@ -10,23 +10,32 @@ import logging
 from typing import Any
 
 from fastapi import Response
+from pydantic import StrictBool
 
+from jetbridge.api import fields
 from jetbridge.api.agents import send_operations
 from jetbridge.api.call import Call
-from jetbridge.api.compute.action_arguments import no_argument
+from jetbridge.api.compute.action_arguments import no_argument, parse_argument
 from jetbridge.api.compute.fit_check import require_fit
 from jetbridge.api.compute.servers import admit
+from jetbridge.config.settings import Settings
+from jetbridge.db import services
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.model.admission import under_way
 from jetbridge.model.operation import Operation
+from jetbridge.model.server import Server
 from jetbridge.steps import admission, turns, workflows
 
 logger = logging.getLogger(__name__)
 
 
-def power(call: Call, server_id: str, name: str) -> Response:
-    """Queue a power action, with the release or the claim that the server needs for it."""
+class StartOnHost(fields.Body):
+    without_gpus: StrictBool = False
+
+
+def power(call: Call, server_id: str, name: str, *, stay: bool = False) -> Response:
+    """Queue a power action, with the release or the claim that the server needs for it. ``stay`` forbids a move."""
     context = call.context
 
     def write(conn: Connection) -> Operation | None:
@@ -34,35 +43,52 @@ def power(call: Call, server_id: str, name: str) -> Response:
         if under_way(action, facts):
             return None
         if action.claims:
-            quotas, without_gpus = call.services.quotas, action.without_gpus
             return turns.begin_start(
-                conn, context, server, quotas, without_gpus=without_gpus, transition=action.transition
+                conn,
+                context,
+                server,
+                call.services.quotas,
+                call.services.settings,
+                without_gpus=action.without_gpus,
+                stay=stay,
+                transition=action.transition,
             )
         if action.workflow.frees_devices:
             return turns.begin_release(conn, context, server, transition=action.transition)
         return workflows.begin(conn, context, server, str(action.kind))
 
-    check_start(call, server_id, name)
+    check_start(call, server_id, name, stay=stay)
     if operation := call.services.database.write(write):
         logger.info("[%s] server %s: %s accepted", context.request_id, operation.instance_uuid, name)
         send_operations(call, [operation])
     return Response(status_code=202)
 
 
-def check_start(call: Call, server_id: str, name: str, *, may_wait: bool = True) -> None:
+def check_start(call: Call, server_id: str, name: str, *, may_wait: bool = True, stay: bool = False) -> None:
     """Raise the error with which the power action would be refused now, also by the quota or the scheduler."""
     with call.services.database.read() as conn:
         server, action, facts = admit(call, conn, server_id, name)
         if not action.claims or under_way(action, facts):
             return
-        spec = turns.start_spec(conn, server, without_gpus=action.without_gpus)
+        spec = turns.start_spec(conn, server, call.services.settings, without_gpus=action.without_gpus, stay=stay)
         admission.reserve_quota(conn, call.services.quotas, call.context, server, action.needs.quota, spec)
     try:
         require_fit(call, server, action, spec, may_wait=may_wait)
     except Conflict as error:
+        with call.services.database.read() as conn:
+            if note := confinement(conn, server, call.services.settings, stay=stay):
+                error.message += f" {note}"
         if not action.without_gpus and spec.pins_memory and _starts_without_gpus(call, server.uuid):
             error.message += f" To start it without its GPUs: `jetbridge start --without-gpus {server.uuid}`."
         raise
+
+
+def confinement(conn: Connection, server: Server, settings: Settings, *, stay: bool = False) -> str | None:
+    """Say why a start tries only the server's own host. Return None if it tries all, or if there is no other."""
+    reason = turns.why_stay(conn, server, settings) or ("the request asks for that" if stay else None)
+    if reason is None or len(services.hosts_of(conn, services.COMPUTE)) < 2:
+        return None
+    return f"The server can start only on its own host, because {reason}."
 
 
 def _starts_without_gpus(call: Call, server_id: str) -> bool:
@@ -76,6 +102,11 @@ def _starts_without_gpus(call: Call, server_id: str) -> bool:
 def release(call: Call, server_id: str, argument: Any) -> Response:
     no_argument("jetbridge:release", argument)
     return power(call, server_id, "release")
+
+
+def start_on_host(call: Call, server_id: str, argument: Any) -> Response:
+    body = parse_argument(StartOnHost, "jetbridge:startOnHost", argument)
+    return power(call, server_id, "start-without-gpus" if body.without_gpus else "start", stay=True)
 
 
 def start_without_gpus(call: Call, server_id: str, argument: Any) -> Response:

@@ -203,7 +203,7 @@ def _all_fields(call: Call, server: Server, related: RelatedData) -> dict[str, A
         full["security_groups"] = groups
     if server.footprint is not Footprint.FULL:  # strict clients of other servers see no new field
         full["jetbridge:footprint"] = server.footprint
-    if server_status in _WITH_PROGRESS:
+    if server_status in _WITH_PROGRESS or (server.is_released and server.task_state):  # a start may copy its disks
         full["progress"] = server.progress
     if server.uuid in related.faults:
         full["fault"] = _fault(call, related.faults[server.uuid])

@@ -17,7 +17,6 @@ from jetbridge.api.policy import needs
 from jetbridge.db import queue
 from jetbridge.db.connection import Connection
 from jetbridge.db.queue import QueuedRequest
-from jetbridge.errors import WaitEnded
 from jetbridge.model.admission import cancellable
 from jetbridge.model.operation import Operation
 from jetbridge.rpc.replies import QueuePlace
@@ -43,9 +42,8 @@ def cancel(key: str, call: ComputeCall) -> Response:
     def write(conn: Connection) -> Operation:
         *_, facts = admit(call, conn, uuid, "cancel")
         waits = cancellable(facts)
-        operation = waits and waiting.give_up(conn, uuid, waits.id, WaitEnded(reason="it was cancelled."))
-        assert operation is not None
-        return operation
+        assert waits is not None
+        return waiting.cancel(conn, uuid, waits.id, call.services.settings.service_down_time)
 
     workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)
     return Response(status_code=204)

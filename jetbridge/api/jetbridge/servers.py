@@ -13,12 +13,13 @@ from jetbridge.api.advice import advice_while_waiting
 from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.compute.extra_specs import ineffective_spec_warnings
 from jetbridge.api.compute.flavor_resources import unattached_devices
+from jetbridge.api.compute.server_turns import confinement
 from jetbridge.api.host_names import SHOW_HOST, visible_faults
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.views import journey_view, server_view, verdict_view
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import kinds, queue, spans, verdicts
+from jetbridge.db import kinds, operations, queue, spans, verdicts
 from jetbridge.db import servers as rows
 from jetbridge.db.servers import ServerFilter
 from jetbridge.errors import Conflict
@@ -26,8 +27,11 @@ from jetbridge.journey.tree import steps
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
 from jetbridge.model.span import Span
+from jetbridge.model.workflow import AWAIT_COPY, COPY_STEPS
 
 router = APIRouter(prefix=f"{PREFIX}/servers", include_in_schema=False)
+
+_COPY_STATES = {AWAIT_COPY: "waiting", **dict.fromkeys(COPY_STEPS, "running")}
 
 
 def views(services: ApiServices, context: RequestContext, found: list[Server]) -> list[dict[str, Any]]:
@@ -36,6 +40,8 @@ def views(services: ApiServices, context: RequestContext, found: list[Server]) -
         devices = kinds.of_servers(conn, ids)
         failed = [server for server in found if server.vm_state == "error" or server.paused_on_full_disk]
         reasons = visible_faults(conn, context, failed, services.settings.service_down_time)
+        unfinished = operations.unfinished(conn) if any(server.task_state for server in found) else ()
+    copies = {each.instance_uuid: _COPY_STATES[each.step] for each in unfinished if each.step in _COPY_STATES}
     return [
         server_view(
             server,
@@ -43,6 +49,7 @@ def views(services: ApiServices, context: RequestContext, found: list[Server]) -
             reasons[server.uuid].message if server.uuid in reasons else None,
             admin=policy.allowed(context, SHOW_HOST),
         )
+        | {"copy": copies.get(server.uuid)}
         for server in found
     ]
 
@@ -91,6 +98,8 @@ def explanations(services: ServicesOf, key: str, context: ContextOf) -> Any:
                 conn, context, queue.request(conn, server.uuid)[0], services.settings.service_down_time
             )
             waits = ["it waits for devices: see `jetbridge queue`", *filter(None, [holders])]
+        if server.is_released and not server.deleted and (note := confinement(conn, server, services.settings)):
+            waits.append(note)
     return {
         "server": server.uuid,
         "name": server.display_name,

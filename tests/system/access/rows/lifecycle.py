@@ -8,7 +8,10 @@ from tests.system.access.table import ADMIN, WRITE, action
 ROWS = [
     *(action(name, WRITE) for name in ("pause", "forceDelete", "shelve")),
     *(action(name, WRITE, ok=409) for name in ("unpause", "unshelve", "confirmResize", "revertResize")),
-    *(action(name, WRITE, ok=409) for name in ("jetbridge:release", "jetbridge:startWithoutGpus")),
+    *(
+        action(name, WRITE, ok=409)
+        for name in ("jetbridge:release", "jetbridge:startWithoutGpus", "jetbridge:startOnHost")
+    ),
     action("createImage", WRITE, {"name": "<unique>"}),
     action("rebuild", WRITE, {"imageRef": "<image>"}),
     action("resize", WRITE, {"flavorRef": "<flavor>"}),

@@ -1,6 +1,7 @@
 // Requests that wait for devices.
 
 import { can, get, OURS, url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
 import { time } from "../lib/format.js";
 import { deleteButton } from "./forms.js";
 import { notice } from "./ui.js";
@@ -23,6 +24,25 @@ export function cancelButton({ server_id, server_name, action, state }) {
     deleteButton(server_name, effect, url(OURS, "queue", server_id), "Leave queue")
   );
 }
+
+/** Returns the state of the copy with which a start moves this server, if any. @param {Server} server @returns {Promise<Copy | undefined>} */
+export async function loadCopy(server) {
+  const isStarting = server["jetbridge:footprint"] && server["OS-EXT-STS:task_state"] === "powering-on";
+  const found = isStarting && can("jetbridge:servers:show") && (await get(url(OURS, "servers", server.id))).server;
+  return found?.copy ? found : undefined;
+}
+
+/** @param {Copy} copy @param {boolean} mayCancel */
+export const copyNotice = ({ id, name, copy, progress }, mayCancel) =>
+  notice(
+    "info",
+    "This server is moving to a host with free devices",
+    copy === "waiting"
+      ? "It waits for other copies to end."
+      : h("progress", { max: 100, value: progress, "aria-label": "Copy" }),
+    mayCancel &&
+      deleteButton(name, "The server stays off on its old host, with its disks.", url(OURS, "queue", id), "Cancel start"),
+  );
 
 /** @param {Waiting} entry */
 export const waitingNotice = (entry) =>

@@ -1,7 +1,7 @@
 // The operations on a server. The API lists the ones that are allowed; this file has their dialogs.
 
 import { flavorSummary, loadCapacity, releasesOnStop } from "../components/flavors.js";
-import { byId, dialog, field, options } from "../components/forms.js";
+import { byId, checkbox, dialog, field, options } from "../components/forms.js";
 import { loadImages } from "../components/images.js";
 import { messageOf, refreshAll } from "../components/live.js";
 import { button, toast } from "../components/ui.js";
@@ -52,9 +52,10 @@ const ACTIONS = {
     prominent: true,
     effect: (server) =>
       server["jetbridge:footprint"]
-        ? "The server claims GPUs on its host and boots. If they are busy, it waits or is refused, as its flavor says."
+        ? "The server claims GPUs and boots. If its host has none free, it moves to another host with its disks. If all are busy, it waits or is refused, as its flavor says."
         : "The guest boots with the devices it holds.",
-    run: post("os-start"),
+    run: (server, { stay }, closed) => post(stay ? "jetbridge:startOnHost" : "os-start")(server, {}, closed),
+    fields: async (server) => server["jetbridge:footprint"] === "disks_only" && checkbox("stay", "Stay on its host"),
   },
   "start-without-gpus": {
     label: "Start without GPUs",

@@ -3,7 +3,7 @@
 import { kindName } from "../components/devices.js";
 import { loadImages } from "../components/images.js";
 import { live, refreshAll } from "../components/live.js";
-import { waitingNotice } from "../components/queue.js";
+import { copyNotice, loadCopy, waitingNotice } from "../components/queue.js";
 import {
   badge,
   button,
@@ -45,18 +45,18 @@ export default function serverPage({ params: [id], query, signal }) {
   const allowed = Object.entries(TABS).filter(([, tab]) => can(tab.rule));
   const [selected] = allowed.find(([name]) => name === query.get("tab")) ?? [""];
   let tab = new AbortController();
-  /** @returns {Promise<[Server, string[], ServerEvent | undefined, Waiting[]]>} */
+  /** @returns {Promise<[Server, string[], ServerEvent | undefined, Waiting[], Copy | undefined]>} */
   async function load() {
     const { server } = await get(url(COMPUTE, "servers", id));
     const { actions } = await get(url(OURS, "servers", id, "allowed-actions"));
-    const waiting = await loadWaiting([server]);
-    if (!can(TABS.events.rule)) return [server, actions, undefined, waiting];
+    const [waiting, copy] = [await loadWaiting([server]), await loadCopy(server)];
+    if (!can(TABS.events.rule)) return [server, actions, undefined, waiting, copy];
     const [latest] = (await get(url(COMPUTE, "servers", id, "os-instance-actions"), { limit: 1 })).instanceActions;
     const failed = latest?.message && latest.action !== "create"; // a boot may have succeeded on a second host
-    return [server, actions, failed ? latest : undefined, waiting];
+    return [server, actions, failed ? latest : undefined, waiting, copy];
   }
   /** @param {Awaited<ReturnType<typeof load>>} data */
-  function render([server, actions, latest, waiting]) {
+  function render([server, actions, latest, waiting, copy]) {
     tab.abort();
     tab = new AbortController();
     const shown = AbortSignal.any([signal, tab.signal]);
@@ -69,6 +69,7 @@ export default function serverPage({ params: [id], query, signal }) {
         actions: [consoleButton(server), journey, actionBar(server, actions)],
       }),
       waiting.map(waitingNotice),
+      copy && copyNotice(copy, actions.includes("cancel")),
       faultNotice(server),
       !server.fault && !isBusy(server) && failedAction(server, latest),
       deadlineNotice(server, shown),

@@ -1,0 +1,90 @@
+"""The hosts' steps of a start that moves a released server. It shares the others with migrations and with ``turns``."""
+
+from __future__ import annotations
+
+import time
+from functools import partial
+
+from jetbridge.compute import disks, domain, mobility
+from jetbridge.compute.holders import RUNNING
+from jetbridge.compute.host import AgentHost
+from jetbridge.compute.operations import guest, move, power, turns
+from jetbridge.db import actions, interfaces
+from jetbridge.db import mobility as mobility_rows
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, JetbridgeError
+from jetbridge.model.mobility import MIN_MEASURED_BYTES
+from jetbridge.model.workflow import MOVE_EVENT
+from jetbridge.steps.runner import Job
+
+ADDRESS_EVENT = "compute_change_address"
+
+
+def hand_over(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
+    """Put the firmware state into the guest folder, and unbind the ports, unless the guest has been edited by hand."""
+    if edits := mobility.measure(host, job.source).manual_edits:
+        raise Conflict(f"The guest has {edits}, added by hand, so it can start only on its own host. Start it again")
+    guest.shut_down(host, job, waits)
+    job.commit(lambda conn: actions.start_event(conn, job.server.uuid, job.context.request_id, MOVE_EVENT))
+
+
+def transfer_disks(host: AgentHost, job: Job) -> None:
+    """Copy the disks, and record the rate. On shared storage, only give their files a second name."""
+    source, target = job.source, job.target
+    storage_id = mobility.report_storage(host, target.compute_node_id)
+    with host.database.read() as conn:
+        is_shared = mobility_rows.storage_of(conn, source.host).storage_id == storage_id
+        size = mobility_rows.measurement(conn, job.server.uuid)
+        barriers = mobility_rows.barriers(conn, source.host, host.now(), host.settings.service_down_time)
+    if host.name in barriers.unencrypted:
+        raise Conflict(
+            "The copy would not be encrypted, because a host has moved to another controller. Start it again"
+        )
+    if is_shared and disks.is_reachable(host, job.server, source.server.folder):
+        host.connection.folders.create(target.server.folder, job.server.uuid)
+        for file in host.connection.disks.export(source.server.folder):
+            host.connection.disks.link(file, target.server.folder)
+    began = time.monotonic()
+    move.copy_disks(host, job)
+    if size is not None and size.disk_bytes >= MIN_MEASURED_BYTES and not (is_shared or job.resumed):
+        rate = max(int(size.disk_bytes / (time.monotonic() - began)), 1)
+        for claim in (source, target):
+            host.database.write(
+                partial(mobility_rows.save_copy_rate, compute_node_id=claim.compute_node_id, bytes_per_second=rate)
+            )
+
+
+def claim_devices(host: AgentHost, job: Job) -> None:
+    turns.grow_claim(host, job, job.target, job.details.allocations[job.details.uuid])
+
+
+def start_guest(host: AgentHost, job: Job) -> None:
+    """Define and start the guest. Unless that certainly failed, ``may_run`` keeps the server from returning."""
+    if not _is_running(host, job):
+        power.define_from_claim(host, job.context, job.target, partial(guest.progress_of(host, job), 100))
+        may_have_run = job.details.may_run
+        job.commit(may_run=True)
+        try:
+            domain.start_domain(host, job.context, job.target, tries=power.START_TRIES)
+        except JetbridgeError:
+            job.commit(may_run=may_have_run or _is_running(host, job))
+            raise
+    guest.record_power_state(host, job)
+    job.commit(partial(_note_new_addresses, host, job))
+
+
+def _is_running(host: AgentHost, job: Job) -> bool:
+    info = power.info_of(host, job.server)
+    return info is not None and info.state in RUNNING
+
+
+def _note_new_addresses(host: AgentHost, job: Job, conn: Connection) -> None:
+    before = {nic.id: nic.fixed_ips for nic in job.server.networks}
+    changes = [
+        f"from {', '.join(before[nic.id])} to {', '.join(nic.fixed_ips)}"
+        for nic in interfaces.of_server(conn, job.server.uuid)
+        if before.get(nic.id) and nic.fixed_ips and nic.fixed_ips != before[nic.id]
+    ]
+    if changes:
+        text = f"The server moved to another host, and its address changed {' and '.join(changes)}."
+        actions.note(conn, job.server.uuid, job.context.request_id, ADDRESS_EVENT, text, host=host.name, now=host.now())

@@ -1,0 +1,67 @@
+"""SIGKILL in every step of a start that moves its server. The guest runs on one host at most, and keeps its data."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+
+import httpx
+import pytest
+
+from jetbridge.model.workflow import CONNECT, MOVE_AND_START, SETTLE, WAIT, WORKFLOWS
+from jetbridge.steps.observer import Moment
+from tests.kill.results import check_results
+from tests.kill.test_moves import cloud as cloud
+from tests.system.child import KillPoint
+from tests.system.invariants import Journals, check_always
+from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind
+from tests.system.queues import RELEASE, gpus
+
+THERE = ["begin-move", "reserve", "hand-over", "await-copy", "transfer-disks", "switch", "allocate-disks"]
+START = ["schedule-devices", "claim-devices", "start-guest"]
+BACK = ["give-back", "halt", "switch-back", "restore"]
+END = ["release", "clean", "finish-start"]
+# name: the call that fails on h2, killed steps, final status and host
+CASES = {
+    "moved": (None, [*THERE, *START, *END], ("ACTIVE", "h2")),
+    "returned": ("start_domain", [*BACK, *END], ("SHUTOFF", "h1")),
+}
+
+
+def test_every_step_is_killed():
+    """``reschedule`` and ``requeue`` are one transaction each."""
+    killed = {name for _, steps, _ in CASES.values() for name in steps}
+    assert WORKFLOWS[MOVE_AND_START].steps.keys() - killed == {WAIT, CONNECT, SETTLE, "reschedule", "requeue"}
+
+
+def crowded_out(cloud, failing=None):
+    guest = Guest.boot(cloud, EVERYTHING | RELEASE, "port")
+    guest.do("os-stop")
+    Guest.boot(cloud, gpus(4))
+    if failing:
+        cloud.reload(every_kind(fail={"h2": failing}))
+        cloud.write_fleet(every_kind())
+    return guest
+
+
+@pytest.mark.timeout(900)
+@pytest.mark.parametrize("moment", [Moment.RECORDED, Moment.CHANGED])
+@pytest.mark.parametrize("case", CASES)
+def test_a_start_elsewhere_that_is_killed_in_each_step_completes(cloud, case, moment):
+    failing, steps, result = CASES[case]
+    guest, journals = crowded_out(cloud, failing), Journals(cloud)
+    first, *rest = [KillPoint(name, moment) for name in steps]
+    cloud.arm(first)
+    with suppress(httpx.TransportError):
+        cloud.act(guest.id, "os-start")
+    for kill_point in (*rest, None):
+        cloud.wait_killed()
+        journals.killed()
+        check_always(cloud)
+        assert len(guest.running_on) <= 1
+        with suppress(EOFError):  # it may reach the step before it has finished starting
+            cloud.start(kill_point=kill_point)
+    assert (guest.wait_stable(), guest.host, guest.read()) == (*result, guest.id), guest.message
+    check_agreement(cloud)
+    check_results(cloud)
+    journals.check()
+    delete_all(cloud)

@@ -1,0 +1,293 @@
+"""Several hosts are one pool: a released server starts wherever there is room, and moves there with its disks."""
+
+from __future__ import annotations
+
+import threading
+from contextlib import contextmanager
+
+import pytest
+
+from jetbridge.cli.main import run
+from jetbridge.steps.observer import Moment
+from tests.system.cloud import Cloud
+from tests.system.moves import EVERYTHING, KINDS, Guest, check_agreement, delete_all, every_kind, force_down, prepare
+
+pytestmark = pytest.mark.all_in_one
+
+RELEASES = {"jetbridge:release_on_stop": "true"}
+WAITS = {"jetbridge:wait": "1h"}
+WHOLE_HOST = {"pci_passthrough:alias": "GPU:4"}
+
+
+class Gates:
+    """Holds operations at the start of a step. Its instance is the service's observer."""
+
+    def __init__(self):
+        self._closed = {}
+
+    def __call__(self, step, moment):
+        if moment is Moment.RECORDED and (gate := self._closed.get(step)):
+            reached, opened = gate
+            reached.set()
+            opened.wait(60)
+
+    @contextmanager
+    def holding(self, step, begin):
+        """Call ``begin``, and run the block while its operation is held in the step."""
+        reached, opened = self._closed[step] = threading.Event(), threading.Event()
+        try:
+            begin()
+            assert reached.wait(30), f"no operation reached the step {step}"
+            del self._closed[step]
+            yield
+        finally:
+            self._closed.pop(step, None)
+            opened.set()
+
+
+def pool(**options):
+    content = every_kind(**options)
+    content["config"]["jetbridge"] = {"max_concurrent_copies": 1}
+    return content
+
+
+@pytest.fixture(scope="module")
+def shared(tmp_path_factory):
+    cloud = Cloud(tmp_path_factory.mktemp("pool"))
+    cloud.gates = Gates()
+    cloud.write_fleet(pool())
+    cloud.start(cloud.gates)
+    prepare(cloud)
+    yield cloud
+    cloud.stop()
+
+
+@pytest.fixture
+def cloud(shared):
+    yield shared
+    for name in ("h1", "h2"):
+        set_service(shared, name, status="enabled")
+        force_down(shared, name, False)
+    delete_all(shared)
+
+
+def set_service(cloud, name, **changes):
+    [(service,)] = cloud.sql("SELECT uuid FROM services WHERE host = :host AND deleted = 0", host=name)
+    cloud.client.put(f"/os-services/{service}", json=changes).raise_for_status()
+
+
+def released(cloud, specs=KINDS["pci"], port=None):
+    guest = Guest.boot(cloud, specs | RELEASES, port)
+    guest.do("os-stop")
+    return guest
+
+
+def crowded_out(cloud, specs=KINDS["pci"], port=None):
+    """Return a released server on h1, whose GPUs another server has taken."""
+    guest = released(cloud, specs, port)
+    Guest.boot(cloud, WHOLE_HOST)
+    return guest
+
+
+def view(guest):
+    return guest.cloud.client.get(f"{guest.cloud.url}/jetbridge/v1/servers/{guest.id}").json()["server"]
+
+
+def step_of(guest):
+    query = "SELECT step FROM builds WHERE instance_uuid = :id AND state NOT IN ('done', 'failed')"
+    return next((step for (step,) in guest.cloud.sql(query, id=guest.id)), None)
+
+
+def wait_for_step(guest, step):
+    guest.cloud.until(lambda: step_of(guest) == step, f"the start is at the step {step}", lambda: step_of(guest))
+
+
+def starts(guest):
+    return lambda: guest.cloud.act(guest.id, "os-start")
+
+
+def cancel(guest):
+    return guest.cloud.client.delete(f"{guest.cloud.url}/jetbridge/v1/queue/{guest.id}")
+
+
+def folders(guest):
+    """Return the hosts that have a guest folder of the server, once for each folder."""
+    return [
+        name
+        for name in ("h1", "h2")
+        for owner in guest.cloud.hypervisor(name).folders.owners().values()
+        if owner == guest.id
+    ]
+
+
+def has_timer(guest):
+    return bool(guest.cloud.sql("SELECT started_at FROM time_limits WHERE instance_uuid = :id", id=guest.id))
+
+
+def assert_returned(guest, reason):
+    assert (guest.wait_stable(), guest.host, view(guest)["footprint"]) == ("SHUTOFF", "h1", "disks_only")
+    assert reason in guest.message
+    assert (guest.read(), folders(guest)) == (guest.id, ["h1"])
+    check_agreement(guest.cloud)
+
+
+def assert_moved(guest):
+    assert (guest.wait_stable(), guest.running_on, guest.message) == ("ACTIVE", ["h2"], "")
+    assert (guest.read(), folders(guest)) == (guest.id, ["h2"])
+
+
+@pytest.mark.parametrize("port", ["port", "accelerator-port"])
+def test_a_start_moves_a_server_with_every_kind_of_device_to_a_host_with_room(cloud, port):
+    guest = crowded_out(cloud, EVERYTHING, port)
+    guest.do("os-start")
+    assert_moved(guest)
+    assert len(guest.devices) == 4
+    check_agreement(cloud)
+    assert (guest.do("os-stop"), guest.do("os-start"), guest.host) == ("SHUTOFF", "ACTIVE", "h2")
+    journey = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{guest.id}/journey").text
+    assert "transfer-disks" in journey
+
+
+def test_a_start_prefers_its_own_host_to_a_fuller_one(cloud):
+    guest = released(cloud)
+    Guest.boot(cloud, {"pci_passthrough:alias": "GPU:3"}, on="h2")
+    disk = guest.disk
+    assert (guest.do("os-start"), guest.host, guest.disk) == ("ACTIVE", "h1", disk)
+
+
+def test_the_owner_can_keep_a_server_on_its_host_and_the_refusal_says_why(cloud, capsys):
+    guest = crowded_out(cloud)
+    assert run(["start", guest.id, "--stay", "--url", cloud.url]) != 0
+    assert "only on its own host, because the request asks for that" in " ".join(capsys.readouterr().err.split())
+    metadata = f"/servers/{guest.id}/metadata"
+    cloud.client.put(metadata, json={"metadata": {"jetbridge:stay_on_host": "true"}}).raise_for_status()
+    guest.attempt("os-start")
+    assert "because it has the property jetbridge:stay_on_host" in guest.message
+    cloud.client.put(metadata, json={"metadata": {}}).raise_for_status()
+    assert run(["start", guest.id, "--url", cloud.url]) == 0
+    assert guest.host == "h2"
+
+
+def test_a_flavor_can_keep_its_servers_on_their_host(cloud):
+    guest = crowded_out(cloud, KINDS["pci"] | {"jetbridge:stay_on_host": "true"})
+    guest.attempt("os-start")
+    assert "because its flavor has jetbridge:stay_on_host" in guest.message
+
+
+@pytest.mark.parametrize(
+    "step", ["reserve", "hand-over", "transfer-disks", "switch", "allocate-disks", "claim-devices"]
+)
+def test_a_cancel_returns_the_server_with_its_data(cloud, step):
+    guest = crowded_out(cloud, port="port")
+    with cloud.gates.holding(step, starts(guest)):
+        assert cancel(guest).status_code == 204
+    assert_returned(guest, "cancelled")
+
+
+def test_a_start_cannot_be_cancelled_once_it_has_its_devices(cloud):
+    guest = crowded_out(cloud)
+    with cloud.gates.holding("start-guest", starts(guest)):
+        assert cancel(guest).status_code == 409
+    assert_moved(guest)
+
+
+@pytest.mark.parametrize("step", ["transfer-disks", "schedule-devices", "start-guest"])
+def test_a_delete_during_the_move_leaves_nothing_on_either_host(cloud, step):
+    guest = crowded_out(cloud, port="port")
+    with cloud.gates.holding(step, starts(guest)):
+        cloud.delete(guest.id)
+    cloud.wait_gone(guest.id)
+    cloud.until(lambda: not folders(guest), "both folders are deleted")
+
+
+@pytest.mark.parametrize("call", ["fetch_disk", "define_domain", "start_domain"])
+def test_a_failure_on_the_new_host_returns_the_server(cloud, call):
+    guest = crowded_out(cloud, EVERYTHING | {"jetbridge:time_limit": "1h"}, "port")
+    cloud.reload(pool(fail={"h2": call}))
+    guest.attempt("os-start")
+    assert_returned(guest, "No space left")
+    assert not has_timer(guest)
+    guest.do("os-start")
+    assert_moved(guest)
+
+
+def test_copies_take_turns_and_one_that_waits_can_be_cancelled(cloud, capsys):
+    first, second, third = released(cloud), released(cloud), crowded_out(cloud)
+    with cloud.gates.holding("transfer-disks", starts(first)):
+        for guest in (second, third):
+            cloud.act(guest.id, "os-start")
+            wait_for_step(guest, "await-copy")
+        assert [view(each)["copy"] for each in (first, second, third)] == ["running", "waiting", "waiting"]
+        assert cloud.show(first.id)["progress"] == 0
+        assert run(["servers", "--url", cloud.url]) == 0
+        assert "(copying, 0%)" in capsys.readouterr().out
+        cloud.act(first.id, "os-start")  # a repeated request is accepted
+        assert cancel(second).status_code == 204
+        assert (second.wait_stable(), second.host) == ("SHUTOFF", "h1")
+    assert_moved(first)
+    assert_moved(third)
+    assert_returned(second, "cancelled")
+
+
+def test_the_devices_and_the_time_limit_are_taken_only_after_the_copy(cloud):
+    guest = crowded_out(cloud, KINDS["pci"] | {"jetbridge:time_limit": "1h"})
+    with cloud.gates.holding("transfer-disks", starts(guest)):
+        assert (set(cloud.statuses("h2")), has_timer(guest)) == ({"available"}, False)
+    assert_moved(guest)
+    assert has_timer(guest)
+
+
+def test_a_preemptible_server_runs_until_the_copy_has_ended(cloud):
+    guest = crowded_out(cloud)
+    with cloud.gates.holding("transfer-disks", starts(guest)):
+        spot = Guest.boot(cloud, WHOLE_HOST | {"jetbridge:preemptible": "true"}, on="h2")
+    assert_moved(guest)
+    assert spot.running_on == []
+
+
+def test_a_preempted_server_starts_on_an_idle_host(cloud):
+    spot = Guest.boot(cloud, WHOLE_HOST | {"jetbridge:preemptible": "true"})
+    Guest.boot(cloud, WHOLE_HOST)
+    cloud.until(lambda: spot.running_on == ["h2"], "it runs on the other host")
+    assert_moved(spot)
+
+
+def test_a_preempted_server_whose_move_fails_waits_on_its_own_host(cloud):
+    spot = Guest.boot(cloud, WHOLE_HOST | {"jetbridge:preemptible": "true"})
+    cloud.reload(pool(fail={"h2": "fetch_disk"}))
+    other = Guest.boot(cloud, WHOLE_HOST)
+    cloud.until(
+        lambda: cloud.sql(
+            "SELECT id FROM builds WHERE kind = 'move-and-start' AND state = 'failed' AND instance_uuid = :id",
+            id=spot.id,
+        ),
+        "the move has failed",
+    )
+    wait_for_step(spot, "wait")
+    cloud.delete(other.id)
+    assert (spot.wait_stable(), spot.host, spot.read()) == ("ACTIVE", "h1", spot.id)
+
+
+def test_a_start_that_waits_on_a_drained_host_starts_elsewhere(cloud):
+    guest, other = crowded_out(cloud, KINDS["pci"] | WAITS), Guest.boot(cloud, WHOLE_HOST, on="h2")
+    cloud.act(guest.id, "os-start")
+    wait_for_step(guest, "wait")
+    cloud.client.post(f"{cloud.url}/jetbridge/v1/hosts/h1/drain", json={}).raise_for_status()
+    cloud.delete(other.id)
+    assert_moved(guest)
+
+
+def test_a_server_returns_if_its_new_host_is_disabled_during_the_copy(cloud):
+    guest = crowded_out(cloud, KINDS["pci"] | WAITS)
+    with cloud.gates.holding("transfer-disks", starts(guest)):
+        set_service(cloud, "h2", status="disabled")
+    assert_returned(guest, "is disabled or down")
+
+
+def test_a_start_without_gpus_leaves_a_disabled_host(cloud):
+    guest = released(cloud)
+    set_service(cloud, "h1", status="disabled")
+    guest.do("jetbridge:startWithoutGpus")
+    assert_moved(guest)
+    assert (view(guest)["footprint"], guest.devices) == ("without_gpus", set())
+    check_agreement(cloud)
