@@ -27,7 +27,7 @@ def audit(
     user: User = None,
     password: Password = None,
 ) -> None:
-    """Compare the database, libvirt and Placement.
+    """Compare the database, libvirt and Placement, and check the promises of the queue.
 
     Changes nothing. Reconciliation repairs most differences in its next pass.
     Exits with 1 if something differs or a host is unreachable. Guests of other

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from datetime import UTC, timedelta
+from datetime import UTC, datetime, timedelta
 from typing import Annotated, Any
 
 import typer
@@ -27,7 +27,7 @@ def create(
         str, typer.Option(help="now, a delay such as +2h, or a time such as 2026-01-31T09:00+01:00. UTC by default.")
     ] = "now",
     server: Annotated[
-        str | None, typer.Option(help="Instead of --flavor: an existing server, for its flavor on its own host.")
+        str | None, typer.Option(help="Instead of --flavor: an existing server, on a host where it can start.")
     ] = None,
     name: Annotated[str | None, typer.Option(help="A name for the reservation.")] = None,
     as_json: Json = False,
@@ -41,7 +41,8 @@ def create(
     The reservation is granted only if it can be kept. Otherwise the error
     names the earliest start. While it is active, the project's servers of
     that flavor use it when they are created, started or unshelved. At its
-    end they are stopped and released, and keep their disks.
+    end they carry on into the project's next reservation. Without one, they
+    are stopped and released, and keep their disks.
 
     [bold]Examples[/bold]
 
@@ -121,6 +122,49 @@ def show(
 
 
 @reservation.command()
+def change(
+    key: Key,
+    extend: Annotated[str | None, typer.Option(metavar="DURATION", help="End this much later, such as 2h.")] = None,
+    shorten: Annotated[str | None, typer.Option(metavar="DURATION", help="End this much earlier.")] = None,
+    duration: Annotated[str | None, typer.Option(help="The whole length, from its start.")] = None,
+    end: Annotated[str | None, typer.Option(help="A time such as 2026-01-31T18:00+01:00. UTC by default.")] = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Extend or shorten a reservation.
+
+    Its servers keep running until the new end. An extension is refused if the
+    GPUs are promised to others by then, and the error names the latest end.
+
+    [bold]Examples[/bold]
+
+      jetbridge reservation change workshop --extend 2h
+
+      jetbridge reservation change workshop --end 2026-01-31T18:00Z
+    """
+    from jetbridge.cli.client import connect, segment
+
+    if sum(each is not None for each in (extend, shorten, duration, end)) != 1:
+        raise CliError("give exactly one of --extend, --shorten, --duration and --end", USAGE)
+    by = (
+        _delta("--extend", extend)
+        if extend is not None
+        else -_delta("--shorten", shorten)
+        if shorten is not None
+        else None
+    )
+    client, path = connect(url, state_dir, user, password), f"{_PATH}/{segment(key)}"
+    if by is not None:
+        end = f"{datetime.fromisoformat(client.get(path)['reservation']['end']) + by:%Y-%m-%dT%H:%M:%SZ}"
+    _print_one(
+        client.send("PATCH", path, {}, {"reservation": {"end": end, "duration": duration}})["reservation"], as_json
+    )
+
+
+@reservation.command()
 def delete(
     key: Key,
     yes: Annotated[bool, typer.Option("--yes", help="Also if servers run in it. They are stopped.")] = False,
@@ -172,6 +216,14 @@ def _start(text: str) -> str:
     return (utcnow() + timedelta(seconds=seconds)).replace(tzinfo=UTC).isoformat()
 
 
+def _delta(option: str, text: str) -> timedelta:
+    from jetbridge.model.time_limit import DURATION_SYNTAX, parse_duration
+
+    if (seconds := parse_duration(text.strip().removeprefix("+"))) is None:
+        raise CliError(f"invalid {option} {text!r}: write {DURATION_SYNTAX}", USAGE)
+    return timedelta(seconds=seconds)
+
+
 def _status(view: Mapping[str, Any]) -> str:
     return f"{view['status']}{', at risk' if view['at_risk'] else ''}"
 
@@ -186,8 +238,14 @@ def _print_one(view: Mapping[str, Any], as_json: bool) -> None:
         **{name: view[name] or None for name in ("id", "name")},
         "flavor": view["flavor"]["name"],
         **{name: view[name] for name in ("count", "start", "end")},
+        **{
+            name: view[name]
+            for name, usual in (("ready", "start"), ("stop", "end"))
+            if view.get(name, view[usual]) != view[usual]
+        },
         "status": _status(view),
         "servers": ", ".join(each["name"] for each in view["servers"]) or None,
+        **({"carrying on": ", ".join(each["name"] for each in view["carrying_on"])} if view.get("carrying_on") else {}),
         **({"hosts": ", ".join(dict.fromkeys(view["hosts"]))} if "hosts" in view else {}),
     }
     print_table(("FIELD", "VALUE"), fields.items(), empty="")
@@ -200,7 +258,7 @@ def _warn_at_risk(views: Sequence[Mapping[str, Any]]) -> None:
     for view in views:
         if view["at_risk"]:
             warn(
-                f"reservation {view['name'] or view['id']} is at risk: a device or host is out of service, so no host has"
-                f" room for {view['missing']} of its {view['count']} servers from {view['start']}. An admin finds the"
-                " cause with `jetbridge devices health` and `jetbridge hosts`."
+                f"reservation {view['name'] or view['id']} is at risk: no host has room for {view['missing']} of its"
+                f" {view['count']} servers from {view['start']}: {view.get('risk') or 'a device or host is out of service'}."
+                " An admin finds the cause with `jetbridge audit`, `jetbridge devices health` and `jetbridge hosts`."
             )

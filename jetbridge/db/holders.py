@@ -32,10 +32,16 @@ def timers(conn: Connection) -> dict[str, Timer]:
     return {uuid: Timer(*rest) for uuid, *rest in conn.execute(_TIMERS)}
 
 
-def in_operation(conn: Connection, kinds: Collection[str]) -> dict[str, datetime]:
-    """Return the servers that have an operation of these kinds in progress, and when it began."""
-    query = sa.select(_b.instance_uuid, _b.created_at).where(_b.state.in_(IN_PROGRESS), _b.kind.in_(kinds))
-    return {row.instance_uuid: row.created_at for row in conn.execute(query)}
+def in_operation(conn: Connection, kinds: Collection[str]) -> dict[str, tuple[str, datetime]]:
+    """Return the servers that have an operation of these kinds in progress, with its kind and when it began."""
+    query = sa.select(_b.instance_uuid, _b.kind, _b.created_at).where(_b.state.in_(IN_PROGRESS), _b.kind.in_(kinds))
+    return {row.instance_uuid: (row.kind, row.created_at) for row in conn.execute(query)}
+
+
+def last_release(conn: Connection, server_uuids: Collection[str]) -> dict[str, datetime]:
+    """Return when each of these servers last gave back a device."""
+    query = sa.select(_h.instance_uuid, sa.func.max(_h.ended_at)).where(_h.instance_uuid.in_(server_uuids))
+    return {uuid: time for uuid, time in conn.execute(query.group_by(_h.instance_uuid)) if time is not None}
 
 
 def any_preemptible_flavor(conn: Connection) -> bool:

@@ -158,6 +158,10 @@ def protect(conn: Connection, server_uuid: str, now: datetime) -> None:
     conn.execute(_UPDATE, {"server": server_uuid, "protected_at": now})
 
 
+def extend_wait(conn: Connection, server_uuid: str, expires_at: datetime) -> None:
+    conn.execute(_UPDATE, {"server": server_uuid, "expires_at": expires_at})
+
+
 def purge(conn: Connection) -> None:
     """Delete the entries whose operation has ended."""
     unfinished = sa.exists().where(_b.id == _t.operation_id, _b.state.in_(UNFINISHED))

@@ -1,4 +1,4 @@
-"""Stores reservations, and which servers run in them. Hold ``db.queue.lock`` to add one or to change its hosts."""
+"""Stores reservations. Hold ``db.queue.lock`` to add one, or to change its period or its hosts."""
 
 from __future__ import annotations
 
@@ -10,16 +10,14 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db import request_specs
+from jetbridge.db import request_specs, reservation_members
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.tables import compute_nodes, reservation_servers, reservations
 from jetbridge.model.reservation import Reservation
 
 _t, _m, _n = reservations.c, reservation_servers.c, compute_nodes.c
-_CHECKSUM = sa.select(sa.func.count(), sa.func.max(_t.updated_at)).where(_t.end_at > sa.bindparam("now"))
-_MEMBERS = sa.select(_m.instance_uuid, _m.reservation_uuid)
-_DELETE_MEMBERSHIP = reservation_servers.delete().where(_m.instance_uuid == sa.bindparam("server"))
+_CHECKSUM = sa.select(sa.func.count(), sa.func.max(_t.updated_at), sa.func.min(_t.end_at)).where(_t.closed_at.is_(None))
 
 
 def create(conn: Connection, reservation: Reservation) -> None:
@@ -28,10 +26,12 @@ def create(conn: Connection, reservation: Reservation) -> None:
         "name": reservation.name,
         "project_id": reservation.project,
         "user_id": reservation.user,
-        "spec": canonical(request_specs.to_json(replace(reservation.spec, force_host=None))),
+        "spec": canonical(request_specs.to_json(replace(reservation.spec, force_host=None, home=None))),
         "amounts": canonical(dict(reservation.amounts)),
         "nodes": _node_ids_json(conn, reservation.hosts),
-        "pinned": reservation.spec.force_host is not None,
+        "pinned": reservation.server is not None,
+        "delay_seconds": reservation.delay,
+        "early_seconds": reservation.early,
         "missing": reservation.missing,
         "cancelled": reservation.cancelled,
         "start_at": reservation.start,
@@ -44,7 +44,11 @@ def create(conn: Connection, reservation: Reservation) -> None:
 
 def current(conn: Connection, now: datetime, project_id: str | None = None) -> list[Reservation]:
     """Return the reservations that have not ended, in the order in which they were granted."""
-    return _find(conn, project_id, _t.end_at > now)
+    return _find(conn, project_id, _t.end_at > now, _t.closed_at.is_(None))
+
+
+def ending_after(conn: Connection, time: datetime, project_id: str) -> list[Reservation]:
+    return _find(conn, project_id, _t.end_at > time)
 
 
 def recent(conn: Connection, project_id: str | None, limit: int) -> list[Reservation]:
@@ -58,44 +62,43 @@ def matching(conn: Connection, key: str, project_id: str | None = None) -> list[
 
 
 def checksum(conn: Connection) -> tuple[Any, ...]:
-    """Return a value that changes with the current reservations, and is empty if there are none."""
-    count, changed = conn.execute(_CHECKSUM, {"now": utcnow()}).one()
-    return (count, changed) if count else ()
+    """Return a value that changes with the reservations that are not closed, and is empty if there are none."""
+    count, changed, first_end = conn.execute(_CHECKSUM).one()
+    return (count, changed, first_end <= utcnow()) if count else ()
 
 
-def place(conn: Connection, uuid: str, hosts: Sequence[str], missing: int, now: datetime) -> None:
+def place(conn: Connection, uuid: str, hosts: Sequence[str], missing: int, risk: str | None, now: datetime) -> None:
     """Store the reservation's hosts, and the number of its servers for which no host has capacity."""
-    conn.execute(
-        reservations.update()
-        .where(_t.uuid == uuid)
-        .values(nodes=_node_ids_json(conn, hosts), missing=missing, updated_at=now)
-    )
+    _update(conn, uuid, now, nodes=_node_ids_json(conn, hosts), missing=missing, risk=risk)
 
 
-def cancel(conn: Connection, uuid: str, now: datetime) -> None:
-    """End a reservation now. One that has not begun is deleted, because no server can have used it."""
-    conn.execute(reservations.delete().where(_t.uuid == uuid, _t.start_at > now))
-    ended = reservations.update().where(_t.uuid == uuid, _t.end_at > now)
-    conn.execute(ended.values(end_at=now, cancelled=True, updated_at=now))
+def set_end(conn: Connection, uuid: str, end: datetime, early: int, now: datetime) -> None:
+    _update(conn, uuid, now, end_at=end, early_seconds=early)
 
 
-def set_membership(conn: Connection, server_uuid: str, reservation_uuid: str | None) -> None:
-    """Record the reservation in which a server is about to start, or with None that it is in none."""
-    conn.execute(_DELETE_MEMBERSHIP, {"server": server_uuid})
-    if reservation_uuid is not None:
-        conn.execute(reservation_servers.insert(), {"instance_uuid": server_uuid, "reservation_uuid": reservation_uuid})
+def has_unclosed(conn: Connection, now: datetime) -> bool:
+    return conn.execute(sa.select(_t.uuid).where(_t.end_at <= now, _t.closed_at.is_(None)).limit(1)).first() is not None
 
 
-def members(conn: Connection) -> dict[str, str]:
-    """Return the reservation in which each server last started. The server may have been released or deleted since."""
-    return {row.instance_uuid: row.reservation_uuid for row in conn.execute(_MEMBERS)}
+def close(conn: Connection, now: datetime) -> None:
+    """Record which reservations have ended."""
+    conn.execute(reservations.update().where(_t.end_at <= now, _t.closed_at.is_(None)).values(closed_at=now))
 
 
-def end_times(conn: Connection, server_uuid: str | None = None) -> dict[str, datetime]:
-    """Return the end of the reservation of each of the ``members``, or of one."""
-    query = sa.select(_m.instance_uuid, _t.end_at).where(_t.uuid == _m.reservation_uuid)
-    rows = conn.execute(query if server_uuid is None else query.where(_m.instance_uuid == server_uuid))
-    return {row.instance_uuid: row.end_at for row in rows}
+def cancel(conn: Connection, reservation: Reservation, now: datetime) -> None:
+    """End a reservation now. One that no server can have used is deleted."""
+    if reservation.has_ended(now):
+        return
+    reservation_members.stop_before(conn, reservation.id, now, cancelled=True)
+    if reservation.start > now and reservation.id not in reservation_members.current(conn, now).values():
+        conn.execute(reservations.delete().where(_t.uuid == reservation.id))
+    else:
+        period = {"start_at": min(reservation.start, now), "end_at": now, "early_seconds": 0}
+        _update(conn, reservation.id, now, cancelled=True, closed_at=now, **period)
+
+
+def _update(conn: Connection, uuid: str, now: datetime, **values: Any) -> None:
+    conn.execute(reservations.update().where(_t.uuid == uuid).values(updated_at=now, **values))
 
 
 def purge(conn: Connection, before: datetime, *, dry_run: bool) -> int:
@@ -131,7 +134,13 @@ def _find(
     found = []
     for row in rows:
         hosts = tuple(names.get(node, "") for node in decoded(row.nodes))
-        spec = replace(request_specs.from_json(decoded(row.spec)), force_host=hosts[0] if row.pinned else None)
+        spec = request_specs.from_json(decoded(row.spec))
         other_fields = row.start_at, row.end_at, hosts, row.created_at, row.missing, row.cancelled
-        found.append(Reservation(row.uuid, row.name, row.user_id, spec, decoded(row.amounts), *other_fields))
+        later_fields = row.delay_seconds or 0, row.early_seconds or 0, row.closed_at is not None, row.risk
+        server = spec.instance_uuid if row.pinned else None
+        found.append(
+            Reservation(
+                row.uuid, row.name, row.user_id, spec, decoded(row.amounts), *other_fields, server, *later_fields
+            )
+        )
     return found

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from jetbridge.errors import Invalid
 from jetbridge.model.request_spec import RequestSpec
@@ -18,7 +18,11 @@ class Reservation:
     """A reservation.
 
     ``spec`` and ``amounts`` describe one server. ``hosts`` has each server's host, or "" if that was removed.
-    ``missing`` counts the servers for which no host has capacity any more.
+    ``missing`` counts the servers for which no host has capacity any more, and ``risk`` may say why. ``server`` is the
+    existing server that it was made for.
+
+    It bears the hand-over with reservations that were granted before it: its devices may be ready ``delay`` seconds after
+    its start, and its servers stop ``early`` seconds before its end. Once ``closed``, it has ended whatever the clock says.
     """
 
     id: str
@@ -32,6 +36,11 @@ class Reservation:
     created_at: datetime
     missing: int = 0
     cancelled: bool = False
+    server: str | None = None
+    delay: int = 0
+    early: int = 0
+    closed: bool = False
+    risk: str | None = None
 
     @property
     def project(self) -> str:
@@ -45,10 +54,34 @@ class Reservation:
     def count(self) -> int:
         return len(self.hosts)
 
+    @property
+    def ready(self) -> datetime:
+        return self.start + timedelta(seconds=self.delay)
+
+    @property
+    def stop(self) -> datetime:
+        return self.end - timedelta(seconds=self.early)
+
+    def has_ended(self, now: datetime) -> bool:
+        return self.closed or self.end <= now
+
     def status(self, now: datetime) -> str:
-        if self.end <= now:
+        if self.has_ended(now):
             return "cancelled" if self.cancelled else "ended"
         return "active" if self.start <= now else "scheduled"
+
+
+def whole_length(reservation: Reservation, others: Iterable[Reservation], gap: timedelta) -> timedelta:
+    """Return the length of the reservation together with those of its project and flavor that adjoin it, and so on."""
+    start, end = reservation.start, reservation.end
+    same = [each for each in others if (each.project, each.flavor) == (reservation.project, reservation.flavor)]
+    for each in sorted(same, key=lambda each: each.start):
+        if end <= each.start <= end + gap:
+            end = each.end
+    for each in sorted(same, key=lambda each: each.end, reverse=True):
+        if start - gap <= each.end <= start and not each.cancelled:
+            start = each.start
+    return end - start
 
 
 def check_reservation_hint(hints: Mapping[str, Sequence[str]]) -> None:

@@ -125,7 +125,8 @@ class Workflow:
 
     @property
     def may_wait(self) -> bool:
-        return WAIT in self.steps
+        """Whether it takes turns in the queue. Others with that step wait only for a hand-over, as after a preemption."""
+        return WAIT in self.cancellable
 
 
 @dataclass(frozen=True)
@@ -371,8 +372,10 @@ CLEANUP = {
 }
 """Every long workflow ends with these."""
 
-_SCHEDULE = {"schedule": _step(_CONDUCTOR, "reserve", on_error=RELEASE)}
-_WAIT = {WAIT: _step(Site.QUEUE, "schedule", on_error=RELEASE)}
+_SCHEDULE = {
+    "schedule": _step(_CONDUCTOR, "reserve", on_error=RELEASE),
+    WAIT: _step(Site.QUEUE, "schedule", on_error=RELEASE),
+}
 _RESTORE = {"restore": _step(_SOURCE, RELEASE, on_error=RELEASE, if_down=RELEASE, fenced=True)}
 _HALT = {HALT: _step(_TARGET, "switch-back", if_down="switch-back", fenced=True, optional=True)}
 _START_ON_TARGET = {
@@ -439,7 +442,6 @@ _EVACUATE = {
 }
 _UNSHELVE = {
     **_SCHEDULE,
-    **_WAIT,
     **_reserve("download"),
     "download": _step(_TARGET, "switch", on_error=RELEASE, if_down=RELEASE),
     **_WITHOUT_SOURCE,

@@ -158,7 +158,7 @@ JETBRIDGE: Mapping[str, str] = {
     **_each("jetbridge:", READER, "usage", "quotas:show"),
     **_each("jetbridge:", ADMIN, "usage:all_projects", "quotas:update"),
     **_each("jetbridge:reservations:", READER, "list", "show"),
-    **_each("jetbridge:reservations:", MEMBER, "create", "delete"),
+    **_each("jetbridge:reservations:", MEMBER, "create", "update", "delete"),
     **_each("jetbridge:reservations:", ADMIN, "beyond_max", "show:host"),
     "jetbridge:metrics": f"{ADMIN} or role:monitor",
     **_each("jetbridge:disks:", ADMIN, "list", "recover", "discard"),

@@ -8,4 +8,6 @@ The policy is backfill scheduling: a small request may start early if that delay
 - A *slot* is one server's place in a reservation.
 - A *booking* is a promise or a slot in a host's *calendar*, which tracks the free resources over time.
 - The *turnover* is the time to shut a server down and clean its devices.
+- An *occupancy* is a host as the real scheduler sees it. A calendar counts devices, CPUs and memory, and asks the
+  occupancy about everything else.
 """

@@ -1,7 +1,8 @@
 """The free resources of one host over time.
 
-Running servers (holds) and planned ones (bookings) are subtracted from the host's capacity. Times are seconds from now,
-and an interval excludes its end. The package's docstring defines the terms.
+Running servers (holds) and planned ones (bookings) are subtracted from the host's capacity. What passes these counts
+is then put to the real scheduler (``replay.py``). Times are seconds from now, and an interval excludes its end. The
+package's docstring defines the terms.
 """
 
 from __future__ import annotations
@@ -10,30 +11,12 @@ from bisect import bisect_left, bisect_right
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
 from math import inf
-from typing import NamedTuple
 
 from jetbridge.queueing.decisions import Cause
+from jetbridge.queueing.entries import UNDATED, Booking, Hold
+from jetbridge.queueing.replay import Replay
 from jetbridge.queueing.resources import Resource, cards_of, required
 from jetbridge.queueing.state import Demand, Holder, Host, Need
-
-UNDATED = 1e15
-"""The start of a promise that depends on servers without a time limit. It is later than every known end."""
-
-
-class Hold(NamedTuple):
-    """A running server, and the time at which its resources are free again."""
-
-    holder: Holder
-    until: float
-
-
-class Booking(NamedTuple):
-    """Resources that are promised to a waiting request, or reserved for one server."""
-
-    demand: Demand
-    start: float
-    end: float
-    cause: Cause
 
 
 class _StepFunction:
@@ -60,12 +43,18 @@ class _StepFunction:
 
 
 class Calendar:
-    """Checks whether a server fits on a host without delaying any booking."""
+    """Checks whether a server fits on a host without delaying any booking.
 
-    def __init__(self, host: Host, holds: Iterable[Hold] = (), bookings: Iterable[Booking] = ()) -> None:
+    ``yielding`` are preemptible servers. They count for nothing, but keep their disks and drives.
+    """
+
+    def __init__(
+        self, host: Host, holds: Iterable[Hold] = (), bookings: Iterable[Booking] = (), yielding: Iterable[Holder] = ()
+    ) -> None:
         self.host, self.cards = host, cards_of(host.pools)
         self.holds = sorted(holds, key=lambda hold: hold.until)
         self.bookings = list(bookings)
+        self.yielding = tuple(yielding)
         self._steps: dict[Resource, _StepFunction] = {}
         self._unheld: dict[Resource, int] = {}
 
@@ -80,12 +69,20 @@ class Calendar:
             steps.add(self.cards.taken(booking.demand, resource), booking.start, booking.end)
 
     def with_hold(self, hold: Hold) -> Calendar:
-        return Calendar(self.host, [*self.holds, hold], self.bookings)
+        return Calendar(self.host, [*self.holds, hold], self.bookings, self.yielding)
+
+    def with_yielding(self, holder: Holder) -> Calendar:
+        return Calendar(self.host, self.holds, self.bookings, [*self.yielding, holder])
 
     def with_leaving(self, servers: Collection[str], time: float) -> Calendar:
         """Return a copy in which the resources of these servers are free at ``time``."""
         holds = (Hold(holder, min(until, time) if holder.server in servers else until) for holder, until in self.holds)
-        return Calendar(self.host, (hold for hold in holds if hold.until), self.bookings)
+        return Calendar(self.host, holds, self.bookings, self.yielding)
+
+    def with_staying(self, server: str, time: float) -> Calendar:
+        """Return a copy in which the server keeps its resources until ``time``."""
+        holds = (Hold(holder, max(until, time) if holder.server == server else until) for holder, until in self.holds)
+        return Calendar(self.host, holds, self.bookings, self.yielding)
 
     def has_room(self, demand: Demand) -> bool:
         """Return whether the running servers leave enough for the demand now. Bookings are ignored."""
@@ -113,19 +110,65 @@ class Calendar:
                             return booking
         return None
 
-    def obstacle(self, demand: Demand, end: float) -> Cause | None:
-        """Return why a server cannot claim now and stay until ``end``, or None if it can."""
+    def obstacle(self, new: Booking) -> Cause | None:
+        """Return why a server cannot claim now and stay until the booking's end, or None if it can."""
+        demand = new.demand
         if not self.has_room(demand):
             return Cause.BUSY
-        booking = self.conflict(demand, 0, end) and self.conflict(self.narrowed(demand), 0, end)
-        return booking.cause if booking else None
+        broken = self.conflict(demand, 0, new.end) and self.conflict(self.narrowed(demand), 0, new.end)
+        broken = broken or self.broken_by(new)
+        return None if broken is None else Cause.BUSY if broken is new else broken.cause
 
-    def fits(self, demand: Demand, start: float, end: float) -> bool:
-        """Return whether a server could claim at any time of the interval, and stay until its end."""
-        for resource, amount in required(demand).items():
-            if self.min_free(resource, start, end) < amount:
+    def fits(self, new: Booking) -> bool:
+        """Return whether a server could claim at any time of the booking, and stay until its end."""
+        return self.fits_counts(new) and self.broken_by(new) is None
+
+    def fits_counts(self, new: Booking) -> bool:
+        """Like ``fits``, without asking the scheduler."""
+        for resource, amount in required(new.demand).items():
+            if self.min_free(resource, new.start, new.end) < amount:
                 return False
-        return self.conflict(demand, start, end) is None
+        return self.conflict(new.demand, new.start, new.end) is None
+
+    def broken_by(self, new: Booking) -> Booking | None:
+        """Return ``new`` if the scheduler would refuse it, or a booking that the scheduler would refuse because of it."""
+        if new.arrival is None or not (refused := self._refused(new)):
+            return None
+        return new if any(each is new for each, _ in refused) else _first_new(refused, self._refused())
+
+    def refusal(self, new: Booking) -> str | None:
+        """Return the scheduler's reason for refusing the booking."""
+        return next((reason for each, reason in self._refused(new) if each is new), None)
+
+    def lacks_devices(self, new: Booking) -> bool:
+        """Return whether an undated booking would find its devices taken, or in places where it cannot use them."""
+        devices = required(Demand(new.demand.needs))
+        if any(self.min_free(resource, UNDATED, inf) < amount for resource, amount in devices.items()):
+            return True
+        replay = self._replay()
+        return replay is not None and new.arrival is not None and not replay.has_devices(self.bookings, new.arrival)
+
+    def without_rivals(self, demand: Demand) -> Calendar:
+        """Return the host once the time limits have passed and the servers that compete for the devices have ended."""
+        staying = (
+            each for each in self.holds if each.until == inf and not self.cards.is_rival(each.holder.demand, demand)
+        )
+        return Calendar(self.host, staying)
+
+    def latest_release(self, server: str) -> float:
+        """Return when the server must have freed its resources, so that no booking with a date is delayed."""
+        free_at = min((until for holder, until in self.holds if holder.server == server), default=inf)
+        longer, bounds = self.with_staying(server, inf), [inf]
+        for booking in self.bookings:
+            start = max(booking.start, free_at)
+            if start < min(booking.end, UNDATED) and any(
+                longer.min_free(resource, start, booking.end) < min(self.min_free(resource, start, booking.end), 0)
+                for resource in required(booking.demand)
+            ):
+                bounds.append(start)
+        if (refused := longer._refused()) and (broken := _first_new(refused, self._refused())):
+            bounds.append(max(broken.start, free_at) if broken.start < UNDATED else inf)
+        return min(bounds)
 
     def ends(self) -> Iterator[float]:
         """Yield the known times at which resources become free."""
@@ -138,13 +181,20 @@ class Calendar:
 
     def narrowed(self, demand: Demand) -> Demand:
         """Return the demand without the pools that running servers occupy and are not about to release."""
-        held = self._held(hold for hold in self.holds if not hold.holder.leaving)
+        held = self._held(hold for hold in self.holds if hold.until and not hold.holder.leaving)
         card_of, free = self.cards.card_of, self.cards.free
 
         def open_pools(pools: frozenset[str]) -> frozenset[str]:
             return frozenset(name for name in pools if name in card_of and free(card_of[name], frozenset([name]), held))
 
         return demand._replace(needs=tuple(Need(count, open_pools(pools) or pools) for count, pools in demand.needs))
+
+    def _replay(self) -> Replay | None:
+        occupancy = self.host.occupancy
+        return None if occupancy is None else Replay(occupancy, self.cards, self.holds, self.yielding)
+
+    def _refused(self, new: Booking | None = None) -> list[tuple[Booking, str]]:
+        return replay.refused(self.bookings, new) if (replay := self._replay()) else []
 
     @staticmethod
     def _held(holds: Iterable[Hold]) -> Counter[str]:
@@ -202,3 +252,7 @@ class Calendar:
                 times.append(until)
                 values.append(values[-1] + gain)
         return _StepFunction(times, values)
+
+
+def _first_new(refused: list[tuple[Booking, str]], before: list[tuple[Booking, str]]) -> Booking | None:
+    return next(iter(Counter(each for each, _ in refused) - Counter(each for each, _ in before)), None)

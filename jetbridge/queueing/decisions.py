@@ -15,6 +15,8 @@ class Cause(enum.StrEnum):
     QUEUED = "queued"  # free resources are promised to waiting requests
     RESERVED = "reserved"  # a reservation needs the free resources before the request would end
     PREEMPTING = "preempting"  # preemptible servers must shut down first
+    STAYING = "staying"  # its own host is free sooner than a copy of its disks would end
+    UNFIT = "unfit"  # the scheduler would refuse it even with the devices, as for lack of disk space
     UNAVAILABLE = "unavailable"  # it fits only with hosts or devices that are down, disabled or faulty
     NEVER = "never"  # it would not fit on any empty host
 
@@ -28,11 +30,16 @@ class Start(NamedTuple):
 
 
 class Wait(NamedTuple):
-    """A request that keeps waiting. ``position`` starts at 1. ``expected`` is None where it is not known."""
+    """A request that keeps waiting. ``position`` starts at 1. ``expected`` is None where it is not known.
+
+    ``host`` is the promised one, and ``reason`` the scheduler's text for ``Cause.UNFIT``.
+    """
 
     position: int
     cause: Cause
     expected: datetime | None = None
+    host: str | None = None
+    reason: str | None = None
 
 
 class Preemption(NamedTuple):
@@ -58,28 +65,38 @@ class Plan(NamedTuple):
 class Admission(NamedTuple):
     """The hosts on which a request that does not wait may start now, in a ``reservation`` or outside all of them.
 
-    Without hosts, ``cause`` says why, and ``expected`` when it would start if it waited. After ``Cause.PREEMPTING``
-    the caller adds the request to the queue, and the next plan names the victims. ``refused`` has the hosts on which
-    it would take promised resources, even if the scheduler finds room there.
+    Without hosts, ``cause`` says why. ``refused`` has the hosts that it must not take, even if the scheduler finds room.
     """
 
     hosts: frozenset[str]
     reservation: str | None = None
     cause: Cause | None = None
-    expected: datetime | None = None
     refused: Mapping[str, Cause] = {}
 
 
 class Grant(NamedTuple):
-    """The host of each server of a new reservation. If it is refused, ``earliest`` is the first possible start, if any."""
+    """The host of each server of a new reservation. If it is refused, ``earliest`` is the first possible start, if any.
+
+    The new reservation bears each hand-over: its devices may be ready ``delay`` seconds after its start, and its servers
+    stop ``early`` seconds before its end. ``reason`` is the scheduler's text for ``Cause.UNFIT``.
+    """
 
     hosts: tuple[str, ...]
     earliest: datetime | None = None
     cause: Cause | None = None
+    delay: int = 0
+    early: int = 0
+    reason: str | None = None
 
 
 class ReservationPlacement(NamedTuple):
-    """A reservation's hosts after replacing lost capacity. It is at risk if ``missing`` servers have no place."""
+    """A reservation's hosts after replacing lost capacity. It is at risk if ``missing`` servers have no place.
+
+    ``reason`` is the scheduler's text, if the devices are not the cause. ``heirs`` are the servers that carry on into it
+    from an earlier reservation.
+    """
 
     hosts: tuple[str, ...]
     missing: int = 0
+    reason: str | None = None
+    heirs: tuple[str, ...] = ()

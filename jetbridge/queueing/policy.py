@@ -5,16 +5,20 @@ The package's docstring defines the terms.
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Mapping, Sequence
+from bisect import bisect_left
+from collections import Counter
+from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from math import inf
 
-from jetbridge.queueing.calendar import UNDATED, Calendar
+from jetbridge.queueing.calendar import Calendar
 from jetbridge.queueing.decisions import Admission, Cause, Plan, Wait
+from jetbridge.queueing.entries import UNDATED
 from jetbridge.queueing.planner import Planner
-from jetbridge.queueing.resources import cards_of, required
-from jetbridge.queueing.state import Holder, Host, Request, Shape, State
+from jetbridge.queueing.resources import cards_of
+from jetbridge.queueing.state import Demand, Holder, Host, Need, Request, Shape, State
+from jetbridge.queueing.timetable import Timetable
 
 MAX_FORECAST = 200
 """Requests behind this position have no expected start."""
@@ -60,60 +64,79 @@ def forecast(state: State) -> dict[str, Wait]:
     """Return each waiting request's position, why it waits and its expected start, in the order of the queue."""
     planner = Planner(state)
     ordered = planner.run(state.waiting)
-    causes: dict[Hashable, Cause] = {}
+    causes: dict[Hashable, tuple[Cause, str | None]] = {}
     waits = {}
     for position, request in enumerate(ordered, 1):
-        if request.server in planner.starts:
-            waits[request.server] = Wait(position, Cause.QUEUED, state.now)
+        if (start := planner.starts.get(request.server)) is not None:
+            delay = request.delay_on(start.host)
+            waits[request.server] = Wait(
+                position, Cause.QUEUED, planner.table.time(delay) if delay else state.now, start.host
+            )
             continue
         if request.server not in planner.promises and position <= MAX_FORECAST:
-            planner.promise(request, planner.length(request))
+            planner.promise(request)
         promise = planner.promises.get(request.server)
-        if (kind := (request.shape, request.host, request.preemptible, request.seconds)) not in causes:
-            causes[kind] = _wait_cause(state, request, planner.obstacles(request, planner.length(request)))
-        cause = Cause.PREEMPTING if promise and promise.victims else causes[kind]
+        unplaced = promise is None and position <= MAX_FORECAST
+        if (kind := (request.shape, request.host, request.preemptible, request.seconds, unplaced)) not in causes:
+            cause = _wait_cause(state, request, planner.obstacles(request))
+            reason = _refusal(planner, request) if unplaced and cause is Cause.BUSY else None
+            causes[kind] = Cause.UNFIT if reason else cause, reason
+        cause, reason = causes[kind]
+        if request.server in planner.staying or (promise and promise.victims):
+            cause = Cause.PREEMPTING if promise and promise.victims else Cause.STAYING
         waits[request.server] = Wait(
-            position, cause, _expected_start(planner, request, promise.start if promise else inf)
+            position, cause, _expected_start(planner, request), promise and promise.host, reason
         )
     return waits
 
 
-def admit(state: State, request: Request) -> Admission:
-    """Decide where a request that does not wait may start now. It comes after every waiting request.
+def _refusal(planner: Planner, request: Request) -> str | None:
+    """Return the scheduler's commonest reason for refusing a request that got no promise."""
+    reasons = Counter[str | None]()
+    for host in planner.hosts(request):
+        calendar = planner.calendar(request, host)
+        at_last, at_once = (calendar.refusal(planner.booking(request, host, start)) for start in (UNDATED, 0))
+        reasons[at_last or at_once] += 1
+    return next((reason for reason, _ in reasons.most_common() if reason), None)
 
-    What its server already holds counts as free, as in a resize.
-    """
-    own = [each for each in state.holders if each.server == request.server]
-    if any(each.reservation for each in own):  # its reservation slot moves to the new host
-        state = replace(state, holders=[each for each in state.holders if each not in own])
+
+def _after_the_queue(state: State, request: Request) -> Planner:
+    """Plan the waiting requests that come before one that does not wait."""
     planner = Planner(state)
-    table = planner.table
-    table.preemption |= request.preemptible
+    planner.table.preemption |= request.preemptible
     ahead = (
         each for each in state.waiting if each.server != request.server and each.preemptible <= request.preemptible
     )
     planner.run(ahead, every_kind=True)
-    for holder in own:
-        if holder.host in table.hosts:
-            table.vacate(holder.host, (holder.server,), 0)
-    if (slots := planner.slots_for(request)) and not (slot := slots[0]).start:
-        with planner.released(slot):
-            length = planner.length(request, slot)
-            if hosts := planner.hosts_for(request, length, slot):
+    return planner
+
+
+def admit(state: State, request: Request) -> Admission:
+    """Decide where a request that does not wait may have its turn now. It comes after every waiting request."""
+    planner = _after_the_queue(state, request)
+    if (slots := planner.slots_for(request)) and not planner.usable_from(request, slot := slots[0]):
+        with planner.released(request, slot):
+            if hosts := planner.hosts_for(request, slot):
+                if planner.quicker_at_home(request, planner.best_host(request, hosts), slot):
+                    return _staying(hosts, {})
                 return Admission(frozenset(hosts), slot.reservation.id)
-            if (promise := planner.soonest(request, length, slot)) and promise.victims:
-                return Admission(frozenset(), None, Cause.PREEMPTING, table.time(promise.start))
-    length = planner.length(request)
-    obstacles = planner.obstacles(request, length)
+            if (promise := planner.soonest(request, slot)) and promise.victims:
+                return Admission(frozenset(), None, Cause.PREEMPTING)
+    obstacles = planner.obstacles(request)
     refused = _promised_hosts(planner, request, obstacles)
     obstacles |= {host: cause for host, cause in refused.items() if obstacles[host] is None}
     if hosts := [host for host, cause in obstacles.items() if cause is None]:
+        outside = request._replace(refused_on=frozenset(refused))
+        if request.home is not None and planner.quicker_at_home(outside, planner.best_host(request, hosts)):
+            return _staying(hosts, refused)
         return Admission(frozenset(hosts), refused=refused)
-    promise = planner.soonest(request, length)
+    promise = planner.soonest(request)
     cause = Cause.PREEMPTING if promise and promise.victims else _wait_cause(state, request, obstacles)
-    return Admission(
-        frozenset(), None, cause, _expected_start(planner, request, promise.start if promise else inf), refused
-    )
+    return Admission(frozenset(), None, cause, refused)
+
+
+def _staying(hosts: Collection[str], refused: Mapping[str, Cause]) -> Admission:
+    return Admission(frozenset(), None, Cause.STAYING, {**refused, **dict.fromkeys(hosts, Cause.STAYING)})
 
 
 def _promised_hosts(planner: Planner, request: Request, obstacles: Mapping[str, Cause | None]) -> dict[str, Cause]:
@@ -121,22 +144,90 @@ def _promised_hosts(planner: Planner, request: Request, obstacles: Mapping[str, 
 
     That includes busy hosts, where the scheduler may find room by overcommitting memory or by waiting for a delete.
     """
-    refused = {}
-    own_slot = any(slot.start <= planner.table.turnover for slot in planner.slots_for(request))
+    refused: dict[str, Cause] = {}
+    own_slot = any(planner.usable_from(request, each) <= planner.table.turnover for each in planner.slots_for(request))
     for host, cause in obstacles.items():
-        calendar, demand = planner.calendar(request, host), request.shape.demands[host]
-        if cause is Cause.BUSY:
+        calendar, new = planner.calendar(request, host), planner.booking(request, host)
+        if cause is Cause.BUSY and calendar.bookings:
             calendar = calendar.with_leaving({holder.server for holder, _ in calendar.holds if holder.leaving}, 0)
-            if own_slot and calendar.has_room(demand):
+            if own_slot and calendar.has_room(new.demand):
                 continue
-            booking = calendar.conflict(demand, 0, planner.length(request))
-            cause = booking.cause if booking else None
+            booking = calendar.conflict(new.demand, 0, new.end) or calendar.broken_by(new)
+            cause = booking.cause if booking is not None and booking is not new else None
         # A promise without a start time may become due at any moment, so even a short request could delay it.
-        if cause is None and calendar.conflict(demand, UNDATED, inf):
+        if cause is None and calendar.conflict(new.demand, UNDATED, inf):
             cause = Cause.QUEUED
-        if cause is not None:
+        if cause not in (None, Cause.BUSY):
             refused[host] = cause
     return refused
+
+
+def after_hand_over(state: State, requests: Sequence[Request], avoided: Collection[str] = ()) -> tuple[list[str], bool]:
+    """Return the hosts of the first requests that could start within one turnover, and whether any must wait for that.
+
+    A request that may not wait still does for preemptible servers, for the devices of its reservation, and for its own
+    host if that saves a copy.
+    """
+    planner, hosts, waits = _after_the_queue(state, requests[0]), [], False
+    preempting = {each.host for each in state.holders if each.preemptible}
+    preempting.update(str(each.home) for each in state.waiting if each.preemptible)  # its devices may be in cleaning
+    for request in (_avoiding(each, avoided) for each in requests):
+        obstacles = planner.obstacles(request)
+        promised = {host for host, _ in _promised_hosts(planner, request, obstacles).items() if not obstacles[host]}
+        occupied = {host for host in obstacles if request.moves_to(host) and planner.is_occupied(request, host)}
+        outside = request._replace(refused_on=request.refused_on | promised)
+        if not (planner.start_in_reservation(request) or planner.start(outside)):
+            promise = None if request.preemptible else planner.soonest(outside)
+            if promise is None or promise.start > planner.soon or promise.host not in preempting:
+                break
+            planner.book(request, promise)
+        turn = planner.starts.get(request.server) or planner.promises[request.server]
+        hosts.append(turn.host)
+        waits |= request.server in planner.promises or turn.host in occupied
+    return hosts, waits
+
+
+def _avoiding(request: Request, hosts: Collection[str]) -> Request:
+    demands = {host: demand for host, demand in request.shape.demands.items() if host not in hosts}
+    return request._replace(shape=replace(request.shape, demands=demands)) if hosts else request
+
+
+def capacity(state: State, request: Request, unpromised: Callable[[str], int]) -> dict[str, int]:
+    """Count the servers like ``request`` that could start on each host with a promise, after any preemption.
+
+    ``unpromised`` returns the count of a host if nothing were promised.
+    """
+    planner = _after_the_queue(state, request)
+    table, counts = planner.table, Counter[str]()
+    hosts = [
+        host
+        for host in planner.hosts(request)
+        if table.firm(host).bookings
+        or table.actual(host).bookings
+        or any(holder.arrival for holder, _ in planner.calendar(request, host).holds)
+    ]
+    for number, slot in enumerate(each for each in planner.slots_for(request) if not each.start):
+        copy = request._replace(server=f"{request.server} {number}")
+        if planner.start_in_reservation(copy):
+            counts[slot.host] += 1
+    return {
+        host: min(counts[host] + _count_on(planner, request, host, limit), limit)
+        for host in hosts
+        if (limit := unpromised(host))
+    }
+
+
+def _count_on(planner: Planner, request: Request, host: str, limit: int) -> int:
+    calendar, one = planner.calendar(request, host), planner.booking(request, host)
+
+    def is_refused(servers: int) -> bool:
+        needs = tuple(Need(count * servers, pools) for count, pools in one.demand.needs)
+        demand = Demand(needs, tuple((name, amount * servers) for name, amount in one.demand.amounts))
+        new = one._replace(demand=demand, servers=servers)
+        spoils = request.preemptible and planner.table.firm(host).broken_by(new._replace(end=0))
+        return bool(calendar.obstacle(new) or calendar.conflict(demand, UNDATED, inf) or spoils)
+
+    return bisect_left(range(1, limit + 1), True, key=is_refused)
 
 
 def with_started(state: State, request: Request, host: str, reservation: str | None = None) -> State:
@@ -144,8 +235,10 @@ def with_started(state: State, request: Request, host: str, reservation: str | N
     ends = None if request.seconds is None else state.now + timedelta(seconds=request.seconds)
     demand = request.shape.demands[host]
     holder = Holder(request.server, host, demand, ends, False, request.preemptible, state.now, reservation)
+    holder = holder._replace(arrival=request.arrival(reserved=reservation is not None))
     waiting = [each for each in state.waiting if each.server != request.server]
-    return replace(state, holders=[*state.holders, holder], waiting=waiting)
+    earlier = [each._replace(spare=True) if each.server == request.server else each for each in state.holders]
+    return replace(state, holders=[*earlier, holder], waiting=waiting)
 
 
 def can_ever_fit(state: State, request: Request) -> bool:
@@ -168,28 +261,34 @@ def shortage(state: State, shape: Shape, only: str | None = None) -> Cause | Non
 
 def latest_end(state: State, server: str) -> datetime | None:
     """Return how far a server's time limit can be extended without breaking a promise or a reservation, or None for no bound."""
-    planner = Planner(state)
-    planner.run((each for each in state.waiting if not each.preemptible), every_kind=True)
-    table, bounds = planner.table, []
+    table, bounds = with_promises(state).table, []
+    for slot in (slot for slots in table.slots.values() for slot in slots):
+        if server in (slot.heir, slot.holder and slot.holder.server):
+            table.unbook(slot)
     for holder in state.holders:
         if holder.server != server or holder.preemptible or holder.ends is None or holder.host not in table.hosts:
             continue
-        if holder.reservation in table.slots:
-            return table.slots[holder.reservation][0].reservation.end
-        calendar, free_at = table.firm(holder.host), table.free_at(holder)
-        longer = Calendar(
-            calendar.host, [hold._replace(until=inf) if hold.holder is holder else hold for hold in calendar.holds]
-        )
-        for booking in calendar.bookings:
-            longer.book(booking)
-        for booking in calendar.bookings:
-            start = max(booking.start, free_at)
-            if start < min(booking.end, UNDATED) and any(
-                longer.min_free(resource, start, booking.end) < min(calendar.min_free(resource, start, booking.end), 0)
-                for resource in required(booking.demand)
-            ):
-                bounds.append(max(state.now + timedelta(seconds=start - table.turnover), holder.ends))
+        release = table.firm(holder.host).latest_release(server)
+        if (slots := table.slots.get(str(holder.reservation))) and release >= slots[0].end:
+            bounds.append(_last_reserved_end(state, server))
+        elif release < inf:
+            bounds.append(max(state.now + timedelta(seconds=release - table.turnover), holder.ends))
     return min(bounds, default=None)
+
+
+def _last_reserved_end(state: State, server: str) -> datetime:
+    """Return the end of the last reservation that a member could carry on into, if it had no time limit."""
+    holders = [each._replace(ends=None) if each.server == server else each for each in state.holders]
+    slots = (slot for slots in Timetable(replace(state, holders=holders)).slots.values() for slot in slots)
+    ends = (slot.reservation.end for slot in slots if server in (slot.heir, slot.holder and slot.holder.server))
+    return max(ends, default=state.now)
+
+
+def with_promises(state: State) -> Planner:
+    """Plan the regular requests, so that a reservation or a longer time limit can be checked against their promises."""
+    planner = Planner(state)
+    planner.run((each for each in state.waiting if not each.preemptible), every_kind=True)
+    return planner
 
 
 def _wait_cause(state: State, request: Request, obstacles: dict[str, Cause | None]) -> Cause:
@@ -199,8 +298,10 @@ def _wait_cause(state: State, request: Request, obstacles: dict[str, Cause | Non
     return shortage(state, request.shape, request.host) or Cause.BUSY
 
 
-def _expected_start(planner: Planner, request: Request, start: float) -> datetime | None:
-    """Return the promised start, or that of the project's next reserved slot if it is sooner."""
-    if request.server not in planner.promises or start > planner.table.turnover + 1:
+def _expected_start(planner: Planner, request: Request) -> datetime | None:
+    """Return when the server will run by its promise, or in the project's next reserved slot if that is sooner."""
+    promise = planner.promises.get(request.server)
+    start = promise.start + request.delay_on(promise.host) if promise else inf
+    if promise is None or promise.start > planner.soon:
         start = planner.take_later_slot(request, start)
     return planner.table.time(start) if start < UNDATED else None

@@ -1,57 +1,107 @@
-"""Grants reservations, and checks that granted ones can still be kept.
+"""Grants and extends reservations, and checks that granted ones can still be kept.
 
 The package's docstring defines the terms. Times are seconds from now, and ``firm`` calendars omit preemptible servers.
 """
 
 from __future__ import annotations
 
-from datetime import datetime
+from bisect import bisect_left
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import datetime, timedelta
+from itertools import product
+from math import inf
 
-from jetbridge.queueing.calendar import Booking, Calendar
+from jetbridge.queueing.calendar import Calendar
 from jetbridge.queueing.decisions import Cause, Grant, ReservationPlacement
+from jetbridge.queueing.entries import UNDATED, Booking
 from jetbridge.queueing.planner import Planner
-from jetbridge.queueing.policy import shortage
-from jetbridge.queueing.state import Demand, Shape, State
-from jetbridge.queueing.timetable import Timetable
+from jetbridge.queueing.policy import shortage, with_promises
+from jetbridge.queueing.state import Reservation, State
+from jetbridge.queueing.timetable import Slot, Timetable
 
 
-def grant(state: State, shape: Shape, count: int, start: datetime, end: datetime, host: str | None = None) -> Grant:
+def grant(state: State, wanted: Reservation, count: int) -> Grant:
     """Find hosts for ``count`` servers, or else the earliest later start for the same duration.
 
     A reservation takes nothing that another one needs or that is promised to a waiting request. It counts only on the
     end of servers that have a time limit, and on preempting preemptible ones.
     """
-    planner = Planner(state)
-    planner.run((each for each in state.waiting if not each.preemptible), every_kind=True)
-    table = planner.table
-    begin = max(table.seconds(start), 0)
-    length = table.seconds(end) - begin + table.turnover
-    demands = dict(table.demands(shape, host))
+    table = with_promises(state).table
+    if (decided := _grant(table, wanted, count)) is not None:
+        return decided
+    begin, demands = max(table.seconds(wanted.start), 0), dict(table.demands(wanted.shape))
+    duration, turnover = wanted.end - max(wanted.start, state.now), table.turnover
+    shortest = max(duration.total_seconds() - turnover, turnover)
 
-    def hosts_at(time: float) -> list[str]:
-        tightest = sorted(demands, key=lambda name: (table.firm(name).spare(demands[name], time), name))
-        found: list[str] = []
-        for name in tightest:
-            found += [name] * _count_fitting(table.firm(name), demands[name], time, length, count - len(found))
-        return found
+    def count_from(host: str, time: float) -> int:
+        booking = Booking(demands[host], time, time + shortest, Cause.RESERVED, wanted.arrival)
+        return _count_fitting(table.firm(host), booking, count)
 
-    if len(hosts := hosts_at(begin)) == count:
-        return Grant(tuple(hosts))
     # A host's capacity grows only when one of its holds or bookings ends, so until then its last count is a bound.
-    bounds = {name: hosts.count(name) for name in demands}
-    ends = {(time, name) for name in demands for time in table.firm(name).ends() if time > begin}
-    for time, name in sorted(ends):
-        bounds[name] = _count_fitting(table.firm(name), demands[name], time, length, count)
-        if sum(bounds.values()) >= count and len(hosts_at(table.seconds(table.time(time)))) == count:
-            return Grant((), table.time(time), Cause.BUSY)
-    empty = (_count_fitting(Calendar(table.hosts[name]), each, 0, 1, count) for name, each in demands.items())
-    return Grant((), None, shortage(state, shape, host) or (Cause.BUSY if sum(empty) >= count else Cause.NEVER))
+    bounds = {host: count_from(host, begin) for host in demands}
+    ends = {(time, host) for host in demands for time in table.firm(host).ends() if time > begin}
+    for time, host in sorted(ends):
+        bounds[host] = count_from(host, time)
+        for start in (table.time(each) for each in (time - turnover, time) if each > begin):
+            if sum(bounds.values()) >= count and _grant(
+                table, wanted._replace(start=start, end=start + duration), count
+            ):
+                return Grant((), start, Cause.BUSY)
+    now = {host: Booking(demand, 0, 1, Cause.RESERVED) for host, demand in demands.items()}
+    if sum(_count_fitting(Calendar(table.hosts[host]), now[host], count) for host in demands) < count:
+        return Grant((), None, shortage(state, wanted.shape) or Cause.NEVER)
+    reason = _refusal(table, wanted, UNDATED - 1, UNDATED, count)
+    return Grant((), None, Cause.UNFIT if reason else Cause.BUSY, reason=reason)
 
 
-def _count_fitting(calendar: Calendar, demand: Demand, start: float, length: float, limit: int) -> int:
-    """Count the servers that fit in the interval, up to ``limit``."""
-    booking, count = Booking(demand, start, start + length, Cause.RESERVED), 0
-    while count < limit and calendar.fits(demand, booking.start, booking.end):
+def _grant(table: Timetable, wanted: Reservation, count: int) -> Grant | None:
+    """Try the period whole, and then with a hand-over at its start, its end or both.
+
+    Next to another reservation of the project, it takes the same hosts if it can, so that servers can carry on.
+    """
+    start, end, turnover = max(table.seconds(wanted.start), 0), table.seconds(wanted.end), table.turnover
+    own = [slot for slots in table.slots.values() for slot in slots if _is_own(slot.reservation, wanted)]
+    before = [slot for slot in own if slot.reservation.start < wanted.start and slot.end >= start]
+    after = [slot for slot in own if 0 <= table.seconds(slot.reservation.start) - end < turnover]
+    preferred = Counter(slot.host for slot in before or after) or Counter(filter(None, [wanted.home]))
+    delays = (turnover,) if any(0 < slot.end - start <= turnover for slot in before) else (0, turnover)
+    for delay, early in sorted(product(delays, (turnover,) if after else (0, turnover)), key=sum):
+        if start + delay >= end - early and (delay or early):
+            continue
+        hosts = _hosts_for(table, wanted, count, start + delay, end - early + turnover, preferred)
+        if len(hosts) == count:
+            return Grant(tuple(hosts), delay=delay, early=early)
+    return None
+
+
+def _is_own(other: Reservation, wanted: Reservation) -> bool:
+    return (other.project, other.flavor) == (wanted.project, wanted.flavor)
+
+
+def _hosts_for(
+    table: Timetable, wanted: Reservation, count: int, start: float, end: float, preferred: Counter[str]
+) -> list[str]:
+    """Return hosts for up to ``count`` servers: the preferred ones, and then those with the fewest devices left over."""
+    bookings = {
+        host: Booking(demand, start, end, Cause.RESERVED, wanted.arrival)
+        for host, demand in table.demands(wanted.shape)
+    }
+    tightest = sorted(bookings, key=lambda host: (table.firm(host).spare(bookings[host].demand, start), host))
+    turns = [*(each for each in preferred.items() if each[0] in bookings), *((host, count) for host in tightest)]
+    found: list[str] = []
+    for host, most in turns:
+        booked = found.count(host)
+        limit = booked + min(most, count - len(found))
+        found += [host] * (_count_fitting(table.firm(host), bookings[host], limit) - booked)
+    return found
+
+
+def _count_fitting(calendar: Calendar, booking: Booking, limit: int) -> int:
+    """Count how often the booking fits, up to ``limit``."""
+    count = 0
+    while count < limit and calendar.fits(booking):
         calendar.book(booking)
         count += 1
     for _ in range(count):
@@ -59,9 +109,80 @@ def _count_fitting(calendar: Calendar, demand: Demand, start: float, length: flo
     return count
 
 
+def _refusal(table: Timetable, reservation: Reservation, start: float, end: float, count: int = 1) -> str | None:
+    """Return the scheduler's reason for refusing a host whose devices, CPUs and memory would be free."""
+    for host, demand in table.demands(reservation.shape):
+        calendar, counted = table.firm(host), Booking(demand, start, end, Cause.RESERVED)
+        if (servers := _count_fitting(calendar, counted, count)) and (
+            reason := calendar.refusal(counted._replace(arrival=reservation.arrival, servers=servers))
+        ):
+            return reason
+    return None
+
+
+def with_end(state: State, reservation: str, end: datetime) -> State:
+    changed = [each._replace(end=end) if each.id == reservation else each for each in state.reservations]
+    return replace(state, reservations=changed)
+
+
+def latest_stop(state: State, reservation: Reservation, wanted: datetime) -> datetime:
+    """Return the latest time up to ``wanted`` until which the reservation's servers could run.
+
+    No reservation may lose a place or a server that would carry on, and no waiting request may be delayed.
+    """
+    before = with_promises(state)
+
+    def breaks_a_promise(end: datetime) -> bool:
+        after = with_promises(with_end(state, reservation.id, end))
+        turns = _turns(after)
+        return bool(
+            _missing(after.table) - _missing(before.table)
+            or _heirs(before.table, reservation) - _heirs(after.table, reservation)
+            or any(turns.get(server, inf) > time for server, time in _turns(before).items() if time < UNDATED)
+        )
+
+    if not breaks_a_promise(wanted):
+        return wanted
+    starts = {each.start + timedelta(seconds=each.delay) for each in state.reservations}
+    starts.update(before.table.time(time) - timedelta(seconds=1) for time in _turns(before).values() if time < UNDATED)
+    stops = (start - timedelta(seconds=state.rules.turnover) for start in starts)
+    ends = [reservation.end, *sorted(stop for stop in stops if reservation.end < stop < wanted)]
+    return ends[bisect_left(ends, True, lo=1, key=breaks_a_promise) - 1]
+
+
+def _turns(planner: Planner) -> dict[str, float]:
+    return dict.fromkeys(planner.starts, 0.0) | {server: each.start for server, each in planner.promises.items()}
+
+
+def _missing(table: Timetable) -> Counter[str]:
+    return Counter(slot.reservation.id for slot in _all_slots(table) if slot.missing)
+
+
+def _heirs(table: Timetable, but: Reservation) -> set[tuple[str, str]]:
+    slots = (slot for slot in _all_slots(table) if slot.reservation.project != but.project)
+    return {(slot.reservation.id, slot.heir) for slot in slots if slot.heir}
+
+
+def _all_slots(table: Timetable) -> Iterator[Slot]:
+    return (slot for slots in table.slots.values() for slot in slots)
+
+
 def review(state: State) -> dict[str, ReservationPlacement]:
     """Return the hosts and the risk of each current reservation. The caller stores the hosts to keep them stable."""
+    table = Timetable(state)
+    missing = [slot for slot in _all_slots(table) if slot.missing]
+    for slot in missing:
+        table.unbook(slot)
+    reasons = {
+        slot.reservation.id: _refusal(table, slot.reservation, max(slot.start, table.turnover), slot.end)
+        for slot in missing
+    }
     return {
-        name: ReservationPlacement(tuple(sorted(slot.host for slot in slots)), sum(slot.missing for slot in slots))
-        for name, slots in Timetable(state).slots.items()
+        name: ReservationPlacement(
+            tuple(sorted(slot.host for slot in slots)),
+            sum(slot.missing for slot in slots),
+            reasons.get(name),
+            tuple(sorted(slot.heir for slot in slots if slot.heir)),
+        )
+        for name, slots in table.slots.items()
     }

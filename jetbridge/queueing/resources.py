@@ -7,6 +7,7 @@ A pool's ``withheld`` devices have failed or are disabled, and are not counted.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Mapping
 from functools import lru_cache
 
@@ -30,6 +31,23 @@ def required(demand: Demand) -> Mapping[Resource, int]:
         pools: sum(need.count for need in demand.needs if need.pools <= pools) for pools in sets
     }
     return found | {name: amount for name, amount in demand.amounts if amount}
+
+
+def remainder(place: Demand, held: Iterable[Demand]) -> Demand:
+    """Return the part of ``place`` that these demands do not cover."""
+    devices, amounts = Counter[frozenset[str]](), Counter(dict(place.amounts))
+    for demand in held:
+        amounts -= Counter(dict(demand.amounts))
+        for count, pools in demand.needs:
+            devices[pools] += count
+    needs = []
+    for count, pools in sorted(place.needs, key=lambda need: len(need.pools)):
+        lacking = count
+        for own in (each for each in devices if each <= pools):
+            used = min(lacking, devices[own])
+            lacking, devices[own] = lacking - used, devices[own] - used
+        needs += [Need(lacking, pools)] * bool(lacking)
+    return Demand(tuple(needs), tuple((+amounts).items()))
 
 
 class Cards:
@@ -68,6 +86,10 @@ class Cards:
     def compete(self, one: Demand, other: Demand) -> bool:
         """Return whether ``one`` could take a device that ``other`` could use."""
         return any(self.taken(one, need.pools) for need in other.needs)
+
+    def is_rival(self, holder: Demand, waiting: Demand) -> bool:
+        """Return whether an undated promise counts on the holder's end. One without devices counts on every end."""
+        return not waiting.needs or self.compete(holder, waiting)
 
     def _taken_by(self, need: Need, pools: frozenset[str]) -> int:
         """Return the most devices that a need removes from the pools.

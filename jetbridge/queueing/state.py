@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Hashable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import NamedTuple
+from math import inf
+from typing import NamedTuple, Protocol
 
 
 class Pool(NamedTuple):
@@ -21,17 +22,44 @@ class Pool(NamedTuple):
     withheld: int = 0
 
 
+class Arrival(NamedTuple):
+    """A server that has yet to claim a host. ``kind`` is that of its ``Shape``.
+
+    If ``server`` is on that host already, the arrival replaces it. With ``keeps_disk``, the server is released at its
+    end, and keeps its disks and drives. Otherwise it is shelved or deleted.
+    """
+
+    kind: Hashable
+    server: str | None = None
+    keeps_disk: bool = False
+
+
+class Occupancy(Protocol):
+    """One host with some servers on it, judged by the real scheduler. Immutable, and its methods are pure."""
+
+    def place(self, arrival: Arrival) -> tuple[Occupancy, str] | str:
+        """Return the host with this server and the server's name there, or the reason for a refusal."""
+
+    def without(self, released: frozenset[str], gone: frozenset[str]) -> Occupancy:
+        """Return the host after these servers have been released, and those removed."""
+
+    def has_devices(self, arrival: Arrival) -> bool:
+        """Return whether the server would fit if only the devices of the others were in its way."""
+
+
 @dataclass(frozen=True)
 class Host:
     """``amounts`` is the capacity for servers by resource, such as CPUs and memory. Pool names are unique in a host.
 
-    A host that is down or disabled is not ``available``.
+    A host that is ``down`` or disabled is not ``available``. Without ``occupancy``, only its counts limit it.
     """
 
     name: str
     pools: tuple[Pool, ...] = ()
     amounts: Mapping[str, int] = field(default_factory=dict)
     available: bool = True
+    down: bool = False
+    occupancy: Occupancy | None = field(default=None, compare=False)
 
 
 class Need(NamedTuple):
@@ -57,16 +85,22 @@ class Shape:
     """A kind of server: its demand on each host whose filters it would pass if the host were empty.
 
     Shapes are compared by identity. Equal requests must share one, because the policy examines each shape only once.
+    ``kind`` identifies the request to an ``Occupancy``.
     """
 
     demands: Mapping[str, Demand]
+    kind: Hashable = None
 
 
 class Holder(NamedTuple):
     """A server that holds resources or is about to claim them, or devices that are being cleaned.
 
-    After the claim, each ``Need`` of ``demand`` names one pool. ``ends`` is the deadline of the time limit, if any.
-    A ``leaving`` holder is being stopped, deleted or cleaned, and its ``ends`` is when that began, if it is known.
+    - After the claim, each ``Need`` of ``demand`` names one pool. Before it, the holder has an ``arrival``.
+    - ``ends`` is the deadline of the time limit, if any.
+    - A ``leaving`` holder is being stopped, deleted or cleaned, and its ``ends`` is when that began, if it is known.
+    - ``reserved_since`` is the start of the first of the reservations in which it has run without a break.
+    - A ``spare`` holder is the second claim of a server that moves.
+    - A ``copying`` holder claims only after its disks have arrived. Preemptible servers may use its devices until then.
     """
 
     server: str
@@ -77,16 +111,35 @@ class Holder(NamedTuple):
     preemptible: bool = False
     started: datetime | None = None
     reservation: str | None = None
+    reserved_since: datetime | None = None
+    flavor: str | None = None
+    keeps_disk: bool = False
+    arrival: Arrival | None = None
+    spare: bool = False
+    copying: bool = False
+
+    @property
+    def name(self) -> str:
+        """Its name in the host's ``Occupancy``."""
+        return spare_name(self.server) if self.spare else self.server
+
+
+def spare_name(server: str) -> str:
+    return f"{server} spare"
 
 
 class Request(NamedTuple):
     """A create, start, unshelve or move of one server.
 
     - ``seconds`` is how long its time limit lets it hold the devices, or None without a limit.
-    - ``host`` is the only host allowed, as for the start of a released server.
+    - ``host`` is the only host allowed.
     - ``flavor`` lets it use a reservation of its project for that flavor. With None it uses no reservation.
     - ``protected`` is the time at which a plan listed it in ``Plan.protect``.
     - ``refused_on`` are hosts that the scheduler has just refused for a reason that the policy does not see.
+    - ``reservation`` is the one in which its server runs or last ran. It may use that one with any flavor.
+    - ``affinity`` is the server group whose members must share a host.
+    - ``home`` is the host with the disks of a released server, and ``copy_seconds`` the time to copy them to each other.
+    - ``patience`` is how many seconds longer it may wait.
     """
 
     server: str
@@ -99,10 +152,30 @@ class Request(NamedTuple):
     flavor: str | None = None
     protected: datetime | None = None
     refused_on: frozenset[str] = frozenset()
+    keeps_disk: bool = False
+    reservation: str | None = None
+    affinity: str | None = None
+    home: str | None = None
+    copy_seconds: Mapping[str, float] = {}
+    patience: float = inf
+
+    def moves_to(self, host: str) -> bool:
+        return self.home not in (None, host)
+
+    def delay_on(self, host: str) -> float:
+        """Return the seconds between its turn on the host and its start."""
+        return self.copy_seconds.get(host, 0) if self.moves_to(host) else 0
+
+    def arrival(self, *, reserved: bool = False) -> Arrival:
+        return Arrival(self.shape.kind, self.server, self.keeps_disk or self.preemptible or reserved)
 
 
 class Reservation(NamedTuple):
-    """Capacity for some servers of one flavor. ``hosts`` has the host of each, so its length is their number."""
+    """Capacity for some servers of one flavor. ``hosts`` has the host of each, so its length is their number.
+
+    Its servers stop at ``end``. The devices may be in use for the first ``delay`` seconds, while the previous user stops.
+    If it was made for one ``server``, it prefers that server's ``home``.
+    """
 
     id: str
     project: str
@@ -111,17 +184,26 @@ class Reservation(NamedTuple):
     start: datetime
     end: datetime
     hosts: tuple[str, ...]
+    delay: int = 0
+    server: str | None = None
+    home: str | None = None
+
+    @property
+    def arrival(self) -> Arrival:
+        return Arrival(self.shape.kind, self.server, keeps_disk=True)
 
 
 class Rules(NamedTuple):
     """A holder's devices are free ``grace_seconds`` and ``cleaning_seconds`` after its end.
 
     The first ``depth`` requests that cannot start get a promise. So does the first that competes with none of them.
+    Overlapping reservations keep one server running for at most ``longest_run`` seconds.
     """
 
     grace_seconds: int = 60
     cleaning_seconds: int = 60
     depth: int = 8
+    longest_run: float = inf
 
     @property
     def turnover(self) -> int:

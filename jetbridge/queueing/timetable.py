@@ -5,27 +5,35 @@ The package's docstring defines the terms.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import dataclass
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from math import ceil, inf
 
-from jetbridge.queueing.calendar import Booking, Calendar, Hold
+from jetbridge.queueing.calendar import Calendar
 from jetbridge.queueing.decisions import Cause
+from jetbridge.queueing.entries import Booking, Hold
+from jetbridge.queueing.resources import remainder
 from jetbridge.queueing.state import Demand, Holder, Reservation, Shape, State
 
 
-@dataclass
+@dataclass(eq=False)
 class Slot:
-    """The place of one server in a reservation. It is unused from ``start`` on, and ``missing`` if no host has room."""
+    """The place of one server in a reservation. It is unused from ``start`` on, and ``missing`` if no host has room.
+
+    ``holder`` runs in it until then. If that server's host cannot keep the whole place, it is booked ``apart`` from the
+    server. ``heir`` carries on into it from an earlier reservation.
+    """
 
     reservation: Reservation
     host: str
     start: float
     end: float
-    occupied: bool = False
+    holder: Holder | None = None
+    apart: bool = False
     missing: bool = False
-    booking: Booking | None = None
+    heir: str | None = None
+    bookings: list[tuple[str, Booking]] = field(default_factory=list)
 
 
 class Timetable:
@@ -36,19 +44,20 @@ class Timetable:
     """
 
     def __init__(self, state: State) -> None:
-        self.now, self.turnover = state.now, state.rules.turnover
+        self.now, self.turnover, self._longest_run = state.now, state.rules.turnover, state.rules.longest_run
         self.hosts = {host.name: host for host in state.hosts if host.available}
         self._reservations = {each.id: each for each in state.reservations if each.end > state.now}
         self._holds: dict[str, list[Hold]] = {}
         self._firm: dict[str, Calendar] = {}
         self._actual: dict[str, Calendar] = {}
-        members: dict[str | None, list[Hold]] = {}
+        self._members: dict[str, list[Holder]] = {}  # by server
+        down = {host.name for host in state.hosts if host.down}
         for holder in state.holders:
-            hold = Hold(holder, self.free_at(holder))
-            self._holds.setdefault(holder.host, []).append(hold)
-            members.setdefault(holder.reservation, []).append(hold)
+            self._holds.setdefault(holder.host, []).append(Hold(holder, self.free_at(holder)))
+            if holder.reservation is not None and holder.host not in down:
+                self._members.setdefault(holder.server, []).append(holder)
         self.preemption = any(each.preemptible for servers in (state.holders, state.waiting) for each in servers)
-        self.slots = {name: self._slots(each, members.get(name, [])) for name, each in self._reservations.items()}
+        self.slots = {name: self._slots(each) for name, each in self._reservations.items()}
         self._enter_reservations()
 
     def seconds(self, time: datetime) -> float:
@@ -72,17 +81,25 @@ class Timetable:
             end = min(end, 0)
         return end + self.turnover if end + self.turnover > 0 else self.turnover + 1
 
+    def is_late(self, host: str) -> bool:
+        """Return whether a shutdown or a cleaning on the host is overdue, so that its times are guesses."""
+        return any(until == self.turnover + 1 for _, until in self._holds.get(host, ()))
+
     def firm(self, host: str) -> Calendar:
         """Return the host's calendar without preemptible servers."""
         if host not in self._firm:
-            holds = (each for each in self._holds.get(host, ()) if not each.holder.preemptible)
-            self._firm[host] = Calendar(self.hosts[host], holds)
+            holds = self._holds.get(host, ())
+            yielding = (holder for holder, _ in holds if holder.preemptible)
+            self._firm[host] = Calendar(
+                self.hosts[host], (each for each in holds if not each.holder.preemptible), (), yielding
+            )
         return self._firm[host]
 
     def actual(self, host: str) -> Calendar:
         """Return the host's calendar with all running servers."""
         if host not in self._actual:
-            self._actual[host] = Calendar(self.hosts[host], self._holds.get(host, ()))
+            holds = (each for each in self._holds.get(host, ()) if each.holder.preemptible or not each.holder.copying)
+            self._actual[host] = Calendar(self.hosts[host], holds)
         return self._actual[host]
 
     def demands(self, shape: Shape, only: str | None = None) -> Iterator[tuple[str, Demand]]:
@@ -92,65 +109,162 @@ class Timetable:
                 yield host, shape.demands[host]
 
     def hold(self, holder: Holder, until: float) -> None:
-        self._actual[holder.host] = self.actual(holder.host).with_hold(Hold(holder, until))
-        if not holder.preemptible:
-            self._firm[holder.host] = self.firm(holder.host).with_hold(Hold(holder, until))
+        host, hold = holder.host, Hold(holder, until)
+        if holder.preemptible or not holder.copying:
+            self._actual[host] = self.actual(host).with_hold(hold)
+        firm = self.firm(host)
+        self._firm[host] = firm.with_yielding(holder) if holder.preemptible else firm.with_hold(hold)
 
-    def vacate(self, host: str, servers: tuple[str, ...], time: float) -> None:
+    def vacate(self, host: str, servers: Collection[str], time: float) -> None:
         """Free the resources of these servers at ``time``, in both calendars."""
         self._actual[host] = self.actual(host).with_leaving(servers, time)
         self._firm[host] = self.firm(host).with_leaving(servers, time)
 
+    # --- slots ---
+
     def book(self, slot: Slot) -> None:
-        demand = slot.reservation.shape.demands.get(slot.host)
-        if demand is not None and slot.host in self.hosts and slot.start < slot.end:
-            slot.booking = Booking(demand, slot.start, slot.end, Cause.RESERVED)
-            self.firm(slot.host).book(slot.booking)
+        slot.bookings = [(host, each) for host, each in self._bookings(slot, slot.host) if host in self.hosts]
+        for host, booking in slot.bookings:
+            self.firm(host).book(booking)
 
     def unbook(self, slot: Slot) -> None:
-        if slot.booking is not None:
-            self.firm(slot.host).cancel(slot.booking)
-            slot.booking = None
+        for host, booking in slot.bookings:
+            self.firm(host).cancel(booking)
+        slot.bookings = []
 
-    def best_fit_host(self, shape: Shape, start: float, end: float, only: str | None = None) -> str | None:
-        """Return the best-fitting host: it has capacity for the whole interval, and the fewest devices left over."""
-        fitting = (
-            (self.firm(host).spare(demand, start), host)
-            for host, demand in self.demands(shape, only)
-            if self.firm(host).fits(demand, start, end)
-        )
-        return min(fitting, default=(0, None))[1]
+    def whole_place(self, slot: Slot, host: str, start: float) -> Booking | None:
+        """Return the slot's booking from ``start`` on, or None if the host cannot have it."""
+        reservation = slot.reservation
+        if (demand := reservation.shape.demands.get(host)) is None or host not in self.hosts:
+            return None
+        arrival = reservation.arrival._replace(server=slot.holder.server) if slot.holder else reservation.arrival
+        return Booking(demand, max(start, self._ready(reservation)), slot.end, Cause.RESERVED, arrival)
 
-    def _slots(self, reservation: Reservation, members: list[Hold]) -> list[Slot]:
+    def _ready(self, reservation: Reservation) -> float:
+        return max(self.seconds(reservation.start) + reservation.delay, 0)
+
+    def _bookings(self, slot: Slot, host: str) -> Iterator[tuple[str, Booking]]:
+        """Yield what the slot's server has left unused, and then the whole place on ``host``."""
+        if (unused := self._unused_part(slot)) is not None and slot.holder is not None:
+            yield slot.holder.host, unused
+        whole = self.whole_place(slot, host, 0 if slot.apart else slot.start)
+        if whole is not None and whole.start < whole.end:
+            yield host, whole
+
+    def _unused_part(self, slot: Slot) -> Booking | None:
+        """Return the part of the place that its server lacks, as after a resize or the failure of a card."""
+        holder = slot.holder
+        if holder is None or holder.leaving or slot.apart:
+            return None
+        held = [
+            each.demand for each in self._members[holder.server] if each.host == holder.host and not each.preemptible
+        ]
+        rest, ready = remainder(slot.reservation.shape.demands[holder.host], held), self._ready(slot.reservation)
+        return Booking(rest, ready, slot.start, Cause.RESERVED) if rest != Demand() and ready < slot.start else None
+
+    def _slots(self, reservation: Reservation) -> list[Slot]:
         start, end = max(self.seconds(reservation.start), 0), self.seconds(reservation.end) + self.turnover
-        servers = {hold.holder.server: hold for hold in members}.values()  # a moving server has two holders
-        unused = list(reservation.hosts)
-        for holder, _ in servers:
+        currents = (min(each, key=lambda holder: holder.spare) for each in self._members.values())
+        unused, slots = list(reservation.hosts), []
+        for holder in (each for each in currents if each.reservation == reservation.id):
+            slots.append(Slot(reservation, holder.host, self.free_at(holder), end, holder))
             if holder.host in unused:
                 unused.remove(holder.host)
-        slots = [Slot(reservation, holder.host, until, end, occupied=True) for holder, until in servers]
         slots += [Slot(reservation, host, start, end) for host in unused]
         return slots[: len(reservation.hosts)]
 
     def _enter_reservations(self) -> None:
         """Keep each slot on its host if possible, older reservations first. Only then move the others."""
-        displaced = []
-        for slots in self.slots.values():
-            for slot in slots:
-                if slot.start >= slot.end or self._host_for(slot, slot.host):
-                    self.book(slot)
-                else:
-                    displaced.append(slot)
+        slots = [slot for each in self.slots.values() for slot in each]
+        displaced = [slot for slot in slots if not self._enter(slot, slot.host)]
+        for slot in [each for each in slots if each.holder is not None]:
+            self._carry_on(slot)
         for slot in displaced:
-            if host := self._host_for(slot):
-                slot.host = host
-                self.book(slot)
-            else:
-                slot.missing = True
+            if slot.heir is None or slot.holder is None:
+                slot.missing = not self._enter(slot, self._best_host(slot))
+        for slot in slots:
+            home = slot.reservation.home
+            if home not in (None, slot.host) and slot.holder is None and not slot.missing:
+                self.unbook(slot)
+                if not self._enter(slot, home):
+                    self.book(slot)
         for slot in displaced:
             if slot.missing:
                 self.book(slot)  # so that the reservation gets the devices when they are back in service
 
-    def _host_for(self, slot: Slot, only: str | None = None) -> str | None:
+    def _enter(self, slot: Slot, host: str | None) -> bool:
+        """Book the slot on the host if it has room."""
+        if (holder := slot.holder) is not None:
+            slot.apart = slot.apart or holder.host not in slot.reservation.shape.demands
+            if unused := self._unused_part(slot):
+                slot.apart = holder.host not in self.hosts or not self._has_room(holder.host, unused)
+        if host is None or (self._needs_host(slot) and not self._fits(slot, host)):
+            return False
+        slot.host = host
+        self.book(slot)
+        return True
+
+    def _needs_host(self, slot: Slot) -> bool:
+        return slot.apart or slot.start < slot.end
+
+    def _fits(self, slot: Slot, host: str) -> bool:
+        whole = self.whole_place(slot, host, 0 if slot.apart else slot.start)
+        return whole is not None and self._has_room(host, whole)
+
+    def _has_room(self, host: str, booking: Booking) -> bool:
         # Devices that are being cleaned or handed over are no reason to move a slot.
-        return self.best_fit_host(slot.reservation.shape, max(slot.start, self.turnover), slot.end, only)
+        return self.firm(host).fits(booking._replace(start=max(booking.start, self.turnover)))
+
+    def _best_host(self, slot: Slot) -> str | None:
+        """Return the host that has room for the slot, and the fewest devices left over."""
+        fitting = (
+            (self.firm(host).spare(demand, max(slot.start, self.turnover)), host)
+            for host, demand in self.demands(slot.reservation.shape)
+            if self._fits(slot, host)
+        )
+        return min(fitting, default=(0, None))[1]
+
+    # --- carrying on into the next reservation ---
+
+    def _carry_on(self, slot: Slot) -> None:
+        """Give the slot's server a place in each following reservation of its project, as long as it can stay where it is."""
+        holder, current = slot.holder, slot.reservation
+        assert holder is not None
+        limit = inf if holder.ends is None else self.seconds(holder.ends)
+        if holder.leaving or limit <= self.seconds(current.end):
+            return
+        for following in self._following_slots(holder, current):
+            until, was_booked = min(limit + self.turnover, following.end), bool(following.bookings)
+            self.unbook(following)
+            hosts = {each.host for each in self._members[holder.server]} & self.hosts.keys()
+            stays = all(self.firm(host).latest_release(holder.server) >= until for host in hosts)
+            # A reservation that overlaps this one remains usable for another server until the last moment.
+            if stays and (following.reservation.start >= current.end or self.seconds(current.end) <= self.turnover):
+                for host in hosts:
+                    self._firm[host] = self.firm(host).with_staying(holder.server, until)
+                    self._actual[host] = self.actual(host).with_staying(holder.server, until)
+                following.holder, following.start, following.heir = holder, until, holder.server
+                following.missing = not (
+                    self._enter(following, holder.host) or self._enter(following, self._best_host(following))
+                )
+                self._carry_on(following)
+                return
+            if was_booked:
+                self.book(following)
+            if stays:
+                following.heir = holder.server
+                return
+
+    def _following_slots(self, holder: Holder, current: Reservation) -> Iterator[Slot]:
+        """Yield a free slot of each reservation that the server could carry on into, the earliest first."""
+        for other in sorted(self._reservations.values(), key=lambda each: each.start):
+            run = (other.end - (holder.reserved_since or current.start)).total_seconds()
+            if (
+                other.project == current.project
+                and other.flavor in (current.flavor, holder.flavor)
+                and (other.start - current.end).total_seconds() <= self.turnover
+                and other.end > current.end
+                and (other.start >= current.end or run <= self._longest_run)
+            ):
+                free = [each for each in self.slots[other.id] if each.holder is None and each.heir is None]
+                yield from sorted(free, key=lambda each: each.host != holder.host)[:1]

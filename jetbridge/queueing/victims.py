@@ -8,6 +8,7 @@ from datetime import datetime
 from itertools import chain, combinations_with_replacement, islice
 
 from jetbridge.queueing.calendar import Calendar
+from jetbridge.queueing.entries import Booking
 from jetbridge.queueing.resources import required
 from jetbridge.queueing.state import Demand, Holder
 
@@ -15,11 +16,12 @@ MAX_TRIALS = 2000
 """The limit on sets tried for one host. Beyond it, the result is a set from which no server can be left out."""
 
 
-def fewest_victims(calendar: Calendar, demand: Demand, time: float) -> tuple[str, ...] | None:
-    """Return the servers that must be gone for a claim at ``time``, or None if that cannot help. Newer ones go first."""
+def fewest_victims(calendar: Calendar, claim: Booking) -> tuple[str, ...] | None:
+    """Return the servers that must stop by the start of ``claim``, or None if that cannot help. Newer ones go first."""
+    demand, time = claim.demand, claim.start
 
     def suffice(victims: Sequence[Holder]) -> bool:
-        return calendar.with_leaving({each.server for each in victims}, time).fits(demand, time, time + 1)
+        return calendar.with_leaving({each.server for each in victims}, time).fits(claim)
 
     candidates = [holder for holder, until in calendar.holds if holder.preemptible and until > time]
     if not suffice(candidates):

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from jetbridge.db import reservations, servers, time_limits
+from jetbridge.db import reservation_members, servers, time_limits
 from jetbridge.db.connection import Connection
 from jetbridge.model.reservation import Reservation
 from jetbridge.quota.checks import Headroom
@@ -23,7 +23,7 @@ def allowances_at(
     the new reservation is for, and is not counted either. The use of ``instances`` is 0, because a stopped server can
     be started in the reservation.
     """
-    excluded = set(reservations.members(conn)) | ({own_server} if own_server else set())
+    excluded = set(reservation_members.current(conn, start)) | ({own_server} if own_server else set())
     for server, timer in time_limits.running(conn, project_id):
         if timer.has_ended(server.flavor, start):
             excluded.add(server.uuid)

@@ -127,6 +127,15 @@ class Reserve(TypedDict):
     end: str
     amounts: dict[str, int]  # what one server counts in quotas
     allowances: list[dict[str, Any]]  # the fields of quota.resources.Allowance
+    server: NotRequired[str | None]  # the existing server that it is for
+    max_seconds: NotRequired[int | None]  # the caller's limit on its length, with those that adjoin it
+
+
+class ChangeReservation(TypedDict):
+    id: str
+    end: str
+    allowances: list[dict[str, Any]]
+    max_seconds: int | None
 
 
 class ExtendTimeLimit(OneServer):
@@ -166,7 +175,11 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "check_image": Method(CheckImage, replies.ImageRefusals),
         "serve_queue": Method(Empty),
         "forecast_queue": Method(Empty, replies.QueueForecast),
-        "reserve": Method(Reserve, replies.Grant),
+        "reserve": Method(Reserve, replies.Grant, version=(1, 1)),
+        "change_reservation": Method(ChangeReservation, replies.Change),
+        "review_reservations": Method(Empty),
+        "check_promises": Method(RequestSpecs, replies.MoveCheck),
+        "audit_promises": Method(Empty, replies.Audit),
         "extend_time_limit": Method(ExtendTimeLimit),
         "describe_filters": Method(Empty, replies.Filters),
     },

@@ -58,6 +58,7 @@ class QueuePlace(TypedDict):
     server: str
     reason: str
     expected_start: str | None  # ISO 8601, UTC
+    moves: NotRequired[bool]  # its disks would be copied to another host first
 
 
 class QueueForecast(TypedDict):
@@ -68,6 +69,11 @@ class Grant(TypedDict):
     granted: bool
     earliest: str | None  # ISO 8601, UTC
     reason: str
+
+
+class Change(TypedDict):
+    changed: bool
+    latest: str | None  # the latest end that is possible
 
 
 class MoveCheck(TypedDict):

@@ -1,6 +1,6 @@
 """Counts how many more servers of a flavor fit, by placing them with the scheduler's rules on copies of the hosts.
 
-A promise is capacity that is set aside for a waiting request or a reservation.
+A promise is capacity that is set aside for a waiting request or a reservation. What preemption would free counts as free.
 """
 
 from __future__ import annotations
@@ -22,11 +22,10 @@ from jetbridge.scheduler.filters.base import ValueFilter
 from jetbridge.scheduler.filters.subset import SubsetFilter
 from jetbridge.scheduler.fleet import Fleet, union
 from jetbridge.scheduler.provider_view import ProviderView
+from jetbridge.scheduler.queue.guard import Guard
 from jetbridge.scheduler.select import (
-    PROMISED,
     HostLimits,
     Outcome,
-    Promised,
     SelectionOptions,
     select_destinations,
     with_fleet_facts,
@@ -34,8 +33,6 @@ from jetbridge.scheduler.select import (
 
 MAX_PER_HOST = 2**16
 MAX_CACHED = 100_000
-MAX_PROMISE_CHECKS = 32
-"""Each server that is checked against the promises costs a pass of the queueing policy."""
 
 Capacity = tuple[int, Outcome | None]
 """How many servers fit, and if none does, the refusal of one server."""
@@ -53,46 +50,40 @@ class CapacityCounter:
         self._lock = threading.Lock()
 
     def count(
-        self, context: RequestContext, fleet: Fleet, specs: Sequence[RequestSpec], promised: Promised | None = None
+        self, context: RequestContext, fleet: Fleet, specs: Sequence[RequestSpec], guard: Guard | None = None
     ) -> list[Capacity]:
         """Count each request as if no other kind of server were started. Raises ``PlacementUnavailable``."""
         trees = self._view.current() if self._view and any(spec.groups for spec in specs) else ProviderTrees(())
         with self._lock:
             if sum(map(len, self._counts.values())) > MAX_CACHED:
                 self._counts.clear()
-            counts = [self._count(context, fleet, with_fleet_facts(spec, fleet), trees) for spec in specs]
-            if promised is None:
-                return counts
-            return [
-                self._limit_by_promises(fleet, spec, count, promised) for spec, count in zip(specs, counts, strict=True)
-            ]
+            return [self._count(context, fleet, with_fleet_facts(spec, fleet), trees, guard) for spec in specs]
 
-    def _limit_by_promises(self, fleet: Fleet, spec: RequestSpec, count: Capacity, promised: Promised) -> Capacity:
-        """Lower the count if a promise stops one of the first ``MAX_PROMISE_CHECKS`` servers."""
-        copies = [replace(spec, instance_uuid=str(number)) for number in range(min(count[0], MAX_PROMISE_CHECKS))]
-        outcome = select_destinations(None, fleet, copies, self._options, HostLimits(promised=promised), self._cache)
-        if outcome.selections is not None or all(each.filter != PROMISED for each in outcome.last_verdicts):
-            return count
-        fits = len(outcome.verdicts) - 1
-        return fits, None if fits else outcome
-
-    def _count(self, context: RequestContext, fleet: Fleet, spec: RequestSpec, trees: ProviderTrees) -> Capacity:
+    def _count(
+        self, context: RequestContext, fleet: Fleet, spec: RequestSpec, trees: ProviderTrees, guard: Guard | None
+    ) -> Capacity:
         snapshot = PlacementSnapshot.of(self._view.client, trees, spec.groups) if self._view and spec.groups else None
         known = self._counts.setdefault(request_key(spec), {})
+        preempted = {each.host: each for each in guard.without_preemptible(spec)} if guard else {}
+        fleet = fleet.changed(each for each in preempted.values() if fleet.get(each.compute_node_id))
         passed = union(mask for result, mask in self._cache.get(spec).run(fleet).items() if result.filter is None)
-        fits = 0
+        counts: dict[str, int] = {}
         for state in fleet.states(passed):
-            key = _host_key(state, snapshot)
+            source = None if state.host in preempted else snapshot  # Placement still counts the preemptible servers
+            key = _host_key(state, source)
             if key not in known or not self._cacheable:
-                known[key] = self._count_on_host(context, state, spec, snapshot)
-            fits += known[key]
-        if fits:
+                known[key] = self._count_on_host(context, state, spec, source)
+            counts[state.host] = known[key]
+        if guard is not None:
+            counts |= guard.capacity(spec, lambda host: counts.get(host, 0))
+        if fits := sum(counts.values()):
             return fits, None
         packing = self._options.packing
         allocator = (
             None if snapshot is None else lambda one: Allocator(snapshot, context, one, packing, write=False).allocate
         )
-        outcome = select_destinations(None, fleet, [spec], self._options, cache=self._cache, allocator=allocator)
+        limits = HostLimits(promised=guard.refusals if guard else None)
+        outcome = select_destinations(None, fleet, [spec], self._options, limits, self._cache, allocator)
         return 0, outcome if outcome.selections is None else None
 
     def _count_on_host(

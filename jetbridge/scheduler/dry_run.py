@@ -1,6 +1,6 @@
 """Dry runs and drain plans: scheduling that records and reserves nothing.
 
-``promised`` returns the hosts whose free resources are set aside for waiting requests or reservations.
+``guard`` knows the resources that are promised to waiting requests or reservations, and the preemptible servers.
 """
 
 from __future__ import annotations
@@ -30,6 +30,7 @@ from jetbridge.scheduler.filters.devices import PciPassthroughFilter
 from jetbridge.scheduler.filters.numa import NUMATopologyFilter
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.moves import LEAVING_FAILED_OR_UNFIT, LEAVING_OR_FAILED
+from jetbridge.scheduler.queue.guard import Guard
 from jetbridge.scheduler.remedies import smallest_change
 from jetbridge.scheduler.select import (
     CHOSEN,
@@ -38,13 +39,14 @@ from jetbridge.scheduler.select import (
     AllocatorFactory,
     HostLimits,
     Outcome,
-    Promised,
     SelectionOptions,
     select_destinations,
 )
 
 MAX_REASONS = 4
 """The number of refusal kinds to show, so that the result fits one screen."""
+
+AFTER_HAND_OVER = Reason(CHOSEN, "chosen, once preemptible servers have stopped or reserved devices are handed over")
 
 SAMPLED_HOSTS = 64
 """Changes to the request are tried on about this many hosts, taken from those that came closest to fitting."""
@@ -88,16 +90,22 @@ class DryRunner:
         count: int,
         *,
         name_hosts: bool = True,
-        promised: Promised | None = None,
+        guard: Guard | None = None,
     ) -> DryRun:
         """Place ``count`` servers. If none fits, look for the smallest change that would help."""
         specs = [replace(spec, instance_uuid=str(uuid4())) for _ in range(count)]
-        outcome = self._select(fleet, specs, HostLimits(promised=promised), self._allocator(context, specs))
+        outcome = self._select(
+            fleet, specs, HostLimits(promised=guard.refusals if guard else None), self._allocator(context, specs)
+        )
         verdicts = chain.from_iterable(outcome.verdicts.values())
         chosen = [(each.hosts[0], each.reason) for each in verdicts if each.reason and each.reason.rule == CHOSEN]
         hosts, reasons = Counter(host for host, _ in chosen), dict(reversed(chosen))
         if outcome.selections is not None:
             return DryRun(hosts, reasons, list(self._missing_filters(spec)))
+        if len(later := guard.after_hand_over(specs) if guard else ()) > hosts.total():
+            hosts, reasons = Counter(later), dict.fromkeys(later, AFTER_HAND_OVER) | reasons
+            if len(later) == count:
+                return DryRun(hosts, reasons, list(self._missing_filters(spec)))
         groups = sorted(self._explain(outcome, specs)[0].last_verdicts, key=self._closeness_to_passing, reverse=True)
         refusals = list(_refusal_findings(groups, name_hosts))
         if hosts:
@@ -120,7 +128,7 @@ class DryRunner:
         fleet: Fleet,
         host: str,
         specs: Sequence[RequestSpec],
-        promised: Promised | None = None,
+        guard: Guard | None = None,
         unfit: Callable[[RequestSpec], Sequence[str]] = lambda spec: (),
     ) -> Iterator[tuple[str, str | None, str | None]]:
         """Yield each server's UUID with a destination, or with the reason why there is none.
@@ -130,8 +138,8 @@ class DryRunner:
         """
         allocator, limits = self._allocator(context, specs), HostLimits([host], LEAVING_OR_FAILED)
         planned: list[tuple[RequestSpec, str]] = []
-        if promised is not None:
-            limits = limits._replace(promised=lambda spec, _: promised(spec, planned))
+        if guard is not None:
+            limits = limits._replace(promised=lambda spec, _: guard.refusals(spec, planned))
         for spec in sorted(specs, key=_size_key, reverse=True):
             server_limits = (
                 limits._replace(excluded=[host, *unfit(spec)], reason=LEAVING_FAILED_OR_UNFIT)
@@ -140,7 +148,9 @@ class DryRunner:
             )
             outcome = self._select(fleet, [spec], server_limits, allocator)
             if outcome.selections is None:
-                yield spec.instance_uuid, None, self._explain(outcome, [spec])[1]
+                later = guard.host_after_hand_over(spec, planned, server_limits.excluded) if guard else None
+                planned += [(spec, later)] if later else []
+                yield spec.instance_uuid, later, None if later else self._explain(outcome, [spec])[1]
                 continue
             (chosen,) = outcome.selections
             (state,) = fleet.states(fleet.named([chosen.host]))

@@ -39,6 +39,7 @@ from jetbridge.scheduler.filters.host import PlacementFilter
 from jetbridge.scheduler.filters.unsupported import require_filters
 from jetbridge.scheduler.moves import LEAVING_FAILED_OR_UNFIT, LEAVING_OR_FAILED, Move
 from jetbridge.scheduler.provider_view import ProviderView
+from jetbridge.scheduler.queue import audit
 from jetbridge.scheduler.queue.admission import NEVER_FITS, Admissions, NeverFits
 from jetbridge.scheduler.queue.forecast import queue_positions
 from jetbridge.scheduler.queue.reader import StateReader
@@ -98,7 +99,7 @@ class SchedulerManager:
             database, settings, self._snapshot, ShapeBuilder(self._options, self._view.client if self._view else None)
         )
         self._admissions = Admissions(database, settings, self._reader)
-        self.queue = QueueService(database, self._reader, self._options)
+        self.queue = QueueService(database, settings, self._reader)
         self._reservations = Reservations(database, settings, self._reader)
         self.queue.on_pass.append(self._reservations.review)
         self._explainer = Explainer(database, self._snapshot.hosts)
@@ -116,8 +117,12 @@ class SchedulerManager:
             "dry_run": self.handle_dry_run,
             "plan_drain": self.handle_plan_drain,
             "serve_queue": lambda context, payload: self.queue.wake(),
-            "forecast_queue": lambda context, payload: {"waiting": queue_positions(self._reader.read().state)},
+            "forecast_queue": lambda context, payload: {"waiting": queue_positions(self._reader.read())},
             "reserve": self._reservations.handle_reserve,
+            "change_reservation": self._reservations.handle_change,
+            "review_reservations": self._reservations.handle_review,
+            "check_promises": self.handle_check_promises,
+            "audit_promises": self.handle_audit_promises,
             "extend_time_limit": self._reservations.handle_extend,
             "count_capacity": self.handle_count_capacity,
         }
@@ -161,11 +166,12 @@ class SchedulerManager:
         spec, uuid = request_specs.from_json(payload["spec"]), payload["server_uuid"]
         held = self._placement.by(SOURCE, context, uuid).allocations(uuid).by_provider if self._placement else {}
         request, _ = self._move_request(context, spec, payload["exclude_hosts"], str(uuid4()), held)
-        limits = request.limits._replace(promised=self._admissions.guard([spec]))
+        guard = self._admissions.guard([spec], request.limits.excluded)
+        limits = request.limits._replace(promised=guard.refusals if guard else None)
         self._update_view([spec], current=False)
         outcome, prefix = self._select(replace(request, limits=limits, allocates=False)), ""
         try:
-            if outcome.selections is not None or (payload["may_wait"] and self._admissions.would_wait(request)):
+            if outcome.selections is not None or self._admissions.would_wait(request, may_wait=payload["may_wait"]):
                 return {"refusal": None, "rules": []}
         except NeverFits:
             prefix = f"{NEVER_FITS}. "
@@ -180,7 +186,7 @@ class SchedulerManager:
         with self._database.read() as conn:
             source = claims.current(conn, servers.get(conn, spec.instance_uuid))
             owned = owned_by(pci_devices.of_claim(conn, source), source.uuid) if source else {}
-            has_promises = self._admissions.has_promises(conn)
+            has_promises = self._admissions.has_promises(conn) or (spec.home is not None and spec.force_host is None)
         reason, is_start = LEAVING_OR_FAILED, source is not None and source.spec.footprint is not spec.footprint
         if spec.omitted is not None and not is_start:  # its next start can use only the host that it moves to
             reason, excluded = LEAVING_FAILED_OR_UNFIT, [*excluded, *self._admissions.unfit_hosts(spec)]
@@ -260,8 +266,8 @@ class SchedulerManager:
     def handle_dry_run(self, context: RequestContext, payload: payloads.DryRunRequest) -> replies.DryRun:
         """Return where ``count`` servers of a request spec would go, or why they do not fit."""
         (spec,), named = self._prepare_query([payload["spec"]]), payload["name_hosts"]
-        fleet, promised = self._coordinator.hosts(), self._admissions.guard([spec])
-        result = self._dry_runner.run(context, fleet, spec, payload["count"], name_hosts=named, promised=promised)
+        fleet, guard = self._coordinator.hosts(), self._admissions.guard([spec])
+        result = self._dry_runner.run(context, fleet, spec, payload["count"], name_hosts=named, guard=guard)
         return {
             "placeable": result.hosts.total(),
             "placements": [
@@ -300,6 +306,17 @@ class SchedulerManager:
                 for spec, (fits, refusal) in zip(specs, counts, strict=True)
             ]
         }
+
+    def handle_check_promises(self, context: RequestContext, payload: payloads.RequestSpecs) -> replies.MoveCheck:
+        """Return the promise that a request would break on the host that it names. The host checks everything else."""
+        (spec,) = map(request_specs.from_json, payload["specs"])
+        reason = guard.promise_on(spec, str(spec.force_host)) if (guard := self._admissions.guard([spec])) else None
+        return {"refusal": reason.text if reason else None, "rules": [reason.rule] if reason else []}
+
+    def handle_audit_promises(self, context: RequestContext, payload: payloads.Empty) -> replies.Audit:
+        view = self._reader.read()
+        with self._database.read() as conn:
+            return {"findings": audit.findings(conn, view)}
 
     def _prepare_query(self, stored: Sequence[Any]) -> list[RequestSpec]:
         """Decode the request specs of a query, and refresh the host states that they depend on."""

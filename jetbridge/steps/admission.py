@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from jetbridge.db import operations, request_specs, reservations, server_locks, services, time_limits
+from jetbridge.db import operations, request_specs, reservation_members, server_locks, services, time_limits
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import OverQuota
@@ -115,7 +115,9 @@ def deadline(conn: Connection, server: Server) -> datetime | None:
 
 
 def reservation_end(conn: Connection, server: Server) -> datetime | None:
-    return reservations.end_times(conn, server.uuid).get(server.uuid) if server.footprint is Footprint.FULL else None
+    if server.footprint is not Footprint.FULL:
+        return None
+    return reservation_members.end_times(conn, utcnow(), server.uuid).get(server.uuid)
 
 
 def _needs_quiesce(conn: Connection, server: Server) -> bool:

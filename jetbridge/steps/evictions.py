@@ -12,7 +12,7 @@ from functools import partial
 from uuid import uuid4
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import actions, claims, queue, reservations, servers, time_limits
+from jetbridge.db import actions, claims, queue, reservation_members, servers, time_limits
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -86,7 +86,7 @@ def evict_overdue(database: Database, bus: Bus, settings: Settings, source: str,
     """Evict the servers whose reservation or time limit has ended by ``now``. A later call retries those that cannot be."""
     now = now or utcnow()
     with database.read() as conn:
-        due = [uuid for uuid, end in reservations.end_times(conn).items() if end <= now]
+        due = [uuid for uuid, end in reservation_members.end_times(conn, now).items() if end <= now]
         due += [server.uuid for server, timer in time_limits.running(conn) if _has_expired(conn, server, timer, now)]
     for uuid in dict.fromkeys(due):
         try:
@@ -145,10 +145,10 @@ def _evict_if_overdue(uuid: str, settings: Settings, now: datetime, conn: Connec
     server = servers.get(conn, uuid, deleted_too=True)
     if server.task_state is not None and not server.deleted:
         return None
-    if (end := reservations.end_times(conn, uuid).get(uuid)) is not None and end <= now:
+    if (end := reservation_members.end_times(conn, now, uuid).get(uuid)) is not None and end <= now:
         if not server.deleted and holds_resources(server):
             return evict(conn, server, Eviction.RESERVATION, settings)
-        reservations.set_membership(conn, uuid, None)
+        reservation_members.enter(conn, uuid, None, now)
     if _has_expired(conn, server, time_limits.of_server(conn, server), now):
         return evict(conn, server, Eviction.TIME_LIMIT, settings)
     return None

@@ -8,7 +8,6 @@ import pytest
 
 from jetbridge.cli.main import run
 from jetbridge.db.clock import utcnow
-from jetbridge.model.context import ADMIN_ID, RequestContext
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import Guest, post
 from tests.system.queues import MODELS, PREEMPTIBLE, RELEASE, WAIT, Queue, gpus, limit, one_gpu_per_model
@@ -18,8 +17,6 @@ from tests.system.test_accelerators import ALIASES, SRIOV_HOST
 pytestmark = pytest.mark.all_in_one
 
 PATH = "/jetbridge/v1/reservations"
-TURNOVER = timedelta(minutes=2)
-ADMIN = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), "req-test")
 
 
 def in_hours(hours):
@@ -52,6 +49,9 @@ class ReservationClient(Queue):
     def servers_in(self, reservation):
         return {each["id"] for each in self.shown(reservation, "admin")["servers"]}
 
+    def change(self, reservation, user="ana", **fields):
+        return self.send("PATCH", f"{PATH}/{reservation['id']}", {"reservation": fields}, user)
+
     def cancel(self, reservation):
         self.ok("DELETE", f"{PATH}/{reservation['id']}")
 
@@ -68,7 +68,14 @@ class ReservationClient(Queue):
         self.ok("POST", f"/jetbridge/v1/hosts/{host_name}/devices/0000:{bus:02x}:00.0/{action}", {})
 
     def command(self, *words, user="ana"):
-        return run(["reservation", *words, "--url", self.cloud.url, "--user", user, "--password", "secret"])
+        return self.command_line("reservation", *words, user=user)
+
+    def command_line(self, *words, user="admin"):
+        return run([*words, "--url", self.cloud.url, "--user", user, "--password", "secret"])
+
+    def set_service(self, host_name, **body):
+        [service] = self.ok("GET", f"/os-services?binary=nova-compute&host={host_name}")["services"]
+        self.ok("PUT", f"/os-services/{service['id']}", body)
 
     def clear(self):
         self.delete_all()
@@ -109,7 +116,7 @@ def test_a_reserved_device_is_kept_for_its_project_and_released_at_the_end(tmp_p
         for flavor, reservation in zip(flavors, reservations, strict=True):
             assert "promised to a reservation" in teams.refusal(flavor, "bo")
             earliest = teams.refused(409, flavor, "bo", start=in_hours(2))["earliest"]
-            assert parse_time(earliest) == parse_time(reservation["end"]) + TURNOVER
+            assert parse_time(earliest) == parse_time(reservation["end"])
             teams.set_times(reservation, start_at=utcnow())
             guests.append(guest := Guest(cloud, teams.run(flavor, "ali")))
             guest.write("results")
@@ -171,7 +178,7 @@ def test_a_reservation_relies_only_on_time_limits_to_free_devices_and_names_the_
     assert (never["earliest"], "without a time limit" in never["message"]) == (None, True)
     assert "even if they were empty" in teams.refused(409, plain, count=3)["message"]
     later = teams.refused(409, plain)
-    assert timedelta() <= parse_time(later["earliest"]) - parse_time(deadline) - TURNOVER <= timedelta(seconds=1)
+    assert timedelta() <= parse_time(later["earliest"]) - parse_time(deadline) <= timedelta(seconds=1)
     assert later["earliest"] in later["message"]
     assert not any(word in json.dumps([never, later]) for word in ("their-secret", "speech", "h1", "h2", server))
 
@@ -200,28 +207,23 @@ def test_the_cpus_and_memory_of_a_reserved_server_are_kept_too(teams):
 def test_a_failed_card_is_replaced_or_the_owner_sees_the_risk(teams, capsys):
     reservation = teams.reserve(teams.flavor(gpus(1)), start=in_hours(1), name="demo")
 
-    def wait_for_placement(hosts, missing):
-        def check():
-            shown = teams.shown(reservation, "admin")
-            return (shown["hosts"], shown["missing"]) == (hosts, missing)
-
-        teams.cloud.service.bus.call(ADMIN, "scheduler", "serve_queue", {}, source="test")  # instead of waiting 10 s
-        teams.cloud.until(check, f"the reservation is on {hosts}")
+    def placement():
+        shown = teams.shown(reservation, "admin")
+        return shown["hosts"], shown["missing"]
 
     teams.run(teams.flavor(gpus(1) | limit("30m")), "admin", availability_zone="nova:h1")  # it fails while in use
     teams.set_device("h1", 1, "disable")
     try:
-        wait_for_placement(["h2"], 0)
+        assert placement() == (["h2"], 0)
         teams.set_device("h2", 1, "disable")
-        wait_for_placement(["h2"], 1)
+        assert placement() == (["h2"], 1)
         assert teams.command("list") == 0
         output = capsys.readouterr()
         assert ("scheduled, at risk" in output.out, "demo is at risk" in output.err) == (True, True)
     finally:
         for name in "h1", "h2":
             teams.set_device(name, 1, "enable")
-    teams.cloud.service.bus.call(ADMIN, "scheduler", "serve_queue", {}, source="test")
-    teams.cloud.until(lambda: not teams.shown(reservation)["at_risk"], "the risk has ended")
+    assert not teams.shown(reservation)["at_risk"]
 
 
 def test_a_released_server_starts_into_a_reservation_on_its_own_host(teams):

@@ -16,7 +16,7 @@ from jetbridge.api.times import parse_time
 from jetbridge.db import operations
 from jetbridge.model import states
 from jetbridge.model.operation import Operation
-from jetbridge.model.workflow import Details
+from jetbridge.model.workflow import WAIT, Details
 
 router = APIRouter(tags=["servers"])
 
@@ -74,10 +74,10 @@ def _status(operation: Operation, details: Details) -> str:
     """Return Nova's name for the migration's state."""
     if operation.state == "failed":
         return "error"
-    if operation.state == "waiting":
+    if operation.state == "waiting" and operation.step != WAIT:
         return "finished"
     if verb := {states.CONFIRM.name: "confirm", states.REVERT.name: "revert"}.get(details.action):
         return f"{verb}ed" if operation.state == "done" else f"{verb}ing"
     if operation.state == "done":
         return "done"
-    return "pre-migrating" if operation.step in ("schedule", "reserve") else "migrating"
+    return "pre-migrating" if operation.step in ("schedule", WAIT, "reserve") else "migrating"

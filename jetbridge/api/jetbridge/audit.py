@@ -14,11 +14,12 @@ from jetbridge.api.jetbridge import unused_disks
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import compute_nodes, fleet_health
+from jetbridge.db import compute_nodes, fleet_health, operations, queue
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.context import RequestContext
+from jetbridge.steps.waiting import waits_in_queue
 
 AUDIT_SECONDS = 30.0
 HOSTS_AT_ONCE = 16
@@ -45,7 +46,22 @@ def audit(
         return {**report, "next_marker": page[-1], "remaining": len(names) - len(page)}
     if host is None:
         report["findings"] += unused_disks.image_findings(services, context)
+        _audit_promises(context, services, report)
     return report
+
+
+def _audit_promises(context: RequestContext, services: ApiServices, report: dict[str, Any]) -> None:
+    with services.database.read() as conn:
+        if not (queue.has_promises(conn, utcnow()) or any(map(waits_in_queue, operations.unfinished(conn)))):
+            return
+    try:
+        reply = services.bus.call(context, "scheduler", "audit_promises", {}, source="api", timeout=AUDIT_SECONDS)
+    except JetbridgeError as error:
+        text = f"The queue and the reservations cannot be audited: {error.message}"
+        reply = {
+            "findings": [{"host": "", "ledger": "promises", "subject": "scheduler", "text": text, "notice": False}]
+        }
+    report["findings"] += reply["findings"]
 
 
 def _audit_hosts(context: RequestContext, services: ApiServices, hosts: list[str]) -> dict[str, Any]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
 from datetime import datetime, timedelta
@@ -21,13 +21,14 @@ from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.diagnosis import find_flavor
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
-from jetbridge.db import queue, quota_usage, request_specs, reservations, servers
+from jetbridge.db import queue, quota_usage, request_specs, reservation_members, reservations, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Forbidden, Invalid, JetbridgeError, NotFound, ReservationRefused
 from jetbridge.model.footprint import restored
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import RESERVATION_HINT, Reservation, may_use_reservation
+from jetbridge.model.server import Server
 from jetbridge.model.time_limit import DURATION_SYNTAX, MAX_SECONDS, format_duration, parse_duration
 from jetbridge.model.times import read_time
 from jetbridge.model.waiting import PREEMPTIBLE_KEY, is_preemptible
@@ -38,9 +39,12 @@ RULE = "jetbridge:reservations:"
 CLOCK_SKEW = timedelta(minutes=5)
 """A start that is at most this far in the past means now."""
 
+REVIEW_SECONDS = 3.0
+OUT_OF_SERVICE = "a device or host is out of service, or is not handed over in time"
+
 
 class NewReservation(Body):
-    """``server`` reserves the flavor of an existing server on its own host."""
+    """``server`` reserves the flavor of an existing server, on a host where that server can start."""
 
     flavor: Line | None = None
     server: Line | None = None
@@ -54,12 +58,24 @@ class Creation(Body):
     reservation: NewReservation
 
 
+class NewEnd(Body):
+    """``duration`` counts from the reservation's start."""
+
+    end: Line | None = None
+    duration: Line | None = None
+
+
+class Change(Body):
+    reservation: NewEnd
+
+
 router = APIRouter(prefix=f"{PREFIX}/reservations", include_in_schema=False)
 
 
 @router.get("", dependencies=[needs(f"{RULE}list")])
 def index(call: ComputeCall, names: NamesOf, ended: bool = False) -> Any:
     project, (duration, advance) = call.context.project_scope, _member_limits(call)
+    _review(call)
     with call.services.database.read() as conn:
         found = {each.id: each for each in reservations.current(conn, utcnow(), project)}
         if ended:
@@ -83,27 +99,72 @@ def create(body: Creation, call: ComputeCall) -> Any:
 
 @router.get("/{key:path}", dependencies=[needs(f"{RULE}show")])
 def show(key: str, call: ComputeCall) -> Any:
+    _review(call)
     with call.services.database.read() as conn:
         return {"reservation": _views(call, conn, [_find(call, conn, key)])[0]}
+
+
+@router.patch("/{key:path}", dependencies=[needs(f"{RULE}update")])
+def update(key: str, body: Change, call: ComputeCall) -> Any:
+    """Extend or shorten a reservation."""
+    services = call.services
+    with services.database.read() as conn:
+        found = _find(call, conn, key)
+        headroom = services.quotas.headroom(conn, found.project, found.user)
+        allowances = reserved.allowances_at(conn, headroom, found.project, found.user, found.end, found.server)
+    end = _new_end(found, body.reservation)
+    if end > found.end:
+        _require_enabled(call)
+    payload = {
+        "id": found.id,
+        "end": end.isoformat(),
+        "allowances": [asdict(each) for each in allowances],
+        "max_seconds": _member_limits(call)[0],
+    }
+    reply = services.bus.call(call.context, "scheduler", "change_reservation", payload, source="api")
+    if not reply["changed"]:
+        return _refused_extension(found, end, datetime.fromisoformat(reply["latest"]))
+    _wake_scheduler(call)
+    with services.database.read() as conn:
+        return {"reservation": _views(call, conn, [_find(call, conn, found.id)])[0]}
 
 
 @router.delete("/{key:path}", status_code=204, dependencies=[needs(f"{RULE}delete")])
 def delete(key: str, call: ComputeCall) -> Response:
     def cancel(conn: Connection) -> None:
         queue.lock(conn)
-        reservations.cancel(conn, _find(call, conn, key).id, utcnow())
+        reservations.cancel(conn, _find(call, conn, key), utcnow())
 
     call.services.database.write(cancel)
     evictions.evict_overdue(call.services.database, call.services.bus, call.services.settings, "api")
+    _wake_scheduler(call)
+    return Response(status_code=204)
+
+
+def _wake_scheduler(call: Call) -> None:
     with suppress(JetbridgeError):  # the scheduler's periodic pass serves the queue too
         call.services.bus.cast(call.context, "scheduler", "serve_queue", {}, source="api")
-    return Response(status_code=204)
+
+
+def _review(call: Call) -> None:
+    """Have the scheduler bring the risks up to date. If it does not answer, those of its last pass are shown."""
+    with call.services.database.read() as conn:
+        if not reservations.checksum(conn):
+            return
+    with suppress(JetbridgeError):
+        call.services.bus.call(
+            call.context, "scheduler", "review_reservations", {}, source="api", timeout=REVIEW_SECONDS
+        )
+
+
+def _require_enabled(call: Call) -> None:
+    if not call.services.settings.reservations_enabled:
+        raise Forbidden("Reservations are turned off. Ask an admin to set [reservations]enabled=true.")
 
 
 def _create(call: Call, new: NewReservation) -> Any:
     services, context = call.services, call.context
-    if not services.settings.reservations_enabled:
-        raise Forbidden("Reservations are turned off. Ask an admin to set [reservations]enabled=true.")
+    _require_enabled(call)
     start, end = _period(call, new)
     spec, server = _request(call, new)
     with services.database.read() as conn:
@@ -120,6 +181,8 @@ def _create(call: Call, new: NewReservation) -> Any:
         "end": end.isoformat(),
         "amounts": dict(amounts),
         "allowances": [asdict(each) for each in allowances],
+        "server": server,
+        "max_seconds": _member_limits(call)[0],
     }
     grant = services.bus.call(context, "scheduler", "reserve", payload, source="api")
     if not grant["granted"]:
@@ -137,9 +200,7 @@ def _member_limits(call: Call) -> tuple[int | None, int | None]:
 
 
 def _period(call: Call, new: NewReservation) -> tuple[datetime, datetime]:
-    now, seconds = utcnow().replace(microsecond=0), parse_duration(new.duration)
-    if seconds is None:
-        raise Invalid(f"Invalid duration {new.duration!r}: write {DURATION_SYNTAX}.")
+    now, seconds = utcnow().replace(microsecond=0), _seconds(new.duration)
     try:
         start = now if new.start.strip().lower() == "now" else read_time(new.start, now - CLOCK_SKEW)
     except ValueError as error:
@@ -163,6 +224,47 @@ def _period(call: Call, new: NewReservation) -> tuple[datetime, datetime]:
     return start, start + timedelta(seconds=seconds)
 
 
+def _seconds(duration: str) -> int:
+    if (seconds := parse_duration(duration)) is None:
+        raise Invalid(f"Invalid duration {duration!r}: write {DURATION_SYNTAX}.")
+    return seconds
+
+
+def _new_end(found: Reservation, new: NewEnd) -> datetime:
+    now = utcnow()
+    if found.has_ended(now):
+        raise Conflict(f"Reservation {found.name or found.id} has ended, so it cannot be changed. Create a new one.")
+    if new.duration is not None and new.end is None:
+        field, end = f"duration {new.duration!r}", found.start + timedelta(seconds=_seconds(new.duration))
+    elif new.end is not None and new.duration is None:
+        field = f"end {new.end!r}"
+        try:
+            end = read_time(new.end, max(found.start, now)).replace(microsecond=0)
+        except ValueError as error:
+            raise Invalid(f"Invalid {field}: {error}.") from None
+    else:
+        raise Invalid("A change of a reservation needs either an end or a duration: give exactly one of them.")
+    if end <= max(found.ready, now):
+        raise Invalid(
+            f"Invalid {field}: the reservation would end at {timestamp(end)}, and must last beyond"
+            f" {timestamp(max(found.ready, now))}. To end it now, delete it."
+        )
+    if (end - found.start).total_seconds() > MAX_SECONDS:
+        raise Invalid(f"Invalid {field}: a reservation may last at most {format_duration(MAX_SECONDS)}.")
+    return end
+
+
+def _refused_extension(found: Reservation, end: datetime, latest: datetime) -> Response:
+    """Build the error response, which also has the latest end as a field."""
+    rest = f"It can last until {timestamp(latest)}." if latest > found.end else "Reserve a later period instead."
+    error = Conflict(
+        f"Cannot extend reservation {found.name or found.id} until {timestamp(end)}: its resources are promised to the"
+        f" queue or to another reservation. {rest}"
+    )
+    body = {"code": error.code, "status": error.http_status, "message": error.message, "latest": timestamp(latest)}
+    return JSONResponse({"error": body}, error.http_status)
+
+
 def _request(call: Call, new: NewReservation) -> tuple[RequestSpec, str | None]:
     """Return the request of one reserved server, and the UUID of the existing server that it is for, if any."""
     if new.flavor is not None and new.server is None:
@@ -173,7 +275,7 @@ def _request(call: Call, new: NewReservation) -> tuple[RequestSpec, str | None]:
         if new.count != 1:
             raise Invalid(f"Invalid count {new.count}: a reservation for server {server.display_name} has one place.")
         with call.services.database.read() as conn:
-            spec, uuid = replace(restored(request_specs.get(conn, server.uuid)), force_host=server.host), server.uuid
+            spec, uuid = replace(restored(request_specs.get(conn, server.uuid)), force_host=None), server.uuid
         if not may_use_reservation(spec):
             raise Conflict(f"Server {server.display_name} was created with the hint {RESERVATION_HINT}=none.")
     else:
@@ -200,7 +302,7 @@ def _refusal(call: Call, new: NewReservation, spec: RequestSpec, start: datetime
 def _find(call: Call, conn: Connection, key: str) -> Reservation:
     """Find a reservation by ID or name. Prefer those that have not ended."""
     found, now = reservations.matching(conn, key, call.context.project_scope) if key else [], utcnow()
-    found = [each for each in found if each.end > now] or found[-1:]
+    found = [each for each in found if not each.has_ended(now)] or found[-1:]
     if not found:
         raise NotFound(f"Reservation {key} could not be found. See `jetbridge reservation list`.")
     if len(found) > 1:
@@ -212,10 +314,12 @@ def _find(call: Call, conn: Connection, key: str) -> Reservation:
 
 def _views(call: Call, conn: Connection, found: Sequence[Reservation]) -> list[dict[str, Any]]:
     now, ids = utcnow(), {each.id for each in found}
-    reservation_by_server = {server: uuid for server, uuid in reservations.members(conn).items() if uuid in ids}
-    active_members = [
-        each for each in servers.get_many(conn, reservation_by_server).values() if evictions.holds_resources(each)
-    ]
+    chains = {server: each.chain for server, each in reservation_members.read(conn, now).items() if ids & {*each.chain}}
+    members = [each for each in servers.get_many(conn, chains).values() if evictions.holds_resources(each)]
+
+    def named(servers: Iterable[Server]) -> list[dict[str, str]]:
+        return [{"id": each.uuid, "name": each.display_name} for each in servers]
+
     return [
         {
             "id": each.id,
@@ -226,14 +330,14 @@ def _views(call: Call, conn: Connection, found: Sequence[Reservation]) -> list[d
             "count": each.count,
             "start": timestamp(each.start),
             "end": timestamp(each.end),
+            "ready": timestamp(each.ready),
+            "stop": timestamp(each.stop),
             "status": each.status(now),
-            "at_risk": each.missing > 0 and each.end > now,
-            "missing": each.missing if each.end > now else 0,
-            "servers": [
-                {"id": member.uuid, "name": member.display_name}
-                for member in active_members
-                if reservation_by_server[member.uuid] == each.id
-            ],
+            "at_risk": each.missing > 0 and not each.has_ended(now),
+            "missing": 0 if each.has_ended(now) else each.missing,
+            "risk": (each.risk or OUT_OF_SERVICE) if each.missing and not each.has_ended(now) else None,
+            "servers": named(member for member in members if chains[member.uuid][0] == each.id),
+            "carrying_on": named(member for member in members if each.id in chains[member.uuid][1:]),
             **({"hosts": [host for host in each.hosts if host]} if call.allowed(f"{RULE}show:host") else {}),
         }
         for each in found

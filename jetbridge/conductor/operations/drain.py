@@ -21,6 +21,7 @@ from jetbridge.model.server import Server
 from jetbridge.model.workflow import Details
 from jetbridge.steps import admission, workflows
 from jetbridge.steps.runner import Job
+from jetbridge.steps.waiting import waits_in_queue
 
 ACTIVE_MOVE_STATES = ("moving", "confirming")
 
@@ -96,7 +97,7 @@ class _Drain:
     def _check_migration(self, move: Move) -> Operation | None:
         assert move.migration is not None
         server, migration = workflows.load(self.conn, operations.get(self.conn, move.migration))
-        if migration.state in IN_PROGRESS:
+        if migration.state in IN_PROGRESS or waits_in_queue(migration):
             return None
         if migration.state != "waiting":
             if migration.reason or server.host == self.details.source_host:

@@ -15,13 +15,17 @@ reservations = Table(
     Column("spec", long_text(), nullable=False),  # JSON: the request spec of one server
     Column("amounts", long_text(), nullable=False),  # JSON: what one server counts in quotas
     Column("nodes", long_text(), nullable=False),  # JSON: the compute node ID for each server
-    Column("pinned", Boolean, nullable=False),  # made for an existing server, so it cannot change hosts
+    Column("pinned", Boolean, nullable=False),  # made for the existing server that the spec names
     Column("missing", Integer, nullable=False),  # the servers for which no host has capacity
     Column("cancelled", Boolean, nullable=False),
     Column("start_at", moment(), nullable=False),
     Column("end_at", moment(), nullable=False, index=True),
     Column("created_at", moment(), nullable=False),
     Column("updated_at", moment(), nullable=False),
+    Column("delay_seconds", Integer),  # the hand-over that it bears at its start
+    Column("early_seconds", Integer),  # the hand-over that it bears at its end
+    Column("closed_at", moment()),  # when it was seen to have ended. It stays ended if the clock goes back.
+    Column("risk", long_text()),  # the scheduler's reason for the missing places
 )
 
 reservation_servers = Table(
@@ -29,4 +33,6 @@ reservation_servers = Table(
     metadata,
     Column("instance_uuid", short_text(36), primary_key=True),
     Column("reservation_uuid", short_text(36), nullable=False),
+    Column("successors", long_text()),  # JSON: the reservations that it carries on into, in order
+    Column("since", moment()),  # the start of the first reservation of this run
 )

@@ -7,13 +7,14 @@ counts the server until it has claimed.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import partial
+from math import inf
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import holders, operations, queue, reservations
+from jetbridge.db import holders, operations, queue, reservation_members
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -27,17 +28,21 @@ from jetbridge.model.waiting import wait_seconds
 from jetbridge.model.workflow import WAIT, WORKFLOWS
 from jetbridge.scheduler.coordinator import Request
 from jetbridge.scheduler.queue.guard import ADMITTED, ELSEWHERE, Guard
-from jetbridge.scheduler.queue.reader import QueueView, StateReader
+from jetbridge.scheduler.queue.reader import StateReader
 from jetbridge.scheduler.queue.shapes import shape_key
-from jetbridge.scheduler.select import PROMISED, Outcome, Promised
+from jetbridge.scheduler.queue.view import QueueView
+from jetbridge.scheduler.select import PROMISED, Outcome
 
 MAX_ATTEMPTS = 10
 """Each failed attempt means that another request was admitted to the chosen host first."""
 
 MAX_RECHECKS = 3
 
-PREEMPTION_MARGIN = timedelta(minutes=5)
-"""A request that waits only for preemptible servers fails this long after their devices should have been free."""
+HAND_OVER_MARGIN = timedelta(minutes=5)
+"""A request that waits only for a hand-over fails this long after the devices should have been free."""
+
+FIRST = datetime(1970, 1, 2)
+"""As the time of its protection, this puts a request before all others."""
 
 NEVER_FITS = "The request does not wait, because it would not fit on any host even if that host were empty"
 
@@ -54,12 +59,12 @@ class Admissions:
         """Return whether promises can exist. If not, scheduling reads nothing else of the queue and takes no lock."""
         return self.settings.reservations_enabled or queue.has_promises(conn, utcnow())
 
-    def guard(self, specs: Sequence[RequestSpec]) -> Promised | None:
-        """Return the promises that a query must respect."""
+    def guard(self, specs: Sequence[RequestSpec], excluded: Collection[str] = ()) -> Guard | None:
+        """Return the promises and the preemptible servers that a query must see, or None if there are none."""
         with self.database.read() as conn:
-            if not self.has_promises(conn):
+            if not (self.settings.reservations_enabled or _may_preempt(conn)):
                 return None
-        return Guard(self.reader.read(specs), specs).refusals
+        return Guard(self.reader.read(specs, excluded), specs)
 
     def schedule(
         self, request: Request, select: Callable[[Request], Outcome], undo: Callable[[Request], None]
@@ -70,16 +75,18 @@ class Admissions:
             return self._schedule_granted(request, granted, select)
         with self.database.read() as conn:
             bypasses_queue = not queue.has_promises(conn, utcnow()) and not wait_seconds(specs[0].flavor)
+            patience = _patience(_operation_awaiting_host(conn, specs[0].instance_uuid), specs[0])
         if bypasses_queue:  # the queue's state is read only if a promise exists
             outcome = select(request)
-            if outcome.selections is None or self.database.write(
-                partial(_record_if_no_promises, request, outcome.selections)
-            ):
+            if outcome.selections is None:
+                return outcome
+            moves = specs[0].home not in (None, outcome.selections[0].host)  # its own host may be free sooner
+            if not moves and self.database.write(partial(_record_if_no_promises, request, outcome.selections)):
                 return outcome
             undo(request)
         for attempt in range(1, MAX_ATTEMPTS + 1):
             view = self.reader.read(specs, limits.excluded)
-            outcome = select(replace(request, limits=limits._replace(promised=Guard(view, specs).refusals)))
+            outcome = select(replace(request, limits=limits._replace(promised=Guard(view, specs, patience).refusals)))
             if outcome.selections is None:
                 promised = any(each.filter == PROMISED for each in outcome.last_verdicts)
                 if promised and attempt < MAX_RECHECKS and self.reader.hosts() is not view.fleet:
@@ -102,46 +109,51 @@ class Admissions:
             operation = _operation_awaiting_host(conn, spec.instance_uuid)
             if operation is None or WAIT not in WORKFLOWS[operation.kind].steps:
                 return False
-            seconds = wait_seconds(spec.flavor, spec.hints if WORKFLOWS[operation.kind].creates else None)
-            waits = bool(seconds or operation.details.get("preempted"))
-            if not (waits or operation.details.get("waited") or _may_preempt(conn)):
-                return False
-            earlier = queue.of_server(conn, spec.instance_uuid)
-            key, now = shape_key(conn, spec, excluded), utcnow()
-        if earlier is not None and earlier.since is not None:
-            if earlier.shape != key:  # a host has failed. The request keeps its place, but not that host.
-                entry = earlier._replace(shape=key, compute_node_id=None, granted_at=None)
-                self._require_fit(request)
-                self.database.write(lambda conn: queue.save(conn, entry, spec, excluded))
-            return True
-        if waits:
+            earlier, patience, now = queue.of_server(conn, spec.instance_uuid), _patience(operation, spec), utcnow()
+            key, may_preempt = shape_key(conn, spec, excluded), _may_preempt(conn)
+        turnover = timedelta(seconds=self.settings.queue_grace_seconds + self.settings.queue_cleaning_seconds)
+        entry = Entry(spec.instance_uuid, operation.id, spec.project_id, key, operation.created_at)
+        if earlier is not None and earlier.since is not None and self._has_moved(earlier, spec):
+            # It has had its turn, and comes first on the host that now has its disks.
+            expires = earlier.expires_at and max(earlier.expires_at, now + turnover + HAND_OVER_MARGIN)
+            entry = entry._replace(expires_at=expires, protected_at=FIRST)
+        elif earlier is not None and earlier.since is not None and (patience or operation.details.get("waited")):
+            if earlier.shape == key:
+                return True
+            self._require_fit(request)  # a host has failed. The request keeps its place, but not that host.
+            entry = earlier._replace(shape=key, compute_node_id=None, granted_at=None)
+        elif patience:
             self._require_fit(request)
-            expires = operation.created_at + timedelta(seconds=seconds) if seconds else None
-        elif self.fits_by_preempting(request):
-            turnover = self.settings.queue_grace_seconds + self.settings.queue_cleaning_seconds
-            expires = now + timedelta(seconds=turnover) + PREEMPTION_MARGIN
+            entry = entry._replace(expires_at=_expiry(operation, spec))
+        elif (may_preempt or spec.home is not None) and self._fits_after_hand_over(request):
+            entry = entry._replace(expires_at=now + turnover + HAND_OVER_MARGIN)
         else:
             return False
-        entry = Entry(spec.instance_uuid, operation.id, spec.project_id, key, operation.created_at, expires)
         self.database.write(lambda conn: queue.save(conn, entry, spec, excluded))
         return True
 
-    def would_wait(self, request: Request) -> bool:
-        """Return whether ``enqueue`` would accept a start or an unshelve. Raises ``NeverFits``."""
-        if wait_seconds(request.specs[0].flavor):
+    def _has_moved(self, entry: Entry, spec: RequestSpec) -> bool:
+        """Return whether the server's disks have moved since its entry was made."""
+        with self.database.read() as conn:
+            home = queue.request(conn, entry.instance_uuid)[0].home
+        return spec.home is not None and home != spec.home
+
+    def would_wait(self, request: Request, *, may_wait: bool) -> bool:
+        """Return whether ``enqueue`` would accept a start or a move. Raises ``NeverFits``."""
+        if may_wait and wait_seconds(request.specs[0].flavor):
             self._require_fit(request)
             return True
         with self.database.read() as conn:
             may_preempt = _may_preempt(conn)
-        return may_preempt and self.fits_by_preempting(request)
+        return (may_preempt or request.specs[0].home is not None) and self._fits_after_hand_over(request)
 
     def unfit_hosts(self, spec: RequestSpec) -> list[str]:
         """Return the hosts that could not run a released server in full, even if they were empty."""
         view = self.reader.read([restored(spec)])
         return sorted(view.models.keys() - view.asked[0].shape.demands.keys())
 
-    def fits_by_preempting(self, request: Request) -> bool:
-        return self._guard(request).fits_by_preempting(request.specs)
+    def _fits_after_hand_over(self, request: Request) -> bool:
+        return len(self._guard(request).after_hand_over(request.specs)) == len(request.specs)
 
     def _require_fit(self, request: Request) -> None:
         spec = request.specs[0]
@@ -215,9 +227,29 @@ def _store(conn: Connection, request: Request, selections: Sequence[Selection], 
             granted_at=utcnow(),
             claim_uuid=request.move.claim if request.move else None,
         )
+        if (
+            spec.home not in (None, selection.host) and entry.since is None
+        ):  # the queue holds its devices during the copy
+            expires = _expiry(operation, spec) if _patience(operation, spec) else utcnow()
+            entry = entry._replace(since=operation.created_at, expires_at=expires)
         queue.save(conn, entry, spec, excluded)
-        if WAIT in WORKFLOWS[operation.kind].steps:  # a move does not change the server's reservation
-            reservations.set_membership(conn, uuid, reservation)
+        if not WORKFLOWS[operation.kind].is_migration:  # a move does not change the server's reservation
+            reservation_members.enter(conn, uuid, reservation, utcnow())
+
+
+def _expiry(operation: Operation, spec: RequestSpec) -> datetime | None:
+    """Return the end of the wait that the flavor allows. Without one, only a preempted server waits, and without limit."""
+    seconds = wait_seconds(spec.flavor, spec.hints if WORKFLOWS[operation.kind].creates else None)
+    return operation.created_at + timedelta(seconds=seconds) if seconds else None
+
+
+def _patience(operation: Operation | None, spec: RequestSpec) -> float:
+    """Return the seconds for which a request may still wait for its turn, or 0 if it takes no turn."""
+    if operation is None or not WORKFLOWS[operation.kind].may_wait:
+        return 0
+    if (expires := _expiry(operation, spec)) is None:
+        return inf if operation.details.get("preempted") else 0
+    return max((expires - utcnow()).total_seconds(), 1)
 
 
 class NeverFits(Exception):

@@ -3,28 +3,36 @@
 from __future__ import annotations
 
 from jetbridge.queueing import policy
-from jetbridge.queueing.decisions import Cause
-from jetbridge.queueing.state import State
+from jetbridge.queueing.decisions import Cause, Wait
 from jetbridge.rpc import replies
+from jetbridge.scheduler.queue.view import QueueView
 
 REASONS = {
     Cause.BUSY: "the devices are in use",
     Cause.QUEUED: "other requests come first",
     Cause.RESERVED: "the devices are reserved",
     Cause.PREEMPTING: "preemptible servers are shutting down",
+    Cause.STAYING: "waiting for its own host is quicker than a move",
+    Cause.UNFIT: "no host can take it",
     Cause.UNAVAILABLE: "the hosts or devices that fit are out of service",
     Cause.NEVER: "no host fits it any more",
 }
 
 
-def queue_positions(state: State) -> list[replies.QueuePlace]:
+def queue_positions(view: QueueView) -> list[replies.QueuePlace]:
     """Return the requests that cannot start now, in the order of the queue."""
-    waits = sorted(policy.forecast(state).items(), key=lambda item: item[1].position)
+    requests = {each.server: each for each in view.state.waiting}
     return [
         {
             "server": server,
-            "reason": REASONS[wait.cause],
+            "reason": reason_of(view, server, wait),
             "expected_start": wait.expected.isoformat() if wait.expected else None,
+            "moves": wait.host is not None and requests[server].moves_to(wait.host),
         }
-        for server, wait in waits
+        for server, wait in sorted(policy.forecast(view.state).items(), key=lambda item: item[1].position)
     ]
+
+
+def reason_of(view: QueueView, server: str, wait: Wait) -> str:
+    detail = view.kinds[view.entries[server].shape].refusal if wait.cause is Cause.NEVER else wait.reason
+    return f"{REASONS[wait.cause]}: {detail}" if detail else REASONS[wait.cause]

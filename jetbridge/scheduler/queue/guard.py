@@ -6,19 +6,17 @@ Pure. ``jetbridge.queueing`` defines the terms, such as shape, holder and promis
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Callable, Collection, Mapping, Sequence
 
-from jetbridge.model.capacity import capacity_refusals
+from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.time_limit import LIMIT_KEY
 from jetbridge.model.waiting import PREEMPTIBLE_KEY, WAIT_KEY
 from jetbridge.queueing import policy
 from jetbridge.queueing.decisions import Admission, Cause
-from jetbridge.queueing.state import Request
+from jetbridge.queueing.state import Request, State
 from jetbridge.reasons import Reason
-from jetbridge.scheduler.queue.hosts import state_without_servers
-from jetbridge.scheduler.queue.reader import QueueView
+from jetbridge.scheduler.queue.view import QueueView
 
 QUEUED = Reason(
     "promised.queue",
@@ -30,28 +28,85 @@ RESERVED = Reason(
     "its free resources are promised to a reservation that begins before the server would end",
     hint=f"use a flavor with a shorter {LIMIT_KEY} or with {PREEMPTIBLE_KEY}, or reserve devices",
 )
+STAYING = Reason("promised.home", "the server's own host is free sooner than a copy of its disks would end")
 ADMITTED = Reason("promised.request", "its free resources are promised to a request that is starting")
 ELSEWHERE = Reason("promised.elsewhere", "the queue or a reservation has promised the server another host")
 
+_REASONS = {Cause.RESERVED: RESERVED, Cause.STAYING: STAYING}
+
+Placed = Sequence[tuple[RequestSpec, str]]
+"""The earlier servers of a request, each with its host."""
+
 
 class Guard:
-    """Applies the queue policy to the servers of one request, in order, on one snapshot."""
+    """Applies the queue policy to the servers of one request, in order, on one snapshot.
 
-    def __init__(self, view: QueueView, specs: Sequence[RequestSpec]) -> None:
+    ``patience`` is the seconds that the request may wait in the queue. Any request may wait for one hand-over.
+    """
+
+    def __init__(self, view: QueueView, specs: Sequence[RequestSpec], patience: float = 0) -> None:
         self._view = view
+        self._patience = max(patience, view.state.rules.turnover + 1)
         self._kinds = {spec.instance_uuid: kind for spec, kind in zip(specs, view.asked, strict=True)}
         self._by_flavor = {kind.spec.flavor.flavorid: kind for kind in view.asked}
         promised = {uuid: each.compute_node_id for uuid, each in view.entries.items() if each.compute_node_id}
         hosts = {model.state.compute_node_id: name for name, model in view.models.items()}
         self._states = [view.state]  # before each server
-        self._in_reservation = {each.server for each in view.state.holders if each.reservation}
         self._placed: list[str] = []
         self._hosts_with_starts = {hosts.get(node) for uuid, node in promised.items() if uuid not in self._kinds}
         shapes = {each.shape for each in view.state.waiting if each.server not in self._kinds}
         self._hosts_with_waiters = {host for shape in shapes for host in shape.demands}
 
-    def admission(self, spec: RequestSpec, earlier: Sequence[tuple[RequestSpec, str]] = ()) -> Admission:
+    def admission(self, spec: RequestSpec, earlier: Placed = ()) -> Admission:
         """Ask the policy, after placing the ``earlier`` servers of the request on their hosts."""
+        return policy.admit(self._after(earlier), self._request(spec))
+
+    def refusals(self, spec: RequestSpec, earlier: Placed) -> Mapping[Reason, Collection[str]]:
+        """Return the hosts to refuse although they pass the filters. The filters refuse busy hosts without promises."""
+        admission, refused = self.admission(spec, earlier), defaultdict(list)
+        for host in self._view.models.keys() - admission.hosts:
+            if (cause := admission.refused.get(host)) is not None:
+                refused[_REASONS.get(cause, QUEUED)].append(host)
+            elif host in self._hosts_with_starts:
+                refused[ADMITTED].append(host)
+            elif admission.reservation is not None or admission.cause is Cause.STAYING:
+                refused[ELSEWHERE].append(host)
+            elif host in self._hosts_with_waiters:  # the requests that are about to start count as holders
+                refused[QUEUED].append(host)
+        return refused
+
+    def promise_on(self, spec: RequestSpec, host: str) -> Reason | None:
+        cause = self.admission(spec).refused.get(host)
+        return None if cause is None else _REASONS.get(cause, QUEUED)
+
+    def can_ever_fit(self, spec: RequestSpec) -> bool:
+        return policy.can_ever_fit(self._states[0], self._request(spec))
+
+    def after_hand_over(self, specs: Sequence[RequestSpec], avoided: Collection[str] = ()) -> list[str]:
+        """Return the hosts of the first servers that could start within one hand-over, if any of them needs that wait."""
+        return self._after_hand_over(self._states[0], specs, avoided)
+
+    def host_after_hand_over(self, spec: RequestSpec, earlier: Placed, avoided: Collection[str]) -> str | None:
+        return next(iter(self._after_hand_over(self._after(earlier), [spec], avoided)), None)
+
+    def _after_hand_over(self, state: State, specs: Sequence[RequestSpec], avoided: Collection[str]) -> list[str]:
+        hosts, waits = policy.after_hand_over(state, [self._request(spec) for spec in specs], avoided)
+        return hosts if waits else []
+
+    def without_preemptible(self, spec: RequestSpec) -> list[HostState]:
+        """Return the hosts that the request could use and that have preemptible servers, as if those had stopped."""
+        request, victims = self._request(spec), defaultdict(set)
+        for holder in () if request.preemptible else self._view.state.holders:
+            if holder.preemptible and holder.host in request.shape.demands:
+                victims[holder.host].add(holder.name)
+        models = self._view.models
+        return [models[host].occupancy.without(frozenset(names), frozenset()).state for host, names in victims.items()]
+
+    def capacity(self, spec: RequestSpec, unpromised: Callable[[str], int]) -> Mapping[str, int]:
+        """Count the servers that could start on each host with a promise. ``unpromised`` counts them without it."""
+        return policy.capacity(self._states[0], self._request(spec), unpromised)
+
+    def _after(self, earlier: Placed) -> State:
         hosts = [host for _, host in earlier]
         if hosts[: len(self._placed)] != self._placed:
             del self._states[1:], self._placed[:]
@@ -62,70 +117,8 @@ class Guard:
                 state = policy.with_started(state, request, host, reservation)
             self._states.append(state)
             self._placed.append(host)
-        return policy.admit(self._states[-1], self._request(spec))
-
-    def refusals(
-        self, spec: RequestSpec, earlier: Sequence[tuple[RequestSpec, str]]
-    ) -> Mapping[Reason, Collection[str]]:
-        """Return the hosts to refuse although they pass the filters. The filters refuse busy hosts without promises."""
-        admission, refused = self.admission(spec, earlier), defaultdict(list)
-        for host in self._view.models.keys() - admission.hosts:
-            if (cause := admission.refused.get(host)) is not None:
-                refused[RESERVED if cause is Cause.RESERVED else QUEUED].append(host)
-            elif host in self._hosts_with_starts:
-                refused[ADMITTED].append(host)
-            elif admission.reservation is not None:
-                refused[ELSEWHERE].append(host)
-            elif (
-                host in self._hosts_with_waiters
-            ):  # the policy counts the requests that it is about to start as holders
-                refused[QUEUED].append(host)
-        return refused
-
-    def can_ever_fit(self, spec: RequestSpec) -> bool:
-        return policy.can_ever_fit(self._states[0], self._request(spec))
-
-    def fits_by_preempting(self, specs: Sequence[RequestSpec]) -> bool:
-        """Return whether preemptible servers are all that keeps the request from starting."""
-        state, requests = self._states[0], [self._request(spec) for spec in specs]
-        preemptible_hosts = {each.host for each in state.holders if each.preemptible}
-        preemptible_hosts.update(
-            str(each.host) for each in state.waiting if each.preemptible
-        )  # its devices may be in cleaning
-        if requests[0].preemptible or not any(self._has_disk(specs[0], host) for host in preemptible_hosts):
-            return False
-        if len(specs) == 1 and (single_admission := policy.admit(state, requests[0])).hosts:
-            return False  # the filters refuse it for another reason
-        if len(specs) == 1 and single_admission.cause is Cause.PREEMPTING:
-            return True
-        staying = [
-            each
-            for each in state.holders
-            if not (each.preemptible or (each.leaving and each.host in preemptible_hosts))
-        ]
-        state = replace(state, holders=staying)
-        for request in requests:
-            admission = policy.admit(state, request)
-            if not admission.hosts:
-                return False
-            state = policy.with_started(state, request, min(admission.hosts), admission.reservation)
-        return True
-
-    def _has_disk(self, spec: RequestSpec, host: str) -> bool:
-        """Return whether the disk fits.
-
-        Preemption frees no disk, and a server that starts again already has its own.
-        """
-        if (model := self._view.models.get(host)) is None:
-            return False
-        state = state_without_servers(model, (), spec.instance_uuid)
-        return all(each.rule != "disk" for each in capacity_refusals(state, spec.flavor))
+        return self._states[-1]
 
     def _request(self, spec: RequestSpec) -> Request:
         kind = self._kinds.get(spec.instance_uuid) or self._by_flavor[spec.flavor.flavorid]  # a query copies its specs
-        request, now = kind.request(spec.instance_uuid, self._view.state.now), self._view.state.now
-        if request.server in self._view.running and request.server not in self._in_reservation:
-            request = request._replace(flavor=None)
-        timer = self._view.timers.get(spec.instance_uuid)  # a move does not restart the time limit
-        deadline = timer.deadline(spec.flavor) if timer else None
-        return request if deadline is None else request._replace(seconds=max(int((deadline - now).total_seconds()), 1))
+        return self._view.servers.request(kind, spec.instance_uuid)._replace(patience=self._patience)

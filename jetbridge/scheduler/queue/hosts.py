@@ -1,27 +1,30 @@
 """Describes one host in the policy's terms: its pools, its amounts, and what each claim holds of them.
 
-Amounts are CPUs and memory. A withheld device is faulty or disabled, so it is not offered even when no server has it.
+Amounts are CPUs and memory. A withheld device is faulty, disabled or waits for an operator, so it is not offered even when
+no server has it.
 """
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import datetime
 
-from jetbridge.db import claims, compute_nodes, kinds, pci_devices
+from jetbridge.db import claims, cleanings, compute_nodes, holders, kinds, pci_devices, used_devices
 from jetbridge.db.connection import Connection
-from jetbridge.model.capacity import disk_gb
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.host_state import DeviceInventory, HostState
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.numa.usage import with_usage
 from jetbridge.pci.device import Condition, PciDevice, Status
 from jetbridge.pci.pool import Pool as PciPool
 from jetbridge.pci.pool import pool_key, pools_of
+from jetbridge.pci.used import Clearance
 from jetbridge.placement.host_tree import server_resources
 from jetbridge.queueing.state import Demand, Host, Need, Pool
 from jetbridge.scheduler.devices import candidates, device_groups
+from jetbridge.scheduler.queue import tenants
+from jetbridge.scheduler.queue.occupancy import Hardware, HostOccupancy, Tenant
 
 CPUS, PINNED_CPUS, MEMORY = "vcpus", "pinned CPUs", "memory"
 
@@ -30,7 +33,8 @@ CPUS, PINNED_CPUS, MEMORY = "vcpus", "pinned CPUs", "memory"
 class HostModel:
     """``empty`` is ``state`` without servers, faults or downtime. ``pci`` and ``cards`` are its pools by name.
 
-    ``held`` has the live claims, and ``cleaning`` the devices that no claim has and that are not free yet.
+    ``held`` has the live claims, and ``cleaning`` the devices that no claim has and that are not free yet: by the name
+    of their holder, each with the time at which its cleaning began.
     """
 
     state: HostState
@@ -39,7 +43,8 @@ class HostModel:
     pci: Mapping[str, PciPool]
     cards: Mapping[str, DeviceInventory]
     held: Sequence[tuple[Claim, Demand]]
-    cleaning: Demand
+    cleaning: Mapping[str, tuple[Demand, datetime | None]]
+    occupancy: HostOccupancy
 
 
 def read_host(conn: Connection, state: HostState) -> HostModel:
@@ -79,8 +84,13 @@ def read_host(conn: Connection, state: HostState) -> HostModel:
             cleaning[name] = min(not_free[name], being_cleaned[card.kind, card.name])
             (withheld if card.withheld else blocked)[name] = not_free[name] - cleaning[name]
 
+    units = {pool.address: pool.wiring.unit for pool in pci.values() if pool.wiring and pool.wiring.unit}
+    card_of = _physical_cards(pci, cards, units)
+    began, stuck = _cleaning_times(conn, node, units) if +cleaning else ({}, set())
+    for name in [name for name in cleaning if card_of[name] in stuck]:
+        withheld[name] += cleaning.pop(name)
+
     # A device that only another use of its card blocks comes back when that use ends.
-    card_of = _physical_cards(pci, cards)
     in_use = {name for by_pool in (cleaning, *held.values()) for name in +by_pool}
     for name, count in blocked.items():
         if not any(card_of[other] == card_of[name] for other in in_use - {name}):
@@ -89,41 +99,52 @@ def read_host(conn: Connection, state: HostState) -> HostModel:
     pools = [Pool(name, card_of[name], size, withheld[name]) for name, size in sizes.items()]
     available = state.enabled and state.alive and state.reported
     current = {claim.server.uuid: claim for claim in live if claim.role is Role.CURRENT}
+    in_cleaning = [
+        (
+            f"cleaning of {each} on {state.host}",
+            each,
+            Counter({name: cleaning[name] for name in +cleaning if card_of[name] == each}),
+        )
+        for each in sorted({card_of[name] for name in +cleaning})
+    ]
+    cleaned = {name: (Demand(_needs(on_card)), began.get(each)) for name, each, on_card in in_cleaning}
+    empty = _empty_state(conn, state, installed)
+    hardware = Hardware(empty, pools, pci, cards, tenants.drive_pools(conn, node, devices, names, cards))
+    present = tenants.of_claims(conn, hardware, live, devices, held)
+    present |= {name: Tenant.of(on_card) for name, _, on_card in in_cleaning}
+    occupancy = HostOccupancy(hardware, replace(state, io_ops=empty.io_ops), present)
+    capacity = _capacity(state, has_devices=bool(pools))
     return HostModel(
         state,
-        _empty_state(conn, state, installed),
-        Host(state.host, tuple(pools), _capacity(state, has_devices=bool(pools)), available),
+        empty,
+        Host(state.host, tuple(pools), capacity, available, not state.alive, occupancy),
         pci,
         cards,
         [
             (claim, Demand(_needs(held[claim.uuid]), _claimed_amounts(claim, current.get(claim.server.uuid))))
             for claim in live
         ],
-        Demand(_needs(cleaning)),
+        cleaned,
+        occupancy,
     )
 
 
-def state_without_servers(model: HostModel, gone: Collection[str], starting: str) -> HostState:
-    """Return the host's disk, NUMA nodes and PCI devices as if these servers were stopped. The policy does not model
-    those.
-
-    Stopped servers keep their disks. That of ``starting`` counts as free, because its request includes it.
-    """
-    staying = [(claim, demand) for claim, demand in model.held if claim.server.uuid not in (*gone, starting)]
-    taken = Counter({pool.name: pool.withheld for pool in model.host.pools})
-    for need in (need for _, demand in staying for need in demand.needs):
-        taken.update(dict.fromkeys(need.pools, need.count))
-    pools = tuple(
-        replace(pool, count=pool.count - taken[name]) for name, pool in model.pci.items() if pool.count > taken[name]
-    )
-    own_disk = sum(disk_gb(claim.spec.flavor) for claim, _ in model.held if claim.server.uuid == starting)
-    guests, empty = [claim.topology for claim, _ in staying if claim.topology], model.empty
-    return replace(
-        empty,
-        disk_gb_used=model.state.disk_gb_used - own_disk,
-        numa=None if empty.numa is None else with_usage(empty.numa, guests),
-        pools=None if empty.pools is None else pools,
-    )
+def _cleaning_times(conn: Connection, node: int, units: Mapping[str, str]) -> tuple[dict[str, datetime], set[str]]:
+    """Return when the cleaning of each card began, and the cards whose cleaning has failed or needs an operator."""
+    uses = [each for each in used_devices.of_node(conn, node).values() if each.released]
+    last = cleanings.last_of_host(conn, node)
+    released = holders.last_release(conn, [each.instance_uuid for each in uses if each.instance_uuid])
+    began: dict[str, datetime] = {}
+    stuck: set[str] = set()
+    for use in uses:
+        addresses = [each for each in (use.address, use.parent_addr) if each]
+        attempts = [last[each] for each in addresses if each in last]
+        times = [*(each.started_at for each in attempts), released.get(str(use.instance_uuid), datetime.min)]
+        for card in (units.get(each, each) for each in addresses):
+            began[card] = max(*times, began.get(card, datetime.min))
+            if use.clearance is not Clearance.CLEANER or any(each.state == cleanings.FAILED for each in attempts):
+                stuck.add(card)
+    return began, stuck
 
 
 def amounts_of(spec: RequestSpec) -> Counter[str]:
@@ -171,12 +192,13 @@ def _awaits_cleaning(device: PciDevice) -> bool:
     return device.condition is Condition.CLEANING or device.extra_info.get("one_time_use") in ("used", "reserved")
 
 
-def _physical_cards(pci: Mapping[str, PciPool], cards: Mapping[str, DeviceInventory]) -> dict[str, str]:
+def _physical_cards(
+    pci: Mapping[str, PciPool], cards: Mapping[str, DeviceInventory], units: Mapping[str, str]
+) -> dict[str, str]:
     """Return the card of each pool. An accelerator is named after its PCI address, so it joins an alias's pool there.
 
     Two vGPU classes of one card count as exclusive, because only the driver knows how they share it.
     """
-    units = {pool.address: pool.wiring.unit for pool in pci.values() if pool.wiring and pool.wiring.unit}
     addresses = {name: pool.address for name, pool in pci.items()} | {name: card.name for name, card in cards.items()}
     return {name: units.get(address, address) for name, address in addresses.items()}
 

@@ -6,70 +6,41 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
-from typing import NamedTuple, TypeVar
+from typing import TypeVar
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import holders, queue, reservations
+from jetbridge.db import holders, mobility, queue, reservation_members, reservations
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.db.queue import Entry
+from jetbridge.model.claim import Role
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.reservation import may_use_reservation
-from jetbridge.model.time_limit import Timer, limit_seconds
-from jetbridge.model.waiting import is_preemptible
-from jetbridge.model.workflow import STOP_AND_RELEASE
-from jetbridge.queueing.state import Holder, Request, Reservation, Rules, Shape, State
+from jetbridge.model.reservation import Reservation as StoredReservation
+from jetbridge.model.server import Footprint, Server
+from jetbridge.model.workflow import kinds_with
+from jetbridge.queueing.state import Request, Reservation, Rules, State
 from jetbridge.scheduler.coordinator import with_constraints
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.queue.hosts import HostModel, read_host
 from jetbridge.scheduler.queue.shapes import ShapeBuilder, shape_key
 from jetbridge.scheduler.queue.usage import RecentUsage
+from jetbridge.scheduler.queue.view import QueueView, RequestKind, Servers
 from jetbridge.scheduler.snapshot import SnapshotCache
 
 T = TypeVar("T")
 
-RELEASING_OPERATIONS = ("delete", "shelve", STOP_AND_RELEASE)
-"""The operations after which a server holds no devices."""
+RELEASING_OPERATIONS = kinds_with(lambda workflow: workflow.frees_devices)
 
+REFUSAL_PERIOD = timedelta(minutes=1)
+"""How long a host that refused a kind of request is not offered to it, unless the host changes."""
 
-class RequestKind(NamedTuple):
-    """A class of equal requests. ``spec`` is the request spec of any one of them, with its constraints."""
-
-    spec: RequestSpec
-    shape: Shape
-    seconds: int | None
-    preemptible: bool
-    flavor: str | None  # None: it uses no reservation
-
-    def request(self, server: str, submitted: datetime, protected: datetime | None = None) -> Request:
-        spec = self.spec
-        optional_fields = self.seconds, spec.force_host, self.preemptible, self.flavor, protected
-        return Request(server, spec.project_id, self.shape, submitted, *optional_fields)
-
-
-class QueueView(NamedTuple):
-    """One snapshot. ``asked`` has the kind of each request spec that the caller passed. ``kinds`` also covers ``entries``.
-
-    ``entries`` are by server, ``kinds`` by shape key, and ``models`` by host name. ``running`` are the servers that
-    hold their flavor's resources, so that a request for one is a move.
-    """
-
-    state: State
-    asked: tuple[RequestKind, ...]
-    fleet: Fleet
-    models: Mapping[str, HostModel]
-    entries: Mapping[str, Entry]
-    kinds: Mapping[str, RequestKind]
-    timers: Mapping[str, Timer]
-    running: frozenset[str]
-
-    @property
-    def shapes(self) -> tuple[Shape, ...]:
-        return tuple(kind.shape for kind in self.asked)
+ESTIMATE_PERIOD = timedelta(minutes=1)
+"""How long the estimates of a server's copy are cached."""
 
 
 class StateReader:
@@ -79,13 +50,16 @@ class StateReader:
         self._database = database
         self._settings = settings
         self._snapshot = snapshot
-        self._rules = Rules(settings.queue_grace_seconds, settings.queue_cleaning_seconds)
+        longest_run = settings.reservations_max_duration_hours * 3600
+        self._rules = Rules(settings.queue_grace_seconds, settings.queue_cleaning_seconds, longest_run=longest_run)
         self._lock = threading.Lock()  # guards the fields below
         self._shapes = shapes
         self._usage = RecentUsage(timedelta(hours=settings.queue_usage_half_life_hours))
         self._models: dict[int, HostModel] = {}
         self._empty = Fleet(())
         self._stored: dict[str, tuple[RequestSpec, Collection[str]]] = {}  # by shape key
+        self._refused: dict[tuple[str, str], tuple[int, datetime]] = {}  # by shape and host: its generation, and until
+        self._estimates: dict[str, tuple[datetime, str | None, Mapping[str, float]]] = {}  # by server, with its host
 
     def hosts(self) -> Fleet:
         return self._snapshot.hosts()
@@ -117,44 +91,58 @@ class StateReader:
 
         return self._database.write(write)
 
+    def note_refusal(self, view: QueueView, key: str, host: str) -> None:
+        """Record that a host has refused a kind of request for a reason that only Placement or the claim knows."""
+        with self._lock:
+            self._refused[key, host] = view.models[host].state.generation, view.state.now + REFUSAL_PERIOD
+
+    def reserved_kind(self, conn: Connection, reservation: StoredReservation) -> RequestKind:
+        """Return the kind of a place in a new reservation. Call it within ``locked``."""
+        with self._lock:
+            return self._reserved_kind(conn, reservation, _current_servers(self._models.values()))
+
     def _read(self, specs: Sequence[RequestSpec], excluded: Collection[str]) -> QueueView:
         with self._database.read() as conn:
             fleet, now = self._snapshot.hosts_in(conn), utcnow()
             self._update_hosts(conn, fleet)
+            models = {model.host.name: model for model in self._models.values()}
+            on_hosts = _current_servers(models.values())
             entries = {each.instance_uuid: each for each in queue.entries(conn)}
-            current_reservations = reservations.current(conn, now)
+            granted = {
+                uuid: self._models[each.compute_node_id].host.name
+                for uuid, each in entries.items()
+                if each.compute_node_id in self._models
+            }
             stored: dict[str, tuple[RequestSpec, Collection[str]]] = {}
             for key, server in {each.shape: server for server, each in entries.items()}.items():
                 spec, avoided = self._stored.get(key) or queue.request(conn, server)
-                stored[key] = (
-                    replace(spec, instance_uuid=server),
-                    avoided,
-                )  # use the constraints of a server that still exists
+                stored[key] = replace(spec, instance_uuid=server), avoided  # its constraints need a server that exists
             asked = [shape_key(conn, spec, excluded) for spec in specs]
             stored |= {key: (spec, excluded) for key, spec in zip(asked, specs, strict=True)}
-            stored |= {each.id: (each.spec, ()) for each in current_reservations}
-            self._stored = stored
-            kinds = {key: self._kind(conn, key, *each) for key, each in stored.items()}
-            timers, members = holders.timers(conn), reservations.members(conn) if current_reservations else {}
-            held = [
-                *self._claim_holders(entries, timers, holders.in_operation(conn, RELEASING_OPERATIONS), members),
-                *self._promised_holders(entries, kinds, timers, members, now),
-            ]
-            waiting = [
-                kinds[each.shape].request(server, each.since, each.protected_at)
-                for server, each in entries.items()
-                if each.since and each.compute_node_id is None and not is_overdue(each, now)
-            ]
+            kinds = {key: self._kind(conn, key, *each, granted) for key, each in stored.items()}
+            booked = reservations.current(conn, now)
+            kinds |= {each.id: self._reserved_kind(conn, each, on_hosts) for each in booked}
+            self._stored = stored | {each.id: (each.spec, ()) for each in booked}
+            requests = {uuid: kinds[each.shape] for uuid, each in entries.items()}
+            requests |= {spec.instance_uuid: kinds[key] for key, spec in zip(asked, specs, strict=True)}
+            movable = [on_hosts[uuid] for uuid, kind in requests.items() if _may_move(kind) and uuid in on_hosts]
+            servers = Servers(
+                now,
+                frozenset(uuid for uuid, server in on_hosts.items() if server.footprint is Footprint.FULL),
+                holders.timers(conn),
+                reservation_members.read(conn, now) if booked else {},
+                holders.in_operation(conn, RELEASING_OPERATIONS),
+                self._copy_seconds(conn, movable, now),
+            )
+            waiting = self._waiting(servers, entries, kinds, models)
             usage = self._usage.read(conn, now) if waiting else {}
-        models = {model.host.name: model for model in self._models.values()}
-        promises = [
-            Reservation(each.id, each.project, each.flavor, kinds[each.id].shape, each.start, each.end, each.hosts)
-            for each in current_reservations
-        ]
+        held = [holder for model in models.values() for holder in servers.holders(model)]
+        held += filter(
+            None, (servers.promised_holder(kinds[entries[each].shape], each, granted[each]) for each in granted)
+        )
+        promises = [to_policy(each, kinds[each.id]) for each in booked]
         state = State(now, [model.host for model in models.values()], held, waiting, promises, usage, self._rules)
-        claims = (claim for model in models.values() for claim, _ in model.held)
-        running = frozenset(claim.server.uuid for claim in claims if not claim.server.is_released)
-        return QueueView(state, tuple(kinds[key] for key in asked), fleet, models, entries, kinds, timers, running)
+        return QueueView(state, tuple(kinds[key] for key in asked), fleet, models, entries, kinds, servers)
 
     def _update_hosts(self, conn: Connection, fleet: Fleet) -> None:
         models = {}
@@ -167,53 +155,74 @@ class StateReader:
         ] and models.keys() == self._models.keys()
         self._models, self._empty = models, self._empty.changed(empty) if same_hosts else Fleet(empty)
 
-    def _kind(self, conn: Connection, key: str, spec: RequestSpec, excluded: Collection[str]) -> RequestKind:
+    def _kind(
+        self, conn: Connection, key: str, spec: RequestSpec, excluded: Collection[str], granted: Mapping[str, str]
+    ) -> RequestKind:
         spec = with_constraints(conn, spec, self._settings)
-        shape = self._shapes.build(key, spec, excluded, self._empty, self._models)
-        flavor = spec.flavor.flavorid if spec.omitted is None and may_use_reservation(spec) else None
-        return RequestKind(spec, shape, limit_seconds(spec.flavor), is_preemptible(spec.flavor), flavor)
+        if spec.constraints.hosts:
+            spec = replace(spec, constraints=spec.constraints.with_pending(granted))
+        return RequestKind.of(spec, *self._shapes.build(key, spec, excluded, self._empty, self._models))
 
-    def _claim_holders(
-        self,
-        entries: Mapping[str, Entry],
-        timers: Mapping[str, Timer],
-        leaving: Mapping[str, datetime],
-        members: Mapping[str, str],
-    ) -> Iterator[Holder]:
-        for model in self._models.values():
-            host = model.host.name
-            if model.cleaning.needs:
-                yield Holder(f"cleaning on {host}", host, model.cleaning, leaving=True)
-            for claim, demand in model.held:
-                uuid, flavor = claim.server.uuid, claim.spec.flavor
-                # A start asks for its whole flavor, including the ports and drives that its released server has kept.
-                restarts = uuid in entries and claim.spec.omitted is not None
-                if (demand.needs or demand.amounts) and not restarts:
-                    timer = timers.get(uuid)
-                    ends = leaving.get(uuid) or (timer.deadline(flavor) if timer else None)
-                    started = timer.started_at if timer else claim.server.launched_at
-                    reservation = (
-                        members.get(uuid) if claim.spec.omitted is None else None
-                    )  # the server is released, so its reservation slot is free
-                    yield Holder(
-                        uuid, host, demand, ends, uuid in leaving, is_preemptible(flavor), started, reservation
-                    )
+    def _reserved_kind(
+        self, conn: Connection, reservation: StoredReservation, on_hosts: Mapping[str, Server]
+    ) -> RequestKind:
+        """A reservation for an existing server can use the hosts on which that server could start."""
+        spec = reservation.spec
+        if (server := on_hosts.get(str(reservation.server))) is not None:
+            stays = mobility.why_stay(conn, server, enabled=self._settings.move_on_start)
+            spec = replace(spec, home=server.host, force_host=server.host if stays else None)
+        spec = with_constraints(conn, spec, self._settings)
+        built = self._shapes.build(reservation.id, spec, (), self._empty, self._models, reserved=True)
+        return RequestKind.of(spec, *built)
 
-    def _promised_holders(
+    def _copy_seconds(
+        self, conn: Connection, movable: Sequence[Server], now: datetime
+    ) -> dict[str, Mapping[str, float]]:
+        self._estimates = {
+            uuid: each for uuid, each in self._estimates.items() if each[0] <= now < each[0] + ESTIMATE_PERIOD
+        }
+        for server in movable:
+            if server.uuid not in self._estimates or self._estimates[server.uuid][1] != server.host:
+                hosts = [model.host.name for model in self._models.values()]
+                self._estimates[server.uuid] = now, server.host, mobility.copy_seconds(conn, server, hosts)
+        return {server.uuid: self._estimates[server.uuid][2] for server in movable}
+
+    def _waiting(
         self,
+        servers: Servers,
         entries: Mapping[str, Entry],
         kinds: Mapping[str, RequestKind],
-        timers: Mapping[str, Timer],
-        members: Mapping[str, str],
-        now: datetime,
-    ) -> Iterator[Holder]:
-        """Yield the requests that have a host and have yet to claim it."""
+        models: Mapping[str, HostModel],
+    ) -> list[Request]:
+        refused = defaultdict[str, frozenset[str]](frozenset)
+        for (key, host), (generation, until) in list(self._refused.items()):
+            if host in models and models[host].state.generation == generation and servers.now < until:
+                refused[key] |= {host}
+            else:
+                del self._refused[key, host]
+        waiting = []
         for uuid, entry in entries.items():
-            if entry.compute_node_id in self._models:
-                host, kind = self._models[entry.compute_node_id].host.name, kinds[entry.shape]
-                if (demand := kind.shape.demands.get(host)) is not None:
-                    ends = timers.get(uuid, Timer(now)).deadline(kind.spec.flavor)
-                    yield Holder(uuid, host, demand, ends, False, kind.preemptible, now, members.get(uuid))
+            if entry.since and entry.compute_node_id is None and not is_overdue(entry, servers.now):
+                request = servers.request(kinds[entry.shape], uuid, entry)
+                waiting.append(request._replace(refused_on=refused[entry.shape]) if refused else request)
+        return waiting
+
+
+def to_policy(reservation: StoredReservation, kind: RequestKind) -> Reservation:
+    each = reservation
+    period = each.start, each.stop
+    return Reservation(
+        each.id, each.project, each.flavor, kind.shape, *period, each.hosts, each.delay, each.server, kind.spec.home
+    )
+
+
+def _current_servers(models: Collection[HostModel]) -> dict[str, Server]:
+    claims = (claim for model in models for claim, _ in model.held)
+    return {claim.server.uuid: claim.server for claim in claims if claim.role is Role.CURRENT}
+
+
+def _may_move(kind: RequestKind) -> bool:
+    return kind.spec.home is not None and kind.spec.force_host is None
 
 
 def is_overdue(entry: Entry, now: datetime) -> bool:

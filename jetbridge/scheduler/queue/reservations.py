@@ -1,4 +1,4 @@
-"""Grants reservations, moves them off failed devices, and keeps extended time limits from breaking a promise.
+"""Grants and changes reservations, moves them off failed devices, and keeps extended time limits from breaking a promise.
 
 Each decision is made and stored under the lock that admissions take, so no two processes promise the same resources.
 """
@@ -6,25 +6,29 @@ Each decision is made and stored under the lock that admissions take, so no two 
 from __future__ import annotations
 
 import logging
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import holders, request_specs, reservations, servers, time_limits
+from jetbridge.db import holders, request_specs, reservation_members, reservations, servers, time_limits
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.errors import Conflict, LimitReached
+from jetbridge.errors import Conflict, Forbidden, LimitReached
 from jetbridge.model.context import RequestContext
-from jetbridge.model.reservation import Reservation
+from jetbridge.model.reservation import Reservation, whole_length
 from jetbridge.model.time_limit import format_duration
 from jetbridge.queueing.decisions import Cause, Grant, ReservationPlacement
 from jetbridge.queueing.policy import latest_end
-from jetbridge.queueing.reservations import grant, review
+from jetbridge.queueing.reservations import grant, latest_stop, review, with_end
+from jetbridge.queueing.state import Reservation as PolicyReservation
+from jetbridge.queueing.state import State
 from jetbridge.quota.reserved import require_within
 from jetbridge.quota.resources import Allowance
 from jetbridge.rpc import payloads, replies
-from jetbridge.scheduler.queue.reader import RELEASING_OPERATIONS, QueueView, StateReader
+from jetbridge.scheduler.queue.reader import RELEASING_OPERATIONS, StateReader, to_policy
+from jetbridge.scheduler.queue.view import QueueView
 
 logger = logging.getLogger(__name__)
 
@@ -32,6 +36,8 @@ IN_USE_REASON = "the resources are in use or promised at that time."
 REASONS = {
     Cause.BUSY: "servers without a time limit hold or wait for the resources, so no start can be promised."
     " Reserve fewer servers or another flavor, or try again later.",
+    Cause.UNFIT: "the devices would be free, but no host could take the servers: {reason}. Choose another flavor,"
+    " or ask an admin.",
     Cause.UNAVAILABLE: "the hosts or devices that fit are out of service. Try again later, or ask an admin.",
     Cause.NEVER: "the hosts that are in service could not hold that many even if they were empty."
     " Reserve fewer servers or another flavor.",
@@ -63,31 +69,35 @@ class Reservations:
             option = "[reservations]max_per_project"
             raise LimitReached(objects="reservations in the project", limit=limit, fix="Delete some", option=option)
         new = Reservation(payload["id"], payload["name"], context.user, spec, payload["amounts"], start, end, (), now)
+        new = replace(new, server=payload.get("server"))
+        _require_length(conn, view.state, new, payload.get("max_seconds"))
         require_within((Allowance(**each) for each in payload["allowances"]), new, payload["count"], others)
-        decided = grant(view.state, view.shapes[0], payload["count"], start, end, spec.force_host)
+        kind = self.reader.reserved_kind(conn, new)
+        decided = grant(view.state, to_policy(new, kind), payload["count"])
         if not decided.hosts:
             return _refusal(decided)
-        self._store_review(conn, view)  # the grant counts on the others being where the policy has placed them
-        reservations.create(conn, replace(new, hosts=tuple(sorted(decided.hosts))))
+        # The grant counts on the others being where the policy has placed them.
+        placed = [each._replace(hosts=found.hosts) for each, found in _placements(view.state)]
+        new = replace(new, hosts=tuple(sorted(decided.hosts)), delay=decided.delay, early=decided.early)
+        reservations.create(conn, new)
+        _store_review(conn, replace(view.state, reservations=[*placed, to_policy(new, kind)]))
         return {"granted": True, "earliest": None, "reason": ""}
 
-    def review(self, view: QueueView) -> None:
-        """Store the reservations' hosts and risks if they have changed."""
-        if view.state.reservations:
-            with self.database.read() as conn:
-                changed = _changed_placements(conn, view)
-            if changed:
-                self.reader.locked(self._store_review)
+    def handle_change(self, context: RequestContext, payload: payloads.ChangeReservation) -> replies.Change:
+        """Move a reservation's end, unless that breaks a promise. Raises ``Conflict``, ``Forbidden`` and ``OverQuota``."""
+        self.reader.read()
+        return self.reader.locked(partial(_change, payload))
 
-    def _store_review(self, conn: Connection, view: QueueView) -> None:
-        for uuid, standing in _changed_placements(conn, view).items():
-            reservations.place(conn, uuid, standing.hosts, standing.missing, view.state.now)
-            if standing.missing:
-                logger.warning(
-                    "Reservation %s is at risk: no host has room for %d of its servers", uuid, standing.missing
-                )
-            else:
-                logger.info("Reservation %s is on %s", uuid, ", ".join(dict.fromkeys(standing.hosts)))
+    def handle_review(self, context: RequestContext, payload: payloads.Empty) -> replies.Done:
+        self.review(self.reader.read())
+        return {}
+
+    def review(self, view: QueueView) -> None:
+        """Store what has changed: which reservations have ended, their hosts and risks, and the servers that carry on."""
+        with self.database.read() as conn:
+            changed = reservations.has_unclosed(conn, view.state.now) or any(_changes(conn, view.state))
+        if changed:
+            self.reader.locked(lambda conn, view: _store_review(conn, view.state))
 
     def handle_extend(self, context: RequestContext, payload: payloads.ExtendTimeLimit) -> replies.Done:
         """Store an extension that the API has allowed. Raises ``Conflict``."""
@@ -99,12 +109,83 @@ class Reservations:
 def _refusal(decided: Grant) -> replies.Grant:
     if decided.earliest is not None:
         return {"granted": False, "earliest": decided.earliest.isoformat(), "reason": IN_USE_REASON}
-    return {"granted": False, "earliest": None, "reason": REASONS[decided.cause or Cause.BUSY]}
+    return {
+        "granted": False,
+        "earliest": None,
+        "reason": REASONS[decided.cause or Cause.BUSY].format(reason=decided.reason),
+    }
 
 
-def _changed_placements(conn: Connection, view: QueueView) -> dict[str, ReservationPlacement]:
-    stored = {each.id: (tuple(sorted(each.hosts)), each.missing) for each in reservations.current(conn, view.state.now)}
-    return {uuid: standing for uuid, standing in review(view.state).items() if stored.get(uuid, standing) != standing}
+def _require_length(conn: Connection, state: State, reservation: Reservation, limit: int | None) -> None:
+    if limit is None:
+        return
+    gap, longest = timedelta(seconds=state.rules.turnover), timedelta(seconds=limit)
+    others = reservations.ending_after(conn, reservation.start - longest - gap, reservation.project)
+    if (total := whole_length(reservation, (each for each in others if each.id != reservation.id), gap)) > longest:
+        together = " together with the project's adjoining ones" if total > reservation.end - reservation.start else ""
+        raise Forbidden(
+            f"The reservation would last {format_duration(round(total.total_seconds()))}{together}, and the limit is"
+            f" {format_duration(limit)} ([reservations]max_duration_hours). Choose a shorter one, or ask an admin."
+        )
+
+
+def _change(payload: payloads.ChangeReservation, conn: Connection, view: QueueView) -> replies.Change:
+    state, end = view.state, datetime.fromisoformat(payload["end"])
+    others = {each.id: each for each in reservations.current(conn, state.now)}
+    old, running = (
+        others.pop(payload["id"], None),
+        {each.id: each for each in state.reservations if each.end > state.now},
+    )
+    if old is None or old.id not in running:
+        raise Conflict("The reservation has ended, so it cannot be changed. Create a new one.")
+    stop = min(old.stop, end)
+    if end > old.end:
+        _require_length(conn, state, replace(old, end=end), payload["max_seconds"])
+        own = [each for each in others.values() if each.project == old.project]
+        allowances = (Allowance(**each) for each in payload["allowances"])
+        require_within(allowances, replace(old, start=old.end, end=end), old.count, own)
+        stop, turnover = latest_stop(state, running[old.id], end), timedelta(seconds=state.rules.turnover)
+        if stop + turnover < end:  # it bears the hand-over, but no more than that
+            return {"changed": False, "latest": max(stop + turnover if stop > old.stop else stop, old.end).isoformat()}
+    reservations.set_end(conn, old.id, end, round((end - stop).total_seconds()), state.now)
+    _store_review(conn, with_end(state, old.id, stop))
+    return {"changed": True, "latest": None}
+
+
+def _placements(state: State) -> list[tuple[PolicyReservation, ReservationPlacement]]:
+    found = review(state)
+    return [(each, found[each.id]) for each in state.reservations if each.id in found]
+
+
+def _changes(conn: Connection, state: State) -> tuple[dict[str, ReservationPlacement], dict[str, Sequence[str]]]:
+    """Return the placements that differ from the stored ones, and likewise the reservations of each member."""
+    if not state.reservations:
+        return {}, {}
+    stored, placements = {each.id: each for each in reservations.current(conn, state.now)}, _placements(state)
+    moved = {
+        each.id: found
+        for each, found in placements
+        if (old := stored.get(each.id)) and (tuple(sorted(old.hosts)), old.missing, old.risk) != found[:3]
+    }
+    by_end, chains = sorted(placements, key=lambda pair: pair[0].end), {}
+    for server, member in reservation_members.read(conn, state.now).items():
+        chain = (member.chain[0], *(each.id for each, found in by_end if server in found.heirs))
+        if chain != member.chain:
+            chains[server] = chain
+    return moved, dict(chains)
+
+
+def _store_review(conn: Connection, state: State) -> None:
+    moved, chains = _changes(conn, state)
+    for uuid, found in moved.items():
+        reservations.place(conn, uuid, found.hosts, found.missing, found.reason, state.now)
+        if found.missing:
+            logger.warning("Reservation %s is at risk: no host has room for %d of its servers", uuid, found.missing)
+        else:
+            logger.info("Reservation %s is on %s", uuid, ", ".join(dict.fromkeys(found.hosts)))
+    for server, chain in chains.items():
+        reservation_members.set_chain(conn, server, chain)
+    reservations.close(conn, state.now)
 
 
 def _extend(payload: payloads.ExtendTimeLimit, conn: Connection, view: QueueView) -> None:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import hashlib
 import time
+from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from typing import NamedTuple
@@ -17,6 +18,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import PlacementUnknownName
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server_group import AFFINITY_HINTS
 from jetbridge.model.waiting import WAIT_HINT
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.groups import OWNERS, groups_of
@@ -24,10 +26,13 @@ from jetbridge.queueing.state import Demand, Need, Shape
 from jetbridge.scheduler.devices import DeviceMatcher, device_groups, may_serve
 from jetbridge.scheduler.fleet import Fleet, union
 from jetbridge.scheduler.queue.hosts import HostModel, amounts_of
+from jetbridge.scheduler.queue.occupancy import Candidate
 from jetbridge.scheduler.select import HostLimits, SelectionOptions, filter_hosts, with_fleet_facts
 
 TRAITS_SECONDS = 30.0
 """How long the providers of a trait or an aggregate are cached."""
+
+MAX_CANDIDATES = 4096
 
 
 def shape_key(conn: Connection, spec: RequestSpec, excluded: Collection[str]) -> str:
@@ -35,7 +40,15 @@ def shape_key(conn: Connection, spec: RequestSpec, excluded: Collection[str]) ->
     hints = {name: values for name, values in spec.hints.items() if name != WAIT_HINT}
     groups = tuple(replace(group, providers=()) for group in spec.groups)
     anonymous = request_specs.to_json(replace(spec, instance_uuid="", hints=hints, groups=groups))
-    text = canonical([anonymous, sorted(excluded), sorted(block_devices.volume_hosts(conn, spec.instance_uuid))])
+    is_singular = hints.keys() & AFFINITY_HINTS  # its hosts depend on the other servers that the hints name
+    text = canonical(
+        [
+            anonymous,
+            spec.instance_uuid if is_singular else None,
+            sorted(excluded),
+            sorted(block_devices.volume_hosts(conn, spec.instance_uuid)),
+        ]
+    )
     for number, request in enumerate(spec.pci_requests):
         text = text.replace(request.request_id, str(number))
     return hashlib.sha256(text.encode()).hexdigest()
@@ -57,16 +70,28 @@ class ShapeBuilder:
     """Runs the scheduler's filters on empty hosts, and asks Placement about traits and aggregates. Not thread-safe."""
 
     def __init__(self, options: SelectionOptions, placement: PlacementClient | None) -> None:
+        self._options = options
         self._cache = options.new_cache()
+        self._candidates: dict[str, Candidate] = {}
         self._placement = placement
         self._members: dict[tuple[str, bool], _Members] = {}
         self._members_at = time.monotonic()
         self._demands: dict[str, dict[int, _CachedDemand]] = {}
 
     def build(
-        self, key: str, spec: RequestSpec, excluded: Collection[str], empty: Fleet, models: Mapping[int, HostModel]
-    ) -> Shape:
-        """Return the shape of a request. ``spec`` must include its constraints. Raises ``PlacementUnavailable``."""
+        self,
+        key: str,
+        spec: RequestSpec,
+        excluded: Collection[str],
+        empty: Fleet,
+        models: Mapping[int, HostModel],
+        *,
+        reserved: bool = False,
+    ) -> tuple[Shape, str | None]:
+        """Return the shape of a request, and the commonest reason why the other hosts refuse it.
+
+        ``spec`` must include its constraints. Raises ``PlacementUnavailable``.
+        """
         spec = with_fleet_facts(spec, empty)
         results = filter_hosts(empty, self._cache.get(spec), HostLimits(excluded))
         known, matcher = self._demands.setdefault(key, {}), DeviceMatcher(spec)
@@ -77,7 +102,23 @@ class ShapeBuilder:
                 found = known[state.compute_node_id] = _CachedDemand(model, self._demand(spec, matcher, model))
             if found.demand is not None:
                 demands[state.host] = found.demand
-        return Shape(demands)
+        refusals = Counter[str]()
+        for result, mask in results.items():
+            if result.reason is not None:
+                refusals[result.reason.text] += mask.bit_count()
+        return Shape(demands, self._candidate(key, spec, reserved)), max(
+            refusals, key=refusals.__getitem__, default=None
+        )
+
+    def _candidate(self, key: str, spec: RequestSpec, reserved: bool) -> Candidate:
+        """Return the same object for as long as possible, because the hosts cache their answers by it."""
+        known = self._candidates.pop(key, None)
+        if known is None or (known.spec.constraints, known.spec.force_host) != (spec.constraints, spec.force_host):
+            known = Candidate(spec, self._options, reserved)
+        self._candidates[key] = known
+        if len(self._candidates) > MAX_CANDIDATES:
+            del self._candidates[next(iter(self._candidates))]
+        return known
 
     def forget(self, keep: Collection[str], *, traits: bool = False) -> None:
         """Drop the cache of all other shapes. With ``traits``, or when they are old, drop the cached traits and aggregates too."""

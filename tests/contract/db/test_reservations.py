@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import timedelta
 
-from jetbridge.db import compute_nodes, hosts, reservations, tables
+from jetbridge.db import compute_nodes, hosts, reservation_members, reservations, tables
 from jetbridge.db.engine import Database
 from jetbridge.db.purge import purge
 from jetbridge.model.request_spec import RequestSpec
@@ -16,7 +16,7 @@ END = NOW + timedelta(hours=1)
 
 
 def store_reservation(database: Database) -> Reservation:
-    spec = RequestSpec(new_id(), "project", flavor(), None, force_host="old")
+    spec = RequestSpec(new_id(), "project", flavor(), None)
     reservation = Reservation(new_id(), "name", "user", spec, {"cores": 1}, NOW, END, ("old",), NOW)
     database.write(lambda conn: compute_nodes.upsert(conn, node("old")))
     database.write(lambda conn: reservations.create(conn, reservation))
@@ -27,7 +27,7 @@ def test_a_reservation_follows_the_rename_and_the_removal_of_its_host(database: 
     reservation = store_reservation(database)
     database.write(lambda conn: conn.execute(tables.compute_nodes.update().values(host="new")))
     with database.read() as conn:
-        renamed = replace(reservation, hosts=("new",), spec=replace(reservation.spec, force_host="new"))
+        renamed = replace(reservation, hosts=("new",))
         assert reservations.current(conn, NOW) == [renamed]
     database.write(lambda conn: hosts.forget(conn, "new", now=NOW))
     with database.read() as conn:
@@ -37,8 +37,8 @@ def test_a_reservation_follows_the_rename_and_the_removal_of_its_host(database: 
 def test_a_purge_keeps_a_reservation_until_its_servers_are_released(database: Database) -> None:
     reservation, server, later = store_reservation(database), new_id(), END + timedelta(days=1)
     assert purge(database, NOW, dry_run=False).rows["reservations"] == 0
-    database.write(lambda conn: reservations.set_membership(conn, server, reservation.id))
+    database.write(lambda conn: reservation_members.enter(conn, server, reservation.id, NOW))
     assert purge(database, later, dry_run=False).rows["reservations"] == 0
-    database.write(lambda conn: reservations.set_membership(conn, server, None))
+    database.write(lambda conn: reservation_members.enter(conn, server, None, NOW))
     counts = [purge(database, later, dry_run=dry_run).rows["reservations"] for dry_run in (True, False, False)]
     assert counts == [1, 1, 0]

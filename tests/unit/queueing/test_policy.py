@@ -10,7 +10,8 @@ import pytest
 from jetbridge.queueing.decisions import Cause, Grant, Preemption, ReservationPlacement, Start, Wait
 from jetbridge.queueing.fair_share import decayed_hours
 from jetbridge.queueing.policy import admit, can_ever_fit, forecast, latest_end, plan, with_started
-from jetbridge.queueing.reservations import grant, review
+from jetbridge.queueing.reservations import grant as grant_reservation
+from jetbridge.queueing.reservations import review
 from jetbridge.queueing.state import Demand, Holder, Host, Need, Pool, Request, Reservation, Rules, Shape, State
 
 NOW = datetime(2026, 1, 1)
@@ -54,6 +55,10 @@ def state(holders=(), waiting=(), reservations=(), hosts=None, **usage):
     return State(NOW, hosts or [host()], holders, waiting, reservations, usage)
 
 
+def grant(given, kind, count, start, end, project="new"):
+    return grant_reservation(given, Reservation("new", project, "f", kind, start, end, ()), count)
+
+
 def started(given):
     return [each.server for each in plan(given).starts]
 
@@ -76,9 +81,9 @@ def test_the_project_that_used_less_goes_first_and_then_the_older_request():
 def test_a_small_request_passes_a_large_one_only_if_it_ends_in_time(hours, passes):
     given = state([holder("x", "g0", 4)], [request("large", TWO_GPUS, 1, age=1), request("small", ONE_GPU, hours)])
     assert started(given) == ["small"] * passes
-    assert forecast(given)["large"] == Wait(1, Cause.BUSY, at(4) + TURNOVER)
+    assert forecast(given)["large"][:3] == (1, Cause.BUSY, at(4) + TURNOVER)
     if not passes:
-        assert forecast(given)["small"] == Wait(2, Cause.QUEUED, at(5) + 2 * TURNOVER)
+        assert forecast(given)["small"][:3] == (2, Cause.QUEUED, at(5) + 2 * TURNOVER)
 
 
 def test_a_large_request_that_was_passed_keeps_its_place_against_lighter_projects():
@@ -105,13 +110,13 @@ def test_a_request_that_does_not_wait_gets_only_hosts_that_the_queue_does_not_ne
 
 def test_a_start_waits_for_its_own_host():
     given = state([holder("x", "g0 g1", 2)], [request("start", host="a")], hosts=[host(), host("b")])
-    assert forecast(given)["start"] == Wait(1, Cause.BUSY, at(2) + TURNOVER)
+    assert forecast(given)["start"][:3] == (1, Cause.BUSY, at(2) + TURNOVER)
     assert admit(given, request("boot")).hosts == {"b"}
 
 
 def test_a_host_that_the_scheduler_refused_is_not_tried_again_at_once():
     given = state([holder("x", "g0", 2)], [request("w", refused_on=frozenset("a"))])
-    assert forecast(given)["w"] == Wait(1, Cause.BUSY, at(2) + TURNOVER)
+    assert forecast(given)["w"][:3] == (1, Cause.BUSY, at(2) + TURNOVER)
 
 
 def test_the_cpus_of_a_reserved_server_are_kept_from_servers_without_devices():
@@ -164,7 +169,7 @@ def test_a_request_can_never_fit_only_if_repairs_would_not_help():
 def test_a_refused_reservation_names_the_earliest_start():
     given = state([holder("x", "g0", 4)], reservations=[reservation(5, 8)])
     assert grant(given, ONE_GPU, 1, at(1), at(3)) == Grant(("a",))
-    assert grant(given, ONE_GPU, 2, at(1), at(3)) == Grant((), at(8) + TURNOVER, Cause.BUSY)
+    assert grant(given, ONE_GPU, 2, at(1), at(3)) == Grant((), at(8), Cause.BUSY)
     assert grant(given, ONE_GPU, 2, at(8) + TURNOVER, at(11)) == Grant(("a", "a"))
 
 
@@ -176,7 +181,7 @@ def test_a_reservation_counts_on_preemption_but_not_on_a_server_without_a_limit(
 
 def test_a_reservation_does_not_delay_a_waiting_request():
     given = state([holder("x", "g0", 4)], [request("large", TWO_GPUS, 1)])
-    assert grant(given, ONE_GPU, 1, at(3), at(6)).earliest == at(5) + 2 * TURNOVER
+    assert grant(given, ONE_GPU, 1, at(3), at(6)).earliest == at(5) + TURNOVER
 
 
 def test_a_failed_card_is_replaced_or_the_newer_reservation_is_at_risk():
@@ -218,7 +223,7 @@ def test_a_reservation_with_overlapping_needs_does_not_block_one_granted_before_
 
 def test_a_request_that_waits_for_its_reservation_expects_its_start():
     given = state([holder("x", "g0")], [request("w", project="owner", flavor="f")], [reservation(3, 4)])
-    assert forecast(given)["w"] == Wait(1, Cause.RESERVED, at(3))
+    assert forecast(given)["w"][:3] == (1, Cause.RESERVED, at(3))
     assert plan(given).review_at == at(3) - TURNOVER
 
 

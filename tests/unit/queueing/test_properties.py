@@ -26,7 +26,7 @@ def with_reservations(seed, preemptible):
                 world.request(granted.flavor, project=granted.project, host=None)._replace(flavor=granted.flavor)
             )
         ] = (
-            world.now,
+            max(world.now, granted.start + seconds(granted.delay)),
             granted,
         )
 
@@ -34,7 +34,7 @@ def with_reservations(seed, preemptible):
         if granted := world.reserve(project):
             usable = (granted.end - granted.start).total_seconds() - 2 * RULES.turnover
             for _ in granted.hosts:
-                world.at(granted.start + seconds(rng.choice((0, rng.randrange(int(usable))))), use, granted)
+                world.at(granted.start + seconds(rng.choice((0, rng.randrange(max(int(usable), 1))))), use, granted)
 
     def arrive():
         limit = None if rng.random() < 0.1 else rng.choice(TIME_LIMITS)

@@ -136,15 +136,16 @@ class World:
         """Ask for a reservation, and after a refusal for the earliest time that it names."""
         flavor, count = self.rng.choice(list(FLAVORS)), self.rng.randint(1, 3)
         start, length = self.now + seconds(self.rng.randrange(1500)), seconds(self.rng.choice(TIME_LIMITS))
-        decided = grant(self.state, self.shapes[flavor], count, start, start + length)
+        wanted = Reservation(project, project, flavor, self.shapes[flavor], start, start + length, ())
+        decided = grant(self.state, wanted, count)
         if decided.earliest is not None:
             assert decided.earliest > start
-            start = decided.earliest
-            decided = grant(self.state, self.shapes[flavor], count, start, start + length)
+            wanted = wanted._replace(start=decided.earliest, end=decided.earliest + length)
+            decided = grant(self.state, wanted, count)
             assert len(decided.hosts) == count
         if not decided.hosts:
             return None
-        granted = Reservation(project, project, flavor, self.shapes[flavor], start, start + length, decided.hosts)
+        granted = wanted._replace(end=wanted.end - seconds(decided.early), hosts=decided.hosts, delay=decided.delay)
         self.reservations[project] = granted
         return granted
 

@@ -22,5 +22,6 @@ ROWS = [
     Row(f"GET {RESERVATIONS}", ANY_USER),
     Row(f"POST {RESERVATIONS}", ANY_MEMBER, {"reservation": {"flavor": "<reservable>", "duration": "1h"}}),
     Row(f"GET {RESERVATIONS}/<reservation>", READ),
+    Row(f"PATCH {RESERVATIONS}/<reservation>", WRITE, {"reservation": {"duration": "2h"}}),
     Row(f"DELETE {RESERVATIONS}/<reservation>", WRITE),
 ]

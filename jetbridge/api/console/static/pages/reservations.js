@@ -1,4 +1,4 @@
-// The timeline of reservations, and the dialogs that create and delete one.
+// The timeline of reservations, and the dialogs that create, change and delete one.
 
 import { flavorSummary, loadCapacity } from "../components/flavors.js";
 import { changeButton, deleteButton, field, number, select } from "../components/forms.js";
@@ -8,7 +8,7 @@ import { ApiError, can, get, OURS, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { counted, duration, time } from "../lib/format.js";
 
-/** @typedef {Named & {project_id: string, flavor: Named, count: number, start: string, end: string, status: string, at_risk: boolean, missing: number, servers: Named[]}} Reservation */
+/** @typedef {Named & {project_id: string, flavor: Named, count: number, start: string, end: string, status: string, at_risk: boolean, missing: number, risk: string | null, servers: Named[]}} Reservation */
 /** @typedef {{enabled: boolean, max_duration_seconds: number | null, max_advance_seconds: number | null, reservations: Reservation[]}} Calendar */
 
 const RESERVATIONS = `${OURS}/reservations`;
@@ -64,7 +64,7 @@ function timeline(reservations, now) {
           "",
           h("div", "row", h("strong", "", each.name || each.flavor.name), badge(label, tone)),
           hint(`${each.count} × ${each.flavor.name} · ${session.projects[each.project_id] ?? each.project_id}`),
-          each.at_risk && hint(`No device can be found for ${counted(each.missing, "server")}.`),
+          each.at_risk && hint(`No host has room for ${counted(each.missing, "server")}: ${each.risk}.`),
           h(
             "div",
             "row hint",
@@ -77,7 +77,7 @@ function timeline(reservations, now) {
           h("div", { class: "span", css: { "--now": percent(now) } }, bar),
           hint(time(each.start), " – ", time(each.end)),
         ),
-        actions(removeButton(each)),
+        actions(endButton(each), removeButton(each)),
       );
     });
   return h("ol", "calendar", h("li", { "aria-hidden": "true" }, h("div"), h("div", "ticks hint", ticks)), rows);
@@ -86,6 +86,28 @@ function timeline(reservations, now) {
 /** @param {Reservation} reservation @returns {[string, Tone]} */
 const stateOf = ({ at_risk, status }) =>
   at_risk ? ["At risk", "bad"] : status === "active" ? ["Active", "good"] : ["Scheduled", "info"];
+
+/** Return a time as the value of a datetime-local field. @param {Date} moment */
+const localValue = (moment) => new Date(+moment - moment.getTimezoneOffset() * MINUTE).toISOString().slice(0, 16);
+
+/** @param {Reservation} reservation */
+function endButton({ id, name, flavor, end }) {
+  const input = h("input", { name: "end", type: "datetime-local", required: true });
+  function fields() {
+    input.value = localValue(new Date(end));
+    return field("End", input, "Your local time. The reservation's servers run until then.");
+  }
+  async function submit() {
+    try {
+      await send("PATCH", url(RESERVATIONS, id), { reservation: { end: new Date(input.value).toISOString() } });
+    } catch (error) {
+      if (!(error instanceof ApiError && Date.parse(error.details.latest) > Date.parse(end))) throw error;
+      input.value = localValue(new Date(error.details.latest));
+      throw new Error("The GPUs are promised to others by then. The End field now holds the latest possible time.");
+    }
+  }
+  return can("jetbridge:reservations:update") && changeButton("Change end", name || flavor.name, fields, submit, "Save");
+}
 
 /** @param {Reservation} reservation */
 function removeButton({ id, name, flavor, status }) {
@@ -144,7 +166,7 @@ function createButton({ max_duration_seconds: longest, max_advance_seconds: furt
     } catch (error) {
       if (!(error instanceof ApiError && error.details.earliest)) throw error;
       const earliest = new Date(Math.ceil(Date.parse(error.details.earliest) / MINUTE) * MINUTE);
-      start.value = new Date(+earliest - earliest.getTimezoneOffset() * MINUTE).toISOString().slice(0, 16);
+      start.value = localValue(earliest);
       throw new Error(
         "The GPUs are not free then. The Start field now holds the earliest possible time. Select Reserve to take it.",
       );

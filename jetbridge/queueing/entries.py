@@ -1,0 +1,32 @@
+"""The entries of a host's calendar. Times are seconds from now, and an interval excludes its end."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from jetbridge.queueing.decisions import Cause
+from jetbridge.queueing.state import Arrival, Demand, Holder
+
+UNDATED = 1e15
+"""The start of a promise that depends on servers without a time limit. It is later than every known end."""
+
+
+class Hold(NamedTuple):
+    """A running server, and the time at which its resources are free again."""
+
+    holder: Holder
+    until: float
+
+
+class Booking(NamedTuple):
+    """Resources that are promised to a waiting request, or reserved, for this many equal ``servers`` together.
+
+    Without an ``arrival`` it is only counted, and the scheduler is not asked.
+    """
+
+    demand: Demand
+    start: float
+    end: float
+    cause: Cause
+    arrival: Arrival | None = None
+    servers: int = 1

@@ -1,0 +1,96 @@
+"""Asks the real scheduler about a host's calendar: servers end and arrive in order, and each arrival is placed.
+
+This is how NUMA nodes, disks, drives and server groups count. Times are seconds from now.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
+
+from jetbridge.queueing.decisions import Cause
+from jetbridge.queueing.entries import UNDATED, Booking, Hold
+from jetbridge.queueing.resources import Cards
+from jetbridge.queueing.state import Arrival, Demand, Holder, Occupancy
+
+_YIELDS = 1e-9
+"""The end of a preemptible server in a calendar that does not count it."""
+
+
+class _Guest(NamedTuple):
+    until: float
+    keeps_disk: bool
+    demand: Demand
+
+
+class Replay:
+    """One walk through a calendar. Call only one of its methods, once."""
+
+    def __init__(self, occupancy: Occupancy, cards: Cards, holds: Sequence[Hold], yielding: Sequence[Holder]) -> None:
+        self._occupancy, self._cards = occupancy, cards
+        present = [*(Hold(each, _YIELDS) for each in yielding), *holds]
+        self._guests = {
+            holder.name: _Guest(until, holder.keeps_disk, holder.demand)
+            for holder, until in present
+            if holder.arrival is None
+        }
+        self._end(0)
+        for holder, until in present:
+            if holder.arrival is not None and until:
+                self._claim(Booking(holder.demand, 0, until, Cause.QUEUED, holder.arrival))
+
+    def refused(self, bookings: Iterable[Booking], new: Booking | None = None) -> list[tuple[Booking, str]]:
+        """Return the bookings that the scheduler would refuse, in order of time, each with the reason."""
+        if new is not None and new.start == 0 and new.cause is Cause.QUEUED:
+            if reason := self._claim(new):
+                return [(new, reason)]
+        elif new is not None:
+            bookings = [*bookings, new]
+        found = []
+        for booking in sorted(bookings, key=lambda each: each.start):
+            self._end(max(booking.start, _YIELDS))
+            if reason := self._arrive(booking) if booking.start < UNDATED else self._try_undated(booking):
+                found.append((booking, reason))
+        return found
+
+    def has_devices(self, bookings: Iterable[Booking], arrival: Arrival) -> bool:
+        """Return whether the arrival's devices are free after everything that has a date."""
+        self.refused(each for each in bookings if each.start < UNDATED)
+        self._end(UNDATED)
+        return self._occupancy.has_devices(arrival)
+
+    def _claim(self, booking: Booking) -> str | None:
+        """Place a server that claims now: beside the preemptible servers if it can, which decides its NUMA nodes."""
+        before = self._occupancy, dict(self._guests)
+        if self._arrive(booking) is None:
+            return None
+        self._occupancy, self._guests = before
+        self._end(_YIELDS)
+        return self._arrive(booking)
+
+    def _arrive(self, booking: Booking) -> str | None:
+        if (arrival := booking.arrival) is None:
+            return None
+        for _ in range(booking.servers):
+            if isinstance(placed := self._occupancy.place(arrival), str):
+                return placed
+            self._occupancy, name = placed
+            self._guests[name] = _Guest(booking.end, arrival.keeps_disk, booking.demand)
+        return None
+
+    def _try_undated(self, booking: Booking) -> str | None:
+        if booking.arrival is None:
+            return None
+        rivals = [name for name, each in self._guests.items() if self._cards.is_rival(each.demand, booking.demand)]
+        placed = self._without(rivals).place(booking.arrival)
+        return placed if isinstance(placed, str) else None
+
+    def _end(self, time: float) -> None:
+        if ended := [name for name, each in self._guests.items() if each.until <= time]:
+            self._occupancy = self._without(ended)
+            for name in ended:
+                del self._guests[name]
+
+    def _without(self, names: Sequence[str]) -> Occupancy:
+        released = frozenset(name for name in names if self._guests[name].keeps_disk)
+        return self._occupancy.without(released, frozenset(names) - released)

@@ -1,0 +1,203 @@
+"""Answers the policy's questions about a host with the scheduler's own filters, on copies of the host's state. Pure.
+
+``jetbridge.queueing`` defines the terms. Devices are named by the policy's pools (``hosts.py``).
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Hashable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import NamedTuple
+
+from jetbridge.model.capacity import disk_gb
+from jetbridge.model.host_state import ACCELERATOR, DeviceInventory, HostState
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.numa.topology import GuestTopology
+from jetbridge.numa.usage import with_usage
+from jetbridge.pci.pool import Pool as PciPool
+from jetbridge.pci.pool import pool_key
+from jetbridge.queueing.state import Arrival, Pool, spare_name
+from jetbridge.scheduler.consume import consumed, predict_fit
+from jetbridge.scheduler.select import SelectionOptions
+
+MAX_CACHED = 2000
+"""The number of states kept for one host. Each takes about a kilobyte."""
+
+NO_DEVICES = "its devices are not free together"
+
+
+@dataclass(frozen=True, eq=False)
+class Candidate:
+    """The ``kind`` of a shape. Compared by identity.
+
+    With ``restarts``, it is a reserved place, in which a released server of the same project and flavor can start.
+    """
+
+    spec: RequestSpec
+    options: SelectionOptions
+    restarts: bool = False
+
+
+class Tenant(NamedTuple):
+    """What one claim has on the host. It keeps the devices ``kept`` when it is released.
+
+    Those that are ``spent`` need an operator before their next use. ``flavor`` has its project's and its flavor's ID.
+    """
+
+    devices: Counter[str]
+    kept: Counter[str]
+    spent: Counter[str]
+    vcpus: int = 0
+    memory_mb: int = 0
+    disk_gb: int = 0
+    pins_memory: bool = False
+    topology: GuestTopology | None = None
+    flavor: tuple[str, str] | None = None
+    is_released: bool = False
+
+    @classmethod
+    def of(cls, devices: Counter[str]) -> Tenant:
+        """Return a tenant for devices that no server has."""
+        return cls(devices, Counter(), Counter())
+
+    def released(self) -> Tenant:
+        return Tenant(self.kept, self.kept, Counter(), disk_gb=self.disk_gb, flavor=self.flavor, is_released=True)
+
+
+@dataclass
+class Hardware:
+    """The facts that all states of one host share. ``empty`` is the host without servers, and ``drives`` names pools."""
+
+    empty: HostState
+    pools: Sequence[Pool]
+    pci: Mapping[str, PciPool]
+    cards: Mapping[str, DeviceInventory]
+    drives: frozenset[str]
+    answers: dict[Hashable, HostOccupancy | tuple[HostOccupancy, str] | str] = field(default_factory=dict)
+
+    def kept(self, devices: Counter[str]) -> Counter[str]:
+        """Return the drives among a server's devices, with the rest of a device profile that has one."""
+        profile = {name for name in devices if name in self.cards and self.cards[name].kind == ACCELERATOR}
+        names = self.drives | profile if self.drives & profile else self.drives
+        return Counter({name: count for name, count in devices.items() if name in names})
+
+
+class HostOccupancy:
+    """Implements ``queueing.state.Occupancy``. Answers are cached until the host changes. Thread-safe."""
+
+    def __init__(self, hardware: Hardware, state: HostState, tenants: Mapping[str, Tenant], placed: int = 0) -> None:
+        self._hardware, self.state, self._tenants, self._placed = hardware, state, tenants, placed
+
+    def place(self, arrival: Arrival) -> tuple[HostOccupancy, str] | str:
+        candidate, own = self._read(arrival)
+        if (answer := self._hardware.answers.get(key := (self, candidate, own))) is None:
+            answer = self.without(frozenset(), frozenset([own])) if own else self
+            answer = self._remember(key, answer._place(candidate, own or f"new {self._placed}"))
+        assert not isinstance(answer, HostOccupancy)
+        return answer
+
+    def without(self, released: frozenset[str], gone: frozenset[str]) -> HostOccupancy:
+        if (answer := self._hardware.answers.get(key := (self, released, gone))) is None:
+            answer = self._remember(key, self._without(released, gone))
+        assert isinstance(answer, HostOccupancy)
+        return answer
+
+    def has_devices(self, arrival: Arrival) -> bool:
+        candidate, own = self._read(arrival)
+        state = (self.without(frozenset(), frozenset([own])) if own else self).state
+        return (
+            _refusal(replace(self._hardware.empty, pools=state.pools, inventories=state.inventories), candidate) is None
+        )
+
+    def _read(self, arrival: Arrival) -> tuple[Candidate, str | None]:
+        """Return the arrival's request, and the tenant that it replaces."""
+        candidate = arrival.kind
+        assert isinstance(candidate, Candidate)
+        if arrival.server in self._tenants:
+            return candidate, arrival.server
+        if (copy := self._tenants.get(name := spare_name(str(arrival.server)))) is not None and copy.is_released:
+            return candidate, name  # its disks are on their way here
+        flavor, tenants = _flavor_of(candidate.spec), self._tenants.items() if candidate.restarts else ()
+        return candidate, next((name for name, each in tenants if each.is_released and each.flavor == flavor), None)
+
+    def _remember(
+        self, key: Hashable, answer: HostOccupancy | tuple[HostOccupancy, str] | str
+    ) -> HostOccupancy | tuple[HostOccupancy, str] | str:
+        if len(self._hardware.answers) >= MAX_CACHED:
+            self._hardware.answers = {}
+        self._hardware.answers[key] = answer
+        return answer
+
+    def _place(self, candidate: Candidate, name: str) -> tuple[HostOccupancy, str] | str:
+        hardware, state, spec, packing = self._hardware, self.state, candidate.spec, candidate.options.packing
+        if reason := _refusal(state, candidate):
+            return reason
+        if (fitted := predict_fit(state, spec, packing)) is None and state.pools is not None:
+            return NO_DEVICES
+        # A build's I/O is temporary.
+        after = replace(consumed(state, spec, packing), io_ops=state.io_ops)
+        devices, names = Counter[str](), {pool_key(pool): name for name, pool in hardware.pci.items()}
+        for take in fitted.choice.taken if fitted else ():
+            devices[names[pool_key(take.pool)]] += take.count
+        for card, before, left in zip(hardware.cards, state.inventories, after.inventories, strict=True):
+            devices[card] += before.free - left.free
+        flavor, topology = spec.flavor, fitted.guest if fitted else None
+        sizes = flavor.vcpus, flavor.memory_mb, disk_gb(flavor), spec.pins_memory
+        tenant = Tenant(+devices, hardware.kept(+devices), Counter(), *sizes, topology, _flavor_of(spec))
+        return HostOccupancy(hardware, after, {**self._tenants, name: tenant}, self._placed + 1), name
+
+    def _without(self, released: frozenset[str], gone: frozenset[str]) -> HostOccupancy:
+        state, tenants = self.state, dict(self._tenants)
+        leaving = {name: tenants.pop(name) for name in self._tenants if name in released or name in gone}
+        tenants |= {name: each.released() for name, each in leaving.items() if name in released}
+        tenants |= {f"{name} spent": Tenant.of(each.spent) for name, each in leaving.items() if each.spent}
+        removed = [each for name, each in leaving.items() if name not in released]
+        pinned_mb = sum(each.memory_mb for each in leaving.values() if each.pins_memory)
+        numa, topologies = self._hardware.empty.numa, [each.topology for each in tenants.values() if each.topology]
+        state = replace(
+            state,
+            vcpus_used=state.vcpus_used - sum(each.vcpus for each in leaving.values()),
+            memory_mb_used=state.memory_mb_used - sum(each.memory_mb for each in leaving.values()),
+            memory_mb_pinned=max(state.memory_mb_pinned - pinned_mb, 0),
+            disk_gb_used=state.disk_gb_used - sum(each.disk_gb for each in removed),
+            running_servers=state.running_servers - sum(each.flavor is not None for each in removed),
+            numa=None if numa is None else with_usage(numa, topologies),
+        )
+        freed = {name for each in leaving.values() for name in each.devices}
+        return HostOccupancy(self._hardware, self._with_devices(state, freed, tenants), tenants, self._placed)
+
+    def _with_devices(self, state: HostState, freed: set[str], tenants: Mapping[str, Tenant]) -> HostState:
+        """Count the devices again on the cards that have lost a user. A card in one use offers nothing to the others."""
+        hardware, held = self._hardware, sum((each.devices for each in tenants.values()), Counter[str]())
+        free: dict[str, int] = {}
+        for card in {pool.card for pool in hardware.pools if pool.name in freed}:
+            pools = [pool for pool in hardware.pools if pool.card == card]
+            in_use = [pool for pool in pools if held[pool.name]] or pools
+            free |= {
+                pool.name: max(pool.count - pool.withheld - held[pool.name], 0) * (pool in in_use) for pool in pools
+            }
+        if not free:
+            return state
+        before = {pool_key(pool): pool.count for pool in state.pools or ()}
+        counts = ((pool, free.get(name, before.get(pool_key(pool), 0))) for name, pool in hardware.pci.items())
+        return replace(
+            state,
+            pools=None if state.pools is None else tuple(replace(pool, count=count) for pool, count in counts if count),
+            inventories=tuple(
+                each._replace(free=free.get(name, each.free))
+                for name, each in zip(hardware.cards, state.inventories, strict=True)
+            ),
+        )
+
+
+def _refusal(state: HostState, candidate: Candidate) -> str | None:
+    spec = candidate.spec
+    if state.pending and spec.constraints.hosts:
+        spec = replace(spec, constraints=spec.constraints.with_pending(dict.fromkeys(state.pending, state.host)))
+    reasons = (each.check(state, spec) for each in candidate.options.filters)
+    return next((reason.text for reason in reasons if reason is not None), None)
+
+
+def _flavor_of(spec: RequestSpec) -> tuple[str, str]:
+    return spec.project_id, spec.full_flavor.flavorid

@@ -1,0 +1,167 @@
+"""One snapshot for the policy, and the policy's view of the servers in it. Pure.
+
+``jetbridge.queueing`` defines the terms, such as shape, holder and promise.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from math import inf
+from typing import NamedTuple
+
+from jetbridge.db.queue import Entry
+from jetbridge.db.reservation_members import Membership
+from jetbridge.model.claim import Claim, Role
+from jetbridge.model.footprint import releases_on_stop
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.reservation import may_use_reservation
+from jetbridge.model.server import Footprint
+from jetbridge.model.server_group import GroupPolicy
+from jetbridge.model.time_limit import Timer, limit_seconds
+from jetbridge.model.waiting import is_preemptible
+from jetbridge.model.workflow import WORKFLOWS
+from jetbridge.queueing.state import Demand, Holder, Request, Shape, State
+from jetbridge.scheduler.fleet import Fleet
+from jetbridge.scheduler.queue.hosts import HostModel
+
+
+class RequestKind(NamedTuple):
+    """A class of equal requests. ``spec`` is the request spec of any one of them, with its constraints.
+
+    ``template`` has the fields of a request that follow from it. ``refusal`` says why hosts are missing from the shape.
+    """
+
+    spec: RequestSpec
+    template: Request
+    refusal: str | None
+
+    @classmethod
+    def of(cls, spec: RequestSpec, shape: Shape, refusal: str | None) -> RequestKind:
+        flavor, group = spec.flavor, spec.constraints.group
+        template = Request(
+            "",
+            spec.project_id,
+            shape,
+            datetime.min,
+            limit_seconds(flavor),
+            spec.force_host,
+            is_preemptible(flavor),
+            flavor.flavorid if spec.omitted is None and may_use_reservation(spec) else None,
+            keeps_disk=releases_on_stop(flavor) or spec.omitted is not None,
+            affinity=group.uuid if group and group.policy is GroupPolicy.AFFINITY else None,
+            home=spec.home,
+        )
+        return cls(spec, template, refusal)
+
+    @property
+    def shape(self) -> Shape:
+        return self.template.shape
+
+
+@dataclass(frozen=True)
+class Servers:
+    """What the policy needs to know about existing servers, by UUID.
+
+    ``running`` hold their flavor's resources, so that a request for one is a move. ``leaving`` has the kind and the start
+    of an operation that frees a server's devices. ``copy_seconds`` is by host, for the servers that a start may move.
+    """
+
+    now: datetime
+    running: frozenset[str]
+    timers: Mapping[str, Timer]
+    members: Mapping[str, Membership]
+    leaving: Mapping[str, tuple[str, datetime]]
+    copy_seconds: Mapping[str, Mapping[str, float]]
+
+    def request(self, kind: RequestKind, server: str, entry: Entry | None = None) -> Request:
+        """Return a server's request. Without an entry, it does not wait."""
+        request = kind.template._replace(server=server, submitted=entry.since or self.now if entry else self.now)
+        if entry is not None and (entry.protected_at or entry.expires_at):
+            patience = (entry.expires_at - self.now).total_seconds() if entry.expires_at else inf
+            request = request._replace(protected=entry.protected_at, patience=patience)
+        if server in self.copy_seconds:
+            request = request._replace(copy_seconds=self.copy_seconds[server])
+        if (member := self.members.get(server)) is not None:
+            request = request._replace(reservation=member.chain[0])
+        if server not in self.running:
+            return request
+        # A move enters no reservation, and does not restart the time limit.
+        if member is None:
+            request = request._replace(flavor=None)
+        if (timer := self.timers.get(server)) and (deadline := timer.deadline(kind.spec.flavor)):
+            request = request._replace(seconds=max(int((deadline - self.now).total_seconds()), 1))
+        return request
+
+    def holders(self, model: HostModel) -> Iterator[Holder]:
+        """Yield the host's claims and cleanings. What a released server keeps is left to the host's occupancy."""
+        for name, (demand, began) in model.cleaning.items():
+            yield Holder(name, model.host.name, demand, began, leaving=True)
+        spares = {claim.server.uuid: claim for claim, _ in model.held if claim.role is not Role.CURRENT}
+        for claim, demand in model.held:
+            if claim.spec.footprint is not Footprint.DISKS_ONLY:
+                yield self._holder(claim, demand, spares.get(claim.server.uuid, claim))
+
+    def _holder(self, claim: Claim, demand: Demand, other: Claim) -> Holder:
+        """The current claim of a resize on one host has devices that may pass to the ``other`` claim and its flavor."""
+        uuid, flavor, timer = claim.server.uuid, claim.spec.flavor, self.timers.get(claim.server.uuid)
+        flavors = [flavor] if other is claim else [flavor, other.spec.flavor]
+        deadlines = [timer.deadline(each) if timer else None for each in flavors]
+        ends = None if None in deadlines else max(filter(None, deadlines))
+        member = self.members.get(uuid) if claim.spec.omitted is None else None
+        preemptible = all(map(is_preemptible, flavors))
+        keeps_disk = claim.role is not Role.OUTGOING and (releases_on_stop(flavor) or preemptible or member is not None)
+        if uuid in self.leaving:
+            kind, began = self.leaving[uuid]
+            ends, keeps_disk = began, not (WORKFLOWS[kind].deletes or WORKFLOWS[kind].image)
+        return Holder(
+            uuid,
+            claim.host,
+            demand,
+            ends,
+            uuid in self.leaving,
+            preemptible,
+            timer.started_at if timer else claim.server.launched_at,
+            member.chain[0] if member else None,
+            member.since if member else None,
+            flavor.flavorid,
+            keeps_disk,
+            spare=claim.role is not Role.CURRENT,
+        )
+
+    def promised_holder(self, kind: RequestKind, server: str, host: str) -> Holder | None:
+        """Return the holder for a request that has a host and has yet to claim it."""
+        request, member = self.request(kind, server), self.members.get(server) if kind.spec.omitted is None else None
+        if (demand := kind.shape.demands.get(host)) is None:
+            return None
+        seconds = request.seconds and request.seconds + request.delay_on(host)
+        return Holder(
+            server,
+            host,
+            demand,
+            self.now + timedelta(seconds=seconds) if seconds else None,
+            preemptible=request.preemptible,
+            started=self.now,
+            reservation=member.chain[0] if member else None,
+            reserved_since=member.since if member else None,
+            flavor=request.flavor,
+            arrival=request.arrival(reserved=member is not None),
+            spare=server in self.running,
+            copying=request.moves_to(host),
+        )
+
+
+class QueueView(NamedTuple):
+    """One snapshot. ``asked`` has the kind of each request spec that the caller passed. ``kinds`` also covers ``entries``.
+
+    ``entries`` are by server, ``kinds`` by shape key, and ``models`` by host name.
+    """
+
+    state: State
+    asked: tuple[RequestKind, ...]
+    fleet: Fleet
+    models: Mapping[str, HostModel]
+    entries: Mapping[str, Entry]
+    kinds: Mapping[str, RequestKind]
+    servers: Servers

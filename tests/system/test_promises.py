@@ -1,0 +1,211 @@
+"""The queue promises only what the scheduler can place, and every way to get devices sees the same promises."""
+
+import pytest
+
+from tests.system.cloud import T4, T4_ALIAS, VF_CARD, VF_SPEC, fleet, gpu, host, running
+from tests.system.moves import Guest, new_port, post, prepare
+from tests.system.queues import MODELS, PREEMPTIBLE, RELEASE, WAIT, gpus, limit, one_gpu_per_model
+from tests.system.teams import host_of
+from tests.system.test_reservations import ReservationClient, in_hours, parse_time, reservation_settings
+from tests.system.test_used_devices import DRIVE, NVME
+
+pytestmark = pytest.mark.all_in_one
+
+PINNED = {"hw:cpu_policy": "dedicated"}
+WITH_DRIVE = {"pci_passthrough:alias": "GPU:1,NVME:1"}
+NUMA = {"cells": 2, "cpus_per_cell": 4, "memory_mb_per_cell": 8192}
+
+
+def client_of(tmp_path_factory, content):
+    folder = tmp_path_factory.mktemp("promises")
+    with running(folder, content, reservation_settings(folder)) as cloud:
+        yield ReservationClient(cloud)
+
+
+def cleared(client):
+    yield client
+    for server in client.listed():
+        client.remove(server)
+    client.clear()
+
+
+@pytest.fixture(scope="module")
+def one_host(tmp_path_factory):
+    """One GPU, one drive, 1,000 GiB of disk and two NUMA nodes of four CPUs."""
+    machine = {"name": "h1", "devices": [gpu(1), DRIVE], "numa": NUMA, "disk_gb": 1000}
+    pci = {"device_spec": [T4, NVME], "alias": [T4_ALIAS, {"name": "NVME", **NVME}]}
+    yield from client_of(tmp_path_factory, fleet(machine, pci=pci))
+
+
+@pytest.fixture(scope="module")
+def two_hosts(tmp_path_factory):
+    yield from client_of(tmp_path_factory, fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)])))
+
+
+@pytest.fixture
+def team(one_host):
+    yield from cleared(one_host)
+
+
+@pytest.fixture
+def pair(two_hosts):
+    yield from cleared(two_hosts)
+
+
+def release(team, server):
+    team.act(server, "os-stop")
+    team.wait_released(server)
+    return server
+
+
+def was_preempted(team, server):
+    found = team.ok("GET", f"/servers/{server}/os-instance-actions")["instanceActions"]
+    return any(each["user_id"] == "preemption" for each in found)
+
+
+def promise_findings(team):
+    return [each for each in team.ok("GET", "/jetbridge/v1/audit")["findings"] if each["ledger"] == "promises"]
+
+
+@pytest.mark.parametrize("blocker", ["disk", "pinned CPUs", "drive"])
+def test_a_request_that_could_not_start_with_the_gpu_holds_nothing_and_shows_why(team, blocker):
+    if blocker == "disk":
+        other = release(team, team.run(team.flavor(gpus(1) | RELEASE, disk=600), "bo"))
+        wanted, reason = team.flavor(gpus(1) | WAIT, disk=600), "600 GiB of disk wanted"
+    elif blocker == "drive":
+        other = release(team, team.run(team.flavor(WITH_DRIVE | RELEASE), "bo"))
+        wanted, reason = team.flavor(WITH_DRIVE | WAIT), "NVME"
+    else:
+        other = team.run(team.flavor(PINNED, vcpus=3), "bo")
+        team.run(team.flavor(PINNED, vcpus=3), "bo")
+        wanted, reason = team.flavor(gpus(1) | WAIT | PINNED, vcpus=2), "CPU"
+    waiting, plain = team.join(wanted), team.flavor(gpus(1) | PINNED)
+    row = team.wait_queued(waiting)
+    assert (row["reason"].startswith("no host can take it"), reason in row["reason"]) == (True, True), row
+    assert [(each["notice"], reason in each["text"]) for each in promise_findings(team)] == [(True, True)]
+    assert team.capacity(plain)["fits"] == 1
+    team.cancel(team.reserve(plain, "bo"))
+    team.remove(team.run(plain, "bo"))
+    team.remove(other)
+    team.active(waiting)
+
+
+def test_a_preemptible_server_is_not_counted_on_for_the_drive_that_it_would_keep(team):
+    spot, regular = team.flavor(WITH_DRIVE | PREEMPTIBLE), team.flavor(WITH_DRIVE | WAIT)
+    holder = team.run(spot, "bo")
+    assert "NVME" in team.refused(409, regular)["message"]
+    assert team.capacity(regular)["fits"] == 0
+    waiting = team.join(regular)
+    assert "NVME" in team.wait_queued(waiting)["reason"]
+    assert not was_preempted(team, holder)
+    for server in waiting, holder:
+        team.remove(server)
+    team.reserve(regular, start=in_hours(1))
+    assert "promised to a reservation" in team.refusal(spot, "bo")
+
+
+def test_a_reservation_keeps_its_disk_space_and_counts_on_the_projects_released_server(team):
+    large = team.flavor(gpus(1) | RELEASE, disk=600)
+    reservation = team.reserve(large, start=in_hours(1))
+    assert "promised to a reservation" in team.refusal(team.flavor(RELEASE | limit("10m"), disk=600), "bo")
+    assert "disk wanted" in team.refused(409, team.flavor(gpus(1), disk=600), "bo", start=in_hours(9))["message"]
+    team.cloud.advance_to(reservation["start"])
+    server = release(team, team.run(large))
+    assert not team.shown(reservation)["at_risk"]
+    team.reserve(large, start=in_hours(24))
+    team.act(server, "os-start")
+    team.active(server)
+    assert team.servers_in(reservation) == {server}
+
+
+def test_a_server_is_preempted_for_the_cpus_of_one_numa_node(team):
+    spot = team.flavor(PINNED | PREEMPTIBLE, vcpus=2)
+    holders, whole_node = [team.run(spot, "bo") for _ in range(2)], team.flavor(PINNED, vcpus=4)
+    assert team.capacity(whole_node)["fits"] == 2
+    team.run(whole_node)
+    assert sorted(was_preempted(team, each) for each in holders) == [False, True]
+
+
+def test_capacity_counts_promises_beyond_the_first_servers(pair):
+    small = pair.flavor({}, ram=4096)
+    free = pair.capacity(small)["fits"]
+    pair.reserve(pair.flavor(gpus(1), ram=40960), "bo", count=2, start=in_hours(1))
+    assert (free > 100, pair.capacity(small)["fits"]) == (True, free - 20)
+
+
+def test_capacity_shows_reserved_gpus_only_to_their_project(pair):
+    flavor = pair.flavor(gpus(1))
+    pair.reserve(flavor)
+    assert (pair.capacity(flavor)["fits"], pair.capacity(flavor, "bo")["fits"]) == (2, 1)
+
+
+def test_waiting_members_of_a_group_are_promised_only_hosts_that_it_allows(pair):
+    flavor, body = pair.flavor(gpus(1) | WAIT), {"server_group": {"name": "apart", "policy": "anti-affinity"}}
+    headers = {"OpenStack-API-Version": "compute 2.64"}
+    hints = {"group": pair.ok("POST", "/os-server-groups", body, "ana", headers=headers)["server_group"]["id"]}
+    for _ in range(2):
+        pair.run(pair.flavor({}), hints=hints)
+    waiting = pair.request(flavor, hints=hints)
+    assert "anti-affinity" in pair.cloud.wait(waiting, "ERROR")["fault"]["message"]
+    assert pair.capacity(flavor, "bo")["fits"] == 2
+
+
+def test_a_resize_preempts(pair):
+    spot = pair.flavor(gpus(1) | PREEMPTIBLE)
+    holders, guest = [pair.run(spot, "bo") for _ in range(2)], Guest(pair.cloud, pair.run(pair.flavor({})))
+    guest.resize(gpus(1))
+    assert sorted(was_preempted(pair, each) for each in holders) == [False, True]
+
+
+def test_a_drain_preempts_as_its_plan_says(pair):
+    server = pair.run(pair.flavor(gpus(1)), "admin", availability_zone="nova:h1")
+    holder = pair.run(pair.flavor(gpus(1) | PREEMPTIBLE), "bo")
+    try:
+        assert pair.command_line("hosts", "drain", "h1", "--yes") == 0
+        assert (host_of(pair.active(server)), was_preempted(pair, holder)) == ("h2", True)
+    finally:
+        pair.set_service("h1", status="enabled")
+
+
+def test_a_preemption_is_not_wasted_by_the_end_of_the_wait(pair):
+    flavor = pair.flavor(gpus(1) | {"jetbridge:wait": "30s"})
+    for _ in range(2):
+        pair.run(pair.flavor(gpus(1) | PREEMPTIBLE), "bo")
+    server = pair.run(flavor)
+    [(since, expires)] = pair.cloud.sql(
+        "SELECT since, expires_at FROM queue_entries WHERE instance_uuid = :id", id=server
+    )
+    assert (parse_time(expires) - parse_time(since)).total_seconds() > 120
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("models", [("alias", "vgpu", "accelerator"), ("placement",)], ids="-".join)
+def test_capacity_and_dry_runs_count_what_preemption_would_free(tmp_path, models, capsys):
+    content = one_gpu_per_model(in_placement="placement" in models)
+    with running(tmp_path, content, reservation_settings(tmp_path)) as cloud:
+        team = ReservationClient(cloud)
+        post(cloud, "/accelerator/v2/device_profiles", [{"name": "gpu", "groups": [{"resources:PGPU": "1"}]}])
+        for model in models:
+            spot, regular = team.flavor(MODELS[model] | PREEMPTIBLE), team.flavor(MODELS[model])
+            team.run(spot, "bo")
+            assert (team.capacity(spot)["fits"], team.capacity(regular)["fits"]) == (0, 1), model
+            assert team.command_line("explain", "--flavor", regular) == 0, capsys.readouterr()
+            team.run(regular)
+            assert team.capacity(regular)["fits"] == 0
+
+
+@pytest.mark.slow
+def test_a_port_does_not_take_a_reserved_function(tmp_path):
+    alias = {"name": "VF", "vendor_id": "15b3", "product_id": "101e", "device_type": "type-VF"}
+    content = fleet(host("h1", [VF_CARD]), pci={"device_spec": VF_SPEC, "alias": [alias]})
+    with running(tmp_path, content, reservation_settings(tmp_path)) as cloud:
+        team = ReservationClient(cloud)
+        prepare(cloud)
+        reservation = team.reserve(team.flavor({"pci_passthrough:alias": "VF:1"}), start=in_hours(1))
+        path = f"/servers/{team.run(team.flavor({}), 'admin')}/os-interface"
+        first, second = ({"interfaceAttachment": {"port_id": new_port(cloud)}} for _ in range(2))
+        team.ok("POST", path, first)
+        refused = team.send("POST", path, second)
+        assert (refused.status_code, "promised to a reservation" in refused.text) == (409, True)
+        team.cancel(reservation)
+        team.ok("POST", path, second)
