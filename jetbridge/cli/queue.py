@@ -57,9 +57,11 @@ def queue(
             one["project_name"],
             f"{one['action']} (preempted)" if one["preempted"] else one["action"],
             one["flavor"],
-            one["expected_start"] or "unknown" if one["position"] else "now",
+            one["expected_start"] or ("unknown" if one["position"] else "now"),
             one["expires_at"],
-            one["reason"],
+            f"{one['reason']}; then it moves to another host"
+            if one["position"] and one.get("moves")
+            else one["reason"],
         )
         for one in found
     ]

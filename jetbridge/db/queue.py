@@ -20,7 +20,7 @@ from jetbridge.db.tables import builds, claims, instances, queue_entries, reserv
 from jetbridge.model.claim import LIVE_ROLES
 from jetbridge.model.operation import UNFINISHED
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.workflow import CLAIM, FOLLOW, SELECT_HOST, WAIT
+from jetbridge.model.workflow import CLAIM, FOLLOW, SELECT_HOST, STEPS_BEFORE_DEVICES, WAIT
 
 BEFORE_CLAIM = (
     SELECT_HOST,
@@ -32,6 +32,7 @@ BEFORE_CLAIM = (
     "schedule",
     "reserve",
     "claim-again",
+    *STEPS_BEFORE_DEVICES,
     "schedule-devices",
     "claim-devices",
 )
@@ -62,7 +63,7 @@ class Entry(NamedTuple):
 
 
 class QueuedRequest(NamedTuple):
-    """A queued request with its server's name and user, for display."""
+    """A queued request with its server's name and user, for display. It is ``moving_to`` a host while its disks are copied."""
 
     spec: RequestSpec
     name: str
@@ -71,6 +72,7 @@ class QueuedRequest(NamedTuple):
     preempted: bool
     since: datetime
     expires_at: datetime | None
+    moving_to: str | None = None
 
 
 _t, _b, _c = queue_entries.c, builds.c, claims.c
@@ -172,7 +174,7 @@ def listing(conn: Connection, project_id: str | None = None) -> list[QueuedReque
     """Return the requests in the queue, oldest first."""
     _i = instances.c
     query = (
-        sa.select(_t.request, _t.since, _t.expires_at, _i.display_name, _i.user_id, _b.details)
+        sa.select(_t.request, _t.since, _t.expires_at, _i.display_name, _i.user_id, _b.details, _b.step)
         .where(_IS_ACTIVE, _t.since.is_not(None), _i.uuid == _t.instance_uuid)
         .order_by(_t.since, _t.operation_id)
     )
@@ -180,7 +182,13 @@ def listing(conn: Connection, project_id: str | None = None) -> list[QueuedReque
     for row in conn.execute(query if project_id is None else query.where(_t.project_id == project_id)):
         spec, details = request_specs.from_json(decoded(row.request)["spec"]), decoded(row.details)
         action = details["action"], details.get("preempted", False)
-        found.append(QueuedRequest(spec, row.display_name, row.user_id, *action, row.since, row.expires_at))
+        moves = row.step in STEPS_BEFORE_DEVICES and spec.home not in (None, details["target_host"])
+        times = row.since, row.expires_at
+        found.append(
+            QueuedRequest(
+                spec, row.display_name, row.user_id, *action, *times, details["target_host"] if moves else None
+            )
+        )
     return found
 
 

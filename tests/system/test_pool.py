@@ -10,7 +10,17 @@ import pytest
 from jetbridge.cli.main import run
 from jetbridge.steps.observer import Moment
 from tests.system.cloud import Cloud
-from tests.system.moves import EVERYTHING, KINDS, Guest, check_agreement, delete_all, every_kind, force_down, prepare
+from tests.system.moves import (
+    EVERYTHING,
+    KINDS,
+    Guest,
+    check_agreement,
+    delete_all,
+    every_kind,
+    flavor,
+    force_down,
+    prepare,
+)
 
 pytestmark = pytest.mark.all_in_one
 
@@ -291,3 +301,40 @@ def test_a_start_without_gpus_leaves_a_disabled_host(cloud):
     assert_moved(guest)
     assert (view(guest)["footprint"], guest.devices) == ("without_gpus", set())
     check_agreement(cloud)
+
+
+def queue_row(guest):
+    rows = guest.cloud.client.get(f"{guest.cloud.url}/jetbridge/v1/queue").json()["queue"]
+    return next(row for row in rows if row["server_id"] == guest.id)
+
+
+def test_the_queue_keeps_the_gpus_of_a_server_that_is_moving(cloud):
+    guest = crowded_out(cloud, WHOLE_HOST)
+    with cloud.gates.holding("transfer-disks", starts(guest)):
+        row = queue_row(guest)
+        assert (row["moves"], row["state"], row["expected_start"] is not None) == (True, "starting", True)
+        rival = cloud.wait(cloud.boot(flavor(cloud, KINDS["pci"])), "ACTIVE", "ERROR")
+        assert "promised" in rival["fault"]["message"]
+    assert_moved(guest)
+
+
+def test_a_start_moves_to_a_host_of_preemptible_servers_and_stops_them_last(cloud):
+    guest = crowded_out(cloud)
+    spot = Guest.boot(cloud, WHOLE_HOST | {"jetbridge:preemptible": "true"}, on="h2")
+    with cloud.gates.holding("allocate-disks", starts(guest)):
+        assert cloud.show(spot.id)["status"] == "ACTIVE"
+    cloud.wait(guest.id, "ACTIVE")
+    assert_moved(guest)
+    wait_for_step(spot, "wait")
+
+
+def test_a_waiting_start_stays_if_its_host_is_free_before_a_copy_would_end(cloud):
+    guest = released(cloud, KINDS["pci"] | WAITS)
+    cloud.execute_sql("UPDATE claims SET disk_bytes = :size WHERE instance_uuid = :id", size=2**40, id=guest.id)
+    Guest.boot(cloud, WHOLE_HOST | RELEASES | {"jetbridge:time_limit": "10m"})
+    starts(guest)()
+    wait_for_step(guest, "wait")
+    assert (queue_row(guest)["moves"], "quicker than a move" in queue_row(guest)["reason"]) == (False, True)
+    cloud.advance(minutes=10)
+    cloud.wait(guest.id, "ACTIVE")
+    assert guest.running_on == ["h1"]

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import datetime, timedelta
+from math import ceil
 from typing import Any
 
 from fastapi import APIRouter, Response
@@ -14,7 +15,8 @@ from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.capacity import requested_devices
 from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.policy import needs
-from jetbridge.db import queue
+from jetbridge.db import mobility, queue, servers
+from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.queue import QueuedRequest
 from jetbridge.model.admission import cancellable
@@ -29,9 +31,14 @@ router = APIRouter(prefix=f"{PREFIX}/queue", include_in_schema=False)
 def index(call: ComputeCall, names: NamesOf) -> Any:
     with call.services.database.read() as conn:
         listed = queue.listing(conn, call.context.project_scope)
+        arrivals = {each.spec.instance_uuid: _arrival(conn, each) for each in listed if each.moving_to}
     reply = call.services.bus.call(call.context, "scheduler", "forecast_queue", {}, source=SOURCE) if listed else {}
     positions = {each["server"]: (number, each) for number, each in enumerate(reply.get("waiting", ()), start=1)}
-    views = [_view(each, names, *positions.get(each.spec.instance_uuid, (None, None))) for each in listed]
+    views = [
+        _view(each, names, *positions.get(each.spec.instance_uuid, (None, None)))
+        | arrivals.get(each.spec.instance_uuid, {})
+        for each in listed
+    ]
     return {"queue": sorted(views, key=lambda view: view["position"] or 0)}
 
 
@@ -47,6 +54,14 @@ def cancel(key: str, call: ComputeCall) -> Response:
 
     workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)
     return Response(status_code=204)
+
+
+def _arrival(conn: Connection, listed: QueuedRequest) -> dict[str, Any]:
+    """Return the fields of a start whose disks are being copied to another host."""
+    server, target = servers.get(conn, listed.spec.instance_uuid, deleted_too=True), str(listed.moving_to)
+    seconds = mobility.copy_seconds(conn, server, [target])[target] * (1 - server.progress / 100)
+    expected = timestamp(utcnow() + timedelta(seconds=ceil(seconds)))
+    return {"moves": True, "reason": "it is moving to another host", "expected_start": expected, "expires_at": None}
 
 
 def _view(listed: QueuedRequest, names: Names, position: int | None, place: QueuePlace | None) -> dict[str, Any]:
@@ -67,5 +82,6 @@ def _view(listed: QueuedRequest, names: Names, position: int | None, place: Queu
         "since": timestamp(listed.since),
         "expires_at": timestamp(listed.expires_at) if listed.expires_at else None,
         "expected_start": timestamp(datetime.fromisoformat(expected)) if expected else None,
+        "moves": bool(place and place.get("moves")),
         "preempted": listed.preempted,
     }

@@ -14,15 +14,16 @@ from functools import partial
 from math import inf
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import holders, operations, queue, reservation_members
+from jetbridge.db import holders, operations, queue, request_specs, reservation_members
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.db.queue import Entry
 from jetbridge.errors import NoValidHost
-from jetbridge.model.footprint import restored
+from jetbridge.model.footprint import reduced_like, restored
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Footprint
 from jetbridge.model.verdict import Selection
 from jetbridge.model.waiting import wait_seconds
 from jetbridge.model.workflow import WAIT, WORKFLOWS
@@ -177,10 +178,24 @@ class Admissions:
         others = {
             ELSEWHERE: [each.host for each in self.reader.hosts() if each.compute_node_id != entry.compute_node_id]
         }
-        outcome = select(replace(request, limits=request.limits._replace(promised=lambda spec, earlier: others)))
+        limits = request.limits._replace(promised=lambda spec, earlier: others)
+        outcome = select(replace(request, limits=limits))
+        if outcome.selections is None and (disks := self._disks_only(request, entry)) is not None:
+            outcome = select(replace(request, specs=[disks], limits=limits))
         if outcome.selections is not None and (move := request.move) is not None:
             self.database.write(lambda conn: queue.set_claim(conn, entry.instance_uuid, move.claim))
         return outcome
+
+    def _disks_only(self, request: Request, entry: Entry) -> RequestSpec | None:
+        """Return what a start needs at first, if it moves its server to a host whose devices preemptible servers use."""
+        spec, view = request.specs[0], self.reader.read() if request.specs[0].home else None
+        target = view.fleet.get(entry.compute_node_id or 0) if view else None
+        if view is None or target is None or target.host == spec.home:
+            return None
+        if not any(each.preemptible and each.host == target.host for each in view.state.holders):
+            return None
+        with self.database.read() as conn:
+            return reduced_like(spec, Footprint.DISKS_ONLY, request_specs.get(conn, spec.instance_uuid))
 
     def _record_unless_promised(
         self, request: Request, selections: Sequence[Selection], conn: Connection, view: QueueView

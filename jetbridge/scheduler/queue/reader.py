@@ -138,7 +138,8 @@ class StateReader:
             usage = self._usage.read(conn, now) if waiting else {}
         held = [holder for model in models.values() for holder in servers.holders(model)]
         held += filter(
-            None, (servers.promised_holder(kinds[entries[each].shape], each, granted[each]) for each in granted)
+            None,
+            (servers.promised_holder(kinds[entries[each].shape], entries[each], granted[each]) for each in granted),
         )
         promises = [to_policy(each, kinds[each.id]) for each in booked]
         state = State(now, [model.host for model in models.values()], held, waiting, promises, usage, self._rules)

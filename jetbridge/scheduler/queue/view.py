@@ -130,12 +130,13 @@ class Servers:
             spare=claim.role is not Role.CURRENT,
         )
 
-    def promised_holder(self, kind: RequestKind, server: str, host: str) -> Holder | None:
+    def promised_holder(self, kind: RequestKind, entry: Entry, host: str) -> Holder | None:
         """Return the holder for a request that has a host and has yet to claim it."""
+        server, copied = entry.instance_uuid, (self.now - (entry.granted_at or self.now)).total_seconds()
         request, member = self.request(kind, server), self.members.get(server) if kind.spec.omitted is None else None
         if (demand := kind.shape.demands.get(host)) is None:
             return None
-        seconds = request.seconds and request.seconds + request.delay_on(host)
+        seconds = request.seconds and request.seconds + max(request.delay_on(host) - copied, 0)
         return Holder(
             server,
             host,

@@ -267,3 +267,91 @@ def test_a_preempted_server_does_not_take_back_what_it_freed():
     slow = holder("slow", "g0", 0, preemptible=True, leaving=True)
     given = state([slow], [request("quick", preemptible=True, age=5), request("large", TWO_GPUS)])
     assert plan(given).starts == plan(given).preemptions == ()
+
+
+def test_a_reservation_is_extended_until_a_waiting_request_or_another_reservation_needs_the_device():
+    mine = reservation(-1, 2, "a a")
+    assert latest_stop(state(reservations=[mine]), mine, at(9)) == at(9)
+    later = reservation(5, 6, name="later")._replace(project="other")
+    assert latest_stop(state(reservations=[mine, later]), mine, at(9)) == at(5) - TURNOVER
+    assert latest_stop(state(reservations=[mine, later], hosts=[host(), host("b")]), mine, at(9)) == at(9)
+    assert latest_stop(state(waiting=[request("w", hours=1)], reservations=[mine]), mine, at(9)) == at(2)
+
+
+def test_overlapping_reservations_keep_a_server_running_only_up_to_the_longest_duration():
+    booked = [reservation(-1, 2), reservation(1, 5, name="next")]
+    given = state([holder("x", "g0", reservation="r", reserved_since=at(-3))], reservations=booked)
+    assert review(replace(given, rules=Rules(longest_run=8 * HOUR)))["next"].heirs == ("x",)
+    assert review(replace(given, rules=Rules(longest_run=7 * HOUR)))["next"].heirs == ()
+    assert admit(given, request("second", project="owner", flavor="f")).reservation == "next"
+
+
+def test_a_server_that_has_grown_carries_on_only_if_its_other_devices_are_free():
+    booked, grown = (
+        [reservation(-1, 2), reservation(2, 5, name="next")._replace(delay=120)],
+        holder("x", "g0 g1", reservation="r"),
+    )
+    assert review(state([grown], reservations=booked))["next"].heirs == ("x",)
+    theirs = reservation(3, 4, name="theirs")._replace(project="other")
+    placements = review(state([grown], reservations=[*booked, theirs]))
+    assert (placements["next"], placements["theirs"]) == (ReservationPlacement(("a",)),) * 2
+
+
+def test_a_resize_that_keeps_its_devices_does_not_delay_a_request_that_waits_for_them():
+    given = state([holder("x", "g0")], [request("large", TWO_GPUS)])
+    assert admit(given, request("x", shape(1, cpus=4))).hosts == {"a"}
+    assert admit(given, request("x", TWO_GPUS)).refused == {"a": Cause.QUEUED}
+
+
+def test_an_affinity_group_is_promised_one_host():
+    members = [request(name, TWO_GPUS, 1, affinity="group") for name in ("first", "second")]
+    given = state(waiting=members, hosts=[host(), host("b")])
+    assert plan(given).starts == (Start("first", "a"),)
+    assert forecast(given)["second"].host == "a"
+
+
+def returning(minutes, **more):
+    """Build the start of a server of host a, whose copy to host b takes this long."""
+    return request("back", home="a", copy_seconds={"b": minutes * 60}, **more)
+
+
+def test_a_released_server_prefers_its_own_host_to_a_fuller_one():
+    given = state([holder("x", "g0", on="b")], [returning(0)], hosts=[host(), host("b")])
+    assert plan(given).starts == (Start("back", "a"),)
+
+
+@pytest.mark.parametrize(
+    ("hours", "patience", "moves"), [(0.25, HOUR, False), (1, 9 * HOUR, True), (None, HOUR, True), (0.25, 600, True)]
+)
+def test_a_released_server_stays_only_if_its_host_is_known_to_be_free_sooner(hours, patience, moves):
+    given = state([holder("x", "g0 g1", hours)], [returning(30, patience=patience)], hosts=[host(), host("b")])
+    assert started(given) == ["back"] * moves
+    wait = forecast(given)["back"]
+    assert (wait.host, wait.expected) == (("b", at(0.5)) if moves else ("a", at(hours) + TURNOVER))
+    assert (admit(replace(given, waiting=[]), given.waiting[0]).cause is Cause.STAYING) != moves
+
+
+def test_a_released_server_does_not_wait_for_an_overdue_shutdown():
+    given = state([holder("x", "g0 g1", -1, leaving=True)], [returning(30)], hosts=[host(), host("b")])
+    assert plan(given).starts == (Start("back", "b"),)
+
+
+def test_nothing_is_preempted_for_a_copy_or_while_another_host_is_free():
+    spot, hosts = holder("spot", "g0 g1", preemptible=True), [host(), host("b")]
+    assert plan(state([spot], [returning(30)], hosts=hosts))[:2] == ((Start("back", "b"),), ())
+    elsewhere = spot._replace(host="b")
+    assert plan(state([holder("x", "g0 g1"), elsewhere], [returning(30)], hosts=hosts))[:2] == (
+        (Start("back", "b"),),
+        (),
+    )
+    both = state([spot, elsewhere._replace(server="other")], [returning(30)], hosts=hosts)
+    assert plan(both)[:2] == ((), (Preemption("back", ("spot",)),))
+
+
+def test_only_preemptible_servers_may_use_a_gpu_that_waits_for_a_copy():
+    given = state([holder("back", "g0 g1", copying=True)])
+    assert admit(given, request("regular")).hosts == set()
+    assert admit(given, request("spot", preemptible=True)).hosts == {"a"}
+    spot = state([holder("back", "g0 g1", copying=True, preemptible=True)], [request("regular")])
+    assert plan(spot)[:2] == ((Start("regular", "a"),), ())
+    assert admit(replace(spot, waiting=[]), request("spot", preemptible=True)).hosts == set()
