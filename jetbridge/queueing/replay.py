@@ -35,13 +35,20 @@ class Replay:
             if holder.arrival is None
         }
         self._end(0)
-        for holder, until in present:
-            if holder.arrival is not None and until:
-                self._claim(Booking(holder.demand, 0, until, Cause.QUEUED, holder.arrival))
+        self._unclaimed = [
+            Booking(holder.demand, 0, until, Cause.QUEUED, holder.arrival)
+            for holder, until in present
+            if holder.arrival is not None and until
+        ]
 
     def refused(self, bookings: Iterable[Booking], new: Booking | None = None) -> list[tuple[Booking, str]]:
         """Return the bookings that the scheduler would refuse, in order of time, each with the reason."""
-        if new is not None and new.start == 0 and new.cause is Cause.QUEUED:
+        claims_now = new is not None and new.start == 0 and new.cause is Cause.QUEUED
+        overtaken = self._overtaken_by(new) if new is not None and claims_now else {}
+        for each in self._unclaimed:
+            if self._claim(each) is None and new is not None and each in overtaken:
+                return [(new, overtaken[each])]
+        if new is not None and claims_now:
             if reason := self._claim(new):
                 return [(new, reason)]
         elif new is not None:
@@ -58,6 +65,14 @@ class Replay:
         self.refused(each for each in bookings if each.start < UNDATED)
         self._end(UNDATED)
         return self._occupancy.has_devices(arrival)
+
+    def _overtaken_by(self, new: Booking) -> dict[Booking, str]:
+        """Return the servers that would be refused if ``new`` claimed before them. Claims come in any order."""
+        before, found = (self._occupancy, dict(self._guests)), {}
+        if self._unclaimed and self._claim(new) is None:
+            found = {each: reason for each in self._unclaimed if (reason := self._claim(each))}
+        self._occupancy, self._guests = before
+        return found
 
     def _claim(self, booking: Booking) -> str | None:
         """Place a server that claims now: beside the preemptible servers if it can, which decides its NUMA nodes."""

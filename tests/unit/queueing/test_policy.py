@@ -11,7 +11,7 @@ from jetbridge.queueing.decisions import Cause, Grant, Preemption, ReservationPl
 from jetbridge.queueing.fair_share import decayed_hours
 from jetbridge.queueing.policy import admit, can_ever_fit, forecast, latest_end, plan, with_started
 from jetbridge.queueing.reservations import grant as grant_reservation
-from jetbridge.queueing.reservations import review
+from jetbridge.queueing.reservations import latest_stop, review
 from jetbridge.queueing.state import Demand, Holder, Host, Need, Pool, Request, Reservation, Rules, Shape, State
 
 NOW = datetime(2026, 1, 1)
@@ -279,7 +279,7 @@ def test_a_reservation_is_extended_until_a_waiting_request_or_another_reservatio
 
 
 def test_overlapping_reservations_keep_a_server_running_only_up_to_the_longest_duration():
-    booked = [reservation(-1, 2), reservation(1, 5, name="next")]
+    booked = [reservation(-1, 2), reservation(0, 5, name="next")]
     given = state([holder("x", "g0", reservation="r", reserved_since=at(-3))], reservations=booked)
     assert review(replace(given, rules=Rules(longest_run=8 * HOUR)))["next"].heirs == ("x",)
     assert review(replace(given, rules=Rules(longest_run=7 * HOUR)))["next"].heirs == ()
