@@ -25,6 +25,9 @@ class _StepFunction:
     def __init__(self, times: list[float], values: list[int]) -> None:
         self.times, self.values = times, values
 
+    def at(self, time: float) -> int:
+        return self.values[bisect_right(self.times, time) - 1]
+
     def min_free(self, start: float, end: float) -> int:
         first = bisect_right(self.times, start) - 1
         return min(self.values[first : max(bisect_left(self.times, end), first + 1)])
@@ -174,6 +177,15 @@ class Calendar:
         """Yield the known times at which resources become free."""
         yield from (hold.until for hold in self.holds if hold.until < UNDATED)
         yield from (booking.end for booking in self.bookings if booking.end < UNDATED)
+
+    def openings(self, demand: Demand, after: float, before: float) -> Iterator[float]:
+        """Yield ``after`` and the later ends, if the demand is free at that moment. Only then can a booking begin."""
+        wanted = [(self._free_over_time(resource), amount) for resource, amount in required(demand).items()]
+        for time in sorted({after, *self.ends()}):
+            if time >= before:
+                return
+            if time >= after and all(steps.at(time) >= amount for steps, amount in wanted):
+                yield time
 
     def spare(self, demand: Demand, time: float) -> int:
         """Count the matching devices that would stay free if the demand were served. A shortage is negative."""

@@ -126,7 +126,11 @@ class Planner:
         """
         found = {}
         for host in self.hosts(request):
-            cause = self.calendar(request, host).obstacle(self.booking(request, host, 0, slot))
+            calendar = self.calendar(request, host)
+            if not calendar.has_room(request.shape.demands[host]):
+                found[host] = Cause.BUSY
+                continue
+            cause = calendar.obstacle(self.booking(request, host, 0, slot))
             if request.preemptible:
                 cause = cause or self._spoils(request, host)
             elif cause is None and not request.moves_to(host) and self.is_occupied(request, host):
@@ -303,16 +307,16 @@ class Planner:
             runs = promise.start + request.delay_on(promise.host)
             return max(runs, self.soon), len(promise.victims), runs, request.moves_to(promise.host)
 
-        best = None
+        best, before = None, UNDATED
         if slot is not None and request.host is None and request.home is None:
             best = self.soonest(request._replace(host=slot.host), slot)
             if best and best.start <= self.soon:
                 return best
         for host in self.hosts(request):
             if slot is None or self._may_move(request, slot, host):
-                found = self._soonest_on(request, host, slot, rank(best)[0] + 1 if best else UNDATED)
+                found = self._soonest_on(request, host, slot, before)
                 if found and (best is None or rank(found) < rank(best)):
-                    best = found
+                    best, before = found, rank(found)[0] + 1
         return best
 
     def _soonest_on(self, request: Request, host: str, slot: Slot | None, before: float) -> Promise | None:
@@ -338,12 +342,8 @@ class Planner:
             if fits(turnover) and (victims := fewest_victims(actual, claim(turnover))):
                 return Promise(turnover, host, victims)
             after = min((time for time in calendar.ends() if time > turnover), default=inf)
-        for time in sorted({after, *calendar.ends()}):
-            if time >= before:
-                break
-            if time >= after and fits(time):
-                return Promise(time, host)
-        return None
+        times = calendar.openings(request.shape.demands[host], after, before)
+        return next((Promise(time, host) for time in times if fits(time)), None)
 
     def _undated_promise(self, request: Request) -> Promise | None:
         """Promise the host that lacks the fewest devices, without a start time.

@@ -1,5 +1,6 @@
 """The benchmark's simulation, on a small generated workload. It fails by itself if a host is overbooked."""
 
+from benchmarks import returning_servers
 from benchmarks.queue_policy import draw_jobs, first_come_first_served, generated_durations, jetbridge, simulate
 from benchmarks.workload import generate
 
@@ -10,3 +11,12 @@ def test_backfill_allocates_more_than_first_come_first_served_and_large_requests
     ours, baseline = (simulate(workload, jobs, policy) for policy in (jetbridge, first_come_first_served))
     assert ours["allocated_pct"] > baseline["allocated_pct"]
     assert ours["wait_hours_by_gpus"][8]["mean"] <= baseline["wait_hours_by_gpus"][8]["mean"]
+
+
+def test_returning_servers_use_more_gpus_in_a_pool_than_on_their_own_hosts():
+    workload, durations = generate().thinned(300), generated_durations()
+    pool, staying = (
+        returning_servers.simulate(workload, durations, 1, 1, rule, rate=110e6) for rule in ("pool", "stay_on_host")
+    )
+    assert pool["running_while_requests_wait_pct"] > staying["running_while_requests_wait_pct"]
+    assert (pool["moved_gib"] > 0, staying["moved_gib"]) == (True, 0)
