@@ -87,6 +87,7 @@ def capacity(
     """Show how many more servers of each flavor you can start.
 
     The count respects your quota and the hosts that your project can use.
+    It includes what preemption would free, but no promised or reserved devices.
     Flavors share hardware, so the rows do not add up.
 
     [bold]Examples[/bold]
@@ -97,6 +98,7 @@ def capacity(
     """
     from jetbridge.cli.client import connect
     from jetbridge.cli.output import cell, note, print_json, print_table
+    from jetbridge.reasons import counted
 
     flavors = connect(url, state_dir, user, password).get("/jetbridge/v1/capacity")["flavors"]
     if as_json:
@@ -109,6 +111,12 @@ def capacity(
     for flavor in flavors:
         if flavor["reason"]:
             note(cell(f"{flavor['name']}: {flavor['reason']}"))
+        if flavor.get("moving"):
+            note(
+                cell(
+                    f"{flavor['name']}: devices are kept for {counted(flavor['moving'], 'server')} moving between hosts"
+                )
+            )
 
 
 def _path(project: str | None) -> str:

@@ -1,8 +1,11 @@
 """Taking turns on one GPU: release, the queue and reservations."""
 
+from datetime import timedelta
+
 import pytest
 from playwright.sync_api import expect
 
+from jetbridge.db.clock import utcnow
 from tests.console.conftest import cloud_with_users
 from tests.console.steps import (
     act,
@@ -96,3 +99,19 @@ def test_a_refused_reservation_offers_the_earliest_time_and_the_timeline_shows_b
     assert second["width"] == pytest.approx(3 * first["width"], rel=0.05)
     confirm(page, "Delete", "Delete: paper")
     expect(page.locator(".calendar strong")).to_have_text(["thesis"])
+
+
+def test_a_refused_extension_offers_the_latest_end(page, cloud):
+    for start in "now", f"{utcnow() + timedelta(hours=5):%Y-%m-%dT%H:%M}Z":
+        body = {"reservation": {"flavor": "t4.x1", "start": start, "duration": "2h", "name": start[:3]}}
+        theirs = cloud.client.post(f"{cloud.url}/jetbridge/v1/reservations", json=body).json()["reservation"]
+    sign_in(page, cloud, "admin", "queue")
+    button(page, "Change end: now").click()
+    submit(page, "Save", {"End": f"{utcnow() + timedelta(days=2):%Y-%m-%dT%H:%M}"})
+    expect(page.get_by_role("dialog")).to_contain_text("latest possible time")
+    check_layout(page, "change-end")
+    submit(page, "Save")
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    assert (
+        cloud.client.get(f"{cloud.url}/jetbridge/v1/reservations/now").json()["reservation"]["end"] == theirs["start"]
+    )

@@ -313,8 +313,10 @@ def test_the_queue_keeps_the_gpus_of_a_server_that_is_moving(cloud):
     with cloud.gates.holding("transfer-disks", starts(guest)):
         row = queue_row(guest)
         assert (row["moves"], row["state"], row["expected_start"] is not None) == (True, "starting", True)
-        rival = cloud.wait(cloud.boot(flavor(cloud, KINDS["pci"])), "ACTIVE", "ERROR")
+        rival = cloud.wait(cloud.boot(wanted := flavor(cloud, KINDS["pci"])), "ACTIVE", "ERROR")
         assert "promised" in rival["fault"]["message"]
+        flavors = cloud.client.get(f"{cloud.url}/jetbridge/v1/capacity").json()["flavors"]
+        assert [(each["fits"], each["moving"]) for each in flavors if each["id"] == wanted] == [(0, 1)]
     assert_moved(guest)
 
 

@@ -12,7 +12,7 @@ from jetbridge.api.call import ComputeCall
 from jetbridge.api.compute.flavor_request import request_for
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.device_names import DeviceNames
-from jetbridge.db import flavors, request_specs
+from jetbridge.db import flavors, queue, request_specs
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.waiting import WAIT_KEY
@@ -30,6 +30,7 @@ def capacity(call: ComputeCall) -> Any:
         visible = flavors.find(conn, is_public=None, project_id=project, include_disabled=False)
         headroom = call.services.quotas.headroom(conn, call.context.project, call.context.user)
         names = DeviceNames.read(conn)
+        moving = [requested_devices(each.spec) for each in queue.listing(conn) if each.moving_to]
     views: dict[str, dict[str, Any]] = {}
     specs = []
     for flavor in sorted(visible, key=lambda flavor: flavor.name):
@@ -43,13 +44,14 @@ def capacity(call: ComputeCall) -> Any:
         try:
             specs.append(request_for(call, flavor))
         except JetbridgeError as error:
-            view.update(devices={}, models={}, fits=0, reason=error.message, limited_by="flavor")
+            view.update(devices={}, models={}, moving=0, fits=0, reason=error.message, limited_by="flavor")
     payload = {"specs": [request_specs.to_json(spec) for spec in specs]}
     counted = call.services.bus.call(call.context, "scheduler", "count_capacity", payload, source="api")
     for spec, result in zip(specs, counted["capacity"], strict=True):
         views[spec.flavor.flavorid].update(
             result,
             devices=requested_devices(spec),
+            moving=sum(not each.keys().isdisjoint(requested_devices(spec)) for each in moving),
             models=names.of_spec(spec),
             **_within_quota(result["fits"], spec, headroom),
         )

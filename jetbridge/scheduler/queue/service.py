@@ -78,7 +78,8 @@ class QueueService:
                 self._schedule_poll(POLL_SECONDS)
             if queue_in_use or checksums[1]:
                 seen = checksums, self._reader.hosts()
-                if seen != self._seen or utcnow() >= self._review_at:
+                clock_went_back = utcnow() + REVIEW_INTERVAL < self._review_at
+                if seen != self._seen or utcnow() >= self._review_at or clock_went_back:
                     self._seen, self._review_at = seen, utcnow() + REVIEW_INTERVAL
                     self._run_pass()
         finally:

@@ -41,7 +41,12 @@ export const copyNotice = ({ id, name, copy, progress }, mayCancel) =>
       ? "It waits for other copies to end."
       : h("progress", { max: 100, value: progress, "aria-label": "Copy" }),
     mayCancel &&
-      deleteButton(name, "The server stays off on its old host, with its disks.", url(OURS, "queue", id), "Cancel start"),
+      deleteButton(
+        name,
+        "The server stays off on its old host, with its disks.",
+        url(OURS, "queue", id),
+        "Cancel start",
+      ),
   );
 
 /** @param {Waiting} entry */

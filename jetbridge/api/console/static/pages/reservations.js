@@ -106,7 +106,9 @@ function endButton({ id, name, flavor, end }) {
       throw new Error("The GPUs are promised to others by then. The End field now holds the latest possible time.");
     }
   }
-  return can("jetbridge:reservations:update") && changeButton("Change end", name || flavor.name, fields, submit, "Save");
+  return (
+    can("jetbridge:reservations:update") && changeButton("Change end", name || flavor.name, fields, submit, "Save")
+  );
 }
 
 /** @param {Reservation} reservation */
