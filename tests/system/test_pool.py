@@ -15,6 +15,7 @@ from tests.system.moves import (
     KINDS,
     Guest,
     check_agreement,
+    check_audit,
     delete_all,
     every_kind,
     flavor,
@@ -34,8 +35,12 @@ class Gates:
 
     def __init__(self):
         self._closed = {}
+        self.after = {}
+        """Functions that run once, after the work of a step."""
 
     def __call__(self, step, moment):
+        if moment is Moment.CHANGED and step in self.after:
+            self.after.pop(step)()
         if moment is Moment.RECORDED and (gate := self._closed.get(step)):
             reached, opened = gate
             reached.set()
@@ -221,6 +226,20 @@ def test_a_failure_on_the_new_host_returns_the_server(cloud, call):
     assert_moved(guest)
 
 
+def test_a_server_that_has_run_on_the_new_host_keeps_what_it_wrote_there(cloud):
+    guest = crowded_out(cloud)
+
+    def write_and_fail():
+        guest.write("newer")
+        raise OSError("the step fails after the start")
+
+    cloud.gates.after["start-guest"] = write_and_fail
+    assert (guest.attempt("os-start"), guest.host, guest.read()) == ("SHUTOFF", "h2", "newer")
+    assert (view(guest)["footprint"], folders(guest)) == ("disks_only", ["h1", "h2"])
+    assert (guest.do("os-start"), guest.read()) == ("ACTIVE", "newer")
+    check_agreement(cloud)
+
+
 def test_copies_take_turns_and_one_that_waits_can_be_cancelled(cloud, capsys):
     first, second, third = released(cloud), released(cloud), crowded_out(cloud)
     with cloud.gates.holding("transfer-disks", starts(first)):
@@ -292,6 +311,25 @@ def test_a_server_returns_if_its_new_host_is_disabled_during_the_copy(cloud):
     with cloud.gates.holding("transfer-disks", starts(guest)):
         set_service(cloud, "h2", status="disabled")
     assert_returned(guest, "is disabled or down")
+
+
+@pytest.mark.parametrize("event", ["the device returns", "cancel", "the host is disabled"])
+def test_a_moved_server_waits_for_a_device_that_failed_during_the_copy(cloud, event):
+    guest, device = crowded_out(cloud, WHOLE_HOST | WAITS), f"{cloud.url}/jetbridge/v1/hosts/h2/devices/0000:20:00.0"
+    with cloud.gates.holding("transfer-disks", starts(guest)):
+        cloud.client.post(f"{device}/disable", json={}).raise_for_status()
+    wait_for_step(guest, "wait")
+    check_audit(cloud)
+    if event == "cancel":
+        assert cancel(guest).status_code == 204
+        assert_returned(guest, "cancelled")
+    elif event == "the host is disabled":
+        set_service(cloud, "h2", status="disabled")
+        cloud.advance(minutes=2)
+        assert_returned(guest, "is disabled or down")
+    cloud.client.post(f"{device}/enable", json={}).raise_for_status()
+    if event == "the device returns":
+        assert_moved(guest)
 
 
 def test_a_start_without_gpus_leaves_a_disabled_host(cloud):

@@ -7,6 +7,7 @@ from random import Random
 import pytest
 
 from jetbridge.db import mobility, servers
+from jetbridge.model.mobility import MIN_MEASURED_BYTES
 from jetbridge.network.embedded import network_id
 from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
 from tests.system.moves import V100, Guest, check_agreement, delete_all, flavor, post
@@ -165,6 +166,15 @@ def test_an_administrator_can_turn_the_moves_off(launch):
     assert_stays(boot(launch(two_hosts(jetbridge={"move_on_start": False}))), "[jetbridge]move_on_start")
 
 
+def test_a_start_tries_another_host_if_the_first_has_no_space_for_the_disks(launch):
+    full = host("h2", [gpu(1)], config={"jetbridge": {"min_free_disk_mb": 2**30}})
+    cloud = launch(fleet(host("h1", [gpu(1)]), full, host("h3", [gpu(1), gpu(2)])))
+    assert start_crowded_out(guest := boot(cloud)) == ("ACTIVE", "h3")
+    assert cloud.sql("SELECT tried_hosts FROM builds WHERE kind = 'move-and-start'") == [('["h2"]',)]
+    assert (guest.read(), guest.message) == (guest.id, "")
+    check_agreement(cloud)
+
+
 def copy_seconds(guest, to):
     with guest.cloud.service.database.read() as conn:
         return mobility.copy_seconds(conn, servers.get(conn, guest.id), [to])[to]
@@ -175,6 +185,16 @@ def test_the_estimate_counts_allocated_bytes_and_not_the_flavor(cloud):
     assert copy_seconds(guest, "h2") > 10
     guest.do("os-stop")
     assert (0 < copy_seconds(guest, "h2") < 1, copy_seconds(guest, "h1")) == (True, 0)
+
+
+@pytest.mark.slow
+def test_a_large_copy_records_its_rate_for_both_hosts(cloud):
+    guest = boot(cloud)
+    guest.disk.with_name("cdrom.iso").write_bytes(b"x" * MIN_MEASURED_BYTES)
+    assert start_crowded_out(guest) == ("ACTIVE", "h2")
+    [(first,), (second,)] = cloud.sql("SELECT copy_rate FROM compute_nodes")
+    guest.do("os-stop")
+    assert (first, copy_seconds(guest, "h1")) == (second, pytest.approx(MIN_MEASURED_BYTES / first, rel=0.05))
 
 
 def test_nothing_is_copied_on_shared_storage(launch):

@@ -110,6 +110,17 @@ def test_it_exchanges_servers_with_a_current_agent_and_shelves_them(cloud):
     delete_all(cloud)
 
 
+def test_a_start_moves_a_server_from_it_and_to_it(cloud):
+    guest = Guest.boot(cloud, GPU | {"jetbridge:release_on_stop": "true"}, on="old")
+    for home, target in (("old", "new"), ("new", "old")):
+        guest.do("os-stop")
+        other = Guest.boot(cloud, GPU, on=home)
+        assert (guest.do("os-start"), guest.host, guest.read()) == ("ACTIVE", target, guest.id)
+        cloud.delete(other.id)
+        cloud.wait_gone(other.id)
+    delete_all(cloud)
+
+
 def test_its_clone_is_refused(cloud, release, tmp_path):
     session = wait_for_session(cloud)
     with released_agent(release, cloud, tmp_path):

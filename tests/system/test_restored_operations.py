@@ -115,6 +115,13 @@ def release_and_start(cloud, guest):
     guest.do("os-start")
 
 
+def start_elsewhere(cloud, guest):
+    guest.do("os-stop")
+    guest.do("jetbridge:release")
+    Guest.boot(cloud, {"pci_passthrough:alias": "GPU:4"})
+    guest.do("os-start")
+
+
 def stop_and_start(cloud, guest):
     guest.do("os-stop")
     guest.do("os-start")
@@ -158,6 +165,7 @@ RISKIEST_STEPS = {
     shelve_and_unshelve: ("spawn",),
     snapshot: ("upload",),
     release_and_start: ("spawn",),
+    start_elsewhere: ("transfer-disks", "allocate-disks", "start-guest"),
     stop_and_start: ("power-off",),
     evacuate_and_recover: ("take-disk",),
     drain: ("shut-down",),
