@@ -123,6 +123,16 @@ def test_the_action_says_so_if_the_address_changes(cloud, network, changes):
     assert guest.message == (note if changes else "")
 
 
+def test_a_host_on_which_the_fixed_ip_is_taken_is_refused_before_the_copy(cloud):
+    nic = {"uuid": network_id("default"), "fixed_ip": "192.168.122.9"}
+    guest = boot(cloud, networks=[nic])
+    cloud.hypervisor("h2").dhcp.reserve("default", other_mac := "52:54:00:00:00:01", nic["fixed_ip"])
+    assert_stays(guest, "fixed IP 192.168.122.9 is already in use")
+    assert "(step reserve)" in guest.message
+    cloud.hypervisor("h2").dhcp.release("default", other_mac)
+    assert (guest.do("os-start"), guest.host, guest.message) == ("ACTIVE", "h2", "")
+
+
 def test_the_tpm_follows(cloud):
     guest = boot(cloud, GPU | TPM)
     keys = tpm_file(guest).read_bytes()  # the simulator gives every new TPM random content

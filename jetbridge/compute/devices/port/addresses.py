@@ -29,16 +29,21 @@ def assign(host: AgentHost, nic: NetworkRequest) -> None:
         return
     with host.locks.hold(f"network {nic.network}"):
         subnet = host.connection.dhcp.subnet(nic.network)
+        requested = _requested_address(host, nic, subnet) if nic.requested_ips else None
         if subnet is None:
-            if nic.requested_ips:
-                raise _failure(host, nic, f"network {nic.network} has no libvirt DHCP server. Omit the fixed IP")
             return
-        address = _requested_address(host, nic, subnet) if nic.requested_ips else _automatic_address(host, nic, subnet)
+        address = requested or _automatic_address(host, nic, subnet)
         if subnet.reservations.get(address) != nic.mac:
             if subnet.address_of(nic.mac) not in (None, address):
                 host.connection.dhcp.release(nic.network, nic.mac)
             host.connection.dhcp.reserve(nic.network, nic.mac, address)
     _record_addresses(host, nic, (address,))
+
+
+def require_fixed_ip(host: AgentHost, nic: NetworkRequest) -> None:
+    """Raise ``PortBindingFailed`` if the NIC has a fixed IP that it could not get on this host now."""
+    if _is_managed(host, nic) and nic.requested_ips:
+        _requested_address(host, nic, host.connection.dhcp.subnet(nic.network))
 
 
 def release(host: AgentHost, nic: NetworkRequest, *, forget: bool) -> None:
@@ -128,7 +133,9 @@ def require_own_mac(host: AgentHost, server_uuid: str, nic: NetworkRequest) -> N
                 )
 
 
-def _requested_address(host: AgentHost, nic: NetworkRequest, subnet: Subnet) -> str:
+def _requested_address(host: AgentHost, nic: NetworkRequest, subnet: Subnet | None) -> str:
+    if subnet is None:
+        raise _failure(host, nic, f"network {nic.network} has no libvirt DHCP server. Omit the fixed IP")
     address, *others = nic.requested_ips
     if others:
         raise _failure(host, nic, "DHCP gives a NIC one address. Request only one fixed IP")

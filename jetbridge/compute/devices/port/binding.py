@@ -131,12 +131,12 @@ def bind_port(
 def release_ports(
     host: AgentHost, context: RequestContext | None, server_uuid: str, nics: Iterable[NetworkRequest] | None = None
 ) -> None:
-    """Release the ports that this host has bound, and delete those that were created for the server. Idempotent."""
+    """Release the ports that no other host has bound, and delete those that were created for the server. Idempotent."""
     if nics is None:
         with host.database.read() as conn:
             nics = interfaces.of_server(conn, server_uuid)
     for nic in nics:
-        if nic.host == host.name:
+        if nic.host in (host.name, interfaces.UNBOUND):
             _release(host, context, server_uuid, nic)
 
 

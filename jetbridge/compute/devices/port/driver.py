@@ -8,19 +8,29 @@ from dataclasses import replace
 from functools import partial
 
 from jetbridge.compute import store
-from jetbridge.compute.devices.base import AuditFinding, CarriesTunnels, DeviceDriver, HostView, WaitsForConnection
+from jetbridge.compute.devices.base import (
+    AuditFinding,
+    CarriesTunnels,
+    DeviceDriver,
+    HostView,
+    PlansReservation,
+    Reservation,
+    WaitsForConnection,
+)
 from jetbridge.compute.devices.port import addresses, binding, plugging, tunnels
 from jetbridge.compute.host import log_fields
 from jetbridge.db import interfaces
-from jetbridge.model.claim import Claim
+from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import NetworkRequest
+from jetbridge.model.verdict import Selection
+from jetbridge.model.workflow import is_deleting
 from jetbridge.virt.guest import GuestDevices
 
 logger = logging.getLogger(__name__)
 
 
-class PortDriver(DeviceDriver, WaitsForConnection, CarriesTunnels):
+class PortDriver(DeviceDriver, PlansReservation, WaitsForConnection, CarriesTunnels):
     kind = "port"
     step = "ports"
     single_binding = True
@@ -30,6 +40,13 @@ class PortDriver(DeviceDriver, WaitsForConnection, CarriesTunnels):
 
     def serves(self, claim: Claim) -> bool:
         return bool(claim.server.networks)
+
+    def plan(self, context: RequestContext, claim: Claim, selection: Selection) -> Reservation:
+        """Refuse a move that would fail on a fixed IP only after its disks have been copied."""
+        if claim.role is Role.INCOMING and claim.server.host != self.host.name:
+            for nic in claim.server.networks:
+                addresses.require_fixed_ip(self.host, nic)
+        return self.reserve
 
     def prepare(self, context: RequestContext, claim: Claim, check_cancelled: Callable[[], None]) -> None:
         for nic, function in binding.nics_of(self.host, claim):
@@ -54,9 +71,17 @@ class PortDriver(DeviceDriver, WaitsForConnection, CarriesTunnels):
         return GuestDevices(nics=tuple(nics))
 
     def teardown(self, context: RequestContext | None, claim: Claim) -> None:
+        """Unbind the claim's ports. A delete also releases those that an interrupted move has left unbound."""
+        server, is_last_claim = claim.server, claim.role is Role.CURRENT and is_deleting(claim.server)
         with self.host.database.read() as conn:
-            nics = [nic for nic in interfaces.of_server(conn, claim.server.uuid) if nic.claim_uuid == claim.uuid]
-        binding.unbind_ports(self.host, context, claim.server, nics)
+            nics = [
+                nic
+                for nic in interfaces.of_server(conn, server.uuid)
+                if nic.claim_uuid == claim.uuid or (is_last_claim and nic.host == interfaces.UNBOUND)
+            ]
+        binding.unbind_ports(self.host, context, server, nics)
+        if server.deleted:  # the delete had to keep the rows of ports that were still bound
+            self.host.database.write(partial(interfaces.forget, server_uuid=server.uuid))
 
     def vacate(self, context: RequestContext, claim: Claim, after: Claim) -> None:
         """Do nothing: a released server keeps its ports bound, and with them its addresses."""
