@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Sequence
 from functools import partial
 
 from jetbridge.api.call import Call
 from jetbridge.api.host_names import redact_host_in_errors
+from jetbridge.db import operations as operation_rows
 from jetbridge.errors import JetbridgeError
-from jetbridge.model.operation import Operation
+from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server
 from jetbridge.rpc.bus import Payload
 from jetbridge.steps import workflows
 
 SOURCE = "api"
+WAIT_SECONDS = 50.0
+"""How long a response waits for its operation, which continues afterwards. Clients and proxies give up at 60 s."""
 
 
 def call_agent(call: Call, server: Server, method: str, payload: Payload, timeout: float = 60.0) -> Payload:
@@ -32,6 +36,16 @@ def send_operations(call: Call, operations: Sequence[Operation]) -> None:
             raise error
     for operation in operations[1:]:  # the first schedules the others, unless they may wait in the queue
         workflows.announce(call.services.bus, call.context, operation, SOURCE)
+
+
+def wait_for_end(call: Call, operation: Operation) -> Operation:
+    """Return the operation once it has ended, or as it is after ``WAIT_SECONDS``."""
+    start = time.monotonic()
+    while operation.state in IN_PROGRESS and (waited := time.monotonic() - start) < WAIT_SECONDS:
+        time.sleep(min(0.02 + waited / 4, 0.5))
+        with call.services.database.read() as conn:
+            operation = operation_rows.get(conn, operation.id)
+    return operation
 
 
 def cancel_unsent(call: Call, operations: Sequence[Operation], error: JetbridgeError) -> None:

@@ -11,6 +11,7 @@ import typer
 from jetbridge.cli import (
     audit,
     backup,
+    change_flavor,
     database,
     deadline,
     devices,
@@ -118,6 +119,7 @@ app.command(rich_help_panel=_SHARE)(shares.shares)
 app.command(rich_help_panel=_SHARE)(deadline.deadline)
 app.command(rich_help_panel=_SHARE)(turns.release)
 app.command(rich_help_panel=_SHARE)(turns.start)
+app.command(rich_help_panel=_SHARE)(change_flavor.change_flavor)
 app.add_typer(reservations.reservation, name="reservation", rich_help_panel=_SHARE)
 app.command(rich_help_panel=_SHARE)(queue.queue)
 app.add_typer(fleet.fleet, name="fleet", rich_help_panel=_HARDWARE)

@@ -75,6 +75,7 @@ RECOVER = Transition(
     "recoverDisk", (*_ACTIVE_OR_STOPPED, VmState.PAUSED, VmState.ERROR, VmState.SHELVED_OFFLOADED), TaskState.REBUILDING
 )
 REPLACE_DEVICES = Transition("replaceDevices", STOP_AND_RELEASE.vm_states, None)
+CHANGE_FLAVOR = Transition("changeFlavor", STOP_AND_RELEASE.vm_states, None)
 # A power task on a dead host never ends.
 _POWER_TASKS = tuple(each.task for each in (START, STOP, SOFT_REBOOT, HARD_REBOOT, PAUSE, UNPAUSE))
 EVACUATE = Transition(

@@ -237,6 +237,7 @@ DELETE_EVENT = "compute_terminate_instance"
 STOP_AND_RELEASE = "stop-and-release"
 CLAIM_AND_START = "claim-and-start"
 MOVE_AND_START = "move-and-start"
+CHANGE_FLAVOR = "change-flavor"
 AWAIT_COPY = "await-copy"  # wait until both hosts are below their limit of concurrent copies
 COPY_STEPS = ("copy-disks", "transfer-disks")  # these count towards that limit
 MOVE_EVENT = "compute_move_disks"
@@ -626,6 +627,13 @@ WORKFLOWS: Mapping[str, Workflow] = {
         cancellable=(*STEPS_BEFORE_DEVICES[1:], "schedule-devices", WAIT, "claim-devices"),
         copies_disks=True,
     ),
+    # The request's own transaction replaces the flavor.
+    CHANGE_FLAVOR: Workflow(
+        states.CHANGE_FLAVOR,
+        {UPDATE_ALLOCATION: _step(_CONDUCTOR, always=True)},
+        needs=Needs(rule=f"{_SERVERS}:resize", conditions=(needs.has_run, needs.is_released)),
+        after_restore="The server has its new flavor all the same.",
+    ),
     "resize": _long(
         states.RESIZE,
         _MOVE,
@@ -733,6 +741,7 @@ ACTIONS: Mapping[str, Action] = {
         _starts("hard-reboot"),
     ),
     **{kind: _starts(kind) for kind in ("pause", "unpause", "snapshot", "export", "shelve", "unshelve", "resize")},
+    CHANGE_FLAVOR: _starts(CHANGE_FLAVOR),
     "migrate": _starts("migration"),
     # The other copy is deleted, so the one that stays must be reachable.
     "confirm": Action(replace(_AT_ANY_TIME, rule=f"{_SERVERS}:confirm_resize", host=Host.UP), states.CONFIRM),

@@ -107,6 +107,17 @@ def move_and_start(cloud, interrupted):
     assert_runs(guest, on="h2")
 
 
+@case("change-flavor", "update-allocation")
+def change_flavor(cloud, interrupted):
+    guest, larger = Guest.boot(cloud, RELEASES, disk=1), flavor(cloud, RELEASES, disk=2)
+    guest.do("os-stop")
+    with interrupted():
+        cloud.act(guest.id, "jetbridge:changeFlavor", {"flavorRef": larger})
+    guest.do("os-start")
+    assert cloud.show(guest.id)["flavor"]["disk"] == 2
+    assert_runs(guest)
+
+
 def add_nic(guest):
     body = {"interfaceAttachment": {"net_id": network_id("default")}}
     return guest.cloud.client.post(f"/servers/{guest.id}/os-interface", json=body)

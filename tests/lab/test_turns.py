@@ -10,7 +10,7 @@ import pytest
 from openstack.exceptions import ConflictException
 
 from jetbridge.virt.guest import hostdevs_of
-from lab.hardware import EDU
+from lab.hardware import EDU, NIC0, NIC1
 from tests.lab.cloud import Cloud, Guest, wait_for
 from tests.lab.conftest import Scenario
 
@@ -120,3 +120,25 @@ def test_a_device_returns_to_its_guest_pci_address(cloud: Cloud, scenario: Scena
     (proof,) = guest.report().of("nic")
     assert proof.dma
     scenario.evidence.append(str(proof))
+
+
+def test_a_released_server_goes_from_one_device_to_two_on_the_same_disk(cloud: Cloud, scenario: Scenario) -> None:
+    """change of flavor: one NIC, then two, and the guest finds its earlier boot on the same disk file"""
+    scenario.device = f"2 x {NIC0.name}"
+    guest = Guest(cloud, cloud.create("one-nic", "growing", "counting-guest"))
+    cloud.state_is(guest.id, "ACTIVE")
+    guest.wait_ready()
+    assert len(guest.report().of("nic")) == 1
+    before = disks(cloud)
+
+    cloud.sdk.compute.stop_server(guest.id)
+    cloud.state_is(guest.id, "SHUTOFF")
+    cloud.jetbridge("release", guest.id)
+    cloud.jetbridge("change-flavor", guest.id, cloud.flavor("two-nics"))
+    cloud.jetbridge("start", guest.id)
+    guest.wait_ready()
+    proofs = guest.report().of("nic")
+    assert {(proof.facts["mac"], proof.dma) for proof in proofs} == {(NIC0.mac, True), (NIC1.mac, True)}
+    assert int(re.findall(r"boots on this disk: (\w+)", guest.console())[-1], 16) == 2
+    assert (len(before), disks(cloud)) == (1, before)
+    scenario.evidence += [*map(str, proofs), *before]

@@ -17,7 +17,7 @@ from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api import fields
 from jetbridge.api.agents import call_agent
 from jetbridge.api.call import Call, ComputeCall
-from jetbridge.api.compute import remote_consoles, server_moves, server_rebuild, server_turns, servers
+from jetbridge.api.compute import remote_consoles, server_flavors, server_moves, server_rebuild, server_turns, servers
 from jetbridge.api.compute.action_arguments import no_argument, parse_argument
 from jetbridge.api.compute.security_groups import change_group
 from jetbridge.api.compute.server_requests import SecurityGroup
@@ -188,6 +188,7 @@ ACTIONS: Mapping[str, tuple[str, Callable[[Call, str, Any], Response]]] = {
     "shelveOffload": ("os_compute_api:os-shelve:shelve_offload", server_moves.shelve_offload),
     "unshelve": (_rule("unshelve"), server_moves.unshelve),
     "resize": (_rule("resize"), server_moves.resize),
+    "jetbridge:changeFlavor": (_rule("change-flavor"), server_flavors.change_flavor),
     "confirmResize": (_rule("confirm"), server_moves.confirm),
     "revertResize": (_rule("revert"), server_moves.revert),
     "migrate": (_rule("migrate"), server_moves.migrate),

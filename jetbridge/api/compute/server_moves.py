@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
 from dataclasses import replace
 from typing import Any, Literal
 
@@ -11,9 +10,8 @@ from pydantic import Field
 
 from jetbridge.api import fields
 from jetbridge.api.call import Call
+from jetbridge.api.compute import server_flavors
 from jetbridge.api.compute.action_arguments import no_argument, parse_argument
-from jetbridge.api.compute.server_create import requested_flavor
-from jetbridge.api.compute.server_images import check_size
 from jetbridge.api.compute.server_requests import FlavorRef
 from jetbridge.api.compute.server_workflows import load_for_workflow, next_spec, start
 from jetbridge.api.compute.servers import SOURCE, admit, find
@@ -22,7 +20,7 @@ from jetbridge.api.microversions import check_request
 from jetbridge.db import compute_nodes, servers, time_limits
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, HostNotFound, Invalid, NotFound
+from jetbridge.errors import Conflict, HostNotFound, Invalid
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
@@ -55,30 +53,17 @@ class Evacuate(Migrate):
 def resize(call: Call, server_id: str, argument: Any) -> Response:
     body = parse_argument(Resize, "resize", argument)
     server, spec = load_for_workflow(call, server_id, "resize")
-    with call.services.database.read() as conn:
-        old, new = server.flavor, requested_flavor(call, conn, body.flavorRef)
-    if new.flavorid == old.flavorid:
+    new = server_flavors.new_flavor(call, server, body.flavorRef)
+    if new.flavorid == server.flavor.flavorid:
         raise Invalid(
             f"When resizing, instances must change flavor: server {server.uuid} has flavor {new.name} already."
         )
-    if old.volume_backed:
-        new = replace(new, volume_backed=True)
-    elif new.root_gb == 0:
-        call.require("os_compute_api:servers:create:zero_disk_flavor")
-        new = replace(new, image_gb=old.root_disk_gb)
-    for disk, old_gb, new_gb in (
-        ("root", old.root_disk_gb, new.root_disk_gb),
-        ("ephemeral", old.ephemeral_gb, new.ephemeral_gb),
-    ):
-        if new_gb < old_gb:
-            raise Invalid(
-                f"Flavor {new.name} would shrink the {disk} disk from {old_gb} to {new_gb} GiB. Choose one with at least {old_gb} GiB."
-            )
-    if server.image_ref:
-        with suppress(NotFound):
-            check_size(new, call.services.image_catalog.get(call.context, server.image_ref))
     _require_time_left(call, server, new)
-    response = start(call, server, "resize", next_spec(call, server, spec, flavor=new))
+    try:
+        response = start(call, server, "resize", next_spec(call, server, spec, flavor=new))
+    except Conflict as error:
+        error.message += server_flavors.advice(call, server.uuid, new.flavorid)
+        raise
     if mode := body.disk_config:
         call.services.database.write(lambda conn: servers.update(conn, server.uuid, auto_disk_config=mode == "AUTO"))
     return response

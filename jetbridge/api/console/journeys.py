@@ -57,8 +57,9 @@ def journey(services: ApiServices, server: Server, request_id: str | None) -> di
 
 
 def _facts(conn: Connection, server: Server, request: ServerRequest, later: Sequence[ServerRequest]) -> Facts:
-    # The stored spec is that of the last resize that took effect.
-    resized_later = any(each.action in ("resize", "revertResize") and each.outcome != activity.FAILED for each in later)
+    # The stored spec is that of the last change of flavor that took effect.
+    changes_flavor = ("resize", "revertResize", "changeFlavor")
+    resized_later = any(each.action in changes_flavor and each.outcome != activity.FAILED for each in later)
     resize_not_applied = request.action == "resize" and request.outcome != activity.SUCCEEDED
     return Facts(
         server=server,

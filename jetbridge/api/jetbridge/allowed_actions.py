@@ -49,6 +49,7 @@ LISTED: Mapping[str, Check | None] = {
     "export": lambda call, server, name: check_export(call, server),
     "shelve": None,
     "unshelve": _check_move,
+    "change-flavor": None,
     "resize": None,
     "migrate": _check_move,
     "confirm": None,

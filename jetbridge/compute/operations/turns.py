@@ -15,7 +15,7 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.operations import guest, power
 from jetbridge.db import claims as claim_rows
 from jetbridge.db import request_specs, servers, time_limits
-from jetbridge.errors import ClaimLost, JetbridgeError
+from jetbridge.errors import ClaimLost, HypervisorError, JetbridgeError
 from jetbridge.model.claim import Claim
 from jetbridge.model.footprint import reduced
 from jetbridge.model.server import Footprint
@@ -81,9 +81,24 @@ def grow_claim(host: AgentHost, job: Job, held: Claim, allocation: Allocation) -
     enlarged_claim = replace(held, spec=replace(request_specs.from_json(details.spec), home=None))
     try:
         ownership.destroy_domain(host, job.context, job.server.uuid)  # an administrator may have started it by hand
+        _grow_root_disk(host, job)
         claims.grow(host, job.context, held, enlarged_claim, selection, job.complete)
     except ClaimLost:
         raise  # another server won the race, and the scheduler may find other devices
     except JetbridgeError:
         job.commit(failed_hosts=[*details.failed_hosts, host.name])
         raise
+
+
+def _grow_root_disk(host: AgentHost, job: Job) -> None:
+    """Give the root disk the size of a flavor that the server got while it was released.
+
+    A failure does not stop the start. After a restore, the disk may be larger than the flavor that the database has.
+    """
+    server = job.server
+    if server.flavor.root_gb and not server.flavor.volume_backed and ownership.owns_folder(host, server):
+        try:
+            host.connection.disks.grow(server.folder, server.flavor.root_gb)
+        except HypervisorError as error:
+            fields = log_fields(job.context, server.uuid)
+            logger.warning("The root disk of server %s keeps its size: %s", server.uuid, error, extra=fields)

@@ -12,6 +12,8 @@ from jetbridge.virt.guest.volumes import volume_of
 from jetbridge.virt.xml import Element
 
 _PCI_CONTROLLERS = "controller[@type='pci']"
+_ROOT_BUS = f"{_PCI_CONTROLLERS}[@index='0']"
+_WINDOW = f"{_ROOT_BUS}/pcihole64"
 _ROOT_PORTS = "controller[@model='pcie-root-port']"
 _PCI_ADDRESS = "address[@type='pci']"
 
@@ -23,10 +25,14 @@ def keep_layout(regenerated: str, previous: str) -> str:
     _replace(new, "pm", old.findall("pm"))
     devices, old_devices = new.findall("devices")[0], old.findall("devices")[0]
     _keep_disk_buses(devices, old_devices)
-    if _fits_old_buses(devices, old_devices):
-        restored = _restored_hostdevs(devices, old_devices)
+    if _fits_old_buses(new, old):
+        restored, window = _restored_hostdevs(devices, old_devices), devices.findall(_WINDOW)
         _keep_addresses(devices, old_devices)
         _keep_controllers(devices, old_devices)
+        # The window must hold the present devices, and fit the address width that was generated with it.
+        if window or _address_width(new) != _address_width(old):
+            for root in devices.findall(_ROOT_BUS):
+                _replace(root, "pcihole64", window)
         for device, address in restored.items():
             _replace(device, _PCI_ADDRESS, [address])
     return mapping.to_text(new)
@@ -34,12 +40,20 @@ def keep_layout(regenerated: str, previous: str) -> str:
 
 def keeps_buses(regenerated: str, previous: str) -> bool:
     """Return whether ``keep_layout`` gives the guest its previous PCI tree, rather than the generated one."""
-    return _fits_old_buses(*(mapping.read(text).findall("devices")[0] for text in (regenerated, previous)))
+    return _fits_old_buses(mapping.read(regenerated), mapping.read(previous))
 
 
 def _fits_old_buses(new: Element, old: Element) -> bool:
-    restored = _restored_hostdevs(new, old)
-    return not restored or _has_free_slots(new, old, list(restored.values()))
+    devices, old_devices = new.findall("devices")[0], old.findall("devices")[0]
+    nodes = {cell.get("id") for cell in new.findall("cpu/numa/cell")}
+    if any(node.text not in nodes for node in old_devices.findall(f"{_PCI_CONTROLLERS}/target/node")):
+        return False  # another flavor has taken away the NUMA node of an expander bus
+    restored = _restored_hostdevs(devices, old_devices)
+    return not restored or _has_free_slots(devices, old_devices, list(restored.values()))
+
+
+def _address_width(domain: Element) -> list[dict[str, str]]:
+    return [dict(each.items()) for each in domain.findall("cpu/maxphysaddr")]
 
 
 def _restored_hostdevs(new: Element, old: Element) -> dict[Element, Element]:
@@ -111,8 +125,8 @@ def _keep_addresses(new: Element, old: Element) -> None:
 def _keep_controllers(new: Element, old: Element) -> None:
     # Ports with an index belong to the generated layout, which the old one replaces.
     missing_ports = sum(port.get("index") is None for port in new.findall(_ROOT_PORTS)) - len(old.findall(_ROOT_PORTS))
-    _replace(new, _PCI_CONTROLLERS, [])
-    declared = {controller.get("type") for controller in new.findall("controller")}
+    _replace(new, _PCI_CONTROLLERS, [] if old.findall(_ROOT_BUS) else new.findall(f"{_ROOT_BUS}[pcihole64]"))
+    declared = {controller.get("type") for controller in new.findall("controller")} - {"pci"}
     new.extend([deepcopy(each) for each in old.findall("controller") if each.get("type") not in declared])
     new.extend([mapping.read("<controller type='pci' model='pcie-root-port'/>") for _ in range(missing_ports)])
 

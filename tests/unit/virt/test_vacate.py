@@ -32,3 +32,9 @@ def test_a_card_on_another_node_gets_an_expander_bus_of_that_node():
     before = vacated(domain({"0000:01:00.0": DeviceFacts(0)}), ())
     guest = parse_domain(keep_layout(domain({"0000:81:00.0": DeviceFacts(1)}), before))
     assert parent_controllers(guest, guest.hostdevs[0])[-1].node == 1
+
+
+def test_a_flavor_without_numa_nodes_drops_the_expander_buses():
+    before = vacated(domain({"0000:81:00.0": DeviceFacts(1), DRIVE: DeviceFacts(None)}), {DRIVE})
+    guest = parse_domain(keep_layout(build_domain(guest_with({DRIVE: None})), before))
+    assert [each for each in guest.controllers if each.node is not None] == []

@@ -114,6 +114,7 @@ type Server = Named & {
   "OS-EXT-AZ:availability_zone": string;
   "OS-EXT-SRV-ATTR:host"?: string | null;
 };
+type AllowedActions = { actions: string[]; withheld: Record<string, string>; lacking_resources: string[] };
 type Copy = Named & { copy: "waiting" | "running"; progress: number };
 type Waiting = {
   server_id: string;

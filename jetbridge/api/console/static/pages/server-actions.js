@@ -4,7 +4,7 @@ import { flavorSummary, loadCapacity, releasesOnStop } from "../components/flavo
 import { byId, checkbox, dialog, field, options } from "../components/forms.js";
 import { loadImages } from "../components/images.js";
 import { messageOf, refreshAll } from "../components/live.js";
-import { button, toast } from "../components/ui.js";
+import { button, notice, toast } from "../components/ui.js";
 import { COMPUTE, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { href } from "../lib/route.js";
@@ -124,6 +124,12 @@ const ACTIONS = {
     effect: "The server starts from its saved disk on a host with free devices.",
     run: post("unshelve"),
   },
+  "change-flavor": {
+    label: "Change flavor",
+    effect: "No disk is copied. The next start claims the new flavor's devices. A disk that grows cannot shrink again.",
+    run: post("jetbridge:changeFlavor"),
+    fields: flavorField,
+  },
   resize: {
     label: "Resize",
     effect: "The server restarts with the new flavor's devices. You then confirm or revert.",
@@ -237,6 +243,12 @@ async function ask(server, { label, effect, fields, run, destroys }) {
     toast(messageOf(error));
   }
 }
+
+/** Says why a start or an unshelve is not offered, if only a quota or busy devices are in its way. @param {AllowedActions} allowed */
+export const shortageNotice = ({ withheld, lacking_resources }) =>
+  ["start", "unshelve"]
+    .filter((name) => lacking_resources.includes(name))
+    .map((name) => notice("info", `This server cannot ${name} now`, withheld[name]));
 
 /** @param {Server} server @param {string[]} allowed */
 export function actionBar(server, allowed) {

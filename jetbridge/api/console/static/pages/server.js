@@ -23,7 +23,7 @@ import { COMPUTE, can, get, OURS, send, session, url } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { counted, size, sum, time, words } from "../lib/format.js";
 import { href } from "../lib/route.js";
-import { actionBar } from "./server-actions.js";
+import { actionBar, shortageNotice } from "./server-actions.js";
 import { connectCard, consoleButton } from "./server-connect.js";
 import { deadlineNotice } from "./server-deadline.js";
 import { sharesCard, volumesCard } from "./server-storage.js";
@@ -45,18 +45,18 @@ export default function serverPage({ params: [id], query, signal }) {
   const allowed = Object.entries(TABS).filter(([, tab]) => can(tab.rule));
   const [selected] = allowed.find(([name]) => name === query.get("tab")) ?? [""];
   let tab = new AbortController();
-  /** @returns {Promise<[Server, string[], ServerEvent | undefined, Waiting[], Copy | undefined]>} */
+  /** @returns {Promise<[Server, AllowedActions, ServerEvent | undefined, Waiting[], Copy | undefined]>} */
   async function load() {
     const { server } = await get(url(COMPUTE, "servers", id));
-    const { actions } = await get(url(OURS, "servers", id, "allowed-actions"));
+    const offers = await get(url(OURS, "servers", id, "allowed-actions"));
     const [waiting, copy] = [await loadWaiting([server]), await loadCopy(server)];
-    if (!can(TABS.events.rule)) return [server, actions, undefined, waiting, copy];
+    if (!can(TABS.events.rule)) return [server, offers, undefined, waiting, copy];
     const [latest] = (await get(url(COMPUTE, "servers", id, "os-instance-actions"), { limit: 1 })).instanceActions;
     const failed = latest?.message && latest.action !== "create"; // a boot may have succeeded on a second host
-    return [server, actions, failed ? latest : undefined, waiting, copy];
+    return [server, offers, failed ? latest : undefined, waiting, copy];
   }
   /** @param {Awaited<ReturnType<typeof load>>} data */
-  function render([server, actions, latest, waiting, copy]) {
+  function render([server, offers, latest, waiting, copy]) {
     tab.abort();
     tab = new AbortController();
     const shown = AbortSignal.any([signal, tab.signal]);
@@ -66,10 +66,11 @@ export default function serverPage({ params: [id], query, signal }) {
         trail: [link("Servers", ["servers"])],
         badges: [statusBadge(server, waiting), server.locked && badge("Locked", "quiet")],
         text: server.description,
-        actions: [consoleButton(server), journey, actionBar(server, actions)],
+        actions: [consoleButton(server), journey, actionBar(server, offers.actions)],
       }),
       waiting.map(waitingNotice),
-      copy && copyNotice(copy, actions.includes("cancel")),
+      copy && copyNotice(copy, offers.actions.includes("cancel")),
+      shortageNotice(offers),
       faultNotice(server),
       !server.fault && !isBusy(server) && failedAction(server, latest),
       deadlineNotice(server, shown),

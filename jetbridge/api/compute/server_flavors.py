@@ -1,0 +1,149 @@
+"""The action that gives a released server another flavor. Nothing is copied, and its next start claims the new devices.
+
+The flavor is replaced in the request's transaction. The workflow only brings Placement up to date, and the host grows
+the disks at the next start.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from fastapi import Response
+
+from jetbridge.api import fields
+from jetbridge.api.agents import SOURCE, wait_for_end
+from jetbridge.api.call import Call
+from jetbridge.api.compute.action_arguments import parse_argument
+from jetbridge.api.compute.fit_check import require_fit
+from jetbridge.api.compute.server_create import requested_flavor
+from jetbridge.api.compute.server_images import check_size
+from jetbridge.api.compute.server_requests import FlavorRef
+from jetbridge.api.compute.server_workflows import load_for_workflow, next_spec, require_unchanged
+from jetbridge.api.compute.servers import admit
+from jetbridge.db import claims, compute_nodes, servers
+from jetbridge.db.connection import Connection
+from jetbridge.db.host_states import host_state, resources_without_claim
+from jetbridge.errors import Conflict, Invalid, JetbridgeError, NotFound
+from jetbridge.extra_specs.resolve import stored_settings
+from jetbridge.model.admission import resolve
+from jetbridge.model.capacity import capacity_refusals, disk_gb
+from jetbridge.model.claim import Claim
+from jetbridge.model.flavor import Flavor
+from jetbridge.model.flavor_change import keeping_devices, with_disks_of
+from jetbridge.model.footprint import restored
+from jetbridge.model.operation import Operation
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Server
+from jetbridge.model.waiting import WAIT_KEY
+from jetbridge.model.workflow import CHANGE_FLAVOR
+from jetbridge.quota import demand
+from jetbridge.quota.resources import require
+from jetbridge.steps import turns, workflows
+
+
+class ChangeFlavor(fields.Body):
+    flavorRef: FlavorRef
+
+
+def change_flavor(call: Call, server_id: str, argument: Any) -> Response:
+    body = parse_argument(ChangeFlavor, "jetbridge:changeFlavor", argument)
+    loaded, spec = _plan(call, server_id, body.flavorRef)
+
+    def write(conn: Connection) -> Operation:
+        assert loaded.compute_node_id is not None
+        compute_nodes.lock(conn, loaded.compute_node_id)
+        server, *_ = admit(call, conn, server_id, CHANGE_FLAVOR)
+        require_unchanged(server, loaded)
+        claim = _claim_with_space(conn, server, spec)
+        operation = workflows.begin(conn, call.context, server, CHANGE_FLAVOR)
+        claims.resize(conn, replace(claim, spec=spec))
+        servers.set_flavor(conn, server.uuid, spec.full_flavor)
+        return operation
+
+    operation = call.services.database.write(write)
+    if workflows.announce(call.services.bus, call.context, operation, SOURCE) is None:
+        wait_for_end(call, operation)  # so that a start can follow at once
+    return Response(status_code=202)
+
+
+def advice(call: Call, server_id: str, flavor_id: str) -> str:
+    """Return a sentence that suggests this action in place of a refused resize, if it would be accepted."""
+    try:
+        server, spec = _plan(call, server_id, flavor_id)
+        with call.services.database.read() as conn:
+            _claim_with_space(conn, server, spec)
+    except JetbridgeError:
+        return ""
+    return f" To change its flavor without a copy: `jetbridge change-flavor {server.uuid} {flavor_id}`."
+
+
+def new_flavor(call: Call, server: Server, flavor_id: str) -> Flavor:
+    """Return the server's copy of a flavor that the caller may use, and that its disks and image fit."""
+    with call.services.database.read() as conn:
+        flavor = requested_flavor(call, conn, flavor_id)
+    if flavor.root_gb == 0 and not server.flavor.volume_backed:
+        call.require("os_compute_api:servers:create:zero_disk_flavor")
+    flavor = with_disks_of(server.flavor, flavor)
+    if server.image_ref:
+        with suppress(NotFound):
+            check_size(flavor, call.services.image_catalog.get(call.context, server.image_ref))
+    return flavor
+
+
+def _plan(call: Call, server_id: str, flavor_id: str) -> tuple[Server, RequestSpec]:
+    """Return the server and its new request. Its present flavor is accepted too: that one's keys may have changed."""
+    server, held = load_for_workflow(call, server_id, CHANGE_FLAVOR)
+    flavor = new_flavor(call, server, flavor_id)
+    spec = keeping_devices(next_spec(call, server, held, flavor=flavor), held)
+    _require_same_machine(server.flavor, flavor, held)
+    _require_eventual_start(call, server, spec)
+    return server, spec
+
+
+def _require_same_machine(old: Flavor, new: Flavor, spec: RequestSpec) -> None:
+    """The guest keeps its machine type and its UEFI variables, and would lose the secrets in its TPM."""
+    before, after = (stored_settings(each, spec.image_properties) for each in (old, new))
+    has_tpm = bool(before.text("hw:tpm_version"))
+    changed = {
+        "hw:machine_type": before.i440fx != after.i440fx,
+        "os:secure_boot": before.text("os:secure_boot", "disabled") != after.text("os:secure_boot", "disabled"),
+        "hw:tpm_version": has_tpm and before.text("hw:tpm_version") != after.text("hw:tpm_version"),
+    }
+    for key in (key for key, differs in changed.items() if differs):
+        raise Invalid(
+            f"Flavor {new.name} has {key}={after.text(key)!r}, but the server has {before.text(key)!r} and keeps its"
+            " firmware state. Choose a flavor with the same value."
+        )
+
+
+def _require_eventual_start(call: Call, server: Server, spec: RequestSpec) -> None:
+    """Refuse a flavor that could never start. One whose devices or quota are only in use is accepted."""
+    with call.services.database.read() as conn:
+        now = turns.start_spec(conn, server, call.services.settings)
+        headroom = call.services.quotas.headroom(conn, server.project_id, server.user_id)
+    start = replace(restored(spec), home=now.home, force_host=now.force_host)
+    require([replace(each, used=0) for each in headroom.allowances], demand.of_server(start, headroom.kinds))
+    # The scheduler refuses a request that may wait only if it fits no empty host.
+    patient = replace(start.flavor, extra_specs={**start.flavor.extra_specs, WAIT_KEY: "1d"})
+    try:
+        require_fit(call, server, resolve("start", server), replace(start, flavor=patient))
+    except Conflict as error:
+        reason = error.message.partition(". ")[2].replace("The request does not wait, because it", "It")
+        raise Conflict(f"Server {server.uuid} could never start with flavor {start.flavor.name}. {reason}") from error
+
+
+def _claim_with_space(conn: Connection, server: Server, spec: RequestSpec) -> Claim:
+    """Return the server's claim. Raises ``Conflict`` if its host has no space for the larger disks."""
+    claim = claims.current(conn, server)
+    assert claim is not None
+    if disk_gb(spec.flavor) > disk_gb(claim.spec.flavor):
+        usage, guests, _ = resources_without_claim(conn, claim.compute_node_id, claim)
+        state = host_state(compute_nodes.get(conn, claim.compute_node_id), usage, guests, frozenset(), None)
+        for reason in capacity_refusals(state, spec.flavor):
+            raise Conflict(
+                f"The host of server {server.uuid} has no space for the disks of flavor {spec.flavor.name}:"
+                f" {reason.text}. Choose a flavor with smaller disks."
+            )
+    return claim

@@ -1,0 +1,76 @@
+"""Decides whether a server can take another flavor, and builds a released server's request for it. Pure."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from jetbridge.errors import Invalid
+from jetbridge.model.flavor import Flavor
+from jetbridge.model.footprint import reduced, restored
+from jetbridge.model.request_group import RequestGroup
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Footprint
+from jetbridge.pci.request import PciRequest
+
+_PROFILE_KEY = "accel:device_profile"
+
+
+def with_disks_of(old: Flavor, new: Flavor) -> Flavor:
+    """Return the server's copy of a new flavor. Raises ``Invalid`` if a disk would shrink."""
+    if old.volume_backed:
+        new = replace(new, volume_backed=True)
+    elif new.root_gb == 0:
+        new = replace(new, image_gb=old.root_disk_gb)
+    for disk, old_gb, new_gb in (
+        ("root", old.root_disk_gb, new.root_disk_gb),
+        ("ephemeral", old.ephemeral_gb, new.ephemeral_gb),
+    ):
+        if new_gb < old_gb:
+            raise Invalid(
+                f"Flavor {new.name} would shrink the {disk} disk from {old_gb} to {new_gb} GiB."
+                f" Choose one with at least {old_gb} GiB."
+            )
+    return new
+
+
+def keeping_devices(wanted: RequestSpec, held: RequestSpec) -> RequestSpec:
+    """Return the request of a released server that gets the flavor of ``wanted``.
+
+    The requests and groups of ``held`` stay as they are, because its drives and ports are assigned under their IDs.
+    Raises ``Invalid`` if the new flavor does not ask for the same drives.
+    """
+    full = restored(wanted)
+    replaced = [_counterpart(each, full) for each in held.pci_requests if not each.from_port]
+    if (profile := held.flavor.extra_specs.get(_PROFILE_KEY)) not in (None, full.flavor.extra_specs.get(_PROFILE_KEY)):
+        raise _drops_drive(full.flavor, f"{_PROFILE_KEY}={profile}")
+    held_groups = tuple(each for each in held.groups if each.resources)
+    kept = {each.request_id for each in held.pci_requests} | {each.requester_id for each in held_groups}
+
+    def is_superseded(group: RequestGroup) -> bool:
+        return group.requester_id in kept or any(
+            group.requester_id.startswith(f"{each.request_id}-") for each in replaced
+        )
+
+    full = replace(
+        full,
+        pci_requests=(
+            *(each for each in full.pci_requests if not each.from_port and each not in replaced),
+            *held.pci_requests,
+        ),
+        groups=(*(each for each in full.groups if not is_superseded(each)), *held_groups),
+    )
+    return reduced(full, Footprint.DISKS_ONLY, kept)
+
+
+def _counterpart(held: PciRequest, full: RequestSpec) -> PciRequest:
+    for request in full.pci_requests:
+        if (request.alias_name, request.count) == (held.alias_name, held.count):
+            return request
+    raise _drops_drive(full.flavor, f"pci_passthrough:alias={held.alias_name}:{held.count}")
+
+
+def _drops_drive(flavor: Flavor, needed: str) -> Invalid:
+    return Invalid(
+        f"Flavor {flavor.name} lacks {needed}, which gave the server a drive that it would lose with its data."
+        " Choose a flavor that has it too."
+    )
