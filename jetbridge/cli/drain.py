@@ -21,6 +21,7 @@ from jetbridge.reasons import counted
 COMPUTE = "/compute/v2.1"
 POLL_SECONDS = 0.5
 UNDER_WAY = ("waiting", "moving", "confirming")
+NOUNS = ("server", "volume")
 
 
 def drain(
@@ -37,10 +38,10 @@ def drain(
     user: User = None,
     password: Password = None,
 ) -> None:
-    """Disable a host and move its servers to other hosts, one at a time.
+    """Disable a host and move its servers and volumes to other hosts, one at a time.
 
     Running servers restart. Each move is confirmed, which deletes the old
-    copy of the disk. A server that cannot move stays as it is, and the exit
+    copy of the disk. Whatever cannot move stays as it is, and the exit
     code is then 1. The command can be repeated.
 
     The service runs the drain, so it continues if this command is killed.
@@ -64,15 +65,14 @@ def drain(
         _print_drain(host, client.send("DELETE" if cancel else "GET", path, {})["drain"], as_json)
         return
     if dry_run:
-        servers = _show_plan(client, path, as_json)
-        result = {"host": host, "servers": servers}
-        remaining = sum(server["destination"] is None for server in servers)
+        result = {**_show_plan(client, path, as_json), "host": host}
+        left = {noun: [each for each in result.get(f"{noun}s", ()) if not each["destination"]] for noun in NOUNS}
     else:
         result = client.get(path)["drain"]
         already_running = result is not None and result["running"]
         if already_running:
             note(f"{host} is already being drained" + (", so --reason is not applied" if reason else ""))
-        servers = [] if already_running else _show_plan(client, path, as_json)
+        servers = [] if already_running else _show_plan(client, path, as_json)["servers"]
         if sys.stdin.isatty() and not yes and not already_running:
             restarts = counted(sum(server["restarts"] for server in servers), "server")
             typer.confirm(f"Disable {host} and restart {restarts}?", abort=True, err=True)
@@ -84,13 +84,16 @@ def drain(
                 _print_drain(host, result, as_json)
                 return
             result = _watch(client, path, result)
-        remaining = len(client.get(f"{path}-plan")["servers"])  # includes servers that arrived after the plan
+        plan = client.get(f"{path}-plan")  # includes what arrived after the first plan
+        left = {noun: plan.get(f"{noun}s", ()) for noun in NOUNS}
     if as_json:
-        print_json({**result, "dry_run": dry_run, "remaining": remaining})
-    if remaining:
+        print_json(
+            {**result, "dry_run": dry_run, "remaining": len(left["server"]), "remaining_volumes": len(left["volume"])}
+        )
+    if remaining := " and ".join(counted(len(items), noun) for noun, items in left.items() if items):
         problem = "cannot leave" if dry_run else "did not leave"
         fix = "The drain was cancelled" if result.get("cancelled") else "Fix the causes and repeat the command"
-        raise CliError(f"{counted(remaining, 'server')} {problem} {host}. {fix}", FAILURE)
+        raise CliError(f"{remaining} {problem} {host}. {fix}", FAILURE)
     if not dry_run and not as_json:
         print(f"{host} is empty")
 
@@ -130,9 +133,9 @@ def _watch(client: Client, path: str, drain: Any) -> Any:
             raise CliError("the drain has ended and another has started. Repeat the command to watch that one")
         return latest
 
-    movable = [index for index, server in enumerate(drain["servers"]) if server["destination"]]
+    movable = [index for index, server in enumerate(_moves(drain)) if server["destination"]]
     for number, index in enumerate(movable, 1):
-        server, reason = drain["servers"][index], None
+        server, reason = _moves(drain)[index], None
         label = f"[{number}/{len(movable)}] {cell(server['name'])}"
         if server["state"] in UNDER_WAY:
             with progress_bar(f"{label}: moving to {server['destination']}") as show:
@@ -141,11 +144,15 @@ def _watch(client: Client, path: str, drain: Any) -> Any:
                     if server["reason"] not in (None, reason):
                         warn(reason := server["reason"])
                     drain = poll()
-                    server = drain["servers"][index]
+                    server = _moves(drain)[index]
         print(f"{label}: {_outcome(server)}", file=sys.stderr)
     while drain["running"]:
         drain = poll()
     return drain
+
+
+def _moves(drain: Mapping[str, Any]) -> list[Any]:
+    return [*drain["servers"], *drain.get("volumes", ())]
 
 
 def _outcome(server: Mapping[str, Any]) -> str:
@@ -165,9 +172,12 @@ def _print_drain(host: str, drain: Mapping[str, Any] | None, as_json: bool) -> N
     print(f"the drain of {host} {running_text if drain['running'] else ended_text}")
     rows = [(server["name"], server["destination"], _outcome(server)) for server in drain["servers"]]
     print_table(("SERVER", "DESTINATION", "STATE"), rows, empty=f"{host} had no servers")
+    if rows := [(each["name"], each["destination"], _outcome(each)) for each in drain.get("volumes", ())]:
+        print()
+        print_table(("VOLUME", "DESTINATION", "STATE"), rows, empty="")
 
 
-def _show_plan(client: Client, path: str, as_json: bool) -> list[dict[str, Any]]:
+def _show_plan(client: Client, path: str, as_json: bool) -> dict[str, Any]:
     def action(server: Mapping[str, Any]) -> str:
         if server["destination"] is None:
             return f"cannot move: {server['reason']}"
@@ -181,8 +191,16 @@ def _show_plan(client: Client, path: str, as_json: bool) -> list[dict[str, Any]]
     if not as_json:
         rows = [(server["name"], server["status"], server["flavor"], action(server)) for server in plan["servers"]]
         print_table(("SERVER", "STATUS", "FLAVOR", "PLAN"), rows, empty=f"{plan['host']} has no servers")
+        if volumes := plan.get("volumes"):
+            print()
+            print_table(("VOLUME", "KIND", "SIZE", "PLAN"), [_volume_row(each) for each in volumes], empty="")
         sys.stdout.flush()
-    return list(plan["servers"])
+    return dict(plan)
+
+
+def _volume_row(volume: Mapping[str, Any]) -> tuple[str, ...]:
+    action = f"moves to {volume['destination']}" if volume["destination"] else f"cannot move: {volume['reason']}"
+    return volume["name"], volume["kind"], f"{volume['size']} GiB", action
 
 
 def wait_for_action(client: Client, server_id: str, name: str, show: Callable[[int], None]) -> None:

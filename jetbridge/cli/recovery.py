@@ -51,11 +51,15 @@ class Recovery:
             self._print(f"would recover {disk}")
             return plan
         if plan["risks"]:
-            confirm(self.yes, f"disk {disk} was not recovered", f"Trust host {plan['host']} with this?")
+            confirm(
+                self.yes,
+                f"disk {disk} was not recovered",
+                "Go on?" if plan["kind"] == "volume-copy" else f"Trust host {plan['host']} with this?",
+            )
         result: dict[str, Any] = self.client.post(path, {**choices, "accept": plan["risks"]})
         if result["server"] is None:
-            noun = "volume" if result["kind"] == "volume" else "image"
-            self._print(f"{noun} {disk} is in the {noun} list again")
+            noun = "volume" if result["kind"].startswith("volume") else "image"
+            self._print(f"{noun} {disk.partition('.')[0]} is in the {noun} list again")
             return result
         server = self._wait(disk, result["server"])
         self._print(f"server {cell(server['name'])} has disk {disk} and is {server['status']}")

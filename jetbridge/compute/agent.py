@@ -20,6 +20,7 @@ from jetbridge.compute import (
     queries,
     space,
     store,
+    volume_copies,
     volume_records,
 )
 from jetbridge.compute.audit import audit_message
@@ -196,6 +197,13 @@ class ComputeAgent:
             "export_disks": partial(disks.handle_export, self.host),
             "open_disk": partial(disks.handle_open, self.host),
             "measure_disks": partial(disks.handle_measure, self.host),
+            "export_volume": partial(volume_copies.handle_export, self.host),
+            "open_volume": partial(volume_copies.handle_open, self.host),
+            "deactivate_volume": partial(volume_copies.handle_deactivate, self.host),
+            "volume_files": partial(lost_volumes.handle_states, self.host),
+            "adopt_volume": partial(self._change_volume_file, lost_volumes.adopt),
+            "discard_volume_file": partial(self._change_volume_file, lost_volumes.discard),
+            "tidy_volumes": self._tidy_volumes,
             "discard_disk": self._discard_disk,
             "recover_volume": self._recover_volume,
             "console_output": self._console_output,
@@ -275,6 +283,23 @@ class ComputeAgent:
         recovery.discard(self.host, context, payload)
         self._refresh_inventory()  # the discarded disk's guest may have held devices
         self._run_in_background(self.periodic)
+        return {}
+
+    def _tidy_volumes(self, context: RequestContext, payload: payloads.Empty) -> replies.Done:
+        volume_copies.tidy(self.host)
+        self._run_follow_ups()
+        return {}
+
+    def _change_volume_file(
+        self,
+        change: Callable[[AgentHost, RequestContext, payloads.VolumeFile], None],
+        context: RequestContext,
+        payload: payloads.VolumeFile,
+    ) -> replies.Done:
+        change(self.host, context, payload)
+        self._report_storage()
+        self._refresh_inventory()
+        self._report_providers()
         return {}
 
     def _recover_volume(self, context: RequestContext, payload: payloads.RecoverVolume) -> replies.Done:

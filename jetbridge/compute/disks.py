@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Iterable
 from dataclasses import asdict, dataclass, replace
 from functools import partial
 
-from jetbridge.compute import peers, space
+from jetbridge.compute import peers, relays, space, volume_files
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.errors import HypervisorError, JetbridgeError
 from jetbridge.limits import IMAGE_BYTES
@@ -17,7 +17,7 @@ from jetbridge.model.server import Server
 from jetbridge.model.space import GIB
 from jetbridge.rpc import payloads, replies
 from jetbridge.rpc.bus import Payload
-from jetbridge.virt.storage import DiskExport, HostPath, ImageFile, Progress, Relay, Remote
+from jetbridge.virt.storage import NVRAM, TPM_SAVED, DiskExport, HostPath, ImageFile, Progress, Relay, Remote
 from jetbridge.virt.xml import parse_xml
 
 logger = logging.getLogger(__name__)
@@ -35,24 +35,28 @@ def handle_export(host: AgentHost, context: RequestContext, payload: payloads.Ex
         }
 
 
-def handle_open(host: AgentHost, context: RequestContext, payload: payloads.OpenDisk) -> replies.ConsoleEndpoint:
+def handle_open(host: AgentHost, context: RequestContext, payload: payloads.OpenDisk) -> replies.DataEndpoint:
     """Serve ``open_disk``: offer one of those files on a one-time port."""
     _require_owner(host, payload["server_uuid"], payload["storage"])
-    address = host.settings.console_relay_address
-    port, secret = host.connection.disks.relay(payload["storage"], payload["name"], payload["with_base"], address)
-    return {"address": address, "port": port, "secret": secret}
+    sparse = payload.get("sparse", False) and not relays.has_old_agent(host)
+    serve = partial(host.connection.disks.relay, payload["storage"], payload["name"], payload["with_base"])
+    return relays.offer(host, lambda address, tls: serve(address, sparse, tls), may_encrypt=sparse)
 
 
 def handle_measure(host: AgentHost, context: RequestContext, payload: payloads.ExportDisks) -> replies.DiskUsage:
     """Serve ``measure_disks``: tell the destination of a move how much space it needs."""
     disks = host.connection.disks
-    return {"bytes": sum(disks.measure(payload["storage"]).values()), "images": disks.measure_base(payload["storage"])}
+    return {
+        "bytes": sum(disks.measure(payload["storage"]).values()),
+        "images": disks.measure_base(payload["storage"]),
+        "volume_bytes": volume_files.allocated_by(host, payload["server_uuid"]),
+    }
 
 
-def require_space_for_copy(host: AgentHost, context: RequestContext, server: Server) -> None:
-    """Raise ``HypervisorError`` unless this host has space for the server's disks and image.
+def require_space_for_copy(host: AgentHost, context: RequestContext, server: Server, *, may_link: bool = False) -> None:
+    """Raise ``HypervisorError`` unless this host has space for the server's disks, image and local volumes.
 
-    The guest may be running.
+    The guest may be running. ``may_link`` is as for ``copy``.
     """
     request = payloads.ExportDisks(server_uuid=server.uuid, storage=server.folder)
     if server.host == host.name:
@@ -63,7 +67,15 @@ def require_space_for_copy(host: AgentHost, context: RequestContext, server: Ser
         )
         usage = peers.retry_after_lost_link(host, context, server.host, ask)
     download = sum(size for name, size in usage["images"].items() if host.image_files.must_download(name))
-    space.require(host, "copying the disks", usage["bytes"] + download)
+    needed = 0 if may_link and is_reachable(host, server, server.folder) else usage["bytes"] + download
+    if server.host != host.name and (volume_bytes := max(usage.get("volume_bytes", 0), 0)):
+        folder = host.connection.volumes.facts().path
+        is_shared = all(volume_files.is_shared_with_owner(host, str(each.volume_id)) for each in server.local_volumes)
+        if not is_shared and host.connection.folders.shares_file_system(folder):
+            needed += volume_bytes
+        elif not is_shared:
+            space.require(host, "copying the volumes", volume_bytes, folder)
+    space.require(host, "copying the disks", needed)
 
 
 def is_reachable(host: AgentHost, server: Server, storage: str) -> bool:
@@ -83,12 +95,15 @@ def copy(
     *,
     taken_from: str | None = None,
     only: str | None = None,
+    may_link: bool = False,
+    encrypted: bool = False,
 ) -> None:
     """Copy a stopped guest's disks into this host's folder ``target``, verify them and grow the root disk.
 
     The source is only read. With ``source_host`` None, it is read from shared storage without contacting its host.
     ``taken_from`` is the owner of a source that is deleted afterwards. On the same host its files are linked, not copied.
-    ``only`` limits the copy to the file of this name.
+    ``only`` limits the copy to the file of this name. With ``may_link``, disks on shared storage are linked too, so the
+    source does not keep their earlier content. With ``encrypted``, an unencrypted relay is refused.
     """
     request = payloads.ExportDisks(server_uuid=taken_from or server.uuid, storage=source)
 
@@ -96,7 +111,9 @@ def copy(
         if source_host in (None, host.name):
             origin = _local_source(host, context, request, may_link=taken_from is not None and source_host is not None)
         else:
-            origin = _remote_source(host, context, request, str(source_host))
+            origin = _remote_source(host, context, request, str(source_host), encrypted=encrypted)
+            if may_link and is_reachable(host, server, source):
+                _link_shared_disks(host, context, server, origin, target)
         _copy(host, context, server, origin, target, progress, only)
 
     peers.retry_after_lost_link(host, context, source_host, attempt)
@@ -129,7 +146,9 @@ def _local_source(
     return _Source([DiskExport(**each) for each in exported["files"]], lambda *_: remote, host.joined, may_link)
 
 
-def _remote_source(host: AgentHost, context: RequestContext, request: payloads.ExportDisks, name: str) -> _Source:
+def _remote_source(
+    host: AgentHost, context: RequestContext, request: payloads.ExportDisks, name: str, *, encrypted: bool
+) -> _Source:
     """Describe a folder of the host ``name``. A relay replaces SSH if either host is joined, and so has no keys."""
     ask = partial(host.bus.call, context, "compute", source=host.source, server=name)
     exported = ask("export_disks", request)
@@ -143,10 +162,29 @@ def _remote_source(host: AgentHost, context: RequestContext, request: payloads.E
     def connect(file: DiskExport, with_base: bool) -> Remote:
         if not (untrusted or host.joined):
             return Remote(exported["address"], host.settings.migration_ssh_command, exported["root"])
-        port = ask("open_disk", {**request, "name": file.name, "with_base": with_base})
-        return Remote(name, relay=Relay(**port), min_free_mb=host.settings.min_free_disk_mb)
+        wanted = {"name": file.name, "with_base": with_base, "sparse": not relays.has_old_agent(host)}
+        relay = Relay(**ask("open_disk", {**request, **wanted}))
+        if encrypted and relay.certificate is None and not relays.is_loopback(relay.address):
+            old = name if wanted["sparse"] else host.name
+            reason = f"the agent on host {old} is too old to encrypt the copy. Upgrade Jetbridge on {old}"
+            raise HypervisorError(operation="copying the disks", host=host.name, reason=reason)
+        return Remote(name, relay=relay, min_free_mb=host.settings.min_free_disk_mb)
 
     return _Source(files, connect, untrusted)
+
+
+def _link_shared_disks(host: AgentHost, context: RequestContext, server: Server, source: _Source, target: str) -> None:
+    """Link the disks that this host sees itself, with their images. The small files of the firmware are still copied."""
+    disks, folders = host.connection.disks, host.connection.folders
+    folders.create(target, server.uuid)
+    _require_owner(host, server.uuid, target)
+    storage_id, present = disks.storage_id(), disks.measure(target)
+    for file in source.files:
+        if file.storage_id != storage_id or file.name in (*present, NVRAM, TPM_SAVED):
+            continue
+        base = _local_base_image(host, context, file, allowed=[server.image_ref])
+        if file.base is None or str(base) == file.base:
+            disks.link(replace(file, path=str(folders.path(HostPath(file.path).parent.name) / file.name)), target)
 
 
 def _copy(

@@ -153,7 +153,15 @@ def require_no_other_guest(host: AgentHost, server_uuid: str) -> None:
 def report(host: AgentHost) -> None:
     """Store the lost disks, which protects their images. If the host cannot be read, the last report stays."""
     try:
-        _store(host, [*find(host), *lost_volumes.find(host)])
+        _store(
+            host,
+            [
+                *find(host),
+                *lost_volumes.find(host),
+                *lost_volumes.moved_here(host),
+                *lost_volumes.leftover_copies(host),
+            ],
+        )
     except JetbridgeError as error:
         logger.warning("Could not report the lost disks of host %s; will retry: %s", host.name, error)
 

@@ -1,26 +1,31 @@
 """Lists and recovers the volumes that the host cannot record by itself, because their note cannot be verified.
 
-That is every volume of a joined host after the controller's key was lost. An administrator decides about these.
+That is every volume of a joined host after the controller's key was lost. An administrator decides about these, and
+about the files that a restored database has on another host or not at all.
 """
 
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 
 from pydantic import ValidationError
 
 from jetbridge import limits
 from jetbridge.compute import volume_files, volume_records
 from jetbridge.compute.host import AgentHost
-from jetbridge.db import compute_nodes, lost_disks, volumes
+from jetbridge.db import compute_nodes, lost_disks, volume_copies, volumes
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict
 from jetbridge.model.context import RequestContext
-from jetbridge.model.disk import DiskKind, UnusedDisk, VolumeNote, fit_columns, is_uuid
+from jetbridge.model.disk import DiskKind, UnusedDisk, VolumeNote, copy_name, fit_columns, is_uuid, note_of
 from jetbridge.model.local_volume import LocalVolume
+from jetbridge.model.recovery import VolumeFile
 from jetbridge.model.space import GIB
 from jetbridge.model.volume import VolumeStatus
-from jetbridge.rpc import payloads
+from jetbridge.model.volume_copy import CopyRole, VolumeCopy
+from jetbridge.rpc import payloads, replies
+from jetbridge.volume import moves
 
 
 def find(host: AgentHost) -> list[UnusedDisk]:
@@ -43,6 +48,107 @@ def find(host: AgentHost) -> list[UnusedDisk]:
                 joined=host.joined,
             )
     return list(found.values())
+
+
+def moved_here(host: AgentHost) -> list[UnusedDisk]:
+    """Return the active files of the volumes that the database has on other hosts. Raises ``HypervisorError``."""
+    if volume_files.folder_problem(host) or not (entries := volume_records.entries(host)):
+        return []
+    with host.database.read() as conn:
+        explained = {each.id for each in volumes.without_metadata(conn, host.name)}
+        explained |= {
+            each.volume_id for each in volume_copies.listing(conn, host=host.name, role=CopyRole.SUPERSEDED.value)
+        }
+        others = [volumes.peek(conn, each) for each in {each.id for each in entries if is_uuid(each.id)} - explained]
+    found = []
+    for volume in sorted(
+        (each for each in others if each and each.host not in (None, host.name)), key=lambda each: each.id
+    ):
+        note, size_gb = host.connection.volumes.note(volume.id), host.connection.volumes.size_gb(volume.id)
+        is_signed = volume_records.verified(host, volume.id, note) is not None
+        # In a shared folder, the description names the host that has the volume.
+        if size_gb is not None and (is_signed or not volume_files.is_shared_with_owner(host, volume.id)):
+            path, size = str(host.connection.volumes.path(volume.id)), volume.size_gb * GIB
+            disk = UnusedDisk(volume.id, DiskKind.VOLUME, host.name, path=path, size=size, volume=note_of(volume))
+            found.append(replace(disk, joined=host.joined, signed=is_signed))
+    return found
+
+
+def leftover_copies(host: AgentHost) -> list[UnusedDisk]:
+    """Return the inactive files that no row explains. Raises ``HypervisorError``."""
+    listed = [] if volume_files.folder_problem(host) else volume_records.inactive_files(host) or []
+    found = []
+    for file in [each for each in listed if not each.partial and is_uuid(each.volume_id) and is_uuid(each.key)][
+        : limits.LOST_DISKS.maximum
+    ]:
+        with host.database.read() as conn:
+            volume, rows = volumes.peek(conn, file.volume_id), volume_copies.listing(conn, uuid=file.key)
+        if all(each.host != host.name for each in rows) and host.connection.volumes.version(file.volume_id, file.key):
+            name, size = copy_name(file.volume_id, file.key), min(max(file.size, 0), 2**63)
+            note = note_of(volume) if volume else VolumeNote(None, "", 0)
+            found.append(UnusedDisk(name, DiskKind.VOLUME_COPY, host.name, size=size, volume=note, joined=host.joined))
+    return list({each.id: each for each in found}.values())
+
+
+def handle_states(host: AgentHost, context: RequestContext, payload: payloads.VolumeIds) -> replies.VolumeFiles:
+    """Serve ``volume_files``: say which of these volumes have an active file here."""
+
+    def state(volume_id: str) -> VolumeFile:
+        if host.connection.volumes.size_gb(volume_id) is None:
+            return VolumeFile.MISSING
+        return VolumeFile.IN_USE if volume_files.running_guest(host, volume_id) else VolumeFile.IDLE
+
+    volume_files.require_folder(host)
+    return {"states": {each: state(each).value for each in payload["volume_ids"]}}
+
+
+def adopt(host: AgentHost, context: RequestContext, payload: payloads.VolumeFile) -> None:
+    """Serve ``adopt_volume``: make a file of this host the volume's valid copy. The recorded one is set aside."""
+    files, volume_id, key = host.connection.volumes, payload["volume_id"], payload["copy_uuid"]
+    volume_files.require_folder(host)
+    folder_id = files.initialise()
+    with host.database.read() as conn:
+        volume = volumes.peek(conn, volume_id)
+        kept = next((each for each in moves.kept_on(conn, volume_id, host.name) if each.uuid == key), None)
+    is_shared = kept is not None and volume_files.is_shared_with_owner(host, volume_id)
+    if files.version(volume_id, None if is_shared else key) is None:
+        raise Conflict(f"Host {host.name} no longer has that file of volume {volume_id}. See `jetbridge disks`.")
+    if volume is None or volume.host in (None, host.name):
+        with volume_files.renaming(host, volume_id):
+            if key and volume and files.version(volume_id) and not volume_files.running_guest(host, volume_id):
+                files.deactivate(volume_id, host.new_id())
+            if key:
+                files.activate(volume_id, key)
+        return
+    if key and files.version(volume_id) and not is_shared:
+        raise Conflict(f"Host {host.name} also has a newer file of volume {volume_id}. See `jetbridge disks`.")
+    described = volume_records.verified(host, volume_id, files.note(volume_id))
+    size_gb = max(volume.size_gb, described.size_gb if described else 0)
+    chosen = kept or VolumeCopy(key or host.new_id(), host.name, volume_id, CopyRole.KEPT, None, size_gb)
+    host.database.write(lambda conn: moves.fall_back(conn, chosen, folder_id))
+    volume_files.activate(host, volume_id)
+
+
+def discard(host: AgentHost, context: RequestContext, payload: payloads.VolumeFile) -> None:
+    """Serve ``discard_volume_file``: delete a file that is not its volume's valid copy."""
+    files, volume_id, key = host.connection.volumes, payload["volume_id"], payload["copy_uuid"]
+    with volume_files.renaming(host, volume_id):
+        with host.database.read() as conn:
+            rows = volume_copies.listing(conn, volume_id=volume_id, host=host.name, uuid=key or "")
+        if any(each.role is not CopyRole.KEPT for each in rows):
+            raise Conflict(f"Volume {volume_id} is being moved. Retry when that has ended.")
+        if key is None:
+            is_other = any(each.id == volume_id for each in moved_here(host))
+            if (
+                not is_other
+                or volume_files.is_shared_with_owner(host, volume_id)
+                or volume_files.running_guest(host, volume_id)
+            ):
+                raise Conflict(f"The file of volume {volume_id} on host {host.name} is in use.")
+            files.deactivate(volume_id, key := host.new_id())
+        files.discard(volume_id, key)
+        for each in rows:
+            host.database.write(partial(volume_copies.delete, copy=each))
 
 
 def recover(host: AgentHost, context: RequestContext, payload: payloads.RecoverVolume) -> None:

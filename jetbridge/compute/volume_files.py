@@ -5,8 +5,9 @@ A volume's *note* is a JSON copy of its database row, stored beside its file for
 
 from __future__ import annotations
 
-from contextlib import suppress
+from contextlib import AbstractContextManager, suppress
 from dataclasses import replace
+from functools import partial
 
 from pydantic import TypeAdapter
 
@@ -14,11 +15,12 @@ from jetbridge.compute import signatures
 from jetbridge.compute.devices.base import FollowUp
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
-from jetbridge.db import volumes
+from jetbridge.db import volume_copies, volume_places, volumes
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, DomainNotFound
+from jetbridge.errors import Conflict, DomainNotFound, NotFound
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.volume import VolumeStatus
+from jetbridge.model.volume_copy import CopyRole
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.storage import HostPath
 from jetbridge.virt.xml import parse_xml
@@ -28,12 +30,14 @@ NOTE = TypeAdapter(LocalVolume)
 
 
 def path_of(host: AgentHost, volume_id: str) -> HostPath:
-    """Return the file of a connected volume. A blank volume that has just got its host gets its file now.
+    """Return the file of a volume or snapshot. A blank volume that has just got its host gets its file now.
 
     Raises ``Conflict`` if the folder or the file is missing, and ``HypervisorError``.
     """
     with host.database.read() as conn:
-        volume = visible(conn, None, volume_id)
+        volume = volumes.find(conn, volume_id)
+    if volume is None:
+        raise NotFound(f"Volume {volume_id} could not be found.")
     if volume.host != host.name:
         raise Conflict(f"{volume} is stored on another host.")
     if volume.folder_id is None:
@@ -52,9 +56,39 @@ def path_of(host: AgentHost, volume_id: str) -> HostPath:
 def require_file(host: AgentHost, volume: LocalVolume) -> HostPath:
     require_folder(host)
     path = host.connection.volumes.path(volume.id)
-    if host.connection.volumes.size_gb(volume.id) is None:
-        raise Conflict(f"{volume} has no file. Ask an administrator to put {path} back, or delete it.")
+    if host.connection.volumes.size_gb(volume.id) is None and not activate(host, volume.id):
+        raise Conflict(f"{volume} has no file at {path}. An administrator can find the cause with `jetbridge audit`.")
     return path
+
+
+def renaming(host: AgentHost, volume_id: str) -> AbstractContextManager[None]:
+    """Hold the lock under which a volume's file is activated or deactivated. An operation may hold the volume's own."""
+    return host.locks.hold(f"{volume_id}/file")
+
+
+def activate(host: AgentHost, volume_id: str) -> bool:
+    """Activate the volume's file after it has arrived, or after its move away has failed. Return whether it had to."""
+    with renaming(host, volume_id):
+        with host.database.read() as conn:
+            # In this order, a move that has ended cannot be mistaken for one that has failed.
+            leaving = volume_copies.arriving(conn, volume_id)
+            due = volume_copies.listing(conn, volume_id=volume_id, host=host.name, role=CopyRole.CURRENT.value)
+            volume = volumes.find(conn, volume_id)
+        due = [each for each in due if leaving is None or leaving.uuid != each.uuid]
+        if not due or volume is None or volume.host != host.name:
+            return False
+        prepare(host, volume)
+        for copy in due:
+            host.connection.volumes.activate(volume_id, copy.uuid)
+            host.database.write(partial(volume_copies.delete, copy=copy))
+        return host.connection.volumes.size_gb(volume_id) is not None
+
+
+def is_shared_with_owner(host: AgentHost, volume_id: str) -> bool:
+    """Return whether another host has the volume in the folder that this host uses too."""
+    with host.database.read() as conn:
+        volume = volumes.peek(conn, volume_id)
+    return volume is not None and volume.folder_id == host.connection.volumes.facts().folder_id
 
 
 def folder_problem(host: AgentHost) -> str | None:
@@ -101,6 +135,14 @@ def running_guest(host: AgentHost, volume_id: str) -> DomainInfo | None:
                 if any(source.get("file") == path for source in sources):
                     return info
     return None
+
+
+def allocated_by(host: AgentHost, server_uuid: str) -> int:
+    """Return the bytes that a copy of the server's local volumes on this host takes. The guest may be running."""
+    with host.database.read() as conn:
+        ids = [each.id for each in volume_places.of_server(conn, server_uuid) if each.id and each.host == host.name]
+    files = host.connection.volumes
+    return sum(files.allocated(each) for each in ids if files.size_gb(each) is not None)
 
 
 def report_capacity(host: AgentHost) -> None:

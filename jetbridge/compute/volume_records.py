@@ -1,4 +1,4 @@
-"""Keeps the database's volumes in step with the host's volume folder. Nothing here deletes or changes a volume's data.
+"""Keeps the database's volumes in step with the host's volume folder. Nothing here changes a volume's data.
 
 A volume's *note* is a JSON copy of its database row, stored beside its file for recovery.
 """
@@ -12,18 +12,21 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from jetbridge.compute import signatures, volume_files
+from jetbridge.compute import signatures, volume_copies, volume_files
 from jetbridge.compute.devices.base import AuditFinding
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import lost_disks, volume_space, volumes
+from jetbridge.db import volume_copies as copy_rows
 from jetbridge.db.connection import Connection
 from jetbridge.db.volume_space import VolumeFolder
-from jetbridge.errors import HypervisorError, JetbridgeError
+from jetbridge.errors import HypervisorError, JetbridgeError, NotSupported
 from jetbridge.limits import HOST_VOLUMES
+from jetbridge.model.disk import DiskKind, UnusedDisk
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.space import GIB
 from jetbridge.model.volume import VolumeStatus
-from jetbridge.virt.volumes import PAGE_ENTRIES, VolumeEntry, digest_of
+from jetbridge.model.volume_copy import CopyRole
+from jetbridge.virt.volumes import PAGE_ENTRIES, InactiveFile, VolumeEntry, digest_of
 
 logger = logging.getLogger(__name__)
 
@@ -31,7 +34,12 @@ logger = logging.getLogger(__name__)
 def reconcile(host: AgentHost) -> None:
     """Report the folder, and record the files that a restored database lacks. A failure is only logged."""
     try:
-        if _report_folder(host) is None and (files := entries(host)):
+        inactive = inactive_files(host)
+        if _report_folder(host, old_agent=inactive is None) is not None:
+            return
+        volume_copies.tidy(host)
+        volume_copies.remove_partial_files(host, inactive or ())
+        if files := entries(host):
             with host.database.read() as conn:
                 changed_at = {each.id: each.updated_at for each in volumes.without_metadata(conn, host.name)}
             checked = host.checked_volumes.copy()
@@ -60,6 +68,14 @@ def entries(host: AgentHost) -> list[VolumeEntry]:
     return found
 
 
+def inactive_files(host: AgentHost) -> list[InactiveFile] | None:
+    """List the copies that no guest can use. Return None if the host's agent is too old to have any."""
+    try:
+        return host.connection.volumes.inactive_files()
+    except NotSupported:
+        return None
+
+
 def _matches_its_row(host: AgentHost, entry: VolumeEntry) -> bool:
     with host.database.read() as conn:
         volume = volumes.find(conn, entry.id)
@@ -68,7 +84,7 @@ def _matches_its_row(host: AgentHost, entry: VolumeEntry) -> bool:
     return (volume.size_gb, digest_of(volume_files.note_of(host, volume))) == (entry.size_gb, entry.note_digest)
 
 
-def _report_folder(host: AgentHost) -> str | None:
+def _report_folder(host: AgentHost, *, old_agent: bool) -> str | None:
     """Store the folder's size and problem if they changed, and return the problem."""
     problem = volume_files.folder_problem(host)
     with host.database.read() as conn:
@@ -80,7 +96,7 @@ def _report_folder(host: AgentHost) -> str | None:
     else:
         space = host.connection.volumes.space(host.settings.min_free_disk_mb)
         current = VolumeFolder(max(space.total - space.reserve, 0) // GIB)
-    if current != stored:
+    if (current := replace(current, old_agent=old_agent)) != stored:
         if problem is not None:
             logger.error("Host %s cannot use its volumes: %s", host.name, problem)
         host.database.write(lambda conn: volume_space.save_folder(conn, host.name, current))
@@ -125,6 +141,19 @@ def verified(host: AgentHost, volume_id: str, note: str) -> LocalVolume | None:
     return volume if is_own and signatures.is_authentic(host, note) else None
 
 
+def _lost_text(disk: UnusedDisk) -> str:
+    assert disk.volume is not None
+    name = f"({disk.volume.name}) " if disk.volume.name else ""
+    if disk.kind is DiskKind.VOLUME_COPY:
+        return f"{name}is a copy that a move of volume {disk.volume_id} has left. {disk.advice}"
+    if disk.volume.recorded_host is None:
+        return f"is not in the database, and is left alone. {disk.advice}"
+    return (
+        f"{name}has a file here, but the database has it on host {disk.volume.recorded_host}. If it has moved since the"
+        " backup of a restored database, run `jetbridge adopt`"
+    )
+
+
 def findings(host: AgentHost) -> list[AuditFinding]:
     if problem := volume_files.folder_problem(host):
         return [AuditFinding("volumes", host.name, f"cannot use its volumes: {problem}")]
@@ -133,14 +162,20 @@ def findings(host: AgentHost) -> list[AuditFinding]:
     with host.database.read() as conn:
         known = {each.id: each for each in volumes.without_metadata(conn, host.name)}
         unknown = [key for key in present - known.keys() if volumes.find(conn, key) is None]
+        inactive = {each.volume_id for each in copy_rows.listing(conn, host=host.name, role=CopyRole.CURRENT.value)}
         orphans = volumes.orphaned_attachments(conn, host=host.name)
-        lost = [each for each in lost_disks.listing(conn, host.name) if each.volume and each.id in present]
+        lost = [each for each in lost_disks.listing(conn) if each.volume]
     texts = {key: f"is not in the database, and is left alone. Its file is {files.path(key)}" for key in unknown}
-    texts |= {each.id: f"is not in the database, and is left alone. {each.advice}" for each in lost}
+    moved = {each.id: each.host for each in lost if each.kind is DiskKind.VOLUME}
+    for disk in (each for each in lost if each.host == host.name and (each.id in present or each.copy_uuid)):
+        texts[disk.id] = _lost_text(disk)
     for key, volume in known.items():
         if volume.status == VolumeStatus.DELETING and volume.fault:
             texts[key] = f"cannot be deleted yet: {volume.fault}"
-        elif volume.status == VolumeStatus.AVAILABLE and volume.folder_id and key not in present:
+        elif volume.status == VolumeStatus.AVAILABLE and volume.folder_id and key not in present | inactive:
+            if key in moved:
+                texts[key] = f"has no file here, but host {moved[key]} has one. See `jetbridge adopt --dry-run`"
+                continue
             command = f"openstack volume {'snapshot ' if volume.snapshot_of else ''}delete {key}"
             texts[key] = f"has no file. Put {files.path(key)} back from a backup, or run `{command}`"
     texts |= {each.volume_id: f"is still attached to the deleted server {each.server_uuid}" for each in orphans}

@@ -44,13 +44,15 @@ def require_exclusive(host: AgentHost, server_uuid: str, devices: Collection[Blo
     """Raise ``Conflict`` if another guest of this host has one of the volumes, as after a restore of the database."""
     if not devices:
         return
-    in_other_guests = {
-        volume for info, in_domain in _volumes_by_domain(host) if info.uuid != server_uuid for volume in in_domain
-    }
-    if shared := in_other_guests & {device.volume_id for device in devices}:
+    if shared := in_other_guests(host, server_uuid) & {device.volume_id for device in devices}:
         raise Conflict(
             f"Volume {min(shared)} is still in another guest. An administrator can find it with `jetbridge audit`"
         )
+
+
+def in_other_guests(host: AgentHost, server_uuid: str | None) -> set[str]:
+    """Return the volumes of the host's domains, except those of this server's."""
+    return {volume for info, in_domain in _volumes_by_domain(host) if info.uuid != server_uuid for volume in in_domain}
 
 
 def unsafe_to_delete(host: AgentHost, server: Server) -> set[str]:

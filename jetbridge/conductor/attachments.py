@@ -85,8 +85,11 @@ class Attachments:
         if earlier := next(filter(None, (each.connection for each in device.attachments.values())), None):
             connection = connection.with_block_sizes_of(earlier)
         connected = {**device.attachments, node: replace(attachment, connection=connection)}
-        device = replace(device, attachments=connected, compute_node_id=node if connection.kind == LOCAL else None)
-        return self.save(device, "attachments", "compute_node_id")
+        if connection.kind == LOCAL and device.compute_node_id is None:  # a blank volume has got its first host
+            return self.save(
+                replace(device, attachments=connected, compute_node_id=node), "attachments", "compute_node_id"
+            )
+        return self.save(replace(device, attachments=connected), "attachments")
 
     def keep(self, device: BlockDevice, nodes: Collection[int]) -> None:
         """Delete the attachments of all other compute nodes. Without nodes, keep the volume reserved."""

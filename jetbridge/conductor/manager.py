@@ -12,7 +12,7 @@ from jetbridge.conductor import attachments, confirmations, orphans
 from jetbridge.conductor.operations.build import BuildSteps
 from jetbridge.conductor.operations.drain import move_servers
 from jetbridge.conductor.operations.move import MoveSteps
-from jetbridge.conductor.operations.move_and_start import MoveAndStartSteps, return_stranded
+from jetbridge.conductor.operations.move_and_start import MoveAndStartSteps, return_stranded, wake_copies
 from jetbridge.conductor.operations.turns import update_allocation
 from jetbridge.conductor.operations.volumes import Later, VolumeSteps
 from jetbridge.config.settings import Settings
@@ -90,12 +90,14 @@ class Conductor:
             "reserve-volumes": volumes.reserve,
             "create-volumes": volumes.create,
             "connect-volumes": volumes.connect,
+            "fetch-volumes": volumes.fetch,
+            "wake-copies": lambda job: wake_copies(job.runner),
             "renew-volumes": volumes.renew,
             "release-volume": volumes.release,
             "free-volumes": volumes.reconcile,
             "settle-volumes": volumes.reconcile,
             "requeue": partial(evictions.requeue, self.quotas, self.settings),
-            "move-servers": move_servers,
+            "move-servers": partial(move_servers, self.settings),
         }
         down_time = self.settings.service_down_time
         return Runner(self.database, self.bus, None, self.owner, steps, ServerLocks(), down_time, self.observe)

@@ -19,12 +19,6 @@ from jetbridge.model.volume import NewVolume, VolumeConnection
 
 _t = block_devices.c
 _OF_SERVERS = LookupQuery(sa.select(block_devices).order_by(_t.id), _t.instance_uuid)
-_HOSTS = (
-    sa.select(_t.volume_id, compute_nodes.c.host)
-    .join_from(block_devices, compute_nodes, compute_nodes.c.id == _t.compute_node_id)
-    .where(_t.instance_uuid == sa.bindparam("server"), _t.state != BlockDeviceState.RELEASED.value)
-    .order_by(_t.id)
-)
 
 
 def add(conn: Connection, server_uuid: str, devices: Iterable[BlockDevice]) -> None:
@@ -60,9 +54,15 @@ def of_servers(conn: Connection, server_uuids: Sequence[str]) -> dict[str, tuple
     return found
 
 
-def volume_hosts(conn: Connection, server_uuid: str) -> dict[str, str | None]:
-    """Return the hosts of the server's local volumes, each with a volume's ID, or None if it is yet to be created."""
-    return {row.host: row.volume_id for row in conn.execute(_HOSTS, {"server": server_uuid})}
+def record_host(conn: Connection, volume_id: str, host: str) -> None:
+    """Store the new host of a local volume, if a server has it."""
+    node = sa.select(compute_nodes.c.id).where(compute_nodes.c.host == host, compute_nodes.c.deleted == 0)
+    conn.execute(block_devices.update().where(_t.volume_id == volume_id).values(compute_node_id=node.scalar_subquery()))
+
+
+def server_of(conn: Connection, volume_id: str) -> str | None:
+    """Return the server that has the volume, or is about to get it."""
+    return conn.scalar(sa.select(_t.instance_uuid).where(_t.volume_id == volume_id))
 
 
 def servers_to_reconcile(conn: Connection) -> list[str]:

@@ -15,6 +15,7 @@ from jetbridge.db import (
     servers,
     services,
     tables,
+    volume_copies,
     volume_space,
     volumes,
 )
@@ -75,10 +76,10 @@ def forget(conn: Connection, host: str, *, now: datetime) -> None:
         raise HostInUse(host=host, servers=some(server_uuids, MAX_NAMED))
     if volume_ids := [each.id for each in volumes.listing(conn, host=host)]:
         raise HostInUse(
-            f"Host {host} has volumes or snapshots ({some(volume_ids, MAX_NAMED)}): delete them first. If the host is"
-            " gone for"
-            " good, use `openstack volume delete --force`."
+            f"Host {host} has volumes or snapshots ({some(volume_ids, MAX_NAMED)}). Move them with"
+            f" `jetbridge hosts drain {host}`. If the host is gone for good, use `openstack volume delete --force`."
         )
+    volume_copies.forget(conn, host=host)
     volume_space.save_folder(conn, host, volume_space.VolumeFolder())
     host_credentials.revoke(conn, host)
     if node is not None:

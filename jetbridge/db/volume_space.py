@@ -1,4 +1,5 @@
 """Counts the hosts' capacity for volumes. Volumes and snapshots count with their full size, although they are sparse.
+So does each copy that a move is making or has kept.
 
 A volume folder on the guests' file system shares their capacity: its volumes add to the host's reserved disk, which the
 scheduler, Placement and each claim already subtract.
@@ -12,12 +13,18 @@ from dataclasses import dataclass
 import sqlalchemy as sa
 
 from jetbridge.db import compute_nodes, tables
+from jetbridge.db.codec import from_row
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
-from jetbridge.db.tables import volume_folders, volumes
+from jetbridge.db.tables import volume_copies, volume_folders, volumes
+from jetbridge.model.volume_copy import CopyRole
 
-_v, _f, _n = volumes.c, volume_folders.c, tables.compute_nodes.c
-_SIZE = sa.func.sum(_v.size_gb + _v.growth_gb)
+_FILES = sa.union_all(
+    sa.select(volumes.c.host, (volumes.c.size_gb + volumes.c.growth_gb).label("size_gb")),
+    sa.select(volume_copies.c.host, volume_copies.c.size_gb).where(volume_copies.c.role != CopyRole.CURRENT.value),
+).subquery()
+_v, _f, _n = _FILES.c, volume_folders.c, tables.compute_nodes.c
+_SIZE = sa.func.sum(_v.size_gb)
 _GB_ON_GUEST_FILE_SYSTEM = sa.select(_SIZE).where(
     _v.host == sa.bindparam("host"), ~sa.exists().where(_f.host == _v.host, _f.separate_gb.is_not(None))
 )
@@ -26,10 +33,14 @@ _FOLDER = sa.select(volume_folders).where(_f.host == sa.bindparam("host"))
 
 @dataclass(frozen=True)
 class VolumeFolder:
-    """A host's folder for volumes. ``separate_gb`` is its file system's size, or None if the guests' disks share it."""
+    """A host's folder for volumes. ``separate_gb`` is its file system's size, or None if the guests' disks share it.
+
+    With ``old_agent``, the host's agent can neither send nor receive a volume.
+    """
 
     separate_gb: int | None = None
     problem: str | None = None
+    old_agent: bool = False
 
 
 @dataclass(frozen=True)
@@ -42,7 +53,12 @@ class Capacity:
 
 def folder(conn: Connection, host: str) -> VolumeFolder:
     row = conn.execute(_FOLDER, {"host": host}).first()
-    return VolumeFolder() if row is None else VolumeFolder(row.separate_gb, row.problem)
+    return VolumeFolder() if row is None else from_row(VolumeFolder, row)
+
+
+def special_folders(conn: Connection) -> dict[str, VolumeFolder]:
+    """Return the folders that differ from the default, by host."""
+    return {row.host: from_row(VolumeFolder, row) for row in conn.execute(sa.select(volume_folders))}
 
 
 def save_folder(conn: Connection, host: str, reported: VolumeFolder) -> None:
@@ -71,7 +87,7 @@ def capacities(conn: Connection, nodes: list[ComputeNode]) -> dict[str, Capacity
         host: int(size)
         for host, size in conn.execute(sizes.where(_v.host == single_node.host) if single_node else sizes)
     }
-    folders = {row.host: VolumeFolder(row.separate_gb, row.problem) for row in conn.execute(sa.select(volume_folders))}
+    folders = special_folders(conn)
     claimed = compute_nodes.usage(conn, [single_node.id] if single_node else None)
     found = {}
     for node in nodes:

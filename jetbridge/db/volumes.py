@@ -15,7 +15,7 @@ from jetbridge.db.codec import canonical, decoded, from_row, to_row
 from jetbridge.db.connection import Connection, is_writer
 from jetbridge.db.tables import instances, volume_attachments, volumes
 from jetbridge.model.local_volume import LocalVolume
-from jetbridge.model.volume import Attachment
+from jetbridge.model.volume import Attachment, VolumeStatus
 
 _t, _a = volumes.c, volume_attachments.c
 _PLACED = LookupQuery(sa.select(_t.id).where(_t.host.is_not(None)), _t.id)
@@ -28,6 +28,16 @@ def find(conn: Connection, volume_id: str) -> LocalVolume | None:
     return None if row is None else volume_of(row)
 
 
+def peek(conn: Connection, volume_id: str) -> LocalVolume | None:
+    """Return a volume or snapshot with empty metadata, and without locking it. Never save it."""
+    return next(iter(_without_metadata(conn, _t.id == volume_id)), None)
+
+
+def is_being_copied(conn: Connection, volume_id: str) -> bool:
+    query = sa.select(_t.id).where(_t.source_id == volume_id, _t.status == VolumeStatus.CREATING.value)
+    return conn.execute(query).first() is not None
+
+
 def listing(conn: Connection, **equal: str) -> list[LocalVolume]:
     """Return the volumes and snapshots that have these column values, newest first."""
     query = sa.select(volumes).filter_by(**equal).order_by(_t.created_at.desc(), _t.id)
@@ -36,8 +46,12 @@ def listing(conn: Connection, **equal: str) -> list[LocalVolume]:
 
 def without_metadata(conn: Connection, host: str) -> list[LocalVolume]:
     """Return a host's volumes and snapshots with empty metadata, which can take megabytes each. Never save them."""
+    return _without_metadata(conn, _t.host == host)
+
+
+def _without_metadata(conn: Connection, condition: sa.ColumnElement[bool]) -> list[LocalVolume]:
     columns = [each for each in _t if each.name not in ("metadata", "image_metadata")]
-    rows = conn.execute(sa.select(*columns).where(_t.host == host))
+    rows = conn.execute(sa.select(*columns).where(condition))
     return [from_row(LocalVolume, row, metadata={}, image_metadata={}) for row in rows]
 
 

@@ -18,6 +18,7 @@ from urllib.parse import urlsplit
 
 from pydantic import BaseModel, Field
 
+from jetbridge.certificates import pinning
 from jetbridge.errors import Forbidden, Invalid, ServiceUnavailable
 from jetbridge.hostlink.wire import DIGEST_HEADER, JOIN_PATH
 from jetbridge.pasted import unwrapped
@@ -25,8 +26,7 @@ from jetbridge.pasted import unwrapped
 CONNECT_SECONDS = 10.0
 _PREFIX = "jbhost1."
 _CHECK_THE_WAY = "Check its address and firewall, or name another address with `jetbridge hosts token --address`"
-_NO_CHECK_TIME = 0x200000
-"""OpenSSL's X509_V_FLAG_NO_CHECK_TIME, for which the ssl module has no name."""
+
 
 Addresses = Annotated[tuple[str, ...], Field(min_length=1, max_length=64)]
 """HOST:PORT of each controller."""
@@ -82,12 +82,7 @@ class Credential(BaseModel):
     secret: str
 
     def trust(self) -> ssl.SSLContext:
-        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-        context.check_hostname = False  # the certificate itself is pinned, so controllers can change their addresses
-        context.verify_flags |= _NO_CHECK_TIME  # a pinned certificate's dates add nothing, and a clock may be wrong
-        context.minimum_version = ssl.TLSVersion.TLSv1_3
-        context.load_verify_locations(cadata=self.certificate)
-        return context
+        return pinning(self.certificate)
 
 
 def new_credential(token: JoinToken) -> Credential:

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import socket
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from functools import partial
 from itertools import islice
 from typing import Any
@@ -46,6 +46,22 @@ class Proxy:
 
         return serve_once(arguments["address"], forward, lambda: None)
 
+    @contextmanager
+    def _passed_on(self, remote: Remote) -> Iterator[Remote]:
+        """Pass the source's relay on to the host, which learns neither its address nor its secret."""
+        link, relay = self._link, remote.relay
+        if relay is None:
+            yield Remote(link.host)
+            return
+        try:
+            source_socket = connect_to(relay.address, relay.port, relay.secret)
+        except OSError as error:
+            raise HypervisorError(operation="copying the disk", host=link.host, reason=str(error)) from error
+        with source_socket, link.ticket(partial(copy_both_ways, source_socket)) as ticket:
+            port, secret = link.call(CALLS["transfers.listen"], ticket.secret)
+            host_relay = Relay(LOOPBACK, port, secret, relay.certificate)
+            yield Remote(remote.address, relay=host_relay, min_free_mb=remote.min_free_mb)
+
 
 class FoldersProxy(Proxy):
     @property
@@ -62,19 +78,8 @@ class FoldersProxy(Proxy):
 
 class DisksProxy(Proxy):
     def fetch(self, source: DiskExport, remote: Remote, folder: str, base: HostPath | None, progress: Progress) -> None:
-        """Pass the source's relay on to the host, which learns neither its address nor its secret."""
-        link, relay = self._link, remote.relay
-        if relay is None:
-            link.call(CALLS["disks.fetch"], source, Remote(link.host), folder, base, progress)
-            return
-        try:
-            source_socket = connect_to(relay.address, relay.port, relay.secret)
-        except OSError as error:
-            raise HypervisorError(operation="copying the disk", host=link.host, reason=str(error)) from error
-        with source_socket, link.ticket(partial(copy_both_ways, source_socket)) as ticket:
-            host_relay = Relay(LOOPBACK, *link.call(CALLS["transfers.listen"], ticket.secret))
-            remote_for_host = Remote(remote.address, relay=host_relay, min_free_mb=remote.min_free_mb)
-            link.call(CALLS["disks.fetch"], source, remote_for_host, folder, base, progress)
+        with self._passed_on(remote) as remote_for_host:
+            self._link.call(CALLS["disks.fetch"], source, remote_for_host, folder, base, progress)
 
 
 class VolumesProxy(Proxy):
@@ -97,6 +102,10 @@ class VolumesProxy(Proxy):
         if self._is_paged:
             return str(self._link.call(CALLS["volumes.note"], volume_id))
         return self._last_notes.get(volume_id, "")
+
+    def fetch(self, volume_id: str, key: str | None, size_gb: int, remote: Remote, progress: Progress) -> None:
+        with self._passed_on(remote) as remote_for_host:
+            self._link.call(CALLS["volumes.fetch"], volume_id, key, size_gb, remote_for_host, progress)
 
 
 class ConnectionProxy(Proxy):

@@ -203,6 +203,14 @@ def _host_objections(need: Host, facts: Facts) -> Iterator[tuple[JetbridgeError,
             f" run: openstack compute service set --down {host} nova-compute."
         )
         yield Invalid(text), [("migrate", "To leave a working host, use migrate.")]
+    elif need in (Host.FORCED_DOWN, Host.OTHER_UP) and not facts.host_is_up:  # it would have to leave that host
+        server = facts.server
+        for volume in (each for each in server.local_volumes if each.compute_node_id == server.compute_node_id):
+            text = (
+                f"Instance {server.uuid} has the local volume {volume.volume_id} on a host that is down. Retry when that"
+                " is back. If `jetbridge disks` lists an earlier copy of the volume, an administrator can recover that."
+            )
+            yield Conflict(text), ()
 
 
 def _futility(action: Action, facts: Facts) -> str | None:

@@ -9,6 +9,7 @@ from functools import cached_property
 
 from jetbridge.model.host_state import DeviceClass
 from jetbridge.model.server_group import ServerGroup
+from jetbridge.model.volume_copy import VolumePlace, VolumeRoom
 
 
 @dataclass(frozen=True)
@@ -32,8 +33,22 @@ class Constraints:
     project_has_aggregate: bool = False
     device_classes: frozenset[DeviceClass] = frozenset()  # of all hosts
     withdrawn_shares: frozenset[str] = frozenset()  # requested, but no longer offered to the project by any host
-    volume_hosts: Mapping[str, str | None] = field(default_factory=dict)  # host -> one of the server's local volumes
     barriers: MoveBarriers | None = None  # set for a start that may move its server
+    volumes: tuple[VolumePlace, ...] = ()  # the server's local volumes
+    volume_rooms: Mapping[str, VolumeRoom] = field(default_factory=dict)  # by host; read only if it has such volumes
+
+    @property
+    def volume_host(self) -> str | None:
+        """The host that has most of the server's local volumes."""
+        sizes = Counter[str]()
+        for each in self.volumes:
+            if each.host is not None:
+                sizes[each.host] += each.size_gb
+        return max(sizes, key=sizes.__getitem__, default=None)
+
+    def volumes_gb_for(self, host: str) -> int:
+        """Return the space that the server's local volumes would add to a host."""
+        return sum(each.size_gb for each in self.volumes if each.host != host or each.takes_space_anywhere)
 
     @cached_property
     def members_by_host(self) -> Mapping[str, int]:

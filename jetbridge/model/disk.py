@@ -8,6 +8,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from jetbridge.model.local_volume import LocalVolume
+
 _UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
 
@@ -32,12 +34,13 @@ class ServerNote:
 
 @dataclass(frozen=True)
 class VolumeNote:
-    """What a lost volume's own description says."""
+    """What a lost volume's own description says. ``recorded_host`` is the other host that the database has it on."""
 
     name: str | None
     project_id: str
     size_gb: int
     snapshot_of: str | None = None
+    recorded_host: str | None = None
 
 
 class DiskKind(enum.StrEnum):
@@ -45,12 +48,13 @@ class DiskKind(enum.StrEnum):
     RETAINED = "retained"  # a guest folder that an evacuation, a recovery or a failed operation left behind
     SHELVED = "shelved"  # a shelve image that its server's record does not name
     IMAGE = "image"  # any other image file without a record
-    VOLUME = "volume"  # a volume or snapshot file without a record, whose description cannot be verified
+    VOLUME = "volume"  # a volume or snapshot file that the database does not have on this host
+    VOLUME_COPY = "volume-copy"  # an inactive copy that a volume's move has left
 
 
 @dataclass(frozen=True)
 class UnusedDisk:
-    """``id`` is the name of a guest folder, or an image or volume ID. An image has no ``host``.
+    """``id`` is the name of a guest folder, an image or volume ID, or the file name of a volume's copy. An image has no ``host``.
 
     ``base`` is the image under the root disk; ``images`` also has its kernel and ramdisk.
     ``guest`` is the state of the domain that uses the folder. ``storage`` is equal on hosts with shared storage.
@@ -83,11 +87,27 @@ class UnusedDisk:
         return self.signed or not self.joined
 
     @property
+    def volume_id(self) -> str:
+        return self.id.partition(".")[0]
+
+    @property
+    def copy_uuid(self) -> str | None:
+        return self.id.split(".")[1] if self.kind is DiskKind.VOLUME_COPY else None
+
+    @property
     def advice(self) -> str:
         name = f"{self.id} --host {self.host}" if self.host else self.id
         if self.kind is DiskKind.VOLUME:
             return f"To use it: jetbridge disks recover {name}"
         return f"To use it: jetbridge disks recover {name}. To delete it: jetbridge disks discard {name}"
+
+
+def note_of(volume: LocalVolume) -> VolumeNote:
+    return VolumeNote(volume.name, volume.project_id, volume.size_gb, volume.snapshot_of, volume.host)
+
+
+def copy_name(volume_id: str, copy_uuid: str) -> str:
+    return f"{volume_id}.{copy_uuid}.copy"
 
 
 def is_uuid(text: str) -> bool:

@@ -1,4 +1,4 @@
-"""The planned migration of one server during a drain."""
+"""The planned move of one server, volume or snapshot during a drain."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ class Move:
     """``summary`` is the plan as the user sees it. ``spec`` is the request spec for the destination.
 
     ``nics`` are the server's NIC ids at planning time. If they change, the spec is out of date.
+    With ``is_volume``, ``server`` is the ID of a volume or snapshot.
     """
 
     server: str
@@ -22,3 +23,4 @@ class Move:
     spec: dict[str, Any] | None
     nics: list[int]
     migration: int | None = None  # the operation's id
+    is_volume: bool = False

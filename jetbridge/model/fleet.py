@@ -36,6 +36,7 @@ HYPERVISOR_CALLS: tuple[str, ...] = (
     "pause_domain",
     "resume_domain",
     "fetch_disk",
+    "fetch_volume",
     "grow_disk",
     "flatten_disk",
     "snapshot_disk",

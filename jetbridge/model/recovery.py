@@ -2,12 +2,21 @@
 
 from __future__ import annotations
 
+import enum
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
 from jetbridge.model.disk import DiskKind, UnusedDisk
 from jetbridge.model.server import PowerState, Server
+
+
+class VolumeFile(enum.StrEnum):
+    """The state of a volume's active file on one host."""
+
+    MISSING = "missing"
+    IDLE = "idle"
+    IN_USE = "in-use"
 
 
 @dataclass(frozen=True)
@@ -36,6 +45,21 @@ def review_volume(disk: UnusedDisk, others: Sequence[UnusedDisk], *, is_recorded
         (f"volume {disk.id} has {disk.volume.size_gb} GiB and belongs to project {disk.volume.project_id}",),
         tuple(risks),
     )
+
+
+def review_other_copy(disk: UnusedDisk, recorded: VolumeFile | None) -> Review:
+    """Review a file that would replace a volume's recorded one. ``recorded`` is None if that one's host is down."""
+    assert disk.volume is not None
+    volume, owner = f"volume {disk.volume_id}", disk.volume.recorded_host
+    if disk.kind is DiskKind.VOLUME_COPY:
+        risk = f"{volume} loses what was written to it since its copy on host {disk.host} was set aside"
+    elif recorded is not VolumeFile.MISSING:
+        risk = f"the file of host {disk.host} replaces that of {volume} on host {owner}, which may be newer"
+    elif not disk.verified:
+        risk = f"only host {disk.host} says that {volume} has moved there"
+    else:
+        return Review()
+    return Review(risks=(risk,))
 
 
 def review_folder(
@@ -76,23 +100,35 @@ def _claims(disk: UnusedDisk) -> str:
     )
 
 
-def latest(disks: Sequence[UnusedDisk], servers: Mapping[str, Server], deleted: Collection[str]) -> list[UnusedDisk]:
-    """Return the disks that are clearly the ones last in use. Any other could replace newer data."""
+def latest(
+    disks: Sequence[UnusedDisk],
+    servers: Mapping[str, Server],
+    deleted: Collection[str],
+    *,
+    intact_volumes: Collection[str] = (),
+    down_hosts: Collection[str] = (),
+) -> list[UnusedDisk]:
+    """Return the disks that are clearly the ones last in use. Any other could replace newer data.
+
+    ``intact_volumes`` still have their file on the host that the database names.
+    """
     rivals = defaultdict(list)
     for disk in disks:
-        if disk.kind is not DiskKind.RETAINED:
+        if disk.kind not in (DiskKind.RETAINED, DiskKind.VOLUME_COPY) and disk.id not in intact_volumes:
             rivals[disk.server or disk.id].append(disk)
     chosen = []
     for key, found in rivals.items():
         disk, *more = [each for each in found if each.guest] or found
-        if not more and key not in deleted and (disk.server is None or _is_newer(disk, servers.get(key))):
+        if not more and key not in deleted and (disk.server is None or _is_newer(disk, servers.get(key), down_hosts)):
             chosen.append(disk)
     return chosen
 
 
-def _is_newer(disk: UnusedDisk, server: Server | None) -> bool:
+def _is_newer(disk: UnusedDisk, server: Server | None, down_hosts: Collection[str]) -> bool:
     if server is None:
         return disk.note is not None
     if server.host is None:
         return bool(disk.guest) or disk.kind is DiskKind.SHELVED or server.shelved_image is None
-    return server.power_state is PowerState.NOSTATE or (server.host == disk.host and bool(disk.guest))
+    if server.power_state is PowerState.NOSTATE or (bool(disk.guest) and server.host in (disk.host, *down_hosts)):
+        return True
+    return disk.guest in ("running", "paused") and server.power_state is PowerState.SHUTDOWN  # an unconfirmed move

@@ -151,6 +151,11 @@ class Server:
         return tuple(each for each in self.volumes if each.volume_id and each.state is not BlockDeviceState.RELEASED)
 
     @property
+    def local_volumes(self) -> tuple[BlockDevice, ...]:
+        """The volumes that are files on a host."""
+        return tuple(each for each in self.listed_volumes if each.compute_node_id is not None)
+
+    @property
     def attached_volumes(self) -> tuple[BlockDevice, ...]:
         """The volumes that belong in the guest."""
         return tuple(each for each in self.volumes if each.state is BlockDeviceState.ATTACHED)

@@ -46,7 +46,7 @@ class Attachment:
 class Volume:
     """A volume. Cinder may report states that ``VolumeStatus`` lacks.
 
-    ``host`` holds a local volume's file, so only its servers can use the volume. It is None for a volume in Cinder, and
+    ``host`` holds a local volume's file, which moves to the host of its server. It is None for a volume in Cinder, and
     for a blank local volume that takes the host of its first server. ``attachments`` may leave out unfinished ones.
     ``image_metadata`` has the properties of the image that it was made from. ``fault`` explains the last failure.
     """
@@ -97,7 +97,7 @@ class VolumeSnapshot:
 class NewVolume:
     """A volume to create, from at most one source. ``key`` is a UUID that makes the request repeatable.
 
-    Only the embedded service uses ``host`` and ``image_metadata``. A copy is made on the host of its source.
+    Only the embedded service uses ``host`` and ``image_metadata``. Without a host, a copy is made on that of its source.
     """
 
     key: str

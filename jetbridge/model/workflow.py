@@ -232,6 +232,10 @@ WAIT = "wait"
 CONNECT = "connect-volumes"
 SETTLE = "settle-volumes"  # delete the volume attachments that the server no longer needs
 RENEW = "renew-volumes"
+FETCH_VOLUMES = "fetch-volumes"  # start a ``volume-move`` for each local volume that is not on the server's host
+COPY_VOLUMES = "copy-volumes"  # ``switch`` then makes the copies valid
+RETURN_VOLUMES = "return-volumes"  # bring them back to the source, with what the guest wrote
+RECALL_VOLUMES = "recall-volumes"  # likewise, if the guest has not run: that works without the target
 EXTEND_VOLUME = "extend-volume"
 DELETE_EVENT = "compute_terminate_instance"
 STOP_AND_RELEASE = "stop-and-release"
@@ -239,7 +243,7 @@ CLAIM_AND_START = "claim-and-start"
 MOVE_AND_START = "move-and-start"
 CHANGE_FLAVOR = "change-flavor"
 AWAIT_COPY = "await-copy"  # wait until both hosts are below their limit of concurrent copies
-COPY_STEPS = ("copy-disks", "transfer-disks")  # these count towards that limit
+COPY_STEPS = ("copy-disks", "transfer-disks", COPY_VOLUMES, RETURN_VOLUMES)  # these count towards that limit
 MOVE_EVENT = "compute_move_disks"
 UPDATE_ALLOCATION = "update-allocation"
 WAIT_EVENT = "conductor_wait_for_devices"
@@ -262,6 +266,18 @@ def _has_ceph_volumes(server: Server, details: Details) -> bool:
     return any(each is not None and each.kind == RBD for each in connections)
 
 
+def _has_volumes_elsewhere(server: Server, details: Details) -> bool:
+    return any(each.compute_node_id != server.compute_node_id for each in server.local_volumes)
+
+
+def _has_volumes_off_target(server: Server, details: Details) -> bool:
+    return any(each.compute_node_id != details.selection["compute_node_id"] for each in server.local_volumes)
+
+
+def _may_have_moved_volumes(server: Server, details: Details) -> bool:
+    return bool(server.local_volumes) and _changes_host(server, details) and not details.may_run
+
+
 def _changes_host(server: Server, details: Details) -> bool:
     return details.target_host != details.source_host
 
@@ -276,6 +292,18 @@ def _returns_to_queue(server: Server, details: Details) -> bool:
 
 def _renew_volumes_step(then: str) -> WorkflowStep:
     return _step(_CONDUCTOR, then, on_error=then, when=_has_ceph_volumes)
+
+
+def _fetch_volumes_step(then: str, on_error: str) -> WorkflowStep:
+    return _step(_CONDUCTOR, then, on_error=on_error, when=_has_volumes_elsewhere)
+
+
+def _copy_volumes_step(on_failure: str) -> WorkflowStep:
+    return _step(_TARGET, "switch", on_error=on_failure, if_down=on_failure, when=_has_volumes_off_target)
+
+
+def _return_volumes_step(*, fenced: bool = True) -> WorkflowStep:
+    return _step(_SOURCE, "switch-back", "switch-back", RELEASE, fenced=fenced, when=_may_have_moved_volumes)
 
 
 def _settle_volumes_step(then: str | None = None) -> WorkflowStep:
@@ -301,7 +329,8 @@ _BUILD = {
     # The claim and the end of its step are one transaction, so a host that goes down in this step holds nothing.
     CLAIM: _step(_TARGET, "create-volumes", on_error="roll-back", if_down=SELECT_HOST),
     "create-volumes": _step(_CONDUCTOR, CONNECT, on_error="roll-back", when=_creates_volumes),
-    CONNECT: _step(_CONDUCTOR, "prepare", on_error="roll-back", when=_has_volumes),
+    CONNECT: _step(_CONDUCTOR, FETCH_VOLUMES, on_error="roll-back", when=_has_volumes),
+    FETCH_VOLUMES: _fetch_volumes_step("prepare", "roll-back"),
     "prepare": _step(_TARGET, "start", on_error="roll-back", if_down="abandon"),
     "start": _step(_TARGET, on_error="roll-back", if_down="abandon"),
     "roll-back": _step(_TARGET, SELECT_HOST, if_down="abandon", always=True),
@@ -348,12 +377,14 @@ _CLAIM_AND_START = {
     "begin-move": _step(_CONDUCTOR, "claim-again", on_error=UPDATE_ALLOCATION, when=_changes_host),
     WAIT: _step(Site.QUEUE, "schedule", on_error=UPDATE_ALLOCATION),
     "claim-again": _step(_SOURCE, RENEW, on_error="schedule", if_down=UPDATE_ALLOCATION),
-    RENEW: _renew_volumes_step("spawn"),
+    RENEW: _renew_volumes_step(FETCH_VOLUMES),
+    FETCH_VOLUMES: _fetch_volumes_step("spawn", "give-back"),
     "spawn": _step(_SOURCE, UPDATE_ALLOCATION, on_error="give-back", if_down=UPDATE_ALLOCATION),
     **_RELEASE_RESOURCES,
 }
 _ATTACH_VOLUME = {
-    CONNECT: _step(_CONDUCTOR, "plug-volume", on_error=SETTLE, if_down=END),
+    CONNECT: _step(_CONDUCTOR, FETCH_VOLUMES, on_error=SETTLE, if_down=END),
+    FETCH_VOLUMES: _fetch_volumes_step("plug-volume", SETTLE),
     "plug-volume": _step(_SOURCE, SETTLE, on_error="unplug-volume", if_down="unplug-volume"),
     # The guest may have the volume, so no other server gets it until this step has succeeded.
     "unplug-volume": _step(_SOURCE, SETTLE, if_down=SETTLE, fenced=True),
@@ -363,6 +394,13 @@ _DETACH_VOLUME = {
     "unplug-volume": _step(_SOURCE, "release-volume", on_error=END, if_down=END),
     "release-volume": _step(_CONDUCTOR, SETTLE, when=lambda server, details: server.host is None),
     SETTLE: _settle_volumes_step(),
+}
+_VOLUME_MOVE = {
+    AWAIT_COPY: _step(_CONDUCTOR, COPY_VOLUMES, on_error="wake-copies"),
+    COPY_VOLUMES: _step(_TARGET, "switch-volumes", on_error="clean", if_down="wake-copies"),
+    "switch-volumes": _step(_TARGET, "wake-copies", on_error="clean", if_down="wake-copies"),
+    "clean": _step(_TARGET, "wake-copies", on_error="wake-copies", if_down="wake-copies", optional=True),
+    "wake-copies": _step(_CONDUCTOR),
 }
 
 CLEANUP = {
@@ -378,15 +416,32 @@ _SCHEDULE = {
     WAIT: _step(Site.QUEUE, "schedule", on_error=RELEASE),
 }
 _RESTORE = {"restore": _step(_SOURCE, RELEASE, on_error=RELEASE, if_down=RELEASE, fenced=True)}
-_HALT = {HALT: _step(_TARGET, "switch-back", if_down="switch-back", fenced=True, optional=True)}
-_START_ON_TARGET = {
-    "switch": _step(_TARGET, "spawn", on_error="switch-back", if_down="switch-back"),
-    "spawn": _step(_TARGET, "allocate", on_error=HALT, if_down="switch-back", fenced=True),
+
+
+def _halt_step(then: str) -> WorkflowStep:
+    return _step(_TARGET, then, if_down=then, fenced=True, optional=True)
+
+
+def _start_on_target(before_start: str, after_start: str) -> dict[str, WorkflowStep]:
+    """Switch and start. The arguments begin the rollback before the guest can have run, and after that."""
+    return {
+        "switch": _step(_TARGET, "spawn", on_error=before_start, if_down=before_start),
+        "spawn": _step(_TARGET, "allocate", on_error=HALT, if_down=after_start, fenced=True),
+    }
+
+
+_BACK_TO_SOURCE = {
+    HALT: _halt_step(RETURN_VOLUMES),
+    RETURN_VOLUMES: _return_volumes_step(),
+    RECALL_VOLUMES: _return_volumes_step(),
+    "switch-back": _step(_SOURCE, "restore", if_down=RELEASE, fenced=True),
+    **_RESTORE,
 }
 _WITHOUT_SOURCE = {
-    **_START_ON_TARGET,
+    COPY_VOLUMES: _copy_volumes_step(RELEASE),
+    **_start_on_target("switch-back", "switch-back"),
     "allocate": _step(_CONDUCTOR, RELEASE),
-    **_HALT,
+    HALT: _halt_step("switch-back"),
     "switch-back": _step(_CONDUCTOR, RELEASE),
     **CLEANUP,
 }
@@ -395,14 +450,13 @@ _MOVE = {
     **_SCHEDULE,
     **_reserve("shut-down"),
     "shut-down": _step(_SOURCE, "copy-disks", on_error="restore", if_down=RELEASE, fenced=True),
-    "copy-disks": _step(_TARGET, "switch", on_error="restore", if_down="restore"),
-    **_START_ON_TARGET,
+    "copy-disks": _step(_TARGET, COPY_VOLUMES, on_error="restore", if_down="restore"),
+    COPY_VOLUMES: _copy_volumes_step("restore"),
+    **_start_on_target(RECALL_VOLUMES, RETURN_VOLUMES),
     "allocate": _step(_CONDUCTOR, "verify"),
     "verify": _step(Site.USER),
     "check-disk": _step(_TARGET, RELEASE, on_error="verify", if_down="verify"),
-    **_HALT,
-    "switch-back": _step(_SOURCE, "restore", if_down=RELEASE, fenced=True),
-    **_RESTORE,
+    **_BACK_TO_SOURCE,
     **CLEANUP,
 }
 # The server moves while it is released, and then claims its devices. No step is fenced, because a guest can be running
@@ -413,15 +467,17 @@ _MOVE_AND_START = {
     CONNECT: _step(_CONDUCTOR, "hand-over", on_error=RELEASE, when=_has_volumes),
     "hand-over": _step(_SOURCE, AWAIT_COPY, on_error="restore", if_down=RELEASE),
     AWAIT_COPY: _step(_CONDUCTOR, "transfer-disks", on_error="restore"),
-    "transfer-disks": _step(_TARGET, "switch", on_error="restore", if_down="restore"),
-    "switch": _step(_TARGET, "allocate-disks", on_error="switch-back", if_down="switch-back"),
+    "transfer-disks": _step(_TARGET, COPY_VOLUMES, on_error="restore", if_down="restore"),
+    COPY_VOLUMES: _copy_volumes_step("restore"),
+    "switch": _step(_TARGET, "allocate-disks", on_error=RECALL_VOLUMES, if_down=RECALL_VOLUMES),
     "allocate-disks": _step(_CONDUCTOR, "schedule-devices"),
-    "schedule-devices": _step(_CONDUCTOR, "claim-devices", on_error="switch-back"),
-    WAIT: _step(Site.QUEUE, "schedule-devices", on_error="switch-back"),
-    "claim-devices": _step(_TARGET, "start-guest", on_error="schedule-devices", if_down="switch-back"),
-    "start-guest": _step(_TARGET, RELEASE, on_error="give-back", if_down="switch-back"),
-    "give-back": _step(_TARGET, HALT, on_error=HALT, if_down="switch-back"),
-    HALT: _step(_TARGET, "switch-back", if_down="switch-back", when=_never_ran_on_target),
+    "schedule-devices": _step(_CONDUCTOR, "claim-devices", on_error=RECALL_VOLUMES),
+    WAIT: _step(Site.QUEUE, "schedule-devices", on_error=RECALL_VOLUMES),
+    "claim-devices": _step(_TARGET, "start-guest", on_error="schedule-devices", if_down=RECALL_VOLUMES),
+    "start-guest": _step(_TARGET, RELEASE, on_error="give-back", if_down=RECALL_VOLUMES),
+    "give-back": _step(_TARGET, HALT, on_error=HALT, if_down=RECALL_VOLUMES),
+    HALT: _step(_TARGET, RECALL_VOLUMES, if_down=RECALL_VOLUMES, when=_never_ran_on_target),
+    RECALL_VOLUMES: _return_volumes_step(fenced=False),
     "switch-back": _step(_SOURCE, "restore", if_down=RELEASE, when=_never_ran_on_target),
     "restore": _step(_SOURCE, RELEASE, on_error=RELEASE, if_down=RELEASE, when=_never_ran_on_target),
     RELEASE: CLEANUP[RELEASE],
@@ -438,13 +494,13 @@ _EVACUATE = {
     **_reserve("shut-down"),
     # The agent of a host that is forced down may still be running, and so may the guest.
     "shut-down": _step(_SOURCE, "recover-disks", on_error=RELEASE, if_down="recover-disks", fenced=True, optional=True),
-    "recover-disks": _step(_TARGET, "switch", on_error=RELEASE, if_down=RELEASE),
+    "recover-disks": _step(_TARGET, COPY_VOLUMES, on_error=RELEASE, if_down=RELEASE),
     **_WITHOUT_SOURCE,
 }
 _UNSHELVE = {
     **_SCHEDULE,
     **_reserve("download"),
-    "download": _step(_TARGET, "switch", on_error=RELEASE, if_down=RELEASE),
+    "download": _step(_TARGET, COPY_VOLUMES, on_error=RELEASE, if_down=RELEASE),
     **_WITHOUT_SOURCE,
 }
 _SHELVE = {
@@ -472,13 +528,12 @@ _RECOVER = {
     **_SCHEDULE,
     **_reserve("set-aside"),
     "set-aside": _step(_SOURCE, "take-disk", on_error="restore", if_down="take-disk", fenced=True, optional=True),
-    "take-disk": _step(_TARGET, "switch", on_error="restore", if_down="restore"),
-    **_START_ON_TARGET,
+    "take-disk": _step(_TARGET, COPY_VOLUMES, on_error="restore", if_down="restore"),
+    COPY_VOLUMES: _copy_volumes_step("restore"),
+    **_start_on_target(RECALL_VOLUMES, RETURN_VOLUMES),
     "allocate": _step(_CONDUCTOR, "drop-disk"),
     "drop-disk": _step(Site.DISK, RELEASE, on_error=RELEASE, if_down=RELEASE, optional=True),
-    **_HALT,
-    "switch-back": _step(_SOURCE, "restore", if_down=RELEASE, fenced=True),
-    **_RESTORE,
+    **_BACK_TO_SOURCE,
     **CLEANUP,
 }
 
@@ -492,7 +547,9 @@ _AT_ANY_TIME = Needs(host=Host.ANY, overlap=Overlap.ANY, overdue=Overdue.ALLOWED
 def _power(
     transition: states.Transition, step: str, rule: str, *, renews_volumes: bool = False, **more: Any
 ) -> Workflow:
-    steps = {RENEW: _renew_volumes_step(step)} if renews_volumes else {}
+    steps = {RENEW: _renew_volumes_step(FETCH_VOLUMES)} if renews_volumes else {}
+    if transition in (states.START, states.HARD_REBOOT):  # a failed move can leave a volume behind
+        steps[FETCH_VOLUMES] = _fetch_volumes_step(step, END)
     steps[step] = _step(_SOURCE, on_error=END, if_down=END)
     event, required = f"compute_{transition.name}_instance", Needs(rule=rule, host=Host.TRIED, overlap=Overlap.POWER)
     return Workflow(
@@ -696,6 +753,7 @@ WORKFLOWS: Mapping[str, Workflow] = {
     ),
     # These belong to a local volume or snapshot. They wait for a host that is down.
     "volume-create": _volume_workflow("create-volume-file", creates=True),
+    "volume-move": Workflow(None, _VOLUME_MOVE, long=True, subject=Subject.VOLUME),
     "volume-extend": _volume_workflow("extend-volume-file"),
     "volume-delete": Workflow(
         None, {"delete-volume-file": _step(_SOURCE)}, long=True, subject=Subject.VOLUME, deletes=True

@@ -69,11 +69,28 @@ class ExportDisks(OneServer):
 class OpenDisk(ExportDisks):
     name: str
     with_base: bool
+    sparse: NotRequired[bool]  # the receiver can take a sparse and encrypted stream
 
 
 class DiscardDisk(OneServer):
     folder: str
     force: bool
+
+
+class OneVolume(TypedDict):
+    volume_id: str
+
+
+class DeactivateVolume(OneVolume):
+    copy_uuid: str
+
+
+class VolumeFile(OneVolume):
+    copy_uuid: str | None  # None: the active file
+
+
+class VolumeIds(TypedDict):
+    volume_ids: list[str]
 
 
 class RecoverVolume(TypedDict):
@@ -194,8 +211,15 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "domain_xml": Method(OneServer, replies.DomainXml),
         "external_event": Method(ExternalEvent),
         "export_disks": Method(ExportDisks, replies.ExportedDisks),
-        "open_disk": Method(OpenDisk, replies.ConsoleEndpoint),
+        "open_disk": Method(OpenDisk, replies.DataEndpoint, (1, 1)),
         "measure_disks": Method(ExportDisks, replies.DiskUsage),
+        "export_volume": Method(OneVolume, replies.ExportedVolume),
+        "open_volume": Method(OneVolume, replies.DataEndpoint),
+        "deactivate_volume": Method(DeactivateVolume),
+        "volume_files": Method(VolumeIds, replies.VolumeFiles),
+        "adopt_volume": Method(VolumeFile),
+        "discard_volume_file": Method(VolumeFile),
+        "tidy_volumes": Method(Empty),
         "discard_disk": Method(DiscardDisk),
         "recover_volume": Method(RecoverVolume),
         "update_resources": Method(Empty),

@@ -110,6 +110,19 @@ class ConsoleEndpoint(TypedDict):
     secret: str
 
 
+class DataEndpoint(ConsoleEndpoint):
+    certificate: NotRequired[str | None]  # of the stream's TLS session, if it has one
+
+
+class ExportedVolume(TypedDict):
+    bytes: int
+    version: str
+
+
+class VolumeFiles(TypedDict):
+    states: dict[str, str]  # a model.recovery.VolumeFile, by volume
+
+
 class ConsoleLog(TypedDict):
     output: str
 
@@ -128,6 +141,7 @@ class ExportedDisks(TypedDict):
 class DiskUsage(TypedDict):
     bytes: int
     images: dict[str, int]  # the image file under the root disk, if any: its name and size
+    volume_bytes: NotRequired[int]  # of the server's local volumes on this host
 
 
 class Scan(TypedDict):

@@ -8,6 +8,7 @@ from dataclasses import replace
 from jetbridge.model.capacity import disk_gb, numa_limits
 from jetbridge.model.host_state import DeviceInventory, HostState
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.volume_copy import VolumeRoom
 from jetbridge.numa.fit import ServerFit, fit_server
 from jetbridge.numa.usage import with_usage
 from jetbridge.pci.device import VIRTUAL, DeviceType
@@ -38,12 +39,14 @@ def consumed(state: HostState, spec: RequestSpec, packing: bool, providers: Prov
         if pools is not None:
             pools = pools_after(pools, fitted.choice)
     pins = state.ram_allocation_ratio > 1 and spec.pins_memory
+    shares_disk = spec.constraints.volume_rooms.get(state.host, VolumeRoom()).free_gb is None
+    volumes_gb = spec.constraints.volumes_gb_for(state.host) if shares_disk else 0
     return replace(
         state,
         vcpus_used=state.vcpus_used + spec.flavor.vcpus,
         memory_mb_used=state.memory_mb_used + spec.flavor.memory_mb,
         memory_mb_pinned=state.memory_mb_pinned + (spec.flavor.memory_mb if pins else 0),
-        disk_gb_used=state.disk_gb_used + disk_gb(spec.flavor),
+        disk_gb_used=state.disk_gb_used + disk_gb(spec.flavor) + volumes_gb,
         running_servers=state.running_servers + 1,
         numa=topology,
         pools=pools,

@@ -16,7 +16,17 @@ from functools import partial
 from itertools import count
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import aggregates, block_devices, consumers, mobility, providers, server_groups, servers, shares
+from jetbridge.config.volume_options import uses_cinder
+from jetbridge.db import (
+    aggregates,
+    consumers,
+    mobility,
+    providers,
+    server_groups,
+    servers,
+    shares,
+    volume_places,
+)
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -83,8 +93,9 @@ def with_constraints(conn: Connection, spec: RequestSpec, settings: Settings) ->
     if named := spec.hints.get(SAME_HOST_HINT):  # a deleted server must not block a later move or unshelve
         spec = replace(spec, hints={**spec.hints, SAME_HOST_HINT: tuple(servers.get_many(conn, named))})
     found = server_groups.constraints(conn, spec)
-    if hosts := block_devices.volume_hosts(conn, spec.instance_uuid):
-        found = replace(found, volume_hosts=hosts)
+    volumes = volume_places.of_server(conn, spec.instance_uuid, settings.service_down_time)
+    if volumes and not uses_cinder(settings):
+        found = replace(found, volumes=volumes, volume_rooms=volume_places.rooms(conn))
     if settings.limit_tenants_to_placement_aggregate:
         found = replace(found, project_has_aggregate=aggregates.has_tenant_filter_for(conn, spec.project_id))
     if names := requested_shares(spec.hints):

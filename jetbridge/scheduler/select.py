@@ -125,7 +125,7 @@ def select_destinations(
         if limits.promised is not None:
             earlier = [(other, each.host) for other, each in zip(specs, selections, strict=False)]
             results = _without_promised(fleet, results, limits.promised(spec, earlier))
-        ranking = rank_hosts(fleet, results, spec, options, limits.own_host)
+        ranking = rank_hosts(fleet, results, spec, options, limits.own_host or spec.constraints.volume_host)
         refused: dict[str, Reason] = {}
         chosen = _first_allocated(ranking, _accept if allocator is None else allocator(spec), refused)
         if context is not None:

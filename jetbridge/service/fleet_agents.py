@@ -185,7 +185,7 @@ class FleetAgents:
 
     def _agent(self, host: FleetHost, settings: Settings) -> ComputeAgent:
         machine, handlers = self._machines[host.name], {"reload_fleet": self.reload}
-        machine.connection.volumes = SimulatedVolumes(machine.connection.folders, settings.volume_dir)
+        machine.connection.volumes = SimulatedVolumes(machine.connection.disks, settings.volume_dir)
         return self._resources.agent(
             host.name, machine.connection, machine.files, settings, host.disk_gb, machine.locks, handlers
         )

@@ -160,7 +160,7 @@ class HostProcess:
                 self._state.lock_host(host.name)
                 settings = apply_overrides(self._settings, host.config, f"{fleet}, host {host.name}")
                 connection, files = open_fleet_host(host, self._state.path / "sim")
-                connection.volumes = SimulatedVolumes(connection.folders, settings.volume_dir)
+                connection.volumes = SimulatedVolumes(connection.disks, settings.volume_dir)
                 record = partial(self._write_link_state, host.name)
                 yield (
                     host.name,

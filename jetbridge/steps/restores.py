@@ -10,7 +10,17 @@ from __future__ import annotations
 import logging
 from dataclasses import replace
 
-from jetbridge.db import block_devices, claims, operations, restores, servers, time_limits, used_devices, volumes
+from jetbridge.db import (
+    block_devices,
+    claims,
+    operations,
+    restores,
+    servers,
+    time_limits,
+    used_devices,
+    volume_copies,
+    volumes,
+)
 from jetbridge.db.connection import Connection
 from jetbridge.model.block_device import BlockDeviceState
 from jetbridge.model.claim import Role
@@ -30,6 +40,7 @@ _ALLOCATION_STEPS = ("finish", "finish-start", UPDATE_ALLOCATION)
 def record_restore(conn: Connection) -> int:
     """Prepare a restored database, before any service uses it. Return the number of cancelled operations."""
     used_devices.record_restore(conn)
+    volume_copies.forget_unless_unconfirmed(conn)
     cancelled = 0
     # A server keeps the task of its delete until that ends, so the deletes come first.
     for seen in sorted(operations.unfinished(conn), key=lambda each: not WORKFLOWS[each.kind].deletes):

@@ -105,10 +105,10 @@ def begin_drain(conn: Connection, context: RequestContext, node: ComputeNode, mo
     return go_to(conn, None, operations.new(node.uuid, "drain"), details, "move-servers")
 
 
-def begin_on_host(conn: Connection, context: RequestContext, uuid: str, kind: str, host: str) -> Operation:
+def begin_on_host(conn: Connection, context: RequestContext, uuid: str, kind: str, host: str, **more: Any) -> Operation:
     """Queue a workflow for an object on a host, such as a volume. It is stored under that object's UUID."""
     caller = replace(context, token=None).to_message()
-    details = Details(str(uuid4()), caller, kind, False, context.project, None, source_host=host)
+    details = Details(str(uuid4()), caller, kind, False, context.project, None, source_host=host, **more)
     details.has_token = bool(context.token)
     return go_to(conn, None, operations.new(uuid, kind), details, next(iter(WORKFLOWS[kind].steps)))
 
@@ -278,7 +278,7 @@ def after_fallbacks(conn: Connection, server: Server | None, operation: Operatio
 
 def skip_blocked_steps(conn: Connection, seen: Operation, down_time: int) -> Operation:
     """Skip the steps that cannot run."""
-    server, operation = load(conn, seen)
+    server, operation = lock(conn, seen.instance_uuid, seen.id)
     after = after_fallbacks(conn, server, operation, down_time)
     return operation if after is operation else operations.save(conn, after)
 

@@ -1,11 +1,19 @@
-"""Sends files through a relay, for a move to or from a joined host. Each has its size before it and its checksum after."""
+"""Sends files through a relay. Each has its size before it and its checksum after.
+
+    sparse:  MARK  size  (offset, length, percent, data)...  (size, 0, 100)  checksum
+    dense:   size  data  checksum
+
+Only an older agent sends or needs the dense form, in which holes travel as zeros.
+"""
 
 from __future__ import annotations
 
+import errno
 import os
 import socket
+import ssl
 import struct
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from functools import partial
 from io import BufferedReader
@@ -14,61 +22,150 @@ from typing import BinaryIO
 
 import xxhash
 
+from jetbridge.certificates import KeyPair, pinning, serving
 from jetbridge.space import measure
 from jetbridge.virt.relay import connect_to, serve_once
 from jetbridge.virt.storage import Progress, Relay
 
 IDLE_SECONDS = 300.0
+MAX_BYTES = 1 << 62
 _CHUNK = 1 << 20
+_WRITE_BACK_BYTES = 16 << 20
 _ZEROS = bytes(_CHUNK)
-_SIZE = struct.Struct(">Q")
+_SIZE, _EXTENT = struct.Struct(">Q"), struct.Struct(">QIB")
+_SPARSE_MARK = _SIZE.pack((1 << 64) - 1)
+
+_Extent = tuple[int, memoryview, int]
+"""The offset of some data, the data, and the percentage of the file that has arrived with it."""
 
 
-def offer(paths: Sequence[Path], address: str) -> tuple[int, str]:
+def offer(paths: Sequence[Path], address: str, *, sparse: bool = False, tls: KeyPair | None = None) -> tuple[int, str]:
     """Serve the files, in this order, on a one-time port. Return port and secret."""
     with ExitStack() as stack:
-        files = [stack.enter_context(path.open("rb")) for path in paths]
-        return serve_once(address, partial(_send, files), stack.pop_all().close)
+        files = [stack.enter_context(path.open("rb", buffering=0)) for path in paths]
+        send = partial(_send, files, _send_sparse if sparse else _send_dense, serving(tls) if tls else None)
+        return serve_once(address, send, stack.pop_all().close)
 
 
-def _send(files: Sequence[BinaryIO], peer: socket.socket) -> None:
+def _send(
+    files: Sequence[BinaryIO],
+    send_file: Callable[[BinaryIO, socket.socket], None],
+    tls: ssl.SSLContext | None,
+    peer: socket.socket,
+) -> None:
     peer.settimeout(IDLE_SECONDS)
-    for file in files:
-        digest = xxhash.xxh3_128()
-        peer.sendall(_SIZE.pack(os.fstat(file.fileno()).st_size))
-        while chunk := file.read(_CHUNK):
-            digest.update(chunk)
-            peer.sendall(chunk)
-        peer.sendall(digest.digest())
+    with tls.wrap_socket(peer, server_side=True) if tls else peer as channel:
+        for file in files:
+            send_file(file, channel)
+
+
+def _send_dense(file: BinaryIO, peer: socket.socket) -> None:
+    digest = xxhash.xxh3_128()
+    peer.sendall(_SIZE.pack(os.fstat(file.fileno()).st_size))
+    while chunk := file.read(_CHUNK):
+        digest.update(chunk)
+        peer.sendall(chunk)
+    peer.sendall(digest.digest())
+
+
+def _send_sparse(file: BinaryIO, peer: socket.socket) -> None:
+    """Send the allocated data. A chunk of zeros becomes an empty extent, which keeps the connection from idling."""
+    status, digest, done = os.fstat(file.fileno()), xxhash.xxh3_128(), 0
+    allocated, buffer = (
+        max(min(status.st_blocks * 512, status.st_size), 1),
+        memoryview(bytearray(_EXTENT.size + _CHUNK)),
+    )
+    peer.sendall(_SPARSE_MARK + _SIZE.pack(status.st_size))
+    for offset, length in _allocated_chunks(file.fileno(), status.st_size):
+        data = buffer[_EXTENT.size :][:length]
+        if os.preadv(file.fileno(), [data], offset) != length:
+            raise OSError("the file has shrunk")
+        done, sent = done + length, 0 if _ZEROS.startswith(data) else length
+        _EXTENT.pack_into(buffer, 0, offset, sent, min(100 * done // allocated, 100))
+        digest.update(message := buffer[: _EXTENT.size + sent])
+        peer.sendall(message)
+    digest.update(end := _EXTENT.pack(status.st_size, 0, 100))
+    peer.sendall(end + digest.digest())
+
+
+def _allocated_chunks(descriptor: int, size: int) -> Iterator[tuple[int, int]]:
+    """Yield the offset and length of each chunk outside the file's holes."""
+    end = 0
+    while end < size:
+        try:
+            start = os.lseek(descriptor, end, os.SEEK_DATA)
+        except OSError as error:
+            if error.errno == errno.ENXIO:  # the rest is a hole
+                return
+            raise
+        end = min(os.lseek(descriptor, start, os.SEEK_HOLE), size)
+        yield from ((offset, min(_CHUNK, end - offset)) for offset in range(start, end, _CHUNK))
 
 
 @contextmanager
 def opened(relay: Relay) -> Iterator[BufferedReader]:
-    with connect_to(relay.address, relay.port, relay.secret) as peer, peer.makefile("rb") as stream:
+    with ExitStack() as stack:
+        peer = stack.enter_context(connect_to(relay.address, relay.port, relay.secret))
         peer.settimeout(IDLE_SECONDS)
-        yield stream
+        if relay.certificate is not None:
+            peer = stack.enter_context(pinning(relay.certificate).wrap_socket(peer))
+        yield stack.enter_context(peer.makefile("rb"))
 
 
-def receive(stream: BufferedReader, target: Path, min_free_mb: int | None, progress: Progress) -> None:
-    """Write the next file, keeping its holes. Raises ``OSError`` if it is damaged."""
-    (size,), digest = _SIZE.unpack(_read(stream, _SIZE.size)), xxhash.xxh3_128()
+def receive(
+    stream: BufferedReader, target: Path, min_free_mb: int | None, progress: Progress, max_bytes: int = MAX_BYTES
+) -> None:
+    """Write the next file, keeping its holes. Raises ``OSError`` if it is damaged or too large."""
+    first, digest = _read(stream, _SIZE.size), xxhash.xxh3_128()
+    is_sparse = first == _SPARSE_MARK
+    (size,) = _SIZE.unpack(_read(stream, _SIZE.size) if is_sparse else first)
+    if size > max_bytes:
+        raise OSError(f"the source host offers {size} bytes, but at most {max_bytes} are expected")
     with target.open("xb") as file:
-        file.truncate(min(size, 1 << 62))
-        for start in range(0, size, _CHUNK):
-            digest.update(chunk := _read(stream, min(_CHUNK, size - start)))
-            if chunk != _ZEROS:
-                if refusal := measure(target.parent, min_free_mb).refusal(
-                    len(chunk)
-                ):  # the announced size may be false
+        file.truncate(size)
+        unsynced = 0
+        for offset, data, percent in (_sparse_extents if is_sparse else _dense_extents)(stream, size, digest):
+            if not _ZEROS.startswith(data):
+                if refusal := measure(target.parent, min_free_mb).refusal(len(data)):  # the announced size may be false
                     raise OSError(refusal)
-                file.seek(start)
-                file.write(chunk)
-            progress(100 * start // size)
+                file.seek(offset)
+                file.write(data)
+                unsynced += len(data)
+            if unsynced >= _WRITE_BACK_BYTES:
+                # This starts the write-back, so that the copy neither fills the page cache nor ends with a long sync.
+                os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
+                unsynced = 0
+            progress(min(percent, 100))
     if _read(stream, digest.digest_size) != digest.digest():
         raise OSError("the copy has a different checksum. The source changed or the network is faulty")
 
 
+def _sparse_extents(stream: BufferedReader, size: int, digest: xxhash.xxh3_128) -> Iterator[_Extent]:
+    buffer, earliest = memoryview(bytearray(_CHUNK)), 0
+    while True:
+        digest.update(header := _read(stream, _EXTENT.size))
+        offset, length, percent = _EXTENT.unpack(header)
+        if length > _CHUNK or not earliest <= offset <= size - length:
+            raise OSError("the source host sent data outside the file")
+        if offset == size:
+            return
+        digest.update(data := _fill(stream, buffer[:length]))
+        earliest = offset + max(length, 1)
+        yield offset, data, percent
+
+
+def _dense_extents(stream: BufferedReader, size: int, digest: xxhash.xxh3_128) -> Iterator[_Extent]:
+    buffer = memoryview(bytearray(_CHUNK))
+    for offset in range(0, size, _CHUNK):
+        digest.update(data := _fill(stream, buffer[: size - offset]))
+        yield offset, data, 100 * offset // size
+
+
 def _read(stream: BufferedReader, size: int) -> bytes:
-    if len(data := stream.read(size)) != size:
+    return bytes(_fill(stream, memoryview(bytearray(size))))
+
+
+def _fill(stream: BufferedReader, buffer: memoryview) -> memoryview:
+    if stream.readinto(buffer) != len(buffer):
         raise OSError("the connection to the source host ended early")
-    return data
+    return buffer

@@ -12,6 +12,7 @@ from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path, PosixPath
 
+from jetbridge.certificates import KeyPair
 from jetbridge.durable import sync
 from jetbridge.errors import HypervisorError
 from jetbridge.model.space import GIB
@@ -135,12 +136,14 @@ class Disks(ABC):
                 return {base.name: base.stat().st_size}
         return {}
 
-    def relay(self, folder: str, name: str, with_base: bool, address: str) -> tuple[int, str]:
+    def relay(
+        self, folder: str, name: str, with_base: bool, address: str, sparse: bool = False, tls: KeyPair | None = None
+    ) -> tuple[int, str]:
         """Serve a file that ``export`` describes on a one-time port. Return port and secret."""
         file = self.folders.path(folder) / name
         with self.folders.errors(f"reading {file}"):
             base = self.base_of(file) if with_base else None
-            return disk_stream.offer([file, base] if base else [file], address)
+            return disk_stream.offer([file, base] if base else [file], address, sparse=sparse, tls=tls)
 
     def link(self, source: DiskExport, folder: str) -> bool:
         """Give a stopped guest's local file a second name instead of copying it. Return whether that was possible."""

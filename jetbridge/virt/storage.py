@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from pathlib import PurePosixPath
 from typing import Literal, Protocol
 
+from jetbridge.certificates import KeyPair
 from jetbridge.model.context import RequestContext
 from jetbridge.model.space import Space
 
@@ -68,11 +69,12 @@ class DiskExport:
 
 @dataclass(frozen=True)
 class Relay:
-    """A one-time port."""
+    """A one-time port. With ``certificate``, the data is in a TLS session with the holder of its key."""
 
     address: str
     port: int
     secret: str
+    certificate: str | None = None
 
 
 @dataclass(frozen=True)
@@ -132,7 +134,9 @@ class GuestDisks(Protocol):
     def measure_base(self, folder: str) -> dict[str, int]: ...
     def standalone_size(self, folder: str) -> int: ...
     def export(self, folder: str) -> list[DiskExport]: ...
-    def relay(self, folder: str, name: str, with_base: bool, address: str) -> tuple[int, str]: ...
+    def relay(
+        self, folder: str, name: str, with_base: bool, address: str, sparse: bool = False, tls: KeyPair | None = None
+    ) -> tuple[int, str]: ...
     def link(self, source: DiskExport, folder: str) -> bool: ...
     def fetch(
         self, source: DiskExport, remote: Remote, folder: str, base: HostPath | None, progress: Progress

@@ -8,6 +8,7 @@ import re
 import shlex
 import shutil
 import tempfile
+import time
 import uuid
 from abc import ABC, abstractmethod
 from collections.abc import Iterator
@@ -15,18 +16,23 @@ from contextlib import contextmanager, suppress
 from itertools import islice
 from pathlib import Path, PosixPath
 
+from jetbridge.certificates import KeyPair
 from jetbridge.durable import sync
 from jetbridge.errors import HypervisorError
 from jetbridge.model.space import GIB, Space
 from jetbridge.space import measure
+from jetbridge.virt import disk_stream
 from jetbridge.virt.disks import publish
 from jetbridge.virt.folders import GuestFolders
-from jetbridge.virt.storage import ImageFile, Progress
-from jetbridge.virt.volumes import PAGE_ENTRIES, VolumeEntry, VolumeFolderFacts, digest_of
+from jetbridge.virt.storage import ImageFile, Progress, Remote
+from jetbridge.virt.volumes import PAGE_ENTRIES, InactiveFile, VolumeEntry, VolumeExport, VolumeFolderFacts, digest_of
 
 DEFAULT_FOLDER = "volumes"
 _FOLDER_ID = ".folder-id"
+_CLOCK_TICK_SECONDS = 2
+"""The coarsest resolution of a file system's modification times."""
 _UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+_INACTIVE = re.compile(rf"(\.staging-)?(?P<id>{_UUID.pattern})\.(?P<key>{_UUID.pattern})(?(1)|\.copy)")
 
 
 class VolumeFolder(ABC):
@@ -34,6 +40,8 @@ class VolumeFolder(ABC):
 
     A file gets its name only when it is complete, and is never replaced. A ``configured`` folder is never created:
     it is missing while its disk is not mounted.
+
+    Guests use only ``ID.raw``. A copy that is arriving, or that a move has left behind, is inactive: ``ID.KEY.copy``.
     """
 
     def __init__(self, folders: GuestFolders, configured: Path | None) -> None:
@@ -171,13 +179,84 @@ class VolumeFolder(ABC):
             if self.root.exists():
                 sync(self.root)
 
-    def _staging(self, volume_id: str) -> Path:
-        return self.root / f".staging-{volume_id}"
+    def version(self, volume_id: str, key: str | None = None) -> str | None:
+        """Return a text that any write to the volume, or to its inactive file, changes. Return None without that file."""
+        file = self._file(volume_id, key)
+        with self._errors(f"reading volume {volume_id}"), suppress(FileNotFoundError):
+            with suppress(PermissionError):  # NFS refreshes a file's attributes when it is opened
+                file.open("rb").close()
+            status = file.stat()
+            return f"{status.st_size}:{status.st_mtime_ns}"
+        return None
+
+    def export(self, volume_id: str) -> VolumeExport:
+        """Describe a volume that no guest has open."""
+        with self._errors(f"reading volume {volume_id}"):
+            self._regain_access(self.path(volume_id))
+        return VolumeExport(self.allocated(volume_id), str(self.version(volume_id)))
+
+    def relay(self, volume_id: str, address: str, tls: KeyPair | None) -> tuple[int, str]:
+        """Serve an exported volume on a one-time port. Return port and secret."""
+        with self._errors(f"reading volume {volume_id}"):
+            return disk_stream.offer([self.path(volume_id)], address, sparse=True, tls=tls)
+
+    def fetch(self, volume_id: str, key: str | None, size_gb: int, remote: Remote, progress: Progress) -> None:
+        """Store another host's volume as the inactive file ``key``, or else as a new volume. It is verified and durable."""
+        assert remote.relay is not None
+        with self._staged(volume_id, key) as file:
+            with disk_stream.opened(remote.relay) as stream:
+                disk_stream.receive(stream, file, remote.min_free_mb, progress, size_gb * GIB)
+            if self._size(file) < size_gb * GIB:
+                self._grow(file, size_gb)
+            os.utime(file, (time.time() - _CLOCK_TICK_SECONDS,) * 2)  # so that even an immediate write shows
+
+    def inactive_files(self) -> list[InactiveFile]:
+        found = []
+        with self._errors(f"listing {self.root}"):
+            for name in sorted(file.name for file in self.root.glob("*")):
+                if match := _INACTIVE.fullmatch(name):
+                    with suppress(FileNotFoundError):
+                        size = (self.root / name).stat().st_blocks * 512
+                        found.append(InactiveFile(match["id"], match["key"], size, partial=bool(match[1])))
+        return found
+
+    def deactivate(self, volume_id: str, key: str) -> None:
+        """Turn the volume's file into the inactive file ``key``, unless that exists."""
+        if not self._file(volume_id, key).exists():
+            self._rename(self.path(volume_id), self._file(volume_id, key))
+
+    def activate(self, volume_id: str, key: str) -> None:
+        """Turn the inactive file ``key``, if it exists, into the volume's file."""
+        if self._file(volume_id, key).exists():
+            self._rename(self._file(volume_id, key), self.path(volume_id))
+
+    def discard(self, volume_id: str, key: str) -> None:
+        """Delete whatever exists of an inactive file. The description goes with the volume's last file."""
+        with self._errors(f"deleting a copy of volume {volume_id}"):
+            shutil.rmtree(self._staging(volume_id, key), ignore_errors=True)
+            self._file(volume_id, key).unlink(missing_ok=True)
+            if not self.path(volume_id).exists() and all(each.volume_id != volume_id for each in self.inactive_files()):
+                self.path(volume_id).with_suffix(".json").unlink(missing_ok=True)
+            if self.root.exists():
+                sync(self.root)
+
+    def _rename(self, old: Path, new: Path) -> None:
+        with self._errors(f"renaming {old}"):
+            if new.exists():
+                raise self._error(f"renaming {old}", f"{new} already exists and is never overwritten")
+            old.rename(new)
+            sync(self.root)
+
+    def _file(self, volume_id: str, key: str | None) -> Path:
+        return self.path(volume_id).with_suffix(f".{self.path(key).stem}.copy" if key else ".raw")
+
+    def _staging(self, volume_id: str, key: str | None = None) -> Path:
+        return self.root / f".staging-{self._file(volume_id, key).stem}"
 
     @contextmanager
-    def _staged(self, volume_id: str) -> Iterator[Path]:
+    def _staged(self, volume_id: str, key: str | None = None) -> Iterator[Path]:
         """Yield the path of a new file, which becomes the volume. A repeated call removes what a crash left."""
-        target, folder = self.path(volume_id), self._staging(volume_id)
+        target, folder = self._file(volume_id, key), self._staging(volume_id, key)
         with self._errors(f"creating volume {volume_id}"):
             if target.exists():
                 raise self._error(f"creating volume {volume_id}", f"{target} already exists and is never overwritten")
@@ -192,6 +271,10 @@ class VolumeFolder(ABC):
     @abstractmethod
     def _size(self, file: Path) -> int:
         """Return the size that a guest sees, in bytes."""
+
+    @abstractmethod
+    def _regain_access(self, file: Path) -> None:
+        """Make a file readable again after a guest has used it."""
 
     @abstractmethod
     def _create(self, file: Path, size_gb: int, image: ImageFile | None) -> None: ...

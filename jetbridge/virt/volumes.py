@@ -7,8 +7,9 @@ from typing import Protocol
 
 import xxhash
 
+from jetbridge.certificates import KeyPair
 from jetbridge.model.space import Space
-from jetbridge.virt.storage import HostPath, ImageFile, Progress
+from jetbridge.virt.storage import HostPath, ImageFile, Progress, Remote
 
 PAGE_ENTRIES = 200
 
@@ -29,6 +30,24 @@ class VolumeEntry:
     id: str
     size_gb: int
     note_digest: str
+
+
+@dataclass(frozen=True)
+class VolumeExport:
+    """Describes a volume's file to the host that copies it. ``size`` leaves out holes. Any write changes ``version``."""
+
+    size: int
+    version: str
+
+
+@dataclass(frozen=True)
+class InactiveFile:
+    """A copy of a volume that no guest can use. It is ``partial`` until all its data has arrived. ``size`` leaves out holes."""
+
+    volume_id: str
+    key: str
+    size: int
+    partial: bool
 
 
 def digest_of(note: str) -> str:
@@ -60,3 +79,11 @@ class VolumeFiles(Protocol):
     ) -> None: ...
     def grow(self, volume_id: str, size_gb: int) -> None: ...
     def delete(self, volume_id: str) -> None: ...
+    def version(self, volume_id: str, key: str | None = None) -> str | None: ...
+    def export(self, volume_id: str) -> VolumeExport: ...
+    def relay(self, volume_id: str, address: str, tls: KeyPair | None) -> tuple[int, str]: ...
+    def fetch(self, volume_id: str, key: str | None, size_gb: int, remote: Remote, progress: Progress) -> None: ...
+    def inactive_files(self) -> list[InactiveFile]: ...
+    def deactivate(self, volume_id: str, key: str) -> None: ...
+    def activate(self, volume_id: str, key: str) -> None: ...
+    def discard(self, volume_id: str, key: str) -> None: ...

@@ -9,7 +9,7 @@ from uuid import uuid4
 
 from jetbridge import limits
 from jetbridge.config.settings import Settings
-from jetbridge.db import operations, quotas, services, volume_space
+from jetbridge.db import operations, quotas, services, volume_copies, volume_space
 from jetbridge.db import volumes as rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -103,9 +103,9 @@ class EmbeddedVolumes:
         source = visible(conn, context, source_id, snapshot=volume.from_snapshot)
         if new.size_gb < source.size_gb:
             raise Invalid(f"{source} has {source.size_gb} GiB, but size is {new.size_gb}. A copy cannot be smaller.")
-        if new.host and source.host not in (None, new.host):
-            raise Conflict(f"{source} is on another host. A copy is made on the host of its source.")
-        return replace(_as_copy_of(volume, source), host=source.host or new.host)
+        if new.host and source.host not in (None, new.host) and not volume.from_snapshot:
+            raise Conflict(f"{source} is on another host. Leave out the hint: the copy moves when it is attached.")
+        return replace(_as_copy_of(conn, volume, source), host=new.host or source.host)
 
     def create_snapshot(
         self, context: RequestContext, volume_id: str, snapshot_id: str, *, force: bool, **fields: Any
@@ -119,7 +119,7 @@ class EmbeddedVolumes:
             if not force and rows.attachments(conn, volume_id=volume_id):
                 raise Invalid(f"{source} is attached. Detach it, or add --force to copy it as a power cut leaves it.")
             new = LocalVolume(snapshot_id, project, context.user, source.size_gb, snapshot_of=volume_id, **fields)
-            return self._add(conn, context, _as_copy_of(new, source))
+            return self._add(conn, context, _as_copy_of(conn, new, source))
 
         snapshot, queued = self.database.write(write)
         self._announce(context, queued)
@@ -184,11 +184,10 @@ class EmbeddedVolumes:
             live_snapshots = [each for each in snapshots if each and each.status != DELETING]
             if live_snapshots and not cascade:
                 raise Invalid(f"{volume} has {len(live_snapshots)} snapshots. Delete them first, or add --cascade.")
-            forget_only = force and self._is_unavailable(conn, volume)
             return [
                 queued
                 for each in (*live_snapshots, volume)
-                for queued in _delete(conn, context, each, lost=forget_only)
+                for queued in _delete(conn, context, each, lost=force and self._is_unavailable(conn, each))
             ]
 
         self._announce(context, self.database.write(write))
@@ -222,11 +221,6 @@ class EmbeddedVolumes:
             if volume.host is None:
                 with hosts.admitting(conn, connector.host, volume.size_gb):
                     rows.save(conn, replace(volume, host=connector.host))
-            elif volume.host != connector.host:
-                raise Conflict(
-                    f"{volume} is stored on another host than server {attachment.server_uuid}. Attach it to a server on"
-                    " its own host, or boot a new server with it."
-                )
             if attachment.status == AttachmentStatus.RESERVED:
                 attachment = replace(attachment, status=AttachmentStatus.ATTACHING)
             rows.save_attachment(conn, replace(attachment, host=connector.host, device=connector.device))
@@ -291,13 +285,20 @@ def _require_not_being_copied(conn: Connection, volume: LocalVolume) -> None:
         raise Invalid(f"{volume} is being copied. Wait until {str(copies[0]).lower()} is available.")
 
 
+def _require_not_moving(conn: Connection, volume: LocalVolume) -> None:
+    if arriving := volume_copies.arriving(conn, volume.id):
+        raise Invalid(f"{volume} is being moved to another host ({arriving.progress}%). Wait until that has ended.")
+
+
 def _require_idle(conn: Connection, volume: LocalVolume) -> None:
     _require_available(volume)
+    _require_not_moving(conn, volume)
     _require_not_being_copied(conn, volume)
 
 
-def _as_copy_of(new: LocalVolume, source: LocalVolume) -> LocalVolume:
+def _as_copy_of(conn: Connection, new: LocalVolume, source: LocalVolume) -> LocalVolume:
     _require_available(source)
+    _require_not_moving(conn, source)
     return replace(
         new, source_id=source.id, host=source.host, bootable=source.bootable, image_metadata=source.image_metadata
     )
@@ -307,12 +308,14 @@ def _delete(conn: Connection, context: RequestContext, volume: LocalVolume, *, l
     if lost or volume.host is None:
         for each in operations.unfinished(conn, instance_uuid=volume.id):
             operations.save(conn, replace(each, state="failed", reason="The volume was deleted."))
+        volume_copies.forget(conn, volume_id=volume.id)
         rows.delete(conn, volume.id)
         return []
     if volume.status == DELETING:
         return []
-    if volume.status != VolumeStatus.ERROR:
-        _require_idle(conn, volume)
+    if volume.status != VolumeStatus.ERROR:  # a move notices the delete, and ends
+        _require_available(volume)
+        _require_not_being_copied(conn, volume)
     return _begin(conn, context, rows.save(conn, replace(volume, status=DELETING, fault=None)), "volume-delete")
 
 

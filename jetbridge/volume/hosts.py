@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import aggregates, compute_nodes, services, volume_space
+from jetbridge.db import aggregates, compute_nodes, services, volume_space, volumes
 from jetbridge.db.clock import utcnow
+from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.volume_space import Capacity
 from jetbridge.errors import Conflict
+from jetbridge.model.local_volume import LocalVolume
+from jetbridge.reasons import some
 
 
 def choose(conn: Connection, size_gb: int, project_id: str, settings: Settings, *, blank: bool) -> str | None:
@@ -22,6 +25,33 @@ def choose(conn: Connection, size_gb: int, project_id: str, settings: Settings, 
     nodes = compute_nodes.listing(conn)
     if len(nodes) == 1:
         return nodes[0].host
+    capacities = _usable(conn, nodes, project_id, settings)
+    if not capacities:
+        raise Conflict("No host can store a volume now. An administrator can find the cause with `jetbridge audit`.")
+    best = max(capacities, key=lambda host: capacities[host].free_gb)
+    _require(capacities[best], size_gb)
+    return None if blank else best
+
+
+def choose_for_move(conn: Connection, volume: LocalVolume, settings: Settings, planned_gb: Mapping[str, int]) -> str:
+    """Return another host for a volume or snapshot. Raises ``Conflict``. ``planned_gb`` is what earlier moves will take.
+
+    A snapshot prefers the host of its volume. Otherwise the host with the most free capacity wins.
+    """
+    nodes = [node for node in compute_nodes.listing(conn) if node.host != volume.host]
+    capacities = _usable(conn, nodes, volume.project_id, settings)
+    free = {host: each.free_gb - planned_gb.get(host, 0) for host, each in capacities.items()}
+    roomy = [host for host in free if free[host] >= volume.size_gb]
+    old = [host for host in roomy if capacities[host].folder.old_agent]
+    if not (fitting := [host for host in roomy if host not in old]):
+        too_old = f" The agents on {some(old, 5)} are too old to receive it: upgrade Jetbridge there." if old else ""
+        raise Conflict(f"No other enabled host can take its {volume.size_gb} GiB.{too_old}")
+    original = volumes.peek(conn, volume.snapshot_of) if volume.snapshot_of else None
+    return max(fitting, key=lambda host: (original is not None and original.host == host, free[host]))
+
+
+def _usable(conn: Connection, nodes: list[ComputeNode], project_id: str, settings: Settings) -> dict[str, Capacity]:
+    """Return the capacity of those hosts that can take a volume of the project now."""
     agents, now = services.computes(conn), utcnow()
     down_time = settings.service_down_time
     usable = {host for host, agent in agents.items() if agent.is_alive(now, down_time) and not agent.disabled}
@@ -29,12 +59,7 @@ def choose(conn: Connection, size_gb: int, project_id: str, settings: Settings, 
         members = aggregates.memberships(conn)
         usable -= {node.host for node in nodes if node.id in members and not members[node.id].admits(project_id)}
     capacities = volume_space.capacities(conn, [node for node in nodes if node.host in usable])
-    free = {host: each.free_gb for host, each in capacities.items() if each.folder.problem is None}
-    if not free:
-        raise Conflict("No host can store a volume now. An administrator can find the cause with `jetbridge audit`.")
-    best = max(free, key=lambda host: free[host])
-    _require(capacities[best], size_gb)
-    return None if blank else best
+    return {host: each for host, each in capacities.items() if each.folder.problem is None}
 
 
 def require_one_with_room(conn: Connection, volumes_gb: int, own_disks_gb: int) -> None:

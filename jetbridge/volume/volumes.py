@@ -49,8 +49,8 @@ class Volumes(Protocol):
         """Connect the attachment to the host in ``connector``, and return the connection details. It is idempotent.
 
         With ``renew``, the storage back end is asked again, and the attachment needs another ``complete``.
-        Raises ``NotFound``, ``NotSupported`` for another connection type, and ``Conflict`` if a local volume is on
-        another host or does not fit on this one.
+        Raises ``NotFound``, ``NotSupported`` for another connection type, and ``Conflict`` if a blank local volume does
+        not fit on this host. A local volume that is on another host must be moved before a guest can use it.
         """
 
     def complete(self, context: RequestContext | None, attachment_id: str) -> None:

@@ -11,6 +11,7 @@ from jetbridge.model.workflow import CONNECT, MOVE_AND_START, SETTLE, WAIT, WORK
 from jetbridge.steps.observer import Moment
 from tests.kill.results import check_results
 from tests.kill.test_moves import cloud as cloud
+from tests.kill.test_volume_moves import VOLUME_STEPS
 from tests.system.child import KillPoint
 from tests.system.invariants import Journals, check_always
 from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind
@@ -30,7 +31,13 @@ CASES = {
 def test_every_step_is_killed():
     """``reschedule`` and ``requeue`` are one transaction each."""
     killed = {name for _, steps, _ in CASES.values() for name in steps}
-    assert WORKFLOWS[MOVE_AND_START].steps.keys() - killed == {WAIT, CONNECT, SETTLE, "reschedule", "requeue"}
+    assert WORKFLOWS[MOVE_AND_START].steps.keys() - killed - VOLUME_STEPS == {
+        WAIT,
+        CONNECT,
+        SETTLE,
+        "reschedule",
+        "requeue",
+    }
 
 
 def crowded_out(cloud, failing=None):

@@ -10,6 +10,7 @@ import pytest
 from jetbridge.model.workflow import CONNECT, MOVE_AND_START, SETTLE, WORKFLOWS
 from jetbridge.steps.observer import Moment
 from tests.kill.results import check_results
+from tests.kill.test_volume_moves import VOLUME_STEPS
 from tests.system.child import KillPoint
 from tests.system.invariants import Journals, check_always
 from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind, flavor, force_down, prepare
@@ -35,14 +36,14 @@ CASES = {
 }
 WITHOUT_SPARE_CLAIM = ("snapshot", "export", "unshelve", "unshelve-volume")
 WITH_VOLUME = ("resize", "revert-resize", "shelve", "unshelve-volume", "snapshot", "rebuild", "failed-rebuild")
-"""The other cases leave the host, which a local volume prevents."""
+"""These stay on their host. test_volume_moves.py has the cases in which a volume moves."""
 
 
 def step_names(case):
     """Yield the steps that the case's last action runs, in order."""
     kind, _, name, _, _ = CASES[case]
     while name not in (None, "verify"):
-        skipped = name in (CONNECT, SETTLE) and case not in WITH_VOLUME
+        skipped = name in VOLUME_STEPS or (name in (CONNECT, SETTLE) and case not in WITH_VOLUME)
         if not skipped and (name != "clean" or case not in WITHOUT_SPARE_CLAIM):
             yield name
         name = WORKFLOWS[kind].steps[name].then
@@ -54,7 +55,10 @@ def test_the_cases_cover_every_step_of_every_long_workflow():
     # test_volume_files.py and test_move_and_start.py cover the others.
     long = [each for kind, each in WORKFLOWS.items() if each.long and not kind.startswith(("volume-", MOVE_AND_START))]
     assert killed == {
-        (name, step.site) for each in long for name, step in each.steps.items() if name not in ("verify", "wait")
+        (name, step.site)
+        for each in long
+        for name, step in each.steps.items()
+        if name not in ("verify", "wait", *VOLUME_STEPS)
     }
 
 

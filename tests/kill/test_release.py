@@ -7,7 +7,7 @@ from contextlib import suppress
 import httpx
 import pytest
 
-from jetbridge.model.workflow import CLAIM_AND_START, RENEW, STOP_AND_RELEASE, WAIT, WORKFLOWS
+from jetbridge.model.workflow import CLAIM_AND_START, FETCH_VOLUMES, RENEW, STOP_AND_RELEASE, WAIT, WORKFLOWS
 from jetbridge.steps.observer import Moment
 from tests.kill.test_moves import cloud as cloud
 from tests.system.child import KillPoint
@@ -26,6 +26,7 @@ def test_every_step_is_killed():
     steps = {*WORKFLOWS[STOP_AND_RELEASE].steps, *WORKFLOWS[CLAIM_AND_START].steps} - {
         WAIT,
         RENEW,
+        FETCH_VOLUMES,
         "requeue",
         "begin-move",
     }

@@ -17,7 +17,7 @@ from tests.kill.results import check_results
 from tests.system.block_storage import BlockStorage
 from tests.system.child import CleanStop, KillableCloud, KillPoint
 from tests.system.moves import Guest, check_agreement, flavor, force_down, post
-from tests.system.volumes import GPU, Volume, check_attachments, hosts
+from tests.system.volumes import GPU, Volume, check_attachments, check_no_copies, hosts
 
 KILLED, STOPPED, CONTROLLER_STOPPED = "killed", "stopped", "controller_stopped"
 RELEASES = GPU | {"jetbridge:release_on_stop": "true"}
@@ -30,6 +30,7 @@ CI_FAULTS = {
     "migration": (STOPPED, Fault.LINK),
     "move-and-start": (Fault.LINK,),
     "volume-create": (STOPPED,),
+    "volume-move": (STOPPED, Fault.LINK),
     "build": (STOPPED, Fault.CONTROLLER),
     "shelve": (Fault.AGENT,),
 }
@@ -277,6 +278,17 @@ def volume_create(cloud, interrupted):
         BlockStorage(cloud).ok("POST", "/snapshots", {"snapshot": {"volume_id": volume.id, "force": True}})
     [(copy,)] = cloud.sql("SELECT id FROM volumes WHERE id != :id", id=volume.id)
     assert read_data(BlockStorage(cloud).file(copy)) == volume.id
+
+
+@case("volume-move", "copy-volumes", "switch-volumes")
+def volume_move(cloud, interrupted):
+    volume = Volume.attached_with_marker(first := Guest.boot(cloud, GPU))
+    volume.detach(first)
+    guest = Guest.boot(cloud, GPU, on="h2")
+    with interrupted():
+        volume.attach(guest)
+    assert (volume.status, volume.host, volume.read_in(guest)) == ("in-use", "h2", volume.id)
+    check_no_copies(cloud)
 
 
 @case("volume-extend", "extend-volume-file")

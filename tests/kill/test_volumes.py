@@ -15,7 +15,7 @@ from tests.system.moves import Guest, check_agreement, delete_all
 from tests.system.volumes import GPU, Volume, check_attachments, check_exclusive, create, hosts, new, volume_files
 
 STEPS = {
-    "attach-volume": ("connect-volumes", "plug-volume", "unplug-volume", "settle-volumes"),
+    "attach-volume": ("connect-volumes", "fetch-volumes", "plug-volume", "unplug-volume", "settle-volumes"),
     "detach-volume": ("unplug-volume", "release-volume", "settle-volumes"),
     "extend-volume": ("grow-volume",),
 }

@@ -82,7 +82,7 @@ class JoinedCloud(Cloud):
         connection, files = open_fleet_host(host, self.state / "sim")
         self._hypervisors[name] = connection
         settings = apply_overrides(fleet_settings(self.settings, fleet), host.config, name)
-        connection.volumes = SimulatedVolumes(connection.folders, settings.volume_dir)
+        connection.volumes = SimulatedVolumes(connection.disks, settings.volume_dir)
         agent = host_agent(self.credentials[name], settings, connection, files, host.disk_gb, self._threads)
         change(agent)
         self._hosts[name] = host

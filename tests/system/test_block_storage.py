@@ -228,9 +228,8 @@ def test_among_several_hosts_a_blank_volume_takes_the_host_of_its_first_server(l
     assert [storage.show(each)[HOST] for each in (blank, too_big, filled)] == [None, None, "large"]
     service.connect(None, service.reserve(None, blank, SERVER).id, Connector("small"))
     assert storage.show(blank)[HOST] == "small"
-    for volume, reason in ((too_big, "49 GiB left"), (filled, "another host")):
-        with pytest.raises(Conflict, match=reason):
-            service.connect(None, service.reserve(None, volume, OTHER).id, Connector("small"))
+    with pytest.raises(Conflict, match="49 GiB left"):
+        service.connect(None, service.reserve(None, too_big, OTHER).id, Connector("small"))
     server = cloud.wait(cloud.boot(cloud.flavor("f", {}), availability_zone="nova:small"), "ACTIVE")["id"]
     body = {
         "volume": {"size": 1, "imageRef": cloud.image()},

@@ -144,11 +144,6 @@ def test_refusals_name_the_cause(cloud):
     guest.resize({}, ram=1024)
     assert "confirmed or reverted" in volume.detach(guest).text
     guest.do("confirmResize")
-    volume.detach(guest)
-    refused = volume.attach(other)
-    assert (refused.status_code, volume.status) == (400, "available")
-    assert "is on another host" in refused.text
-    assert "h1" not in refused.text
 
 
 def test_a_failed_attach_frees_the_volume_and_never_deletes_it(launch):
@@ -276,10 +271,10 @@ def test_a_failed_build_frees_its_volumes_and_deletes_only_those_made_for_it(lau
 
 
 @pytest.mark.slow
-def test_a_build_tries_another_host_if_its_new_volume_does_not_fit(launch):
+def test_a_build_chooses_a_host_on_which_its_new_volume_fits(launch):
     cloud = launch(fleet(host("h1", [], disk_gb=10, memory_mb=1 << 20), host("h2", [], disk_gb=100, memory_mb=4096)))
     guest = boot(cloud, new("blank", volume_size=50))
-    assert cloud.sql("SELECT attempts FROM builds WHERE kind = 'build'") == [(1,)]
+    assert cloud.sql("SELECT attempts FROM builds WHERE kind = 'build'") == [(0,)]
     assert (guest.host, [each.status for each in Volume.of(guest)]) == ("h2", ["in-use"])
 
 

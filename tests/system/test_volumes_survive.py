@@ -1,4 +1,4 @@
-"""Local volumes outlive every operation on their server, which stays on their host."""
+"""Local volumes outlive every operation on their server."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from jetbridge.virt.simulated.connection import open_fleet_host
 from jetbridge.virt.simulated.disks import read_data
 from jetbridge.volume.service import volumes_for
 from tests.system.cloud import fleet, gpu, host
-from tests.system.moves import Guest, check_agreement, delete_all, force_down
+from tests.system.moves import Guest, check_agreement, delete_all
 from tests.system.volumes import Volume, check_attachments, check_exclusive, held_volumes
 
 GPU = {"pci_passthrough:alias": "GPU:1"}
@@ -36,7 +36,7 @@ def findings(cloud):
     return " ".join(map(str, cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()["findings"]))
 
 
-def test_no_operation_copies_or_erases_a_volume(cloud):
+def test_no_operation_on_one_host_copies_or_erases_a_volume(cloud):
     guest = Guest.boot(cloud, GPU)
     volume = Volume.attached_with_marker(guest, delete_on_termination=True)
     file = volume.file.stat()
@@ -69,30 +69,6 @@ def test_no_operation_copies_or_erases_a_volume(cloud):
     check_agreement(cloud)
     delete_all(cloud)
     volume.wait("gone")
-
-
-def test_the_scheduler_explains_that_a_local_volume_keeps_its_server_on_the_host(cloud):
-    guest = Guest.boot(cloud, GPU)
-    volume = Volume.attached_with_marker(guest)
-    reason = f"local volume {volume.id} is on another host"
-
-    def refusal(action, argument=None):
-        response = cloud.client.post(f"/servers/{guest.id}/action", json={action: argument})
-        guest.wait_stable()
-        check_attachments(cloud)
-        return guest.message if response.is_success else response.text
-
-    assert reason in refusal("migrate")
-    assert reason in cloud.client.get(f"{cloud.url}/jetbridge/v1/hosts/h1/drain-plan").text
-    force_down(cloud, "h1")
-    assert reason in refusal("evacuate", {})
-    force_down(cloud, "h1", False)
-    guest.do("shelve")
-    Guest.boot(cloud, GPU)
-    assert reason in refusal("unshelve")
-    assert (volume.status, read_data(volume.file)) == ("reserved", volume.id)
-    volume.detach(guest)
-    assert (guest.do("unshelve"), guest.host) == ("ACTIVE", "h2")
 
 
 def test_a_server_that_has_released_its_gpu_can_attach_and_detach_volumes(cloud):

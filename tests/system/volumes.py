@@ -87,6 +87,10 @@ class Volume:
     def file(self):
         return volume_files(self.cloud)[self.id]
 
+    @property
+    def host(self):
+        return self.file.parts[-3]
+
     def write(self, text):
         write_data(self.file, text)
 
@@ -97,8 +101,23 @@ class Volume:
 
 def volume_files(cloud):
     files = list((cloud.state / "sim").glob("*/volumes/*.raw"))
-    assert len({file.name for file in files}) == len(files), f"a volume was copied: {files}"
+    assert len({file.name for file in files}) == len(files), f"a volume is writable on two hosts: {files}"
     return {file.stem: file for file in files}
+
+
+def inactive_files(cloud):
+    """Return (host, volume) for each copy that a move is making or has left."""
+    files = [*cloud.state.glob("sim/*/volumes/*.copy"), *cloud.state.glob("sim/*/volumes/.staging-*.*")]
+    return sorted((file.parts[-3], file.name.removeprefix(".staging-")[:36]) for file in files)
+
+
+def check_no_copies(cloud):
+    """Check that each volume is one file, on the host that its row names. Use it when every move has ended."""
+    cloud.until(lambda: not cloud.sql("SELECT uuid FROM volume_copies"), "the hosts have removed the spare copies")
+    assert inactive_files(cloud) == []
+    placed = dict(cloud.sql("SELECT id, host FROM volumes WHERE folder_id IS NOT NULL"))
+    assert {key: file.parts[-3] for key, file in volume_files(cloud).items()} == placed
+    assert {file.stem: file.parts[-3] for file in cloud.state.glob("sim/*/volumes/*.json")} == placed
 
 
 def _domains(cloud):

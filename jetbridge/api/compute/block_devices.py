@@ -103,7 +103,6 @@ def new_devices(
                 compute_node_id=node_of(conn, each.host),
             )
         )
-    require_one_host(devices, None)
     return tuple(devices)
 
 
@@ -124,15 +123,3 @@ def data_device(
 
 def node_of(conn: Connection, host: str | None) -> int | None:
     return None if host is None else compute_nodes.of_host(conn, host).id
-
-
-def require_one_host(devices: Sequence[BlockDevice], server_node: int | None) -> None:
-    """Raise ``Invalid`` unless the server and all its local volumes are on one host."""
-    local = [each for each in devices if each.compute_node_id is not None]
-    for device in local:
-        if device.compute_node_id != (server_node or local[0].compute_node_id):
-            subject = f"volume {device.volume_id}" if device.volume_id else "a snapshot"
-            raise Invalid(
-                f"Invalid volume: {subject} is on another host than the server or its other volumes, and local volumes"
-                " do not move. Create a server with the volume (--block-device): it is placed on the volume's host."
-            )

@@ -13,9 +13,9 @@ from jetbridge import limits
 from jetbridge.api import fields
 from jetbridge.api.agents import SOURCE, send_operations
 from jetbridge.api.call import Call, ComputeCall
-from jetbridge.api.compute.block_devices import attachable, data_device, node_of, require_one_host
+from jetbridge.api.compute.block_devices import attachable, data_device, node_of
 from jetbridge.api.compute.servers import admit, find
-from jetbridge.api.host_names import redact_host_in_errors
+from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
 from jetbridge.db import block_devices, operations, request_specs, servers
@@ -25,7 +25,7 @@ from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.block_device import BlockDevice, BlockDeviceState
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server
-from jetbridge.model.workflow import EXTEND_VOLUME, Details
+from jetbridge.model.workflow import EXTEND_VOLUME, FETCH_VOLUMES, SETTLE, Details
 from jetbridge.rpc.wire import decode_error
 from jetbridge.steps import workflows
 
@@ -115,12 +115,11 @@ def attach(server_id: str, body: AttachVolume, call: ComputeCall) -> dict[str, A
             tag=attachment.tag,
             compute_node_id=node_of(conn, volume.host),
         )
-        require_one_host((*server.listed_volumes, device), server.compute_node_id)
         block_devices.add(conn, server.uuid, [device])
         return server, device, workflows.begin(conn, call.context, server, "attach-volume", volume=uuid)
 
     server, device, operation = call.services.database.write(write)
-    _run(call, server, operation)
+    _run(call, operation)
     return {"volumeAttachment": call.shape("volume-attached", _all_fields(server, device))}
 
 
@@ -152,19 +151,26 @@ def update(server_id: str, volume_id: str, body: UpdateAttachment, call: Compute
 
 @router.delete(f"{_PATH}/{{volume_id}}", status_code=202, dependencies=[needs(f"{_RULE}:delete")])
 def detach(server_id: str, volume_id: str, call: ComputeCall) -> Response:
-    """Detach a volume. The response waits until the guest has released it."""
+    """Detach a volume. The response waits until the guest has released it.
 
-    def write(conn: Connection) -> tuple[Server, Operation]:
+    An attach that still copies the volume from another host is cancelled.
+    """
+
+    def write(conn: Connection) -> Operation:
         device = _device(find(call, server_id, conn), volume_id)
         if device.boots:
             raise Invalid(f"Cannot detach a root device volume: server {server_id} boots from volume {volume_id}.")
         server, _, facts = admit(call, conn, server_id, "detach-volume")
         for each in facts.unfinished:
+            if each.details.get("volume") == device.uuid and each.step == FETCH_VOLUMES:
+                details = replace(Details(**each.details), error="The volume was detached meanwhile.", cancelled=True)
+                return workflows.go_to(conn, server, each, details, SETTLE)
             if each.details.get("volume") == device.uuid:
                 raise Conflict(f"Volume {volume_id} has an unfinished {each.kind} (step {each.step}). Wait for it.")
-        return server, workflows.begin(conn, call.context, server, "detach-volume", volume=device.uuid)
+        return workflows.begin(conn, call.context, server, "detach-volume", volume=device.uuid)
 
-    _run(call, *call.services.database.write(write))
+    operation = call.services.database.write(write)
+    _run(call, operation, may_fail=operation.details["cancelled"])
     return Response(status_code=202)
 
 
@@ -190,8 +196,8 @@ def _device(server: Server, volume_id: str) -> BlockDevice:
     raise NotFound(f"Instance {server.uuid} is not attached to volume {volume_id}. See `openstack server volume list`.")
 
 
-def _run(call: Call, server: Server, operation: Operation) -> None:
-    """Send the operation and wait for it. Raises its error."""
+def _run(call: Call, operation: Operation, *, may_fail: bool = False) -> None:
+    """Send the operation and wait for it. Raises its error, unless it ``may_fail``."""
     send_operations(call, [operation])
     start = time.monotonic()
     while operation.state in IN_PROGRESS and (waited := time.monotonic() - start) < WAIT_SECONDS:
@@ -199,6 +205,7 @@ def _run(call: Call, server: Server, operation: Operation) -> None:
         with call.services.database.read() as conn:
             operation = operations.get(conn, operation.id)
     details = Details(**operation.details)
-    if details.error is not None:
-        with redact_host_in_errors(call.context, server.host):
-            raise decode_error({"code": details.error_code or Conflict.__name__, "message": details.error, "facts": {}})
+    if details.error is not None and not may_fail:
+        with call.services.database.read() as conn:
+            message = redact_hosts(hidden_hosts(conn, call.context, [details.error]), details.error)
+        raise decode_error({"code": details.error_code or Conflict.__name__, "message": message, "facts": {}})

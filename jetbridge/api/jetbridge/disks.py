@@ -9,16 +9,14 @@ from pydantic import Field
 
 from jetbridge.api import fields
 from jetbridge.api.call import ComputeCall
-from jetbridge.api.jetbridge import recovery, unused_disks
+from jetbridge.api.jetbridge import recovery, unused_disks, volume_files
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.db import compute_nodes, servers
-from jetbridge.errors import Conflict
 from jetbridge.image.snapshots import Snapshots
-from jetbridge.model.disk import DiskKind, UnusedDisk
+from jetbridge.model.disk import UnusedDisk
 from jetbridge.model.server import Server
 
-DISCARD_SECONDS = 120.0
 MAX_RISKS = 1000
 
 
@@ -44,8 +42,8 @@ def index(call: ComputeCall, host: str | None = None) -> Any:
         if host is not None:
             compute_nodes.of_host(conn, host)
         owners = servers.get_many(conn, [disk.server for disk in found if disk.server])
-        latest = {(disk.host, disk.id) for disk in unused_disks.latest(conn, everywhere)}
         down = unused_disks.down_hosts(conn, call.services.settings.service_down_time)
+    latest = {(disk.host, disk.id) for disk in unused_disks.latest(call.services, call.context, everywhere)}
     views = (_view(disk, owners.get(str(disk.server))) | {"latest": (disk.host, disk.id) in latest} for disk in found)
     return {"disks": list(views), "down_hosts": [each for each in down if host in (None, each)]}
 
@@ -69,8 +67,9 @@ def recover(call: ComputeCall, disk_id: str, body: Recover | None = None) -> Any
 @router.delete("/disks/{disk_id}", dependencies=[needs("jetbridge:disks:discard")])
 def discard(call: ComputeCall, disk_id: str, host: str | None = None, force: bool = False) -> Any:
     disk = unused_disks.find(call.services, call.context, disk_id, host)
-    if disk.kind is DiskKind.VOLUME:
-        raise Conflict(f"Disk {disk.id} is a volume. Recover it, and then run `openstack volume delete {disk.id}`.")
+    if disk.volume is not None:
+        volume_files.discard(call.services, call.context, disk)
+        return {"disk": disk.id}
     with call.services.database.read() as conn:
         recovery.require_idle(conn, disk)
     if disk.host is not None:
@@ -82,7 +81,7 @@ def discard(call: ComputeCall, disk_id: str, host: str | None = None, force: boo
             payload,
             source="api",
             server=disk.host,
-            timeout=DISCARD_SECONDS,
+            timeout=volume_files.DISCARD_SECONDS,
         )
     elif disk.path is not None:
         call.services.images.discard(disk.id)

@@ -25,6 +25,7 @@ from jetbridge.model.drain import Move
 from jetbridge.model.operation import UNFINISHED, Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.steps import workflows
+from jetbridge.volume import drain as volume_drain
 
 DELEGATED_RULES = (
     "os-services:update",
@@ -47,7 +48,8 @@ router = APIRouter(prefix=f"{PREFIX}/hosts", include_in_schema=False, dependenci
 
 @router.get("/{host}/drain-plan")
 def plan(host: str, call: ComputeCall) -> Any:
-    return {"host": host, "servers": [_move_view(move) for move in _plan(call, host)]}
+    migrations, volumes = _plan(call, host), _plan_volumes(call, host)
+    return {"host": host, "servers": list(map(_move_view, migrations)), "volumes": list(map(_move_view, volumes))}
 
 
 @router.get("/{host}/drain")
@@ -61,7 +63,7 @@ def show(services: ServicesOf, host: str) -> Any:
 def start(host: str, body: NewDrain, call: ComputeCall) -> Any:
     for rule in DELEGATED_RULES:
         call.require(f"os_compute_api:{rule}")
-    moves = [asdict(move) for move in _plan(call, host, body.moves)]
+    moves = [asdict(move) for move in (*_plan(call, host, body.moves), *_plan_volumes(call, host))]
 
     def write(conn: Connection) -> Operation:
         node = compute_nodes.of_host(conn, host)
@@ -126,6 +128,11 @@ def _plan(call: Call, host: str, confirmed: Mapping[str, str] | None = None) -> 
     return [*moves, *blocked]
 
 
+def _plan_volumes(call: Call, host: str) -> list[Move]:
+    with call.services.database.read() as conn:
+        return volume_drain.plan(conn, host, call.services.settings)
+
+
 def _require_no_pending_move(server: Server, host: str) -> None:
     if server.vm_state is VmState.RESIZED:
         raise Conflict(f"An earlier move is unconfirmed. Run: openstack server resize confirm {server.uuid}")
@@ -155,20 +162,19 @@ def _move_view(move: Move) -> dict[str, Any]:
 def view(conn: Connection, drain: Operation) -> dict[str, Any]:
     moves = [Move(**each) for each in drain.details["moves"]]
     moving = servers.get_many(conn, [move.server for move in moves if move.state == "moving"])
-    progress = {uuid: server.progress for uuid, server in moving.items()}
+    progress: dict[str, int | None] = {uuid: server.progress for uuid, server in moving.items()}
+    progress |= {move.server: volume_drain.progress(conn, move) for move in moves if move.is_volume}
+
+    def entry(move: Move) -> dict[str, Any]:
+        state = {"state": move.state, "moved": move.state == "moved", "progress": progress.get(move.server)}
+        return _move_view(move) | state
+
     return {
         "id": drain.id,
         "host": drain.details["source_host"],
         "running": drain.state in UNFINISHED,
         "cancelled": drain.details["cancelled"],
         "started_at": f"{drain.created_at:%Y-%m-%dT%H:%M:%SZ}",
-        "servers": [
-            {
-                **_move_view(move),
-                "state": move.state,
-                "moved": move.state == "moved",
-                "progress": progress.get(move.server),
-            }
-            for move in moves
-        ],
+        "servers": [entry(move) for move in moves if not move.is_volume],
+        "volumes": [entry(move) for move in moves if move.is_volume],
     }

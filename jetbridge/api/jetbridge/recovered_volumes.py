@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from jetbridge.api.call import Call
 from jetbridge.api.compute.block_devices import boot_device, data_device, node_of
+from jetbridge.api.jetbridge.volume_files import is_other_copy
 from jetbridge.db import block_devices
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, NotFound
@@ -38,9 +39,14 @@ def recover(call: Call, disk: UnusedDisk) -> None:
 
 def plan(call: Call, disk: UnusedDisk, server: Server, spec: RequestSpec, unused: list[UnusedDisk]) -> VolumePlan:
     """Raises ``Conflict`` if the server cannot get its boot volume."""
-    lost = {each.id: each for each in unused if each.kind is DiskKind.VOLUME and each.host == disk.host}
+    lost = {each.id: each for each in unused if each.volume and not is_other_copy(each) and each.host == disk.host}
     found, recorded = VolumePlan(), {each.volume_id for each in server.volumes}
     boots = any(each.boots for each in server.attached_volumes)
+    for each in unused:
+        if each.kind is DiskKind.VOLUME and is_other_copy(each) and each.host == disk.host and each.id in disk.volumes:
+            raise Conflict(
+                f"Volume {each.id} has moved with disk {disk.id}. Recover it first, or run `jetbridge adopt`."
+            )
     for volume_id, slot in disk.volumes.items():
         if volume_id in recorded:
             continue

@@ -14,7 +14,7 @@ from jetbridge.api.call import Call
 from jetbridge.api.compute.server_create import requested_flavor
 from jetbridge.api.compute.server_workflows import next_spec
 from jetbridge.api.compute.servers import SOURCE
-from jetbridge.api.jetbridge import recovered_volumes, unused_disks
+from jetbridge.api.jetbridge import recovered_volumes, unused_disks, volume_files
 from jetbridge.api.jetbridge.access import find_server
 from jetbridge.db import compute_nodes, flavors, lost_disks, operations, request_specs, restores, servers
 from jetbridge.db import volumes as volume_rows
@@ -67,7 +67,7 @@ def recover(call: Call, disk: UnusedDisk, choices: Choices) -> Outcome:
         return Outcome()
     with call.services.database.read() as conn:
         lost = unused_disks.deduplicated(lost_disks.listing(conn))
-    if disk.kind is DiskKind.VOLUME:
+    if disk.volume is not None:
         return _recover_volume(call, disk, lost, choices)
     server, is_new = _server_for(call, disk, choices.server)
     spec = _spec_for(call, disk, server, choices, is_new)
@@ -90,10 +90,16 @@ def _recover_volume(call: Call, disk: UnusedDisk, lost: Sequence[UnusedDisk], ch
         raise Invalid(
             f"Disk {disk.id} is a volume, which takes no --server, --flavor or --to-host. Attach it afterwards."
         )
-    review = _review_volume(call, disk, lost)
+    is_other_copy = volume_files.is_other_copy(disk)
+    review = (
+        volume_files.review(call.services, call.context, disk) if is_other_copy else _review_volume(call, disk, lost)
+    )
     if not choices.dry_run:
         _require_consent(disk, review, choices)
-        recovered_volumes.recover(call, disk)
+        if is_other_copy:
+            volume_files.adopt(call.services, call.context, disk)
+        else:
+            recovered_volumes.recover(call, disk)
     return Outcome(review=review)
 
 

@@ -5,15 +5,16 @@ from __future__ import annotations
 import logging
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
-from jetbridge.compute import claims, domain, firmware, manual_edits, ownership
+from jetbridge.compute import claims, domain, firmware, manual_edits, ownership, volume_copies
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import power
 from jetbridge.db import servers
-from jetbridge.errors import Conflict, JetbridgeError
+from jetbridge.errors import Conflict, HypervisorError, JetbridgeError
 from jetbridge.model import states
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.server import Server
@@ -87,8 +88,11 @@ def abandon(host: AgentHost, job: Job) -> None:
         )
 
 
-def halt(host: AgentHost, job: Job) -> None:
-    """Power off the target's guest, whose disk is about to be discarded."""
+def halt(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
+    """Power off the target's guest, whose disk is about to be discarded. Its volumes are not, so it may shut down first."""
+    if job.details.action == states.REVERT.name and job.server.attached_volumes:
+        with suppress(HypervisorError):
+            power.shut_down(host, job.context, job.server, waits)
     abandon(host, job)
     record_power_state(host, job)
     try:
@@ -116,7 +120,9 @@ def spawn(host: AgentHost, job: Job) -> None:
 
 
 def clean(host: AgentHost, job: Job) -> None:
-    """Remove the server's released claims on this host, with their guests and files."""
+    """Remove the server's released claims on this host, with their guests and files, and the spare copies of volumes."""
+    if job.subject is None or job.server.volumes:
+        volume_copies.tidy(host, ending=job.operation.id)
     for claim in job.claims.values():
         if claim.role is Role.RELEASED and claim.host == host.name:
             # Keep a new folder that a guest has used. That happens only after a restore from a mid-operation backup.

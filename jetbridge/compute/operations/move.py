@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 
 from jetbridge.compute import claims, disks, ownership, store
-from jetbridge.compute.devices.base import HostTransaction
+from jetbridge.compute.devices.base import Fit, HostTransaction
 from jetbridge.compute.holders import known_guests
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.operations import guest
+from jetbridge.compute.operations import guest, volume_moves
 from jetbridge.db import claims as claim_rows
 from jetbridge.db import request_specs
+from jetbridge.db.connection import Connection
 from jetbridge.errors import ClaimLost, Conflict, JetbridgeError
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.disk import revert_advice
@@ -37,12 +40,17 @@ def reserve(host: AgentHost, job: Job) -> None:
             ownership.destroy_domain(host, job.context, server.uuid)
         if job.workflow.copies_disks:
             disks.require_space_for_copy(host, job.context, job.server)
-        claims.reserve(host, job.context, wanted, selection, lambda conn, fit: job.save(conn, shared=fit.shared))
+        claims.reserve(host, job.context, wanted, selection, partial(_record_claim, host, job))
     except ClaimLost:
         raise  # another server won the race, so do not exclude this host
     except JetbridgeError:
         job.commit(failed_hosts=[*details.failed_hosts, host.name])
         raise
+
+
+def _record_claim(host: AgentHost, job: Job, conn: Connection, fit: Fit) -> None:
+    job.save(conn, shared=fit.shared)
+    volume_moves.reserve(host, job, conn)
 
 
 def copy_disks(host: AgentHost, job: Job) -> None:
@@ -64,6 +72,7 @@ def recover_disks(host: AgentHost, job: Job) -> None:
 
 def _copy(host: AgentHost, job: Job, source_host: str | None) -> None:
     old, new = job.source.server, job.target.server
+    progress, share = guest.progress_of(host, job), volume_moves.disks_share(host, job)
     disks.copy(
         host,
         job.context,
@@ -72,26 +81,30 @@ def _copy(host: AgentHost, job: Job, source_host: str | None) -> None:
         old.folder,
         new.folder,
         new.flavor.root_gb,
-        guest.progress_of(host, job),
+        lambda percent: progress(percent * share),
     )
 
 
 def check_disk(host: AgentHost, job: Job) -> None:
-    """Fail a confirmation that would delete the only copy of the disk."""
+    """Fail a confirmation that would delete the only copy of the disk or of a volume."""
     if not ownership.owns_folder(host, job.server):
         raise Conflict(f"Folder {job.server.folder} is missing. {revert_advice(job.server.uuid)}")
+    volume_moves.require_files(host, job)
 
 
 def switch(host: AgentHost, job: Job) -> None:
-    """Make the target claim the server's current one."""
-    _make_current(host, job, job.target)
+    """Make the target claim the server's current one, and this host's copies of its volumes the valid ones."""
+    with volume_moves.switching(host, job) as switch_volumes:
+        _make_current(host, job, job.target, switch_volumes)
 
 
 def switch_back(host: AgentHost, job: Job) -> None:
     _make_current(host, job, job.source)
 
 
-def _make_current(host: AgentHost, job: Job, entering: Claim) -> None:
+def _make_current(
+    host: AgentHost, job: Job, entering: Claim, in_transaction: Callable[[Connection], None] = lambda conn: None
+) -> None:
     leaving = job.current
 
     def write(tx: HostTransaction) -> None:
@@ -100,6 +113,7 @@ def _make_current(host: AgentHost, job: Job, entering: Claim) -> None:
             claims.exchange(host, tx, leaving, entering, shared)
         job.save(tx.conn, shared=shared)
         claim_rows.switch(tx.conn, leaving, entering)
+        in_transaction(tx.conn)
 
     if leaving is not entering:
         store.locked(host, job.context, entering.compute_node_id, write)

@@ -20,6 +20,7 @@ from jetbridge.compute.operations import (
     shelve,
     turns,
     volume_file,
+    volume_moves,
     volumes,
 )
 from jetbridge.compute.reporting.outdated import RefreshHost
@@ -61,6 +62,10 @@ def workflow_runner(
         "reserve": move.reserve,
         "shut-down": partial(guest.shut_down, waits=waits),
         "copy-disks": move.copy_disks,
+        "copy-volumes": volume_moves.copy,
+        "switch-volumes": volume_moves.switch,
+        "return-volumes": volume_moves.bring_back,
+        "recall-volumes": volume_moves.recall,
         "recover-disks": move.recover_disks,
         "check-disk": move.check_disk,
         "switch": move.switch,
@@ -77,7 +82,7 @@ def workflow_runner(
         "swap-disks": partial(rebuild.swap_disks, waits=waits),
         "swap-back": rebuild.swap_back,
         "spawn": guest.spawn,
-        "halt": guest.halt,
+        "halt": partial(guest.halt, waits=waits),
         "restore": guest.spawn,
         "clean": guest.clean,
         "create-volume-file": volume_file.create,

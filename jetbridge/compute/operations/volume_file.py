@@ -10,6 +10,7 @@ from typing import Any
 
 from jetbridge.compute import volume_files
 from jetbridge.compute.host import AgentHost
+from jetbridge.compute.operations import volume_moves
 from jetbridge.db import volumes
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, JetbridgeError
@@ -30,8 +31,11 @@ def create(host: AgentHost, job: Job) -> None:
 def _write(host: AgentHost, job: Job, volume: LocalVolume) -> None:
     if volume.source_id is not None:
         with host.database.read() as conn:
-            if volumes.find(conn, volume.source_id) is None:
+            if (origin := volumes.peek(conn, volume.source_id)) is None:
                 raise Conflict(f"Its source {volume.source_id} was deleted before it was copied")
+        if origin.folder_id is not None and origin.host != host.name:
+            volume_moves.create_from_snapshot(host, job, volume, origin, partial(_check_stopping, host))
+            return
         with _locked_volume(host, volume.source_id) as (source, domain):
             if source.folder_id is not None:
                 volume_files.require_file(host, source)

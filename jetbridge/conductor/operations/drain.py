@@ -1,4 +1,5 @@
 """The step of a drain, which migrates a host's servers one at a time and confirms each migration.
+It then moves the volumes and snapshots that are left.
 
 Each run continues from the stored moves, and returns its worker as soon as it has to wait for a migration.
 """
@@ -9,6 +10,7 @@ from dataclasses import dataclass, replace
 from operator import attrgetter
 from uuid import uuid4
 
+from jetbridge.config.settings import Settings
 from jetbridge.db import operations, request_specs, servers, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -22,11 +24,12 @@ from jetbridge.model.workflow import Details
 from jetbridge.steps import admission, workflows
 from jetbridge.steps.runner import Job
 from jetbridge.steps.waiting import waits_in_queue
+from jetbridge.volume import drain as volume_drain
 
 ACTIVE_MOVE_STATES = ("moving", "confirming")
 
 
-def move_servers(job: Job) -> None:
+def move_servers(settings: Settings, job: Job) -> None:
     # Each migration and each confirmation is a request of its own in the server's history.
     context = replace(job.context, request_id=f"req-{uuid4()}")
 
@@ -34,7 +37,7 @@ def move_servers(job: Job) -> None:
         _, stored = job.check(conn)  # locks the drain, so a cancellation comes before or after the start of a move
         details, hosts_up = Details(**stored.details), services.live_hosts(conn, utcnow(), job.runner.service_down_time)
         moves = [Move(**each) for each in details.moves]
-        queued = _Drain(conn, context, stored.id, details, hosts_up, job.runner.service_down_time).advance(moves)
+        queued = _Drain(conn, context, stored.id, details, hosts_up, settings).advance(moves)
         job.complete(
             conn, again=any(move.state in ACTIVE_MOVE_STATES for move in moves), moves=[vars(move) for move in moves]
         )
@@ -53,7 +56,7 @@ class _Drain:
     operation_id: int
     details: Details
     hosts_up: frozenset[str]
-    down_time: int
+    settings: Settings
 
     def advance(self, moves: list[Move]) -> Operation | None:
         for move in moves:
@@ -61,6 +64,8 @@ class _Drain:
             try:
                 if move.state == "waiting":
                     queued = self._start(move)
+                elif move.state in ACTIVE_MOVE_STATES and move.is_volume:
+                    volume_drain.check(self.conn, move)
                 elif move.state in ACTIVE_MOVE_STATES:
                     queued = self._check_migration(move)
             except (Conflict, NotFound) as error:
@@ -73,7 +78,10 @@ class _Drain:
         if self.details.cancelled:
             move.state = "cancelled"
             return None
-        host, server = self.details.source_host, servers.get_many(self.conn, [move.server]).get(move.server)
+        if move.is_volume:
+            host = str(self.details.source_host)
+            return volume_drain.start(self.conn, self.context, move, host, self.operation_id, self.settings)
+        host, server = str(self.details.source_host), servers.get_many(self.conn, [move.server]).get(move.server)
         if server is None or server.host != host:
             move.state, move.reason = "skipped", f"it has already left {host}"
             return None
@@ -83,7 +91,9 @@ class _Drain:
             raise Conflict(
                 "Its flavor, image or NICs have changed since the plan, or it was released. Repeat the drain."
             )
-        admission.require(self.conn, admission.delegate_of(self.context), server, "migrate", self.down_time)
+        admission.require(
+            self.conn, admission.delegate_of(self.context), server, "migrate", self.settings.service_down_time
+        )
         queued = workflows.begin(self.conn, self.context, server, "migration", spec=move.spec, parent=self.operation_id)
         move.state, move.migration, move.spec = "moving", queued.id, None
         return queued

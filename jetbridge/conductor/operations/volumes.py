@@ -10,14 +10,19 @@ from functools import partial
 
 from jetbridge.conductor.attachments import Attachments, ServerView, reconcile
 from jetbridge.conductor.orphans import SOURCE
-from jetbridge.db import operations
+from jetbridge.db import operations, servers
+from jetbridge.db import volumes as volume_rows
 from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.journey.spans import HopTracer
 from jetbridge.model.block_device import BlockDevice, BlockDeviceState
 from jetbridge.model.events import HopKind
+from jetbridge.model.local_volume import LocalVolume
+from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.volume import Volume, VolumeStatus
 from jetbridge.steps.runner import Interrupted, Job
+from jetbridge.volume import moves
 from jetbridge.volume.traced import TracedVolumes
 from jetbridge.volume.volumes import Volumes
 
@@ -101,6 +106,25 @@ class VolumeSteps:
                 attachments.volumes.complete(job.context, device.attachments[claim.compute_node_id].id)
         del job.notes["failure"]
 
+    def fetch(self, job: Job) -> None:
+        """Move the local volumes to the server's host, one at a time. The step runs again when a move has ended."""
+
+        def write(conn: Connection) -> Operation | None:
+            server, _ = job.check(conn)
+            assert server is not None
+            for device in _selected_devices(job, server.listed_volumes):
+                volume = volume_rows.find(conn, str(device.volume_id))
+                if volume is not None and server.host is not None and volume.host not in (None, server.host):
+                    queued = _move_unless_begun(conn, job, volume, server.host)
+                    job.complete(conn, again=True)
+                    return queued
+            servers.update(conn, server.uuid, progress=0)
+            return None
+
+        with _conflict_as_host_failure(job):
+            if queued := job.database.write(write):
+                job.runner.send(job.context, queued)
+
     def renew(self, job: Job) -> None:
         """Renew the connections of Ceph volumes before the guest is defined again. Without Cinder, keep the stored ones."""
         with job.database.read() as conn:
@@ -137,6 +161,16 @@ class VolumeSteps:
             self.hops.span, self.hop_kind, SOURCE, "volume", request_id=job.context.request_id, server=job.server.uuid
         )
         return TracedVolumes(self.volumes, lambda what, attributes: span(what, attributes=attributes))
+
+
+def _move_unless_begun(conn: Connection, job: Job, volume: LocalVolume, host: str) -> Operation | None:
+    """Raises ``Conflict`` if the volume cannot move, or if this operation's move of it has failed."""
+    for move in operations.of_server(conn, volume.id):
+        if (move.details.get("parent"), move.details.get("target_host")) == (job.operation.id, host):
+            if move.state in IN_PROGRESS:
+                return None
+            raise Conflict(f"{volume} could not be moved to the server's host: {move.reason}")
+    return moves.begin(conn, job.context, volume, host, job.operation.id, job.runner.service_down_time)
 
 
 @contextmanager

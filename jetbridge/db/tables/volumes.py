@@ -1,6 +1,6 @@
 """Tables of the embedded Block Storage service."""
 
-from sqlalchemy import Boolean, Column, Index, Integer, Table
+from sqlalchemy import Boolean, Column, Index, Integer, Table, false
 
 from jetbridge.db.tables.base import metadata, timestamps
 from jetbridge.db.types import long_text, moment, short_text
@@ -43,10 +43,24 @@ volume_attachments = Table(
     Column("attached_at", moment()),
 )
 
+volume_copies = Table(
+    "volume_copies",
+    metadata,
+    Column("uuid", short_text(36), primary_key=True),  # the same for the two ends of one move
+    Column("host", short_text(255), primary_key=True, index=True),
+    Column("volume_id", short_text(36), nullable=False, index=True),
+    Column("role", short_text(16), nullable=False),
+    Column("operation_id", Integer),
+    Column("size_gb", Integer, nullable=False),
+    Column("version", short_text(64)),
+    Column("progress", Integer, nullable=False),
+)
+
 volume_folders = Table(
-    "volume_folders",  # only the folders that are on another file system than the guests' disks, or unusable
+    "volume_folders",  # only the folders that are on another file system than the guests' disks, or are restricted
     metadata,
     Column("host", short_text(255), primary_key=True),
     Column("separate_gb", Integer),
     Column("problem", long_text()),
+    Column("old_agent", Boolean, nullable=False, server_default=false()),
 )

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from jetbridge.model.capacity import disk_gb
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server_group import DIFFERENT_HOST_HINT, SAME_HOST_HINT, GroupPolicy
+from jetbridge.model.volume_copy import VolumeRoom
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.filters.subset import Refusals, SubsetFilter
 from jetbridge.scheduler.fleet import Fleet
@@ -57,17 +59,31 @@ class DifferentHostFilter(_HintFilter):
 
 
 class VolumeHostFilter(SubsetFilter):
-    """Keeps a server on the host that holds its local volumes."""
+    """Requires that the server's local volumes can move to the host, and fit there beside its disks."""
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
-        for host, volume in spec.constraints.volume_hosts.items():
-            if host != state.host and volume is None:
-                return Reason("volume.host", "the snapshot for the server's new volume is on another host")
-            if host != state.host:
-                text = f"the server's local volume {volume} is on another host and cannot move"
-                return Reason("volume.host", text, hint="detach the volume to let the server use another host")
+        constraints = spec.constraints
+        if not (needed := constraints.volumes_gb_for(state.host)):
+            return None
+        moving = [each for each in constraints.volumes if each.host not in (None, state.host)]
+        room = constraints.volume_rooms.get(state.host, VolumeRoom())
+        if obstacle := next((each.obstacle for each in moving if each.obstacle), None):
+            return Reason("volume.host", f"the server's {obstacle}", hint="only the volume's own host can be used")
+        if moving and room.old_agent:
+            text = "the host's agent is too old to receive the server's local volumes"
+            return Reason("volume.agent", text, hint="upgrade Jetbridge on the host")
+        if not room.is_usable:
+            return Reason("volume.folder", "the host cannot use its volume folder", hint="`jetbridge audit` says why")
+        free = room.free_gb
+        if free is None:
+            capacity = (state.disk_gb - state.reserved_disk_gb) * state.disk_allocation_ratio
+            free = int(capacity) - state.disk_gb_used - disk_gb(spec.flavor)
+        if needed > free:
+            text = f"the host lacks the space for {needed} GiB of the server's local volumes"
+            return Reason("volume.space", text, hint="delete unused volumes, snapshots or servers")
         return None
 
     def refusals(self, fleet: Fleet, spec: RequestSpec) -> Refusals:
-        hosts = spec.constraints.volume_hosts
-        return self.check_named(fleet, spec, hosts) if hosts else {}
+        if not spec.constraints.volumes:
+            return {}
+        return self.check_groups(fleet, spec, (1 << position for position in range(len(fleet))))

@@ -12,7 +12,7 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
-from jetbridge.db import block_devices, request_specs
+from jetbridge.db import request_specs, volume_places
 from jetbridge.db.codec import canonical
 from jetbridge.db.connection import Connection
 from jetbridge.errors import PlacementUnknownName
@@ -41,14 +41,9 @@ def shape_key(conn: Connection, spec: RequestSpec, excluded: Collection[str]) ->
     groups = tuple(replace(group, providers=()) for group in spec.groups)
     anonymous = request_specs.to_json(replace(spec, instance_uuid="", hints=hints, groups=groups))
     is_singular = hints.keys() & AFFINITY_HINTS  # its hosts depend on the other servers that the hints name
-    text = canonical(
-        [
-            anonymous,
-            spec.instance_uuid if is_singular else None,
-            sorted(excluded),
-            sorted(block_devices.volume_hosts(conn, spec.instance_uuid)),
-        ]
-    )
+    places = volume_places.of_server(conn, spec.instance_uuid)
+    volumes = sorted((each.id or "", each.host or "", each.size_gb) for each in places)  # any may be unable to move
+    text = canonical([anonymous, spec.instance_uuid if is_singular else None, sorted(excluded), volumes])
     for number, request in enumerate(spec.pci_requests):
         text = text.replace(request.request_id, str(number))
     return hashlib.sha256(text.encode()).hexdigest()

@@ -7,7 +7,6 @@ import ipaddress
 import logging
 import socket
 import ssl
-import tempfile
 import threading
 import time
 from collections.abc import Callable
@@ -16,7 +15,7 @@ from functools import partial
 from typing import Any
 from urllib.parse import urlsplit
 
-from jetbridge.certificates import KeyPair, new_link_certificate
+from jetbridge.certificates import KeyPair, new_link_certificate, serving
 from jetbridge.config.settings import Settings
 from jetbridge.db import host_credentials, operations, services
 from jetbridge.db.clock import utcnow
@@ -107,7 +106,7 @@ class JoinedHosts:
                     self.port = self._settings.hosts_port
                     return pair
                 self.port = port.getsockname()[1]
-                self._listener = Listener(port, _tls(pair), self._credentials, self._on_link)
+                self._listener = Listener(port, serving(pair), self._credentials, self._on_link)
                 self._listener.start()
                 logger.info("Accepting joined hosts on port %d", self.port)
             return pair
@@ -266,12 +265,3 @@ def _port_has_certificate(pair: KeyPair, settings: Settings) -> bool:
         )
     except OSError:
         return False
-
-
-def _tls(pair: KeyPair) -> ssl.SSLContext:
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    context.minimum_version = ssl.TLSVersion.TLSv1_3
-    with tempfile.NamedTemporaryFile("w") as file:  # OpenSSL reads keys only from files
-        print(pair.certificate, pair.key, sep="\n", file=file, flush=True)
-        context.load_cert_chain(file.name)
-    return context

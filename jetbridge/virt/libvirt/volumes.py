@@ -21,6 +21,9 @@ class RawVolumes(VolumeFolder):
     def _size(self, file: Path) -> int:
         return file.stat().st_size
 
+    def _regain_access(self, file: Path) -> None:
+        self._disks.qemu_img("info", file, disk_format="raw")
+
     def _create(self, file: Path, size_gb: int, image: ImageFile | None) -> None:
         file.touch(0o600)
         if image is not None:

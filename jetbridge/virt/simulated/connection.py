@@ -99,7 +99,7 @@ class SimulatedConnection:
         self.firmware = Firmware(self.folders, LibvirtFirmware.system(machine.store.folder))
         self.disks = SimulatedDisks(self.folders, self._call)
         self.exports = SimulatedExports(self.disks, self.firmware)
-        self.volumes = SimulatedVolumes(self.folders, None)
+        self.volumes = SimulatedVolumes(self.disks, None)
 
     @property
     def host(self) -> str:

@@ -61,7 +61,7 @@ class SimulatedDisks(Disks):
 
     def __init__(self, folders: GuestFolders, call: Callable[..., AbstractContextManager[Any]]) -> None:
         super().__init__(folders)
-        self._call = call
+        self.call = call
 
     def base_of(self, disk: Path) -> PosixPath | None:
         base = _load(disk)["base"]
@@ -77,14 +77,14 @@ class SimulatedDisks(Disks):
 
     def flatten(self, folder: str) -> None:
         disk = self.root_disk(folder)
-        with self._call("flatten_disk", domain=folder), self.staging(disk, f"flattening {disk}") as staging:
+        with self.call("flatten_disk", domain=folder), self.staging(disk, f"flattening {disk}") as staging:
             publish(_save(disk, staging / "disk", base=None, data=read_data(disk)), disk, replace=True)
 
     def _end_copy(self, folder: str) -> None:
         """Do nothing: a simulated copy ends with its process."""
 
     def _snapshot(self, domain: str | None, disk: Path, target: Path, progress: Progress) -> str:
-        with self._call("snapshot_disk", domain=disk.parent.name):
+        with self.call("snapshot_disk", domain=disk.parent.name):
             write_image(disk, target)
         return "raw"
 
@@ -94,11 +94,11 @@ class SimulatedDisks(Disks):
         return disk
 
     def _resize(self, disk: Path, size_gb: int) -> None:
-        with self._call("grow_disk", domain=disk.parent.name), self.staging(disk, f"resizing {disk}") as folder:
+        with self.call("grow_disk", domain=disk.parent.name), self.staging(disk, f"resizing {disk}") as folder:
             publish(_save(disk, folder / "disk", size_gb=size_gb), disk, replace=True)
 
     def _copy(self, source: DiskExport, remote: Remote, folder: Path, base: Path | None, progress: Progress) -> Path:
-        with self._call("fetch_disk", domain=folder.parent.name):
+        with self.call("fetch_disk", domain=folder.parent.name):
             original = Path(source.path) if remote.relay is None else _received(source, remote, folder, base, progress)
             copy = shutil.copyfile(original, folder / "disk")
             if source.base is not None:

@@ -8,12 +8,23 @@ from pathlib import Path
 
 from jetbridge.model.space import GIB
 from jetbridge.virt.disks import publish
-from jetbridge.virt.simulated.disks import read_data
-from jetbridge.virt.storage import ImageFile, Progress
+from jetbridge.virt.simulated.disks import SimulatedDisks, read_data
+from jetbridge.virt.storage import ImageFile, Progress, Remote
 from jetbridge.virt.volume_folder import VolumeFolder
 
 
 class SimulatedVolumes(VolumeFolder):
+    def __init__(self, disks: SimulatedDisks, configured: Path | None) -> None:
+        super().__init__(disks.folders, configured)
+        self._disks = disks
+
+    def fetch(self, volume_id: str, key: str | None, size_gb: int, remote: Remote, progress: Progress) -> None:
+        with self._disks.call("fetch_volume", domain=volume_id):
+            super().fetch(volume_id, key, size_gb, remote, progress)
+
+    def _regain_access(self, file: Path) -> None:
+        """Do nothing: a simulated guest does not change a file's owner."""
+
     def _size(self, file: Path) -> int:
         return int(json.loads(file.read_text())["size_gb"] * GIB)
 

@@ -7,8 +7,9 @@ import { get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { counted, time, words } from "../lib/format.js";
 
-/** @typedef {{id: string, name: string, flavor: string, destination: string | null, restarts: boolean, reason: string | null}} Move */
-/** @typedef {{running: boolean, cancelled: boolean, started_at: string, servers: (Move & {state: string, progress: number | null})[]}} Drain */
+/** @typedef {{id: string, name: string, flavor?: string, kind?: string, size?: number, destination: string | null, restarts?: boolean, reason: string | null}} Move */
+/** @typedef {Move & {state: string, progress: number | null}} Progress */
+/** @typedef {{running: boolean, cancelled: boolean, started_at: string, servers: Progress[], volumes: Progress[]}} Drain */
 
 /** @type {Record<string, Tone>} */
 const TONES = { moving: "info", confirming: "info", moved: "good", failed: "bad", blocked: "warn" };
@@ -25,15 +26,15 @@ export default function drainPage({ params: [host], signal }) {
       h("p", "", "The drain continues if you close this page."),
       field("Reason", h("input", { name: "reason" })),
     ];
-    const confirmed = Object.fromEntries(moves.map((move) => [move.id, move.destination]));
+    const confirmed = Object.fromEntries(moves.filter((move) => !move.kind).map((move) => [move.id, move.destination]));
     dialog(`Drain ${host}`, body, "Drain", ({ reason }) =>
       send("POST", path, { reason, moves: confirmed }).then(refreshAll),
     );
   }
 
   /** @param {Drain} drain */
-  function progress({ running, cancelled, started_at, servers }) {
-    const rows = servers.map((move) => [
+  function progress({ running, cancelled, started_at, servers, volumes }) {
+    const rows = [...servers, ...volumes].map((move) => [
       serverLink(move),
       move.destination,
       [
@@ -52,18 +53,24 @@ export default function drainPage({ params: [host], signal }) {
     );
   }
 
-  /** @param {Move[]} servers */
-  function plan(servers) {
-    if (!servers.length)
+  /** @param {{servers: Move[], volumes: Move[]}} planned */
+  function plan({ servers, volumes }) {
+    if (!servers.length && !volumes.length)
       return card("Plan", empty(`${host} has no servers`, link("Back to the host", ["hosts", host])));
-    const moves = servers.filter((move) => move.destination);
-    const stuck = servers.length - moves.length;
+    const moves = [...servers, ...volumes].filter((move) => move.destination);
+    const stuck = Object.entries({ server: servers, volume: volumes })
+      .map(([noun, all]) => ({ noun, count: all.filter((move) => !move.destination).length }))
+      .filter(({ count }) => count > 0)
+      .map(({ noun, count }) => counted(count, noun))
+      .join(" and ");
+    const volumeRows = volumes.map((move) => [serverLink(move), `${move.size} GiB`, outlook(move)]);
     const rows = servers.map((move) => [serverLink(move), move.flavor, outlook(move)]);
     return [
-      stuck > 0 && notice("warn", `${counted(stuck, "server")} cannot move`, "Fix the causes below, then plan again."),
+      stuck !== "" && notice("warn", `${stuck} cannot move`, "Fix the causes below, then plan again."),
       card(
         "Plan",
-        table(["Server", "Flavor", "Plan"], rows),
+        rows.length > 0 && table(["Server", "Flavor", "Plan"], rows),
+        volumeRows.length > 0 && table(["Volume", "Size", "Plan"], volumeRows),
         h(
           "div",
           "row",
@@ -74,15 +81,15 @@ export default function drainPage({ params: [host], signal }) {
     ];
   }
 
-  /** @returns {Promise<{drain: Drain | null, servers?: Move[]}>} */
+  /** @returns {Promise<{drain: Drain | null, planned?: {servers: Move[], volumes: Move[]}}>} */
   async function load() {
     const { drain } = await get(path);
-    return { drain, servers: drain?.running ? undefined : (await get(`${path}-plan`)).servers };
+    return { drain, planned: drain?.running ? undefined : await get(`${path}-plan`) };
   }
   const content = live(
     signal,
     load,
-    ({ drain, servers }) => [drain && progress(drain), servers && plan(servers)],
+    ({ drain, planned }) => [drain && progress(drain), planned && plan(planned)],
     ({ drain }) => (drain?.running ? 1 : 0),
   );
   const trail = [link("Fleet", ["fleet"]), link(host, ["hosts", host])];
@@ -90,10 +97,11 @@ export default function drainPage({ params: [host], signal }) {
 }
 
 /** @param {Move} move */
-const serverLink = (move) => link(move.name, ["servers", move.id]);
+const serverLink = (move) => (move.kind ? `${move.name} (${move.kind})` : link(move.name, ["servers", move.id]));
 
 /** @param {Move} move */
-function outlook({ destination, restarts, reason }) {
+function outlook({ destination, restarts, reason, kind }) {
   if (!destination) return [badge("Cannot move", "warn"), hint(reason)];
+  if (kind) return `Moves to ${destination}`;
   return restarts ? `Restarts on ${destination}` : `Moves to ${destination} and stays off`;
 }
