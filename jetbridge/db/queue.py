@@ -20,7 +20,7 @@ from jetbridge.db.tables import builds, claims, instances, queue_entries, reserv
 from jetbridge.model.claim import LIVE_ROLES
 from jetbridge.model.operation import UNFINISHED
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.workflow import CLAIM, FOLLOW, SELECT_HOST, STEPS_BEFORE_DEVICES, WAIT
+from jetbridge.model.workflow import CLAIM, FOLLOW, SELECT_HOST, STEPS_BEFORE_DEVICES, WAIT, WORKFLOWS
 
 BEFORE_CLAIM = (
     SELECT_HOST,
@@ -73,6 +73,7 @@ class QueuedRequest(NamedTuple):
     since: datetime
     expires_at: datetime | None
     moving_to: str | None = None
+    cancellable: bool = True
 
 
 _t, _b, _c = queue_entries.c, builds.c, claims.c
@@ -174,7 +175,7 @@ def listing(conn: Connection, project_id: str | None = None) -> list[QueuedReque
     """Return the requests in the queue, oldest first."""
     _i = instances.c
     query = (
-        sa.select(_t.request, _t.since, _t.expires_at, _i.display_name, _i.user_id, _b.details, _b.step)
+        sa.select(_t.request, _t.since, _t.expires_at, _i.display_name, _i.user_id, _b.details, _b.kind, _b.step)
         .where(_IS_ACTIVE, _t.since.is_not(None), _i.uuid == _t.instance_uuid)
         .order_by(_t.since, _t.operation_id)
     )
@@ -184,11 +185,8 @@ def listing(conn: Connection, project_id: str | None = None) -> list[QueuedReque
         action = details["action"], details.get("preempted", False)
         moves = row.step in STEPS_BEFORE_DEVICES and spec.home not in (None, details["target_host"])
         times = row.since, row.expires_at
-        found.append(
-            QueuedRequest(
-                spec, row.display_name, row.user_id, *action, *times, details["target_host"] if moves else None
-            )
-        )
+        target, cancellable = details["target_host"] if moves else None, row.step in WORKFLOWS[row.kind].cancellable
+        found.append(QueuedRequest(spec, row.display_name, row.user_id, *action, *times, target, cancellable))
     return found
 
 

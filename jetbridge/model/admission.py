@@ -143,8 +143,10 @@ def _objections(action: Action, facts: Facts, caller: Caller) -> Iterator[tuple[
     if needs.host is Host.TRIED and server.host is None and server.vm_state is VmState.ERROR:
         yield Conflict(f"{instance} was never placed on a host: it can only be deleted."), ()
     if action.cancels and cancellable(facts) is None:
-        text = f"Server {server.display_name} does not wait for devices. `jetbridge queue` lists those that do."
-        yield Conflict(text), ()
+        text = "does not wait for devices. `jetbridge queue` lists those that do."
+        if _waits_for_devices(facts):
+            text = "waits only until preempted servers have stopped. That cannot be cancelled."
+        yield Conflict(f"Server {server.display_name} {text}"), ()
     yield from _state_objections(action, facts)
     if needs.root_disk is not None and server.flavor.volume_backed:
         yield Invalid(f"{instance} boots from a volume, which {needs.root_disk}."), ()
@@ -168,7 +170,7 @@ def _state_objections(action: Action, facts: Facts) -> Iterator[tuple[JetbridgeE
         action.transition.check(server)
     except ServerInvalidState as error:
         remedies = _BY_STATE.get(server.vm_state, ())
-        if any(_site(each) is Site.QUEUE for each in facts.unfinished):
+        if _waits_for_devices(facts):
             error.message, remedies = f"{error.message}. {_WAITING[Site.QUEUE]}.", [_CANCEL]
         elif server.vm_state is VmState.RESIZED and server.task_state is None:
             error.message += ". Its resize or migration must be confirmed or reverted first."
@@ -225,6 +227,10 @@ def _futility(action: Action, facts: Facts) -> str | None:
 
 def _host_is_down(server: Server) -> str:
     return f"The host with the disk of instance {server.uuid} is down. Retry when it is back."
+
+
+def _waits_for_devices(facts: Facts) -> bool:
+    return any(_site(each) is Site.QUEUE for each in facts.unfinished)
 
 
 def _site(operation: Operation) -> Site:

@@ -39,15 +39,24 @@ def test_a_stopped_server_is_released_and_starts_without_its_gpu_while_that_is_b
     act(page, "Release", "Stopped and released")
     check_layout(page, "released")
     other = boot_as(cloud, "outsider", "theirs")
-    button(page, "Start").click()
-    submit(page, "Start")
-    expect(page.locator(".notice", has_text="Start failed")).to_be_visible()
-    check_layout(page, "start-refused")
-    page.keyboard.press("Escape")
+    page.reload()
+    expect(page.locator(".notice", has_text="cannot start now")).to_contain_text("Server theirs is using")
+    expect(button(page, "Start")).to_have_count(0)
+    check_layout(page, "start-withheld")
     act(page, "Start without GPUs", "Active without GPUs")
     assert (cloud.owned_addresses(server), len(cloud.owned_addresses(other))) == ([], 1)
     expect(open_journey(page, cloud, "Release mine")).to_contain_text("Stop the server and release it")
     expect(open_journey(page, cloud, "Start mine")).to_contain_text("Claim devices again")
+
+
+def test_a_member_gives_a_released_server_another_flavor(page, cloud):
+    server = boot_as(cloud, "member", "mine", "patient")
+    sign_in(page, cloud, "member", f"servers/{server}")
+    act(page, "Stop", "Stopped and released")
+    act(page, "Change flavor")
+    expect(page.locator("main")).to_contain_text("t4.x1")
+    act(page, "Start", "Active")
+    assert cloud.show(server)["flavor"]["original_name"] == "t4.x1"
 
 
 def test_a_member_waits_in_the_queue_cancels_one_request_and_the_other_starts(page, cloud):

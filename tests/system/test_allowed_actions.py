@@ -3,8 +3,8 @@
 import pytest
 
 from tests.system.cloud import fleet, gpu, host, running
-from tests.system.moves import force_down
-from tests.system.queues import RELEASE, WAIT, Queue, gpus
+from tests.system.moves import Guest, force_down
+from tests.system.queues import PREEMPTIBLE, RELEASE, WAIT, Queue, gpus
 from tests.system.teams import with_users
 
 pytestmark = pytest.mark.all_in_one
@@ -42,6 +42,7 @@ def shared(tmp_path_factory):
         for name, specs in {
             "cpu": {},
             "one": gpus(1),
+            "spot": gpus(1) | PREEMPTIBLE,
             "turns": gpus(1) | RELEASE,
             "waits": gpus(1) | RELEASE | WAIT,
         }.items():
@@ -164,6 +165,12 @@ def test_a_start_above_the_quota_is_withheld(queue):
 
 def test_a_waiting_start_can_be_repeated_and_other_actions_name_the_queue(queue):
     server = stopped(queue, "waits")
+    volumes = f"{queue.cloud.url}/volume/v3/volumes"
+    volume = queue.ok("POST", volumes, {"volume": {"size": 1}}, "ana")["volume"]["id"]
+    queue.cloud.until(
+        lambda: queue.ok("GET", f"{volumes}/{volume}")["volume"]["status"] == "available", "the volume exists"
+    )
+    queue.ok("POST", f"/servers/{server}/os-volume_attachments", {"volumeAttachment": {"volumeId": volume}}, "ana")
     holder = queue.run("one", "bo")
     assert "start" in offered(queue, server)
     queue.act(server, "os-start")
@@ -177,8 +184,55 @@ def test_a_waiting_start_can_be_repeated_and_other_actions_name_the_queue(queue)
     refusals = [
         queue.send("POST", f"/jetbridge/v1/servers/{server}/exports", {}, "ana").text,
         queue.send("POST", f"/servers/{server}/os-interface", {"interfaceAttachment": {}}, "ana").text,
+        queue.send("DELETE", f"/servers/{server}/os-volume_attachments/{volume}", user="ana").text,
         planned["reason"],
     ]
     assert [text for text in refusals if "jetbridge queue" not in text] == []
     queue.remove(holder)
     queue.cloud.wait(server, "ACTIVE")
+
+
+@pytest.mark.parametrize("deleted", [False, True])
+def test_a_resize_that_waits_for_a_preemption_is_not_one_that_awaits_confirmation(queue, deleted):
+    server, holder = queue.run("cpu"), Guest(queue.cloud, queue.run("spot", "bo"))
+    hypervisor, domain = queue.cloud.hypervisor("h1"), queue.cloud.show(holder.id)["OS-EXT-SRV-ATTR:instance_name"]
+    hypervisor.guest_misses_shutdown(domain, 1000)
+    queue.act(server, "resize", {"flavorRef": "one"})
+    row = queue.wait_queued(server)
+    assert (row["action"], row["cancellable"], queue.status(server)) == ("resize", False, "RESIZE")
+    assert offered(queue, server) == DELETES
+    for name in "confirm", "revert", "stop":
+        reason = refusal(queue, server, name)
+        assert ("It waits for devices" in reason, "--cancel" in reason) == (True, False)
+    assert "cannot be cancelled" in queue.send("DELETE", f"/jetbridge/v1/queue/{server}", user="ana").text
+    assert queue.ok("GET", f"/os-migrations?instance_uuid={server}")["migrations"][0]["status"] == "pre-migrating"
+    journeys = queue.ok("GET", "/jetbridge/v1/console/journeys?outcome=running")["requests"]
+    assert [each["action"] for each in journeys if each["server"] == server] == ["resize"]
+    if deleted:
+        queue.remove(server)
+    hypervisor.guest_poweroff(domain)
+    if deleted:
+        queue.active(holder.id)
+    else:
+        queue.cloud.wait(server, "VERIFY_RESIZE")
+        assert offered(queue, server) == {"confirm", "revert", *DELETES}
+        assert server not in queue.listed()
+
+
+def test_a_member_reads_why_a_start_failed_but_not_the_hypervisors_words(tmp_path):
+    content = fleet(host("h1", [gpu(1)]))
+    with running(tmp_path, content, with_users(tmp_path)) as cloud:
+        queue = Queue(cloud)
+        server = stopped(queue, queue.flavor({}))
+        content["hosts"][0]["simulate"] = {"fail": {"start_domain": {"error": "cannot open /srv/secret"}}}
+        cloud.reload(content)
+        for action, name in ("start", "start"), ("hard-reboot", "reboot"):
+            queue.ok("POST", f"/servers/{server}/action", REQUESTS[action], "ana")
+            cloud.wait(server, "SHUTOFF", "ERROR")
+            latest = queue.ok("GET", f"/servers/{server}/os-instance-actions", user="ana")["instanceActions"][0]
+            assert latest["message"].startswith(f"Error: The hypervisor could not {name} the guest.")
+            events = f"/servers/{server}/os-instance-actions/{latest['request_id']}"
+            assert ["/srv/secret" in queue.send("GET", events, user=user).text for user in ("ana", "admin")] == [
+                False,
+                True,
+            ]

@@ -16,8 +16,9 @@ from tests.system.moves import (
     prepare,
 )
 from tests.system.queues import RELEASE, WAIT, Queue, gpus
-from tests.system.teams import with_users
+from tests.system.teams import host_of, with_users
 from tests.system.test_release_hardware import with_drives
+from tests.system.test_reservations import ReservationClient, reservation_settings
 from tests.system.test_used_devices import DRIVE, NVME
 
 pytestmark = pytest.mark.all_in_one
@@ -196,3 +197,20 @@ def test_a_member_is_bound_by_access_quota_space_and_the_queue(tmp_path):
         queue.remove(holder)
         queue.active(server)
         assert len(cloud.owned_addresses(server)) == 2
+
+
+def test_the_next_start_uses_a_reservation_of_the_new_flavor_on_the_host_that_can_run_it(tmp_path):
+    content = fleet(host("h1", [gpu(1)]), host("h2", [gpu(1), gpu(2)]))
+    with running(tmp_path, content, reservation_settings(tmp_path)) as cloud:
+        team = ReservationClient(cloud)
+        one, two = team.flavor(gpus(1) | RELEASE), team.flavor(gpus(2) | RELEASE, disk=3)
+        reservation = team.reserve(two)
+        guest = Guest(cloud, team.run(one))
+        guest.write("results")
+        assert guest.host == "h1"
+        guest.do("os-stop")
+        team.ok("POST", f"/servers/{guest.id}/action", {ACTION: {"flavorRef": two}}, "ana")
+        team.ok("POST", f"/servers/{guest.id}/action", {"os-start": None}, "ana")
+        assert (host_of(team.active(guest.id)), guest.read(), disk_size(guest)) == ("h2", "results", 3 * GIB)
+        assert team.servers_in(reservation) == {guest.id}
+        team.audit()

@@ -3,6 +3,7 @@
 import pytest
 
 from jetbridge.config.settings import Settings
+from jetbridge.quota.checks import Quotas
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import Guest
 from tests.system.queues import PREEMPTIBLE, WAIT, Queue, gpus
@@ -96,6 +97,18 @@ def test_only_a_preemptible_server_may_use_reserved_devices_until_their_owner_ne
     queue.wait_queued(spot)
     queue.ok("DELETE", f"/jetbridge/v1/reservations/{reservation}")
     queue.active(spot)
+
+
+@pytest.mark.all_in_one
+def test_keystones_limits_decide_whether_a_preempted_server_returns_to_the_queue(tmp_path, monkeypatch):
+    keystone = Quotas(lambda project: {"CUSTOM_PCI_10DE_1EB8": 0})  # tests/openstack reads them from a real one
+    monkeypatch.setattr("jetbridge.service.conductor_tasks.Quotas", lambda limits: keystone)
+    with running(tmp_path, fleet(host("h1", [gpu(1)]))) as cloud:
+        queue = Queue(cloud)
+        spot = Guest(cloud, queue.run(queue.flavor(gpus(1) | PREEMPTIBLE)))
+        queue.run(queue.flavor(gpus(1)))
+        cloud.until(lambda: "Not returned to the queue. Quota exceeded" in spot.message, "the quota refuses its return")
+        assert queue.listed() == {}
 
 
 @pytest.mark.slow

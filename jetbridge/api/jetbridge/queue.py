@@ -84,4 +84,5 @@ def _view(listed: QueuedRequest, names: Names, position: int | None, place: Queu
         "expected_start": timestamp(datetime.fromisoformat(expected)) if expected else None,
         "moves": bool(place and place.get("moves")),
         "preempted": listed.preempted,
+        "cancellable": listed.cancellable,
     }

@@ -129,6 +129,7 @@ type Waiting = {
   expires_at: string | null;
   expected_start: string | null;
   preempted: boolean;
+  cancellable: boolean;
 };
 type Volume = Named & {
   status: string;

@@ -13,13 +13,14 @@ export const loadQueue = async () => (can("jetbridge:queue:list") ? (await get(`
 export const reasonOf = ({ reason }) => reason.charAt(0).toUpperCase() + reason.slice(1).replace(/\.?$/, ".");
 
 /** @param {Waiting} entry */
-export function cancelButton({ server_id, server_name, action, state }) {
+export function cancelButton({ server_id, server_name, action, state, cancellable }) {
   const effect =
     action === "create"
       ? "The server is not built. It stays listed as failed until you delete it."
       : "The server stays off and keeps its disks.";
   return (
     state === "waiting" &&
+    cancellable &&
     can("jetbridge:queue:cancel") &&
     deleteButton(server_name, effect, url(OURS, "queue", server_id), "Leave queue")
   );
@@ -50,7 +51,7 @@ export const copyNotice = ({ id, name, copy, progress }, mayCancel) =>
   );
 
 /** @param {Waiting} entry */
-export const waitingNotice = (entry) =>
+export const waitingNotice = (entry, mayCancel = true) =>
   notice(
     "info",
     `${entry.preempted ? "This server was preempted and waits" : "This server waits"} for devices, at position ${entry.position}`,
@@ -59,5 +60,5 @@ export const waitingNotice = (entry) =>
       entry.expected_start ? ["Expected start: ", time(entry.expected_start), "."] : "Its start time is not known yet.",
       entry.expires_at && [" It waits until ", time(entry.expires_at), "."],
     ],
-    cancelButton(entry),
+    mayCancel && cancelButton(entry),
   );

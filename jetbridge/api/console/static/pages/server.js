@@ -60,6 +60,7 @@ export default function serverPage({ params: [id], query, signal }) {
     tab.abort();
     tab = new AbortController();
     const shown = AbortSignal.any([signal, tab.signal]);
+    const mayCancel = offers.actions.includes("cancel");
     const journey = can(JOURNEY) && h("a", { class: "button", href: href(["journeys", id]) }, "Journey");
     return [
       heading(server.name, {
@@ -68,8 +69,8 @@ export default function serverPage({ params: [id], query, signal }) {
         text: server.description,
         actions: [consoleButton(server), journey, actionBar(server, offers.actions)],
       }),
-      waiting.map(waitingNotice),
-      copy && copyNotice(copy, offers.actions.includes("cancel")),
+      waiting.map((entry) => waitingNotice(entry, mayCancel)),
+      copy && copyNotice(copy, mayCancel),
       shortageNotice(offers),
       faultNotice(server),
       !server.fault && !isBusy(server) && failedAction(server, latest),
