@@ -13,6 +13,7 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.errors import HypervisorError, JetbridgeError
 from jetbridge.limits import IMAGE_BYTES
 from jetbridge.model.context import RequestContext
+from jetbridge.model.network import is_loopback
 from jetbridge.model.server import Server
 from jetbridge.model.space import GIB
 from jetbridge.rpc import payloads, replies
@@ -164,7 +165,7 @@ def _remote_source(
             return Remote(exported["address"], host.settings.migration_ssh_command, exported["root"])
         wanted = {"name": file.name, "with_base": with_base, "sparse": not relays.has_old_agent(host)}
         relay = Relay(**ask("open_disk", {**request, **wanted}))
-        if encrypted and relay.certificate is None and not relays.is_loopback(relay.address):
+        if encrypted and relay.certificate is None and not is_loopback(relay.address):
             old = name if wanted["sparse"] else host.name
             reason = f"the agent on host {old} is too old to encrypt the copy. Upgrade Jetbridge on {old}"
             raise HypervisorError(operation="copying the disks", host=host.name, reason=reason)

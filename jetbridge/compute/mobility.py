@@ -6,7 +6,7 @@ import logging
 import textwrap
 from collections.abc import Iterable
 
-from jetbridge.compute import manual_edits
+from jetbridge.compute import manual_edits, volume_files
 from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import mobility
@@ -26,6 +26,7 @@ def measure(host: AgentHost, claim: Claim) -> Measurement:
     measured = Measurement(
         disk_bytes=_total(disks.measure(folder).values()),
         image_bytes=_total(disks.measure_base(folder).values()),
+        volume_bytes=_total([volume_files.allocated_by(host, claim.server.uuid)]),
         manual_edits=textwrap.shorten(edits, 255, placeholder="...") or None,
     )
     report_storage(host, claim.compute_node_id)

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from ipaddress import ip_address
 
 from jetbridge.certificates import KeyPair, new_link_certificate
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import volume_space
+from jetbridge.model.network import is_loopback
 from jetbridge.rpc import replies
 
 Serve = Callable[[str, KeyPair | None], tuple[int, str]]
@@ -20,13 +20,6 @@ def offer(host: AgentHost, serve: Serve, *, may_encrypt: bool = True) -> replies
     tls = new_link_certificate() if may_encrypt and not is_loopback(address) else None
     port, secret = serve(address, tls)
     return {"address": address, "port": port, "secret": secret, "certificate": tls.certificate if tls else None}
-
-
-def is_loopback(address: str) -> bool:
-    try:
-        return ip_address(address).is_loopback
-    except ValueError:
-        return address == "localhost"
 
 
 def has_old_agent(host: AgentHost) -> bool:

@@ -14,9 +14,13 @@ from jetbridge.model.volume_copy import VolumePlace, VolumeRoom
 
 @dataclass(frozen=True)
 class MoveBarriers:
-    """What keeps a start from copying the disks to other hosts. A copy to one in ``unencrypted`` could be read."""
+    """What keeps a start from copying the disks to other hosts. A copy to one in ``unencrypted`` could be read.
+
+    That is because of the host's own agent, or with ``home_is_old`` because of the source's.
+    """
 
     home_is_down: bool = False
+    home_is_old: bool = False
     unencrypted: frozenset[str] = frozenset()
 
 

@@ -153,3 +153,10 @@ class Plug:
     @property
     def guest_bridge(self) -> str:
         return f"qbr{self.port_id[:11]}" if self.hybrid else self.bridge
+
+
+def is_loopback(address: str) -> bool:
+    try:
+        return ip_address(address).is_loopback
+    except ValueError:
+        return address == "localhost"

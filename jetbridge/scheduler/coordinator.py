@@ -20,7 +20,7 @@ from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import (
     aggregates,
     consumers,
-    mobility,
+    move_barriers,
     providers,
     server_groups,
     servers,
@@ -101,7 +101,8 @@ def with_constraints(conn: Connection, spec: RequestSpec, settings: Settings) ->
     if names := requested_shares(spec.hints):
         found = replace(found, withdrawn_shares=frozenset(names - shares.of_project(conn, spec.project_id).keys()))
     if spec.home is not None and spec.force_host is None:
-        found = replace(found, barriers=mobility.barriers(conn, spec.home, utcnow(), settings.service_down_time))
+        down_time, relay = settings.service_down_time, settings.console_relay_address
+        found = replace(found, barriers=move_barriers.from_host(conn, spec.home, utcnow(), down_time, relay))
     return replace(spec, constraints=found)
 
 

@@ -7,14 +7,14 @@ from random import Random
 import pytest
 
 from jetbridge.db import mobility, servers
-from jetbridge.model.mobility import MIN_MEASURED_BYTES
+from jetbridge.model.mobility import DEFAULT_COPY_RATE, MIN_MEASURED_BYTES
 from jetbridge.network.embedded import network_id
 from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
 from tests.system.moves import V100, Guest, check_agreement, delete_all, flavor, post
 from tests.system.queues import MODELS, RELEASE
 from tests.system.test_guest_state import TPM, attach_disk, tpm_file
 from tests.system.test_used_devices import DRIVE, NVME
-from tests.system.volumes import GPU
+from tests.system.volumes import GPU, Volume
 
 pytestmark = pytest.mark.all_in_one
 
@@ -195,6 +195,13 @@ def test_the_estimate_counts_allocated_bytes_and_not_the_flavor(cloud):
     assert copy_seconds(guest, "h2") > 10
     guest.do("os-stop")
     assert (0 < copy_seconds(guest, "h2") < 1, copy_seconds(guest, "h1")) == (True, 0)
+
+
+def test_the_estimate_counts_the_data_on_volumes(cloud):
+    guest = boot(cloud)
+    Volume.attached_with_marker(guest).write("x" * 10**7)
+    guest.do("os-stop")
+    assert 10**7 <= copy_seconds(guest, "h2") * DEFAULT_COPY_RATE < 2 * 10**7
 
 
 @pytest.mark.slow

@@ -11,6 +11,7 @@ import pytest
 
 from jetbridge import limits
 from jetbridge.cli.main import run
+from jetbridge.config.settings import Settings
 from jetbridge.service.host_process import credential_path, link_state, write_credential
 from jetbridge.service.joined import duplicates
 from jetbridge.service.statedir import make_state_dir
@@ -55,8 +56,14 @@ def released_agent(release, cloud, state):
 
 @pytest.fixture(scope="module")
 def cloud(release, tmp_path_factory):
+    with mixed_cloud(release, tmp_path_factory) as started:
+        yield started
+
+
+@contextmanager
+def mixed_cloud(release, tmp_path_factory, settings=None):
     """The host ``old`` has the release's agent, and ``new`` the current one."""
-    cloud, state = JoinedCloud(tmp_path_factory.mktemp("state")), tmp_path_factory.mktemp("old")
+    cloud, state = JoinedCloud(tmp_path_factory.mktemp("state"), settings), tmp_path_factory.mktemp("old")
     cloud.write_fleet(fleet(host("new", [gpu(1)])))
     with ExitStack() as undo:
         undo.callback(cloud.stop)
@@ -119,6 +126,18 @@ def test_a_start_moves_a_server_from_it_and_to_it(cloud):
         cloud.delete(other.id)
         cloud.wait_gone(other.id)
     delete_all(cloud)
+
+
+def test_a_start_leaves_it_out_if_the_copy_would_be_unencrypted(release, tmp_path_factory):
+    """Nothing is sent to the relay's address, because each start is refused at once."""
+    with mixed_cloud(release, tmp_path_factory, Settings(console_relay_address="192.0.2.1")) as cloud:
+        for home in ("old", "new"):
+            guest = Guest.boot(cloud, GPU | {"jetbridge:release_on_stop": "true"}, on=home)
+            guest.do("os-stop")
+            Guest.boot(cloud, GPU, on=home)
+            assert (guest.attempt("os-start"), guest.host) == ("SHUTOFF", home)
+            assert "the agent on host old is too old to encrypt the copy" in guest.message
+            delete_all(cloud)
 
 
 def test_its_clone_is_refused(cloud, release, tmp_path):

@@ -39,7 +39,7 @@ def reserve(host: AgentHost, job: Job) -> None:
                 )
             ownership.destroy_domain(host, job.context, server.uuid)
         if job.workflow.copies_disks:
-            disks.require_space_for_copy(host, job.context, job.server)
+            disks.require_space_for_copy(host, job.context, job.server, may_link=not job.workflow.is_migration)
         claims.reserve(host, job.context, wanted, selection, partial(_record_claim, host, job))
     except ClaimLost:
         raise  # another server won the race, so do not exclude this host
@@ -71,7 +71,8 @@ def recover_disks(host: AgentHost, job: Job) -> None:
 
 
 def _copy(host: AgentHost, job: Job, source_host: str | None) -> None:
-    old, new = job.source.server, job.target.server
+    """A start cannot be reverted, so it may link the disks. Unlike a migration, it must never copy unencrypted."""
+    old, new, is_start = job.source.server, job.target.server, not job.workflow.is_migration
     progress, share = guest.progress_of(host, job), volume_moves.disks_share(host, job)
     disks.copy(
         host,
@@ -82,6 +83,8 @@ def _copy(host: AgentHost, job: Job, source_host: str | None) -> None:
         new.folder,
         new.flavor.root_gb,
         lambda percent: progress(percent * share),
+        may_link=is_start,
+        encrypted=is_start,
     )
 
 

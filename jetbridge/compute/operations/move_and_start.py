@@ -5,11 +5,11 @@ from __future__ import annotations
 import time
 from functools import partial
 
-from jetbridge.compute import disks, domain, mobility
+from jetbridge.compute import domain, mobility
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import guest, move, power, turns
-from jetbridge.db import actions, interfaces
+from jetbridge.db import actions, servers
 from jetbridge.db import mobility as mobility_rows
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, JetbridgeError
@@ -35,15 +35,6 @@ def transfer_disks(host: AgentHost, job: Job) -> None:
     with host.database.read() as conn:
         is_shared = mobility_rows.storage_of(conn, source.host).storage_id == storage_id
         size = mobility_rows.measurement(conn, job.server.uuid)
-        barriers = mobility_rows.barriers(conn, source.host, host.now(), host.settings.service_down_time)
-    if host.name in barriers.unencrypted:
-        raise Conflict(
-            "The copy would not be encrypted, because a host has moved to another controller. Start it again"
-        )
-    if is_shared and disks.is_reachable(host, job.server, source.server.folder):
-        host.connection.folders.create(target.server.folder, job.server.uuid)
-        for file in host.connection.disks.export(source.server.folder):
-            host.connection.disks.link(file, target.server.folder)
     began = time.monotonic()
     move.copy_disks(host, job)
     if size is not None and size.disk_bytes >= MIN_MEASURED_BYTES and not (is_shared or job.resumed):
@@ -82,7 +73,7 @@ def _note_new_addresses(host: AgentHost, job: Job, conn: Connection) -> None:
     before = {nic.id: nic.fixed_ips for nic in job.server.networks}
     changes = [
         f"from {', '.join(before[nic.id])} to {', '.join(nic.fixed_ips)}"
-        for nic in interfaces.of_server(conn, job.server.uuid)
+        for nic in servers.get(conn, job.server.uuid).networks
         if before.get(nic.id) and nic.fixed_ips and nic.fixed_ips != before[nic.id]
     ]
     if changes:

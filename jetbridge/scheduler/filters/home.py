@@ -9,11 +9,6 @@ from jetbridge.scheduler.filters.subset import Refusals, SubsetFilter
 from jetbridge.scheduler.fleet import Fleet
 
 HOME_IS_DOWN = Reason("move.home_down", "the host that has the server's disks is down")
-UNENCRYPTED = Reason(
-    "move.unencrypted",
-    "the server's disks would reach the host unencrypted",
-    hint="an admin can migrate the server",
-)
 
 
 class HomeHostFilter(SubsetFilter):
@@ -25,7 +20,11 @@ class HomeHostFilter(SubsetFilter):
             return None
         if barriers.home_is_down:
             return HOME_IS_DOWN
-        return UNENCRYPTED if state.host in barriers.unencrypted else None
+        if state.host not in barriers.unencrypted:
+            return None
+        old = spec.home if barriers.home_is_old else state.host
+        text = f"the agent on host {old} is too old to encrypt the copy of the server's disks"
+        return Reason("move.unencrypted", text, hint="an admin can upgrade Jetbridge there, or migrate the server")
 
     def refusals(self, fleet: Fleet, spec: RequestSpec) -> Refusals:
         barriers = spec.constraints.barriers
