@@ -12,7 +12,7 @@ from jetbridge.conductor import attachments, confirmations, orphans
 from jetbridge.conductor.operations.build import BuildSteps
 from jetbridge.conductor.operations.drain import move_servers
 from jetbridge.conductor.operations.move import MoveSteps
-from jetbridge.conductor.operations.move_and_start import MoveAndStartSteps, return_stranded, wake_copies
+from jetbridge.conductor.operations.move_and_start import MoveAndStartSteps, reopen_pool, return_stranded, wake_copies
 from jetbridge.conductor.operations.turns import update_allocation
 from jetbridge.conductor.operations.volumes import Later, VolumeSteps
 from jetbridge.config.settings import Settings
@@ -110,6 +110,7 @@ class Conductor:
         database, down_time = self.database, self.settings.service_down_time
         self.skip_blocked_steps()
         return_stranded(self._runner)
+        reopen_pool(self._runner, self.settings)
         confirmations.confirm_overdue(database, self.settings.resize_confirm_window, down_time)
         for operation in self._runner.pending():
             self._runner.resume(operation, dead_owners)
@@ -148,4 +149,4 @@ class Conductor:
             self.bindings.by(orphans.SOURCE, job.context, uuid).drop(uuid)
             orphans.delete_allocation(self.database, self.placement, job.context, uuid)
             orphans.delete_images(self.database, self.snapshots)
-            orphans.release_ports(self.database, self.ports)
+        orphans.release_ports(self.database, self.ports)

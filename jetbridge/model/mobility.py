@@ -68,6 +68,11 @@ def copy_seconds(size: Measurement, source: HostStorage, target: HostStorage, *,
     return (disks + size.volume_bytes) / rate
 
 
+def retry_seconds(copy: float) -> float:
+    """Return how long a preempted server waits for its own host after a failed move, whose copy takes ``copy`` seconds."""
+    return max(3600, 10 * copy)
+
+
 def may_copy(
     hosts: Collection[str], running: Iterable[Collection[str]], ahead: Sequence[Collection[str]], limit: int
 ) -> bool:

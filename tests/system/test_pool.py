@@ -8,6 +8,7 @@ from contextlib import contextmanager
 import pytest
 
 from jetbridge.cli.main import run
+from jetbridge.model.mobility import STAY_KEY
 from jetbridge.steps.observer import Moment
 from tests.system.cloud import Cloud
 from tests.system.moves import (
@@ -206,12 +207,21 @@ def test_a_start_cannot_be_cancelled_once_it_has_its_devices(cloud):
     assert_moved(guest)
 
 
-@pytest.mark.parametrize("step", ["transfer-disks", "schedule-devices", "start-guest"])
-def test_a_delete_during_the_move_leaves_nothing_on_either_host(cloud, step):
+@pytest.mark.parametrize(
+    ("action", "step"),
+    [
+        *(("os-start", step) for step in ("transfer-disks", "schedule-devices", "start-guest")),
+        ("migrate", "copy-disks"),
+    ],
+)
+def test_a_delete_during_the_move_leaves_nothing_on_either_host(cloud, action, step):
     guest = crowded_out(cloud, port="port")
-    with cloud.gates.holding(step, starts(guest)):
+    with cloud.gates.holding(step, lambda: cloud.act(guest.id, action)):
         cloud.delete(guest.id)
     cloud.wait_gone(guest.id)
+    assert (
+        cloud.sql("SELECT id FROM virtual_interfaces") == cloud.sql("SELECT id FROM ports WHERE device_id != ''") == []
+    )
     cloud.until(lambda: not folders(guest), "both folders are deleted")
 
 
@@ -258,6 +268,14 @@ def test_copies_take_turns_and_one_that_waits_can_be_cancelled(cloud, capsys):
     assert_returned(second, "cancelled")
 
 
+def test_a_copy_that_waits_for_a_migration_begins_when_that_has_copied(cloud):
+    migrated, guest = released(cloud), crowded_out(cloud)
+    with cloud.gates.holding("copy-disks", lambda: cloud.act(migrated.id, "migrate")):
+        starts(guest)()
+        wait_for_step(guest, "await-copy")
+    assert_moved(guest)
+
+
 def test_the_devices_and_the_time_limit_are_taken_only_after_the_copy(cloud):
     guest = crowded_out(cloud, KINDS["pci"] | {"jetbridge:time_limit": "1h"})
     with cloud.gates.holding("transfer-disks", starts(guest)):
@@ -281,7 +299,8 @@ def test_a_preempted_server_starts_on_an_idle_host(cloud):
     assert_moved(spot)
 
 
-def test_a_preempted_server_whose_move_fails_waits_on_its_own_host(cloud):
+@pytest.mark.parametrize("event", ["its host is free", "an hour passes"])
+def test_a_preempted_server_whose_move_fails_waits_on_its_own_host_at_first(cloud, event):
     spot = Guest.boot(cloud, WHOLE_HOST | {"jetbridge:preemptible": "true"})
     cloud.reload(pool(fail={"h2": "fetch_disk"}))
     other = Guest.boot(cloud, WHOLE_HOST)
@@ -293,8 +312,27 @@ def test_a_preempted_server_whose_move_fails_waits_on_its_own_host(cloud):
         "the move has failed",
     )
     wait_for_step(spot, "wait")
-    cloud.delete(other.id)
-    assert (spot.wait_stable(), spot.host, spot.read()) == ("ACTIVE", "h1", spot.id)
+    if event == "its host is free":
+        cloud.delete(other.id)
+        assert (spot.wait_stable(), spot.host, spot.read()) == ("ACTIVE", "h1", spot.id)
+    else:
+        cloud.advance(minutes=61)
+        assert_moved(spot)
+
+
+def test_a_waiting_start_does_not_move_once_a_reason_to_stay_has_come_up(cloud):
+    guest, home = released(cloud, KINDS["pci"] | WAITS), Guest.boot(cloud, WHOLE_HOST)
+    other = Guest.boot(cloud, WHOLE_HOST, on="h2")
+    starts(guest)()
+    wait_for_step(guest, "wait")
+    cloud.client.put(f"/servers/{guest.id}/metadata", json={"metadata": {STAY_KEY: "true"}}).raise_for_status()
+    with cloud.gates.holding("begin-move", lambda: cloud.delete(other.id)):
+        pass
+    wait_for_step(guest, "wait")
+    assert Guest.boot(cloud, WHOLE_HOST, on="h2").running_on == ["h2"]
+    cloud.delete(home.id)
+    assert (guest.wait_stable(), guest.host) == ("ACTIVE", "h1")
+    check_agreement(cloud)
 
 
 def test_a_start_that_waits_on_a_drained_host_starts_elsewhere(cloud):

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from uuid import uuid4
 
 from jetbridge.conductor.operations.build import MAX_LOST_CLAIMS
+from jetbridge.conductor.operations.move_and_start import wake_copies
 from jetbridge.conductor.orphans import SOURCE, delete_image
 from jetbridge.config.settings import Settings
 from jetbridge.db import claims, compute_nodes, consumers, servers, shelved_firmware
@@ -98,6 +99,8 @@ class MoveSteps:
             logger.error(
                 "Placement refused the allocations of server %s; its hosts will repair them: %s", server.uuid, error
             )
+        if job.workflow.copies_disks:
+            wake_copies(job.runner)
 
     def create_image(self, job: Job) -> None:
         """Create the image for a shelved disk. It is protected, because it will be the only copy."""

@@ -19,9 +19,11 @@ from jetbridge.db import (
     compute_nodes,
     consumers,
     locks,
+    mobility,
     operations,
     queue,
     request_specs,
+    servers,
     services,
     time_limits,
 )
@@ -31,7 +33,7 @@ from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict, Ser
 from jetbridge.model.claim import Role
 from jetbridge.model.context import RequestContext
 from jetbridge.model.footprint import reduced_like
-from jetbridge.model.mobility import may_copy
+from jetbridge.model.mobility import may_copy, retry_seconds
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint
@@ -46,7 +48,7 @@ from jetbridge.model.workflow import (
 )
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.host_tree import server_resources
-from jetbridge.steps import turns, waiting
+from jetbridge.steps import turns, waiting, workflows
 from jetbridge.steps.runner import Job, Runner
 
 logger = logging.getLogger(__name__)
@@ -64,6 +66,11 @@ class MoveAndStartSteps:
     def begin(self, job: Job) -> None:
         """Turn a start for which the scheduler chose another host into a move. Keep only the disks allocated there."""
         details, server, target = job.details, job.server, str(job.details.target)
+        with job.database.read() as conn:
+            must_stay = turns.why_stay(conn, server, self.settings) is not None
+        if must_stay:  # the reason has come up while the start waited
+            self.reschedule(job)
+            return
         chosen = replace(request_specs.from_json(details.spec), home=None)
         spec = reduced_like(chosen, Footprint.DISKS_ONLY, job.source.spec)
         with job.database.read() as conn:
@@ -85,7 +92,7 @@ class MoveAndStartSteps:
         job.database.write(write)
 
     def reschedule(self, job: Job) -> None:
-        """Begin the start again, after the chosen host has refused the disks."""
+        """Begin the start again, because the disks cannot go to the chosen host."""
 
         def write(conn: Connection) -> None:
             spec = turns.start_spec(conn, job.server, self.settings, without_gpus=job.details.without_gpus)
@@ -199,6 +206,37 @@ def return_stranded(runner: Runner) -> None:
         give_up = partial(waiting.give_up, server_uuid=each.instance_uuid, operation_id=each.id, error=error)
         if operation := runner.database.write(give_up):
             runner.send(RequestContext.from_message(operation.details["context"]), operation)
+
+
+def reopen_pool(runner: Runner, settings: Settings) -> None:
+    """Let each preempted server that has waited long for its own host, as after a failed move, use the others again."""
+    with runner.database.read() as conn:
+        due = [each for each in operations.unfinished(conn) if _may_move_again(conn, each, settings)]
+
+    def write(conn: Connection, seen: Operation) -> Operation | None:
+        server, operation = workflows.load(conn, seen)
+        if not _may_move_again(conn, operation, settings):
+            return None
+        spec = turns.start_spec(conn, server, settings, without_gpus=operation.details["without_gpus"])
+        operations.save(conn, replace(operation, details={**operation.details, "spec": request_specs.to_json(spec)}))
+        return waiting.resume(conn, server.uuid, operation.id)
+
+    for each in due:
+        if operation := runner.database.write(partial(write, seen=each)):
+            runner.send(RequestContext.from_message(operation.details["context"]), operation)
+
+
+def _may_move_again(conn: Connection, operation: Operation, settings: Settings) -> bool:
+    details, waited = operation.details, (utcnow() - operation.created_at).total_seconds()
+    if not (waiting.waits_in_queue(operation) and details.get("preempted")) or details["target_host"]:
+        return False
+    if waited < retry_seconds(0) or request_specs.from_json(details["spec"]).force_host is None:
+        return False
+    server = servers.get(conn, operation.instance_uuid, deleted_too=True)
+    if is_deleting(server) or turns.why_stay(conn, server, settings) is not None:
+        return False
+    copies = mobility.copy_seconds(conn, server, services.hosts_of(conn, services.COMPUTE))
+    return waited >= retry_seconds(max(copies.values(), default=0))
 
 
 def _takes_servers(conn: Connection, host: str, down_time: int) -> bool:
