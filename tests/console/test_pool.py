@@ -27,5 +27,8 @@ def test_the_owner_sees_the_copy_cancels_it_and_starts_again(page, tmp_path):
             confirm(page, "Cancel start", "Cancel start: mine")
         expect(page.locator(".notice", has_text="it was cancelled")).to_be_visible()
         act(page, "Start", "Active")
+        cloud.execute_sql("UPDATE instance_actions SET message = 'Its address changed.' WHERE message IS NULL")
+        page.reload()
+        expect(page.locator(".notice.info")).to_contain_text("Its address changed.")
         expect(open_journey(page, cloud, "Start mine")).to_contain_text("Bring the disks to the new host")
         page.goto("about:blank")

@@ -96,9 +96,10 @@ function faultNotice({ id, fault, status }) {
   );
 }
 
-/** A failed operation can leave the server as it was, without a fault. @param {Server} server @param {ServerEvent} [action] */
+/** A failed operation can leave the server without a fault, and a successful one a note. @param {Server} server @param {ServerEvent} [action] */
 function failedAction(server, action) {
   if (!action) return null;
+  if (!action.message?.startsWith("Error")) return notice("info", words(action.action), action.message);
   const next = can(JOURNEY)
     ? link("See where it stopped", ["journeys", server.id], { request: action.request_id })
     : ["Try again, or give an administrator this ID: ", mono(action.request_id)];
@@ -232,9 +233,9 @@ function events(server, signal) {
     h("strong", "", words(each.action)),
     at === 0 && isBusy(server)
       ? badge("Running", "info")
-      : each.message
+      : each.message?.startsWith("Error")
         ? [badge("Had an error", "bad"), hint(each.message.replace(/^Error:? ?/, ""))]
-        : badge("Done", "good"),
+        : [badge("Done", "good"), each.message && hint(each.message)],
     time(each.start_time),
     can(JOURNEY)
       ? link(mono(each.request_id), ["journeys", server.id], { request: each.request_id })
