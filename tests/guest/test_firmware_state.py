@@ -40,13 +40,15 @@ def tpm_command(code, body, missing=0):
 NV_DEFINE = tpm_command(0x12A, f"{OWNER} {PASSWORD_SESSION} 0000 000e {INDEX} 000b 00020002 0000 0008")
 NV_READ = tpm_command(0x14E, f"{OWNER} {INDEX} {PASSWORD_SESSION} 0008 0000")
 NV_WRITE = tpm_command(0x137, f"{OWNER} {INDEX} {PASSWORD_SESSION} 0008", missing=10)
+TPM_FUNCTION = """
+tpm() { printf "$1" >/command; (dd if=/command bs=4096 >&3; dd bs=4096 count=1 <&3) 3<>/dev/tpm0 2>/dev/null; }"""
 # Each boot prints what the previous one stored, and stores its own ID.
 # efivarfs makes unknown variables immutable, except under the GUID of Linux's crash records.
 USER_DATA = f"""
 modprobe -a efivarfs tpm_tis; mount -t efivarfs none /sys/firmware/efi/efivars
 variable=/sys/firmware/efi/efivars/Boots-cfc8fc79-be2e-4ddc-97f0-9f98bfe298a0
 boot=$(cut -c-8 /proc/sys/kernel/random/boot_id)
-tpm() {{ printf "$1" >/command; (dd if=/command bs=4096 >&3; dd bs=4096 count=1 <&3) 3<>/dev/tpm0 2>/dev/null; }}
+{TPM_FUNCTION}
 tpm '{NV_DEFINE}' >/dev/null
 found="tpm=$(tpm '{NV_READ}' | dd bs=1 skip=16 count=8 2>/dev/null) uefi=$(tail -c +5 $variable)"
 tpm '{NV_WRITE}'$boot'\\000\\000' >/dev/null

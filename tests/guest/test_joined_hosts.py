@@ -11,7 +11,7 @@ import yaml
 
 from lab.cache import LabError
 from lab.private_host import private_host
-from lab.small_linux import READY
+from lab.small_linux import COMMAND_LINE, READY, small_linux
 from tests.guest.installed import until
 from tests.guest.joining import (
     STATE,
@@ -28,9 +28,23 @@ from tests.guest.joining import (
     next_boot,
     print_logs,
 )
+from tests.guest.test_firmware_state import NV_DEFINE, NV_READ, NV_WRITE, TPM_FUNCTION
 from tests.stock.server import CONFIG
 
 pytestmark = pytest.mark.timeout(2400)
+
+# Each boot prints what the previous one stored on the root disk, on the volume and in the TPM, and stores its own ID.
+STORE_BOOT_ID = f"""modprobe -a crc32c_generic ext4 tpm_tis{TPM_FUNCTION}
+boot=$(cut -c-8 /proc/sys/kernel/random/boot_id)
+swap() {{
+    mount -t ext4 $1 /mnt || {{ mke2fs $1 8192 >&2 && mount -t ext4 $1 /mnt; }}
+    cat /mnt/boot 2>/dev/null; echo $boot >/mnt/boot; umount /mnt
+}}
+tpm '{NV_DEFINE}' >/dev/null
+found="disk=$(swap /dev/vda) volume=$(swap /dev/sda) tpm=$(tpm '{NV_READ}' | dd bs=1 skip=16 count=8 2>/dev/null)"
+tpm '{NV_WRITE}'$boot'\\000\\000' >/dev/null
+echo "boot=$boot $found."
+"""
 
 
 @pytest.fixture(scope="module")
@@ -140,6 +154,38 @@ def test_a_guest_reads_a_share_and_writes_a_volume_of_its_host(controller, hosts
     other.log(READY)
     assert host.shell(f"head -c 7 {STATE}/volumes/{volume.strip()}.raw") == "sample\n"
     other.delete()
+
+
+@pytest.mark.ci
+def test_a_guest_stops_on_one_host_and_starts_on_the_other_with_its_disk_volume_and_tpm(controller, hosts):
+    def stored(server):
+        return re.findall(r"boot=(\w+) disk=(\w*) volume=(\w*) tpm=(\w*)\.", server.log(READY))[-1]
+
+    flavor = controller.flavor("turns", {"hw:tpm_version": "2.0", "jetbridge:release_on_stop": "true"})
+    volume = {"source_type": "blank", "destination_type": "volume", "volume_size": 1, "delete_on_termination": True}
+    linux, disk = small_linux(), controller.host.folder / "empty"
+    disk.write_bytes(bytes(1 << 20))
+    parts = {
+        "kernel_id": controller.image(linux.efi_kernel, "aki"),
+        "ramdisk_id": controller.image(linux.initrd, "ari"),
+    }
+    image = controller.image(disk, "raw", os_command_line=COMMAND_LINE, hw_firmware_type="uefi", **parts)
+    server = controller.boot("turns", flavor, image, STORE_BOOT_ID, host="gpu1", block_device_mapping_v2=[volume])
+    first_boot, *found = stored(server)
+    assert found == ["", "", ""]
+    act(server, "os-stop", status="SHUTOFF")
+
+    controller.shell("openstack compute service set --disable gpu1 nova-compute")
+    controller.shell("jetbridge start turns")
+    controller.shell("openstack compute service set --enable gpu1 nova-compute")
+    second_boot, *found = stored(server.wait("ACTIVE"))
+    assert (host_of(server), found) == ("gpu2", [first_boot] * 3)
+    assert second_boot != first_boot
+    [attached] = server.show()["os-extended-volumes:volumes_attached"]
+    left = f"virsh -q list --all --uuid; find {STATE} /var/lib/libvirt/swtpm; grep -rsh . {STATE}/instances/*/owner || true"
+    until(lambda: not re.search(f"{server.id}|{attached['id']}", hosts["gpu1"].shell(left)), 120)
+    assert "agree" in controller.shell("jetbridge audit 2>&1")
+    server.delete()
 
 
 def test_doctor_gives_the_same_checks_on_the_host_and_through_the_link(controller, hosts):

@@ -7,20 +7,20 @@ from contextlib import suppress
 import httpx
 import pytest
 
-from jetbridge.model.workflow import CONNECT, MOVE_AND_START, SETTLE, WAIT, WORKFLOWS
+from jetbridge.model.workflow import CONNECT, COPY_VOLUMES, MOVE_AND_START, RECALL_VOLUMES, SETTLE, WAIT, WORKFLOWS
 from jetbridge.steps.observer import Moment
 from tests.kill.results import check_results
 from tests.kill.test_moves import cloud as cloud
-from tests.kill.test_volume_moves import VOLUME_STEPS
 from tests.system.child import KillPoint
 from tests.system.invariants import Journals, check_always
 from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind
 from tests.system.queues import RELEASE, gpus
+from tests.system.volumes import Volume, check_attachments, check_no_copies, volume_files
 
-THERE = ["begin-move", "reserve", "hand-over", "await-copy", "transfer-disks", "switch", "allocate-disks"]
-START = ["schedule-devices", "claim-devices", "start-guest"]
-BACK = ["give-back", "halt", "switch-back", "restore"]
-END = ["release", "clean", "finish-start"]
+THERE = ["begin-move", "reserve", CONNECT, "hand-over", "await-copy", "transfer-disks", COPY_VOLUMES, "switch"]
+START = ["allocate-disks", "schedule-devices", "claim-devices", "start-guest"]
+BACK = ["give-back", "halt", RECALL_VOLUMES, "switch-back", "restore"]
+END = ["release", "clean", SETTLE, "finish-start"]
 # name: the call that fails on h2, killed steps, final status and host
 CASES = {
     "moved": (None, [*THERE, *START, *END], ("ACTIVE", "h2")),
@@ -31,17 +31,12 @@ CASES = {
 def test_every_step_is_killed():
     """``reschedule`` and ``requeue`` are one transaction each."""
     killed = {name for _, steps, _ in CASES.values() for name in steps}
-    assert WORKFLOWS[MOVE_AND_START].steps.keys() - killed - VOLUME_STEPS == {
-        WAIT,
-        CONNECT,
-        SETTLE,
-        "reschedule",
-        "requeue",
-    }
+    assert WORKFLOWS[MOVE_AND_START].steps.keys() - killed == {WAIT, "reschedule", "requeue"}
 
 
 def crowded_out(cloud, failing=None):
     guest = Guest.boot(cloud, EVERYTHING | RELEASE, "port")
+    Volume.attached_with_marker(guest)
     guest.do("os-stop")
     Guest.boot(cloud, gpus(4))
     if failing:
@@ -56,6 +51,7 @@ def crowded_out(cloud, failing=None):
 def test_a_start_elsewhere_that_is_killed_in_each_step_completes(cloud, case, moment):
     failing, steps, result = CASES[case]
     guest, journals = crowded_out(cloud, failing), Journals(cloud)
+    [volume] = Volume.of(guest)
     first, *rest = [KillPoint(name, moment) for name in steps]
     cloud.arm(first)
     with suppress(httpx.TransportError):
@@ -65,10 +61,14 @@ def test_a_start_elsewhere_that_is_killed_in_each_step_completes(cloud, case, mo
         journals.killed()
         check_always(cloud)
         assert len(guest.running_on) <= 1
+        volume_files(cloud)  # asserts that no volume is writable on two hosts
         with suppress(EOFError):  # it may reach the step before it has finished starting
             cloud.start(kill_point=kill_point)
     assert (guest.wait_stable(), guest.host, guest.read()) == (*result, guest.id), guest.message
+    assert (volume.host, volume.read_in(guest)) == (guest.host, volume.id)
     check_agreement(cloud)
+    check_attachments(cloud)
+    check_no_copies(cloud)
     check_results(cloud)
     journals.check()
     delete_all(cloud)

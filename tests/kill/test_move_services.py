@@ -54,6 +54,31 @@ def test_a_move_continues_when_the_service_is_back(cloud, guest, role, step):
     assert (guest.wait_stable(), guest.running_on, guest.read()) == ("VERIFY_RESIZE", ["h2"], guest.id)
 
 
+def crowd_out(guest):
+    guest.do("os-stop")
+    guest.do("jetbridge:release")
+    Guest.boot(guest.cloud, KINDS["pci"])
+
+
+@pytest.mark.parametrize(
+    ("role", "step"), [(SOURCE, "hand-over"), ("conductor", "schedule-devices"), (TARGET, "start-guest")]
+)
+def test_a_start_elsewhere_continues_when_the_service_is_back(cloud, guest, role, step):
+    crowd_out(guest)
+    arguments = cloud.arm(role, KillPoint(step, Moment.CHANGED))
+    cloud.act(guest.id, "os-start")
+    cloud.restart_killed(role, arguments, Journals(cloud))
+    assert (guest.wait_stable(), guest.running_on, guest.read()) == ("ACTIVE", ["h2"], guest.id), guest.message
+
+
+@pytest.mark.parametrize("step", ["transfer-disks", "claim-devices"])
+def test_a_start_elsewhere_returns_when_the_destination_dies(cloud, guest, step):
+    crowd_out(guest)
+    cloud.arm(TARGET, KillPoint(step, Moment.RECORDED))
+    assert (guest.attempt("os-start"), guest.host, guest.read()) == ("SHUTOFF", "h1", guest.id)
+    assert f"Host h2 went down in step {step}" in guest.message
+
+
 def test_a_drain_continues_when_the_conductor_is_back(cloud, guest):
     url = f"{cloud.url}/jetbridge/v1/hosts/h1/drain"
     arguments = cloud.arm("conductor", KillPoint("move-servers", Moment.RECORDED, skip=1))
