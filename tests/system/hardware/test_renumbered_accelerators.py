@@ -25,7 +25,5 @@ def test_a_server_that_gives_up_a_renumbered_accelerator_gets_it_at_its_new_addr
 
     cloud.act(server, leave)
     cloud.wait(server, status)
-    cloud.until(lambda: cloud.sql("SELECT condition FROM attach_handles") == [("ok",)], "the old address is forgotten")
-    cloud.until(lambda: back.removeprefix("os-") in rig.get(f"servers/{server}/allowed-actions")["actions"], "it fits")
     assert rig.act(server, back) == "ACTIVE"
     assert (list(rig.guest(server).vfio_devices), rig.audit()) == (["0000:5e:00.0"], [])

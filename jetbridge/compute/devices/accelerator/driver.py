@@ -6,7 +6,8 @@ Cyborg binds one set of ARQs per server. During a move, the allocation in Placem
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import replace
 
 from jetbridge.accelerator.bindings import requested_profiles
@@ -126,12 +127,15 @@ class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders):
 
     def teardown(self, context: RequestContext | None, claim: Claim) -> None:
         if self._arqs(claim):
-            requests.drop_accelerators(self.host, context, claim.server.uuid)
-            self._refresh_if_lost(claim.compute_node_id)
+            with self._refreshing_if_lost(claim.compute_node_id):
+                requests.drop_accelerators(self.host, context, claim.server.uuid)
 
-    def _refresh_if_lost(self, node_id: int) -> None:
-        """Offer a renumbered card at its new address as soon as no ARQ has the old one."""
-        if self._lost_handles(node_id):
+    @contextmanager
+    def _refreshing_if_lost(self, node_id: int) -> Iterator[None]:
+        """Offer a renumbered card at its new address after the block has deleted its ARQ, and with it the old handle."""
+        had_lost_handles = bool(self._lost_handles(node_id))
+        yield
+        if had_lost_handles:
             self.host.follow_ups.update((FollowUp.INVENTORY, FollowUp.REPORT))
 
     def _lost_handles(self, node_id: int) -> list[AttachHandle]:
@@ -153,8 +157,8 @@ class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders):
 
     def vacate(self, context: RequestContext, claim: Claim, after: Claim) -> None:
         if requested_profiles(after.spec) != requested_profiles(claim.spec):
-            self._drop(context, claim.server.uuid, keep_ports=True)
-            self._refresh_if_lost(claim.compute_node_id)
+            with self._refreshing_if_lost(claim.compute_node_id):
+                self._drop(context, claim.server.uuid, keep_ports=True)
 
     def shrink(self, tx: HostTransaction, claim: Claim, after: Claim) -> None:
         self._queue_cleaning(tx, claim, [arq.address for arq in server_arqs.of_server(tx.conn, claim.server.uuid)])
