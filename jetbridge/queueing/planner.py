@@ -124,7 +124,7 @@ class Planner:
 
         Preemptible servers are no obstacle to a request that must copy its disks first.
         """
-        found = {}
+        found: dict[str, Cause | None] = {}
         for host in self.hosts(request):
             calendar = self.calendar(request, host)
             if not calendar.has_room(request.shape.demands[host]):

@@ -272,7 +272,7 @@ def test_a_request_waits_for_a_disabled_host(queue):
 
 
 @pytest.mark.slow
-def test_equal_requests_wait_for_the_hosts_of_their_own_volumes(tmp_path):
+def test_a_waiting_unshelve_takes_its_volume_to_the_host_that_becomes_free(tmp_path):
     with running(tmp_path, fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)]))) as cloud:
         queue = Queue(cloud)
         flavor, one = queue.flavor(gpus(1) | WAIT), queue.flavor(gpus(1))
@@ -283,8 +283,9 @@ def test_equal_requests_wait_for_the_hosts_of_their_own_volumes(tmp_path):
             queue.act(server, "shelve")
             cloud.wait(server, "SHELVED_OFFLOADED")
             holders[name] = queue.run(one, host=name)
+        for server in shelved.values():
             queue.act(server, "unshelve")
             queue.wait_queued(server)
         queue.remove(holders["h2"])
-        assert host_of(queue.active(shelved["h2"])) == "h2"
-        assert list(queue.listed()) == [shelved["h1"]]
+        assert host_of(queue.active(shelved["h1"])) == "h2"
+        assert list(queue.listed()) == [shelved["h2"]]

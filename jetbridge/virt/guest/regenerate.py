@@ -52,8 +52,8 @@ def _fits_old_buses(new: Element, old: Element) -> bool:
     return not restored or _has_free_slots(devices, old_devices, list(restored.values()))
 
 
-def _address_width(domain: Element) -> list[dict[str, str]]:
-    return [dict(each.items()) for each in domain.findall("cpu/maxphysaddr")]
+def _address_width(domain: Element) -> list[object]:
+    return [sorted(each.items()) for each in domain.findall("cpu/maxphysaddr")]
 
 
 def _restored_hostdevs(new: Element, old: Element) -> dict[Element, Element]:

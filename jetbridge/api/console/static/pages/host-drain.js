@@ -67,8 +67,7 @@ export default function drainPage({ params: [host], signal }) {
     const rows = servers.map((move) => [serverLink(move), move.flavor, outlook(move)]);
     return [
       stuck !== "" && notice("warn", `${stuck} cannot move`, "Fix the causes below, then plan again."),
-      card(
-        "Plan",
+      card("Plan", [
         rows.length > 0 && table(["Server", "Flavor", "Plan"], rows),
         volumeRows.length > 0 && table(["Volume", "Size", "Plan"], volumeRows),
         h(
@@ -77,7 +76,7 @@ export default function drainPage({ params: [host], signal }) {
           button("Plan again", refreshAll),
           moves.length > 0 && button("Drain", () => ask(moves), "primary"),
         ),
-      ),
+      ]),
     ];
   }
 
