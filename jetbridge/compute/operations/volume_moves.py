@@ -77,7 +77,9 @@ def copy(host: AgentHost, job: Job, *, after_disks: bool = True) -> None:
     for incoming in copies:
         with host.database.read() as conn:
             volume, _ = moves.require_arriving(conn, incoming.volume_id, incoming.uuid)
-        if volume.folder_id is not None:
+            # A step that also switches can be interrupted after the source has deactivated its file.
+            is_switching = copy_rows.listing(conn, uuid=incoming.uuid, role=CopyRole.CURRENT.value)
+        if volume.folder_id is not None and not is_switching:
             progress = _progress_of(host, job, incoming, done, per_gb * incoming.size_gb)
             attempt = partial(_copy, host, job, volume, incoming, progress)
             peers.retry_after_lost_link(host, job.context, volume.host, attempt)
