@@ -687,7 +687,10 @@ WORKFLOWS: Mapping[str, Workflow] = {
     # The request's own transaction replaces the flavor.
     CHANGE_FLAVOR: Workflow(
         states.CHANGE_FLAVOR,
-        {UPDATE_ALLOCATION: _step(_CONDUCTOR, always=True)},
+        {
+            UPDATE_ALLOCATION: _step(_CONDUCTOR, "write-note", always=True),
+            "write-note": _step(_SOURCE, on_error=END, if_down=END, optional=True),
+        },
         needs=Needs(rule=f"{_SERVERS}:resize", conditions=(needs.has_run, needs.is_released)),
         after_restore="The server has its new flavor all the same.",
     ),

@@ -108,7 +108,7 @@ def move_and_start(cloud, interrupted):
     assert_runs(guest, on="h2")
 
 
-@case("change-flavor", "update-allocation")
+@case("change-flavor", "update-allocation", "write-note")
 def change_flavor(cloud, interrupted):
     guest, larger = Guest.boot(cloud, RELEASES, disk=1), flavor(cloud, RELEASES, disk=2)
     guest.do("os-stop")

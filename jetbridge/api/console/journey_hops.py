@@ -85,6 +85,7 @@ WORKFLOW_STEPS = {
     "claim-devices": ("Claim devices on the new host", "The server gets equivalent devices there, and starts."),
     "start-guest": ("Start the guest on the new host", "Once it may have run there, the server no longer returns to its old disks."),
     "finish-start": ("Finish the start", "The conductor makes Placement show what the server holds now."),
+    "write-note": ("Describe the server", "The host stores the new flavor next to the disk, for use after a restore."),
     "update-allocation": ("Update the allocation", "The conductor makes Placement show what the server holds now."),
     "wait": ("Wait in the queue", "The request continues when the scheduler has devices for it."),
     "requeue": ("Return to the queue", "A preempted server waits for devices again."),

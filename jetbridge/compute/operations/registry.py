@@ -63,6 +63,7 @@ def workflow_runner(
         "unpause": partial(power.set_paused, paused=False),
         "stop-guest": partial(turns.stop_guest, waits=waits),
         "give-back": _then_refresh(partial(turns.release_resources, report=report), refresh_host),
+        "write-note": turns.write_note,
         "claim-again": turns.claim_again,
         "hand-over": partial(move_and_start.hand_over, waits=waits),
         "transfer-disks": move_and_start.transfer_disks,

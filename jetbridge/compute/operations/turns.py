@@ -9,7 +9,7 @@ import logging
 from collections.abc import Callable
 from dataclasses import replace
 
-from jetbridge.compute import claims, domain, firmware, manual_edits, mobility, ownership, store
+from jetbridge.compute import claims, domain, firmware, lost_disks, manual_edits, mobility, ownership, store
 from jetbridge.compute.devices.base import FollowUp, HostTransaction
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.operations import guest, power
@@ -68,6 +68,12 @@ def release_resources(host: AgentHost, job: Job, report: Callable[[], None]) -> 
         except JetbridgeError as error:
             fields = log_fields(context, uuid)
             logger.warning("Could not update Placement after releasing %s; will retry: %s", uuid, error, extra=fields)
+
+
+def write_note(host: AgentHost, job: Job) -> None:
+    """Describe the server in its folder with its new flavor, which a restore of the database would otherwise lose."""
+    if ownership.owns_folder(host, job.server):
+        lost_disks.write_server_note(host, store.current_claim(host, job.server.uuid))
 
 
 def claim_again(host: AgentHost, job: Job) -> None:
