@@ -21,6 +21,7 @@ from jetbridge.api.identity import forwarding
 from jetbridge.api.identity import routes as identity
 from jetbridge.api.image import routes as image
 from jetbridge.api.jetbridge import (
+    adoption,
     allowed_actions,
     audit,
     capacity,
@@ -82,6 +83,7 @@ _OWN_MODULES = (
     imports,
     joining,
     disks,
+    adoption,
     servers,
     vgpus,
     console,

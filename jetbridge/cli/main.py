@@ -9,6 +9,7 @@ from typing import Annotated, Any
 import typer
 
 from jetbridge.cli import (
+    adopt,
     audit,
     backup,
     change_flavor,
@@ -130,6 +131,7 @@ app.add_typer(flavors.flavor, name="flavor", rich_help_panel=_RUN)
 app.add_typer(users.user, name="user", rich_help_panel=_RUN)
 app.command(rich_help_panel=_RUN)(backup.backup)
 app.command(rich_help_panel=_RUN)(backup.restore)
+app.command(rich_help_panel=_RUN)(adopt.adopt)
 app.command(rich_help_panel=_RUN)(export.export)
 app.command("import", rich_help_panel=_RUN)(export.import_)
 app.add_typer(disks.disks, name="disks", rich_help_panel=_RUN)

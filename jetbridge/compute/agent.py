@@ -18,6 +18,7 @@ from jetbridge.compute import (
     ownership,
     quarantine,
     queries,
+    restored_guests,
     space,
     store,
     volume_copies,
@@ -203,6 +204,7 @@ class ComputeAgent:
             "volume_files": partial(lost_volumes.handle_states, self.host),
             "adopt_volume": partial(self._change_volume_file, lost_volumes.adopt),
             "discard_volume_file": partial(self._change_volume_file, lost_volumes.discard),
+            "find_changes": self._find_changes,
             "tidy_volumes": self._tidy_volumes,
             "discard_disk": self._discard_disk,
             "recover_volume": self._recover_volume,
@@ -298,9 +300,14 @@ class ComputeAgent:
     ) -> replies.Done:
         change(self.host, context, payload)
         self._report_storage()
+        restored_guests.record_volumes(self.host, store.view(self.host))
         self._refresh_inventory()
         self._report_providers()
         return {}
+
+    def _find_changes(self, context: RequestContext, payload: payloads.Empty) -> replies.GuestChanges:
+        self._update_resources(context, payload)
+        return restored_guests.changes(self.host)
 
     def _recover_volume(self, context: RequestContext, payload: payloads.RecoverVolume) -> replies.Done:
         lost_volumes.recover(self.host, context, payload)

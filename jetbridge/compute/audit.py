@@ -22,7 +22,7 @@ from jetbridge.compute.devices.base import AuditFinding, HasProviders, HostView,
 from jetbridge.compute.holders import known_guests, known_servers, orphaned_domains
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.reporting.allocations import classify_consumers
-from jetbridge.db import providers
+from jetbridge.db import providers, used_devices
 from jetbridge.db.providers import ProviderRecord
 from jetbridge.errors import JetbridgeError, PlacementUnknownName
 from jetbridge.model.claim import Claim, Role
@@ -126,7 +126,12 @@ def _lost_disk_finding(host: AgentHost, disk: UnusedDisk, view: HostView) -> Aud
     guest = view.domains.get(str(disk.server)) if disk.guest else None
     by_hand = [*(_removal_commands(guest) if guest else ()), shlex.join(["rm", "-r", str(disk.path)])]
     server, caution = store.server(host, str(disk.server)), "After a restore it may be the newest one."
-    if disk.joined and server is not None and server.host not in (None, host.name):
+    is_elsewhere = server is not None and server.host not in (None, host.name)
+    with host.database.read() as conn:
+        is_credible = disk.verified and disk.guest is not None and used_devices.was_ever_restored(conn)
+    if server is not None and is_elsewhere and is_credible:
+        caution = f"The server has probably moved here from host {server.host} since the backup: run `jetbridge adopt`."
+    elif server is not None and is_elsewhere and disk.joined:
         caution = (
             f"The server is on host {server.host}, and only this host says that the disk is its own. Recover it only if"
             " the server moved here after the backup of a restored database."

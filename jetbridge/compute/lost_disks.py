@@ -25,7 +25,9 @@ from jetbridge.errors import Conflict, DomainNotFound, GuestXmlInvalid, Hypervis
 from jetbridge.limits import LOST_DISKS, SERVER_VOLUMES
 from jetbridge.model.claim import Claim
 from jetbridge.model.disk import DiskKind, UnusedDisk, fit_columns, is_uuid
+from jetbridge.model.flavor import Flavor
 from jetbridge.model.image_use import images_of
+from jetbridge.model.server import Server
 from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest.volumes import slots_of
@@ -49,6 +51,16 @@ def write_server_note(host: AgentHost, claim: Claim) -> None:
             error,
             extra=log_fields(None, claim.server.uuid),
         )
+
+
+def noted_flavor(host: AgentHost, server: Server) -> Flavor | None:
+    """Return the flavor in the note of the server's own folder. A joined host's note counts only if it is signed."""
+    text = host.connection.disks.facts(server.folder).note
+    note = server_notes.from_text(text)
+    if note is None or note.uuid != server.uuid:
+        return None
+    is_trusted = not host.joined or signatures.is_authentic(host, text, _scope(host, server.folder))
+    return request_specs.from_json(note.spec).flavor if is_trusted else None
 
 
 def _scope(host: AgentHost, folder: str) -> str:

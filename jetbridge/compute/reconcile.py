@@ -9,7 +9,7 @@ import logging
 from contextlib import suppress
 from functools import partial
 
-from jetbridge.compute import claims, firmware, mobility, ownership, released_guests, store
+from jetbridge.compute import claims, firmware, mobility, ownership, released_guests, restored_guests, store
 from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.holders import orphaned_domains
 from jetbridge.compute.host import AgentHost, log_fields
@@ -36,7 +36,7 @@ def reconcile(host: AgentHost, *, starting: bool = False) -> None:
         view = store.view(host)
         if released := _remove_released_guests(host, view):
             view = store.view(host)
-        for repair in (_remove_orphaned_domains, interface.remove_marked_nics):
+        for repair in (_remove_orphaned_domains, interface.remove_marked_nics, restored_guests.record_volumes):
             if repair(host, view):
                 view = store.view(host)
         if starting:

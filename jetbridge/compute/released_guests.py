@@ -37,7 +37,8 @@ def vacate_stopped(host: AgentHost, view: HostView) -> None:
 
 def findings(view: HostView) -> list[AuditFinding]:
     text = (
-        "runs although server {0} is released, so its CPUs and memory are not counted. Run: openstack server stop {0}"
+        "runs although server {0} is released, so its CPUs and memory are not counted. After a restore, run"
+        " `jetbridge adopt`. Otherwise run: openstack server stop {0}"
     )
     return [
         AuditFinding("domains", info.name, text.format(info.uuid))

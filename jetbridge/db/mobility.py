@@ -35,19 +35,22 @@ def why_stay(conn: Connection, server: Server, *, enabled: bool) -> str | None:
     """Return why a start cannot move a server that is on a host, or None. ``enabled`` is ``[jetbridge]move_on_start``."""
     assert server.compute_node_id is not None
     spec, measured = request_specs.get(conn, server.uuid), measurement(conn, server.uuid)
-    if server.is_released:
-        has_drive = keeps_drive(spec)
-    else:
-        has_drive = any(is_drive(each.extra_info.get("class")) for each in pci_devices.of_instance(conn, server.uuid))
     names = requested_shares(spec.hints)
     offered = usable(compute_nodes.get(conn, server.compute_node_id).shares, server.project_id) if names else {}
     return mobility.why_stay(
         server,
         enabled=enabled,
-        has_drive=has_drive,
+        has_drive=has_drive(conn, server),
         writable_shares=[name for name in names if name in offered and offered[name].writable],
         manual_edits=measured.manual_edits if measured else None,
     )
+
+
+def has_drive(conn: Connection, server: Server) -> bool:
+    """Return whether the server has a passed drive."""
+    if server.is_released:
+        return keeps_drive(request_specs.get(conn, server.uuid))
+    return any(is_drive(each.extra_info.get("class")) for each in pci_devices.of_instance(conn, server.uuid))
 
 
 def copy_seconds(conn: Connection, server: Server, hosts: Collection[str]) -> dict[str, float]:

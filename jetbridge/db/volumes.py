@@ -55,6 +55,12 @@ def _without_metadata(conn: Connection, condition: sa.ColumnElement[bool]) -> li
     return [from_row(LocalVolume, row, metadata={}, image_metadata={}) for row in rows]
 
 
+def unattached_on(conn: Connection, host: str) -> set[str]:
+    """Return the host's volumes that no server has."""
+    is_attached = sa.exists().where(_a.volume_id == _t.id)
+    return set(conn.scalars(sa.select(_t.id).where(_t.host == host, _t.snapshot_of.is_(None), ~is_attached)))
+
+
 def placed_among(conn: Connection, volume_ids: Sequence[str]) -> set[str]:
     """Return those of the IDs that have a row with a host."""
     return {row.id for row in _PLACED.among(conn, volume_ids)}

@@ -99,5 +99,11 @@ def keeps_drive(held: RequestSpec) -> bool:
     return _PROFILE_KEY in held.flavor.extra_specs or any(not each.from_port for each in held.pci_requests)
 
 
+def wants_devices(spec: RequestSpec) -> bool:
+    """Return whether the server's flavor asks for devices."""
+    full = restored(spec)
+    return any(not each.from_port for each in full.pci_requests) or any(each.resources for each in full.groups)
+
+
 def releases_on_stop(flavor: Flavor) -> bool:
     return lenient_bool(flavor.extra_specs.get(RELEASE_KEY, ""))

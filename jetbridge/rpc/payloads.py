@@ -219,6 +219,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "volume_files": Method(VolumeIds, replies.VolumeFiles),
         "adopt_volume": Method(VolumeFile),
         "discard_volume_file": Method(VolumeFile),
+        "find_changes": Method(Empty, replies.GuestChanges),
         "tidy_volumes": Method(Empty),
         "discard_disk": Method(DiscardDisk),
         "recover_volume": Method(RecoverVolume),

@@ -123,6 +123,12 @@ class VolumeFiles(TypedDict):
     states: dict[str, str]  # a model.recovery.VolumeFile, by volume
 
 
+class GuestChanges(TypedDict):
+    goals: dict[str, str]  # a model.adoption.Goal, by server
+    flavors: dict[str, dict[str, Any]]  # by server, if it differs from the recorded one
+    detached: dict[str, str]  # the recorded server of each volume that its guest lacks
+
+
 class ConsoleLog(TypedDict):
     output: str
 

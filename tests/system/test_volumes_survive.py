@@ -169,18 +169,16 @@ def test_a_restored_database_does_not_put_a_volume_into_two_guests_or_erase_it(c
     cloud.update_resources("h1")
     assert f"lacks its volume {moved.id}. It cannot start again while" in findings(cloud)
     assert f"reboot --hard {first.id}" not in findings(cloud)
-    assert f"openstack server add volume {second.id} {spare.id}" in findings(cloud)
+    assert f"openstack server add volume {second.id} {moved.id}" in findings(cloud)
 
-    assert "is still in another guest" in spare.attach(third).text
+    assert (spare.status, spare.attach(third).status_code) == ("in-use", 400)
     first.attempt("reboot", {"type": "HARD"})
     assert first.running_on == []
     cloud.delete(first.id)
     cloud.wait_gone(first.id)
-    assert moved.status == "available"
     check_exclusive(cloud)
-    assert (moved.read_in(second), spare.read_in(second)) == (moved.id, spare.id)
-
-    assert spare.attach(second).status_code == 200
+    cloud.update_resources("h1")
+    moved.wait("in-use")
     second.do("reboot", {"type": "HARD"})
-    assert held_volumes(cloud) == {(second.id, spare.id)}
+    assert (moved.read_in(second), spare.read_in(second)) == (moved.id, spare.id)
     check_attachments(cloud)

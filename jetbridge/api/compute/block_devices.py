@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import count
 
 from jetbridge.api.call import Call
 from jetbridge.api.compute.server_images import active_image
@@ -13,9 +12,10 @@ from jetbridge.db import compute_nodes
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid, NotFound
 from jetbridge.extra_specs.settings import GuestSettings
-from jetbridge.model.block_device import BlockDevice, drive_letters
+from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.volume import NewVolume, Volume, VolumeStatus, image_metadata, require_fit
+from jetbridge.volume.slots import data_device
 
 _FIELD = "Invalid block_device_mapping_v2"
 _ROOT_NAMES = {"virtio": "/dev/vda", "ide": "/dev/hda"}
@@ -108,17 +108,6 @@ def new_devices(
 
 def boot_device(uuid: str, settings: GuestSettings) -> BlockDevice:
     return BlockDevice(uuid, None, _ROOT_NAMES.get(settings.text("hw_disk_bus", "virtio"), "/dev/sda"), None)
-
-
-def data_device(
-    uuid: str, flavor: Flavor, settings: GuestSettings, others: Sequence[BlockDevice], slot: int | None = None
-) -> BlockDevice:
-    """Return a row in ``slot`` or the first free one, with the name that Linux is likely to give the disk."""
-    if slot is None:
-        slot = next(number for number in count() if number not in {each.slot for each in others})
-    flavor_disks = 1 + bool(flavor.ephemeral_gb) + bool(flavor.swap_mb)
-    earlier_sd_disks = 0 if settings.text("hw_disk_bus", "virtio") == "virtio" else flavor_disks
-    return BlockDevice(uuid, None, f"/dev/sd{drive_letters(earlier_sd_disks + slot)}", slot)
 
 
 def node_of(conn: Connection, host: str | None) -> int | None:

@@ -1,7 +1,7 @@
 """The action that gives a released server another flavor. Nothing is copied, and its next start claims the new devices.
 
-The flavor is replaced in the request's transaction. The workflow only brings Placement up to date, and the host grows
-the disks at the next start.
+The flavor is replaced in the request's transaction. The workflow only updates Placement and the server's note, and the
+host grows the disks at the next start.
 """
 
 from __future__ import annotations
@@ -49,12 +49,21 @@ class ChangeFlavor(fields.Body):
 
 def change_flavor(call: Call, server_id: str, argument: Any) -> Response:
     body = parse_argument(ChangeFlavor, "jetbridge:changeFlavor", argument)
-    loaded, spec = _plan(call, server_id, body.flavorRef)
+    _store(call, *_plan(call, server_id, body.flavorRef))
+    return Response(status_code=202)
 
+
+def adopt_flavor(call: Call, server_id: str, flavor: Flavor) -> None:
+    """Give a released server the flavor that it got after the backup. The restored database may lack that flavor."""
+    server, held = load_for_workflow(call, server_id, CHANGE_FLAVOR)
+    _store(call, server, keeping_devices(next_spec(call, server, held, flavor=flavor), held))
+
+
+def _store(call: Call, loaded: Server, spec: RequestSpec) -> None:
     def write(conn: Connection) -> Operation:
         assert loaded.compute_node_id is not None
         compute_nodes.lock(conn, loaded.compute_node_id)
-        server, *_ = admit(call, conn, server_id, CHANGE_FLAVOR)
+        server, *_ = admit(call, conn, loaded.uuid, CHANGE_FLAVOR)
         require_unchanged(server, loaded)
         claim = _claim_with_space(conn, server, spec)
         operation = workflows.begin(conn, call.context, server, CHANGE_FLAVOR)
@@ -65,7 +74,6 @@ def change_flavor(call: Call, server_id: str, argument: Any) -> Response:
     operation = call.services.database.write(write)
     if workflows.announce(call.services.bus, call.context, operation, SOURCE) is None:
         wait_for_end(call, operation)  # so that a start can follow at once
-    return Response(status_code=202)
 
 
 def advice(call: Call, server_id: str, flavor_id: str) -> str:

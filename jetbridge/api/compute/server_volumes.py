@@ -13,7 +13,7 @@ from jetbridge import limits
 from jetbridge.api import fields
 from jetbridge.api.agents import SOURCE, send_operations
 from jetbridge.api.call import Call, ComputeCall
-from jetbridge.api.compute.block_devices import attachable, data_device, node_of
+from jetbridge.api.compute.block_devices import attachable, node_of
 from jetbridge.api.compute.servers import admit, find
 from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.api.microversions import check_request
@@ -28,6 +28,7 @@ from jetbridge.model.server import Server
 from jetbridge.model.workflow import EXTEND_VOLUME, FETCH_VOLUMES, SETTLE, Details
 from jetbridge.rpc.wire import decode_error
 from jetbridge.steps import workflows
+from jetbridge.volume.slots import data_device
 
 router = APIRouter(tags=["servers"])
 

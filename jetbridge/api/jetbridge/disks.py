@@ -26,6 +26,7 @@ class Recover(fields.Body):
     flavor: fields.Line | None = None
     to_host: fields.HostName | None = None
     dry_run: bool = False
+    released: bool = False
     accept: Annotated[tuple[fields.LongDescription, ...], Field(max_length=MAX_RISKS)] = ()
 
 

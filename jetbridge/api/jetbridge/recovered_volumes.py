@@ -6,17 +6,18 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 
 from jetbridge.api.call import Call
-from jetbridge.api.compute.block_devices import boot_device, data_device, node_of
+from jetbridge.api.compute.block_devices import boot_device, node_of
 from jetbridge.api.jetbridge.volume_files import is_other_copy
 from jetbridge.db import block_devices
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.extra_specs.resolve import stored_settings
-from jetbridge.model.disk import DiskKind, UnusedDisk
+from jetbridge.model.disk import UnusedDisk
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
 from jetbridge.model.volume import VolumeStatus
 from jetbridge.rpc import payloads
+from jetbridge.volume.slots import data_device
 
 
 @dataclass
@@ -37,16 +38,20 @@ def recover(call: Call, disk: UnusedDisk) -> None:
     call.services.bus.call(call.context, "compute", "recover_volume", payload, source="api", server=disk.host)
 
 
+def require_none_moved(disk: UnusedDisk, unused: list[UnusedDisk]) -> None:
+    """Raise ``Conflict`` if the database has one of the guest's volumes on the host that it has left."""
+    for each in unused:
+        if is_other_copy(each) and each.host == disk.host and each.id in disk.volumes:
+            raise Conflict(
+                f"Volume {each.id} has moved with disk {disk.id}. Recover it first, or run `jetbridge adopt`."
+            )
+
+
 def plan(call: Call, disk: UnusedDisk, server: Server, spec: RequestSpec, unused: list[UnusedDisk]) -> VolumePlan:
     """Raises ``Conflict`` if the server cannot get its boot volume."""
     lost = {each.id: each for each in unused if each.volume and not is_other_copy(each) and each.host == disk.host}
     found, recorded = VolumePlan(), {each.volume_id for each in server.volumes}
     boots = any(each.boots for each in server.attached_volumes)
-    for each in unused:
-        if each.kind is DiskKind.VOLUME and is_other_copy(each) and each.host == disk.host and each.id in disk.volumes:
-            raise Conflict(
-                f"Volume {each.id} has moved with disk {disk.id}. Recover it first, or run `jetbridge adopt`."
-            )
     for volume_id, slot in disk.volumes.items():
         if volume_id in recorded:
             continue

@@ -16,7 +16,7 @@ from jetbridge.api.compute.server_workflows import next_spec
 from jetbridge.api.compute.servers import SOURCE
 from jetbridge.api.jetbridge import recovered_volumes, unused_disks, volume_files
 from jetbridge.api.jetbridge.access import find_server
-from jetbridge.db import compute_nodes, flavors, lost_disks, operations, request_specs, restores, servers
+from jetbridge.db import compute_nodes, flavors, lost_disks, mobility, operations, request_specs, restores, servers
 from jetbridge.db import volumes as volume_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -24,7 +24,7 @@ from jetbridge.errors import Conflict, Invalid, NotFound, ServerNotFound
 from jetbridge.image import notes
 from jetbridge.model.disk import DiskKind, ServerNote, UnusedDisk
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.footprint import reduced, releases_on_stop
+from jetbridge.model.footprint import reduced, releases_on_stop, wants_devices
 from jetbridge.model.image import Image, Visibility
 from jetbridge.model.image_use import images_of
 from jetbridge.model.operation import Operation
@@ -48,6 +48,7 @@ class Choices:
     to_host: str | None = None
     accept: Collection[str] = ()
     dry_run: bool = False
+    released: bool = False  # the server gets only its disks, and stays off
 
 
 @dataclass(frozen=True)
@@ -77,6 +78,7 @@ def recover(call: Call, disk: UnusedDisk, choices: Choices) -> Outcome:
     review = sum((_review_volume(call, each, lost) for each in volumes.lost), review)
     if not choices.dry_run:
         _require_consent(disk, review, choices)
+        recovered_volumes.require_none_moved(disk, lost)
         for image_id in (*images_of(spec.image_ref, spec.image_properties), *(() if disk.host else (disk.id,))):
             _adopt(call, image_id, server.project_id)
         for each in volumes.lost:
@@ -263,7 +265,12 @@ def _spec_for(call: Call, disk: UnusedDisk, server: Server, choices: Choices, is
     if host is None and server.host is None and choices.server is None and _must_stay(call, disk, spec):
         host = disk.host
     spec = next_spec(call, server, spec, flavor=flavor, host=host)
-    return reduced(spec, Footprint.DISKS_ONLY, ()) if is_new and _was_released(disk, spec) else spec
+    if choices.released and not is_new:
+        with call.services.database.read() as conn:
+            if mobility.has_drive(conn, server):
+                raise Invalid(f"Server {server.uuid} has a passed drive, which it would lose. Leave out `released`.")
+    is_released = choices.released or (is_new and was_released(disk, spec))
+    return reduced(spec, Footprint.DISKS_ONLY, ()) if is_released else spec
 
 
 def _share_hints(spec: RequestSpec | None) -> dict[str, tuple[str, ...]]:
@@ -278,12 +285,11 @@ def _must_stay(call: Call, disk: UnusedDisk, spec: RequestSpec) -> bool:
     return not disk.verified or any(not (_image(call, each) or _unrecorded_file(call, each)) for each in boot_files)
 
 
-def _was_released(disk: UnusedDisk, spec: RequestSpec) -> bool:
+def was_released(disk: UnusedDisk, spec: RequestSpec) -> bool:
     """Released servers can outnumber the host's GPUs, so they must not claim any."""
-    flavor_has_devices = any(not each.from_port for each in spec.pci_requests) or any(
-        each.resources for each in spec.groups
+    return (
+        disk.guest == "shutoff" and not disk.has_devices and (wants_devices(spec) or releases_on_stop(spec.full_flavor))
     )
-    return disk.guest == "shutoff" and not disk.has_devices and (flavor_has_devices or releases_on_stop(spec.flavor))
 
 
 def _flavor(call: Call, conn: Connection, key: str) -> Flavor:

@@ -1,0 +1,125 @@
+"""The routes of `jetbridge adopt`. The command carries out most of its plan through the ordinary routes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from contextvars import copy_context
+from dataclasses import asdict, replace
+from typing import Any
+
+from fastapi import APIRouter
+
+from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.compute import server_flavors
+from jetbridge.api.jetbridge import recovery, unused_disks
+from jetbridge.api.jetbridge.access import PREFIX, find_server
+from jetbridge.api.jetbridge.audit import AUDIT_SECONDS, HOSTS_AT_ONCE
+from jetbridge.api.policy import needs
+from jetbridge.db import mobility, request_specs, servers, services
+from jetbridge.db.clock import utcnow
+from jetbridge.db.codec import flavor_from_json
+from jetbridge.errors import Conflict, Invalid, JetbridgeError, NotFound
+from jetbridge.model import adoption
+from jetbridge.model.adoption import Change, Goal, Item
+from jetbridge.model.disk import DiskKind, UnusedDisk
+from jetbridge.model.footprint import wants_devices
+from jetbridge.rpc.bus import Payload
+
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
+
+
+@router.post("/adoption-plan", dependencies=[needs("jetbridge:disks:recover")])
+def plan(call: ComputeCall) -> Any:
+    """Have every host look for changes now. ``skipped`` has the disks that may not be the ones last in use."""
+    reports, unseen = _ask_hosts(call)
+    disks = unused_disks.listing(call.services, call.context)
+    latest = unused_disks.latest(call.services, call.context, disks)
+    items = [item for disk in latest for item in _items_of_disk(call, disk)]
+    replaced = {item.id for item in items if item.disk}
+    items += [
+        item
+        for host, report in reports.items()
+        for item in _items_of_host(call, host, report)
+        if item.id not in replaced
+    ]
+    return {
+        "changes": [asdict(item) for item in sorted(items, key=adoption.order)],
+        "skipped": [
+            {"disk": disk.id, "host": disk.host}
+            for disk in disks
+            if disk not in latest and disk.kind is not DiskKind.RETAINED
+        ],
+        "unseen": unseen,
+    }
+
+
+@router.post("/servers/{server_id}/adopt-flavor", status_code=204, dependencies=[needs("jetbridge:disks:recover")])
+def adopt_flavor(call: ComputeCall, server_id: str) -> None:
+    """Give a released server the flavor that its host has noted next to its disk, if that is another one."""
+    server = find_server(call.services, call.context, server_id)
+    if server.host and (flavor := _ask_host(call, server.host)["flavors"].get(server.uuid)):
+        server_flavors.adopt_flavor(call, server.uuid, flavor_from_json(flavor))
+
+
+def _ask_host(call: Call, host: str) -> Payload:
+    bus = call.services.bus
+    return bus.call(call.context, "compute", "find_changes", {}, source="api", server=host, timeout=AUDIT_SECONDS)
+
+
+def _ask_hosts(call: Call) -> tuple[dict[str, Payload], dict[str, str]]:
+    """Return the report of each host, and the reason for each that is missing."""
+    down_time = call.services.settings.service_down_time
+    with call.services.database.read() as conn:
+        hosts = sorted(services.live_hosts(conn, utcnow(), down_time))
+        unseen = dict.fromkeys(unused_disks.down_hosts(conn, down_time), "it is down")
+
+    with ThreadPoolExecutor(HOSTS_AT_ONCE, thread_name_prefix="adopt") as threads:
+        results = {host: threads.submit(copy_context().run, _ask_host, call, host) for host in hosts}
+    reports = {}
+    for host, result in results.items():
+        try:
+            reports[host] = result.result()
+        except JetbridgeError as error:
+            unseen[host] = error.message
+    return reports, unseen
+
+
+def _items_of_disk(call: Call, disk: UnusedDisk) -> Iterator[Item]:
+    with call.services.database.read() as conn:
+        server = servers.get_many(conn, [disk.server]).get(disk.server) if disk.server else None
+        spec = request_specs.get(conn, server.uuid) if server else None
+        has_drive = server is not None and mobility.has_drive(conn, server)
+    spec = request_specs.from_json(disk.note.spec) if disk.note else spec
+    is_released = spec is not None and (
+        recovery.was_released(disk, spec) or (spec.omitted is not None and not disk.has_devices)
+    )
+    item = adoption.of_disk(
+        disk,
+        server,
+        wants_devices=spec is not None and wants_devices(spec),
+        is_released=is_released,
+        has_drive=has_drive,
+    )
+    # The recovery itself reports such an error, unless an earlier item removes its cause.
+    with suppress(Conflict, Invalid, NotFound):
+        item = replace(item, risks=recovery.recover(call, disk, recovery.Choices(dry_run=True)).review.risks)
+    yield item
+    for device in server.attached_volumes if server and disk.guest else ():
+        if device.volume_id not in disk.volumes and not device.boots:
+            yield Item(
+                "server", item.id, item.name, Change.DETACHED, disk.host, volume=device.volume_id, risks=item.risks
+            )
+
+
+def _items_of_host(call: Call, host: str, report: Payload) -> Iterator[Item]:
+    with call.services.database.read() as conn:
+        found = servers.get_many(conn, [*report["goals"], *report["detached"].values()])
+    for volume_id, uuid in report["detached"].items():
+        if uuid in found:
+            yield Item("server", uuid, found[uuid].display_name, Change.DETACHED, host, volume=volume_id)
+    for uuid in (each for each in report["goals"] if each in found):
+        goal, flavor = Goal(report["goals"][uuid]), report["flavors"].get(uuid, {}).get("name")
+        change = Change.NEW_FLAVOR if flavor else Change.RELEASED if goal is Goal.RELEASED else Change.STARTED
+        yield Item("server", uuid, found[uuid].display_name, change, host, flavor=flavor, goal=goal, may_release=True)

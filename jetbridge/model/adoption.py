@@ -1,0 +1,116 @@
+"""Plans how a restored database adopts what has changed on the hosts since its backup. Pure.
+
+Servers may have exchanged hosts and devices, so none can claim its own while the others hold their recorded ones. Each
+is therefore adopted as released, on the host that has its disk. Those that were running are started last.
+"""
+
+from __future__ import annotations
+
+import enum
+from dataclasses import dataclass
+
+from jetbridge.model.disk import DiskKind, UnusedDisk
+from jetbridge.model.server import Footprint, Server
+
+
+class Change(enum.StrEnum):
+    """What has happened since the backup."""
+
+    CREATED = "created"
+    MOVED = "moved"
+    NEW_DISK = "new-disk"  # it was resized, rebuilt or shelved, or has moved away and back
+    DETACHED = "detached"  # the server's guest no longer has a volume
+    STARTED = "started"  # it runs with other resources than the database records
+    RELEASED = "released"
+    NEW_FLAVOR = "new-flavor"
+
+
+class Goal(enum.StrEnum):
+    """The state that a server is to have afterwards."""
+
+    RUNNING = "running"
+    WITHOUT_GPUS = "running-without-gpus"
+    STOPPED = "stopped"
+    RELEASED = "released"
+
+
+@dataclass(frozen=True)
+class Item:
+    """One change. ``host`` has the newer data, and ``disk`` is that data as `jetbridge disks` lists it.
+
+    With ``may_release``, the server loses nothing by a release. ``risks`` need the administrator's consent.
+    """
+
+    kind: str
+    id: str
+    name: str | None
+    change: Change
+    host: str | None
+    recorded_host: str | None = None
+    disk: str | None = None
+    volume: str | None = None
+    flavor: str | None = None
+    goal: Goal | None = None
+    may_release: bool = False
+    risks: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True)
+class Guest:
+    """What a host finds for a server that still uses its recorded disk. ``devices`` are those that a release frees."""
+
+    is_running: bool
+    devices: frozenset[str]
+    has_new_flavor: bool = False
+
+
+def of_disk(
+    disk: UnusedDisk, server: Server | None, *, wants_devices: bool, is_released: bool, has_drive: bool
+) -> Item:
+    """Return the item for a disk that was last in use. ``is_released`` says that its guest was."""
+    if disk.volume is not None:
+        kind, change = "snapshot" if disk.volume.snapshot_of else "volume", Change.CREATED
+        change = Change.MOVED if disk.volume.recorded_host else change
+        return Item(kind, disk.id, disk.volume.name, change, disk.host, disk.volume.recorded_host, disk.id)
+    if disk.server is None:
+        return Item("image", disk.id, disk.image_name, Change.CREATED, None, disk=disk.id)
+    if server is None:
+        name = disk.note.name if disk.note else None
+        return Item("server", disk.server, name, Change.CREATED, disk.host, disk=disk.id)
+    has_moved = disk.kind is DiskKind.LOST and server.host not in (None, disk.host)
+    goal = Goal.RELEASED if is_released else Goal.STOPPED
+    if disk.guest in ("running", "paused"):
+        goal = Goal.WITHOUT_GPUS if wants_devices and not disk.has_devices else Goal.RUNNING
+    return Item(
+        "server",
+        server.uuid,
+        server.display_name,
+        Change.MOVED if has_moved else Change.NEW_DISK,
+        disk.host,
+        server.host,
+        disk.id,
+        goal=goal if disk.guest else None,
+        may_release=bool(disk.guest) and not has_drive,
+    )
+
+
+def of_guest(guest: Guest, server: Server, recorded: frozenset[str], wants_devices: bool) -> Goal | None:
+    """Compare a guest with its server and the ``recorded`` devices. Return None if they agree.
+
+    A guest may have more devices than are recorded, because an administrator can add some by hand.
+    """
+    lacks_devices = not recorded <= guest.devices
+    if not guest.is_running:
+        return Goal.RELEASED if guest.has_new_flavor or (lacks_devices and not server.stale_definition) else None
+    if guest.has_new_flavor:
+        return Goal.RUNNING
+    regained_devices = server.footprint is Footprint.WITHOUT_GPUS and wants_devices and bool(guest.devices)
+    if not (server.is_released or lacks_devices or regained_devices):
+        return None
+    return Goal.WITHOUT_GPUS if wants_devices and not guest.devices else Goal.RUNNING
+
+
+def order(item: Item) -> tuple[bool, bool, bool, bool]:
+    """Sort by what the later items need: files, free volumes, and the resources that released servers give back."""
+    holds_resources = item.disk is not None and not (item.may_release and item.goal is not Goal.STOPPED)
+    return item.kind == "server", item.kind == "snapshot", item.change is not Change.DETACHED, holds_resources

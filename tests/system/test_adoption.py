@@ -1,0 +1,224 @@
+"""After a restore, `jetbridge adopt` records each server and volume where its newest data is."""
+
+from __future__ import annotations
+
+import json
+from contextlib import contextmanager
+
+import pytest
+
+from jetbridge.cli.failures import USAGE
+from jetbridge.cli.main import run
+from jetbridge.service.backup import write_backup
+from jetbridge.service.restore import restore_backup
+from jetbridge.virt.simulated.disks import read_data
+from tests.system.block_storage import BlockStorage
+from tests.system.cloud import fleet, gpu, host
+from tests.system.moves import EVERYTHING, Guest, check_agreement, every_kind, flavor, post, prepare
+from tests.system.queues import RELEASE, gpus
+from tests.system.volumes import GPU, Volume, check_attachments, check_no_copies, volume_files
+
+pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
+
+
+def hosts(count):
+    return fleet(*(host(f"h{number + 1}", [gpu(1)], disk_gb=100) for number in range(count)))
+
+
+@contextmanager
+def forgotten(cloud):
+    """Make a backup before the block, and restore it afterwards."""
+    write_backup(cloud.folder / "backup", cloud.state, {}, None, lambda _: None, 90)
+    yield
+    cloud.stop()
+    restore_backup(cloud.folder / "backup", cloud.state, lambda _: None)
+    cloud.start()
+    for (name,) in cloud.sql("SELECT host FROM compute_nodes"):
+        cloud.update_resources(name)
+
+
+@pytest.fixture
+def adopt(capsys):
+    def command(cloud, *flags, code=0):
+        capsys.readouterr()
+        exit_code, output = run(["adopt", "--json", *flags, "--url", cloud.url]), capsys.readouterr()
+        assert exit_code == code, output.err
+        return {(each["id"], each["change"]) for each in json.loads(output.out)["changes"]} if output.out else None
+
+    return command
+
+
+def migrate(guest, to):
+    guest.do("migrate", {"host": to})
+    guest.do("confirmResize")
+
+
+def state_of(guest):
+    shown = guest.cloud.client.get(f"{guest.cloud.url}/jetbridge/v1/servers/{guest.id}").json()["server"]
+    return shown["host"], shown["vm_state"], shown["footprint"]
+
+
+def advice(cloud):
+    findings = cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()["findings"]
+    return " ".join(text for each in findings if "jetbridge adopt" in (text := json.dumps(each)))
+
+
+def check_adopted(cloud, adopt):
+    check_agreement(cloud)
+    check_attachments(cloud)
+    check_no_copies(cloud)
+    assert adopt(cloud) == set()
+
+
+def test_servers_and_volumes_that_moved_since_the_backup_are_named_and_adopted(launch, adopt):
+    """Two running servers have exchanged the only GPUs of their hosts, one of them by a start and a migration."""
+    cloud = launch(hosts(3))
+    released = Guest.boot(cloud, GPU | RELEASE)
+    released.do("os-stop")
+    twice, once = Guest.boot(cloud, GPU | RELEASE), Guest.boot(cloud, GPU, on="h2")
+    guests = (twice, once, released)
+    *attached, detached = volumes = [Volume.attached_with_marker(each) for each in (*guests, once)]
+    detached.detach(once)
+    with forgotten(cloud):
+        twice.do("os-stop")
+        migrate(released, "h3")
+        migrate(once, "h1")
+        assert detached.attach(released).status_code == 200
+        detached.detach(released)
+        twice.do("os-start")
+        migrate(twice, "h3" if twice.host == "h2" else "h2")
+        places = [each.host for each in guests]
+        for each in (*guests, *volumes):
+            each.write(f"newest of {each.id}")
+
+    assert [each.id for each in (*guests, *volumes) if each.id not in advice(cloud)] == []
+    released.attempt("os-start")
+    assert released.running_on == []
+    planned = {(each.id, "moved") for each in (*guests, *volumes)}
+    assert (adopt(cloud, "--dry-run"), adopt(cloud, code=USAGE), once.host) == (planned, None, "h2")
+    assert adopt(cloud, "--yes") == planned
+    states = ("active", "full"), ("active", "full"), ("stopped", "disks_only")
+    assert [state_of(each) for each in guests] == [(name, *state) for name, state in zip(places, states, strict=True)]
+    for guest, volume in zip(guests, attached, strict=True):
+        assert (guest.read(), volume.read_in(guest)) == (f"newest of {guest.id}", f"newest of {volume.id}")
+    assert (BlockStorage(cloud).show(detached.id)["status"], detached.host) == ("available", "h3")
+    assert read_data(detached.file) == f"newest of {detached.id}"
+    check_adopted(cloud, adopt)
+
+
+def test_a_server_with_every_kind_of_device_is_adopted_after_it_moved_away_and_back(launch, adopt):
+    cloud = launch(every_kind())
+    prepare(cloud)
+    guest = Guest.boot(cloud, EVERYTHING, "port")
+    volume = Volume.attached_with_marker(guest)
+    with forgotten(cloud):
+        migrate(guest, "h2")
+        migrate(guest, "h1")
+        guest.write("newest")
+    assert adopt(cloud, "--yes") == {(guest.id, "new-disk")}
+    assert (guest.running_on, guest.read(), len(guest.devices)) == (["h1"], "newest", 4)
+    assert volume.read_in(guest) == volume.id
+    check_adopted(cloud, adopt)
+
+
+def test_a_gpu_and_a_volume_that_changed_hands_on_one_host_are_adopted(launch, adopt):
+    cloud = launch(hosts(1))
+    started = Guest.boot(cloud, GPU | RELEASE)
+    started.do("os-stop")
+    stopped = Guest.boot(cloud, GPU)
+    passed_on, free = Volume.attached_with_marker(stopped), Volume.attached_with_marker(stopped)
+    free.detach(stopped)
+    with forgotten(cloud):
+        stopped.do("os-stop")
+        stopped.do("jetbridge:release")
+        started.do("os-start")
+        passed_on.detach(stopped)
+        assert [each.attach(started).status_code for each in (passed_on, free)] == [200, 200]
+    assert ([each.id for each in Volume.of(started)], free.status) == ([free.id], "in-use")
+    assert started.id in advice(cloud)
+    assert adopt(cloud, "--yes") == {(started.id, "started"), (stopped.id, "released"), (stopped.id, "detached")}
+    assert [state_of(each)[1:] for each in (started, stopped)] == [("active", "full"), ("stopped", "disks_only")]
+    assert [each.read_in(started) for each in (passed_on, free)] == [passed_on.id, free.id]
+    check_adopted(cloud, adopt)
+
+
+def test_an_unconfirmed_move_is_adopted_and_the_older_copies_are_kept(launch, adopt):
+    cloud = launch(hosts(2))
+    guest = Guest.boot(cloud, GPU)
+    volume = Volume.attached_with_marker(guest)
+    with forgotten(cloud):
+        guest.do("migrate")
+        for each in (guest, volume):
+            each.write("newest")
+    guest.attempt("os-start")
+    assert guest.running_on == ["h2"]
+    assert adopt(cloud, "--yes") == {(guest.id, "moved"), (volume.id, "moved")}
+    assert (guest.host, guest.running_on, guest.read(), volume.read_in(guest)) == ("h2", ["h2"], "newest", "newest")
+    disks = cloud.client.get(f"{cloud.url}/jetbridge/v1/disks").json()["disks"]
+    assert sorted((each["kind"], each["host"]) for each in disks) == [("retained", "h1"), ("volume-copy", "h1")]
+    check_attachments(cloud)
+
+
+def test_what_a_drain_moved_and_what_was_created_since_the_backup_is_adopted(launch, adopt):
+    cloud = launch(hosts(2))
+    stopped = Guest.boot(cloud, GPU)
+    volume = Volume.attached_with_marker(stopped)
+    snapshot = BlockStorage(cloud).snapshot(volume.id, force=True)
+    stopped.do("os-stop")
+    with forgotten(cloud):
+        assert run(["hosts", "drain", "h1", "--url", cloud.url]) == 0
+        created = Guest.boot(cloud, {}, on="h2")
+    moved = {(each, "moved") for each in (stopped.id, volume.id, snapshot)}
+    assert adopt(cloud, "--yes") == {*moved, (created.id, "created")}
+    assert (state_of(stopped), created.read()) == (("h2", "stopped", "full"), created.id)
+    assert {key: read_data(file) for key, file in volume_files(cloud).items()} == dict.fromkeys(
+        (volume.id, snapshot), volume.id
+    )
+    check_adopted(cloud, adopt)
+
+
+def test_a_change_of_flavor_is_adopted_although_the_database_lacks_the_flavor(launch, adopt):
+    """``earlier`` got its flavor before the backup and has not run since, so it must not get its first one back."""
+    cloud = launch(fleet(host("h1", [gpu(1), gpu(2)], disk_gb=100)))
+
+    def change(guest):
+        guest.do("jetbridge:changeFlavor", {"flavorRef": flavor(cloud, gpus(2) | RELEASE, disk=3)})
+
+    guests = []
+    for _ in range(3):
+        guests.append(Guest.boot(cloud, GPU | RELEASE, disk=1))
+        guests[-1].do("os-stop")
+    earlier, idle, started = guests
+    change(earlier)
+    started.do("os-start")
+    with forgotten(cloud):
+        started.do("os-stop")
+        change(idle)
+        change(started)
+        started.do("os-start")
+    assert adopt(cloud, "--yes") == {(idle.id, "new-flavor"), (started.id, "new-flavor")}
+    assert [cloud.show(each.id)["flavor"]["disk"] for each in guests] == [3, 3, 3]
+    assert (state_of(idle)[2], len(started.devices), started.running_on) == ("disks_only", 2, ["h1"])
+    check_adopted(cloud, adopt)
+
+
+def test_only_a_server_that_has_changed_is_adopted(launch, adopt):
+    cloud = launch(every_kind())
+    prepare(cloud)
+    [(network,)] = cloud.sql("SELECT id FROM networks WHERE name = 'data'")
+    port = post(cloud, "/network/v2.0/ports", {"port": {"network_id": network, "binding:vnic_type": "macvtap"}})
+    running = Guest.boot(cloud, EVERYTHING, "port")
+    released, without, regained = (Guest.boot(cloud, GPU | RELEASE) for _ in range(3))
+    attachment = {"interfaceAttachment": {"port_id": port["port"]["id"]}}
+    post(cloud, f"/compute/v2.1/servers/{running.id}/os-interface", attachment)
+    for each in (released, without, regained):
+        each.do("os-stop")
+    Volume.create(cloud).attach(released).raise_for_status()
+    for each in (without, regained):
+        each.do("jetbridge:startWithoutGpus")
+    with forgotten(cloud):
+        regained.do("os-stop")
+        regained.do("os-start")
+    assert adopt(cloud, "--yes") == {(regained.id, "started")}
+    assert state_of(regained)[1:] == ("active", "full")
+    check_adopted(cloud, adopt)
