@@ -5,7 +5,6 @@ from __future__ import annotations
 import ipaddress
 import secrets
 import ssl
-import tempfile
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -19,22 +18,14 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
+from jetbridge.pinned_tls import KeyPair
+
 AUTHORITY_LIFETIME = timedelta(days=30 * 365)
 SERVER_LIFETIME = timedelta(days=10 * 365)
 CLOCK_SKEW = timedelta(days=1)
 RENEWAL_PERIOD = timedelta(days=30)
 """How long before its expiry a certificate causes a warning."""
 APPLE_MAX_LIFETIME = timedelta(days=825)
-_NO_CHECK_TIME = 0x200000
-"""OpenSSL's X509_V_FLAG_NO_CHECK_TIME, for which the ssl module has no name."""
-
-
-@dataclass(frozen=True)
-class KeyPair:
-    """A certificate and its private key, in PEM."""
-
-    certificate: str
-    key: str
 
 
 @dataclass(frozen=True)
@@ -88,26 +79,6 @@ def new_link_certificate() -> KeyPair:
     name, always = _subject(f"Jetbridge link {secrets.token_hex(4)}"), (datetime(1970, 1, 1), datetime(9999, 12, 31))
     builder = x509.CertificateBuilder(name, name, key.public_key(), x509.random_serial_number(), *always)
     return _pair(builder.sign(key, hashes.SHA256()), key)
-
-
-def serving(pair: KeyPair) -> ssl.SSLContext:
-    """Return the context of a server whose clients pin its certificate."""
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    context.minimum_version = ssl.TLSVersion.TLSv1_3
-    with tempfile.NamedTemporaryFile("w") as file:  # OpenSSL reads keys only from files
-        print(pair.certificate, pair.key, sep="\n", file=file, flush=True)
-        context.load_cert_chain(file.name)
-    return context
-
-
-def pinning(certificate: str) -> ssl.SSLContext:
-    """Return the context of a client that accepts only this certificate."""
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.check_hostname = False  # the certificate itself is pinned, so servers can change their addresses
-    context.verify_flags |= _NO_CHECK_TIME  # a pinned certificate's dates add nothing, and a clock may be wrong
-    context.minimum_version = ssl.TLSVersion.TLSv1_3
-    context.load_verify_locations(cadata=certificate)
-    return context
 
 
 def new_server(authority: KeyPair, hosts: Sequence[str]) -> KeyPair:

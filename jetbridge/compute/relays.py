@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from jetbridge.certificates import KeyPair, new_link_certificate
+from jetbridge.certificates import new_link_certificate
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import volume_space
 from jetbridge.model.network import is_loopback
+from jetbridge.pinned_tls import KeyPair
 from jetbridge.rpc import replies
 
 Serve = Callable[[str, KeyPair | None], tuple[int, str]]

@@ -9,11 +9,11 @@ from datetime import datetime
 
 import sqlalchemy as sa
 
-from jetbridge.certificates import KeyPair
 from jetbridge.db.codec import from_row
 from jetbridge.db.connection import Connection
 from jetbridge.db.tables import host_credentials, link_certificates
 from jetbridge.errors import Forbidden
+from jetbridge.pinned_tls import KeyPair
 
 _t = host_credentials.c
 _NEW_TOKEN_ADVICE = "Run `jetbridge hosts token NAME` on the controller, and join with the new token."

@@ -18,10 +18,10 @@ from urllib.parse import urlsplit
 
 from pydantic import BaseModel, Field
 
-from jetbridge.certificates import pinning
 from jetbridge.errors import Forbidden, Invalid, ServiceUnavailable
 from jetbridge.hostlink.wire import DIGEST_HEADER, JOIN_PATH
 from jetbridge.pasted import unwrapped
+from jetbridge.pinned_tls import pinning
 
 CONNECT_SECONDS = 10.0
 _PREFIX = "jbhost1."

@@ -15,7 +15,7 @@ from cryptography import x509
 from requests.utils import DEFAULT_CA_BUNDLE_PATH
 
 from jetbridge import certificates
-from jetbridge.certificates import APPLE_MAX_LIFETIME, RENEWAL_PERIOD, KeyPair
+from jetbridge.certificates import APPLE_MAX_LIFETIME, RENEWAL_PERIOD
 from jetbridge.config.load import read_settings
 from jetbridge.config.settings import Settings
 from jetbridge.config.yaml_edit import with_values
@@ -24,6 +24,7 @@ from jetbridge.identity.invitation import authority_pem
 from jetbridge.install import addresses
 from jetbridge.install.addresses import LOOPBACK, ApiAddresses, url_of
 from jetbridge.install.plan import CLOUDS, CONFIG, TLS, UNITS, PlannedFile
+from jetbridge.pinned_tls import KeyPair
 from jetbridge.service.http import reachable_at
 
 UNIT = UNITS / "jetbridge.service"

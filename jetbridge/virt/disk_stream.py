@@ -22,7 +22,7 @@ from typing import BinaryIO
 
 import xxhash
 
-from jetbridge.certificates import KeyPair, pinning, serving
+from jetbridge.pinned_tls import KeyPair, pinning, serving
 from jetbridge.space import measure
 from jetbridge.virt.relay import connect_to, serve_once
 from jetbridge.virt.storage import Progress, Relay

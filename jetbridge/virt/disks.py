@@ -12,10 +12,10 @@ from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path, PosixPath
 
-from jetbridge.certificates import KeyPair
 from jetbridge.durable import sync
 from jetbridge.errors import HypervisorError
 from jetbridge.model.space import GIB
+from jetbridge.pinned_tls import KeyPair
 from jetbridge.virt import disk_stream
 from jetbridge.virt.folders import CONSOLE_LOG, NOTE_FILE, OWNER_FILE, GuestFolders
 from jetbridge.virt.storage import (

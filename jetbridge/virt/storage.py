@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from pathlib import PurePosixPath
 from typing import Literal, Protocol
 
-from jetbridge.certificates import KeyPair
 from jetbridge.model.context import RequestContext
 from jetbridge.model.space import Space
+from jetbridge.pinned_tls import KeyPair
 
 HostPath = PurePosixPath
 """A path on the compute host. Only that host can open it."""

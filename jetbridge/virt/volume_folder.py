@@ -16,10 +16,10 @@ from contextlib import contextmanager, suppress
 from itertools import islice
 from pathlib import Path, PosixPath
 
-from jetbridge.certificates import KeyPair
 from jetbridge.durable import sync
 from jetbridge.errors import HypervisorError
 from jetbridge.model.space import GIB, Space
+from jetbridge.pinned_tls import KeyPair
 from jetbridge.space import measure
 from jetbridge.virt import disk_stream
 from jetbridge.virt.disks import publish

@@ -7,8 +7,8 @@ from typing import Protocol
 
 import xxhash
 
-from jetbridge.certificates import KeyPair
 from jetbridge.model.space import Space
+from jetbridge.pinned_tls import KeyPair
 from jetbridge.virt.storage import HostPath, ImageFile, Progress, Remote
 
 PAGE_ENTRIES = 200
