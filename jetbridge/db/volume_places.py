@@ -49,7 +49,7 @@ def obstacle(conn: Connection, volume: LocalVolume, down_time: int, *, only_read
         return "is on a host that is down"
     folder = volume_space.folder(conn, volume.host)
     if folder.old_agent:
-        return "is on a host whose agent is too old to send it"
+        return f"must stay, because the agent on host {volume.host} is too old to send it"
     return "is on a host that cannot use its volume folder" if folder.problem else None
 
 

@@ -1,6 +1,8 @@
 """The agent of a release, run from this repository's history, serves the current controller."""
 
+import json
 import os
+import re
 import subprocess
 import sys
 from contextlib import ExitStack, contextmanager
@@ -126,6 +128,23 @@ def test_a_start_moves_a_server_from_it_and_to_it(cloud):
         cloud.delete(other.id)
         cloud.wait_gone(other.id)
     delete_all(cloud)
+
+
+@pytest.mark.parametrize(("home", "other"), [("old", "new"), ("new", "old")])
+def test_it_is_named_when_a_volume_cannot_move_from_it_or_to_it(cloud, capsys, home, other):
+    guest = Guest.boot(cloud, GPU, on=home)
+    volume = Volume.attached_with_marker(guest)
+    assert (guest.attempt("migrate"), guest.host) == ("ACTIVE", home)
+    assert "agent on host old is too old" in guest.message
+    volume.detach(guest)
+    refused = volume.attach(Guest.boot(cloud, GPU, on=other))
+    assert (refused.status_code, "agent on host old is too old" in refused.text) == (409, True), refused.text
+    delete_all(cloud)
+    run(["hosts", "drain", home, "--dry-run", "--json", "--url", cloud.url])
+    [planned] = json.loads(capsys.readouterr().out)["volumes"]
+    assert re.search("on (host )?old (is|are) too old", planned["reason"])
+    assert (volume.status, volume.host) == ("available", home)
+    BlockStorage(cloud).delete(volume.id)
 
 
 def test_a_start_leaves_it_out_if_the_copy_would_be_unencrypted(release, tmp_path_factory):

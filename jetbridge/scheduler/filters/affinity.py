@@ -70,7 +70,7 @@ class VolumeHostFilter(SubsetFilter):
         if obstacle := next((each.obstacle for each in moving if each.obstacle), None):
             return Reason("volume.host", f"the server's {obstacle}", hint="only the volume's own host can be used")
         if moving and room.old_agent:
-            text = "the host's agent is too old to receive the server's local volumes"
+            text = f"the agent on host {state.host} is too old to receive the server's local volumes"
             return Reason("volume.agent", text, hint="upgrade Jetbridge on the host")
         if not room.is_usable:
             return Reason("volume.folder", "the host cannot use its volume folder", hint="`jetbridge audit` says why")
