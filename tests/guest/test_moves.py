@@ -16,6 +16,7 @@ from tests.servers.ports import free_port
 from tests.servers.ssh import ssh_command
 from tests.system.cloud import Cloud
 from tests.system.moves import Guest, post
+from tests.system.volumes import Volume
 
 # Each boot appends its random ID to a file, then prints the file and the disk's size.
 USER_DATA = b"""
@@ -89,13 +90,38 @@ def next_boot(guest, earlier, size_gb=1):
     return boots.split()
 
 
-@pytest.mark.timeout(1800)
-def test_a_file_survives_migration_resize_revert_shelving_and_a_live_snapshot(cloud, hosts):
+def boot_linux(cloud, script, **fields):
     linux = small_linux()
     kernel, ramdisk = upload(cloud, "aki", linux.kernel.read_bytes()), upload(cloud, "ari", linux.initrd.read_bytes())
     image = upload(cloud, "raw", bytes(1024**2), kernel_id=kernel, ramdisk_id=ramdisk, os_command_line=COMMAND_LINE)
-    user_data = base64.b64encode(USER_DATA).decode()
-    guest = Guest(cloud, cloud.boot(cloud.flavor("small", {}, ram=256), imageRef=image, user_data=user_data, host="h1"))
+    flavor, user_data = cloud.flavor("small", {}, ram=256), base64.b64encode(script).decode()
+    return Guest(cloud, cloud.boot(flavor, imageRef=image, user_data=user_data, host="h1", **fields)), image
+
+
+@pytest.mark.timeout(1800)
+def test_a_volume_follows_its_server_and_a_revert_keeps_what_the_guest_wrote_to_it(cloud, hosts):
+    volume, script = (
+        Volume.create(cloud),
+        b"until [ -e /dev/sda ]; do sleep 1; done" + USER_DATA.replace(b"vda", b"sda"),
+    )
+    guest, _ = boot_linux(cloud, script, block_device_mapping_v2=[volume.mapping()])
+
+    def files():
+        found = {name: host.folder.glob(f"state/volumes/{volume.id}.*") for name, host in hosts.items()}
+        return {name: sorted(file.suffix for file in each) for name, each in found.items()}
+
+    assert guest.wait_stable() == "ACTIVE", cloud.show(guest.id)
+    boots = next_boot(guest, [])
+    assert (guest.do("migrate"), files()) == ("VERIFY_RESIZE", {"h1": [".copy", ".json"], "h2": [".json", ".raw"]})
+    boots = next_boot(guest, boots)
+    assert (guest.do("revertResize"), files()) == ("ACTIVE", {"h1": [".json", ".raw"], "h2": []})
+    next_boot(guest, boots)
+    assert (hosts["h1"].folder / f"state/volumes/{volume.id}.raw").stat().st_blocks * 512 < 16 * 1024**2
+
+
+@pytest.mark.timeout(1800)
+def test_a_file_survives_migration_resize_revert_shelving_and_a_live_snapshot(cloud, hosts):
+    guest, image = boot_linux(cloud, USER_DATA)
 
     def leftovers(name):
         return hosts[name].run("virsh -q list --all --uuid; find state/instances -name '*.qcow2'").split()

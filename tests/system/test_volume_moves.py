@@ -12,7 +12,7 @@ from jetbridge.virt.simulated.disks import read_data
 from tests.system.block_storage import BlockStorage
 from tests.system.cloud import fleet, gpu, host
 from tests.system.conftest import deployed, on_every_database
-from tests.system.moves import Guest, check_agreement, delete_all, force_down
+from tests.system.moves import Guest, check_agreement, delete_all, flavor, force_down
 from tests.system.volumes import GPU, Volume, boot, check_attachments, check_no_copies, inactive_files
 
 FAILING = {"error": "injected", "times": 9}
@@ -118,6 +118,25 @@ def test_a_released_server_starts_on_another_host_with_its_volume(cloud, guest, 
     assert (guest.do("os-start"), guest.host, volume.read_in(guest)) == ("ACTIVE", "h2", volume.id)
 
 
+def test_a_released_server_migrates_with_its_volume_to_a_host_without_a_free_gpu(cloud, guest, volume):
+    guest.do("os-stop")
+    guest.do("jetbridge:release")
+    Guest.boot(cloud, GPU, on="h2")
+    assert (guest.do("migrate"), guest.do("confirmResize"), guest.host) == ("VERIFY_RESIZE", "SHUTOFF", "h2")
+    assert (volume.host, read_data(volume.file)) == ("h2", volume.id)
+
+
+def test_a_resize_to_another_host_takes_the_volume_along(cloud):
+    guest = Guest.boot(cloud, {})
+    volume = Volume.attached_with_marker(guest)
+    Guest.boot(cloud, GPU)
+    assert (guest.do("resize", {"flavorRef": flavor(cloud, GPU)}), guest.do("confirmResize")) == (
+        "VERIFY_RESIZE",
+        "ACTIVE",
+    )
+    assert (guest.host, volume.host, volume.read_in(guest)) == ("h2", "h2", volume.id)
+
+
 def test_a_start_that_fails_on_another_host_returns_without_a_copy(cloud, guest, volume, simulate):
     guest.do("os-stop")
     guest.do("jetbridge:release")
@@ -184,6 +203,17 @@ def test_a_new_server_gets_volumes_and_snapshots_from_a_host_without_a_free_gpu(
     built = boot(cloud, *mappings, image=False, specs=GPU)
     assert [(each.host, each.read_in(built)) for each in Volume.of(built)] == [("h2", "system")] * 2
     assert Volume(cloud, snapshot).host == "h1"
+
+
+def test_a_volume_from_an_image_leaves_a_host_without_gpus_to_boot_a_gpu_server(launch):
+    cloud = launch(fleet(host("storage", [], disk_gb=1000), host("h1", [gpu(1)], disk_gb=100)))
+    cloud.wait_hosts_reported()
+    root = Volume(cloud, BlockStorage(cloud).create(imageRef=cloud.image()))
+    assert root.host == "storage"
+    root.write("system")
+    built = boot(cloud, root.mapping(boot_index=0), image=False, specs=GPU)
+    assert (built.host, root.host, root.read_in(built), len(built.devices)) == ("h1", "h1", "system", 1)
+    check_no_copies(cloud)
 
 
 def test_a_host_without_space_for_the_volumes_is_refused_with_the_reason(cloud, guest):
