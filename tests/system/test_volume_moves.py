@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import shutil
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -214,6 +215,21 @@ def test_a_volume_from_an_image_leaves_a_host_without_gpus_to_boot_a_gpu_server(
     built = boot(cloud, root.mapping(boot_index=0), image=False, specs=GPU)
     assert (built.host, root.host, root.read_in(built), len(built.devices)) == ("h1", "h1", "system", 1)
     check_no_copies(cloud)
+
+
+@pytest.mark.slow
+def test_hosts_that_share_the_volume_folder_copy_nothing(launch):
+    cloud = launch(hosts())
+    guest = Guest.boot(cloud, GPU)
+    volume = Volume.attached_with_marker(guest)
+    file, folder = volume.file, cloud.state / "sim/h2/volumes"
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.symlink_to(file.parent)
+    for ending, place in ("revertResize", "h1"), ("confirmResize", "h2"):
+        assert (guest.do("migrate"), guest.do(ending), guest.host) == ("VERIFY_RESIZE", "ACTIVE", place)
+        assert cloud.sql("SELECT host FROM volumes") == [(place,)]
+    assert (read_data(file), copies_to(cloud, "h1", volume), copies_to(cloud, "h2", volume)) == (volume.id, 0, 0)
+    check_agreement(cloud)
 
 
 def test_a_host_without_space_for_the_volumes_is_refused_with_the_reason(cloud, guest):
