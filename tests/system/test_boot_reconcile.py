@@ -218,6 +218,15 @@ def test_a_guest_that_runs_without_its_device_is_logged_and_keeps_owning_it(laun
     assert any(" ERROR " in line and "runs without it" in line for line in cloud.log().splitlines())
 
 
+def test_a_device_that_a_resize_keeps_for_its_revert_is_not_logged_as_missing(launch: Launch) -> None:
+    cloud = launch(fleet(host("h1", [gpu(1)])))
+    server_id = boot(cloud)
+    cloud.act(server_id, "resize", {"flavorRef": cloud.flavor("plain", {})})
+    cloud.wait(server_id, "VERIFY_RESIZE")
+    cloud.update_resources("h1")
+    assert "runs without it" not in cloud.log()
+
+
 class ThreadCrash(BaseException):
     """An exception that no handler catches, which simulates the death of its thread."""
 

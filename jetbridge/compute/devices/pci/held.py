@@ -10,8 +10,9 @@ from dataclasses import replace
 from jetbridge.compute.devices.pci.used import device_use
 from jetbridge.compute.holders import RUNNING, Holders, holders_of
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.db import compute_nodes, interfaces, pci_devices, used_devices
+from jetbridge.db import claims, compute_nodes, interfaces, pci_devices, used_devices
 from jetbridge.db.connection import Connection
+from jetbridge.model.claim import Role
 from jetbridge.pci.device import Condition, PciDevice, Status
 from jetbridge.pci.port import VnicType
 from jetbridge.virt.connection import DomainInfo
@@ -57,7 +58,7 @@ def mark_held_devices(host: AgentHost, node_id: int, *, starting: bool = False) 
         elif device.address in changed:
             logger.info("Device %s of host %s is no longer held by another guest", device.identity, host.name)
     if not marked:
-        _log_missing(host, devices, holders, domains)
+        _log_missing(host, node_id, devices, holders, domains)
 
 
 def changed_conditions(devices: Sequence[PciDevice], held: Holders) -> tuple[PciDevice, ...]:
@@ -102,9 +103,12 @@ def _log_held(host: AgentHost, device: PciDevice, holders: Holders) -> None:
 
 
 def _log_missing(
-    host: AgentHost, devices: Sequence[PciDevice], holders: Holders, domains: Iterable[DomainInfo]
+    host: AgentHost, node_id: int, devices: Sequence[PciDevice], holders: Holders, domains: Iterable[DomainInfo]
 ) -> None:
-    """Log the guests that run without one of their devices. A VF behind a virtio forwarder is never in the guest."""
+    """Log the guests that run without one of their devices.
+
+    A VF behind a virtio forwarder is never in the guest, nor is a device that a resize keeps for its revert.
+    """
     running = {info.uuid: info for info in domains if info.state in RUNNING}
     missing = [
         device
@@ -115,9 +119,10 @@ def _log_missing(
         return
     with host.database.read() as conn:
         nics = [nic for of_server in interfaces.of_host(conn, host.name).values() for nic in of_server]
+        current = {claim.uuid for claim in claims.of_node(conn, node_id) if claim.role is Role.CURRENT}
     forwarded = {nic.request_id for nic in nics if nic.vnic_type is VnicType.VIRTIO_FORWARDER}
     for device in missing:
-        if device.request_id in forwarded:
+        if device.request_id in forwarded or device.claim_uuid not in current:
             continue
         logger.error(
             "Device %s of host %s is owned by server %s, whose domain %s runs without it: the server keeps it; a"
