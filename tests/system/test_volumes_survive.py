@@ -18,7 +18,7 @@ from jetbridge.virt.simulated.disks import read_data
 from jetbridge.volume.service import volumes_for
 from tests.system.cloud import fleet, gpu, host
 from tests.system.moves import Guest, check_agreement, delete_all
-from tests.system.volumes import Volume, check_attachments, check_exclusive, held_volumes
+from tests.system.volumes import Volume, boot, check_attachments, check_exclusive, held_volumes, new
 
 GPU = {"pci_passthrough:alias": "GPU:1"}
 
@@ -81,6 +81,15 @@ def test_a_server_that_has_released_its_gpu_can_attach_and_detach_volumes(cloud)
     assert first.detach(guest).status_code == 202
     assert (guest.do("os-start"), len(guest.devices), second.read_in(guest)) == ("ACTIVE", 1, second.id)
     check_attachments(cloud)
+
+
+def test_a_released_server_that_has_only_volumes_needs_no_allocation(cloud):
+    guest = boot(cloud, new("image", uuid=cloud.image(), boot_index=0), image=False, specs=GPU)
+    guest.do("os-stop")
+    guest.do("jetbridge:release")
+    cloud.update_resources(guest.host)
+    assert "Could not repair the allocation" not in cloud.log()
+    check_agreement(cloud)
 
 
 @pytest.mark.slow

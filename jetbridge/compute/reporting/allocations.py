@@ -15,6 +15,7 @@ from jetbridge.db.servers import ServerFilter
 from jetbridge.errors import PlacementConflict
 from jetbridge.model.server import Server, VmState
 from jetbridge.placement.client import PlacementClient
+from jetbridge.placement.host_tree import server_resources
 
 logger = logging.getLogger(__name__)
 
@@ -64,6 +65,7 @@ def classify_consumers(host: AgentHost, node: ComputeNode, found: Collection[str
             and claim.server.uuid not in busy
             and claim.server.task_state is None
             and not claim.overlaps
+            and server_resources(claim.spec.flavor, claim.topology)  # a released server may have only volumes
         ),
     )
 

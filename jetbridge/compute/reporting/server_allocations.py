@@ -86,7 +86,8 @@ def complete_allocations(
         ):
             return None
     current = client.allocations(consumer)
-    root_allocation = {} if claim.overlaps else {node.uuid: server_resources(claim.spec.flavor, claim.topology)}
+    amounts = {} if claim.overlaps else server_resources(claim.spec.flavor, claim.topology)
+    root_allocation = {node.uuid: amounts} if amounts else {}
     return ConsumerAllocations(
         generation=current.generation,
         project=current.project or claim.server.project_id,
