@@ -9,7 +9,7 @@ from uuid import uuid4
 
 from jetbridge import limits
 from jetbridge.config.settings import Settings
-from jetbridge.db import operations, quotas, services, volume_copies, volume_space
+from jetbridge.db import block_devices, needed, operations, quotas, servers, services, volume_copies, volume_space
 from jetbridge.db import volumes as rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -33,6 +33,7 @@ from jetbridge.policy.engine import require
 from jetbridge.quota import objects
 from jetbridge.quota import volumes as volume_quotas
 from jetbridge.quota.resources import GIGABYTES, SNAPSHOTS, VOLUMES
+from jetbridge.reasons import some
 from jetbridge.rpc.bus import Bus
 from jetbridge.steps import workflows
 from jetbridge.volume import hosts
@@ -177,9 +178,7 @@ class EmbeddedVolumes:
             ignored = rows.orphaned_attachments(conn, id=key) if force else ()
             if attachments := [each for each in rows.attachments(conn, volume_id=key) if each not in ignored]:
                 server = attachments[0].server_uuid
-                raise Invalid(
-                    f"{volume} is attached to server {server}. Run `openstack server remove volume {server} {key}` first."
-                )
+                raise Invalid(f"{volume} is attached to server {server}. {_how_to_detach(conn, server, key)}")
             snapshots = [rows.find(conn, each.id) for each in rows.listing(conn, snapshot_of=key)]
             live_snapshots = [each for each in snapshots if each and each.status != DELETING]
             if live_snapshots and not cascade:
@@ -304,6 +303,16 @@ def _as_copy_of(conn: Connection, new: LocalVolume, source: LocalVolume) -> Loca
     )
 
 
+def _how_to_detach(conn: Connection, server_uuid: str, volume_id: str) -> str:
+    """Return the advice for an attached volume. The server is not locked, because its lock comes before a volume's."""
+    devices = block_devices.of_servers(conn, [server_uuid]).get(server_uuid, ())
+    if any(each.boots and each.volume_id == volume_id for each in devices):
+        return "The server boots from it, so delete the server first."
+    if servers.awaiting_claim(conn, [server_uuid]):
+        return "Detach it when the server is built, or delete the server."
+    return f"Run `openstack server remove volume {server_uuid} {volume_id}` first."
+
+
 def _delete(conn: Connection, context: RequestContext, volume: LocalVolume, *, lost: bool) -> Queued:
     if lost or volume.host is None:
         for each in operations.unfinished(conn, instance_uuid=volume.id):
@@ -316,6 +325,11 @@ def _delete(conn: Connection, context: RequestContext, volume: LocalVolume, *, l
     if volume.status != VolumeStatus.ERROR:  # a move notices the delete, and ends
         _require_available(volume)
         _require_not_being_copied(conn, volume)
+        if waiting := needed.volume_source(conn, volume.id):
+            raise Invalid(
+                f"{volume} is to be copied into a volume of these servers: {some(waiting)}. Wait until they are built,"
+                " or delete them."
+            )
     return _begin(conn, context, rows.save(conn, replace(volume, status=DELETING, fault=None)), "volume-delete")
 
 

@@ -103,6 +103,42 @@ def test_a_waiting_create_keeps_the_image_of_its_boot_volume(queue, holder):
     queue.ok("DELETE", f"/image/v2/images/{image}")
 
 
+def storage(queue):
+    return f"{queue.cloud.url}/volume/v3"
+
+
+def available(queue, kind, **fields):
+    """Create a volume or a snapshot, and wait for it."""
+    key = queue.ok("POST", f"{storage(queue)}/{kind}s", {kind: fields})[kind]["id"]
+    queue.cloud.until(lambda: queue.ok("GET", f"{storage(queue)}/{kind}s/{key}")[kind]["status"] == "available", kind)
+    return key
+
+
+def test_a_waiting_create_keeps_the_snapshot_of_its_volume(queue, holder):
+    volume = available(queue, "volume", size=1)
+    snapshot = available(queue, "snapshot", volume_id=volume)
+    mapping = {"source_type": "snapshot", "uuid": snapshot, "destination_type": "volume", "boot_index": -1}
+    server = queue.join("waits", "admin", block_device_mapping_v2=[mapping])
+    for path in f"snapshots/{snapshot}", f"volumes/{volume}?cascade=true":
+        assert server in refusal(queue, "DELETE", f"{storage(queue)}/{path}")
+    gets_its_turn(queue, holder, server)
+    queue.ok("DELETE", f"{storage(queue)}/volumes/{volume}?cascade=true")
+
+
+def test_a_detach_is_not_advised_for_a_volume_that_cannot_be_detached(queue, holder):
+    volumes = {0: available(queue, "volume", size=1), -1: available(queue, "volume", size=1)}
+    queue.ok("POST", f"{storage(queue)}/volumes/{volumes[0]}/action", {"os-set_bootable": {"bootable": True}})
+    mappings = [
+        {"source_type": "volume", "uuid": volume, "destination_type": "volume", "boot_index": index}
+        for index, volume in volumes.items()
+    ]
+    server = queue.join("waits", "admin", imageRef="", block_device_mapping_v2=mappings)
+    assert "when the server is built" in refusal(queue, "DELETE", f"{storage(queue)}/volumes/{volumes[-1]}")
+    gets_its_turn(queue, holder, server)
+    assert "server remove volume" in refusal(queue, "DELETE", f"{storage(queue)}/volumes/{volumes[-1]}")
+    assert "boots from it" in refusal(queue, "DELETE", f"{storage(queue)}/volumes/{volumes[0]}")
+
+
 def test_a_waiting_create_keeps_its_zone(queue, holder):
     aggregate = queue.ok("POST", "/os-aggregates", {"aggregate": {"name": "a", "availability_zone": "lab"}})[
         "aggregate"
