@@ -112,11 +112,13 @@ _Remedies = Sequence[tuple[str, str]]
 
 _WAITING = {Site.USER: "Confirm or revert it", Site.QUEUE: "It waits for devices: see `jetbridge queue`"}
 _CANCEL = ("cancel", "Cancel that with `jetbridge queue --cancel {uuid}`.")
+_AWAIT_BUILD = ("delete", "Retry when it is built, or delete it.")
 _STOP = ("stop", "Stop it first: openstack server stop {uuid}")
 _RELEASE = ("release", "First run: jetbridge release {uuid}")
 _BY_STATE: dict[VmState, _Remedies] = {
     VmState.PAUSED: [("unpause", "Unpause it to use it again.")],
     VmState.SHELVED_OFFLOADED: [("unshelve", "Unshelve it to use it again.")],
+    VmState.ERROR: [("hard-reboot", "To run it again, try a hard reboot.")],
 }
 _BY_CONDITION: dict[Condition, _Remedies] = {
     conditions.is_not_running: [_STOP, ("unpause", "Unpause and stop it first.")],
@@ -159,7 +161,7 @@ def _objections(action: Action, facts: Facts, caller: Caller) -> Iterator[tuple[
         cause = "has os_require_quiesce, and Jetbridge cannot freeze a running guest's file systems"
         yield Conflict(f"The image of server {server.uuid} {cause}."), [_STOP]
     if error := obstacle(needs.overlap, server, facts.unfinished):
-        yield error, [_CANCEL]
+        yield error, [_leave_queue(server)]
 
 
 def _state_objections(action: Action, facts: Facts) -> Iterator[tuple[JetbridgeError, _Remedies]]:
@@ -171,7 +173,9 @@ def _state_objections(action: Action, facts: Facts) -> Iterator[tuple[JetbridgeE
     except ServerInvalidState as error:
         remedies = _BY_STATE.get(server.vm_state, ())
         if _waits_for_devices(facts):
-            error.message, remedies = f"{error.message}. {_WAITING[Site.QUEUE]}.", [_CANCEL]
+            error.message += f". {_WAITING[Site.QUEUE]}."
+            allowed = (*action.transition.vm_states, VmState.BUILDING)
+            remedies = [_leave_queue(server)] if server.vm_state in allowed or action.transition is states.STOP else []
         elif server.vm_state is VmState.RESIZED and server.task_state is None:
             error.message += ". Its resize or migration must be confirmed or reverted first."
         elif (
@@ -183,6 +187,11 @@ def _state_objections(action: Action, facts: Facts) -> Iterator[tuple[JetbridgeE
             remedies = [("stop", "To claim them, run `openstack server stop {uuid}` and start it again.")]
         error.args = (error.message,)
         yield error, remedies
+
+
+def _leave_queue(server: Server) -> tuple[str, str]:
+    """A cancel does not help a new server: that ends in ERROR, and can then only be deleted."""
+    return _AWAIT_BUILD if server.vm_state is VmState.BUILDING else _CANCEL
 
 
 def _eviction_objections(overdue: Overdue, facts: Facts, caller: Caller) -> Iterator[tuple[JetbridgeError, _Remedies]]:

@@ -77,11 +77,21 @@ def test_a_refused_action_says_how_to_leave_the_queue_and_how_to_get_the_gpus_ba
     queue.wait_queued(server)
     for action in "os-stop", "jetbridge:startWithoutGpus", "shelve":
         assert f"jetbridge queue --cancel {server}" in conflict(queue, server, action)
+    assert "--cancel" not in conflict(queue, server, "unpause")
+    assert "when it is built" in conflict(queue, queue.join("wait-one"), "os-stop")
     command("queue", "--cancel", server)
     queue.cloud.wait(server, "SHUTOFF")
     assert "queue" not in conflict(queue, server, "os-stop")
     command("start", server, "--without-gpus")
     assert f"openstack server stop {server}" in conflict(queue, server, "os-start")
+
+
+def test_the_refused_start_of_a_server_in_error_advises_a_hard_reboot(queue):
+    server = queue.run("one")
+    queue.ok("POST", f"/servers/{server}/action", {"os-resetState": {"state": "error"}})
+    assert "hard reboot" in conflict(queue, server, "os-start")
+    queue.ok("POST", f"/servers/{server}/action", {"reboot": {"type": "HARD"}}, "ana")
+    queue.cloud.wait(server, "ACTIVE")
 
 
 def test_a_refused_resize_does_not_offer_the_queue(queue):
