@@ -79,12 +79,15 @@ class ComputeAgent:
         self.providers = ProviderReport(host)
         self._helper_check = HelperCheck(host)
         self._inventory_lock = threading.Lock()  # an older scan must not be stored after a newer one
+        self._refresh_lock = threading.Lock()
         self._run_in_background = background
         self._run_long_work = cleaning or background
         self._run_later = later
         self._reports = reports or ReportQueue(background)
         self._stop_waits = power.StopWaits()
-        self._runner = workflow_runner(host, self._stop_waits, self.refresh_host, self.providers.run)
+        self._runner = workflow_runner(
+            host, self._stop_waits, self.refresh_host, self.providers.run, self._refresh_if_requested
+        )
         self._event_lock = threading.Lock()
         self._unrecorded_stops: set[str] = set()  # domains that stopped while their server was busy
         self._waiting_events: set[tuple[str, str]] = set()
@@ -341,8 +344,19 @@ class ComputeAgent:
 
     # --- follow-up work ---
 
+    def _refresh_if_requested(self) -> None:
+        """Return once a requested refresh has ended, also if another thread runs it."""
+        with self._refresh_lock:
+            if FollowUp.REFRESH in self.host.follow_ups:
+                self.host.follow_ups.discard(FollowUp.REFRESH)
+                try:
+                    self.refresh_host()
+                except JetbridgeError:  # the usual follow-ups try again, and log the error
+                    self.host.follow_ups.update((FollowUp.INVENTORY, FollowUp.REPORT))
+
     def _run_follow_ups(self) -> None:
         """Do the work that drivers requested during an operation."""
+        self._refresh_if_requested()
         work = {
             FollowUp.INVENTORY: self._refresh_inventory,
             FollowUp.CLEAN: self._start_cleaning,

@@ -41,6 +41,7 @@ class FollowUp(enum.Enum):
     INVENTORY = enum.auto()
     CLEAN = enum.auto()
     REPORT = enum.auto()
+    REFRESH = enum.auto()  # an inventory and its report, which the operation waits for
 
 
 @dataclass(frozen=True)

@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from contextlib import suppress
 from functools import partial
 
-from jetbridge.compute.devices.base import FollowUp
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import (
     build,
@@ -26,26 +24,27 @@ from jetbridge.compute.operations import (
     volumes,
 )
 from jetbridge.compute.reporting.outdated import RefreshHost
-from jetbridge.errors import JetbridgeError
 from jetbridge.steps.runner import Job, Runner
 
 Step = Callable[[AgentHost, Job], None]
 
 
-def _then_refresh(step: Step, refresh_host: RefreshHost) -> Step:
+def _then_refresh(step: Step, refresh_if_requested: Callable[[], None]) -> Step:
     """Report what a step that frees devices has changed before its operation ends, because a start may follow at once."""
 
     def run(host: AgentHost, job: Job) -> None:
         step(host, job)
-        if {FollowUp.INVENTORY, FollowUp.REPORT} <= host.follow_ups:
-            with suppress(JetbridgeError):  # the agent repeats it after the operation, and logs its error
-                refresh_host()
+        refresh_if_requested()
 
     return run
 
 
 def workflow_runner(
-    host: AgentHost, waits: power.StopWaits, refresh_host: RefreshHost, report: Callable[[], None]
+    host: AgentHost,
+    waits: power.StopWaits,
+    refresh_host: RefreshHost,
+    report: Callable[[], None],
+    refresh_if_requested: Callable[[], None],
 ) -> Runner:
     """``report`` updates the host's providers in Placement, and ``refresh_host`` takes inventory before that."""
     steps: Mapping[str, Step] = {
@@ -62,7 +61,7 @@ def workflow_runner(
         "pause": partial(power.set_paused, paused=True),
         "unpause": partial(power.set_paused, paused=False),
         "stop-guest": partial(turns.stop_guest, waits=waits),
-        "give-back": _then_refresh(partial(turns.release_resources, report=report), refresh_host),
+        "give-back": _then_refresh(partial(turns.release_resources, report=report), refresh_if_requested),
         "write-note": turns.write_note,
         "claim-again": turns.claim_again,
         "hand-over": partial(move_and_start.hand_over, waits=waits),
@@ -102,7 +101,7 @@ def workflow_runner(
         "spawn": guest.spawn,
         "halt": partial(guest.halt, waits=waits),
         "restore": guest.spawn,
-        "clean": _then_refresh(guest.clean, refresh_host),
+        "clean": _then_refresh(guest.clean, refresh_if_requested),
         "create-volume-file": volume_file.create,
         "extend-volume-file": volume_file.extend,
         "delete-volume-file": volume_file.delete,

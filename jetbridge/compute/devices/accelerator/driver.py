@@ -136,7 +136,7 @@ class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders):
         had_lost_handles = bool(self._lost_handles(node_id))
         yield
         if had_lost_handles:
-            self.host.follow_ups.update((FollowUp.INVENTORY, FollowUp.REPORT))
+            self.host.follow_ups.add(FollowUp.REFRESH)
 
     def _lost_handles(self, node_id: int) -> list[AttachHandle]:
         with self.host.database.read() as conn:
