@@ -109,7 +109,7 @@ def test_an_image_that_nova_boots_gives_the_same_guest(cloud, name):
 def test_require_quiesce_refuses_only_the_snapshot_of_a_running_server(cloud):
     server = boot(cloud, CEPH)
     refused = cloud.client.post(f"/servers/{server}/action", json={"createImage": {"name": "live"}})
-    assert (refused.status_code, "Stop the server" in refused.text) == (409, True)
+    assert (refused.status_code, "Stop it first" in refused.text) == (409, True)
     assert cloud.client.get(f"{cloud.url}/image/v2/images?name=live").json()["images"] == []
     for action, argument, status in (
         ("os-stop", None, "SHUTOFF"),

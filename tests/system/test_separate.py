@@ -28,6 +28,12 @@ QUICK = Settings(service_down_time=15, report_interval=1, update_resources_inter
 LaunchSeparate = Callable[..., SeparateCloud]
 
 
+def wait_until_idle(cloud):
+    """A delete ends a moment after its server has disappeared."""
+    unfinished = "SELECT count(*) FROM builds WHERE state IN ('running', 'queued')"
+    cloud.until(lambda: cloud.sql(unfinished) == [(0,)], "every operation has ended")
+
+
 @pytest.fixture
 def launch_separate(tmp_path: Path, rabbit: RabbitNode, database: str | None) -> Iterator[LaunchSeparate]:
     with ExitStack() as stack:
@@ -82,7 +88,7 @@ def test_ten_of_forty_concurrent_boots_get_the_ten_gpus_with_duplicated_services
         assert "Step select-host" in (cloud.state / f"{role}.log").read_text(), log[-2000:]
     delete_all(cloud, servers)
     assert cloud.statuses() == ["available"] * 10
-    assert cloud.sql("SELECT count(*) FROM builds WHERE state IN ('running', 'queued')") == [(0,)]
+    wait_until_idle(cloud)
     assert cloud.sql("SELECT count(*) FROM instances WHERE compute_node_id IS NOT NULL AND deleted = 0") == [(0,)]
 
 
@@ -130,7 +136,7 @@ def test_rabbitmq_restarts_in_the_middle_of_twenty_boots(launch_separate: Launch
     delete_all(cloud, servers)
     assert cloud.statuses() == ["available"] * 16
     assert cloud.domains("h1") == cloud.domains("h2") == {}
-    assert cloud.sql("SELECT count(*) FROM builds WHERE state IN ('running', 'queued')") == [(0,)]
+    wait_until_idle(cloud)
 
 
 @pytest.mark.timeout(600)

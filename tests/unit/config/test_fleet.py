@@ -141,7 +141,7 @@ def test_every_call_that_can_be_simulated_is_a_connection_method() -> None:
     parts = {"host", "consoles", "dhcp", "disks", "exports", "firmware", "folders", "shares", "tunnels", "volumes"}
     lookups = {"domain_by_name", "domain_by_uuid", "domain_snapshots", "guest_cpu_features"}
     assert calls - set(HYPERVISOR_CALLS) == {"close", "subscribe", *parts, *lookups}
-    assert set(HYPERVISOR_CALLS) - calls == {"fetch_disk", "flatten_disk", "grow_disk", "snapshot_disk"}
+    assert set(HYPERVISOR_CALLS) - calls == {"fetch_disk", "fetch_volume", "flatten_disk", "grow_disk", "snapshot_disk"}
 
 
 @pytest.mark.parametrize(
