@@ -34,7 +34,7 @@ def deadline(
       jetbridge deadline train --extend 2h
     """
     from jetbridge.cli.client import connect
-    from jetbridge.cli.output import print_json, print_table
+    from jetbridge.cli.output import note, print_json, print_table
     from jetbridge.model.time_limit import format_duration
 
     if extend is not None and not server:
@@ -55,3 +55,6 @@ def deadline(
     ]
     empty = f"no time limit is running for server {server}" if server else "no server has a running time limit"
     print_table(("SERVER", "DEADLINE", "LEFT", "EXTENDABLE UNTIL", "ID"), rows, empty=empty)
+    for one in found:
+        if (end := one.get("reservation_end")) and (not one["deadline"] or end < one["deadline"]):
+            note(f"server {one['name']} stops at {end}, with its reservation. See `jetbridge reservation change`")

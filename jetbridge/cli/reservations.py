@@ -51,12 +51,15 @@ def create(
       jetbridge reservation create --server train --start 2026-01-31T09:00Z --duration 2d
     """
     from jetbridge.cli.client import connect
+    from jetbridge.cli.output import warn
 
     if (flavor is None) == (server is None):
         raise CliError("give either --flavor or --server", USAGE)
     body = {"flavor": flavor, "server": server, "count": count, "start": _start(start), "duration": duration}
     created = connect(url, state_dir, user, password).post(_PATH, {"reservation": {**body, "name": name}})
     _print_one(created["reservation"], as_json)
+    if warning := created.get("warning"):
+        warn(warning)
 
 
 @reservation.command("list")

@@ -11,7 +11,8 @@ from jetbridge.db import reservation_members, servers, time_limits
 from jetbridge.db.connection import Connection
 from jetbridge.model.reservation import Reservation
 from jetbridge.quota.checks import Headroom
-from jetbridge.quota.resources import INSTANCES, Allowance, require
+from jetbridge.quota.resources import INSTANCES, Allowance, refusal
+from jetbridge.reasons import some
 
 
 def allowances_at(
@@ -55,4 +56,12 @@ def require_within(
         )
         return max(totals, default=0)
 
-    require([replace(each, used=each.used + peak(each)) for each in allowances], new.amounts, count)
+    peaks = {each: peak(each) for each in allowances}
+    error = refusal([replace(each, used=each.used + more) for each, more in peaks.items()], new.amounts, count)
+    if error is None:
+        return
+    if refusal(peaks, new.amounts, count) is None:  # `jetbridge quota show` does not explain this refusal
+        names = some([each.name or each.id for each in overlapping])
+        error.message += f" The use includes the reservations for the same period ({names}), so another period may fit."
+        error.args = (error.message,)
+    raise error

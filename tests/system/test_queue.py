@@ -150,7 +150,7 @@ def test_a_hint_shortens_the_wait_and_cannot_extend_it(queue):
 @pytest.mark.parametrize("flavor", ["wait-three", "wait-trait"])
 def test_a_request_that_can_never_fit_is_refused_at_once(queue, flavor):
     queue.run("two")
-    assert "even if that host were empty" in queue.refusal(flavor)
+    assert "even with all its resources free" in queue.refusal(flavor)
 
 
 def test_waiting_requests_count_in_quotas(queue):

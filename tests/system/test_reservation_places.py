@@ -53,7 +53,7 @@ def test_the_place_of_a_server_on_a_dead_host_is_kept_elsewhere_or_at_risk(team)
     force_down(team.cloud, dead)
     try:
         assert team.shown(reservation)["at_risk"]
-        assert ["at risk" in each["text"] for each in promise_findings(team)] == [True]
+        assert [f"host {dead} is down" in each["text"] for each in promise_findings(team)] == [True]
         team.remove(other)
         assert not team.shown(reservation)["at_risk"]
         assert "promised to a reservation" in team.refusal(flavor, "bo")
@@ -128,7 +128,8 @@ def test_limits_and_quotas_apply_to_the_whole_period(team):
     assert "adjoining" in team.refused(403, flavor, start=first["end"], duration="2d")["message"]
     team.limit(GPU=1)
     team.reserve(flavor, start=in_hours(6 * 24 + 2))
-    assert "Quota exceeded" in team.change(first, duration="6d3h").text
+    refusal = team.change(first, duration="6d3h").text
+    assert ("Quota exceeded" in refusal, "reservations for the same period" in refusal) == (True, True)
     for fields in (
         {},
         {"end": "soon"},

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 from fastapi import APIRouter
@@ -13,7 +13,7 @@ from jetbridge.api.compute.servers import find
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
-from jetbridge.db import actions, queue, reservations, time_limits
+from jetbridge.db import actions, queue, reservation_members, reservations, time_limits
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Forbidden, Invalid
@@ -28,6 +28,7 @@ from jetbridge.model.time_limit import (
     limit_seconds,
     parse_duration,
 )
+from jetbridge.steps.admission import reservation_end
 
 EXTEND = "jetbridge:servers:extend"
 
@@ -42,7 +43,9 @@ router = APIRouter(prefix=PREFIX, include_in_schema=False)
 @router.get("/deadlines", dependencies=[needs("jetbridge:servers:list")])
 def index(call: ComputeCall) -> Any:
     with call.services.database.read() as conn:
-        views = [_view(*pair) for pair in time_limits.running(conn, call.context.project_scope)]
+        ends = reservation_members.end_times(conn, utcnow())
+        running = time_limits.running(conn, call.context.project_scope)
+        views = [_view(server, timer, ends.get(server.uuid)) for server, timer in running]
     return {"deadlines": sorted((view for view in views if view["deadline"]), key=lambda view: view["deadline"])}
 
 
@@ -51,7 +54,7 @@ def show(key: str, call: ComputeCall) -> Any:
     server = find_server(call.services, call.context, key)
     call.require_owner(server.project_id, server.user_id)
     with call.services.database.read() as conn:
-        return _view(server, time_limits.of_server(conn, server))
+        return _view(server, time_limits.of_server(conn, server), reservation_end(conn, server))
 
 
 @router.post("/servers/{key}/deadline", dependencies=[needs(EXTEND)])
@@ -90,7 +93,8 @@ def _extend(call: Call, uuid: str, seconds: int) -> dict[str, Any]:
         payload = {"server_uuid": uuid, "deadline": deadline.isoformat()}
         services.bus.call(context, "scheduler", "extend_time_limit", payload, source="api")
         services.database.write(record)
-    return _view(server, timer)
+    with services.database.read() as conn:
+        return _view(server, timer, reservation_end(conn, server))
 
 
 def _extended(call: Call, conn: Connection, uuid: str, seconds: int) -> tuple[Server, Timer]:
@@ -114,9 +118,15 @@ def _extended(call: Call, conn: Connection, uuid: str, seconds: int) -> tuple[Se
     return server, timer
 
 
-def _view(server: Server, timer: Timer | None) -> dict[str, Any]:
-    """``latest`` is the deadline that the owner can reach by extending."""
-    view = {"id": server.uuid, "name": server.display_name, "project_id": server.project_id}
+def _view(server: Server, timer: Timer | None, reserved_until: datetime | None) -> dict[str, Any]:
+    """``latest`` is the deadline that the owner can reach by extending. A reservation's end stops the server regardless."""
+    stop = max(reserved_until, utcnow()) if reserved_until and server.host else None
+    view = {
+        "id": server.uuid,
+        "name": server.display_name,
+        "project_id": server.project_id,
+        "reservation_end": timestamp(stop),
+    }
     if timer is None or (deadline := timer.deadline(server.flavor)) is None:
         return {**view, "deadline": None, "latest": None, "seconds_left": None}
     return {

@@ -188,7 +188,21 @@ def _create(call: Call, new: NewReservation) -> Any:
     if not grant["granted"]:
         return _refusal(call, new, spec, start, grant)
     with services.database.read() as conn:
-        return {"reservation": _views(call, conn, [_find(call, conn, uuid)])[0]}
+        view = _views(call, conn, [_find(call, conn, uuid)])[0]
+        return {"reservation": view, "warning": _runs_outside(conn, server, view) if server else None}
+
+
+def _runs_outside(conn: Connection, server_uuid: str, view: Mapping[str, Any]) -> str | None:
+    """Return a warning if a reservation was made for a server that has devices now, and will not carry on into it."""
+    server = servers.get_many(conn, [server_uuid]).get(server_uuid)
+    if server is None or server.host is None or not evictions.holds_resources(server):
+        return None
+    if any(each["id"] == server_uuid for each in view["carrying_on"]):
+        return None
+    return (
+        f"Server {server.display_name} holds devices now, and the reservation does not keep it running. It enters the"
+        " reservation only if it is released, and then started during the period."
+    )
 
 
 def _member_limits(call: Call) -> tuple[int | None, int | None]:

@@ -45,7 +45,7 @@ HAND_OVER_MARGIN = timedelta(minutes=5)
 FIRST = datetime(1970, 1, 2)
 """As the time of its protection, this puts a request before all others."""
 
-NEVER_FITS = "The request does not wait, because it would not fit on any host even if that host were empty"
+NEVER_FITS = "The request does not wait, because no host would take it even with all its resources free"
 
 
 @dataclass(frozen=True)

@@ -13,6 +13,7 @@ from jetbridge.model.time_limit import format_duration
 from jetbridge.queueing import policy
 from jetbridge.queueing.decisions import Cause
 from jetbridge.queueing.reservations import review
+from jetbridge.reasons import counted, some
 from jetbridge.scheduler.queue.forecast import reason_of
 from jetbridge.scheduler.queue.view import QueueView
 from jetbridge.steps.waiting import waits_in_queue
@@ -41,13 +42,26 @@ def _reservations(conn: Connection, view: QueueView) -> Iterator[_Finding]:
     for each in booked:
         host, subject = ", ".join(filter(None, dict.fromkeys(each.hosts))), f"reservation {each.name or each.id}"
         if (placement := placements.get(each.id)) is not None and placement.missing:
-            cause = placement.reason or "a device or host is out of service, or not handed over in time"
+            cause = placement.reason or _out_of_service(view, each.id)
             yield host, subject, f"at risk: {placement.missing} of {each.count} places have no host: {cause}", True
         if members[each.id] > each.count:
             yield host, subject, f"{members[each.id]} servers run in its {each.count} places", True
         if each.flavor not in offered and not servers.get_many(conn, filter(None, [each.server])):
             fix = f"Unless a released server will use it, run `jetbridge reservation delete {each.id}`"
             yield host, subject, f"its flavor {each.spec.flavor.name} is deleted. {fix}", True
+
+
+def _out_of_service(view: QueueView, reservation_id: str) -> str:
+    """Name the hosts and devices that the reservation could use if they were in service."""
+    demands = next(each.shape.demands for each in view.state.reservations if each.id == reservation_id)
+    causes = []
+    for host in (each for each in view.state.hosts if each.name in demands):
+        usable = {name for need in demands[host.name].needs for name in need.pools}
+        if not host.available:
+            causes.append(f"host {host.name} is {'down' if host.down else 'disabled'}")
+        elif withheld := sum(pool.withheld for pool in host.pools if pool.name in usable):
+            causes.append(f"host {host.name} withholds {counted(withheld, 'device')} (see `jetbridge devices health`)")
+    return some(causes) or "a device or host is gone, or is not handed over in time"
 
 
 def _holders(view: QueueView) -> Iterator[_Finding]:

@@ -25,8 +25,8 @@ QUEUED = Reason(
 )
 RESERVED = Reason(
     "promised.reservation",
-    "its free resources are promised to a reservation that begins before the server would end",
-    hint=f"use a flavor with a shorter {LIMIT_KEY} or with {PREEMPTIBLE_KEY}, or reserve devices",
+    "its free resources are promised to a reservation that is active, or begins before the server would end",
+    hint=f"reserve devices, or use a flavor with {PREEMPTIBLE_KEY}. A {LIMIT_KEY} helps only before the reservation",
 )
 STAYING = Reason("promised.home", "the server's own host is free sooner than a copy of its disks would end")
 ADMITTED = Reason("promised.request", "its free resources are promised to a request that is starting")
