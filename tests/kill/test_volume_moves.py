@@ -71,12 +71,18 @@ def failed_start(cloud, guest, volume, killed):
     assert (guest.do("os-start"), volume.read_in(guest)) == ("ACTIVE", volume.id)
 
 
-@case(FETCH_VOLUMES, "await-copy", FETCHED, COPY_VOLUMES, DEACTIVATED, "switch-volumes", "wake-copies", "plug-volume")
+@case("await-copy", FETCHED, COPY_VOLUMES, DEACTIVATED, "switch-volumes", "wake-copies")
 def attach(cloud, guest, volume, killed):
     volume.detach(guest)
     successor = Guest.boot(cloud, GPU, on="h2")
     killed(lambda: volume.attach(successor))
     assert (volume.wait("in-use").host, volume.read_in(successor)) == ("h2", volume.id)
+
+
+@case(FETCH_VOLUMES, "plug-volume")
+def waiting_attach(cloud, guest, volume, killed):
+    """The attach and the move of its volume are two operations, whose steps have no fixed order."""
+    attach(cloud, guest, volume, killed)
 
 
 @case("clean", "wake-copies", "settle-volumes")
