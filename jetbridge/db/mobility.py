@@ -4,17 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import asdict, fields
-from datetime import datetime
 
 import sqlalchemy as sa
 
-from jetbridge.db import compute_nodes, host_credentials, pci_devices, request_specs, services, tables
+from jetbridge.db import compute_nodes, pci_devices, request_specs, tables
 from jetbridge.db.batches import LookupQuery
 from jetbridge.db.connection import Connection
 from jetbridge.model import mobility
 from jetbridge.model.capacity import disk_gb
 from jetbridge.model.claim import Role
-from jetbridge.model.constraints import MoveBarriers
 from jetbridge.model.footprint import keeps_drive
 from jetbridge.model.mobility import HostStorage, Measurement
 from jetbridge.model.server import Server
@@ -69,24 +67,6 @@ def copy_seconds(conn: Connection, server: Server, hosts: Collection[str]) -> di
         else 0.0
         for host in hosts
     }
-
-
-def barriers(conn: Connection, home: str, now: datetime, down_time: int) -> MoveBarriers:
-    """Return what keeps a start from copying disks from the host ``home`` to others."""
-    agent = services.computes(conn, [home]).get(home)
-    if agent is None or not agent.is_alive(now, down_time):
-        return MoveBarriers(home_is_down=True)
-    joined = host_credentials.joined_hosts(conn)
-    if not joined or agent.owner is None:
-        return MoveBarriers()
-    # Two database agents use SSH. Any other copy is relayed between the processes that run the two hosts' agents.
-    peers = services.computes(conn, None if home in joined else joined)
-    remote = (host for host, each in peers.items() if each.owner and _machine(each.owner) != _machine(agent.owner))
-    return MoveBarriers(unencrypted=frozenset(remote))
-
-
-def _machine(owner: str) -> str:
-    return owner.partition(":")[0]
 
 
 def measurement(conn: Connection, server_uuid: str) -> Measurement | None:

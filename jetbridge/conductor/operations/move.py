@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from uuid import uuid4
 
 from jetbridge.conductor.operations.build import MAX_LOST_CLAIMS
-from jetbridge.conductor.operations.move_and_start import wake_copies
+from jetbridge.conductor.operations.move_and_start import hosts_to_avoid, wake_copies
 from jetbridge.conductor.orphans import SOURCE, delete_image
 from jetbridge.config.settings import Settings
 from jetbridge.db import claims, compute_nodes, consumers, servers, shelved_firmware
@@ -53,7 +53,7 @@ class MoveSteps:
             "claim_uuid": target,
             "spec": details.spec,
             "held": current_allocation,
-            "exclude_hosts": details.failed_hosts + excluded_source,
+            "exclude_hosts": details.failed_hosts + excluded_source + hosts_to_avoid(job),
         }
         try:
             chosen = job.runner.bus.call(job.context, "scheduler", "select_move", request, source=SOURCE)

@@ -9,6 +9,7 @@ from __future__ import annotations
 import logging
 from collections import Counter, defaultdict
 from dataclasses import dataclass, replace
+from datetime import timedelta
 from functools import partial
 
 from jetbridge.conductor.operations.build import MAX_LOST_CLAIMS
@@ -54,6 +55,9 @@ from jetbridge.steps.runner import Job, Runner
 logger = logging.getLogger(__name__)
 
 _TARGET_LEFT = "the host that it was moving to is disabled or down. Start it again."
+
+FAILED_HOST_PERIOD = timedelta(days=1)
+"""For this long after a failed move, the server's starts prefer other destinations."""
 
 
 @dataclass(frozen=True)
@@ -182,6 +186,27 @@ class MoveAndStartSteps:
             logger.error("Placement refused the allocations of %s; its host will restore them: %s", server.uuid, error)
             for consumer in by_consumer:
                 client.delete_allocations(consumer)
+
+
+def hosts_to_avoid(job: Job) -> list[str]:
+    """Return the hosts to which the server has recently failed to move, if this start has room without them.
+
+    Packing would otherwise choose the same broken host at every attempt. A request from the queue has its host already.
+    """
+    details, uuid = job.details, job.server.uuid
+    spec = request_specs.from_json(details.spec)
+    if spec.home is None or spec.force_host is not None or details.waited:
+        return []
+    with job.database.read() as conn:
+        failed = operations.failed_since(conn, uuid, utcnow() - FAILED_HOST_PERIOD)
+    moves = (each.details for each in failed if workflows.workflow_of(each).copies_disks)
+    hosts = sorted({move["target_host"] for move in moves if not move.get("cancelled")} - {None, spec.home})
+    if not hosts:
+        return []
+    excluded = details.failed_hosts + hosts
+    request = {"server_uuid": uuid, "spec": details.spec, "exclude_hosts": excluded, "may_wait": False}
+    reply = job.runner.bus.call(job.context, "scheduler", "check_move", request, source=SOURCE)
+    return [] if reply["refusal"] else hosts
 
 
 def wake_copies(runner: Runner) -> None:
