@@ -94,4 +94,6 @@ def restore(
         typer.echo(line)
     for operation in manifest.unfinished:
         typer.echo(f"the next start cancels the unfinished {operation}")
-    typer.echo("Start the service, then run `jetbridge audit` to find guests that changed since the backup.")
+    typer.echo(
+        "Start the service, then run `jetbridge adopt` for what has changed since the backup, and `jetbridge audit`."
+    )

@@ -62,9 +62,10 @@ def servers(
 
 
 def _task(server: Mapping[str, Any]) -> str | None:
-    notes = {"waiting": "waits to copy", "running": f"copying, {server.get('progress')}%"}
+    done = f"{server.get('progress')}%"
+    notes = {"waiting": "waits to copy", "running": f"copying, {done}", "volumes": f"copying a volume, {done}"}
     note = notes.get(server.get("copy") or "")
-    return f"{server['task_state']} ({note})" if note else server["task_state"]
+    return f"{server['task_state'] or 'attaching'} ({note})" if note else server["task_state"]
 
 
 def _state(server: Mapping[str, Any]) -> str:

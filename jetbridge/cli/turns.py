@@ -18,6 +18,8 @@ if TYPE_CHECKING:
     from jetbridge.cli.client import Client
 
 POLL_SECONDS = 0.3
+MOVING = ("waiting", "running")
+"""The values of a server's ``copy`` while its disks go to another host."""
 
 NoWait = Annotated[bool, typer.Option("--no-wait", help="Return as soon as the request is accepted.")]
 
@@ -89,26 +91,33 @@ def start(
 def _run(client: Client, key: str, action: dict[str, Any], result: str, *, wait: bool, as_json: bool) -> None:
     """Send ``action`` to the server whose name or id is ``key``. ``result`` completes the message "Server NAME ..."."""
     from jetbridge.cli.output import cell, print_json
+    from jetbridge.model.workflow import MOVE_EVENT
 
     def show(key: str) -> Any:
         return client.get(f"/jetbridge/v1/servers/{quote(key, safe='')}")["server"]
 
-    uuid = show(key)["id"]
+    before = show(key)
+    uuid = before["id"]
     path = f"/compute/v2.1/servers/{uuid}"
     client.post(f"{path}/action", action)
     request_id = client.get(f"{path}/os-instance-actions")["instanceActions"][0]["request_id"]
     polls = 0
     while (server := show(uuid))["task_state"] is not None and wait:
-        if server.get("copy"):
+        if server.get("copy") in MOVING:
             _follow_copy(partial(show, uuid), server)
         elif (polls := polls + 1) == 10:
             typer.echo("Still waiting. Ctrl-C does not cancel the request; `jetbridge queue` shows waits.", err=True)
         time.sleep(POLL_SECONDS)
-    message = client.get(f"{path}/os-instance-actions/{request_id}")["instanceAction"]["message"] or ""
+    outcome = client.get(f"{path}/os-instance-actions/{request_id}")["instanceAction"]
+    message = outcome["message"] or ""
     if message.startswith("Error"):
         raise CliError(f"server {cell(server['name'])}: {message.removeprefix('Error: ')}")
     if message:
         typer.echo(cell(message), err=True)
+    elif wait and server.get("host") != before.get("host"):
+        typer.echo(f"The server moved from host {cell(before['host'])} to {cell(server['host'])}.", err=True)
+    elif wait and any(each["event"] == MOVE_EVENT for each in outcome.get("events", ())):
+        typer.echo("The server moved to another host.", err=True)
     if as_json:
         print_json(server)
     else:
@@ -122,6 +131,6 @@ def _follow_copy(show: Callable[[], Any], server: Any) -> None:
     cancel = f"jetbridge queue --cancel {server['id']}"
     typer.echo(f"The server is moving to a host with free devices. Ctrl-C does not stop it; `{cancel}` does.", err=True)
     with bar("Copying its disks", 100) as advance:
-        while (server := show())["copy"]:
+        while (server := show())["copy"] in MOVING:
             advance(server["progress"])
             time.sleep(POLL_SECONDS)

@@ -83,10 +83,11 @@ def _domain_findings(
         )
         for info in orphans
     ]
+    advice = (
+        "After a restore, run `jetbridge adopt`. Otherwise `openstack server start` defines it, if its folder exists"
+    )
     return orphan_findings + [
-        AuditFinding(
-            "domains", name, f"of server {uuid} does not exist. If its folder does, `openstack server start` defines it"
-        )
+        AuditFinding("domains", name, f"of server {uuid} does not exist. {advice}")
         for uuid, name in placed.items()
         if uuid not in defined and uuid not in busy
     ]

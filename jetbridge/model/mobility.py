@@ -6,11 +6,12 @@ This module covers the server itself. What depends on the destination is left to
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
+from jetbridge.errors import Invalid
 from jetbridge.model.server import Server
-from jetbridge.pci.parsing import lenient_bool
+from jetbridge.pci.parsing import lenient_bool, nearest, strict_bool
 
 STAY_KEY = "jetbridge:stay_on_host"
 """The flavor key, and the key in a server's metadata, that keeps every start on the server's own host."""
@@ -43,6 +44,22 @@ class HostStorage:
     copy_rate: int | None = None
 
 
+def asks_to_stay(server: Server) -> bool:
+    return lenient_bool(server.metadata.get(STAY_KEY, ""))
+
+
+def check_stay_property(metadata: Mapping[str, str]) -> None:
+    """Raise ``Invalid`` for a server property that is meant to keep the server on its host, but would not."""
+    for key, value in metadata.items():
+        if key == STAY_KEY:
+            try:
+                strict_bool(value)
+            except ValueError:
+                raise Invalid(f"The property {STAY_KEY} cannot be {value!r}. Use true or false.") from None
+        elif key.lower().startswith("jetbridge:") and nearest(key, [STAY_KEY], cutoff=0.85):
+            raise Invalid(f"The property {key} has no effect. Did you mean {STAY_KEY}?")
+
+
 def why_stay(
     server: Server, *, enabled: bool, has_drive: bool, writable_shares: Collection[str], manual_edits: str | None
 ) -> str | None:
@@ -53,7 +70,7 @@ def why_stay(
         return f"it has the writable share {', '.join(sorted(writable_shares))}, and other hosts may hold other data"
     if manual_edits:
         return f"its guest has {manual_edits}, added by hand"
-    if lenient_bool(server.metadata.get(STAY_KEY, "")):
+    if asks_to_stay(server):
         return f"it has the property {STAY_KEY}"
     if lenient_bool(server.flavor.extra_specs.get(STAY_KEY, "")):
         return f"its flavor has {STAY_KEY}"

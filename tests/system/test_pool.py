@@ -174,20 +174,34 @@ def test_a_start_prefers_its_own_host_to_a_fuller_one(cloud):
 def test_the_owner_can_keep_a_server_on_its_host_and_the_refusal_says_why(cloud, capsys):
     guest = crowded_out(cloud)
     assert run(["start", guest.id, "--stay", "--url", cloud.url]) != 0
-    assert "only on its own host, because the request asks for that" in " ".join(capsys.readouterr().err.split())
+    refusal = " ".join(capsys.readouterr().err.split())
+    assert "only on its own host, because the request asks for that" in refusal
+    assert f"To start it there: `jetbridge start {guest.id}`" in refusal
     metadata = f"/servers/{guest.id}/metadata"
     cloud.client.put(metadata, json={"metadata": {"jetbridge:stay_on_host": "true"}}).raise_for_status()
     guest.attempt("os-start")
     assert "because it has the property jetbridge:stay_on_host" in guest.message
+    assert f"`openstack server unset --property {STAY_KEY} {guest.id}` and then" in guest.message
     cloud.client.put(metadata, json={"metadata": {}}).raise_for_status()
     assert run(["start", guest.id, "--url", cloud.url]) == 0
     assert guest.host == "h2"
+    assert "moved from host h1 to h2" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("metadata", [{STAY_KEY: "ture"}, {"jetbridge:stay-on-host": "true"}])
+def test_a_mistyped_wish_to_stay_is_refused(cloud, metadata):
+    guest = Guest.boot(cloud, {})
+    changed = cloud.client.post(f"/servers/{guest.id}/metadata", json={"metadata": metadata})
+    body = {"name": "s", "flavorRef": flavor(cloud, {}), "imageRef": cloud.image(), "networks": "none"}
+    created = cloud.client.post("/servers", json={"server": body | {"metadata": metadata}})
+    assert [(each.status_code, STAY_KEY in each.text) for each in (changed, created)] == [(400, True)] * 2
 
 
 def test_a_flavor_can_keep_its_servers_on_their_host(cloud):
     guest = crowded_out(cloud, KINDS["pci"] | {"jetbridge:stay_on_host": "true"})
     guest.attempt("os-start")
     assert "because its flavor has jetbridge:stay_on_host" in guest.message
+    assert "Another host has room" not in guest.message
 
 
 @pytest.mark.parametrize(
@@ -232,8 +246,11 @@ def test_a_failure_on_the_new_host_returns_the_server(cloud, call):
     guest.attempt("os-start")
     assert_returned(guest, "No space left")
     assert not has_timer(guest)
+    explanation = f"{cloud.url}/jetbridge/v1/servers/{guest.id}/verdicts"
+    assert "No space left" in cloud.client.get(explanation).json()["fault"]
     guest.do("os-start")
     assert_moved(guest)
+    assert cloud.client.get(explanation).json()["fault"] is None
 
 
 def test_a_server_that_has_run_on_the_new_host_keeps_what_it_wrote_there(cloud):
@@ -339,7 +356,8 @@ def test_a_start_that_waits_on_a_drained_host_starts_elsewhere(cloud):
     guest, other = crowded_out(cloud, KINDS["pci"] | WAITS), Guest.boot(cloud, WHOLE_HOST, on="h2")
     cloud.act(guest.id, "os-start")
     wait_for_step(guest, "wait")
-    cloud.client.post(f"{cloud.url}/jetbridge/v1/hosts/h1/drain", json={}).raise_for_status()
+    drain = cloud.client.post(f"{cloud.url}/jetbridge/v1/hosts/h1/drain", json={}).json()["drain"]
+    assert "leaves a disabled host by itself" in {each["id"]: each["reason"] for each in drain["servers"]}[guest.id]
     cloud.delete(other.id)
     assert_moved(guest)
 

@@ -41,6 +41,7 @@ from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.extra_specs.traits import required_traits
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.image import Image
+from jetbridge.model.mobility import check_stay_property
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
@@ -171,6 +172,7 @@ def create(
         maximum = min(maximum, objects.SERVERS.admit(conn, call.services.settings, sample.project_id, minimum))
         count = quotas.admit(conn, sample, call.context.user, minimum, maximum)
         if planned.new.metadata:
+            check_stay_property(planned.new.metadata)
             quotas.check(conn, call.context, METADATA_ITEMS, len(planned.new.metadata))
         for nic in planned.nics:
             require_unpromised(conn, nic.port.id if nic.port else None, nic.network.id, nic.fixed_ips)

@@ -18,6 +18,7 @@ from jetbridge.api.policy import needs
 from jetbridge.db import server_labels as labels
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid, NotFound
+from jetbridge.model.mobility import check_stay_property
 from jetbridge.model.server import Server
 from jetbridge.quota.resources import METADATA_ITEMS
 
@@ -44,6 +45,7 @@ class MetadataItem(Body):
 def _change_metadata(call: Call, server_id: str, values: dict[str, str], *, replace: bool) -> dict[str, str]:
     def write(conn: Connection) -> dict[str, str]:
         server, *_ = admit(call, conn, server_id, "edit")
+        check_stay_property(values)
         if not replace and values.keys() - server.metadata.keys():
             limits.METADATA.check({*server.metadata, *values})
         call.services.quotas.check(

@@ -26,6 +26,7 @@ from jetbridge.image.fields import BASE, READ_ONLY
 from jetbridge.image.snapshots import Snapshots, describe
 from jetbridge.model import states
 from jetbridge.model.image import Image
+from jetbridge.model.mobility import check_stay_property
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
 from jetbridge.numa.request import guest_topology
@@ -85,6 +86,7 @@ def rebuild(call: Call, server_id: str, argument: Any) -> Response:
     fields_set = body.model_fields_set
     check_request("rebuild", fields_set, call.version)
     server, old_spec = load_for_workflow(call, server_id, "rebuild")
+    check_stay_property(body.metadata or {})
     image = boot_image(call, body.imageRef, server.flavor)
     spec = _with_image(call, server, old_spec, image)
     with call.services.database.read() as conn:

@@ -7,6 +7,7 @@ how much of its flavor a server holds.
 from __future__ import annotations
 
 import logging
+from dataclasses import replace
 from typing import Any
 
 from fastapi import Response
@@ -23,8 +24,10 @@ from jetbridge.db import services
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.model.admission import under_way
+from jetbridge.model.mobility import STAY_KEY, asks_to_stay
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server
+from jetbridge.model.workflow import Action
 from jetbridge.steps import admission, turns, workflows
 
 logger = logging.getLogger(__name__)
@@ -78,6 +81,8 @@ def check_start(call: Call, server_id: str, name: str, *, may_wait: bool = True,
         with call.services.database.read() as conn:
             if note := confinement(conn, server, call.services.settings, stay=stay):
                 error.message += f" {note}"
+        if note and (command := _command_to_move(call, server, action)):
+            error.message += f" Another host has room. To start it there: {command}."
         if not action.without_gpus and spec.pins_memory and _starts_without_gpus(call, server.uuid):
             error.message += f" To start it without its GPUs: `jetbridge start --without-gpus {server.uuid}`."
         raise
@@ -89,6 +94,22 @@ def confinement(conn: Connection, server: Server, settings: Settings, *, stay: b
     if reason is None or len(services.hosts_of(conn, services.COMPUTE)) < 2:
         return None
     return f"The server can start only on its own host, because {reason}."
+
+
+def _command_to_move(call: Call, server: Server, action: Action) -> str | None:
+    """Return how the owner can start the server elsewhere now, if only the request or its property keeps it."""
+    unconfined = replace(server, metadata={key: value for key, value in server.metadata.items() if key != STAY_KEY})
+    with call.services.database.read() as conn:
+        spec = turns.start_spec(conn, unconfined, call.services.settings, without_gpus=action.without_gpus)
+    if spec.force_host is not None:
+        return None
+    try:
+        require_fit(call, server, action, spec, may_wait=False)
+    except Conflict:
+        return None
+    start = f"`jetbridge start {'--without-gpus ' if action.without_gpus else ''}{server.uuid}`"
+    unset = f"`openstack server unset --property {STAY_KEY} {server.uuid}`"
+    return f"{unset} and then {start}" if asks_to_stay(server) else start
 
 
 def _starts_without_gpus(call: Call, server_id: str) -> bool:

@@ -24,7 +24,8 @@ from jetbridge.model.claim import Role
 from jetbridge.model.drain import Move
 from jetbridge.model.operation import UNFINISHED, Operation
 from jetbridge.model.server import Server, VmState
-from jetbridge.steps import workflows
+from jetbridge.steps import turns, workflows
+from jetbridge.steps.waiting import waits_in_queue
 from jetbridge.volume import drain as volume_drain
 
 DELEGATED_RULES = (
@@ -107,6 +108,7 @@ def _plan(call: Call, host: str, confirmed: Mapping[str, str] | None = None) -> 
     for server in on_host.values():
         try:
             _require_no_pending_move(server, host)
+            _require_no_waiting_start(call, server)
             specs[server.uuid] = next_spec(call, *load_for_workflow(call, server.uuid, "migrate"))
         except (Conflict, Forbidden, Invalid, NotFound) as error:
             blocked.append(_move(server, reason=error.message))
@@ -138,6 +140,20 @@ def _require_no_pending_move(server: Server, host: str) -> None:
         raise Conflict(f"An earlier move is unconfirmed. Run: openstack server resize confirm {server.uuid}")
     if server.host != host:
         raise Conflict(f"An unfinished move holds resources on {host}. Retry when it has ended.")
+
+
+def _require_no_waiting_start(call: Call, server: Server) -> None:
+    """A migration would need the start to be cancelled, which costs its owner the place in the queue."""
+    if not (server.is_released and server.task_state):
+        return
+    with call.services.database.read() as conn:
+        waits = any(map(waits_in_queue, operations.unfinished(conn, instance_uuid=server.uuid)))
+        may_move = turns.why_stay(conn, server, call.services.settings) is None
+    if waits and may_move:
+        raise Conflict(
+            "It waits in the queue, and leaves a disabled host by itself when its turn comes. To move it sooner, run"
+            f" `jetbridge queue --cancel {server.uuid}`, which loses its place, and repeat the drain."
+        )
 
 
 def _move(

@@ -61,7 +61,8 @@ def _arrival(conn: Connection, listed: QueuedRequest) -> dict[str, Any]:
     server, target = servers.get(conn, listed.spec.instance_uuid, deleted_too=True), str(listed.moving_to)
     seconds = mobility.copy_seconds(conn, server, [target])[target] * (1 - server.progress / 100)
     expected = timestamp(utcnow() + timedelta(seconds=ceil(seconds)))
-    return {"moves": True, "reason": "it is moving to another host", "expected_start": expected, "expires_at": None}
+    reason = f"it is moving to another host ({server.progress}% copied)"
+    return {"moves": True, "reason": reason, "expected_start": expected, "expires_at": None}
 
 
 def _view(listed: QueuedRequest, names: Names, position: int | None, place: QueuePlace | None) -> dict[str, Any]:

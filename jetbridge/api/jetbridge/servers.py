@@ -19,19 +19,21 @@ from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.views import journey_view, server_view, verdict_view
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import kinds, operations, queue, spans, verdicts
+from jetbridge.db import actions, kinds, operations, queue, spans, verdicts
 from jetbridge.db import servers as rows
+from jetbridge.db.connection import Connection
+from jetbridge.db.faults import Fault
 from jetbridge.db.servers import ServerFilter
 from jetbridge.errors import Conflict
 from jetbridge.journey.tree import steps
 from jetbridge.model.context import RequestContext
-from jetbridge.model.server import Server
+from jetbridge.model.server import Server, VmState
 from jetbridge.model.span import Span
-from jetbridge.model.workflow import AWAIT_COPY, COPY_STEPS
+from jetbridge.model.workflow import AWAIT_COPY, COPY_STEPS, FETCH_VOLUMES
 
 router = APIRouter(prefix=f"{PREFIX}/servers", include_in_schema=False)
 
-_COPY_STATES = {AWAIT_COPY: "waiting", **dict.fromkeys(COPY_STEPS, "running")}
+_COPY_STATES = {AWAIT_COPY: "waiting", FETCH_VOLUMES: "volumes", **dict.fromkeys(COPY_STEPS, "running")}
 
 
 def views(services: ApiServices, context: RequestContext, found: list[Server]) -> list[dict[str, Any]]:
@@ -40,7 +42,8 @@ def views(services: ApiServices, context: RequestContext, found: list[Server]) -
         devices = kinds.of_servers(conn, ids)
         failed = [server for server in found if server.vm_state == "error" or server.paused_on_full_disk]
         reasons = visible_faults(conn, context, failed, services.settings.service_down_time)
-        unfinished = operations.unfinished(conn) if any(server.task_state for server in found) else ()
+        may_copy = any(server.task_state or server.volumes for server in found)  # an attach has no task state
+        unfinished = operations.unfinished(conn) if may_copy else ()
     copies = {each.instance_uuid: _COPY_STATES[each.step] for each in unfinished if each.step in _COPY_STATES}
     return [
         server_view(
@@ -87,6 +90,8 @@ def explanations(services: ServicesOf, key: str, context: ContextOf) -> Any:
     with services.database.read() as conn:
         stored = verdicts.of_server(conn, server.uuid)
         fault = visible_faults(conn, context, [server], services.settings.service_down_time).get(server.uuid)
+        if fault and _is_outdated(conn, server, fault):
+            fault = None
         warnings = [
             *ineffective_spec_warnings(server.flavor.extra_specs),
             *unattached_devices(conn, services.aliases, server.flavor),
@@ -113,6 +118,16 @@ def explanations(services: ServicesOf, key: str, context: ContextOf) -> Any:
             for each in stored
         ],
     }
+
+
+def _is_outdated(conn: Connection, server: Server, fault: Fault) -> bool:
+    """Return whether the server is in order, and its latest action has succeeded since the fault."""
+    if server.vm_state is VmState.ERROR or server.paused_on_full_disk or server.deleted:
+        return False
+    return any(
+        each.start_time > fault.created_at and each.finish_time and not (each.message or "").startswith("Error")
+        for each in actions.of_server(conn, server.uuid, limit=1)
+    )
 
 
 @router.get("/{key}/journey", dependencies=[needs("jetbridge:servers:journey")])

@@ -30,7 +30,7 @@ export function cancelButton({ server_id, server_name, action, state, cancellabl
 export async function loadCopy(server) {
   const isStarting = server["jetbridge:footprint"] && server["OS-EXT-STS:task_state"] === "powering-on";
   const found = isStarting && can("jetbridge:servers:show") && (await get(url(OURS, "servers", server.id))).server;
-  return found?.copy ? found : undefined;
+  return found?.copy === "waiting" || found?.copy === "running" ? found : undefined;
 }
 
 /** @param {Copy} copy @param {boolean} mayCancel */
