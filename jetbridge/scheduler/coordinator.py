@@ -98,12 +98,18 @@ def with_constraints(conn: Connection, spec: RequestSpec, settings: Settings) ->
         found = replace(found, volumes=volumes, volume_rooms=volume_places.rooms(conn))
     if settings.limit_tenants_to_placement_aggregate:
         found = replace(found, project_has_aggregate=aggregates.has_tenant_filter_for(conn, spec.project_id))
-    if names := requested_shares(spec.hints):
+    if names := optional_shares(conn, spec):
         found = replace(found, withdrawn_shares=frozenset(names - shares.of_project(conn, spec.project_id).keys()))
     if spec.home is not None and spec.force_host is None:
         down_time, relay = settings.service_down_time, settings.console_relay_address
         found = replace(found, barriers=move_barriers.from_host(conn, spec.home, utcnow(), down_time, relay))
     return replace(spec, constraints=found)
+
+
+def optional_shares(conn: Connection, spec: RequestSpec) -> tuple[str, ...]:
+    """Return the shares that the server can do without once they are withdrawn. A host builds no new server without."""
+    names = requested_shares(spec.hints)
+    return () if names and servers.awaiting_claim(conn, [spec.instance_uuid]) else names
 
 
 class Coordinator:

@@ -14,6 +14,7 @@ from jetbridge.virt.guest import parse_domain
 from jetbridge.virt.shares import LAUNCHERS
 from jetbridge.virt.simulated.connection import open_fleet_host
 from tests.system.cloud import fleet, gpu, host, running
+from tests.system.queues import WAIT, Queue, gpus
 from tests.system.teams import Teams, host_of, with_users
 
 DATASET = {"path": "/data/set", "projects": "*", "description": "<b>Images</b>"}
@@ -170,6 +171,20 @@ def test_a_withdrawn_share_is_reported_and_gone_at_the_next_start(teams, changed
     do(teams, server, "shelve", status="SHELVED_OFFLOADED")
     do(teams, server, "unshelve")
     assert shares_of(teams, server) == {"set": EXPECTED_MOUNTS["set"]}
+
+
+def test_a_waiting_create_says_that_its_share_is_withdrawn_and_starts_when_it_returns(teams):
+    queue = Queue(teams.cloud)
+    flavor = queue.flavor(gpus(1) | WAIT)
+    holders = [queue.run(flavor) for _ in range(2)]
+    server = queue.join(flavor, hints={"share": ["results"]})
+    teams.cloud.reload(hosts(set=DATASET))
+    for holder in holders:
+        queue.remove(holder)
+    assert "does not offer the share results" in queue.wait_queued(server)["reason"]
+    teams.cloud.reload(hosts(set=DATASET, results=RESULTS))
+    queue.active(server)
+    assert shares_of(teams, server) == {"results": EXPECTED_MOUNTS["results"]}
 
 
 def test_after_a_host_reboot_a_share_that_became_read_only_is_read_only(teams):

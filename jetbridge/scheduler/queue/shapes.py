@@ -23,6 +23,7 @@ from jetbridge.model.waiting import WAIT_HINT
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.groups import OWNERS, groups_of
 from jetbridge.queueing.state import Demand, Need, Shape
+from jetbridge.scheduler.coordinator import optional_shares
 from jetbridge.scheduler.devices import DeviceMatcher, device_groups, may_serve
 from jetbridge.scheduler.fleet import Fleet, union
 from jetbridge.scheduler.queue.hosts import HostModel, amounts_of
@@ -44,6 +45,7 @@ def shape_key(conn: Connection, spec: RequestSpec, excluded: Collection[str]) ->
     places = volume_places.of_server(conn, spec.instance_uuid)
     volumes = sorted((each.id or "", each.host or "", each.size_gb) for each in places)  # any may be unable to move
     text = canonical([anonymous, spec.instance_uuid if is_singular else None, sorted(excluded), volumes])
+    text += " ".join(optional_shares(conn, spec))
     for number, request in enumerate(spec.pci_requests):
         text = text.replace(request.request_id, str(number))
     return hashlib.sha256(text.encode()).hexdigest()
