@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
 from typing import Any
@@ -10,13 +11,14 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
-from jetbridge.db import request_specs
+from jetbridge.db import request_specs, tables
 from jetbridge.db.batches import FilterableQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, from_row, to_row
 from jetbridge.db.holdings import ACCELERATOR, Device, History, with_owner
 from jetbridge.db.tables import attach_handles, claims, compute_nodes, device_holdings, instances, server_arqs
 from jetbridge.model.accelerator import ServerArq
+from jetbridge.model.claim import Role
 from jetbridge.products import product_name
 
 _t = server_arqs.c
@@ -27,6 +29,23 @@ _CLAIMED = FilterableQuery(
     .join_from(server_arqs, claims, (claims.c.instance_uuid == _t.instance_uuid) & (claims.c.uuid == _t.claim_uuid))
     .group_by(_t.rp_uuid),
     claims.c.compute_node_id,
+)
+_second, _current = claims.alias("second_claim"), claims.alias("current_claim")
+_UNBOUND_CLAIMS = FilterableQuery(
+    sa.select(_second.c.request_spec, tables.request_specs.c.spec)
+    .outerjoin_from(
+        _second,
+        _current,
+        (_current.c.instance_uuid == _second.c.instance_uuid)
+        & (_current.c.compute_node_id == _second.c.compute_node_id)
+        & (_current.c.role == Role.CURRENT.value),
+    )
+    .outerjoin(tables.request_specs, tables.request_specs.c.instance_uuid == _current.c.instance_uuid)
+    .where(
+        _second.c.role.in_((Role.INCOMING.value, Role.OUTGOING.value)),
+        ~sa.exists().where(_t.instance_uuid == _second.c.instance_uuid, _t.claim_uuid == _second.c.uuid),
+    ),
+    _second.c.compute_node_id,
 )
 _OF_SERVER = sa.select(server_arqs).where(_t.instance_uuid == sa.bindparam("server")).order_by(_t.id)
 _GUEST = sa.select(_t.instance_uuid).where(_t.arq_uuid == sa.bindparam("arq"), _t.attach_type.is_not(None))
@@ -65,6 +84,22 @@ def of_host(conn: Connection, hostname: str) -> tuple[ServerArq, ...]:
 def count_by_provider(conn: Connection, compute_node_ids: Collection[int] | None) -> dict[str, int]:
     """Count the requests that belong to a claim on the given hosts, or on any."""
     return dict(_CLAIMED.rows(conn, compute_node_ids))
+
+
+def kept_by_provider(conn: Connection, compute_node_ids: Collection[int] | None) -> Counter[str | None]:
+    """Count the devices of the claims that a moving server's requests are not bound to. Only Placement holds these.
+
+    A second claim on the server's own host counts only what exceeds the current one.
+    """
+
+    def devices(text: str | None) -> Counter[str | None]:
+        found = Counter[str | None]()
+        for group in request_specs.from_json(decoded(text)).groups if text else ():
+            found.update(dict.fromkeys(group.providers[:1], sum(group.resources.values())))
+        return found
+
+    rows = _UNBOUND_CLAIMS.rows(conn, compute_node_ids)
+    return sum((devices(second) - devices(current) for second, current in rows), Counter())
 
 
 def listing(conn: Connection) -> tuple[ServerArq, ...]:

@@ -63,6 +63,16 @@ def with_traits(inventories: Sequence[DeviceInventory], cards: Sequence[Provider
     return (each._replace(traits=each.traits.union(traits.get(each.provider, ()))) for each in inventories)
 
 
+def without_kept(inventories: Sequence[DeviceInventory], kept: Mapping[str | None, int]) -> tuple[DeviceInventory, ...]:
+    """Subtract the accelerators that moves keep without a binding. ``kept`` counts them by provider."""
+    return tuple(
+        each._replace(free=max(each.free - kept[each.provider], 0))
+        if each.kind == ACCELERATOR and each.provider in kept
+        else each
+        for each in inventories
+    )
+
+
 def external_accelerators(
     own: Sequence[DeviceInventory], cards: Sequence[ProviderSummary], used: Mapping[str, int]
 ) -> Iterator[DeviceInventory]:

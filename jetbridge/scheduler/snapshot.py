@@ -18,11 +18,11 @@ from jetbridge.db.engine import Database
 from jetbridge.db.generations import Generations
 from jetbridge.db.host_states import host_state, io_ops
 from jetbridge.model.aggregate import NO_AGGREGATES
-from jetbridge.model.host_state import HostState
+from jetbridge.model.host_state import ACCELERATOR, HostState
 from jetbridge.placement.records import ProviderSummary
 from jetbridge.placement.snapshot import ProviderTrees
 from jetbridge.scheduler.fleet import Fleet
-from jetbridge.scheduler.provider_view import cards_by_host, external_accelerators, with_traits
+from jetbridge.scheduler.provider_view import cards_by_host, external_accelerators, with_traits, without_kept
 
 logger = logging.getLogger(__name__)
 
@@ -163,12 +163,17 @@ class SnapshotCache:
         devices = pools.with_installed(conn, node_filter) if self._with_pools else {}
         inventories = kinds.inventories(conn, node_filter)
         arq_counts = server_arqs.count_by_provider(conn, node_filter) if self._external else {}
+        has_accelerators = self._external or any(
+            each.kind == ACCELERATOR for of_node in inventories.values() for each in of_node
+        )
+        kept = server_arqs.kept_by_provider(conn, node_filter) if has_accelerators else {}
         memberships = aggregates.memberships(conn, node_filter)
         loaded = {}
         for node in compute_nodes.listing(conn, node_filter):
             if node.id in nodes:
                 free, installed = devices.get(node.id, pools.HostPools())
                 own, cards = inventories.get(node.id, ()), self._cards.get(node.uuid, ())
+                external = external_accelerators(own, cards, arq_counts) if self._external else ()
                 loaded[node.id] = host_state(
                     node,
                     usage.get(node.id, Usage()),
@@ -178,10 +183,7 @@ class SnapshotCache:
                     agents.status(node.host),
                     memberships.get(node.id, NO_AGGREGATES),
                     installed,
-                    (
-                        *with_traits(own, cards),
-                        *(external_accelerators(own, cards, arq_counts) if self._external else ()),
-                    ),
+                    without_kept((*with_traits(own, cards), *external), kept),
                 )
         logger.debug("Loaded %d of the hosts from the database", len(loaded))
         return loaded

@@ -51,3 +51,16 @@ def test_a_preempted_server_returns_when_the_device_is_free_again(model):
     queue.active(spot)
     check_agreement(queue.cloud)
     queue.delete_all()
+
+
+def test_a_device_that_a_resize_keeps_for_its_revert_is_promised_to_nobody(model):
+    queue, specs = model
+    resized = queue.run(queue.flavor(specs))
+    queue.act(resized, "resize", {"flavorRef": queue.flavor({})})
+    queue.cloud.wait(resized, "VERIFY_RESIZE")
+    waiting = queue.join(queue.flavor(specs | WAIT))
+    assert queue.listed()[waiting]["reason"] == "the devices are in use"
+    queue.act(resized, "confirmResize")
+    queue.active(waiting)
+    check_agreement(queue.cloud)
+    queue.delete_all()
