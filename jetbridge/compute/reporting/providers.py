@@ -182,7 +182,12 @@ class ProviderReport:
             self._report(client, after_healing=after_healing)  # the old allocations must be removed first
             return
         self._log_new_warnings(wanted.warnings)
-        healed = self._write(client, writer, stored, wanted, existing, orphans_resolved=removed.complete, stale=stale)
+        # After a change, the digest may not be that of ``wanted``. If the host changed back, no pass would notice.
+        with self._host.database.read() as conn:
+            is_current = compute_nodes.get(conn, stored.node.id).generation == stored.node.generation
+        healed = self._write(
+            client, writer, stored, wanted, existing, is_final=removed.complete and is_current, stale=stale
+        )
         if healed and not after_healing:
             self._report(client, after_healing=True)  # write the changes that waited for healing
 
@@ -194,12 +199,12 @@ class ProviderReport:
         wanted: _DesiredTree,
         existing: Mapping[str, ExistingProvider],
         *,
-        orphans_resolved: bool,
+        is_final: bool,
         stale: Container[str],
     ) -> bool:
         """Write the providers and return whether allocations were healed.
 
-        ``orphans_resolved`` is False if some consumers must be checked again in the next pass. The consumers in
+        ``is_final`` is False if the next pass must check the host or some consumers again. The consumers in
         ``stale`` still have an old allocation, and are healed in a later pass.
         """
         records = self._record_providers(stored, wanted, existing)
@@ -220,7 +225,7 @@ class ProviderReport:
         # Force another pass, even if nothing changes, while an obsolete provider is still in use or changes wait for
         # healing.
         needs_another_pass = (
-            not orphans_resolved
+            not is_final
             or bool(still_in_use)
             or not healed
             or bool(to_heal)
