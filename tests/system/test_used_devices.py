@@ -1,13 +1,18 @@
 """A used device reaches no other server before it is clean, whatever its kind and whatever happened meanwhile."""
 
+import threading
+
 import pytest
 
 from jetbridge.cli.main import run
+from jetbridge.db import accelerators, compute_nodes
+from jetbridge.model.events import HopKind
 from jetbridge.service.backup import write_backup
 from jetbridge.service.restore import restore_backup
 from tests.system.cloud import T4, T4_ALIAS, VF_CARD, fleet, gpu, host
 from tests.system.moves import Guest
 from tests.system.test_accelerators import ALIASES, CARD, SLICE, SRIOV_CARD, SRIOV_HOST, Accelerators, accelerator_host
+from tests.system.test_pool import Gates
 
 pytestmark = pytest.mark.all_in_one
 
@@ -331,3 +336,55 @@ def test_a_restore_cleans_the_card_of_a_stopped_server_s_virtual_function(launch
     assert owner.attempt("os-start") == "ACTIVE"
     assert VF_CARD["address"] in cleaner.calls
     wait_clean(cloud, left=cloud.owned_addresses(owner.id))
+
+
+@pytest.mark.slow
+def test_a_restore_cleans_an_accelerator_that_the_backup_had_only_bound(launch, cleaner, tmp_path):
+    cloud = launch(fleet(accelerator_host("h1", gpu(1)), pci={"cleaner": cleaner.command}))
+    create_profile(cloud)
+    cloud.stop()
+    cloud.start(observe=(gates := Gates()))
+    with gates.holding("claim", lambda: cloud.boot(cloud.flavor("f", PROFILE))):
+        write_backup(tmp_path / "backup.tar.gz", cloud.state, {}, None, print, None)
+    [(server,)] = cloud.sql("SELECT uuid FROM instances")
+    delete(cloud, cloud.wait(server, "ACTIVE"))
+    cloud.stop()
+    restore_backup(tmp_path / "backup.tar.gz", cloud.state, print)
+    cloud.start()
+    cloud.delete(server)
+    cloud.wait_gone(server)
+    cloud.update_resources("h1")
+    wait_failed(cloud, ADDRESS)
+    assert boot(cloud, PROFILE)["status"] == "ERROR"
+
+
+def test_an_accelerator_that_is_withheld_only_during_one_report_is_offered_after_the_next(launch):
+    """A quick cleaner does this: the report reads the host once before the release, and again during the cleaning."""
+    cloud = launch(fleet(accelerator_host("h1", gpu(1))))
+    [(node, card)], main = cloud.sql("SELECT compute_node_id, id FROM accelerators"), threading.current_thread()
+
+    def offer(enabled):
+        def write(conn):
+            compute_nodes.lock(conn, node)
+            accelerators.set_enabled(conn, card, enabled)
+
+        cloud.service.database.write(write)
+
+    class Events(list):
+        withholds = False
+
+        def append(self, event):
+            if self.withholds and event.seam is HopKind.REST and threading.current_thread() is main:
+                self.withholds = False
+                offer(False)
+
+    cloud.stop()
+    cloud.events = Events()
+    cloud.start()
+    create_profile(cloud)
+    boot(cloud, {})  # so that the next report has something to compare
+    cloud.events.withholds = True
+    cloud.service.agents["h1"].providers.run()
+    offer(True)
+    cloud.update_resources("h1")
+    assert boot(cloud, PROFILE)["status"] == "ACTIVE"

@@ -195,7 +195,13 @@ def _assigned_at_restore(
         if functions.disturbed_by(address, assigned) and _needs_cleaning(host, survey, address)
         if functions.parent(address) not in assigned  # the record of a PF covers its VFs
     ]
-    return [*beside, *suspects]
+    # The backup had bound these for a guest that was yet to get them. Any guest may have had them since.
+    only_bound = [
+        suspected_use(reports[address])
+        for address in sorted(assigned.intersection(functions.handles, reports) - {*records, *functions.uses})
+        if cleaner
+    ]
+    return [*beside, *suspects, *only_bound]
 
 
 def _unseen_after_restore(conn: Connection, offered: set[str], reports: Reports, known: Records) -> set[str]:
