@@ -1,60 +1,112 @@
-"""Administrator actions for the randomised long-running tests: images, backups, renames and cleaning."""
+"""The simulated team's administrator: flavors, quotas, images, backups, and the hosts with their faults."""
 
+import fcntl
+import io
 import json
 import shutil
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import redirect_stderr, redirect_stdout, suppress
 
 import pytest
 
+from jetbridge.cli.main import run
 from jetbridge.service.backup import write_backup
 from jetbridge.service.restore import restore_backup
+from tests.long.cloud import PASSWORD, PowerCut, project_of
+from tests.long.fleet import ADMIN, FLAVORS, HEALTHY, HOSTS, PROJECTS, content, flavor_names
+from tests.schema import migrated
 
 PATCH = {"Content-Type": "application/openstack-images-v2.1-json-patch"}
 OCTETS = {"Content-Type": "application/octet-stream"}
 CLEANER = """#!/bin/sh
-# Arguments: the host and the device. Fails while the host's file `broken` exists.
+# Arguments: the host and the device. Waits while the host's file `slow` is locked, and fails while `broken` exists.
+test ! -e "{folder}/slow-$1" || flock --shared "{folder}/slow-$1" true
 test ! -e "{folder}/broken-$1" &&
 printf '{{"call": "cleaned", "device": "%s"}}\\n' "$2" >> "{state}/sim/$1/journal.jsonl"
 """
+CARD = "0000:01:00.0"
+"""A GPU of every host."""
 
 
 class Admin:
-    def __init__(self, cloud, counts):
-        self.cloud, self.counts = cloud, counts
+    def __init__(self, cloud, counts, in_placement):
+        self.cloud, self.counts, self.in_placement = cloud, counts, in_placement
         self.archive = cloud.folder / "backup.tar.gz"
         self.cleaner = cloud.folder / "cleaner"
         self.cleaner.write_text(CLEANER.format(folder=cloud.folder, state=cloud.state))
         self.cleaner.chmod(0o755)
+        self.hardware = dict.fromkeys(HOSTS, "whole")
+        self.dead = set()
+        self.slow_cleaners = {}  # the locked file by host
 
-    def _request(self, method, path, *allowed, **arguments):
-        response = self.cloud.client.request(method, f"{self.cloud.url}{path}", **arguments)
+    def _request(self, method, path, body=None, *allowed, **arguments):
+        response = self.cloud.send(ADMIN, method, path, body, **arguments)
         assert response.is_success or response.status_code in allowed, f"{method} {path}: {response.text}"
         return response
 
+    def start_cloud(self):
+        """Add the hosts one by one, because their order breaks the scheduler's ties."""
+        self.cloud.write_fleet(self.fleet())
+        self.cloud.add_foreign_guests()
+        (self.cloud.state / "jetbridge.sqlite3").write_bytes(migrated())
+        self.dead = set(HOSTS[1:])
+        self.cloud.write_fleet(self.fleet())
+        self.cloud.start()
+        for host in HOSTS[1:]:
+            self.dead.remove(host)
+            self._reload()
+
+    def set_up(self):
+        self._request("POST", "/accelerator/v2/device_profiles", [{"name": "gpu", "groups": [{"resources:PGPU": "1"}]}])
+        for name in flavor_names(self.in_placement):
+            self.cloud.flavor(name, FLAVORS[name].extra_specs, id=name, **FLAVORS[name].size)
+        self.cloud.wait_hosts_reported()
+
+    def group(self, user, policy):
+        """Return the project's server group with this policy, which the user creates if there is none."""
+        query = "SELECT uuid FROM server_groups WHERE project_id = :project AND policy = :policy"
+        if not self.cloud.sql(query, project=project_of(user), policy=policy):
+            body = {"server_group": {"name": policy, "policy": policy}}
+            self.cloud.send(user, "POST", "/os-server-groups", body).raise_for_status()
+        return self.cloud.sql(query, project=project_of(user), policy=policy)[0][0]
+
+    def set_quota(self, user, gpus):
+        self._request("PUT", f"/jetbridge/v1/quotas/{PROJECTS[user]}", {"limits": {"GPU": gpus}})
+
+    def has_quota(self, user):
+        query = "SELECT 1 FROM quotas WHERE project_id = :project AND hard_limit >= 0"
+        return bool(self.cloud.sql(query, project=project_of(user)))
+
+    # --- images ---
+
     def images(self):
-        return self._request("GET", "/image/v2/images?limit=1000").json()["images"]
+        return [image for (image,) in self.cloud.sql("SELECT id FROM images ORDER BY rowid")]
 
     def boot_image(self):
         """Return the newest active upload. Upload an image if there is none."""
-        uploads = [each["id"] for each in self.images() if (each["name"], each["status"]) == ("upload", "active")]
-        return uploads[0] if uploads else self.upload()
+        uploads = self.cloud.sql("SELECT id FROM images WHERE name = 'upload' AND status = 'active' ORDER BY rowid")
+        return uploads[-1][0] if uploads else self.upload()
 
     def upload(self):
-        body = {"name": "upload", "disk_format": "raw", "container_format": "bare"}
-        image = self._request("POST", "/image/v2/images", json=body).json()["id"]
+        body = {"name": "upload", "disk_format": "raw", "container_format": "bare", "visibility": "public"}
+        image = self._request("POST", "/image/v2/images", body).json()["id"]
         self._request("PUT", f"/image/v2/images/{image}/file", content=b"x" * 512, headers=OCTETS)
         return image
 
     def edit(self, image):
         """Unprotect and rename the image, and try to replace its data."""
+        url = f"/image/v2/images/{image}"
         for path, value in (("/protected", False), ("/name", "edited"), ("/disk_format", "raw")):
             change = json.dumps([{"op": "add", "path": path, "value": value}])
-            self._request("PATCH", f"/image/v2/images/{image}", 403, 404, 409, content=change, headers=PATCH)
-        self._request("PUT", f"/image/v2/images/{image}/file", 400, 404, 409, content=b"junk", headers=OCTETS)
+            self._request("PATCH", url, None, 403, 404, 409, content=change, headers=PATCH)
+        self._request("PUT", f"{url}/file", None, 400, 404, 409, content=b"junk", headers=OCTETS)
 
     def delete(self, image):
         self.edit(image)
-        response = self._request("DELETE", f"/image/v2/images/{image}", 404, 409)
+        response = self._request("DELETE", f"/image/v2/images/{image}", None, 404, 409)
         self.counts["images deleted" if response.is_success else "images kept"] += 1
+
+    # --- backups and disks ---
 
     def back_up(self, with_images):
         self.archive.unlink(missing_ok=True)
@@ -64,28 +116,138 @@ class Admin:
 
     def cancel_waiting(self):
         for (server,) in self.cloud.sql("SELECT instance_uuid FROM builds WHERE state = 'waiting' AND step = 'wait'"):
-            self._request("DELETE", f"/jetbridge/v1/queue/{server}", 404, 409)
+            self._request("DELETE", f"/jetbridge/v1/queue/{server}", None, 404, 409)
 
     def restore(self):
         """Restore the last backup. The service must be stopped."""
+        self.cloud.disconnect()
         restore_backup(self.archive, self.cloud.state, lambda _: None)
         self.archive.unlink()
         for replaced in self.cloud.state.glob("restore-*"):
             shutil.rmtree(replaced)
 
+    def adopt(self, *flags):
+        """Run `jetbridge adopt`, and return its changes."""
+        login = "--url", self.cloud.url, "--user", ADMIN, "--password", PASSWORD
+        with redirect_stdout(io.StringIO()) as output, redirect_stderr(io.StringIO()) as errors:
+            thread = ThreadPoolExecutor(1)
+            command = thread.submit(run, ["adopt", "--yes", "--json", *flags, *login])
+            thread.shutdown(wait=False)  # if the command hangs, it ends with the service
+            self.cloud.until(lambda: self._end_waiting_recoveries() or command.done(), "adopt has ended")
+            code = command.result()
+        assert output.getvalue(), f"adopt ended with {code}: {errors.getvalue()}"
+        changes = json.loads(output.getvalue())["changes"]
+        self.cloud.requests += [f"adopt {each}" for each in changes]
+        self.counts.update(f"adopted {each['kind']} {each['change']}" for each in changes if each.get("adopted"))
+        assert bool(code) == any("error" in each for each in changes), errors.getvalue()
+        return changes
+
+    def _end_waiting_recoveries(self):
+        """A recovery waits some minutes for a server that is overdue, even if that has no disk to shelve."""
+        query = "SELECT 1 FROM builds WHERE kind = 'recovery' AND state = 'waiting'"
+        if self.cloud.sql(query):
+            self.cloud.wait_quiet()
+            if self.cloud.sql(query):
+                self.cloud.pass_time(minutes=10)
+
     def recover(self, disk, **options):
         path, body = f"/jetbridge/v1/disks/{disk['id']}/recover", {"host": disk["host"], **options}
-        risks = self._request("POST", path, json={**body, "dry_run": True}).json()["risks"]
-        self._request("POST", path, json={**body, "accept": risks})
+        risks = self._request("POST", path, {**body, "dry_run": True}).json()["risks"]
+        self._request("POST", path, {**body, "accept": risks})
         self.counts[f"recovered {disk['kind']}"] += 1
 
     def discard(self, disk):
         query = {"force": True, **({"host": disk["host"]} if disk["host"] else {})}
-        self._request("DELETE", f"/jetbridge/v1/disks/{disk['id']}", 404, 409, params=query)
+        self._request("DELETE", f"/jetbridge/v1/disks/{disk['id']}", None, 404, 409, params=query)
 
-    def start_renamed(self, fleet, name):
+    # --- hosts ---
+
+    @property
+    def healthy(self):
+        return [host for host, hardware in self.hardware.items() if hardware in HEALTHY]
+
+    @property
+    def faulty(self):
+        return len(self.healthy) < len(HOSTS)
+
+    def fleet(self):
+        return content(self.hardware, self.cleaner, in_placement=self.in_placement, dead=self.dead)
+
+    def _reload(self):
+        self.cloud.write_fleet(self.fleet())
+        self._request("POST", "/jetbridge/v1/fleet/reload")
+
+    def change(self, host, hardware):
+        self.hardware[host] = hardware
+        self._reload()
+        if hardware == "full disk" and host not in self.dead:
+            self.cloud.fail_writes(host)
+
+    def cause(self, host, trouble):
+        match trouble:
+            case "broken cleaner":
+                (self.cloud.folder / f"broken-{host}").touch()
+            case "slow cleaner" if host not in self.slow_cleaners:
+                self.slow_cleaners[host] = (self.cloud.folder / f"slow-{host}").open("w")
+                fcntl.flock(self.slow_cleaners[host], fcntl.LOCK_EX)
+            case "disabled card" if host not in self.dead:
+                self._request("POST", f"/jetbridge/v1/hosts/{host}/devices/{CARD}/disable", {}, 404, 409)
+            case "drain":
+                response = self._request("POST", f"/jetbridge/v1/hosts/{host}/drain", {}, 409)
+                self.counts["sent drain"] += 1
+                self.counts["accepted drain"] += response.is_success
+            case "forced down":
+                self._set_service(host, forced_down=True)
+            case "dead" if not self.dead:
+                self._cut_power(host)
+
+    def _cut_power(self, host):
+        """A host that leaves the fleet file is down if it has servers. Without any, it would be removed."""
+        query = "SELECT 1 FROM instances WHERE host = :host AND deleted = 0 AND task_state IS NULL"
+        if not self.cloud.sql(query, host=host):
+            return
+        cut = PowerCut(host)
+        self.cloud.ask(cut.prepare)
+        self.dead.add(host)
+        self._reload()
+        self.cloud.ask(cut.strike)
+        self._set_service(host, forced_down=True)
+        self.counts["hosts died"] += 1
+
+    def _set_service(self, host, **fields):
+        query = "SELECT uuid FROM services WHERE host = :host AND binary = 'nova-compute' AND deleted = 0"
+        for (service,) in self.cloud.sql(query, host=host):
+            self._request("PUT", f"/os-services/{service}", fields)
+
+    def speed_up_cleaners(self, hosts=HOSTS):
+        for host in hosts:
+            with suppress(KeyError):
+                self.slow_cleaners.pop(host).close()
+
+    def repair(self, hosts):
+        """End every trouble and fault of these hosts, also those that a restored database remembers."""
+        self.speed_up_cleaners(hosts)
+        if any(self.hardware[host] != "whole" or host in self.dead for host in hosts):
+            self.hardware |= dict.fromkeys(hosts, "whole")
+            self.dead -= set(hosts)
+            self._reload()
+        query = "SELECT host, disabled, forced_down FROM services WHERE binary = 'nova-compute' AND deleted = 0"
+        for host, disabled, forced_down in self.cloud.sql(query):
+            if host in hosts and (disabled or forced_down):
+                self._request("DELETE", f"/jetbridge/v1/hosts/{host}/drain")
+                self._set_service(host, status="enabled", forced_down=False)
+        for host in hosts:
+            (self.cloud.folder / f"broken-{host}").unlink(missing_ok=True)
+        for each in self._request("GET", "/jetbridge/v1/device-health").json()["devices"]:
+            path = f"/jetbridge/v1/hosts/{each['host']}/devices/{each['address']}"
+            if each["host"] in hosts and each["condition"] == "disabled":
+                self._request("POST", f"{path}/enable", {}, 404, 409)
+            elif each["host"] in hosts and "is not cleaned" in str(each):
+                self.counts["cleaned again"] += self._request("POST", f"{path}/clean", {}, 404, 409).is_success
+
+    def start_renamed(self, name):
         """Check that the service refuses to start after a simulated host is renamed. The service must be stopped."""
-        link = self.cloud.state / "sim" / f"{name}.example.org"
+        fleet, link = self.fleet(), self.cloud.state / "sim" / f"{name}.example.org"
         link.symlink_to(name)
         hosts = [{**each, "name": link.name} if each["name"] == name else each for each in fleet["hosts"]]
         self.cloud.write_fleet({**fleet, "hosts": hosts})
@@ -94,14 +256,3 @@ class Admin:
         self.cloud.process.join()
         link.unlink()
         self.cloud.write_fleet(fleet)
-
-    def break_cleaner(self, host):
-        (self.cloud.folder / f"broken-{host}").touch()
-
-    def repair_cleaners(self):
-        for flag in self.cloud.folder.glob("broken-*"):
-            flag.unlink()
-        for each in self._request("GET", "/jetbridge/v1/device-health").json()["devices"]:
-            if "is not cleaned" in str(each):
-                path = f"/jetbridge/v1/hosts/{each['host']}/devices/{each['address']}/clean"
-                self.counts["cleaned again"] += self._request("POST", path, 404, 409, json={}).is_success

@@ -1,286 +1,329 @@
-"""Applies operations to a running cloud and checks the invariants after each one."""
+"""Applies a simulated team's operations to a running cloud, and checks the invariants and properties after each one."""
 
 from __future__ import annotations
 
+import re
 import time
 from collections import Counter
 from collections.abc import Callable
-from contextlib import suppress
-from dataclasses import replace
+from datetime import timedelta
 from pathlib import Path
 
 import httpx
 
-from jetbridge.config.settings import Settings
-from jetbridge.errors import PlacementUnavailable
+from tests.long import operations as op
 from tests.long.admin import Admin
-from tests.long.operations import (
-    DISCOVERY_FAULTS,
-    FLAVORS,
-    HOSTS,
-    QUEUED,
-    RELEASING,
-    TEMPORARY_FAULTS,
-    Act,
-    Backup,
-    Boot,
-    BreakCleaner,
-    Change,
-    Image,
-    Kill,
-    Operation,
-    Rename,
-    Restart,
-    Restore,
-    Settle,
-    UseVolume,
-    content,
-)
+from tests.long.cloud import TeamCloud
+from tests.long.facts import RESERVATIONS, Facts
+from tests.long.fleet import ADMIN, HOSTS, MEMBERS
+from tests.long.members import Members
+from tests.long.properties import Properties
+from tests.long.report import write_report
+from tests.long.reservations import Reservations
 from tests.long.volumes import VolumeUser
-from tests.system.child import KillableCloud
-from tests.system.invariants import ACTIVE_DOMAIN_STATES, Journals, check_always, check_at_rest, tables_of
+from tests.system.child import KillPoint
+from tests.system.invariants import ACTIVE_DOMAIN_STATES, Journals, check_always, check_at_rest
 from tests.system.markers import Markers
-from tests.system.moves import Guest, force_down
-from tests.system.volumes import check_exclusive
+from tests.system.moves import check_audit, delete_all
+from tests.system.volumes import check_attachments, check_exclusive, check_no_copies
 
-SHORT_INTERVALS = replace(Settings(), service_down_time=10, report_interval=1, update_resources_interval=2)
-REST_SECONDS = 90.0
-WAITING = "SELECT id FROM builds WHERE state = 'waiting' AND step = 'wait'"
+REST_SECONDS = 20.0
+MARK_EVERY = 10
+"""How many operations pass between two markers on each disk."""
+KILLED = (httpx.TransportError, EOFError, ConnectionError)
+"""What a request raises when the service has reached its kill point."""
+NEVER = KillPoint("no step", "no moment")
+EXPECTED_ERRORS = re.compile(
+    "injected failure|No space left|the disk of host h. is full|the cleaner ended with exit code|Discovery on host"
+    "|It is not offered|it is withheld until"  # after a restore
+)
+NO_ROOM = re.compile("No valid host|none became available|it is adopted, but did not start")
 
 
 class Driver:
-    """Runs one cloud. ``counts`` tallies the operations and the resulting server statuses."""
+    """Runs one cloud. ``counts`` tallies the operations, the accepted actions and the checks."""
 
-    def __init__(self, folder: Path) -> None:
-        self.cloud = KillableCloud(folder, SHORT_INTERVALS)
-        self.hardware = dict.fromkeys(HOSTS, "whole")
+    def __init__(self, folder: Path, in_placement: bool, *, races: bool) -> None:
+        self.cloud = cloud = TeamCloud(folder)
         self.counts: Counter[str] = Counter()
-        self._journals = Journals(self.cloud, cleaner=True)
-        self._flavors: dict[str, str] = {}
-        self._admin = Admin(self.cloud, self.counts)
-        self._markers = Markers(self.cloud)
-        self._volumes = VolumeUser(self.cloud, self.counts)
+        self._journals, self._markers = Journals(cloud, cleaner=True), Markers(cloud)
+        self._admin = Admin(cloud, self.counts, in_placement)
+        self._properties = Properties(cloud, self._admin, self.counts)
+        self._volumes = VolumeUser(cloud, self.counts)
+        self._members = Members(cloud, self._admin, self._properties, self._markers, self._volumes, self.counts)
+        self._members.races = races
+        self._reservations = Reservations(cloud, self._admin, self._members, self._properties, self.counts)
+        self._hurry = self._unmarked = 0
+        self._moves: set[tuple] = set()
 
     def start(self) -> None:
-        self.cloud.write_fleet(self._fleet())
-        self.cloud.start()
-        for name, term in FLAVORS.items():
-            keys = {"pci_passthrough:alias": term} if term else {}
-            if name in RELEASING:
-                keys["jetbridge:release_on_stop"] = "true"
-            self._flavors[name] = self.cloud.flavor(name, keys)
-        keys = {"pci_passthrough:alias": "PF:1", "jetbridge:wait": "1d", "jetbridge:release_on_stop": "true"}
-        self._flavors[QUEUED] = self.cloud.flavor(QUEUED, keys)
+        self._admin.start_cloud()
+        self._admin.set_up()
 
     def close(self) -> None:
+        self._admin.speed_up_cleaners()
         if self.cloud.process is not None:
             self.cloud.kill()
+        self.cloud.disconnect()
 
-    def do(self, operation: Operation) -> None:
-        """Apply the operation. Raise AssertionError if an invariant is violated."""
-        self.counts[type(operation).__name__.lower()] += 1
+    def do(self, operation: op.Operation) -> None:
+        """Apply the operation. Raise AssertionError if an invariant or a property is violated."""
         try:
             self._do(operation)
-        except (httpx.TransportError, PlacementUnavailable):
-            self._restart_killed()  # a kill point was reached; this raises if the process is still running
-        self._journals.check()
-        check_always(self.cloud)
-        self._check_single_guests()
+            self._check()
+        except KILLED:
+            self._restart_killed()  # this raises if the process is still running
+            self._check()
+        self._count_moves()
         self.counts["markers read"], self.counts["cleaned"] = self._markers.found, self._journals.cleaned
 
-    def _do(self, operation: Operation) -> None:
+    def _count_moves(self) -> None:
+        """A restore forgets operations, so each is counted when it is first seen to have ended."""
+        query = "SELECT kind, state, created_at FROM builds WHERE kind IN ('move-and-start', 'volume-move') AND state IN ('done', 'failed')"
+        ended = set(self.cloud.sql(query))
+        self.counts.update(f"{kind} {state}" for kind, state, _ in ended - self._moves)
+        self._moves |= ended
+
+    def _check(self) -> None:
+        self._check_safety()
+        self._properties.hurried, self._hurry = self._hurry > 0, max(self._hurry - 1, 0)
+        if self._properties.hurried:
+            self._properties.disturb()
+            return
+        self._properties.check()
+        self._unmarked += 1
+        if self._unmarked >= MARK_EVERY and self._properties.calm and self._markers.are_in_place():
+            self._unmarked = 0
+            self._markers.write()
+            self._volumes.renew_markers()
+
+    def _check_safety(self) -> None:
+        self._journals.check()
+        check_always(self.cloud)
+        self._check_single_writers()
+
+    def _do(self, operation: op.Operation) -> None:
         match operation:
-            case Boot(name, flavor, volume):
-                body = {
-                    "name": name,
-                    "flavorRef": self._flavors[flavor],
-                    "imageRef": self._admin.boot_image(),
-                    "networks": "none",
-                    "config_drive": True,
-                }
-                body |= self._volumes.mappings(volume, body["imageRef"])
-                response = self.cloud.client.post("/servers", json={"server": body})
-                assert response.status_code == 202, response.text
-            case Act(name, what, flavor):
-                self._act(name, what, flavor)
-            case UseVolume(what, number, name):
-                found = self.cloud.client.get("/servers", params={"name": f"^{name}$"}).json()["servers"]
-                self._volumes.do(what, number, Guest(self.cloud, found[0]["id"]) if found else None)
-            case Change(host, hardware):
-                self.hardware[host] = hardware
-                self._reload()
-                if hardware == "full disk":
-                    with suppress(EOFError, OSError):  # a kill point was reached; the next request notices it
-                        self.cloud.fail_writes(host)
-            case Kill(None):
+            case op.Boot():
+                self._members.boot(operation)
+            case op.Act():
+                self._members.act(operation)
+            case op.Reserve():
+                self._reservations.reserve(operation)
+            case op.UseReservation():
+                self._reservations.use(operation)
+            case op.UseVolume(die, what):
+                self._volumes.do(what, die)
+            case op.Image(_, "upload"):
+                self._admin.upload()
+            case op.Image(die, what):
+                if images := self._admin.images():
+                    getattr(self._admin, what)(images[die % len(images)])
+            case op.Advance(minutes):
+                period = timedelta(minutes=minutes) if minutes else self._reservations.next_event()
+                self._pass_time((period or timedelta(hours=1)).total_seconds() + 1)
+            case op.Quota(user, gpus):
+                self._admin.set_quota(user, gpus)
+            case op.Change(host, hardware):
+                self._properties.disturb()
+                self._admin.change(host, hardware)
+            case op.Trouble(host, what):
+                if what == "dead":
+                    self.cloud.arm(NEVER)  # a kill would lose the host's hypervisor before its guests are off
+                self._admin.cause(host, what)
+            case op.Repair(host):
+                self._repair([host])
+            case op.Hurry(count):
+                self._hurry = count
+                self.cloud.hasten_passes()  # they overlap the requests
+            case op.Kill(None):
                 self.cloud.process.kill()
                 self._restart_killed()
-            case Kill(kill_point):
-                assert kill_point is not None
-                try:
-                    self.cloud.arm(kill_point)
-                except (EOFError, OSError):
-                    self._restart_killed()  # an earlier kill point was reached
-            case Restart():
+            case op.Kill(kill_point):
+                self.cloud.arm(kill_point)
+            case op.Restart():
                 self._stop()
                 self.cloud.start()
-            case Settle():
+            case op.Rename(host) if host not in self._admin.dead:
+                self._stop()
+                self._admin.start_renamed(host)
+                self.cloud.start()
+            case op.Settle():
                 self._settle()
-            case Image("upload"):
-                self._admin.upload()
-            case Image(what, number):
-                if images := self._admin.images():
-                    getattr(self._admin, what)(images[number % len(images)]["id"])
-            case Backup(with_images):
-                self.counts["waiting at backups"] += len(self.cloud.sql(WAITING))
+            case op.Backup(with_images):
+                self.counts["waiting at backups"] += len(Facts(self.cloud).waiting)
                 self._admin.back_up(with_images)
-            case Restore() if self._admin.archive.exists():  # a kill may have prevented the backup
+            case op.Restore():
                 self._restore()
-            case Rename(host):
-                self._stop()
-                self._admin.start_renamed(self._fleet(), host)
-                self.cloud.start()
-            case BreakCleaner(host):
-                self._admin.break_cleaner(host)
+            case op.Finish():
+                self._finish()
 
-    def _act(self, name: str, what: str, flavor: str) -> None:
-        found = self.cloud.client.get("/servers/detail", params={"name": f"^{name}$"}).json()["servers"]
-        if not found:
-            return  # the service was killed before it accepted the boot
-        path = f"/servers/{found[0]['id']}"
-        marker = self._markers.written.pop(found[0]["id"], None) if what in ("delete", "rebuild") else None
-        if what == "delete":
-            self._volumes.deleting(found[0]["id"])
-            response = self.cloud.client.delete(path)
-        else:
-            arguments = {
-                "reboot": {"type": "HARD"},
-                "resize": {"flavorRef": self._flavors[flavor]},
-                "rebuild": {"imageRef": self._admin.boot_image()} if what == "rebuild" else None,
-                "createImage": {"name": name},
-            }
-            host = found[0]["OS-EXT-SRV-ATTR:host"] if what == "evacuate" else None
-            if host:
-                self._markers.displaced(found[0]["id"])
-                force_down(self.cloud, host)
-            response = self.cloud.client.post(f"{path}/action", json={what: arguments.get(what)})
-            if host:
-                force_down(self.cloud, host, False)
-        if marker and not response.is_success:
-            self._markers.written[found[0]["id"]] = marker
-        self.counts[f"accepted {what}"] += response.is_success
-        expected_refusal = any(
-            text in response.text for text in ("must change flavor", "is still in use", "from a volume")
-        )
-        assert response.status_code in (200, 202, 204, 404, 409) or expected_refusal, response.text
+    def _pass_time(self, seconds: float) -> None:
+        """An eviction may need two passes, because it first confirms a resize."""
+        self._admin.speed_up_cleaners()
+        resized = self.cloud.sql("SELECT 1 FROM instances WHERE deleted = 0 AND vm_state = 'resized'")
+        for each in (seconds, 3) if resized else (seconds,):
+            self._properties.quiet()
+            self.cloud.pass_time(seconds=each)
 
-    def _reload(self) -> None:
-        self.cloud.write_fleet(self._fleet())
-        response = self.cloud.client.post(f"{self.cloud.url}/jetbridge/v1/fleet/reload")
-        assert response.status_code < 300, response.text
+    def _repair(self, hosts: list[str]) -> None:
+        was_faulty = any(host not in self._admin.healthy for host in hosts)
+        was_down = any(not each.up for each in Facts(self.cloud).hosts.values())
+        self._admin.repair(hosts)
+        if was_faulty or was_down:  # a failed eviction is retried after up to 15 minutes
+            self._properties.disturb()
+            self._pass_time(16 * 60)
 
-    def _fleet(self) -> dict:
-        return content(self.hardware, self._admin.cleaner)
+    def _slow_down(self) -> None:
+        self._hurry, self._properties.hurried = 0, False
 
     def _settle(self) -> None:
-        if any(hardware in TEMPORARY_FAULTS for hardware in self.hardware.values()):
-            self.hardware = {
-                name: "whole" if kind in TEMPORARY_FAULTS else kind for name, kind in self.hardware.items()
-            }
-            self._reload()
+        self._slow_down()
+        self._repair(list(HOSTS))
         self._eventually(self._check_at_rest)
-        self._admin.repair_cleaners()
         self._recover_disks()
+        self._eventually(self._check_at_rest)
+        self._eventually(lambda: check_audit(self.cloud))
+        if not (self.counts["restored"] or self.cloud.sql("SELECT 1 FROM claims WHERE role = 'outgoing'")):
+            check_no_copies(self.cloud)  # a restore keeps the copies that it cannot account for
         self._markers.write()
-        self._eventually(self._volumes.check_attachments)
-        self._eventually(self._check_at_rest)  # the last release may have started to delete a volume
         self._volumes.renew_markers()
-        for row in self.cloud.client.get("/servers/detail").json()["servers"]:
-            self.counts[row["status"]] += 1
+        self.counts.update(each.vm_state for each in Facts(self.cloud).servers.values())
 
     def _check_at_rest(self) -> None:
-        """A request may wait for ever, so cancel those that are left when everything else has ended."""
-        self.cloud.until(lambda: not tables_of(self.cloud).builds, "all operations have ended")
-        self._admin.cancel_waiting()
-        check_at_rest(self.cloud)
+        self.cloud.wait_quiet()
+        check_at_rest(self.cloud, queue=True)
+        check_attachments(self.cloud)
 
     def _running(self) -> list[tuple[str, str]]:
         domains = ((host, each) for host in HOSTS for each in self.cloud.domains(host).values())
         return sorted((each["uuid"], host) for host, each in domains if each["state"] in ACTIVE_DOMAIN_STATES)
 
-    def _check_single_guests(self) -> None:
-        """The hosts are read one after another, so a guest that moves can appear twice in one reading."""
-        lasting = set(self._running()).intersection(self._running())
-        assert len(lasting) == len(dict(lasting)), f"a server runs twice: {sorted(lasting)}"
+    def _check_single_writers(self) -> None:
+        """The hosts are read one after another, so what moves can appear twice in one reading."""
+        for read, problem in (
+            (self._running, "a server runs twice"),
+            (self._volumes.writable, "a volume is on two hosts"),
+        ):
+            if len(found := read()) > len(dict(found)):
+                lasting = set(found).intersection(read())
+                assert len(lasting) == len(dict(lasting)), f"{problem}: {sorted(lasting)}"
 
     def _recover_disks(self) -> None:
         """Recover each displaced disk to its server, without devices if too few are free. Discard the other disks."""
-        for options in ({}, *[{"flavor": "none"}] * 7):
-            for disk in self._markers.check():
+        for attempt in range(8):
+            if not (disks := self._markers.check()):
+                break
+            self._properties.disturb()
+            self._clear_the_way()
+            for disk in disks:
                 self._end_resizes(disk["server"])
-                self._admin.recover(disk, **options)
-                self._eventually(self._idle)
+                self._admin.recover(disk, **({"flavor": self._flavor_without_devices(disk)} if attempt else {}))
+                self.cloud.wait_quiet()
         assert self._markers.check() == []
         for disk in self._markers.unused_disks():
             self._admin.discard(disk)
 
+    def _flavor_without_devices(self, disk: dict) -> str:
+        [(disk_gb,)] = self.cloud.sql("SELECT max(root_gb) FROM instances WHERE uuid = :uuid", uuid=disk["server"])
+        return "none" if disk_gb == 1 else "none-large"
+
+    def _clear_the_way(self) -> None:
+        """Lift the quotas and empty the queue. A preempted server may return to it once."""
+        for user in filter(self._admin.has_quota, MEMBERS):
+            self._admin.set_quota(user, -1)
+        while Facts(self.cloud).waiting:
+            self._admin.cancel_waiting()
+            self.cloud.wait_quiet()
+
     def _end_resizes(self, only: str | None = None) -> None:
         """Confirm each waiting resize, or revert it if that fails."""
         for decision in ("confirmResize", "revertResize"):
-            self._eventually(self._idle)
-            for (server,) in self.cloud.sql("SELECT uuid FROM instances WHERE deleted = 0 AND vm_state = 'resized'"):
-                if only in (None, server):
-                    self.cloud.act(server, decision)
-        self._eventually(self._idle)
-
-    def _idle(self) -> None:
-        assert self.cloud.sql("SELECT action FROM instance_actions WHERE finish_time IS NULL") == []
+            for server in self._properties.quiet().servers.values():
+                if server.vm_state == "resized" and only in (None, server.uuid):
+                    self.cloud.act(server.uuid, decision)
+        self.cloud.wait_quiet()
 
     def _restore(self) -> None:
+        self._disarm()
         self._settle()
         self._stop()
         running = self._running()
         self._admin.restore()
         self._markers.displaced()
+        self._properties.disturb()
         self.cloud.start()
-        self._eventually(self._idle)
+        self.cloud.wait_quiet()
         for host in HOSTS:
             self.cloud.update_resources(host)
-        assert self._running() == running, "the restore started or stopped a guest"
+        self.cloud.pass_time(seconds=3)
+        self.cloud.wait_quiet()
+        evicted = self.cloud.sql(
+            "SELECT instance_uuid FROM instance_actions WHERE user_id IN ('time-limit', 'reservation')"
+        )
+        changed = {uuid for uuid, _ in set(running) ^ set(self._running())}
+        assert changed <= {uuid for (uuid,) in evicted}, "the restore started or stopped a guest"
         self.counts["restored"] += 1
+        self._admin.repair(HOSTS)
         for image in self._admin.images():
-            self._admin.delete(image["id"])
-        for (server,) in self.cloud.sql("SELECT uuid FROM instances WHERE deleted = 0"):
-            if server not in self._markers.written:  # mostly those that were deleted after the backup
-                self._volumes.deleting(server)
-                self.cloud.delete(server)
-        self._end_resizes()
-        self._volumes.restored()
-        self._recover_disks()
+            self._admin.delete(image)
+        self._adopt()
         self._settle()
 
-    def _stop(self) -> None:
+    def _adopt(self) -> None:
+        """Follow the manual. What the backup's servers, resizes, quotas and reservations prevent is adopted later."""
+        self._admin.adopt()
+        self.cloud.wait_quiet()
+        self._members.delete_again()
+        self._end_resizes()
+        self._end_reservations()
+        self._clear_the_way()
+        failed = [each for each in self._admin.adopt() if "error" in each and not NO_ROOM.search(each["error"])]
+        assert not failed, f"not adopted: {failed}"
+        self.cloud.wait_quiet()
+        self._recover_disks()
+        self._volumes.forget_deleted()
+        assert not (left := self._admin.adopt("--dry-run")), f"still to adopt: {left}"
+
+    def _end_reservations(self) -> None:
+        for each in Facts(self.cloud).reservations:
+            self.cloud.send(ADMIN, "DELETE", f"{RESERVATIONS}/{each['id']}").raise_for_status()
+        self.cloud.wait_quiet()
+
+    def _finish(self) -> None:
+        self._disarm()
+        self._settle()
+        self._end_reservations()
+        self._clear_the_way()
+        self._properties.check()
+        self._members.stop_and_delete_all()
+        delete_all(self.cloud)
+        errors = [line for line in self.cloud.log().splitlines() if " ERROR " in line or line.startswith("Traceback")]
+        unexpected = [line for line in errors if not EXPECTED_ERRORS.search(line)]
+        assert not unexpected, "the log has errors:\n" + "\n".join(unexpected[:10])
+
+    def _disarm(self) -> None:
         try:
-            self.cloud.stop()
-        except (AssertionError, EOFError, OSError):
-            if self.cloud.process is None:
-                raise  # the service was not killed: it hung or exited with an error
-            self._restart_killed()  # a kill point was reached
-            self.cloud.stop()
-        self._journals.check()
-        check_always(self.cloud)
+            self.cloud.arm(NEVER)
+        except KILLED:
+            self._restart_killed()
+
+    def _stop(self) -> None:
+        self._disarm()
+        self.cloud.stop()
+        self._check_safety()
 
     def _restart_killed(self) -> None:
         """Check the invariants after a kill, restart the service, and wait until interrupted operations have ended."""
         self.cloud.wait_killed()
         self.counts["died"] += 1
+        self._properties.disturb()
         self._journals.killed()
-        self._check_single_guests()
+        self._check_safety()
         check_exclusive(self.cloud)
-        self.cloud.execute_sql("UPDATE services SET forced_down = false")
-        check_always(self.cloud)
+        self._admin.speed_up_cleaners()
         self.cloud.start()
-        if not any(hardware in DISCOVERY_FAULTS for hardware in self.hardware.values()):
+        if not self._admin.faulty and all(each.up for each in Facts(self.cloud).hosts.values()):
             self._eventually(self._check_at_rest)
 
     def _eventually(self, check: Callable[[], None]) -> None:
@@ -294,23 +337,35 @@ class Driver:
                 check_always(self.cloud)
                 if time.monotonic() > end:
                     raise
-                self.cloud.client.get("/flavors")  # raises if the service was killed
-                time.sleep(0.05)
+                self.cloud.hasten_passes()
+                time.sleep(0.5)
 
 
-def run(folder: Path, todo: list[Operation], replay: str) -> Counter[str]:
-    """Apply all operations. A failure reports the last 16 operations, the log and the command that repeats the run."""
-    driver = Driver(folder)
+def run(folder: Path, seed: int, count: int, *, races: bool = True) -> Counter[str]:
+    """Apply a seed's operations. A failure names the operation, the report on it, and how to repeat the run."""
+    driver = Driver(folder, op.in_placement(seed), races=races)
     try:
         driver.start()
-        for number, operation in enumerate(todo):
+        for number, operation in enumerate(op.operations(seed, count, races=races)):
+            driver.cloud.requests.append(f"{number}: {operation}")
             try:
                 driver.do(operation)
             except Exception as error:
-                before = "\n".join(f"  {index}: {todo[index]}" for index in range(max(0, number - 15), number + 1))
-                raise AssertionError(
-                    f"operation {number} of {len(todo)}: {error}\nreplay: {replay}\n{before}\n{driver.cloud.log()[-6000:]}"
-                ) from error
+                test = (
+                    "tests/long/test_random_operations.py" if races else "tests/system/test_randomised.py -k random_op"
+                )
+                replay = f"pytest --all {test} --seed {seed} --operations {count}"
+                report = write_report(driver.cloud, folder / "report.txt")
+                raise AssertionError(f"operation {number}, {operation}: {error}\nreplay: {replay}\n{report}") from error
+        (folder / "report.txt").write_text("\n".join(driver.cloud.requests))
         return driver.counts
     finally:
         driver.close()
+
+
+def summary(counts: Counter[str]) -> str:
+    """Return a table of how often each action was sent and accepted, and the other counts."""
+    actions = sorted(key.removeprefix("sent ") for key in counts if key.startswith("sent "))
+    rows = [f"{name:24}{counts[f'sent {name}']:6}{counts[f'accepted {name}']:10}" for name in actions]
+    others = [f"{key}: {value}" for key, value in sorted(counts.items()) if not key.startswith(("sent ", "accepted "))]
+    return "\n".join([f"{'ACTION':24}{'SENT':>6}{'ACCEPTED':>10}", *rows, ", ".join(others)])

@@ -1,6 +1,7 @@
-"""Generates random user requests, hardware changes and faults.
+"""Generates a team's requests, the passing of time, hardware changes and faults.
 
-The sequence depends only on the seed, never on the cloud's responses.
+The sequence depends only on the seed, never on the cloud's responses. An operation with a ``die`` uses it to choose among
+what the cloud has and offers at that moment.
 """
 
 from __future__ import annotations
@@ -8,93 +9,113 @@ from __future__ import annotations
 import random
 from collections.abc import Iterator
 from dataclasses import dataclass
-from pathlib import Path
-from typing import Any
+from itertools import islice
 
 from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.steps.observer import Moment
 from tests.kill.steps import PARTS
+from tests.long.fleet import ADMIN, FLAVORS, HARDWARE, HOSTS, MEMBERS, flavor_names
 from tests.system.child import SENT, KillPoint
-from tests.system.cloud import gpu, host
 
-HOSTS = ("h1", "h2", "h3")
-FLAVORS = {"one": "GPU:1", "two": "GPU:2", "vf": "VF:1", "pf": "PF:1", "mixed": "GPU:1,VF:1", "none": ""}
-RELEASING = ("one", "mixed")
-"""The flavors with ``jetbridge:release_on_stop``."""
-QUEUED = "queued"
-"""A flavor that waits for a whole network card, of which each host has one, and releases it on stop."""
-POWER = ("os-stop", "os-stop", "os-start", "os-start", "reboot", "jetbridge:release", "jetbridge:startWithoutGpus")
-ALIASES = [
-    {"name": "GPU", "vendor_id": "10de", "product_id": "1eb8", "device_type": "type-PCI"},
-    {"name": "PF", "vendor_id": "15b3", "product_id": "1017", "device_type": "type-PF"},
-    {"name": "VF", "vendor_id": "15b3", "product_id": "1018", "device_type": "type-VF"},
-]
-DEVICE_SPECS = [{"vendor_id": "10de", "product_id": "1eb8"}, {"vendor_id": "15b3"}]
 MESSAGES = ("select-host", "select_destinations", "claim", "stop", "define_domain", "destroy_domain")
-MOVES = ("resize", "resize", "migrate", "shelve", "createImage", "rebuild", "evacuate", "pause")
-_DECISIONS = ("confirmResize", "revertResize")
-FOLLOW_UPS = {"resize": _DECISIONS, "migrate": _DECISIONS, "shelve": ("unshelve",), "pause": ("unpause",)}
-TARGET_SERVERS = 12
-"""Above this number of servers, deletes become more likely. The hosts have capacity for most of them."""
-
-_CARD = {
-    "address": "0000:3b:00.0",
-    "vendor_id": "15b3",
-    "product_id": "1017",
-    "driver": "mlx5_core",
-    "pf": {"vfs": 2, "vf_product_id": "1018"},
-}
-_GPUS = [gpu(1), gpu(2), gpu(3, iommu_group=103), gpu(5, iommu_group=103)]
-_WRITES = ("create_root_disk", "create_config_drive", "fetch_disk", "grow_disk", "flatten_disk", "snapshot_disk")
-_NO_SPACE = {"error": "No space left on device"}
-
-HARDWARE: dict[str, dict[str, Any]] = {
-    "whole": {"devices": [*_GPUS, _CARD]},
-    "a card less": {"devices": [*_GPUS[1:], _CARD]},
-    "no network card": {"devices": _GPUS},
-    "another card": {"devices": [{**_GPUS[0], "product_id": "1db6"}, *_GPUS[1:], _CARD]},
-    "one more": {"devices": [*_GPUS, gpu(4), _CARD]},
-    "no start": {
-        "devices": [*_GPUS, _CARD],
-        "simulate": {"fail": {"start_domain": {"times": 2, "error": "injected failure"}}},
-    },
-    "no undefine": {
-        "devices": [*_GPUS, _CARD],
-        "simulate": {"fail": {"undefine_domain": {"times": 2, "error": "injected failure"}}},
-    },
-    "slow": {"devices": [*_GPUS, _CARD], "simulate": {"delay": {"start_domain": 0.05, "create_root_disk": 0.02}}},
-    "blind": {"devices": [*_GPUS, _CARD], "simulate": {"discovery": "raise"}},
-    "half blind": {"devices": [*_GPUS, _CARD], "simulate": {"discovery": "half"}},
-    "full disk": {"devices": [*_GPUS, _CARD], "simulate": {"fail": dict.fromkeys(_WRITES, _NO_SPACE)}},
-}
-DISCOVERY_FAULTS = ("blind", "half blind")
-"""Discovery faults. A host releases no devices while its discovery fails."""
-TEMPORARY_FAULTS = (*DISCOVERY_FAULTS, "full disk")
-"""Faults that a ``Settle`` ends."""
+PHASE = 125
+"""After this many operations, the team prefers other flavors."""
 
 
 @dataclass(frozen=True)
 class Boot:
-    name: str
+    user: str
     flavor: str
     volume: str | None = None  # a new volume: "blank", or "image" for one that the server boots from
+    group: str | None = None  # the policy of the project's server group
 
 
 @dataclass(frozen=True)
 class Act:
-    """``what`` is delete or a server action. ``flavor`` is for a resize."""
+    """Choose a server, and mostly one of its allowed actions. ``flavor`` is the first choice for a resize."""
 
-    name: str
+    die: int
+    flavor: str
+
+
+@dataclass(frozen=True)
+class Reserve:
+    """``what`` is flavor, server (a released one) or adjoining (to one of the project's reservations)."""
+
+    die: int
+    user: str
+    flavor: str
+    what: str = "flavor"
+    in_hours: int = 0
+    hours: int = 2
+    count: int = 1
+
+
+@dataclass(frozen=True)
+class UseReservation:
+    """``what`` is start, release (one of its servers), spoil (release with a broken cleaner), extend, shorten or delete."""
+
+    die: int
     what: str
-    flavor: str = "none"
+
+
+@dataclass(frozen=True)
+class UseVolume:
+    """``what`` is create, attach, detach, extend, snapshot or delete (also of a snapshot)."""
+
+    die: int
+    what: str
+
+
+@dataclass(frozen=True)
+class Image:
+    """``what`` is upload, edit or delete. ``die`` picks any image, even a shelved disk or an unfinished snapshot."""
+
+    die: int
+    what: str
+
+
+@dataclass(frozen=True)
+class Advance:
+    """Let time pass. Without ``minutes``, until the next reservation begins or ends."""
+
+    minutes: int | None = None
+
+
+@dataclass(frozen=True)
+class Quota:
+    user: str
+    gpus: int  # -1: unlimited
 
 
 @dataclass(frozen=True)
 class Change:
-    """Replace a host's hardware. ``hardware`` is a key of ``HARDWARE``."""
+    """Replace a host's hardware by an entry of ``HARDWARE``."""
 
     host: str
     hardware: str
+
+
+@dataclass(frozen=True)
+class Trouble:
+    """``what`` is a broken cleaner, a slow cleaner, a disabled card, a drain, forced down or dead (loss of power)."""
+
+    host: str
+    what: str
+
+
+@dataclass(frozen=True)
+class Repair:
+    """End the host's troubles and faults."""
+
+    host: str
+
+
+@dataclass(frozen=True)
+class Hurry:
+    """Send the next ``count`` operations without waiting for their results."""
+
+    count: int
 
 
 @dataclass(frozen=True)
@@ -111,15 +132,7 @@ class Restart:
 
 @dataclass(frozen=True)
 class Settle:
-    """End the temporary faults, cancel the requests in the queue, and wait until no operation is in progress."""
-
-
-@dataclass(frozen=True)
-class Image:
-    """``what`` is upload, edit or delete. ``number`` picks any image, even a shelved disk or an unfinished snapshot."""
-
-    what: str
-    number: int
+    """Repair all hosts, recover displaced disks, and check the invariants of a cloud at rest."""
 
 
 @dataclass(frozen=True)
@@ -140,126 +153,151 @@ class Rename:
 
 
 @dataclass(frozen=True)
-class BreakCleaner:
-    """The host's cleaner fails until the next ``Settle``."""
-
-    host: str
+class Finish:
+    """Stop and delete every server, and check that nothing is left."""
 
 
-@dataclass(frozen=True)
-class UseVolume:
-    """``what`` is create, attach, detach, extend or delete. ``number`` picks any volume, and ``name`` a server."""
+Operation = object
 
-    what: str
-    number: int
-    name: str
+OPENING = (
+    Boot("bo", "spot-vgpu"),
+    Boot("bo", "spot-vgpu"),
+    Boot("ana", "vgpu"),
+    Reserve(0, "cy", "vgpu-turn", in_hours=1),
+    Advance(),
+    UseReservation(0, "start"),
+)
+"""Every run has a preemption and uses a reservation, whatever the order of threads."""
+
+WEIGHTS = {
+    "boot": 15,
+    "act": 50,
+    "reserve": 4,
+    "reservation": 7,
+    "volume": 10,
+    "image": 3,
+    "advance": 5,
+    "quota": 0.7,
+    "change": 1.2,
+    "trouble": 3,
+    "hurry": 1.5,
+    "failed cleaning": 0.6,
+    "settle": 0.5,
+    "kill": 0.25,
+    "arm": 0.4,
+    "restart": 0.1,
+    "rename": 0.05,
+    "backup": 0.15,
+}
+VOLUME_USES = (*["attach"] * 5, *["detach"] * 3, "create", "create", "extend", "snapshot", "delete", "delete")
+TROUBLES = ("broken cleaner", "slow cleaner", "disabled card", "drain", "drain", "drain", "forced down", "dead")
 
 
-Operation = UseVolume | Boot | Act | Change | Kill | Restart | Settle | Image | Backup | Restore | Rename | BreakCleaner
+def in_placement(seed: int) -> bool:
+    """Aliases use PCI in Placement in even seeds. That is a setting of the whole cloud."""
+    return seed % 2 == 0
 
 
-def operations(seed: int, count: int) -> Iterator[Operation]:
-    """Yield ``count`` operations and a final ``Settle``. The middle one is a ``Kill``, so that short runs have one.
+def operations(seed: int, count: int, *, races: bool = True) -> list[Operation]:
+    """Return ``count`` operations. Even a short run has a kill, and a backup with its restore.
 
-    They also have a backup and its restore. A backup comes with further requests, which keep the cloud busy.
+    Without ``races``, no request overlaps another, and the service is killed only while it is idle.
     """
-    rng = random.Random(seed)
-    existing: list[str] = []
-    follow_ups: list[Act] = []
-    backed_up = False
-    fixed = {count * 5 // 8: "backup", count * 7 // 8: "restore", count // 2: "kill"}
-    for number in range(count):
-        match fixed.get(number) or _kind(rng, len(existing), backed_up):
+    generated = _Generator(seed, {count // 2: "kill", count * 5 // 8: "backup"}, min(count // 8, 40)).run()
+    chosen = (each for each in generated if races or not _is_race(each))
+    return [*islice(chosen, count - 2), Settle(), Finish()]
+
+
+def _is_race(operation: Operation) -> bool:
+    return isinstance(operation, Hurry) or (isinstance(operation, Kill) and operation.kill_point is not None)
+
+
+class _Generator:
+    def __init__(self, seed: int, fixed: dict[int, str], restore_after: int) -> None:
+        self._rng, self._fixed, self._restore_after = random.Random(seed), fixed, restore_after
+        self._names = flavor_names(in_placement(seed))
+        self._weights: list[float] = []
+        self._later: list[tuple[int, Operation]] = []
+        self._number = 0
+
+    def run(self) -> Iterator[Operation]:
+        batch, phase = list(OPENING), -1
+        while True:
+            yield from batch
+            self._number += len(batch)
+            if phase != self._number // PHASE:
+                phase = self._number // PHASE
+                self._weights = [self._rng.choice((0.2, 0.2, 1, 8)) * (1 + FLAVORS[each].gpu) for each in self._names]
+            if due := [each for each in self._later if each[0] <= self._number]:
+                self._later.remove(due[0])
+                batch = [due[0][1]]
+            elif fixed := [number for number in self._fixed if number <= self._number]:
+                batch = list(self._of_kind(self._fixed.pop(fixed[0])))
+            else:
+                batch = list(self._of_kind(self._rng.choices(list(WEIGHTS), list(WEIGHTS.values()))[0]))
+
+    def _flavor(self) -> str:
+        return self._rng.choices(self._names, self._weights)[0]
+
+    def _after(self, count: int, operation: Operation) -> None:
+        self._later.append((self._number + count, operation))
+
+    def _of_kind(self, kind: str) -> Iterator[Operation]:
+        rng = self._rng
+        die, user, host = rng.randrange(10**6), rng.choice(MEMBERS), rng.choice(HOSTS)
+        match kind:
             case "boot":
-                name = f"s{number:05}"
-                existing.append(name)
-                yield Boot(name, rng.choice(sorted(FLAVORS)), rng.choice(("blank", "image", *[None] * 8)))
-            case "delete":
-                yield Act(existing.pop(rng.randrange(len(existing))), "delete")
-            case "power":
-                yield Act(rng.choice(existing), rng.choice(POWER))
-            case "move":
-                name, what = rng.choice(existing), rng.choice(MOVES)
-                if what in FOLLOW_UPS:
-                    follow_ups.append(Act(name, rng.choice(FOLLOW_UPS[what])))
-                yield Act(name, what, rng.choice(sorted(FLAVORS)))
+                volume = rng.choice(("blank", "image", *[None] * 10))
+                yield Boot(user, self._flavor(), volume, rng.choice(("anti-affinity", "affinity", *[None] * 8)))
+            case "act":
+                yield Act(die, self._flavor())
+            case "reserve":
+                what = rng.choice(("flavor", "flavor", "flavor", "server", "adjoining"))
+                period = rng.choice((0, 0, 1, 3)), rng.choice((1, 3, 8))
+                yield Reserve(die, user, self._flavor(), what, *period, rng.choice((1, 1, 2)))
+            case "reservation":
+                yield UseReservation(die, rng.choice((*["start"] * 5, "release", "extend", "shorten", "delete")))
+            case "failed cleaning":
+                self._after(rng.randrange(6, 12), Settle())
+                yield Reserve(die, user, rng.choice(("one", "one", "accelerator")))
+                yield from (UseReservation(die, what) for what in ("start", "spoil", "start"))
             case "volume":
-                what = rng.choice(("create", "attach", "attach", "attach", "detach", "extend", "delete"))
-                yield UseVolume(what, rng.randrange(1000), rng.choice(existing))
-            case "follow-up":
-                yield follow_ups.pop(0) if follow_ups else Settle()
+                yield UseVolume(die, rng.choice(VOLUME_USES))
+            case "image":
+                yield Image(die, rng.choice(("upload", "edit", "delete", "delete", "delete")))
+            case "advance":
+                yield Advance(rng.choice((None, None, None, 20, 60, 60, 180)))
+            case "quota":
+                self._after(rng.randrange(10, 60), Quota(user, -1))
+                yield Quota(user, rng.randrange(1, 4))
             case "change":
-                yield Change(rng.choice(HOSTS), rng.choice(sorted(HARDWARE)))
+                self._after(rng.randrange(3, 15), Repair(host))
+                yield Change(host, rng.choice(HARDWARE))
+            case "trouble":
+                self._after(rng.randrange(5, 25), Repair(host))
+                yield Trouble(host, rng.choice(TROUBLES))
+            case "hurry":
+                yield Hurry(rng.randrange(4, 16))
+            case "settle":
+                yield Settle()
             case "kill":
-                yield Kill()
+                yield from (Hurry(3), Act(die, self._flavor()), Boot(user, self._flavor()), Kill())
             case "arm":
                 yield Kill(_kill_point(rng))
             case "restart":
                 yield Restart()
-            case "settle":
-                yield Settle()
-            case "image":
-                yield Image(rng.choice(("upload", "edit", "delete", "delete", "delete")), rng.randrange(1000))
-            case "backup":
-                backed_up = True
-                yield from _busy_backup(rng, number, existing)
-            case "restore":
-                backed_up = False
-                yield Restore()
             case "rename":
-                yield Rename(rng.choice(HOSTS))
-            case "cleaner":
-                yield BreakCleaner(rng.choice(HOSTS))
-    yield Settle()
+                yield Rename(host)
+            case "backup" if not any(each == Restore() for _, each in self._later):
+                self._after(10 + rng.randint(1, self._restore_after), Restore())
+                yield from self._busy_backup()
 
-
-def _busy_backup(rng: random.Random, number: int, existing: list[str]) -> Iterator[Operation]:
-    """Back up while requests wait and others run. Then free cards, so that the waiting servers get guests."""
-    queued = [f"s{number:05}-{index}" for index in range(len(HOSTS) + 2)]
-    yield Settle()
-    yield from (Boot(name, QUEUED) for name in queued)
-    for name in rng.sample(existing, min(len(existing), 4)):
-        yield Act(name, rng.choice((*MOVES, "os-start", "os-stop", "unshelve")), rng.choice(sorted(FLAVORS)))
-    yield Backup(rng.random() < 0.5)
-    yield from (Act(name, "delete") for name in queued[: len(HOSTS)])
-    existing.extend(queued[len(HOSTS) :])
-
-
-def turns(seed: int, count: int) -> Iterator[Operation]:
-    """Yield operations on a few servers that release on stop. In ``operations``, most stops are refused as busy."""
-    rng, names = random.Random(seed), [f"s{number}" for number in range(4)]
-    yield from (Boot(name, rng.choice(RELEASING)) for name in names)
-    for _ in range(count // 5):
-        name, move = rng.choice(names), rng.choice(MOVES)
-        yield from (Settle(), Act(name, "os-stop"), Kill() if rng.random() < 0.1 else Settle())
-        if rng.random() < 0.4:
-            yield from (Act(name, move, rng.choice(RELEASING)), Settle())
-            if move in FOLLOW_UPS:
-                yield from (Act(name, rng.choice(FOLLOW_UPS[move])), Settle())
-        yield Act(name, rng.choice(("os-start", "os-start", "jetbridge:startWithoutGpus", "jetbridge:release")))
-    yield Settle()
-
-
-def content(hardware: dict[str, str], cleaner: Path | None = None) -> dict[str, Any]:
-    """Return the fleet file's content. ``hardware`` maps each host to a key of ``HARDWARE``."""
-    hosts = [host(name, **HARDWARE[hardware[name]]) for name in HOSTS]
-    if cleaner:
-        hosts = [{**each, "config": {"pci": {"cleaner": f"{cleaner} {each['name']}"}}} for each in hosts]
-    return {"hosts": hosts, "config": {"pci": {"device_spec": DEVICE_SPECS, "alias": ALIASES}}}
-
-
-def _kind(rng: random.Random, existing: int, backed_up: bool) -> str:
-    weights = {"boot": 30, "change": 6, "kill": 0.7, "arm": 0.7, "restart": 0.3, "settle": 3}
-    weights |= {"image": 10, "cleaner": 1, "rename": 0.2, **({"restore": 3} if backed_up else {"backup": 0.8})}
-    if existing:
-        weights |= {
-            "delete": 30 if existing > TARGET_SERVERS else 15,
-            "power": 25,
-            "move": 40,
-            "follow-up": 22,
-            "volume": 25,
-        }
-    return rng.choices(list(weights), list(weights.values()))[0]
+    def _busy_backup(self) -> Iterator[Operation]:
+        """Back up while requests wait and others run. Two hosts have an accelerator, so one of these creates waits."""
+        yield from (Settle(), Hurry(7))
+        yield from (Act(self._rng.randrange(10**6), self._flavor()) for _ in range(3))
+        yield from [Boot(ADMIN, "accelerator-turn")] * 3
+        yield Backup(self._rng.random() < 0.5)
 
 
 def _kill_point(rng: random.Random) -> KillPoint:

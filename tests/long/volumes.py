@@ -3,8 +3,23 @@
 from itertools import count
 
 from jetbridge.virt.simulated.disks import read_data, write_data
-from tests.system.volumes import Volume, check_attachments, held_volumes, new, volume_files
+from tests.long.cloud import USERS
+from tests.long.facts import Facts
+from tests.long.fleet import ADMIN, MEMBERS
+from tests.system.volumes import new, volume_files
 
+VOLUMES = "/volume/v3/volumes"
+SNAPSHOTS = "/volume/v3/snapshots"
+CANDIDATES = {
+    "attach": "WHERE snapshot_of IS NULL AND id NOT IN (SELECT volume_id FROM block_devices WHERE volume_id IS NOT NULL)",
+    "detach": "WHERE id IN (SELECT volume_id FROM block_devices)",
+    "extend": "WHERE snapshot_of IS NULL",
+    "snapshot": "WHERE snapshot_of IS NULL",
+}
+_OF_DELETED_SERVERS = """
+SELECT volume_id FROM block_devices JOIN instances i ON i.uuid = instance_uuid WHERE i.deleted AND delete_on_termination
+"""
+"""The periodic pass deletes these, if the server's delete met another operation."""
 REFUSED = (400, 404, 409)
 ONLINE_EXTEND_HEADERS = {"OpenStack-API-Version": "volume 3.42"}
 
@@ -16,15 +31,17 @@ class VolumeUser:
         self._cloud, self._counts = cloud, counts
         self._numbers = count()
         self._written = {}
-        self._forgotten = set()  # volumes that are attached to guests but missing from a restored database
 
-    def _pick(self, number, condition=""):
-        ids = self._cloud.sql(f"SELECT id FROM volumes {condition} ORDER BY created_at, id")
-        return Volume(self._cloud, ids[number % len(ids)][0]) if ids else None
+    def _pick(self, die, condition=""):
+        rows = self._cloud.sql(f"SELECT id, project_id FROM volumes {condition} ORDER BY rowid")
+        return rows[die % len(rows)] if rows else (None, None)
 
-    def _count(self, what, response):
+    def _send(self, what, user, *request, **more):
+        response = self._cloud.send(user, *request, **more)
         assert response.is_success or response.status_code in REFUSED or "injected" in response.text, response.text
+        self._counts[f"sent volume {what}"] += 1
         self._counts[f"accepted volume {what}"] += response.is_success
+        return response
 
     def mappings(self, kind, image):
         """Return the fields of a new server that has a volume of this kind."""
@@ -33,34 +50,39 @@ class VolumeUser:
         root = {"uuid": image, "boot_index": 0} if kind == "image" else {}
         return {"block_device_mapping_v2": [new(kind, delete_on_termination=True, **root)]}
 
-    def do(self, what, number, guest):
-        client, attached = self._cloud.client, "WHERE id IN (SELECT volume_id FROM block_devices)"
-        if what == "create":
-            self._count(what, client.post(f"{self._cloud.url}/volume/v3/volumes", json={"volume": {"size": 1}}))
-        elif what == "attach" and guest and (volume := self._pick(number)):
-            self._count(what, volume.attach(guest, delete_on_termination=number % 3 == 0))
-        elif what == "detach" and (volume := self._pick(number, attached)):
-            self._detach("WHERE volume_id = :id", id=volume.id)
-        elif what == "extend" and (volume := self._pick(number)):
-            self._count(
-                what,
-                client.post(
-                    f"{volume.url}/action",
-                    json={"os-extend": {"new_size": 2 + number % 3}},
-                    headers=ONLINE_EXTEND_HEADERS,
-                ),
-            )
-        elif what == "delete" and (volume := self._pick(number)):
-            marker = self._written.pop(volume.id, None)
-            self._count(what, response := client.delete(volume.url))
-            if marker and not response.is_success:
-                self._written[volume.id] = marker
+    def do(self, what, die):
+        volume, project = self._pick(die, CANDIDATES.get(what, ""))
+        if what == "create" or (what, volume) == ("attach", None):
+            self._send("create", MEMBERS[die % len(MEMBERS)], "POST", VOLUMES, {"volume": {"size": 1}})
+        elif volume is None:
+            return
+        elif what == "attach":
+            servers = [each for each in Facts(self._cloud).servers.values() if each.project_id == project]
+            if servers := [each for each in servers if each.launched_at]:
+                body = {"volumeAttachment": {"volumeId": volume, "delete_on_termination": die % 3 == 0}}
+                path = f"/servers/{servers[die // 7 % len(servers)].uuid}/os-volume_attachments"
+                self._send(what, USERS[project], "POST", path, body)
+        elif what == "detach":
+            self._detach("WHERE volume_id = :id", id=volume)
+        elif what == "extend":
+            body, path = {"os-extend": {"new_size": 2 + die % 3}}, f"{VOLUMES}/{volume}/action"
+            self._send(what, USERS[project], "POST", path, body, headers=ONLINE_EXTEND_HEADERS)
+        elif what == "snapshot":
+            self._send(what, USERS[project], "POST", SNAPSHOTS, {"snapshot": {"volume_id": volume, "force": True}})
+        elif what == "delete":
+            marker = self._written.pop(volume, None)
+            if not self._delete(USERS[project], volume) and marker:
+                self._written[volume] = marker
 
-    def _detach(self, condition="", **values):
+    def _delete(self, user, volume):
+        is_snapshot = self._cloud.sql("SELECT 1 FROM volumes WHERE id = :id AND snapshot_of IS NOT NULL", id=volume)
+        return self._send("delete", user, "DELETE", f"{SNAPSHOTS if is_snapshot else VOLUMES}/{volume}").is_success
+
+    def _detach(self, condition, **values):
         for server, volume in self._cloud.sql(
             f"SELECT instance_uuid, volume_id FROM block_devices {condition}", **values
         ):
-            self._count("detach", self._cloud.client.delete(f"/servers/{server}/os-volume_attachments/{volume}"))
+            self._send("detach", ADMIN, "DELETE", f"/servers/{server}/os-volume_attachments/{volume}")
 
     def deleting(self, server):
         """Stop tracking the volumes that are deleted with this server. Call it before the delete."""
@@ -68,13 +90,21 @@ class VolumeUser:
         for (volume,) in self._cloud.sql(query, server=server):
             self._written.pop(volume, None)
 
-    def restored(self):
-        """Detach every volume that the database knows of. The guests keep the others until they are defined again."""
-        self._forgotten |= held_volumes(self._cloud)
-        self._detach()
+    def forget_deleted(self):
+        """After a restore, delete again the volumes that have no file. They must have been deleted since the backup."""
+        files = volume_files(self._cloud)
+        for (volume,) in self._cloud.sql(
+            "SELECT id FROM volumes WHERE folder_id IS NOT NULL ORDER BY snapshot_of IS NULL"
+        ):
+            if volume not in files:
+                assert volume not in self._written, f"volume {volume} is gone"
+                self._detach("WHERE volume_id = :id", id=volume)
+                self._cloud.wait_quiet()
+                self._delete(ADMIN, volume)
 
-    def check_attachments(self):
-        check_attachments(self._cloud, self._forgotten)
+    def writable(self):
+        """Return (volume, host) for each file that a guest could be given."""
+        return [(file.stem, file.parts[-3]) for file in self._cloud.state.glob("sim/*/volumes/*.raw")]
 
     def renew_markers(self):
         """Check every marker, and write new ones. No operation may be in progress."""
@@ -83,6 +113,6 @@ class VolumeUser:
             assert volume in files, f"volume {volume} is gone"
             assert read_data(files[volume]) == marker, f"volume {volume} lost its data"
             self._counts["volume markers read"] += 1
-        for volume, file in files.items():
+        for volume in files.keys() - {volume for (volume,) in self._cloud.sql(_OF_DELETED_SERVERS)}:
             self._written[volume] = marker = f"{volume} {next(self._numbers)}"
-            write_data(file, marker)
+            write_data(files[volume], marker)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import sqlite3
 from collections import Counter
 from collections.abc import Collection
@@ -94,15 +95,26 @@ def _allocations(cloud: Cloud, uuids: Collection[str]) -> dict[str, dict[str, di
     return found
 
 
+def _claimed_sizes(cloud: Cloud) -> dict[str, tuple[int, int, int]]:
+    """Return each consumer's node, CPUs and memory. Two claims on one host cannot share pinned and unpinned CPUs."""
+    rows = cloud.sql(
+        "SELECT uuid, c.instance_uuid, role, compute_node_id, vcpus, memory_mb, coalesce(request_spec, s.spec)"
+        " FROM claims c JOIN request_specs s ON s.instance_uuid = c.instance_uuid"
+        " WHERE role IN ('current', 'outgoing') ORDER BY role"
+    )
+    sizes, pinned = {}, {}
+    for claim, server, role, node, vcpus, memory_mb, spec in rows:
+        flavor = json.loads(spec)["flavor"]
+        is_pinned = flavor["extra_specs"].get("hw:cpu_policy") == "dedicated"
+        is_shared = pinned.setdefault((server, node), is_pinned) == is_pinned
+        sizes[server if role == "current" else claim] = node, vcpus if is_shared else flavor["vcpus"], memory_mb
+    return sizes
+
+
 def placement_mismatches(cloud: Cloud) -> list[str]:
     """List the differences between Placement's allocations and our database. The cloud must be at rest."""
     consumer = "CASE c.role WHEN 'current' THEN c.instance_uuid ELSE c.uuid END"
-    servers = {
-        uuid: (node, vcpus, memory_mb)
-        for uuid, node, vcpus, memory_mb in cloud.sql(
-            f"SELECT {consumer}, compute_node_id, vcpus, memory_mb FROM claims c WHERE role IN ('current', 'outgoing')"
-        )
-    }
+    servers = _claimed_sizes(cloud)
     devices = Counter(
         cloud.sql(f"SELECT rp_uuid, {consumer} FROM pci_devices d JOIN claims c ON c.uuid = d.claim_uuid")
     )

@@ -105,6 +105,8 @@ def check_always(cloud: Cloud) -> Tables:
     )
     for uuid, server in servers.items():
         expected = 0 if server["compute_node_id"] is None else wanted.get(uuid, 0)
+        if server["task_state"] == "deleting" and not owners[uuid]:
+            continue  # a delete frees the devices once the guest is gone, and then removes the claim
         assert owners[uuid] == expected, f"server {uuid} owns {owners[uuid]} devices, not {expected}: {server}"
     return tables
 

@@ -40,10 +40,25 @@ class Markers:
         self._displaced = {disk["server"] for disk in wanted}
         return wanted
 
+    def are_in_place(self):
+        """Like ``check``, but quicker: return False if a displaced server's data is not on its own disk."""
+        servers = {row["uuid"]: row for row in tables_of(self._cloud).servers}
+        self.found += len(self.written)
+        for uuid, marker in self.written.items():
+            if not (uuid in servers and self._holds(self._own_disk(servers[uuid]), marker)):
+                assert uuid in self._displaced, f"server {uuid} lost its data: {servers.get(uuid)}"
+                return False
+        return True
+
     def write(self):
-        """A revert discards what is written during an unconfirmed resize, so such a server keeps its old marker."""
-        for server in tables_of(self._cloud).servers:
-            if server["host"] and server["launched_at"] and server["vm_state"] != "resized" and server["image_ref"]:
+        """A revert discards what is written during an unconfirmed resize, so such a server keeps its old marker.
+
+        So does one whose start waits between two hosts.
+        """
+        tables = tables_of(self._cloud)
+        moving = {row["instance_uuid"] for row in tables.claims if row["role"] in ("incoming", "outgoing")}
+        for server in tables.servers:
+            if server["host"] and server["launched_at"] and server["uuid"] not in moving and server["image_ref"]:
                 self.written[server["uuid"]] = marker = f"{server['uuid']} {next(self._numbers)}"
                 write_data(self._own_disk(server), marker)
 

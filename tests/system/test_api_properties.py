@@ -24,7 +24,7 @@ from hypothesis.stateful import (
     run_state_machine_as_test,
 )
 
-from tests.long.operations import DISCOVERY_FAULTS, FLAVORS, content
+from tests.long.fleet import DISCOVERY_FAULTS, content
 from tests.system.cloud import new_cloud
 from tests.system.invariants import Journals, check_always, check_at_rest, usage_snapshot
 
@@ -32,6 +32,7 @@ pytestmark = pytest.mark.slow
 
 HOSTS = ("h1", "h2", "h3")
 HARDWARE = ("whole", "a card less", "no network card", "another card", "one more", "no start", "blind", "half blind")
+FLAVORS = {"one": "GPU:1", "two": "GPU:2", "vf": "VF:1", "pf": "PF:1", "mixed": "GPU:1,VF:1", "none": ""}
 DEVICES_PER_FLAVOR = {
     name: sum(int(term.partition(":")[2]) for term in terms.split(",") if term) for name, terms in FLAVORS.items()
 }

@@ -6,39 +6,44 @@ from pathlib import Path
 
 import pytest
 
-from tests.long.driver import run
-from tests.long.fuzz import Fuzzer, summary
-from tests.long.operations import Kill, operations
+from tests.long import fuzz
+from tests.long.driver import run, summary
+from tests.long.operations import Kill, Restore, operations
+from tests.long.planted import FAULTS
 from tests.long.surface import Surface, hosts
 from tests.system.cloud import running
 
 pytestmark = pytest.mark.slow
 
 SEED = 1
-OPERATIONS = 80
+OPERATIONS = 150
 INPUTS = 2000
 
 
 @pytest.mark.parametrize("seed", range(20))
-def test_every_seed_has_a_process_killed(seed: int) -> None:
-    assert Kill() in operations(seed, OPERATIONS)
+def test_every_seed_has_a_kill_and_a_restore(seed: int) -> None:
+    assert {Kill(), Restore()} <= set(operations(seed, OPERATIONS, races=False))
+
+
+@pytest.mark.parametrize("name", FAULTS)
+def test_every_planted_fault_still_applies(name: str) -> None:
+    compile(FAULTS[name].planted(), name, "exec")
 
 
 def test_the_invariants_hold_after_every_random_operation(request: pytest.FixtureRequest, tmp_path: Path) -> None:
     seed = request.config.getoption("--seed") or SEED
     count = request.config.getoption("--operations") or OPERATIONS
-    counts = run(tmp_path, list(operations(seed, count)), f"pytest tests/long --seed {seed} --operations {count}")
-    assert counts["ACTIVE"], counts
-    assert counts["died"], counts
-    assert counts["backed up build"], counts
-    assert counts["restored"], counts
+    counts = run(tmp_path, seed, count, races=False)
+    print(summary(counts))
+    for event in ("preemptions", "reserved starts demanded", "died", "backed up build", "restored"):
+        assert counts[event], summary(counts)
 
 
 def test_every_input_gives_a_clear_error_or_a_correct_result(request: pytest.FixtureRequest) -> None:
     seed = request.config.getoption("--seed") or SEED
-    fuzzer = Fuzzer(seed)
+    fuzzer = fuzz.Fuzzer(seed)
     fuzzer.run(INPUTS)
-    assert not fuzzer.findings, summary(fuzzer, seed)
+    assert not fuzzer.findings, fuzz.summary(fuzzer, seed)
     assert all(count > INPUTS // 500 for count in fuzzer.accepted.values()), "the fuzzer generates too few valid inputs"
 
 

@@ -151,6 +151,7 @@ def check_attachments(cloud, tolerated=()):
     rows = cloud.sql(
         "SELECT b.instance_uuid, b.volume_id, b.state, i.deleted, i.vm_state, i.host, i.stale_definition"
         " FROM block_devices b JOIN instances i ON i.uuid = b.instance_uuid"
+        " WHERE NOT (b.volume_id IS NULL AND i.vm_state = 'building')"  # a create that waits has no new volumes yet
     )
     assert [row for row in rows if row[2] != "attached" or row[3]] == []
     recorded = {(row[0], row[1]) for row in rows}
@@ -158,8 +159,12 @@ def check_attachments(cloud, tolerated=()):
     attachments = cloud.sql("SELECT instance_uuid, volume_id, status, host FROM volume_attachments")
     assert {(each[0], each[1]) for each in attachments} == recorded
     domains = {(name, domain["uuid"]): domain for name, domain in _domains(cloud)}
+    left = cloud.sql("SELECT instance_uuid, host FROM claims WHERE role = 'outgoing'")  # a revert needs that attachment
+    left = set(left) - {(row[0], row[5]) for row in rows}
     for server, volume, _, _, _, name, stale in rows:
-        [(status, connected)] = (each[2:] for each in attachments if each[1] == volume)
+        [(status, connected)] = (
+            each[2:] for each in attachments if each[1] == volume and (server, each[3]) not in left
+        )
         assert connected == name
         assert status == "attached" or (status, name) == ("reserved", None)
         if (domain := domains.get((name, server))) and not stale:

@@ -1,0 +1,182 @@
+"""The simulated team's users, hosts and flavors. Devices are scarce, so that requests compete."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+from tests.system.cloud import T4, T4_ALIAS, gpu
+
+ADMIN = "admin"
+PROJECTS = {ADMIN: "admin", "ana": "vision", "ali": "vision", "bo": "speech", "cy": "robots"}
+MEMBERS = tuple(user for user in PROJECTS if user != ADMIN)
+
+HOSTS = ("h1", "h2", "h3")
+MEMORY_MB = 32768
+DISK_GB = {"h1": 1000, "h2": 400, "h3": 1000}
+PINNED_CPUS = {"h1": (4, 4), "h2": (4, 4), "h3": ()}
+"""The dedicated CPUs of each NUMA node."""
+
+NVME = {"vendor_id": "144d", "product_id": "a80a"}
+PF = {"vendor_id": "15b3", "product_id": "1017"}
+VF = {"vendor_id": "15b3", "product_id": "1018"}
+V100 = {"vendor_id": "10de", "product_id": "1db4"}
+
+_NIC = {"address": "0000:3b:00.0", **PF, "driver": "mlx5_core", "pf": {"vfs": 2, "vf_product_id": VF["product_id"]}}
+_DRIVE = {"address": "0000:09:00.0", **NVME, "class": "0x010802", "driver": "vfio-pci"}
+_ACCELERATOR = gpu(7, **V100)
+_VGPUS = gpu(8, product_id="1db6", driver="nvidia", mdev_types={"nvidia-222": {"available": 1}})
+_DEVICES = {
+    "h1": [gpu(1, 0), gpu(2, 1), _VGPUS, _DRIVE],
+    "h2": [gpu(1, 0), gpu(2, 1), _VGPUS, _ACCELERATOR, _NIC],
+    "h3": [gpu(1), gpu(3, iommu_group=103), gpu(5, iommu_group=103), _ACCELERATOR, _DRIVE, _NIC],
+}
+
+_WRITES = (
+    "create_root_disk",
+    "create_config_drive",
+    "fetch_disk",
+    "grow_disk",
+    "flatten_disk",
+    "snapshot_disk",
+    "fetch_volume",
+)
+_TWICE = {"times": 2, "error": "injected failure"}
+_COPIES = {"fetch_disk": 0.05}
+"""A copy lasts long enough to be cancelled."""
+_SIMULATED = {
+    "no start": {"fail": {"start_domain": _TWICE}},
+    "no undefine": {"fail": {"undefine_domain": _TWICE}},
+    "slow": {"delay": {"start_domain": 0.05, "create_root_disk": 0.02, "fetch_volume": 0.1, **_COPIES}},
+    "blind": {"discovery": "raise"},
+    "half blind": {"discovery": "half"},
+    "full disk": {"fail": {name: {"error": "No space left on device"} for name in _WRITES}},
+}
+_CHANGED_DEVICES = {
+    "a card less": lambda devices: devices[1:],
+    "no network card": lambda devices: [each for each in devices if each is not _NIC],
+    "another card": lambda devices: [{**devices[0], "product_id": "1db6"}, *devices[1:]],
+    "one more": lambda devices: [*devices, gpu(4)],
+}
+HARDWARE = ("whole", *_CHANGED_DEVICES, *_SIMULATED)
+HEALTHY = ("whole", "slow", "one more")
+DISCOVERY_FAULTS = ("blind", "half blind")
+"""A host releases no devices while its discovery fails."""
+
+
+@dataclass(frozen=True)
+class Flavor:
+    """``pinned`` CPUs are on one NUMA node, with the GPU. ``hours`` is the time limit."""
+
+    gpu: int = 0
+    vgpu: int = 0
+    accelerator: int = 0
+    drive: int = 0
+    vf: int = 0
+    pf: int = 0
+    pinned: int = 0
+    memory_mb: int = 512
+    disk_gb: int = 1
+    waits: bool = False
+    releases: bool = False
+    preemptible: bool = False
+    hours: int | None = None
+
+    @property
+    def demand(self) -> Counter[str]:
+        """What one server takes. A PF takes both VFs."""
+        devices = {"gpu": self.gpu, "vgpu": self.vgpu, "accelerator": self.accelerator, "drive": self.drive}
+        return +Counter(devices, vf=self.vf + 2 * self.pf, pinned=self.pinned, memory=self.memory_mb, disk=self.disk_gb)
+
+    @property
+    def aliases(self) -> dict[str, int]:
+        return +Counter(GPU=self.gpu, NVME=self.drive, VF=self.vf, PF=self.pf)
+
+    @property
+    def size(self) -> dict[str, int]:
+        return {"ram": self.memory_mb, "vcpus": self.pinned or 1, "disk": self.disk_gb}
+
+    @property
+    def extra_specs(self) -> dict[str, str]:
+        specs = {
+            "pci_passthrough:alias": ",".join(f"{name}:{count}" for name, count in self.aliases.items()),
+            "resources:VGPU": self.vgpu and str(self.vgpu),
+            "accel:device_profile": self.accelerator and "gpu",
+            "hw:cpu_policy": self.pinned and "dedicated",
+            "jetbridge:wait": self.waits and "12h",
+            "jetbridge:release_on_stop": self.releases and "true",
+            "jetbridge:preemptible": self.preemptible and "true",
+            "jetbridge:time_limit": self.hours and f"{self.hours}h",
+            "jetbridge:time_limit_max": self.hours and f"{self.hours * 3}h",
+        }
+        return {key: value for key, value in specs.items() if value}
+
+
+FLAVORS = {
+    "none": Flavor(),
+    "none-large": Flavor(disk_gb=600),
+    "one": Flavor(gpu=1, releases=True),
+    "one-kept": Flavor(gpu=1),
+    "one-turn": Flavor(gpu=1, waits=True, releases=True, hours=2),
+    "one-shelved": Flavor(gpu=1, waits=True, hours=3),
+    "two-turn": Flavor(gpu=2, waits=True, releases=True, hours=4),
+    "large-disk": Flavor(gpu=1, disk_gb=600, waits=True, releases=True),
+    "large-memory": Flavor(gpu=1, memory_mb=20480, releases=True, hours=6),
+    "pinned": Flavor(pinned=4, releases=True),
+    "pinned-gpu": Flavor(gpu=1, pinned=4, waits=True, releases=True, hours=2),
+    "drive": Flavor(gpu=1, drive=1, waits=True, releases=True),
+    "vgpu": Flavor(vgpu=1, releases=True),
+    "vgpu-turn": Flavor(vgpu=1, waits=True, releases=True, hours=2),
+    "accelerator": Flavor(accelerator=1, releases=True),
+    "accelerator-turn": Flavor(accelerator=1, waits=True, releases=True, hours=3),
+    "mixed": Flavor(gpu=1, vf=1, releases=True),
+    "vf": Flavor(vf=1),
+    "pf": Flavor(pf=1, waits=True, releases=True),
+    "spot": Flavor(gpu=1, preemptible=True, waits=True),
+    "spot-pinned": Flavor(pinned=2, preemptible=True),
+    "spot-drive": Flavor(gpu=1, drive=1, preemptible=True),
+    "spot-vgpu": Flavor(vgpu=1, preemptible=True),
+    "spot-accelerator": Flavor(accelerator=1, preemptible=True, releases=True),
+}
+
+
+def flavor_names(in_placement: bool) -> list[str]:
+    """Placement cannot track a PF together with its VFs."""
+    return [name for name, flavor in FLAVORS.items() if not (in_placement and flavor.pf)]
+
+
+def content(
+    hardware: Mapping[str, str], cleaner: Path | None = None, *, in_placement: bool = False, dead: Collection[str] = ()
+) -> dict[str, Any]:
+    """Return the fleet file's content. ``hardware`` maps each host to an entry of ``HARDWARE``."""
+    aliases = [
+        T4_ALIAS,
+        {"name": "NVME", **NVME, "device_type": "type-PCI"},
+        {"name": "VF", **VF, "device_type": "type-VF"},
+        {"name": "PF", **PF, "device_type": "type-PF"},
+    ]
+    specs = [T4, NVME, VF] if in_placement else [T4, NVME, VF, PF]
+    config = {
+        "pci": {"device_spec": specs, "alias": aliases, "report_in_placement": in_placement},
+        "filter_scheduler": {"pci_in_placement": in_placement},
+        "devices": {"enabled_mdev_types": ["nvidia-222"]},
+        "accelerator": {"device_spec": [{**V100, "type": "GPU"}]},
+    }
+    return {"hosts": [_host(name, hardware[name], cleaner) for name in HOSTS if name not in dead], "config": config}
+
+
+def _host(name: str, hardware: str, cleaner: Path | None) -> dict[str, Any]:
+    entry: dict[str, Any] = {
+        "name": name,
+        "disk_gb": DISK_GB[name],
+        "devices": _CHANGED_DEVICES.get(hardware, list)(_DEVICES[name]),
+        "simulate": _SIMULATED.get(hardware, {"delay": _COPIES}),
+        "config": {"pci": {"cleaner": f"{cleaner} {name}"}} if cleaner else {},
+    }
+    if not PINNED_CPUS[name]:
+        return {**entry, "vcpus": 16, "memory_mb": MEMORY_MB}
+    entry["config"]["compute"] = {"cpu_shared_set": "0-3,8-11", "cpu_dedicated_set": "4-7,12-15"}
+    return {**entry, "numa": {"cells": 2, "cpus_per_cell": 8, "memory_mb_per_cell": MEMORY_MB // 2}}

@@ -1,0 +1,350 @@
+"""The simulated team's requests for servers. An offered action and a suggested command must be accepted."""
+
+from __future__ import annotations
+
+import random
+import re
+from collections import Counter
+from itertools import count
+
+import httpx
+
+from jetbridge.model.workflow import COPY_STEPS, MOVE_AND_START, WORKFLOWS
+from tests.long.admin import Admin
+from tests.long.cloud import TeamCloud
+from tests.long.facts import Facts, Server
+from tests.long.fleet import ADMIN, FLAVORS, PROJECTS
+from tests.long.operations import Act, Boot
+from tests.long.oracle import Request
+from tests.long.properties import Properties
+from tests.long.volumes import VolumeUser
+from tests.system.markers import Markers
+
+MAX_SERVERS = 18
+
+WEIGHTS = {
+    name: weight
+    for weight, names in {
+        40: "evacuate",
+        30: "confirm revert unpause unshelve",
+        20: "start",
+        10: "stop release migrate",
+        5: "resize change-flavor",
+        3: "start-without-gpus cancel",
+        1.5: "shelve pause hard-reboot delete",
+        1: "reboot rebuild replace-devices",
+        0.5: "snapshot export reset-state force-delete",
+    }.items()
+    for name in names.split()
+}
+"""The actions that ``allowed-actions`` can offer. Those that few states allow have a high weight."""
+UNLISTED = {"lock": 0.3, "unlock": 5, "extend": 2}
+"""Further actions, for which any clear answer will do."""
+STARTS = ("start", "unshelve", "start-without-gpus")
+MOVE_STEPS = ("schedule", "begin-move", *WORKFLOWS[MOVE_AND_START].steps)
+CANCEL_AT = ("schedule", "hand-over", "transfer-disks", "transfer-disks", "switch", "schedule-devices")
+BODIES = {
+    "start": {"os-start": None},
+    "start-on-host": {"jetbridge:startOnHost": None},
+    "stop": {"os-stop": None},
+    "release": {"jetbridge:release": None},
+    "start-without-gpus": {"jetbridge:startWithoutGpus": None},
+    "reboot": {"reboot": {"type": "SOFT"}},
+    "hard-reboot": {"reboot": {"type": "HARD"}},
+    "snapshot": {"createImage": {"name": "snapshot"}},
+    "confirm": {"confirmResize": None},
+    "revert": {"revertResize": None},
+    "force-delete": {"forceDelete": None},
+    "reset-state": {"os-resetState": {"state": "error"}},
+}
+COMMANDS = {
+    **{f"openstack server {name}": name for name in ("start", "stop", "shelve", "unshelve", "unpause", "delete")},
+    "openstack server reboot --hard": "hard-reboot",
+    "openstack server resize confirm": "confirm",
+    "openstack server resize revert": "revert",
+    "jetbridge release": "release",
+    "jetbridge start": "start",
+    "jetbridge start --without-gpus": "start-without-gpus",
+    "jetbridge queue --cancel": "cancel",
+}
+_COMMAND = rf"({'|'.join(COMMANDS)}) ([0-9a-f-]{{36}})"
+_SUGGESTION = re.compile(rf"{_COMMAND}(?:` and then `{_COMMAND})?")
+BAD_ARGUMENTS = {
+    "resize": re.compile("No valid host|Quota exceeded|would not fit on any host|time limit|drive"),
+    "change-flavor": re.compile("could never start|Quota exceeded|no space for the disks|gave the server a drive"),
+    "replace-devices": re.compile("healthy"),
+}
+"""The only refusals of an offered action: the new flavor does not suit, or the host has no spare device."""
+
+
+class Members:
+    def __init__(
+        self,
+        cloud: TeamCloud,
+        admin: Admin,
+        properties: Properties,
+        markers: Markers,
+        volumes: VolumeUser,
+        counts: Counter[str],
+    ) -> None:
+        self._cloud, self._admin, self._properties = cloud, admin, properties
+        self._markers, self._volumes, self._counts = markers, volumes, counts
+        self._numbers = count()
+        self._deleted: set[str] = set()
+        self.races = True
+        """Whether a cancel may overlap a start."""
+
+    def boot(self, boot: Boot) -> None:
+        facts = self.make_room()
+        group = boot.group and (self._admin.group(boot.user, boot.group), boot.group)
+        request = Request(FLAVORS[boot.flavor], group=group)
+        host = self._properties.calm and self._properties.oracle(facts).host_for(request)
+        if (uuid := self.create(boot.user, boot.flavor, boot.volume, group and group[0])) is None:
+            return
+        if host:
+            self._counts["starts demanded"] += 1
+            self._properties.must_run(uuid, f"it fitted {host} and delayed no promise")
+        elif self._properties.calm and self._properties.quiet().servers[uuid].vm_state == "error":
+            fault = self._cloud.get(f"/servers/{uuid}", boot.user)["server"]["fault"]
+            self._follow_advice(boot.user, fault.get("details") or fault["message"], random.Random(boot.flavor))
+
+    def make_room(self) -> Facts:
+        """Keep the team's size by deleting a failed create, or else the oldest server."""
+        facts = Facts(self._cloud)
+        if len(facts.servers) < MAX_SERVERS:
+            return facts
+        self.perform(ADMIN, min(facts.servers.values(), key=lambda each: each.vm_state != "error"), "delete")
+        if not self._properties.hurried:
+            self._properties.check()
+        return Facts(self._cloud)
+
+    def create(self, user: str, flavor: str, volume: str | None = None, group: str | None = None) -> str | None:
+        """Return the new server's ID, or None if the quota refuses it."""
+        image = self._admin.boot_image()
+        server = {"name": f"s{next(self._numbers)}", "flavorRef": flavor, "imageRef": image, "networks": "none"}
+        server |= {"config_drive": True, **self._volumes.mappings(volume, image)}
+        body = {"server": server, "os:scheduler_hints": {"group": group} if group else {}}
+        response = self._cloud.send(user, "POST", "/servers", body)
+        self._count("create", response)
+        if self.is_over_quota(user, response):
+            return None
+        assert response.status_code == 202, response.text
+        return response.json()["server"]["id"]
+
+    def is_over_quota(self, user: str, response: httpx.Response) -> bool:
+        return response.status_code == 403 and "uota" in response.text and self._admin.has_quota(user)
+
+    def act(self, act: Act) -> None:
+        rng, facts = random.Random(act.die), Facts(self._cloud)
+        if not (servers := list(facts.servers.values())):
+            return
+        [server] = rng.choices(servers, [_interest(each, facts) for each in servers])
+        colleagues = [user for user, project in PROJECTS.items() if project == PROJECTS[server.owner]]
+        is_stranded = server.host is not None and not facts.hosts[server.host].up
+        user = ADMIN if rng.random() < (0.8 if is_stranded else 0.3) else rng.choice(colleagues)
+        response = self._cloud.send(user, "GET", f"/jetbridge/v1/servers/{server.uuid}/allowed-actions")
+        if response.status_code == 404:
+            return  # it was deleted in a hurry
+        offered, lacking = (response.raise_for_status().json()[key] for key in ("actions", "lacking_resources"))
+        self._check_way_out(user, server, offered, is_stranded)
+        weights = {
+            name: WEIGHTS[name] * (1 if name in offered else 0.4) for name in WEIGHTS if name in offered + lacking
+        }
+        if rng.random() < 0.06 or not weights:
+            weights = {name: 1 for name in WEIGHTS if name not in offered}
+        weights |= {name: UNLISTED[name] for name in _unlisted(server)}
+        [name] = rng.choices(list(weights), list(weights.values()))
+        if name == "start" and server.released and name in offered and server.uuid not in facts.waiting:
+            must_move = self._host_for(server, name, facts) and not self._host_for(server, name, facts, stays=True)
+            if rng.random() < (0.3 if must_move else 0.05) and self.races:
+                self._start_and_cancel(user, server, rng.choice(CANCEL_AT))
+                return
+            if rng.random() < 0.1:
+                self._start_on_host(user, server)
+                return
+        host = self._host_for(server, name, facts) if name in offered + lacking else None
+        response = self.perform(user, server, name, _new_flavor(server, act.flavor, rng))
+        if self._properties.hurried or name in UNLISTED:
+            return
+        what = f"{name} of {server} by {user}: {response.status_code} {response.text}"
+        if response.is_success:
+            assert name in offered or _is_pointless(server, name, facts), f"not offered, but accepted: {what}"
+            if host:
+                self._counts["starts demanded"] += 1
+                self._properties.must_run(server.uuid, f"it fitted {host} and delayed no promise")
+            return
+        has_excuse = name in BAD_ARGUMENTS and BAD_ARGUMENTS[name].search(response.text)
+        assert name not in offered or has_excuse, f"offered, but refused: {what}"
+        assert not host or self.is_over_quota(server.owner, response), f"it fits {host} and delays no promise: {what}"
+        if self._properties.calm:
+            self._follow_advice(user, response.text, rng)
+
+    def _start_on_host(self, user: str, server: Server) -> None:
+        host = self._host_for(server, "start", Facts(self._cloud), stays=True)
+        response = self.perform(user, server, "start-on-host")
+        if host:
+            assert response.is_success, f"{server} fits its own host and delays no promise: {response.text}"
+            self._properties.must_run(server.uuid, "it fitted its own host and delayed no promise")
+        if self._properties.calm:
+            assert self._properties.quiet().servers[server.uuid].host == server.host, f"{server} has moved"
+
+    def _start_and_cancel(self, user: str, server: Server, step: str) -> None:
+        """Cancel a start once it has reached this step of a move, or has gone another way."""
+        query = "SELECT step FROM builds WHERE instance_uuid = :uuid AND state IN ('queued', 'running')"
+
+        def reached() -> str | None:
+            now = next((name for (name,) in self._cloud.sql(query, uuid=server.uuid)), "no step")
+            return None if now in MOVE_STEPS[: MOVE_STEPS.index(step)] else now
+
+        self.perform(user, server, "start")
+        self._properties.disturb()
+        seen = self._cloud.until(reached, f"the start has reached {step}")
+        response = self.perform(user, server, "cancel")
+        assert response.status_code in (204, 409) or self._properties.hurried, response.text
+        self._counts["cancelled during a copy"] += response.is_success and seen in COPY_STEPS
+
+    def _host_for(self, server: Server, name: str, facts: Facts, *, stays: bool = False) -> str | None:
+        """Return a host on which this action must start the server, if it claims resources."""
+        if not (self._properties.calm and name in STARTS and (server.released or server.host is None)):
+            return None
+        request = Request.of(server, without_gpus=name == "start-without-gpus", stays=stays)
+        return self._properties.oracle(facts).host_for(request)
+
+    def _check_way_out(self, user: str, server: Server, offered: list[str], is_stranded: bool) -> None:
+        if self._properties.hurried or (server.locked and user != ADMIN):
+            return
+        assert "delete" in offered, f"{user} cannot delete {server}"
+        if server.vm_state == "active" and not (server.task_state or is_stranded):
+            assert "stop" in offered, f"{user} cannot stop {server}"
+
+    def _follow_advice(self, user: str, text: str, rng: random.Random) -> None:
+        if not (suggestions := _SUGGESTION.findall(text)):
+            return
+        words = [each for each in rng.choice(suggestions) if each]
+        for command, uuid in zip(words[::2], words[1::2], strict=True):
+            self._properties.check()
+            server = Facts(self._cloud).servers[uuid]
+            response = self.perform(user, server, COMMANDS[command])
+            assert response.is_success, f"`{command}` of {server} was suggested to {user}: {text}\n{response.text}"
+            self._counts["suggestions followed"] += 1
+
+    def perform(self, user: str, server: Server, name: str, flavor: str | None = None) -> httpx.Response:
+        """Send an action, and keep track of the data that it may destroy."""
+        destroys = name in ("delete", "force-delete", "rebuild")
+        marker = self._markers.written.pop(server.uuid, None) if destroys else None
+        if name in ("delete", "force-delete", "cancel"):
+            self._volumes.deleting(server.uuid)
+        if name == "evacuate":
+            self._markers.displaced(server.uuid)
+        if deletes := name in ("delete", "force-delete") and server.uuid not in self._deleted:
+            self._deleted.add(server.uuid)  # a kill may lose the response
+        response = self._cloud.send(user, *self._request(server, name, flavor))
+        if deletes and not response.is_success:
+            self._deleted.discard(server.uuid)
+        if marker and not response.is_success:
+            self._markers.written[server.uuid] = marker
+        if name == "export" and response.is_success:
+            self._download(user, server, response.json()["export"]["id"])
+        self._count(name, response)
+        return response
+
+    def _request(self, server: Server, name: str, flavor: str | None) -> tuple[str, str, object]:
+        ours = f"/jetbridge/v1/servers/{server.uuid}"
+        match name:
+            case "delete":
+                return "DELETE", f"/servers/{server.uuid}", None
+            case "cancel":
+                return "DELETE", f"/jetbridge/v1/queue/{server.uuid}", None
+            case "export":
+                return "POST", f"{ours}/exports", {"volumes": not server.image_ref}
+            case "replace-devices":
+                return "POST", f"{ours}/replace-devices", {}
+            case "extend":
+                return "POST", f"{ours}/deadline", {"extend": "1h"}
+            case "resize":
+                body = {"resize": {"flavorRef": flavor}}
+            case "change-flavor":
+                body = {"jetbridge:changeFlavor": {"flavorRef": flavor}}
+            case "rebuild":
+                body = {"rebuild": {"imageRef": self._admin.boot_image()}}
+            case _:
+                body = BODIES.get(name, {name: None})
+        return "POST", f"/servers/{server.uuid}/action", body
+
+    def _download(self, user: str, server: Server, export: int) -> None:
+        """An export lasts until its file has been read."""
+        path = f"/jetbridge/v1/servers/{server.uuid}/exports/{export}"
+
+        def state() -> str | None:
+            response = self._cloud.send(user, "GET", path)
+            found = response.json()["export"]["state"] if response.is_success else "gone"
+            return None if found == "preparing" else found
+
+        if self._cloud.until(state, "the export is ready") == "ready":
+            self._cloud.send(user, "GET", f"{path}/file")
+
+    def _count(self, name: str, response: httpx.Response) -> None:
+        self._counts[f"sent {name}"] += 1
+        self._counts[f"accepted {name}"] += response.is_success
+
+    def delete_again(self) -> None:
+        """Delete the servers that a restore has brought back."""
+        for server in Facts(self._cloud).servers.values():
+            if server.uuid in self._deleted:
+                self.perform(ADMIN, server, "delete").raise_for_status()
+        self._cloud.wait_quiet()
+
+    def stop_and_delete_all(self) -> None:
+        """Every server can still be stopped, and deleted. Nothing may wait or be broken."""
+        for name in ("confirm", "unpause", "stop", "delete"):
+            for server in self._properties.quiet().servers.values():
+                user = ADMIN if server.locked else server.owner
+                if name == "delete" or server.vm_state == _STATES[name]:
+                    response = self.perform(user, server, name)
+                    assert response.is_success, f"{user} cannot {name} {server}: {response.text}"
+            left = [each for each in self._properties.quiet().servers.values() if each.vm_state == _STATES.get(name)]
+            assert not left, f"after a {name}: {left}"
+        assert not Facts(self._cloud).servers
+
+
+_STATES = {"confirm": "resized", "unpause": "paused", "stop": "active"}
+
+
+def _interest(server: Server, facts: Facts) -> float:
+    """Prefer the servers in states that last only until the next action, so that rare actions become common."""
+    if server.uuid in facts.waiting:
+        return 0.3
+    if server.host is not None and not facts.hosts[server.host].up:
+        return 5
+    if server.vm_state == "stopped" and not server.released:
+        return 4
+    return {"resized": 8, "paused": 5, "shelved_offloaded": 2, "stopped": 1.5, "error": 3}.get(server.vm_state, 1)
+
+
+def _unlisted(server: Server) -> list[str]:
+    return ["unlock" if server.locked else "lock", *(["extend"] if server.flavor.hours else [])]
+
+
+def _new_flavor(server: Server, wanted: str, rng: random.Random) -> str:
+    """A resize must change the flavor, and cannot shrink the disk. It is mostly refused if it needs further devices."""
+    own = server.flavor.demand
+    similar = [name for name, each in FLAVORS.items() if each.demand.keys() == own.keys() and each.demand <= own]
+    similar = [name for name in similar if FLAVORS[name].pf == server.flavor.pf and rng.random() < 0.4]
+    choices = (
+        *rng.sample(similar, len(similar))[: rng.randrange(3)],
+        wanted,
+        "one",
+        "large-memory",
+        "large-disk",
+        "none-large",
+    )
+    return next(each for each in choices if each != server.flavorid and FLAVORS[each].disk_gb >= server.flavor.disk_gb)
+
+
+def _is_pointless(server: Server, name: str, facts: Facts) -> bool:
+    """Return whether the action is accepted on purpose where it is of no use, as Nova or a repeated request needs."""
+    if server.host is not None and not facts.hosts[server.host].up:
+        return name in ("start", "stop", "reboot", "hard-reboot", "pause", "unpause", "replace-devices")
+    if name == "start":
+        return server.uuid in facts.waiting
+    return name in ("release", "replace-devices") and server.released

@@ -1,0 +1,201 @@
+"""Decides by plain arithmetic where a request must be able to start. It uses no code of the scheduler or the queue.
+
+It errs only towards demanding too little: it counts the least that is surely free, and the most that may be promised.
+"""
+
+from __future__ import annotations
+
+import json
+from collections import Counter
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+
+from tests.long.facts import Facts, Host, Part, Server, parse_time
+from tests.long.fleet import FLAVORS, Flavor
+
+HAND_OVER = timedelta(minutes=3)
+"""The default grace and cleaning time, and a margin."""
+VOLUME_SPACE_GB = 100
+"""More than all volumes ever take."""
+
+
+@dataclass(frozen=True)
+class Request:
+    """A create, start or unshelve. ``server`` is None for a create that has not been sent."""
+
+    flavor: Flavor
+    server: Server | None = None
+    group: tuple[str, str] | None = None  # its ID and policy
+    excluded: Collection[str] = ()
+    until: datetime | None = None  # instead of the flavor's time limit
+    stays: bool = False  # on its own host
+
+    @classmethod
+    def of(cls, server: Server, *, without_gpus: bool = False, **more) -> Request:
+        flavor = replace(server.flavor, gpu=0, vgpu=0, accelerator=0, hours=None) if without_gpus else server.flavor
+        flavor = flavor if server.image_ref else replace(flavor, disk_gb=0)
+        return cls(flavor, server, server.group_uuid and (server.group_uuid, server.policy), **more)
+
+    @property
+    def home(self) -> str | None:
+        return self.server and self.server.host
+
+    def demand(self, host: Host) -> Counter[str]:
+        """A released server still has its disk and its drive, unless it got its flavor after the release."""
+        demand = self.flavor.demand
+        if self.home == host.name:
+            del demand["disk"]
+            demand -= Counter(drive=_sum([each for each in host.parts if each.owner == self.server.uuid], "drive"))
+        return demand
+
+
+class Oracle:
+    """``healthy`` are the hosts without an injected fault."""
+
+    def __init__(self, facts: Facts, healthy: Collection[str]) -> None:
+        self._facts, self._healthy = facts, healthy
+        self._hosts = [each for each in facts.hosts.values() if each.up and each.enabled and each.name in healthy]
+
+    def idle_devices(self) -> list[str]:
+        """Describe each waiting request that should have started."""
+        found = []
+        for uuid in self._facts.waiting:
+            if host := self.host_for(self._waiting(uuid)):
+                found.append(f"{self._facts.servers[uuid]} waits, although it fits {host} and delays no promise")
+        return found
+
+    def needless_risks(self) -> list[str]:
+        """Describe each reservation that is at risk although a host has room for one more of its servers."""
+        found = []
+        for each in self._facts.reservations:
+            request = Request(FLAVORS[each["flavor"]["id"]], until=parse_time(each["end"]))
+            if each["at_risk"] and each["name"] != "server" and (host := self.host_for(request, place_of=each)):
+                found.append(f"reservation {each} is at risk, although it fits {host}")
+        return found
+
+    def host_for(self, request: Request, place_of: dict | None = None) -> str | None:
+        """Return a host on which the request fits now, if necessary by preemption, and delays no promise."""
+        for host in self._hosts:
+            if not self._surely_allowed(request, host):
+                continue
+            free, demand = self._free(request, host), request.demand(host)
+            if not _fits(demand, free):
+                continue
+            promises = list(self._promises(request, host, place_of))
+            rivals = [each for each in promises if each.keys() & demand.keys() - {"memory", "disk"}]
+            if rivals and any(each["pinned"] for each in (demand, *rivals)):
+                continue  # either could take the NUMA node that the other needs
+            total = sum(promises, demand)
+            if all(total[resource] <= _sum(free, resource) for resource in demand):
+                return host.name
+        return None
+
+    def _waiting(self, uuid: str) -> Request:
+        row = self._facts.waiting[uuid]
+        without_gpus = json.loads(row["details"]).get("without_gpus")
+        stays = row["request"] is not None and bool(json.loads(row["request"])["spec"]["force_hosts"])
+        limits = {"excluded": json.loads(row["tried_hosts"]), "stays": stays}
+        return Request.of(self._facts.servers[uuid], without_gpus=without_gpus, **limits)
+
+    def _surely_allowed(self, request: Request, host: Host) -> bool:
+        server = request.server
+        if host.name in request.excluded:
+            return False
+        if server and server.host != host.name and not self._may_move(request):
+            return False
+        if request.group is None:
+            return True
+        members = self._members(request)
+        if any(each.uuid in self._facts.waiting for each in members):
+            return False
+        hosts = {claim["host"] for claim in self._facts.claims if claim["instance_uuid"] in {m.uuid for m in members}}
+        return hosts <= {host.name} if request.group[1] == "affinity" else host.name not in hosts
+
+    def _may_move(self, request: Request) -> bool:
+        """Its disks and volumes can leave only a host that works."""
+        working = {name for name in self._healthy if name in self._facts.hosts and self._facts.hosts[name].up}
+        sources = self._facts.volume_hosts(request.server.uuid) | {request.home} - {None}
+        return sources <= working and not (request.home and (request.stays or request.flavor.drive))
+
+    def _members(self, request: Request) -> list[Server]:
+        servers = self._facts.servers.values()
+        return [each for each in servers if each.group_uuid == request.group[0] and each != request.server]
+
+    def _free(self, request: Request, host: Host) -> list[Part]:
+        """Return what is surely free, with what a regular request can get by preemption."""
+        victims = {
+            each.uuid
+            for each in self._facts.servers.values()
+            if each.flavor.preemptible and not request.flavor.preemptible
+            if each.task_state is None and each.vm_state in ("active", "paused", "stopped")
+        }
+        free, groups = [Part("disk", -VOLUME_SPACE_GB)], set()
+        for part in host.parts:
+            is_free = part.owner is None or (part.owner in victims and part.resource not in ("disk", "drive"))
+            if part.usable and is_free and (part.group is None or part.group not in groups):
+                free.append(part)
+                groups.add(part.group)
+        return free
+
+    def _promises(self, request: Request, host: Host, place_of: dict | None) -> Iterator[Counter[str]]:
+        """Yield the demands that may be promised on the host before the request would end."""
+        facts, hours = self._facts, request.flavor.hours
+        until = request.until or (facts.now + timedelta(hours=hours) if hours else datetime.max - HAND_OVER)
+        for reservation in () if request.flavor.preemptible else facts.reservations:
+            if parse_time(reservation["start"]) < until + HAND_OVER:
+                places = reservation["hosts"].count(host.name)
+                places += 0 if reservation is place_of else reservation["missing"]
+                places -= sum(self._fills_place(each["id"], reservation, host) for each in reservation["servers"])
+                yield from [FLAVORS[reservation["flavor"]["id"]].demand] * places
+        uuid = request.server and request.server.uuid
+        waits = uuid in facts.waiting
+        if not facts.waiting.keys() - {uuid}:
+            return
+        for entry in facts.queue:
+            if entry["server_id"] == uuid:
+                return
+            if entry["server_id"] in facts.waiting:
+                other = self._waiting(entry["server_id"])
+                if other.flavor.preemptible > request.flavor.preemptible or not self._could_ever_start(other, host):
+                    continue
+                if not (waits and hours and self._not_before(other, host) > until + HAND_OVER):
+                    yield other.demand(host)
+
+    def _fills_place(self, uuid: str, reservation: dict, host: Host) -> bool:
+        """Return whether the server holds exactly one place on the host, for as long as the reservation lasts."""
+        server = self._facts.servers.get(uuid)
+        if server is None or server.flavor.preemptible or uuid in self._facts.waiting:
+            return False
+        return (server.host, server.flavorid, server.footprint) == (host.name, reservation["flavor"]["id"], None)
+
+    def _could_ever_start(self, request: Request, host: Host) -> bool:
+        """Return whether the request would fit once all servers had ended. Only a shelve frees a disk or a drive."""
+        servers = self._facts.servers
+        staying = {uuid for uuid, each in servers.items() if each.flavor.releases or not each.flavor.hours}
+        avoided = self._members(request) if request.group and request.group[1] == "anti-affinity" else ()
+        if any(each.host == host.name and each.uuid in staying for each in avoided):
+            return False
+        parts = [each for each in host.parts if each.resource not in ("disk", "drive") or each.owner not in staying]
+        return _fits(request.demand(host), parts)
+
+    def _not_before(self, request: Request, host: Host) -> datetime:
+        """Return a time before which the request cannot start on the host."""
+        servers = self._facts.servers
+        firm = {uuid for uuid, each in servers.items() if not (each.flavor.preemptible or each.task_state)}
+        if _fits(request.demand(host), [each for each in host.parts if each.owner not in firm]):
+            return self._facts.now
+        return min(self._facts.ends.get(each.owner, datetime.max) for each in host.parts if each.owner in firm)
+
+
+def _sum(parts: list[Part], resource: str) -> int:
+    return sum(each.amount for each in parts if each.resource == resource)
+
+
+def _fits(demand: Counter[str], parts: list[Part]) -> bool:
+    if any(_sum(parts, resource) < amount for resource, amount in demand.items()):
+        return False
+    nodes = ([each for each in parts if each.node == node] for node in (0, 1))
+    return not demand["pinned"] or any(
+        _sum(node, "pinned") >= demand["pinned"] and _sum(node, "gpu") >= demand["gpu"] for node in nodes
+    )

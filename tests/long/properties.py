@@ -1,0 +1,124 @@
+"""Checks what the queue and the reservations promise, whenever the simulated team's cloud is quiet."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Callable, Sequence
+
+from tests.long.admin import Admin
+from tests.long.cloud import TeamCloud
+from tests.long.facts import Facts
+from tests.long.fleet import FLAVORS
+from tests.long.oracle import Oracle
+
+REVIEWS = (11, 11)
+"""The seconds that may pass before the queue must have acted. It reviews its plan every ten."""
+HAND_OVER = (*REVIEWS, 110)
+
+EXPECTED_FAILURES = re.compile(
+    "No valid host|cancelled|none became available|was deleted|restored|on a host that is down"
+)
+"""Why an operation may fail although nothing is broken."""
+
+_PREEMPTIONS = """
+SELECT a.id, a.instance_uuid, a.start_time, max(e.host) FROM instance_actions a
+JOIN instance_actions_events e ON e.action_id = a.id
+WHERE a.id > :seen AND a.user_id = 'preemption' AND a.action IN ('stop', 'release') GROUP BY a.id
+"""
+_STARTS = """
+SELECT i.flavorid FROM instance_actions a JOIN instances i ON i.uuid = a.instance_uuid
+WHERE a.finish_time >= :since AND coalesce(a.message, '') NOT LIKE 'Error%'
+    AND i.host = :host AND i.footprint IS NOT 'disks_only'
+    AND a.action IN ('create', 'start', 'reboot', 'unshelve', 'resize', 'migrate', 'evacuate')
+"""
+
+
+class Properties:
+    def __init__(self, cloud: TeamCloud, admin: Admin, counts: Counter[str]) -> None:
+        self._cloud, self._admin, self._counts = cloud, admin, counts
+        self.hurried = False
+        """Requests overlap, so nothing can be said about the result of one."""
+        self._disturbed = False
+        self._seen_action, self._seen_failures, self._failed_cleanings = 0, set(), 0
+
+    @property
+    def calm(self) -> bool:
+        """Whether every accepted request must succeed, unless a cleaner fails."""
+        return not self.hurried and not self._admin.faulty
+
+    def disturb(self) -> None:
+        """Something failed or was overtaken, so until the next check, operations may fail and preemptions be in vain."""
+        self._disturbed = True
+
+    def quiet(self) -> Facts:
+        if not self.hurried:
+            self._cloud.wait_quiet(self._admin.slow_cleaners)
+        return Facts(self._cloud)
+
+    def oracle(self, facts: Facts) -> Oracle:
+        return Oracle(facts, self._admin.healthy)
+
+    def check(self) -> None:
+        self._insist(self._idle_devices, REVIEWS)
+        self._insist(self._vain_preemptions, HAND_OVER, wait=False)
+        failures = set(self._cloud.sql("SELECT id, kind, instance_uuid, reason FROM builds WHERE state = 'failed'"))
+        if not self._something_failed():
+            unexpected = [
+                each for each in failures - self._seen_failures if not EXPECTED_FAILURES.search(each[3] or "")
+            ]
+            assert not unexpected, f"an operation failed although nothing is broken: {unexpected}"
+        self._counts["preemptions"] += len(self._cloud.sql(_PREEMPTIONS, seen=self._seen_action))
+        [(self._seen_action,)] = self._cloud.sql("SELECT coalesce(max(id), 0) FROM instance_actions")
+        self._seen_failures, self._failed_cleanings = failures, self._count_failed_cleanings()
+        self._disturbed = not self.calm
+
+    def must_run(self, uuid: str, why: str, patience: Sequence[int] = REVIEWS) -> None:
+        """Check that an accepted create, start or unshelve succeeds."""
+
+        def problems() -> list[str]:
+            facts = Facts(self._cloud)
+            if facts.servers[uuid].vm_state == "active" or self._something_failed():
+                return []
+            reasons = self._cloud.sql(
+                "SELECT reason FROM builds WHERE instance_uuid = :uuid ORDER BY id DESC", uuid=uuid
+            )
+            return [f"{facts.servers[uuid]} does not run, although {why}: {reasons[0][0]}"]
+
+        self._insist(problems, patience)
+
+    def _insist(self, problems: Callable[[], list[str]], patience: Sequence[int], *, wait: bool = True) -> None:
+        """Fail unless the problems end with the cleanings, or within ``patience``."""
+        if wait:
+            self._cloud.wait_quiet(self._admin.slow_cleaners)
+        for seconds in (0, *patience):
+            if not problems():
+                return
+            self._admin.speed_up_cleaners()
+            if seconds:
+                self._counts[f"waited {seconds} s"] += 1
+                self._cloud.pass_time(seconds=seconds)
+            self._cloud.wait_quiet()
+        assert not (found := problems()), "\n".join(found)
+
+    def _idle_devices(self) -> list[str]:
+        facts = Facts(self._cloud)
+        self._counts["waiting requests checked"] += len(facts.waiting)
+        oracle = self.oracle(facts)
+        return oracle.idle_devices() + oracle.needless_risks()
+
+    def _vain_preemptions(self) -> list[str]:
+        """Each time that a server is preempted, a regular server must then start on its host."""
+        found, times = [], Counter()
+        for _, victim, since, host in reversed(self._cloud.sql(_PREEMPTIONS, seen=self._seen_action)):
+            times[victim] += 1
+            starts = self._cloud.sql(_STARTS, since=since, host=host)
+            if sum(not FLAVORS[flavor].preemptible for (flavor,) in starts) < times[victim]:
+                found.append(f"server {victim} on {host} was preempted in vain at {since}")
+        return [] if found and self._something_failed() else found
+
+    def _count_failed_cleanings(self) -> int:
+        return self._cloud.sql("SELECT count(*) FROM device_cleanings WHERE state = 'failed'")[0][0]
+
+    def _something_failed(self) -> bool:
+        return self._disturbed or not self.calm or self._count_failed_cleanings() != self._failed_cleanings
