@@ -108,7 +108,8 @@ def _run(client: Client, key: str, action: dict[str, Any], result: str, *, wait:
         elif (polls := polls + 1) == 10:
             typer.echo("Still waiting. Ctrl-C does not cancel the request; `jetbridge queue` shows waits.", err=True)
         time.sleep(POLL_SECONDS)
-    outcome = client.get(f"{path}/os-instance-actions/{request_id}")["instanceAction"]
+    with_events = {"OpenStack-API-Version": "compute 2.51"}  # a member sees no events before that version
+    outcome = client.send("GET", f"{path}/os-instance-actions/{request_id}", {}, None, with_events)["instanceAction"]
     message = outcome["message"] or ""
     if message.startswith("Error"):
         raise CliError(f"server {cell(server['name'])}: {message.removeprefix('Error: ')}")

@@ -15,7 +15,7 @@ from jetbridge.model.eviction import CAUSES, Eviction
 from jetbridge.model.needs import Condition, Host, Overdue, Overlap
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Footprint, Server, VmState
-from jetbridge.model.workflow import ACTIONS, WORKFLOWS, Action, Site
+from jetbridge.model.workflow import ACTIONS, FETCH_VOLUMES, WORKFLOWS, Action, Site
 
 
 @dataclass(frozen=True)
@@ -101,6 +101,9 @@ def obstacle(overlap: Overlap, server: Server, unfinished: Sequence[Operation]) 
         is_device_change = WORKFLOWS[operation.kind].changes_devices
         if other is not Overlap.POWER and not (is_device_change and overlap is not Overlap.NONE):
             fix = _WAITING.get(_site(operation), "Wait for it. If its host is dead, force that host down")
+            if operation.step == FETCH_VOLUMES:
+                fix = "A volume is being copied to its host: `jetbridge servers` shows the progress"
+                fix += ". Wait for it, or detach that volume" if is_device_change else ""
             return Conflict(
                 f"Instance {server.uuid} has an unfinished {operation.kind} (step {operation.step}). {fix}."
             )
@@ -172,8 +175,8 @@ def _state_objections(action: Action, facts: Facts) -> Iterator[tuple[JetbridgeE
         action.transition.check(server)
     except ServerInvalidState as error:
         remedies = _BY_STATE.get(server.vm_state, ())
-        if _waits_for_devices(facts):
-            error.message += f". {_WAITING[Site.QUEUE]}."
+        if delay := _delay(facts):
+            error.message += f". {delay}."
             allowed = (*action.transition.vm_states, VmState.BUILDING)
             remedies = [_leave_queue(server)] if server.vm_state in allowed or action.transition is states.STOP else []
         elif server.vm_state is VmState.RESIZED and server.task_state is None:
@@ -187,6 +190,16 @@ def _state_objections(action: Action, facts: Facts) -> Iterator[tuple[JetbridgeE
             remedies = [("stop", "To claim them, run `openstack server stop {uuid}` and start it again.")]
         error.args = (error.message,)
         yield error, remedies
+
+
+def _delay(facts: Facts) -> str | None:
+    """Say what holds up a request that waits in the queue, or that moves its server before it starts."""
+    if _waits_for_devices(facts):
+        return _WAITING[Site.QUEUE]
+    operation = cancellable(facts)
+    if operation and WORKFLOWS[operation.kind].copies_disks:
+        return "It is moving to another host, to start there"
+    return None
 
 
 def _leave_queue(server: Server) -> tuple[str, str]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 import pytest
@@ -23,6 +24,7 @@ from tests.system.moves import (
     force_down,
     prepare,
 )
+from tests.system.volumes import Volume
 
 pytestmark = pytest.mark.all_in_one
 
@@ -278,11 +280,30 @@ def test_copies_take_turns_and_one_that_waits_can_be_cancelled(cloud, capsys):
         assert run(["servers", "--url", cloud.url]) == 0
         assert "(copying, 0%)" in capsys.readouterr().out
         cloud.act(first.id, "os-start")  # a repeated request is accepted
+        stop = cloud.client.post(f"/servers/{first.id}/action", json={"os-stop": None})
+        assert (
+            f"moving to another host, to start there. Cancel that with `jetbridge queue --cancel {first.id}"
+            in stop.text
+        )
         assert cancel(second).status_code == 204
         assert (second.wait_stable(), second.host) == ("SHUTOFF", "h1")
     assert_moved(first)
     assert_moved(third)
     assert_returned(second, "cancelled")
+
+
+def test_a_server_shows_that_a_volume_is_being_copied_to_it(cloud):
+    first, second = Guest.boot(cloud, {}), Guest.boot(cloud, {}, on="h2")
+    volume = Volume.attached_with_marker(first)
+    volume.detach(first)
+    with (
+        ThreadPoolExecutor(1) as threads,
+        cloud.gates.holding("copy-volumes", lambda: threads.submit(volume.attach, second)),
+    ):
+        assert view(second)["copy"] == "volumes"
+        refusal = cloud.client.post(f"/servers/{second.id}/action", json={"migrate": None})
+        assert "A volume is being copied to its host" in refusal.text
+    assert (volume.host, view(second)["copy"]) == ("h2", None)
 
 
 def test_a_copy_that_waits_for_a_migration_begins_when_that_has_copied(cloud):

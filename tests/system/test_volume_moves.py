@@ -184,9 +184,6 @@ def test_during_its_move_a_volume_is_attaching_and_a_detach_cancels_it(cloud, gu
         attach = pool.submit(volume.attach, successor)
         wait_for_copy(cloud)
         assert volume.status == "attaching"
-        assert (
-            cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{successor.id}").json()["server"]["copy"] == "volumes"
-        )
         assert "being moved" in storage.refused(
             400, "POST", f"/volumes/{volume.id}/action", {"os-extend": {"new_size": 2}}
         )
