@@ -16,10 +16,11 @@ CANDIDATES = {
     "extend": "WHERE snapshot_of IS NULL",
     "snapshot": "WHERE snapshot_of IS NULL",
 }
-_OF_DELETED_SERVERS = """
+_DOOMED = """
 SELECT volume_id FROM block_devices JOIN instances i ON i.uuid = instance_uuid WHERE i.deleted AND delete_on_termination
+UNION SELECT id FROM volumes WHERE status = 'deleting'
 """
-"""The periodic pass deletes these, if the server's delete met another operation."""
+"""The deletion of these waits for the periodic pass, or for a host that is down."""
 REFUSED = (400, 404, 409)
 ONLINE_EXTEND_HEADERS = {"OpenStack-API-Version": "volume 3.42"}
 
@@ -113,6 +114,6 @@ class VolumeUser:
             assert volume in files, f"volume {volume} is gone"
             assert read_data(files[volume]) == marker, f"volume {volume} lost its data"
             self._counts["volume markers read"] += 1
-        for volume in files.keys() - {volume for (volume,) in self._cloud.sql(_OF_DELETED_SERVERS)}:
+        for volume in files.keys() - {volume for (volume,) in self._cloud.sql(_DOOMED)}:
             self._written[volume] = marker = f"{volume} {next(self._numbers)}"
             write_data(files[volume], marker)
