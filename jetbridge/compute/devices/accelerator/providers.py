@@ -22,7 +22,9 @@ def contribute(host: AgentHost, node: ComputeNode, observed: Mapping[str, Observ
         found = accelerators.of_host(conn, node.id)
         devices = pci_devices.of_host(conn, node.id) if found else []
         heal = _missing_allocations(conn, found, node, observed) if found and observed else ()
-    return Contribution(tuple(_provider(each, devices) for each in found), heal=heal)
+    names = {each.name for each in found}
+    gone = [_withheld(name, each) for name, each in (observed or {}).items() if name not in names and each.usage]
+    return Contribution((*(_provider(each, devices) for each in found), *gone), heal=heal)
 
 
 def reported(
@@ -62,6 +64,15 @@ def _provider(accelerator: Accelerator, devices: Sequence[PciDevice]) -> Provide
         },
         accelerator.traits,
     )
+
+
+def _withheld(name: str, provider: ObservedProvider) -> Provider:
+    """Return the provider of an accelerator that is gone. It must stay until its last allocation ends, but offers nothing."""
+    inventories = {
+        resource_class: Inventory(total=used, max_unit=used, reserved=used, allocation_ratio=1.0)
+        for resource_class, used in provider.usage.items()
+    }
+    return Provider(name, inventories, provider.traits)
 
 
 def _missing_allocations(
