@@ -16,10 +16,9 @@ REVIEWS = (11, 11)
 """The seconds that may pass before the queue must have acted. It reviews its plan every ten."""
 HAND_OVER = (*REVIEWS, 110)
 
-EXPECTED_FAILURES = re.compile(
-    "No valid host|cancelled|none became available|was deleted|restored|on a host that is down"
-)
+EXPECTED_FAILURES = re.compile("No valid host|cancelled|none became available|was deleted|restored")
 """Why an operation may fail although nothing is broken."""
+HOST_IS_DOWN = re.compile("on a host that is down|is not running, or not connected")
 
 _PREEMPTIONS = """
 SELECT a.id, a.instance_uuid, a.start_time, max(e.host) FROM instance_actions a
@@ -67,6 +66,8 @@ class Properties:
             unexpected = [
                 each for each in failures - self._seen_failures if not EXPECTED_FAILURES.search(each[3] or "")
             ]
+            if unexpected and not all(each.up for each in Facts(self._cloud).hosts.values()):
+                unexpected = [each for each in unexpected if not HOST_IS_DOWN.search(each[3] or "")]
             assert not unexpected, f"an operation failed although nothing is broken: {unexpected}"
         self._counts["preemptions"] += len(self._cloud.sql(_PREEMPTIONS, seen=self._seen_action))
         [(self._seen_action,)] = self._cloud.sql("SELECT coalesce(max(id), 0) FROM instance_actions")
