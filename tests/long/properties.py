@@ -25,6 +25,7 @@ SELECT a.id, a.instance_uuid, a.start_time, max(e.host) FROM instance_actions a
 JOIN instance_actions_events e ON e.action_id = a.id
 WHERE a.id > :seen AND a.user_id = 'preemption' AND a.action IN ('stop', 'release') GROUP BY a.id
 """
+_NEW_UNCLEANED = "SELECT 1 FROM used_devices WHERE clearance = 'cleaner' AND instance_uuid IS NULL"
 _STARTS = """
 SELECT i.flavorid FROM instance_actions a JOIN instances i ON i.uuid = a.instance_uuid
 WHERE a.finish_time >= :since AND coalesce(a.message, '') NOT LIKE 'Error%'
@@ -98,6 +99,8 @@ class Properties:
             self._admin.speed_up_cleaners()
             if seconds:
                 self._counts[f"waited {seconds} s"] += 1
+                if self._cloud.sql(_NEW_UNCLEANED):  # its cleaning begins with the next periodic pass
+                    self._cloud.hasten_passes()
                 self._cloud.pass_time(seconds=seconds)
             self._cloud.wait_quiet()
         assert not (found := problems()), "\n".join(found)
