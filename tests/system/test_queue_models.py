@@ -60,6 +60,8 @@ def test_a_device_that_a_resize_keeps_for_its_revert_is_promised_to_nobody(model
     queue.cloud.wait(resized, "VERIFY_RESIZE")
     waiting = queue.join(queue.flavor(specs | WAIT))
     assert queue.listed()[waiting]["reason"] == "the devices are in use"
+    assert f"Server {waiting} leaves the queue" not in queue.cloud.log()
+    assert "Placement has no free" not in "".join(each for each in queue.cloud.log().splitlines() if waiting in each)
     queue.act(resized, "confirmResize")
     queue.active(waiting)
     check_agreement(queue.cloud)
