@@ -106,7 +106,7 @@ class Members:
             self._properties.must_run(uuid, f"it fitted {host} and delayed no promise")
         elif self._properties.calm and self._properties.quiet().servers[uuid].vm_state == "error":
             fault = self._cloud.get(f"/servers/{uuid}", boot.user)["server"]["fault"]
-            self._follow_advice(boot.user, fault.get("details") or fault["message"], random.Random(boot.flavor))
+            self._follow_advice(boot.user, fault["message"], random.Random(boot.flavor))
 
     def make_room(self) -> Facts:
         """Keep the team's size by deleting a failed create, or else the oldest server."""
