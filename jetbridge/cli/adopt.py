@@ -38,9 +38,9 @@ def adopt(
 ) -> None:
     """After a restore, record every server and volume where it is now.
 
-    It adopts what was moved, created, started, released, detached or given
-    another flavor since the backup. Each stays on the host that has its
-    newest data, and no data is deleted. A running server that it changes
+    It adopts what was moved, created, started, released, shelved, detached
+    or given another flavor since the backup. Each stays on the host that has
+    its newest data, and no data is deleted. A running server that it changes
     restarts.
 
     The exit code is 1 if something could not be adopted. The command can be
@@ -94,6 +94,7 @@ def _what(item: Item) -> str:
     texts = {
         "moved": f"moved from {item['recorded_host']} to {item['host']}",
         "new-disk": f"got a new disk{place}",
+        "shelved": "was shelved or deleted",
         "detached": f"volume {item['volume']} was detached",
         "new-flavor": f"got flavor {item['flavor']}",
     }
@@ -130,6 +131,10 @@ class _Adoption:
     def _record(self, item: Item) -> None:
         if item["volume"]:
             self.client.send("DELETE", f"{COMPUTE}/servers/{item['id']}/os-volume_attachments/{item['volume']}", {})
+        elif item["change"] == "shelved":
+            self.client.post(f"/jetbridge/v1/servers/{item['id']}/adopt-shelve", {})
+            with progress_bar(f"shelving server {cell(item['name'])}") as show:
+                wait_for_action(self.client, item["id"], "shelve", show)
         elif item["disk"] is None:
             self._release(item)
             if item["flavor"]:

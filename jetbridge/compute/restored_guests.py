@@ -7,13 +7,14 @@ from contextlib import suppress
 from functools import partial
 
 from jetbridge import limits
-from jetbridge.compute import lost_disks, store
+from jetbridge.compute import lost_disks, ownership, store
 from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.holders import RUNNING, uses_folder
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import used_devices, volumes
 from jetbridge.db.codec import flavor_to_json
 from jetbridge.errors import DomainNotFound, GuestXmlInvalid
+from jetbridge.model import states
 from jetbridge.model.adoption import Goal, Guest, of_guest
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.footprint import wants_devices
@@ -46,12 +47,17 @@ def record_volumes(host: AgentHost, view: HostView) -> bool:
 
 
 def changes(host: AgentHost) -> replies.GuestChanges:
-    """Name the servers that were started or released, have another flavor, or have lost a volume."""
+    """Name the servers that were started, released or shelved, have another flavor, or have lost a volume."""
     found: replies.GuestChanges = {"goals": {}, "flavors": {}, "detached": {}}
     with host.database.read() as conn:
         if not used_devices.was_ever_restored(conn):
             return found
-    for claim, info in _idle_guests(store.view(host)):
+    view = store.view(host)
+    for uuid, server in view.servers.items():
+        has_guest = uuid in view.domains or uuid in view.busy or ownership.owns_folder(host, server)
+        if server.flavor.volume_backed and not has_guest and server.vm_state in states.SHELVE.vm_states:
+            found["goals"][uuid] = Goal.SHELVED.value
+    for claim, info in _idle_guests(view):
         server = claim.server
         if not uses_folder(host, server.uuid, server.folder):  # it has a newer disk, and is adopted with that
             continue

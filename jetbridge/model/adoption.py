@@ -22,6 +22,7 @@ class Change(enum.StrEnum):
     DETACHED = "detached"  # the server's guest no longer has a volume
     STARTED = "started"  # it runs with other resources than the database records
     RELEASED = "released"
+    SHELVED = "shelved"  # it boots from a volume, so its shelve has left no image
     NEW_FLAVOR = "new-flavor"
 
 
@@ -32,6 +33,7 @@ class Goal(enum.StrEnum):
     WITHOUT_GPUS = "running-without-gpus"
     STOPPED = "stopped"
     RELEASED = "released"
+    SHELVED = "shelved"
 
 
 @dataclass(frozen=True)

@@ -100,11 +100,12 @@ def check_agreement(cloud):
 
 def check_audit(cloud):
     report = cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()
-    assert [
+    findings = [
         each
         for each in report["findings"]
         if not each.get("notice") and each["subject"] not in cloud.foreign.get(each["host"], ())
-    ] == []
+    ]
+    assert not findings, findings
 
 
 def delete_all(cloud):

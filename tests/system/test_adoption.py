@@ -16,7 +16,7 @@ from tests.system.block_storage import BlockStorage
 from tests.system.cloud import fleet, gpu, host
 from tests.system.moves import EVERYTHING, Guest, check_agreement, every_kind, flavor, post, prepare
 from tests.system.queues import RELEASE, gpus
-from tests.system.volumes import GPU, Volume, check_attachments, check_no_copies, volume_files
+from tests.system.volumes import GPU, Volume, boot, check_attachments, check_no_copies, new, volume_files
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
@@ -222,3 +222,24 @@ def test_only_a_server_that_has_changed_is_adopted(launch, adopt):
     assert adopt(cloud, "--yes") == {(regained.id, "started")}
     assert state_of(regained)[1:] == ("active", "full")
     check_adopted(cloud, adopt)
+
+
+def test_a_server_that_boots_from_a_volume_is_adopted_as_shelved_only_if_no_host_has_its_guest(launch, adopt):
+    cloud = launch(every_kind())
+    prepare(cloud)
+    shelved, moved = (
+        boot(cloud, new("image", uuid=cloud.image(), boot_index=0), image=False, specs=specs)
+        for specs in (EVERYTHING, {})
+    )
+    [volume] = Volume.of(shelved)
+    volume.write("kept")
+    with forgotten(cloud):
+        shelved.do("shelve")
+        migrate(moved, "h2" if state_of(moved)[0] == "h1" else "h1")
+    refused = cloud.client.post(f"{cloud.url}/jetbridge/v1/servers/{moved.id}/adopt-shelve")
+    assert refused.status_code == 409, refused.text
+    assert {(shelved.id, "shelved"), (moved.id, "moved")} <= adopt(cloud, "--yes")
+    assert (state_of(shelved)[:2], state_of(moved)[1]) == ((None, "shelved_offloaded"), "active")
+    check_adopted(cloud, adopt)
+    shelved.do("unshelve")
+    assert volume.read_in(shelved) == "kept"

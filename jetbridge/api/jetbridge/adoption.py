@@ -9,10 +9,10 @@ from contextvars import copy_context
 from dataclasses import asdict, replace
 from typing import Any
 
-from fastapi import APIRouter
+from fastapi import APIRouter, Response
 
 from jetbridge.api.call import Call, ComputeCall
-from jetbridge.api.compute import server_flavors
+from jetbridge.api.compute import server_flavors, server_workflows
 from jetbridge.api.jetbridge import recovery, unused_disks
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.audit import AUDIT_SECONDS, HOSTS_AT_ONCE
@@ -29,6 +29,8 @@ from jetbridge.rpc.bus import Payload
 
 router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
+_CHANGES = {Goal.RELEASED: Change.RELEASED, Goal.SHELVED: Change.SHELVED}
+
 
 @router.post("/adoption-plan", dependencies=[needs("jetbridge:disks:recover")])
 def plan(call: ComputeCall) -> Any:
@@ -42,7 +44,7 @@ def plan(call: ComputeCall) -> Any:
         item
         for host, report in reports.items()
         for item in _items_of_host(call, host, report)
-        if item.id not in replaced
+        if item.id not in replaced and not (item.change is Change.SHELVED and _may_be_elsewhere(item.id, disks, unseen))
     ]
     return {
         "changes": [asdict(item) for item in sorted(items, key=adoption.order)],
@@ -61,6 +63,23 @@ def adopt_flavor(call: ComputeCall, server_id: str) -> None:
     server = find_server(call.services, call.context, server_id)
     if server.host and (flavor := _ask_host(call, server.host)["flavors"].get(server.uuid)):
         server_flavors.adopt_flavor(call, server.uuid, flavor_from_json(flavor))
+
+
+@router.post("/servers/{server_id}/adopt-shelve", status_code=202, dependencies=[needs("jetbridge:disks:recover")])
+def adopt_shelve(call: ComputeCall, server_id: str) -> Response:
+    """Take a server that boots from a volume off its host, if no host has a guest or a folder of it."""
+    uuid = find_server(call.services, call.context, server_id).uuid
+    server, _ = server_workflows.load_for_workflow(call, uuid, "shelve")
+    reports, unseen = _ask_hosts(call)
+    is_gone = server.host in reports and reports[server.host]["goals"].get(uuid) == Goal.SHELVED
+    if not is_gone or _may_be_elsewhere(uuid, unused_disks.listing(call.services, call.context), unseen):
+        raise Conflict(f"Server {uuid} may still have a guest on a host. See `jetbridge adopt --dry-run`.")
+    return server_workflows.start(call, server, "shelve", step="offload")
+
+
+def _may_be_elsewhere(uuid: str, disks: list[UnusedDisk], unseen: dict[str, str]) -> bool:
+    """An unshelve would then start a second guest on the server's volumes."""
+    return bool(unseen) or any(disk.server == uuid and disk.kind is DiskKind.LOST for disk in disks)
 
 
 def _ask_host(call: Call, host: str) -> Payload:
@@ -121,5 +140,5 @@ def _items_of_host(call: Call, host: str, report: Payload) -> Iterator[Item]:
             yield Item("server", uuid, found[uuid].display_name, Change.DETACHED, host, volume=volume_id)
     for uuid in (each for each in report["goals"] if each in found):
         goal, flavor = Goal(report["goals"][uuid]), report["flavors"].get(uuid, {}).get("name")
-        change = Change.NEW_FLAVOR if flavor else Change.RELEASED if goal is Goal.RELEASED else Change.STARTED
+        change = Change.NEW_FLAVOR if flavor else _CHANGES.get(goal, Change.STARTED)
         yield Item("server", uuid, found[uuid].display_name, change, host, flavor=flavor, goal=goal, may_release=True)
