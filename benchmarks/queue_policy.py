@@ -121,7 +121,7 @@ def main() -> None:
     parser.add_argument("--seeds", type=int, nargs="+", default=[1])
     parser.add_argument("--returning", action="store_true", help="use servers that stop and return")
     parser.add_argument(
-        "--rate", type=float, default=110, help="of a copy, in MB/s; benchmarks.joined_move measures it"
+        "--rate", type=float, default=185, help="of a copy, in MB/s; benchmarks.joined_move measures it"
     )
     args = parser.parse_args()
     workload = (read_trace(args.folder, "multigpu50") if args.folder else generate()).thinned(args.stride)

@@ -297,6 +297,7 @@ class Driver:
         self._clear_the_way()
         self._properties.check()
         self._members.stop_and_delete_all()
+        self._admin.delete_renamed_images()
         delete_all(self.cloud)
         errors = [line for line in self.cloud.log().splitlines() if " ERROR " in line or line.startswith("Traceback")]
         unexpected = [line for line in errors if not EXPECTED_ERRORS.search(line)]
