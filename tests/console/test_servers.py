@@ -78,7 +78,7 @@ def test_each_operation_has_an_action_and_a_journey(page, cloud):
     visit(page, cloud, "journeys")
     expect(page.locator("tr", has_text="mover").filter(has_not_text="Succeeded")).to_have_text([])
     link(page, "Migrate mover").click()
-    expect(page.locator(".timeline")).to_contain_text("Claim devices on the destination")
+    expect(page.locator(".timeline")).to_contain_text("Claim the destination")
     link(page, "Open server").click()
     act(page, "Force delete")
     cloud.wait_gone(server)
