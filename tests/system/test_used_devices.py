@@ -11,6 +11,7 @@ from jetbridge.service.backup import write_backup
 from jetbridge.service.restore import restore_backup
 from tests.system.cloud import T4, T4_ALIAS, VF_CARD, fleet, gpu, host
 from tests.system.moves import Guest
+from tests.system.queues import PREEMPTIBLE
 from tests.system.test_accelerators import ALIASES, CARD, SLICE, SRIOV_CARD, SRIOV_HOST, Accelerators, accelerator_host
 from tests.system.test_pool import Gates
 
@@ -388,3 +389,15 @@ def test_an_accelerator_that_is_withheld_only_during_one_report_is_offered_after
     offer(True)
     cloud.update_resources("h1")
     assert boot(cloud, PROFILE)["status"] == "ACTIVE"
+
+
+@pytest.mark.slow
+def test_a_cleaning_that_waits_for_a_preemptible_server_does_not_prevent_its_preemption(launch, cleaner, tmp_path):
+    """After a restore, the free GPU counts as used, and shares its IOMMU group with the running guest's."""
+    devices = [gpu(1, iommu_group=7), gpu(2, iommu_group=7)]
+    cloud = launch(fleet(host("h1", devices), pci={"cleaner": cleaner.command}))
+    cleaner.repair()
+    preemptible = Guest.boot(cloud, GPU | PREEMPTIBLE)
+    restore_after(cloud, tmp_path, lambda: None)
+    assert boot(cloud, GPU)["status"] == "ACTIVE"
+    assert cloud.show(preemptible.id)["status"] == "SHUTOFF"

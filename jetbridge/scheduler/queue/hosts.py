@@ -89,6 +89,10 @@ def read_host(conn: Connection, state: HostState) -> HostModel:
     began, stuck = _cleaning_times(conn, node, units) if +cleaning else ({}, set())
     for name in [name for name in cleaning if card_of[name] in stuck]:
         withheld[name] += cleaning.pop(name)
+    # After a restore, a free function counts as used. It is not cleaned while a server has another one of its unit.
+    busy_units = {card_of[name] for by_pool in held.values() for name in +by_pool} & set(units.values())
+    for name in [name for name in +cleaning if name in pci and card_of[name] in busy_units]:
+        blocked[name] += cleaning.pop(name)
 
     # A device that only another use of its card blocks comes back when that use ends.
     in_use = {name for by_pool in (cleaning, *held.values()) for name in +by_pool}
