@@ -435,9 +435,12 @@ def _unknown_names(detail: str, group: RequestGroup) -> frozenset[str]:
 
 
 def _request_body(wanted: ConsumerAllocations) -> dict[str, Any]:
-    """Convert allocations to Placement's request format."""
+    """Convert allocations to Placement's request format, which has no empty ones.
+
+    A released server that boots from a volume takes nothing of its host.
+    """
     return {
-        "allocations": {uuid: {"resources": dict(resources)} for uuid, resources in wanted.by_provider.items()},
+        "allocations": {uuid: {"resources": dict(amounts)} for uuid, amounts in wanted.by_provider.items() if amounts},
         "project_id": wanted.project,
         "user_id": wanted.user,
         "consumer_generation": wanted.generation,

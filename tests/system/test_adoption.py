@@ -240,6 +240,7 @@ def test_a_server_that_boots_from_a_volume_is_adopted_as_shelved_only_if_no_host
     assert refused.status_code == 409, refused.text
     assert {(shelved.id, "shelved"), (moved.id, "moved")} <= adopt(cloud, "--yes")
     assert (state_of(shelved)[:2], state_of(moved)[1]) == ((None, "shelved_offloaded"), "active")
+    assert "Placement refused" not in cloud.log(), "a server that is adopted as released has an empty allocation"
     check_adopted(cloud, adopt)
     shelved.do("unshelve")
     assert volume.read_in(shelved) == "kept"
