@@ -108,6 +108,7 @@ def _log_missing(
     """Log the guests that run without one of their devices.
 
     A VF behind a virtio forwarder is never in the guest, nor is a device that a resize keeps for its revert.
+    An operation may have stopped its guest since ``domains`` were listed.
     """
     running = {info.uuid: info for info in domains if info.state in RUNNING}
     missing = [
@@ -119,7 +120,8 @@ def _log_missing(
         return
     with host.database.read() as conn:
         nics = [nic for of_server in interfaces.of_host(conn, host.name).values() for nic in of_server]
-        current = {claim.uuid for claim in claims.of_node(conn, node_id) if claim.role is Role.CURRENT}
+        idle = (claim for claim in claims.of_node(conn, node_id) if claim.server.task_state is None)
+        current = {claim.uuid for claim in idle if claim.role is Role.CURRENT}
     forwarded = {nic.request_id for nic in nics if nic.vnic_type is VnicType.VIRTIO_FORWARDER}
     for device in missing:
         if device.request_id in forwarded or device.claim_uuid not in current:
