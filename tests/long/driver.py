@@ -35,7 +35,7 @@ KILLED = (httpx.TransportError, EOFError, ConnectionError)
 NEVER = KillPoint("no step", "no moment")
 EXPECTED_ERRORS = re.compile(
     "injected failure|No space left|the disk of host h. is full|the cleaner ended with exit code|Discovery on host"
-    "|It is not offered|it is withheld until"  # after a restore
+    "|It is not offered|it is withheld until|runs without it"  # after a restore
 )
 NO_ROOM = re.compile("No valid host|none became available|it is adopted, but did not start")
 

@@ -7,6 +7,7 @@ from collections import Counter
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
+from itertools import chain
 
 from jetbridge.db.clock import utcnow
 from tests.long.cloud import USERS, TeamCloud
@@ -35,6 +36,9 @@ _QUERIES = {
         FROM pci_devices d {_NODE} WHERE d.deleted = 0""",
     "cards": f"SELECT host, totals FROM vgpu_cards {_NODE}",
     "vgpus": f"SELECT host, instance_uuid FROM vgpus {_NODE} WHERE instance_uuid IS NOT NULL",
+    "failed binds": """
+        SELECT r.hostname AS host, instance_uuid FROM accelerator_requests r JOIN instances i ON i.uuid = instance_uuid
+        WHERE state = 'BindFailed' AND i.host = r.hostname AND i.footprint = 'full'""",
     "handles": """
         SELECT a.hostname AS host, h.condition, h.arq_uuid, r.instance_uuid FROM attach_handles h
         JOIN accelerators a ON a.id = h.accelerator_id LEFT JOIN accelerator_requests r ON r.uuid = h.arq_uuid""",
@@ -134,10 +138,12 @@ class Facts:
         total = sum(json.loads(row["totals"]).get("VGPU", 0) for row in self._on(host, "cards"))
         yield from (Part("vgpu", owner=owner) for owner in owners)
         yield Part("vgpu", total - len(owners))
-        # A move unbinds the source's accelerator, but keeps it for a revert. No host has more than one.
+        # A move unbinds the source's accelerator, but keeps it for a revert. So does a server whose bind has failed,
+        # for its next start. No host has more than one.
         kept = (
             row["instance_uuid"] for row in self._on(host, "claims") if row["role"] == "outgoing" and row["profile"]
         )
+        kept = chain(kept, (row["instance_uuid"] for row in self._on(host, "failed binds")))
         for row in self._on(host, "handles"):
             owner = row["instance_uuid"] or row["arq_uuid"] or next(kept, None)
             yield Part("accelerator", owner=owner, usable=row["condition"] == "ok")

@@ -115,9 +115,9 @@ class Properties:
         """Each time that a server is preempted, a regular server must then start on its host."""
         found, times = [], Counter()
         for _, victim, since, host in reversed(self._cloud.sql(_PREEMPTIONS, seen=self._seen_action)):
-            times[victim] += 1
+            times[victim, host] += 1
             starts = self._cloud.sql(_STARTS, since=since, host=host)
-            if sum(not FLAVORS[flavor].preemptible for (flavor,) in starts) < times[victim]:
+            if sum(not FLAVORS[flavor].preemptible for (flavor,) in starts) < times[victim, host]:
                 found.append(f"server {victim} on {host} was preempted in vain at {since}")
         return [] if found and self._something_failed() else found
 
