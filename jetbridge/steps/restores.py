@@ -111,6 +111,10 @@ def _forget_server_work(conn: Connection, server: Server, workflow: Workflow, de
             restores.forget_claim(conn, claim)
     if workflow.image in (ImageRole.SHELVED_DISK, ImageRole.SNAPSHOT) and details.image_id:
         restores.forget_unwritten_image(conn, details.image_id)
+    # A shelve that has left its host no longer rolls back, so the periodic pass can end that host's attachments.
+    if workflow.image is ImageRole.SHELVED_DISK and server.host is None:
+        for device in server.attached_volumes:
+            block_devices.save(conn, replace(device, pending=True), "pending")
     # The conductor deletes the image of a server that is on a host. By now, it may be the only disk.
     if server.host is not None and server.shelved_image is not None:
         servers.forget_shelved_image(conn, server.shelved_image)

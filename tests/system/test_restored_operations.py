@@ -339,3 +339,18 @@ def test_a_forced_backup_of_the_second_release_does_not_resume_its_operations(tm
     statuses = {name: guest.wait_stable() for name, guest in guests.items()}
     assert statuses == {"running": "ERROR", "shelved": "ERROR", "resized": "ACTIVE"}
     assert {disk["server"] for disk in unused_disks(cloud)} == {guests["running"].id, guests["resized"].id}
+
+
+def test_a_server_whose_shelve_had_left_its_host_keeps_no_attachment_there(launch):
+    cloud = launch(fleet(host("h1", [gpu(1)], disk_gb=100)))
+    backups = Backups(cloud)
+    guest = Guest.boot(cloud, GPU)
+    volume = Volume.attached_with_marker(guest)
+    backups.recording = True
+    guest.do("shelve")
+    [archive] = backups.at("clean")
+    restore(cloud, archive)
+    query = "SELECT status, host FROM volume_attachments"
+    cloud.until(lambda: cloud.sql(query) == [("reserved", None)], "the volume is only reserved")
+    guest.do("unshelve")
+    assert volume.read_in(guest) == volume.id
