@@ -35,7 +35,7 @@ KILLED = (httpx.TransportError, EOFError, ConnectionError)
 NEVER = KillPoint("no step", "no moment")
 EXPECTED_ERRORS = re.compile(
     "injected failure|No space left|the disk of host h. is full|the cleaner ended with exit code|Discovery on host"
-    "|It is not offered|it is withheld until|runs without it"  # after a restore
+    "|It is not offered|it is withheld until|runs without it|is assigned to domain"  # after a restore
     "|UnknownDestination while serving"  # the 503 of a request that needs a dead host
 )
 NO_ROOM = re.compile("No valid host|none became available|it is adopted, but did not start")
