@@ -137,6 +137,11 @@ class ComputeAgent:
         with self._inventory_lock:
             take_inventory(self.host, starting=starting)
 
+    def rescan(self) -> None:
+        """Take inventory after a change of the hardware, and tell Placement before the next periodic pass."""
+        self.inventory()
+        self._report_providers()
+
     def hand_over(self) -> None:
         """Stop background work, but keep handling messages until a successor serves."""
         self._retired = True
@@ -305,7 +310,6 @@ class ComputeAgent:
         self._report_storage()
         restored_guests.record_volumes(self.host, store.view(self.host))
         self._refresh_inventory()
-        self._report_providers()
         return {}
 
     def _find_changes(self, context: RequestContext, payload: payloads.Empty) -> replies.GuestChanges:
@@ -324,8 +328,7 @@ class ComputeAgent:
 
     def _set_device_enabled(self, context: RequestContext, payload: payloads.SetDeviceEnabled) -> replies.Done:
         quarantine.set_enabled(self.host, context, payload["address"], payload["reason"], enabled=payload["enabled"])
-        self.inventory()
-        self._report_providers()
+        self.rescan()
         return {}
 
     def _replace_devices(self, context: RequestContext, payload: payloads.OneServer) -> replies.Replacements:
@@ -411,7 +414,7 @@ class ComputeAgent:
 
     def _refresh_inventory(self) -> None:
         try:
-            self.inventory()
+            self.rescan()
         except JetbridgeError as error:
             logger.error("Inventory of host %s failed: %s", self.host.name, error)
 

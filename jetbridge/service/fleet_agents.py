@@ -218,7 +218,7 @@ class FleetAgents:
         self._hosts[host.name] = host
         same_options = before.config == host.config and before.disk_gb == host.disk_gb
         if same_options and host.name in self._agents:
-            self._agents[host.name].inventory()
+            self._agents[host.name].rescan()
             return
         self._agents.replace(self._agent(host, settings))
 

@@ -14,6 +14,7 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from jetbridge.errors import PlacementPciException
+from tests.system.allocations import providers
 from tests.system.cloud import T4, gpu, host, running
 from tests.system.placement_bench import (
     ADMIN,
@@ -51,6 +52,18 @@ def test_every_host_has_a_root_provider(bench: Bench) -> None:
     assert inventory == {"VCPU": (4, 0), "PCPU": (4, 0), "MEMORY_MB": (4096, 512), "DISK_GB": (1000, 0)}
     assert bench.providers.traits(tree["plain"]) >= {"COMPUTE_NODE", "OWNER_NOVA", "COMPUTE_SOCKET_PCI_NUMA_AFFINITY"}
     assert "[pci]report_in_placement is off on host plain" in bench.cloud.log()
+
+
+def test_a_change_of_hardware_is_reported_before_the_next_periodic_pass(bench: Bench) -> None:
+    bench.host("plugged", [gpu(0x17)], [T4])
+    for buses in ([0x17, 0x18], [0x18]):
+        bench.hosts["plugged"]["devices"] = [gpu(bus) for bus in buses]
+        bench.cloud.reload(bench.content())
+        wanted = {f"plugged_0000:{bus:02X}:00.0" for bus in buses}
+        bench.cloud.until(
+            lambda wanted=wanted: {name for name in providers(bench.cloud).values() if "plugged_" in name} == wanted,
+            "Placement has the host's devices",
+        )
 
 
 def test_devices_are_reported_with_their_classes_and_traits(bench: Bench) -> None:
