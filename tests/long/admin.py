@@ -106,12 +106,6 @@ class Admin:
         response = self._request("DELETE", f"/image/v2/images/{image}", None, 404, 409)
         self.counts["images deleted" if response.is_success else "images kept"] += 1
 
-    def delete_renamed_images(self):
-        """A recovery keeps the server's older shelve image, which `jetbridge disks` lists only under its first name."""
-        query = "SELECT id FROM images WHERE name = 'edited' AND id NOT IN (SELECT shelved_image FROM instances WHERE shelved_image > '')"
-        for (image,) in self.cloud.sql(query) if self.counts["restored"] else ():
-            self.delete(image)
-
     # --- backups and disks ---
 
     def back_up(self, with_images):

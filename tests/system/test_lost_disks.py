@@ -194,6 +194,15 @@ def test_a_disk_from_after_the_backup_is_listed_and_recovered(cloud, change):
     check_agreement(cloud)
 
 
+def test_a_shelve_image_that_its_server_has_lost_is_listed_under_any_name(cloud):
+    guest = Guest.boot(cloud, {})
+    guest.do("shelve")
+    [(image,)] = cloud.sql("SELECT shelved_image FROM instances")
+    cloud.execute_sql("UPDATE images SET name = 'renamed' WHERE protected")
+    cloud.execute_sql("UPDATE instances SET shelved_image = NULL")
+    assert [(each["id"], each["server"]) for each in unused_disks(cloud)] == [(image, guest.id)]
+
+
 def test_servers_from_after_the_backup_come_back_with_their_volumes(cloud):
     restore = back_up(cloud)
     guest = Guest.boot(cloud, {}, on="h2")

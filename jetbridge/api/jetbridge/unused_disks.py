@@ -19,7 +19,7 @@ from jetbridge.image import notes
 from jetbridge.model import recovery
 from jetbridge.model.context import RequestContext
 from jetbridge.model.disk import DiskKind, UnusedDisk
-from jetbridge.model.image import ImageStatus
+from jetbridge.model.image import Image, ImageStatus
 
 
 def listing(services: ApiServices, context: RequestContext, host: str | None = None) -> list[UnusedDisk]:
@@ -133,7 +133,7 @@ def _unlinked_shelve_images(services: ApiServices, context: RequestContext) -> I
     candidates = [
         image
         for image in services.image_catalog.list(context)
-        if image.protected and image.status is ImageStatus.ACTIVE and (image.name or "").endswith("-shelved")
+        if image.protected and image.status is ImageStatus.ACTIVE and _is_from_shelve(services, image)
     ]
     with services.database.read() as conn:
         owners = servers.get_many(conn, [image.properties.get("instance_uuid", "") for image in candidates])
@@ -149,6 +149,14 @@ def _unlinked_shelve_images(services: ApiServices, context: RequestContext) -> I
                 modified=_time(image.created_at),
                 image_name=image.name,
             )
+
+
+def _is_from_shelve(services: ApiServices, image: Image) -> bool:
+    """The owner can rename an image, so its note counts too. Glance's images and those of old releases have none."""
+    if (image.name or "").endswith("-shelved"):
+        return True
+    note = None if services.glance else notes.read(services.images.folder / image.id)
+    return note is not None and note.shelved is not None
 
 
 def _time(moment: datetime) -> str:
