@@ -35,9 +35,9 @@ KILLED = (httpx.TransportError, EOFError, ConnectionError)
 NEVER = KillPoint("no step", "no moment")
 EXPECTED_ERRORS = re.compile(
     "injected failure|No space left|the disk of host h. is full|the cleaner ended with exit code|Discovery on host"
-    "|It is not offered|it is withheld until|runs without it|is assigned to domain"  # after a restore
-    "|UnknownDestination while serving"  # the 503 of a request that needs a dead host
 )
+ERRORS_AFTER_RESTORE = re.compile("It is not offered|it is withheld until|runs without it|is assigned to domain")
+ERRORS_OF_DEAD_HOST = re.compile("UnknownDestination while serving")
 NO_ROOM = re.compile("No valid host|none became available|it is adopted, but did not start")
 
 
@@ -54,7 +54,8 @@ class Driver:
         self._members = Members(cloud, self._admin, self._properties, self._markers, self._volumes, self.counts)
         self._members.races = races
         self._reservations = Reservations(cloud, self._admin, self._members, self._properties, self.counts)
-        self._hurry = self._unmarked = 0
+        self._hurry = self._unmarked = self._lines_checked = 0
+        self._had_dead_host = False
         self._moves: set[tuple] = set()
 
     def start(self) -> None:
@@ -130,6 +131,7 @@ class Driver:
                 self._admin.change(host, hardware)
             case op.Trouble(host, what):
                 if what == "dead":
+                    self._had_dead_host = True
                     self.cloud.arm(NEVER)  # a kill would lose the host's hypervisor before its guests are off
                 self._admin.cause(host, what)
             case op.Repair(host):
@@ -190,6 +192,7 @@ class Driver:
         self._markers.write()
         self._volumes.renew_markers()
         self.counts.update(each.vm_state for each in Facts(self.cloud).servers.values())
+        self._check_log()
 
     def _check_at_rest(self) -> None:
         self.cloud.wait_quiet()
@@ -298,10 +301,19 @@ class Driver:
         self._clear_the_way()
         self._properties.check()
         self._members.stop_and_delete_all()
-        self._admin.delete_renamed_images()
         delete_all(self.cloud)
-        errors = [line for line in self.cloud.log().splitlines() if " ERROR " in line or line.startswith("Traceback")]
-        unexpected = [line for line in errors if not EXPECTED_ERRORS.search(line)]
+        self._check_log()
+
+    def _check_log(self) -> None:
+        """Check the lines since the last call. Only a restore or a dead host excuses the errors that it causes."""
+        lines = self.cloud.log().splitlines()
+        new, self._lines_checked = lines[self._lines_checked :], len(lines)
+        expected = [EXPECTED_ERRORS]
+        expected += [ERRORS_AFTER_RESTORE] if self.counts["restored"] else []
+        expected += [ERRORS_OF_DEAD_HOST] if self._had_dead_host else []
+        self._had_dead_host = bool(self._admin.dead)
+        errors = [line for line in new if " ERROR " in line or line.startswith("Traceback")]
+        unexpected = [line for line in errors if not any(each.search(line) for each in expected)]
         assert not unexpected, "the log has errors:\n" + "\n".join(unexpected[:10])
 
     def _disarm(self) -> None:
