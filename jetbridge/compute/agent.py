@@ -354,8 +354,8 @@ class ComputeAgent:
                 self.host.follow_ups.discard(FollowUp.REFRESH)
                 try:
                     self.refresh_host()
-                except JetbridgeError:  # the usual follow-ups try again, and log the error
-                    self.host.follow_ups.update((FollowUp.INVENTORY, FollowUp.REPORT))
+                except JetbridgeError:  # the usual follow-up tries again, and logs the error
+                    self.host.follow_ups.add(FollowUp.INVENTORY)
 
     def _run_follow_ups(self) -> None:
         """Do the work that drivers requested during an operation."""
@@ -414,9 +414,10 @@ class ComputeAgent:
 
     def _refresh_inventory(self) -> None:
         try:
-            self.rescan()
+            self.inventory()
         except JetbridgeError as error:
             logger.error("Inventory of host %s failed: %s", self.host.name, error)
+        self._report_providers()  # also after a failure: the caller may have changed the host's devices
 
     def _handle_domain_stop(self, name: str) -> None:
         with self.host.database.read() as conn:

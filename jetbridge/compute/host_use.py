@@ -27,6 +27,6 @@ def require_unused(host: AgentHost, addresses: Collection[str], operation: str) 
         host.stopping.wait(seconds)
         usage = read_usage(addresses, host.files)
     if problems := {address: problem for address, each in usage.items() if (problem := in_use(address, each))}:
-        host.follow_ups.update((FollowUp.INVENTORY, FollowUp.REPORT))
+        host.follow_ups.add(FollowUp.INVENTORY)
         reason = " ".join(problem.text for problem in problems.values())
         raise HypervisorError(operation=operation, host=host.name, reason=reason, devices=list(problems))

@@ -107,7 +107,7 @@ def _change_holds(
         records = device_health.of_node(tx.conn, node.id)
         changed = {key: replace(each, hold=change(key, each.hold)) for key, each in records.items() if key in addresses}
         device_health.replace(tx.conn, node.id, records | changed)
-        tx.follow_ups.update((FollowUp.INVENTORY, FollowUp.REPORT))
+        tx.follow_ups.add(FollowUp.INVENTORY)
         return bool(changed)
 
     return store.locked(host, None, node.id, write)

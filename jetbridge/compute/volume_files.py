@@ -147,4 +147,4 @@ def allocated_by(host: AgentHost, server_uuid: str) -> int:
 
 def report_capacity(host: AgentHost) -> None:
     """Have the agent report the host's disk capacity when the current step ends."""
-    host.follow_ups.update((FollowUp.INVENTORY, FollowUp.REPORT))
+    host.follow_ups.add(FollowUp.INVENTORY)

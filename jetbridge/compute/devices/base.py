@@ -38,7 +38,7 @@ T = TypeVar("T")
 class FollowUp(enum.Enum):
     """Work for the agent after an operation, which should not wait for the next periodic pass."""
 
-    INVENTORY = enum.auto()
+    INVENTORY = enum.auto()  # and its report
     CLEAN = enum.auto()
     REPORT = enum.auto()
     REFRESH = enum.auto()  # an inventory and its report, which the operation waits for

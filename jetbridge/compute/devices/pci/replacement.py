@@ -53,7 +53,7 @@ def replace_devices(host: AgentHost, context: RequestContext, claim: Claim) -> E
         # An owned device without a provider makes the next report move its allocation, even after a crash.
         pci_devices.save(tx.conn, map(_without_provider, new), now=host.now())
         assignment.allocate(host, tx, claim)
-        tx.follow_ups.update((FollowUp.INVENTORY, FollowUp.REPORT))
+        tx.follow_ups.add(FollowUp.INVENTORY)
         return list(zip_longest(addresses, (device.address for device in new)))
 
     return store.locked(host, context, node.id, write)
