@@ -24,6 +24,7 @@ from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.share import requested_shares
+from jetbridge.virt import boot_hook
 from jetbridge.virt.capabilities import parse_cpu_set
 from jetbridge.virt.config_drive import config_drive_files
 from jetbridge.virt.connection import DiskRequest
@@ -94,7 +95,9 @@ def make_config_drive(host: AgentHost, context: RequestContext, server: Server) 
         public_key=key["public_key"] if key else None,
         random_seed=host.random(512),
         networks=networks,
-        shares=share_names,
+        boot_parts=[
+            boot_hook.mount_shares(share_names),
+        ],
     )
     with host.hypervisor_span(context, "create_config_drive", server.uuid):
         host.connection.create_config_drive(server.folder, files)

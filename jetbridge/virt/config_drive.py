@@ -8,14 +8,13 @@ from __future__ import annotations
 import base64
 import binascii
 import json
-import shlex
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 from jetbridge.errors import Invalid
 from jetbridge.model.network import Network
 from jetbridge.model.server import Server
-from jetbridge.model.share import mount_point
+from jetbridge.virt.boot_hook import vendor_data
 from jetbridge.virt.network_data import network_data
 
 _FOLDER = "openstack/latest"
@@ -27,30 +26,21 @@ def config_drive_files(
     public_key: str | None = None,
     random_seed: bytes | None = None,
     networks: Mapping[str, Network] | None = None,
-    shares: Sequence[str] = (),
+    boot_parts: Sequence[str] = (),
 ) -> Mapping[str, bytes]:
     """Return the drive's contents by path. Raises ``Invalid`` for user data that is not base64.
 
     ``public_key`` is that of the server's key pair. ``random_seed`` seeds the guest's entropy pool at its first boot.
+    ``boot_parts`` are the parts of the boot hook.
     """
     files = {
         f"{_FOLDER}/meta_data.json": _json(_meta_data(server, public_key, random_seed)),
         f"{_FOLDER}/network_data.json": _json(network_data(server.networks, networks or {})),
-        f"{_FOLDER}/vendor_data.json": _json(_vendor_data(shares)),
+        f"{_FOLDER}/vendor_data.json": _json(vendor_data(boot_parts)),
     }
     if server.user_data:
         files[f"{_FOLDER}/user_data"] = _decoded(server.user_data)
     return files
-
-
-def _vendor_data(shares: Sequence[str]) -> dict[str, str]:
-    """Return a boot hook that mounts the shares at every boot, before the user data runs.
-
-    A cloud-config would not do: ``mounts`` or ``bootcmd`` in the user data would replace it.
-    """
-    folders = {shlex.quote(name): shlex.quote(mount_point(name)) for name in shares}
-    lines = [f"mkdir -p {folder} && mount -t virtiofs {tag} {folder} || true" for tag, folder in folders.items()]
-    return {"cloud-init": "\n".join(["#cloud-boothook", "#!/bin/sh", *lines, ""])} if shares else {}
 
 
 def _json(content: Mapping[str, Any]) -> bytes:
