@@ -42,6 +42,8 @@ _PURGED_TABLES = (
     tables.verdicts,
     tables.console_tickets,
     tables.queue_entries,
+    tables.server_load,
+    tables.load_history,
     tables.reservation_servers,
     builds,
     quota_reservations,
