@@ -9,6 +9,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
+from jetbridge.db import floating_ips, network_tags, routed, security_groups
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, to_row
 from jetbridge.db.connection import is_writer
@@ -16,6 +17,7 @@ from jetbridge.db.paging import Page, scan
 from jetbridge.db.tables import ports
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.model.network import Port
+from jetbridge.model.routed import NETWORK_ID
 from jetbridge.pci.port import VnicType
 from jetbridge.pci.request import NumaPolicy
 
@@ -28,7 +30,8 @@ LIST_COLUMNS = ("id", "name", "network_id", "project_id", "mac_address", "device
 def create(conn: Connection, port: Port, *, now: datetime | None = None) -> None:
     """Raises ``Conflict`` when the network has the MAC address already."""
     _check_mac(conn, port)
-    conn.execute(ports.insert().values(**_columns(port), created_at=now or utcnow()))
+    conn.execute(ports.insert().values(_columns(port) | {"created_at": now or utcnow()}))
+    _announce(conn, port)
 
 
 def save(conn: Connection, port: Port, *, now: datetime | None = None) -> None:
@@ -37,6 +40,7 @@ def save(conn: Connection, port: Port, *, now: datetime | None = None) -> None:
     query = ports.update().where(_t.id == port.id).values(**_columns(port), updated_at=now or utcnow())
     if conn.execute(query).rowcount == 0:
         raise NotFound(noun="Port", key=port.id)
+    _announce(conn, port)
 
 
 def get(conn: Connection, port_id: str) -> Port:
@@ -80,12 +84,32 @@ def addresses(conn: Connection, network_id: str, limit: int = 1024) -> frozenset
 
 
 def set_addresses(conn: Connection, port_id: str, fixed_ips: tuple[str, ...]) -> None:
-    conn.execute(ports.update().where(_t.id == port_id).values(fixed_ips=canonical(list(fixed_ips))))
+    """Record the addresses that a host has found. A port of the routed network keeps the one that it was given."""
+    query = ports.update().where(_t.id == port_id, _t.routed_address.is_(None))
+    conn.execute(query.values(fixed_ips=canonical(list(fixed_ips))))
+
+
+def has_routed_address(conn: Connection, address: str) -> bool:
+    return conn.execute(sa.select(_t.id).where(_t.routed_address == address)).first() is not None
+
+
+def routed_addresses(conn: Connection) -> frozenset[str]:
+    return frozenset(conn.scalars(sa.select(_t.routed_address).where(_t.routed_address.is_not(None))))
 
 
 def delete(conn: Connection, port_id: str) -> bool:
-    """Delete a port and return whether it existed."""
+    """Delete a port and return whether it existed. Its project keeps its floating IP."""
+    if conn.execute(sa.select(_t.routed_address).where(_t.id == port_id)).scalar() is not None:
+        routed.touch(conn, "port", port_id)
+        floating_ips.disassociate(conn, port_id)
+    security_groups.forget_port(conn, port_id)
+    network_tags.replace(conn, port_id, ())
     return conn.execute(ports.delete().where(_t.id == port_id)).rowcount == 1
+
+
+def _announce(conn: Connection, port: Port) -> None:
+    if port.network_id == NETWORK_ID:
+        routed.touch(conn, "port", port.id)
 
 
 def _check_mac(conn: Connection, port: Port) -> None:
@@ -95,7 +119,7 @@ def _check_mac(conn: Connection, port: Port) -> None:
 
 
 def _columns(port: Port) -> dict[str, Any]:
-    return to_row(
+    row = to_row(
         ports,
         port,
         mac_address=port.mac,
@@ -104,7 +128,9 @@ def _columns(port: Port) -> dict[str, Any]:
         profile=canonical(dict(port.profile)),
         vif_details=canonical(dict(port.vif_details)),
         numa_affinity_policy=port.numa_policy.value if port.numa_policy else None,
+        routed_address=next(iter(port.fixed_ips), None) if port.network_id == NETWORK_ID else None,
     )
+    return {name: value for name, value in row.items() if name not in ("created_at", "updated_at")}
 
 
 def _port(row: Row[Any]) -> Port:
@@ -127,4 +153,6 @@ def _port(row: Row[Any]) -> Port:
         description=row.description,
         admin_state_up=row.admin_state_up,
         port_security=row.port_security,
+        created_at=row.created_at,
+        updated_at=row.updated_at,
     )

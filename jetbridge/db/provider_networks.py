@@ -9,7 +9,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.clock import utcnow
-from jetbridge.db.codec import to_row
+from jetbridge.db.codec import canonical, decoded, to_row
 from jetbridge.db.tables import networks
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.model.network import Network
@@ -26,9 +26,12 @@ class Changes(TypedDict, total=False):
 
 def create(conn: Connection, network: Network, *, now: datetime | None = None) -> None:
     """Raises ``Conflict`` when the name is taken."""
-    if conn.execute(sa.select(_t.id).where(_t.name == network.name)).first() is not None:
+    if conn.execute(sa.select(_t.id).where(_t.name == network.host_network)).first() is not None:
         raise Conflict(f"There is a network of the name {network.name!r} already: choose another name.")
-    conn.execute(networks.insert().values(to_row(networks, network, created_at=now or utcnow())))
+    row = to_row(networks, network, name=network.host_network, is_external=network.external)
+    conn.execute(
+        networks.insert().values(row | {"zone_hints": canonical(network.zone_hints), "created_at": now or utcnow()})
+    )
 
 
 def listing(conn: Connection) -> tuple[Network, ...]:
@@ -59,4 +62,6 @@ def _network(row: Row[Any]) -> Network:
         physical_network=row.physical_network,
         segmentation_id=row.segmentation_id,
         description=row.description,
+        external=bool(row.is_external),
+        zone_hints=tuple(decoded(row.zone_hints) or ()),
     )

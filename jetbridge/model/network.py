@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import uuid
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from datetime import datetime
 from ipaddress import ip_address, ip_network
 from typing import Any
 
@@ -14,10 +16,17 @@ from jetbridge.pci.request import NumaPolicy
 DEVICE_OWNER = "compute:nova"
 """The ``device_owner`` by which clients recognise a server's ports."""
 
+_NAMESPACE = uuid.UUID("0e0c6a0e-6c0a-5c5d-8f3c-3b6d2f9a5d11")
+
+
+def network_id(name: str) -> str:
+    """Derive an embedded network's id from its name on hosts, so that it is the same on every host."""
+    return str(uuid.uuid5(_NAMESPACE, name))
+
 
 @dataclass(frozen=True)
 class Subnet:
-    """A Neutron subnet. ``routes`` are pairs of destination and next hop."""
+    """A subnet. ``routes`` are pairs of destination and next hop, and ``pools`` pairs of first and last address."""
 
     id: str
     cidr: str
@@ -26,6 +35,9 @@ class Subnet:
     ipv6_mode: str | None = None
     dns: tuple[str, ...] = ()
     routes: tuple[tuple[str, str], ...] = ()
+    name: str = ""
+    description: str = ""
+    pools: tuple[tuple[str, str], ...] = ()
 
 
 @dataclass(frozen=True)
@@ -34,7 +46,8 @@ class Network:
 
     ``network_type`` is flat, vlan, vxlan, geneve or gre, or None for a network that is only discovered on hosts.
     ``physical_network`` is None for an overlay. ``kinds`` says whether hosts have a libvirt ``network`` or a ``bridge``
-    of this name; normal ports are plugged into it.
+    named ``host_network``; normal ports are plugged into it. ``port_security`` is set if it enforces security groups.
+    An ``external`` network has no ports: its subnets supply floating IPs.
     """
 
     id: str
@@ -49,6 +62,13 @@ class Network:
     mtu: int | None = None
     port_security: bool = False
     subnets: tuple[Subnet, ...] = ()
+    external: bool = False
+    name_on_hosts: str | None = None  # if it differs from ``name``
+    zone_hints: tuple[str, ...] = ()
+
+    @property
+    def host_network(self) -> str:
+        return self.name_on_hosts or self.name
 
     def subnet_of(self, address: str) -> Subnet | None:
         return next((subnet for subnet in self.subnets if ip_address(address) in ip_network(subnet.cidr)), None)
@@ -97,6 +117,8 @@ class Port:
     reported_status: str | None = None  # Neutron's
     subnet_ids: Mapping[str, str | None] = field(default_factory=dict)  # by fixed IP
     port_security: bool | None = True  # embedded ports only; None: its server is older than the anti-spoofing filter
+    created_at: datetime | None = field(default=None, compare=False)
+    updated_at: datetime | None = field(default=None, compare=False)
 
     @property
     def status(self) -> str:

@@ -7,32 +7,28 @@ from __future__ import annotations
 
 import hashlib
 import uuid
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import interfaces, needed, networks, provider_networks
+from jetbridge.db import floating_ips, interfaces, needed, networks, provider_networks, routed
 from jetbridge.db import ports as rows
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.errors import Conflict, Forbidden, NotFound, PortInUse
+from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound, PortBindingFailed, PortInUse
 from jetbridge.model.context import RequestContext
 from jetbridge.model.network import DEVICE_OWNER, Binding, Network, NewPort, Port
+from jetbridge.model.network import network_id as network_id
+from jetbridge.model.routed import HOST_NETWORK, LIBVIRT_DEFAULT, NETWORK_ID
+from jetbridge.network import addresses, groups
 from jetbridge.network.nics import DEFAULT
 from jetbridge.pci.port import VnicType, without_binding
 from jetbridge.quota import objects
 from jetbridge.reasons import some
 
-_NAMESPACE = uuid.UUID("0e0c6a0e-6c0a-5c5d-8f3c-3b6d2f9a5d11")
-
 FORWARDER_SOCKETS = "/run/virtio-forwarder"
 """The directory of a host's virtio-forwarder sockets: one per VF, named by its PCI address."""
-
-
-def network_id(name: str) -> str:
-    """Derive a network's id from its name, so that it is the same on every host."""
-    return str(uuid.uuid5(_NAMESPACE, name))
 
 
 def mac_address(seed: str) -> str:
@@ -128,12 +124,11 @@ class EmbeddedPorts:
         """Create a port, generating a MAC address if it has none. Raises ``Conflict`` if the network has that address."""
         created = replace(port, mac=port.mac or mac_address(port.id))
 
-        def write(conn: Connection) -> None:
+        def write(conn: Connection) -> Port:
             objects.PORTS.admit(conn, self._settings, created.project_id)
-            rows.create(conn, created)
+            return _store_port(conn, created, ())
 
-        self._database.write(write)
-        return created
+        return self._database.write(write)
 
     def update_port(self, port_id: str, **changes: Any) -> Port:
         """Change fields of a port. Raises ``NotFound``.
@@ -185,8 +180,12 @@ class EmbeddedPorts:
                 _network(conn, new.network_id),
                 binding,
             )
-            rows.create(conn, created)
-            return created
+            try:
+                return _store_port(conn, created, new.security_groups)
+            except (Conflict, Invalid) as error:
+                raise PortBindingFailed(
+                    port=f"a new one on network {new.network_id}", host=binding.host, reason=error.message
+                ) from error
 
         return self._database.write(write)
 
@@ -238,10 +237,39 @@ def _networks(conn: Connection) -> tuple[Network, ...]:
         kinds.setdefault(row.name, []).append(row.kind)
     # A host's bridge may lead to the management network, so no project has it until an administrator shares it.
     found = {name: Network(network_id(name), name, project_id="", shared=False) for name in kinds}
-    if DEFAULT in found:
+    routed_network = routed.get(conn)
+    if routed_network is not None:
+        found[HOST_NETWORK] = Network(NETWORK_ID, HOST_NETWORK)
+    elif DEFAULT in found:
         found[DEFAULT] = Network(network_id(DEFAULT), DEFAULT)
-    found |= {network.name: network for network in provider_networks.listing(conn)}
-    return tuple(replace(found[name], kinds=tuple(kinds.get(name, ()))) for name in sorted(found))
+    stored = provider_networks.listing(conn)
+    offers = floating_ips.subnets(conn) if any(network.external for network in stored) else {}
+    found |= {network.name: replace(network, subnets=offers.get(network.id, ())) for network in stored}
+    found = {name: replace(network, kinds=tuple(kinds.get(name, ()))) for name, network in found.items()}
+    if routed_network is not None:
+        if DEFAULT in found:
+            found[DEFAULT] = replace(found[DEFAULT], name=LIBVIRT_DEFAULT, name_on_hosts=DEFAULT)
+        found[HOST_NETWORK] = replace(
+            found[HOST_NETWORK],
+            name=DEFAULT,
+            name_on_hosts=HOST_NETWORK,
+            kinds=("network",),
+            mtu=routed_network.mtu,
+            port_security=True,
+            subnets=(routed_network.subnet,),
+        )
+    return tuple(sorted(found.values(), key=lambda network: (network.name, network.name_on_hosts is None)))
+
+
+def _store_port(conn: Connection, port: Port, group_ids: Sequence[str]) -> Port:
+    """Store a new port with its groups and, on the routed network, its address."""
+    if port.network_id == NETWORK_ID or group_ids:
+        routed.lock(conn)
+    if port.network_id == NETWORK_ID and (network := routed.get(conn)) is not None:
+        port = replace(port, fixed_ips=(addresses.allocate(conn, network, port.mac, port.fixed_ips),))
+    rows.create(conn, port)
+    groups.bind_new_port(conn, port, group_ids)
+    return port
 
 
 def _network(conn: Connection, network_id: str) -> Network:
@@ -272,7 +300,7 @@ def _vif(vnic_type: VnicType, network: Network, binding: Binding) -> tuple[str, 
         details["vlan"] = str(network.vlan)
     match vnic_type:
         case VnicType.NORMAL:
-            return "bridge", {"port_filter": False, "connectivity": "l2"}
+            return "bridge", {"port_filter": network.port_security, "connectivity": "l2"}
         case VnicType.DIRECT_PHYSICAL | VnicType.ACCELERATOR_DIRECT_PHYSICAL:
             return "hostdev_physical", details
         case VnicType.REMOTE_MANAGED:

@@ -15,7 +15,7 @@ from jetbridge.pci.port import VnicType, request_of_port
 from jetbridge.pci.request import NumaPolicy, PciRequest
 
 DEFAULT = "default"
-"""libvirt's default network, which ``auto`` selects if there are several."""
+"""The name of the routed network, or else of libvirt's default network, which ``auto`` selects if there are several."""
 
 
 @dataclass(frozen=True)
@@ -85,7 +85,7 @@ def nic_of(chosen: ResolvedNic, mac: str, request: PciRequest | None) -> Network
     """Build the NIC record. ``mac`` is used only if the port is still to be created."""
     port = chosen.port
     return NetworkRequest(
-        network=chosen.network.name,
+        network=chosen.network.host_network,
         network_id=chosen.network.id,
         mac=port.mac if port else mac,
         tag=chosen.tag,

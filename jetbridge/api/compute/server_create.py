@@ -343,7 +343,7 @@ def required_host_networks(call: Call, nics: Sequence[ResolvedNic]) -> tuple[str
     """Return the networks that must exist on the host. With Neutron there are none: it connects all hosts."""
     if call.services.neutron is not None:
         return ()
-    return tuple(nic.network.name for nic in nics if nic.vnic_type is VnicType.NORMAL)
+    return tuple(nic.network.host_network for nic in nics if nic.vnic_type is VnicType.NORMAL)
 
 
 def nic_request_of(item: NetworkItem) -> NicRequest:

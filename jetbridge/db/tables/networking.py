@@ -1,9 +1,9 @@
-"""Tables for networks, ports and the interfaces of servers."""
+"""Tables for networks, ports, security groups, floating IPs and the interfaces of servers."""
 
-from sqlalchemy import Boolean, Column, Index, Integer, Table, UniqueConstraint
+from sqlalchemy import BigInteger, Boolean, Column, Index, Integer, Table, UniqueConstraint
 
 from jetbridge.db.tables.base import metadata, timestamps
-from jetbridge.db.types import long_text, short_text
+from jetbridge.db.types import long_text, moment, short_text
 
 networks = Table(
     "networks",
@@ -16,6 +16,8 @@ networks = Table(
     Column("physical_network", short_text(64)),
     Column("segmentation_id", Integer),
     Column("description", short_text(255), nullable=False, default=""),
+    Column("is_external", Boolean),
+    Column("zone_hints", long_text()),
     *timestamps(),
 )
 
@@ -40,6 +42,7 @@ ports = Table(
     Column("numa_affinity_policy", short_text(64)),
     Column("device_profile", short_text(255)),
     Column("port_security", Boolean),  # None: its server is older than the anti-spoofing filter
+    Column("routed_address", short_text(64), index=True, unique=True),  # None on other networks
     *timestamps(),
     UniqueConstraint("network_id", "mac_address"),
     Index("ix_ports_created", "created_at", "id"),
@@ -67,4 +70,111 @@ virtual_interfaces = Table(
     Column("plug", long_text()),
     Column("claim_uuid", short_text(36)),
     *timestamps(),
+)
+
+routed_network = Table(
+    "routed_network",
+    metadata,
+    Column("id", short_text(36), primary_key=True),
+    Column("cidr", short_text(64), nullable=False),
+    Column("mtu", Integer, nullable=False),
+    Column("revision", BigInteger, nullable=False),
+)
+
+routed_changes = Table(
+    "routed_changes",
+    metadata,
+    Column("revision", BigInteger, primary_key=True, autoincrement=False),
+    Column("kind", short_text(16), nullable=False),
+    Column("subject", short_text(36), nullable=False),
+)
+
+security_groups = Table(
+    "security_groups",
+    metadata,
+    Column("id", short_text(36), primary_key=True),
+    Column("project_id", short_text(255), nullable=False, index=True),
+    Column("name", short_text(255), nullable=False),
+    Column("description", short_text(255), nullable=False),
+    Column("created_at", moment()),
+    Column("updated_at", moment()),
+)
+
+security_group_rules = Table(
+    "security_group_rules",
+    metadata,
+    Column("id", short_text(36), primary_key=True),
+    Column("group_id", short_text(36), nullable=False, index=True),
+    Column("project_id", short_text(255), nullable=False, index=True),
+    Column("direction", short_text(16), nullable=False),
+    Column("ethertype", short_text(16), nullable=False),
+    Column("protocol", short_text(40)),
+    Column("port_min", Integer),
+    Column("port_max", Integer),
+    Column("remote_prefix", short_text(64)),
+    Column("remote_group_id", short_text(36), index=True),
+    Column("description", short_text(255), nullable=False),
+    Column("created_at", moment()),
+)
+
+port_security_groups = Table(
+    "port_security_groups",
+    metadata,
+    Column("port_id", short_text(36), primary_key=True),
+    Column("group_id", short_text(36), primary_key=True, index=True),
+)
+
+floating_subnets = Table(
+    "floating_subnets",
+    metadata,
+    Column("id", short_text(36), primary_key=True),
+    Column("network_id", short_text(36), nullable=False),
+    Column("name", short_text(255), nullable=False),
+    Column("description", short_text(255), nullable=False),
+    Column("cidr", short_text(64), nullable=False),
+    Column("gateway", short_text(64)),
+    Column("pools", long_text(), nullable=False),
+    Column("created_at", moment()),
+)
+
+floating_ips = Table(
+    "floating_ips",
+    metadata,
+    Column("id", short_text(36), primary_key=True),
+    Column("project_id", short_text(255), nullable=False, index=True),
+    Column("network_id", short_text(36), nullable=False),
+    Column("subnet_id", short_text(36), nullable=False),
+    Column("address", short_text(64), nullable=False, index=True, unique=True),
+    Column("port_id", short_text(36), index=True, unique=True),
+    Column("description", short_text(255), nullable=False),
+    Column("created_at", moment()),
+    Column("updated_at", moment()),
+)
+
+host_allowances = Table(
+    "host_allowances",
+    metadata,
+    Column("id", short_text(36), primary_key=True),
+    Column("protocol", short_text(16), nullable=False),
+    Column("port_min", Integer, nullable=False),
+    Column("port_max", Integer, nullable=False),
+    Column("host", short_text(255)),
+    Column("project_id", short_text(255)),
+    Column("description", short_text(255), nullable=False),
+)
+
+host_addresses = Table(
+    "host_addresses",
+    metadata,
+    Column("host", short_text(255), primary_key=True),
+    Column("address", short_text(64), primary_key=True),
+    Column("prefix", Integer, nullable=False),
+    Column("is_gateway", Boolean, nullable=False),
+)
+
+network_tags = Table(
+    "network_tags",
+    metadata,
+    Column("resource_id", short_text(36), primary_key=True),
+    Column("tag", short_text(255), primary_key=True),
 )

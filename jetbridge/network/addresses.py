@@ -1,0 +1,55 @@
+"""Allocates the addresses of the routed network, each once for the installation."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterator, Sequence
+from ipaddress import IPv4Address, ip_address
+from itertools import chain, islice
+
+from jetbridge.db import ports
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, Invalid
+from jetbridge.model.routed import RoutedNetwork
+
+_LOOKUPS = 16
+"""How many candidates are looked up one by one, before all addresses in use are read."""
+
+
+def allocate(conn: Connection, network: RoutedNetwork, mac: str, requested: Sequence[str] = ()) -> str:
+    """Return the address for a new port. Hold ``routed.lock`` until the port is stored. Raises ``Invalid``, ``Conflict``.
+
+    Addresses are scattered by MAC address, so a freed one is rarely used again while rules or known_hosts still name it.
+    """
+    if requested:
+        return require_free(conn, network, requested)
+    candidates = _candidates(network, mac)
+    for address in islice(candidates, _LOOKUPS):
+        if not ports.has_routed_address(conn, address):
+            return address
+    taken = ports.routed_addresses(conn)
+    for address in candidates:
+        if address not in taken:
+            return address
+    raise Conflict(f"Network default has no free address in {network.cidr}. Delete unused ports or servers.")
+
+
+def require_free(conn: Connection, network: RoutedNetwork, requested: Sequence[str]) -> str:
+    """Return the one requested address. Raises ``Invalid``, and ``Conflict`` if a port has it."""
+    address, *others = requested
+    if others:
+        raise Invalid(f"A port on network default has one address, but {len(requested)} were given. Give one.")
+    first, last = network.pool
+    parsed = ip_address(address)
+    if not isinstance(parsed, IPv4Address) or not IPv4Address(first) <= parsed <= IPv4Address(last):
+        raise Invalid(f"Fixed IP {address} is not on network default. Choose one from {first} to {last}.")
+    if ports.has_routed_address(conn, address):
+        raise Conflict(f"Fixed IP {address} is already in use on network default. Choose another.")
+    return address
+
+
+def _candidates(network: RoutedNetwork, seed: str) -> Iterator[str]:
+    """Yield every address of the pool, from one that depends on the seed."""
+    first, last = (int(IPv4Address(each)) for each in network.pool)
+    start = first + int.from_bytes(hashlib.sha256(seed.encode()).digest()[:8]) % (last - first + 1)
+    return (str(IPv4Address(number)) for number in chain(range(start, last + 1), range(first, start)))
