@@ -14,7 +14,7 @@ from jetbridge.db.tables import metadata
 
 T = TypeVar("T")
 
-HEAD = "0048"
+HEAD = "0049"
 """The newest revision in ``versions/``."""
 
 VERSION_TABLE = "alembic_version"

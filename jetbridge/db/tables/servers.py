@@ -54,6 +54,10 @@ instances = Table(
     Column("footprint", short_text(16)),  # how much of its flavor the server holds; NULL means all
     Column("preempted_at", moment()),
     Column("shelved_image", short_text(36), index=True),
+    Column("rescue_image", short_text(36)),
+    Column("login_offer", long_text()),
+    Column("lacks_login_hook", Boolean),
+    Column("time_limit_seconds", Integer),
     *timestamps(),
     Index("ix_instances_project", "project_id", "deleted"),
     Index("ix_instances_created", "created_at", "id"),
