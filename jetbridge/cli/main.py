@@ -43,6 +43,7 @@ from jetbridge.cli import (
     turns,
     uninstall,
     up,
+    upgrade_hardware,
     usage,
     users,
     vgpu,
@@ -132,6 +133,7 @@ app.add_typer(users.user, name="user", rich_help_panel=_RUN)
 app.command(rich_help_panel=_RUN)(backup.backup)
 app.command(rich_help_panel=_RUN)(backup.restore)
 app.command(rich_help_panel=_RUN)(adopt.adopt)
+app.command(rich_help_panel=_RUN)(upgrade_hardware.upgrade_hardware)
 app.command(rich_help_panel=_RUN)(export.export)
 app.command("import", rich_help_panel=_RUN)(export.import_)
 app.add_typer(disks.disks, name="disks", rich_help_panel=_RUN)

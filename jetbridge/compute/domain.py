@@ -22,6 +22,7 @@ from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.extra_specs.traits import SECURE_BOOT
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
+from jetbridge.model.hardware_version import TUNED
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.share import requested_shares
 from jetbridge.virt import boot_hook
@@ -29,6 +30,7 @@ from jetbridge.virt.capabilities import parse_cpu_set
 from jetbridge.virt.config_drive import config_drive_files
 from jetbridge.virt.connection import DiskRequest
 from jetbridge.virt.guest import GuestDevices, GuestOptions, build_domain, guest_spec
+from jetbridge.virt.guest.definition import hardware_version_of
 from jetbridge.virt.guest.manual import keep_devices
 from jetbridge.virt.guest.pcie_ports import with_spare_ports
 from jetbridge.virt.guest.regenerate import keep_layout, keeps_buses
@@ -133,7 +135,8 @@ def define_domain(
         xml = keep_devices(xml, previous)
         if f"/{claim.server.folder}/" in previous:
             has_new_buses, xml = not keeps_buses(xml, previous), keep_layout(xml, previous)
-    if has_new_buses and not host.settings.num_pcie_ports:
+    is_upgrade = bool(previous and hardware_version_of(previous) < TUNED)
+    if claim.server.hardware_version >= TUNED and (has_new_buses or is_upgrade) and not host.settings.num_pcie_ports:
         xml = with_spare_ports(xml)
     firmware.install(host, claim, xml)
     with host.hypervisor_span(
@@ -182,9 +185,8 @@ def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, trie
         raise Conflict(f"Server {claim.server.uuid} is released. Use `openstack server start`, which claims for it.")
     drivers, ran_before = host.drivers_of(claim), claim.server.launched_at is not None
     shares.before_start(host, context, claim)
-    if ran_before and (drivers or requested_shares(claim.spec.hints) or claim.server.attached_volumes):
-        _redefine_if_outdated(host, context, claim, drivers)
     if ran_before:
+        _redefine_if_outdated(host, context, claim, drivers)
         lost_disks.require_no_other_guest(host, claim.server.uuid)
         firmware.load_from_folder(host, claim)
     volumes.require_exclusive(host, claim.server.uuid, claim.server.attached_volumes)
@@ -216,13 +218,18 @@ def wait_ready(host: AgentHost, claim: Claim, check_cancelled: Callable[[], None
 def _redefine_if_outdated(
     host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]
 ) -> None:
-    """Redefine a domain whose devices, shares or volume folder changed. Its old PCI addresses may be another server's."""
+    """Redefine a domain whose devices, shares, volume folder or hardware version changed.
+
+    Its old PCI addresses may be another server's.
+    """
     info = host.connection.domain_by_uuid(claim.server.uuid)
     if info is None:
         return
-    same_devices = host.functions_of(claim).keys() <= devices_of(host, [info]).keys()
+    same_devices = not drivers or host.functions_of(claim).keys() <= devices_of(host, [info]).keys()
+    previous = host.connection.domain_xml(info.name, defined=True)
     if (
         same_devices
+        and hardware_version_of(previous) == claim.server.hardware_version
         and not shares.is_outdated(host, claim, info.name)
         and not volumes.paths_are_outdated(host, claim, info.name)
     ):
@@ -231,7 +238,7 @@ def _redefine_if_outdated(
     for driver in drivers:
         driver.prepare(context, claim, lambda: None)
     manual_edits.report_losses(host, context, claim)
-    define_domain(host, context, claim, drivers, previous=host.connection.domain_xml(info.name, defined=True))
+    define_domain(host, context, claim, drivers, previous=previous)
 
 
 def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -> None:

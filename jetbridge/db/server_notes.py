@@ -13,6 +13,7 @@ from jetbridge.errors import JetbridgeError
 from jetbridge.model.disk import NicNote, ServerNote, fit_columns, is_uuid
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import restored
+from jetbridge.model.hardware_version import VERSIONS
 from jetbridge.model.image_use import images_of
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
@@ -36,6 +37,7 @@ def describe(server: Server, spec: RequestSpec) -> ServerNote:
         request_specs.to_json(restored(spec)),
         server.hostname,
         nics,
+        hardware_version=server.hardware_version,
     )
 
 
@@ -62,6 +64,7 @@ def _is_plausible(note: ServerNote, spec: RequestSpec) -> bool:
     names = (note.name, note.project_id, note.user_id, note.hostname, flavor.name, flavor.flavorid, *shares)
     return (
         is_uuid(note.uuid)
+        and note.hardware_version in VERSIONS
         and all(0 <= size < 2**31 for size in (*sizes, flavor.vcpus - 1, flavor.memory_mb - 1))
         and fit_columns(*names, *images_of(spec.image_ref, spec.image_properties), *flavor.extra_specs)
         and len(note.nics) <= limits.NICS.maximum

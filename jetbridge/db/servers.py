@@ -63,6 +63,7 @@ class Changes(TypedDict, total=False):
     access_ip_v4: str | None
     access_ip_v6: str | None
     auto_disk_config: bool
+    hardware_version: int
     admin_password: str | None
     locked: bool
     locked_reason: str | None
@@ -115,6 +116,7 @@ def create(
         "access_ip_v4": server.access_ip_v4,
         "access_ip_v6": server.access_ip_v6,
         "auto_disk_config": server.auto_disk_config,
+        "hardware_version": server.hardware_version,
         "admin_password": server.admin_password,
         "locked": server.locked,
         "locked_reason": server.locked_reason,

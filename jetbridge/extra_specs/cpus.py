@@ -8,13 +8,17 @@ from jetbridge.numa.cpulist import parse_cpu_list
 
 _COUNTS = tuple(f"hw:cpu_{part}" for part in CPU_PARTS)
 _LIMITS = tuple(f"hw:cpu_max_{part}" for part in CPU_PARTS)
+_MAX_SOCKET_CPUS = 255  # CPUID has one byte for this number
 
 
-def cpu_topology(settings: GuestSettings, vcpus: int, numa_nodes: int = 1) -> tuple[int, int, int]:
+def cpu_topology(
+    settings: GuestSettings, vcpus: int, numa_nodes: int = 1, *, few_sockets: bool = False
+) -> tuple[int, int, int]:
     """Return sockets, cores and threads. Raises ``NotSupported`` if no topology has ``vcpus`` CPUs.
 
     A flavor's counts are requirements, and an image's are preferences, as in Nova. Among the topologies that match the
-    image best, prefer few threads, then one socket per NUMA node if there are several, then many sockets.
+    image best, prefer few threads, then one socket per NUMA node if there are several, then many sockets,
+    or with ``few_sockets`` as few as possible.
     """
     counts = [name for name in _COUNTS if name in settings.entries]
     # An image's topology replaces the flavor's as a whole.
@@ -40,7 +44,9 @@ def cpu_topology(settings: GuestSettings, vcpus: int, numa_nodes: int = 1) -> tu
 
     def rank(shape: tuple[int, int, int]) -> tuple[int, ...]:
         matches = sum(shape[part] == number for part, number in preferred.items())
-        return matches, -shape[2], shape[0] == numa_nodes > 1, shape[0]
+        # Linux warns of a socket that spans NUMA nodes, but desktop Windows would leave further sockets unused.
+        is_compact = few_sockets and vcpus // shape[0] <= _MAX_SOCKET_CPUS and (numa_nodes <= 1 or settings.windows)
+        return matches, -shape[2], shape[0] == numa_nodes > 1, is_compact, -shape[0] if is_compact else shape[0]
 
     return max(shapes, key=rank)
 

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from jetbridge.model.hardware_version import ORIGINAL
 from jetbridge.model.local_volume import LocalVolume
 
 _UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
@@ -30,6 +31,7 @@ class ServerNote:
     spec: dict[str, Any]
     hostname: str | None = None
     nics: tuple[NicNote, ...] = ()
+    hardware_version: int = ORIGINAL
 
 
 @dataclass(frozen=True)

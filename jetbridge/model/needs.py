@@ -6,6 +6,7 @@ import enum
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from jetbridge.model.hardware_version import LATEST
 from jetbridge.model.server import Footprint, Server, VmState
 
 
@@ -105,6 +106,10 @@ def is_released(server: Server) -> str | None:
 
 def is_not_released(server: Server) -> str | None:
     return "is released already." if server.is_released else None
+
+
+def has_old_hardware(server: Server) -> str | None:
+    return None if server.hardware_version < LATEST else "has the latest hardware version."
 
 
 def lacks_gpus(server: Server) -> str | None:

@@ -10,6 +10,7 @@ from typing import Literal
 
 from jetbridge.model.block_device import BlockDevice, BlockDeviceState
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.hardware_version import ORIGINAL
 from jetbridge.model.network import Plug
 from jetbridge.pci.port import VnicType
 
@@ -144,6 +145,7 @@ class Server:
     footprint: Footprint = Footprint.FULL
     volumes: tuple[BlockDevice, ...] = ()
     preempted_at: datetime | None = None  # when the scheduler last found it too busy to be preempted
+    hardware_version: int = ORIGINAL
 
     @property
     def listed_volumes(self) -> tuple[BlockDevice, ...]:

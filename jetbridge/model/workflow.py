@@ -834,6 +834,7 @@ ACTIONS: Mapping[str, Action] = {
     "delete": _starts("delete"),
     "force-delete": _starts("delete", rule="os_compute_api:os-deferred-delete:force"),
     **{kind: _starts(kind) for kind in ("attach", "detach", "attach-volume", "detach-volume", "recovery")},
+    "upgrade-hardware": Action(replace(_AT_ANY_TIME, rule=f"{_SERVERS}:update", helps=needs.has_old_hardware)),
     "edit": Action(_AT_ANY_TIME),  # its metadata, security groups or volume attachments
     "evict-by-release": _starts(STOP_AND_RELEASE),
     "evict-by-shelve": _starts("shelve", states.SHELVE_EXPIRED),

@@ -104,7 +104,7 @@ def test_a_hard_reboot_does_not_continue_a_saved_guest(host, guest):
 
 
 def test_an_older_guest_keeps_its_hardware_and_is_woken_from_sleep(host, guest):
-    host.run(f"virsh dumpxml --inactive {guest.id} | sed '/<pm>/,/<\\/pm>/d' >old.xml; virsh define old.xml")
+    guest.do("jetbridge:upgradeHardware", {"version": 1})
     assert guest.do("reboot", {"type": "HARD"}) == "ACTIVE"
     assert "deep" in booted(guest)[2]
     type_in(host, guest, "echo mem >/sys/power/state")

@@ -32,13 +32,13 @@ WEIGHTS = {
         5: "resize change-flavor",
         3: "start-without-gpus cancel",
         1.5: "shelve pause hard-reboot delete",
-        1: "reboot rebuild replace-devices",
+        1: "reboot rebuild replace-devices upgrade-hardware",
         0.5: "snapshot export reset-state force-delete",
     }.items()
     for name in names.split()
 }
 """The actions that ``allowed-actions`` can offer. Those that few states allow have a high weight."""
-UNLISTED = {"lock": 0.3, "unlock": 5, "extend": 2}
+UNLISTED = {"lock": 0.3, "unlock": 5, "extend": 2, "old-hardware": 0.3}
 """Further actions, for which any clear answer will do."""
 STARTS = ("start", "unshelve", "start-without-gpus")
 MOVE_STEPS = ("schedule", "begin-move", *WORKFLOWS[MOVE_AND_START].steps)
@@ -55,6 +55,8 @@ BODIES = {
     "confirm": {"confirmResize": None},
     "revert": {"revertResize": None},
     "force-delete": {"forceDelete": None},
+    "upgrade-hardware": {"jetbridge:upgradeHardware": None},
+    "old-hardware": {"jetbridge:upgradeHardware": {"version": 1}},
     "reset-state": {"os-resetState": {"state": "error"}},
 }
 COMMANDS = {
@@ -322,7 +324,7 @@ def _interest(server: Server, facts: Facts) -> float:
 
 
 def _unlisted(server: Server) -> list[str]:
-    return ["unlock" if server.locked else "lock", *(["extend"] if server.flavor.hours else [])]
+    return ["unlock" if server.locked else "lock", "old-hardware", *(["extend"] if server.flavor.hours else [])]
 
 
 def _new_flavor(server: Server, wanted: str, rng: random.Random) -> str:
@@ -343,6 +345,8 @@ def _new_flavor(server: Server, wanted: str, rng: random.Random) -> str:
 
 def _is_pointless(server: Server, name: str, facts: Facts) -> bool:
     """Return whether the action is accepted on purpose where it is of no use, as Nova or a repeated request needs."""
+    if name == "upgrade-hardware":
+        return True
     if server.host is not None and not facts.hosts[server.host].up:
         return name in ("start", "stop", "reboot", "hard-reboot", "pause", "unpause", "replace-devices")
     if name == "start":

@@ -20,6 +20,7 @@ from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute import remote_consoles, server_flavors, server_moves, server_rebuild, server_turns, servers
 from jetbridge.api.compute.action_arguments import no_argument, parse_argument
 from jetbridge.api.compute.security_groups import change_group
+from jetbridge.api.compute.server_hardware import upgrade_hardware
 from jetbridge.api.compute.server_requests import SecurityGroup
 from jetbridge.api.compute.servers import admit, find
 from jetbridge.api.fields import MAX_INT, Description
@@ -189,6 +190,7 @@ ACTIONS: Mapping[str, tuple[str, Callable[[Call, str, Any], Response]]] = {
     "unshelve": (_rule("unshelve"), server_moves.unshelve),
     "resize": (_rule("resize"), server_moves.resize),
     "jetbridge:changeFlavor": (_rule("change-flavor"), server_flavors.change_flavor),
+    "jetbridge:upgradeHardware": (_rule("upgrade-hardware"), upgrade_hardware),
     "confirmResize": (_rule("confirm"), server_moves.confirm),
     "revertResize": (_rule("revert"), server_moves.revert),
     "migrate": (_rule("migrate"), server_moves.migrate),

@@ -40,6 +40,7 @@ from jetbridge.errors import HostNotFound, Invalid, NotFound, PortInUse
 from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.extra_specs.traits import required_traits
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.hardware_version import LATEST
 from jetbridge.model.image import Image
 from jetbridge.model.mobility import check_stay_property
 from jetbridge.model.operation import Operation
@@ -94,6 +95,7 @@ class Plan:
     now: datetime
     volumes: tuple[block_devices.RequestedVolume, ...] = ()
     imported: dict[str, str] | None = None
+    hardware_version: int = LATEST
 
 
 def plan(call: Call, body: CreateServer) -> Plan:
@@ -268,6 +270,7 @@ def _server(call: Call, planned: Plan, index: int, count: int, requests: Sequenc
         availability_zone=planned.destination.zone,
         reservation_id=planned.reservation_id,
         launch_index=index,
+        hardware_version=planned.hardware_version,
         metadata=new.metadata,
         tags=new.tags,
         networks=tuple(

@@ -56,6 +56,7 @@ LISTED: Mapping[str, Check | None] = {
     "revert": None,
     "rebuild": None,
     "evacuate": _check_move,
+    "upgrade-hardware": None,
     "replace-devices": None,
     "reset-state": None,
     "delete": None,

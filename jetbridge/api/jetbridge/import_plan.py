@@ -22,6 +22,7 @@ from jetbridge.errors import Invalid, NotFound
 from jetbridge.extra_specs.image_properties import effective_properties
 from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.image import fields
+from jetbridge.model import hardware_version
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.image import Image
 from jetbridge.model.network import Network
@@ -53,6 +54,7 @@ class ImportPlan:
     networks: tuple[str, ...]
     body: CreateServer
     images: dict[str, Image]
+    hardware_version: int
 
     @property
     def copied(self) -> dict[str, str]:
@@ -69,13 +71,14 @@ class ImportPlan:
             replace(each, source=each.source and replace(each.source, name=name))
             for each, name in zip(planned.volumes, names, strict=True)
         )
-        return replace(planned, volumes=volumes, imported=self.copied)
+        return replace(planned, volumes=volumes, imported=self.copied, hardware_version=self.hardware_version)
 
 
 def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
     """Raises ``Invalid``, ``NotFound`` or ``Forbidden``, and changes nothing."""
     flavor = find_flavor(call, options.flavor) if options.flavor else _same_flavor(call, manifest.flavor)
     _require_disk_fits(manifest, flavor)
+    version = hardware_version.of_export(manifest.properties)
     name, base_disk = options.name or manifest.name, manifest.file("base") or manifest.file("root")
     properties = {key: value for key, value in manifest.properties.items() if _GUEST_PROPERTY.fullmatch(key)}
     guest_settings(flavor, effective_properties(flavor, properties))
@@ -117,7 +120,7 @@ def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
         raise Invalid(f"The export cannot be imported. {describe_validation(error.errors())}") from None
     check_new_server(body.server, call.version)
     server_create.requested_keypair(call, options.key_name)
-    return ImportPlan(manifest, flavor, tuple(each.name for each in networks), body, images)
+    return ImportPlan(manifest, flavor, tuple(each.name for each in networks), body, images, version)
 
 
 def _same_flavor(call: Call, exported: ExportedFlavor) -> Flavor:

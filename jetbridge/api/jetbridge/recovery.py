@@ -147,6 +147,8 @@ def _start(
         if is_new:
             servers.create(conn, server, pci_requests=spec.pci_requests, numa_topology=spec.numa_topology)
             request_specs.create(conn, spec)
+        if disk.note is not None:  # the system on the disk knows this hardware
+            servers.update(conn, server.uuid, hardware_version=disk.note.hardware_version)
         if restores.with_cancelled_build(conn, [server.uuid]):  # the disk shows that the build has ended since
             servers.update(conn, server.uuid, launched_at=utcnow())
         recovered_volumes.attach(call, conn, disk, servers.get(conn, server.uuid), spec, volumes)

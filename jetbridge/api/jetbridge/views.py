@@ -149,6 +149,7 @@ def server_view(
         "created_at": _time(server.created_at),
         "fault": fault,
         "footprint": server.footprint.value,
+        "hardware_version": server.hardware_version,
         "progress": server.progress,
         **devices,
         "held_as": [each["held_as"] for of_kind in devices.values() for each in of_kind if each["held_as"]],

@@ -18,6 +18,7 @@ from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.context import RequestContext
 from jetbridge.model.eviction import CAUSES
 from jetbridge.model.footprint import restored
+from jetbridge.model.hardware_version import EXPORT_PROPERTY
 from jetbridge.model.image_use import BOOT_FILES
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
@@ -125,7 +126,7 @@ def _request(host: AgentHost, job: Job) -> ExportRequest:
             ephemeral_gb=flavor.ephemeral_gb,
             extra_specs=dict(flavor.extra_specs),
         ),
-        properties={**spec.image_properties, **properties},
+        properties={**spec.image_properties, **properties, EXPORT_PROPERTY: str(server.hardware_version)},
     )
     running_domain = info.name if info and info.state != "shutoff" else None
     left_out = _left_out(

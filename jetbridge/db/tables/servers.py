@@ -38,6 +38,7 @@ instances = Table(
     Column("access_ip_v4", short_text(64)),
     Column("access_ip_v6", short_text(64)),
     Column("auto_disk_config", Boolean),
+    Column("hardware_version", Integer, nullable=False, server_default="1"),
     Column("admin_password", long_text()),
     Column("locked_reason", short_text(255)),
     Column("locked_by", short_text(16)),  # owner, admin

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from jetbridge.model.hardware_version import ORIGINAL
 from jetbridge.numa.cpulist import parse_cpu_list
 from jetbridge.numa.pages import ForeignMemory
 from jetbridge.virt.guest import mapping
@@ -16,6 +17,12 @@ def folder_of(xml: str) -> HostPath | None:
     root = mapping.read(xml)
     files = (each.get("file") for path in ("serial/log", "disk/source") for each in root.findall(f"devices/{path}"))
     return next((HostPath(file).parent for file in files if file), None)
+
+
+def hardware_version_of(xml: str) -> int:
+    hardware = mapping.read(xml).find("metadata/jetbridge:server/jetbridge:hardware", dict(mapping.NAMESPACES))
+    version = "" if hardware is None else hardware.get("version", "")
+    return int(version) if version.isdecimal() else ORIGINAL
 
 
 def nvram_of(xml: str) -> HostPath | None:

@@ -37,8 +37,7 @@ def with_features(guest: GuestSpec, settings: GuestSettings, options: GuestOptio
         Timer("rtc", "catchup"),
         Timer("hpet", present=bool(settings.flag("hw_time_hpet"))),
     )
-    # A sleeping guest is unreachable, and keeps its devices.
-    guest = replace(guest, apic=True, kvm_hidden=hidden, timers=timers, can_sleep=False)
+    guest = replace(guest, apic=True, kvm_hidden=hidden, timers=timers)
     if settings.windows and options.virt_type == "kvm":
         hyperv = HyperV(vendor_id=_NEUTRAL_VENDOR_ID if hidden else None)
         return replace(guest, hyperv=hyperv, timers=(*timers, Timer("hypervclock", present=True)))

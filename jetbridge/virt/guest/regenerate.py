@@ -19,10 +19,9 @@ _PCI_ADDRESS = "address[@type='pci']"
 
 
 def keep_layout(regenerated: str, previous: str) -> str:
-    """Return ``regenerated`` with the machine version, firmware, sleep states, buses and device addresses of ``previous``."""
+    """Return ``regenerated`` with the machine version, firmware, buses and device addresses of ``previous``."""
     new, old = mapping.read(regenerated), mapping.read(previous)
     _keep_machine(new.findall("os")[0], old.findall("os")[0])
-    _replace(new, "pm", old.findall("pm"))
     devices, old_devices = new.findall("devices")[0], old.findall("devices")[0]
     _keep_disk_buses(devices, old_devices)
     if _fits_old_buses(new, old):

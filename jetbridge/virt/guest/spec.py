@@ -35,6 +35,7 @@ class Identity:
     user: str = value("jetbridge:owner/@user")
     project: str = value("jetbridge:owner/@project")
     image: str | None = value("jetbridge:image/@id", default=None)
+    hardware_version: int | None = value("jetbridge:hardware/@version", INTEGER, default=None)  # None: the original
 
 
 @dataclass(frozen=True)

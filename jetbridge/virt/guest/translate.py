@@ -10,6 +10,7 @@ from jetbridge.errors import InvalidConfiguration, PciDeviceUnsupportedHyperviso
 from jetbridge.extra_specs.cpus import cpu_topology
 from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.extra_specs.settings import GuestSettings
+from jetbridge.model.hardware_version import ORIGINAL, TUNED
 from jetbridge.model.server import Server
 from jetbridge.numa.topology import GuestTopology, HostTopology
 from jetbridge.virt.guest.disks import GuestFiles, disk_controllers, disks
@@ -96,7 +97,8 @@ def guest_spec(
     nic_elements = [tuned_element(nic, settings, flavor.vcpus) for nic in devices.nics]
     shares_memory = bool(devices.filesystems) or any(nic.shares_memory for nic in devices.nics)
     placed = _placement(topology, host, options)
-    shape = CpuTopology(*cpu_topology(settings, flavor.vcpus, len(placed.cells)))
+    tuned = server.hardware_version >= TUNED
+    shape = CpuTopology(*cpu_topology(settings, flavor.vcpus, len(placed.cells), few_sockets=tuned))
     machine = settings.text("hw:machine_type", _default_machine(options.arch))
     drives = disks(files, settings, options.arch, volumes)
     guest = GuestSpec(
@@ -128,6 +130,7 @@ def guest_spec(
             settings.address_mode or None,
             settings.number("hw:maxphysaddr_bits"),
         ),
+        can_sleep=False if tuned and options.x86 else None,  # a sleeping guest is unreachable, and keeps its devices
         disks=drives,
         controllers=(*disk_controllers(drives, settings), *_pcie_ports(options, machine)),
         interfaces=tuple(element for element in nic_elements if isinstance(element, Interface)),
@@ -160,6 +163,7 @@ def _identity(server: Server) -> Identity:
         user=server.user_id,
         project=server.project_id,
         image=server.image_ref or None,
+        hardware_version=None if server.hardware_version == ORIGINAL else server.hardware_version,
     )
 
 

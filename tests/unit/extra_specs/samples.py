@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from jetbridge.extra_specs.key import Effect
 from jetbridge.extra_specs.table import KEYS, flavor_key
+from jetbridge.model.hardware_version import ORIGINAL
 from tests.unit.virt.guests import FILES, FLAVOR, FOLDER, NICS, SERVER, translate
 
 GUEST_KEYS = [key for key in KEYS if key.effect is Effect.GUEST]
@@ -60,4 +61,5 @@ def flavor_and_image_properties(written, **sizes):
 def guest_of(written, vcpus=4, **parts):
     flavor, image = flavor_and_image_properties(written, vcpus=vcpus)
     parts = {"nics": NICS[:1], "files": ALL_FILES, **parts}
-    return translate(server=replace(SERVER, flavor=flavor), image_properties=image, **parts).guest
+    server = replace(SERVER, flavor=flavor, hardware_version=ORIGINAL)  # it has the defaults of Nova
+    return translate(server=server, image_properties=image, **parts).guest

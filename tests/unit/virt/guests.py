@@ -10,6 +10,7 @@ from typing import Any
 
 from jetbridge.compute.devices.pci.driver import passed_through
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.hardware_version import LATEST
 from jetbridge.model.server import PowerState, Server, VmState
 from jetbridge.numa.topology import CpuPolicy, GuestCell, GuestTopology, HostCell, HostTopology
 from jetbridge.pci.device import DeviceType, PciDevice
@@ -65,6 +66,7 @@ SERVER = Server(
     image_ref="0f6c8f2b-1d4e-4d6c-8f3b-2f3a5b6c7d8e",
     created_at=datetime(2026, 1, 1),
     host="gpu001",
+    hardware_version=LATEST,
 )
 
 

@@ -147,9 +147,27 @@ def test_the_cpu_topology_follows_the_flavor(
     assert topology_of(vcpus, extra_specs, cells) == expected
 
 
-def topology_of(vcpus, extra_specs, cells=1):
+@pytest.mark.parametrize(
+    ("vcpus", "extra_specs", "cells", "os_type", "expected"),
+    [
+        (12, {}, 0, "linux", (1, 12, 1)),
+        (16, {}, 1, "windows", (1, 16, 1)),
+        (8, {}, 2, "linux", (2, 4, 1)),
+        (7, {}, 2, "linux", (7, 1, 1)),
+        (7, {}, 2, "windows", (1, 7, 1)),
+        (8, {"threads": "2"}, 1, "linux", (1, 4, 2)),
+        (8, {"max_cores": "2"}, 1, "linux", (4, 2, 1)),
+        (8, {"sockets": "8"}, 1, "windows", (8, 1, 1)),
+        (384, {}, 1, "linux", (2, 192, 1)),
+    ],
+)
+def test_tuned_hardware_has_few_sockets(vcpus, extra_specs, cells, os_type, expected):
+    assert topology_of(vcpus, extra_specs, cells, os_type, few_sockets=True) == expected
+
+
+def topology_of(vcpus, extra_specs, cells=1, os_type="linux", **more):
     flavor = replace(SERVER.flavor, vcpus=vcpus, extra_specs={f"hw:cpu_{part}": n for part, n in extra_specs.items()})
-    return cpu_topology(stored_settings(flavor, {}), vcpus, cells)
+    return cpu_topology(stored_settings(flavor, {"os_type": os_type}), vcpus, cells, **more)
 
 
 @pytest.mark.parametrize(("part", "count"), [("sockets", "3"), ("cores", "0"), ("threads", "x"), ("sockets", "16")])

@@ -15,6 +15,7 @@ ROWS = [
     action("createImage", WRITE, {"name": "<unique>"}),
     action("rebuild", WRITE, {"imageRef": "<image>"}),
     action("jetbridge:changeFlavor", WRITE, {"flavorRef": "<flavor>"}, ok=409),
+    action("jetbridge:upgradeHardware", WRITE),
     action("resize", WRITE, {"flavorRef": "<flavor>"}),
     action("os-getSerialConsole", WRITE, {"type": "serial"}, version="2.5"),
     action("os-getVNCConsole", WRITE, {"type": "novnc"}, version="2.5", ok=400),

@@ -186,6 +186,12 @@ const ACTIONS = {
       "The server is built again on another host. Its host must be forced down. Data on that host's local disk cannot follow.",
     run: post("evacuate", {}),
   },
+  "upgrade-hardware": {
+    label: "Upgrade hardware",
+    effect:
+      "From its next start or reboot, the guest has one CPU socket, direct disk I/O and memory near its GPU. Software that is licensed to the hardware may ask for a new activation.",
+    run: post("jetbridge:upgradeHardware"),
+  },
   "replace-devices": {
     label: "Replace devices",
     effect: "Each disabled or faulty device is exchanged for a healthy equivalent on the same host.",
