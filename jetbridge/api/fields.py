@@ -125,6 +125,8 @@ MetadataKey = Annotated[
 ]
 MetadataValue = Annotated[str, StringConstraints(max_length=255), AfterValidator(_valid_text)]
 Metadata = Annotated[dict[MetadataKey, MetadataValue], BeforeValidator(limits.METADATA.check)]
+VolumeMetadataKey = Annotated[str, StringConstraints(min_length=1, max_length=255, pattern=r"^[a-zA-Z0-9\-_:. /]+$")]
+VolumeMetadata = Annotated[dict[VolumeMetadataKey, MetadataValue], BeforeValidator(limits.METADATA.check)]
 
 
 def _tag(text: str) -> str:

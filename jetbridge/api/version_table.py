@@ -196,11 +196,13 @@ REQUEST_FIELDS: Mapping[str, Mapping[str, VersionRange]] = {
         "host": since(74),
         "hypervisor_hostname": since(74),
         "hostname": since(90),
+        "personality": until(56),
+        "trusted_image_certificates": since(63),
     },
     "flavor": {"description": since(55)},
-    "network": {"tag": since(42)},
+    "network": {"tag": since(32)},
     "interface": {"tag": since(49)},
-    "block-device": {"tag": since(42), "volume_type": since(67)},
+    "block-device": {"tag": since(32), "volume_type": since(67)},
     "volume-attachment": {"tag": since(49), "delete_on_termination": since(79)},
     "volume-attachment-update": {
         name: since(85) for name in ("id", "serverId", "device", "tag", "delete_on_termination")

@@ -32,6 +32,7 @@ _SORT_KEYS: dict[str, sa.Column[Any]] = {
     "flavorid": _t.flavorid,
     "id": _t.id,
     "name": _t.name,
+    "description": _t.description,
     "vcpus": _t.vcpus,
     "memory_mb": _t.memory_mb,
     "root_gb": _t.root_gb,

@@ -29,7 +29,7 @@ from jetbridge.db.codec import (
 )
 from jetbridge.db.connection import is_writer
 from jetbridge.db.paging import EVERYTHING, Page, paged
-from jetbridge.db.server_filter import COLUMNS, conditions, in_task_states, name_matcher
+from jetbridge.db.server_filter import COLUMNS, conditions, in_task_states, matching, pattern_columns
 from jetbridge.db.server_filter import SORT_KEYS as SORT_KEYS
 from jetbridge.db.server_filter import ServerFilter as ServerFilter
 from jetbridge.db.tables import NOT_DELETED, claims, instance_extra, instances
@@ -195,22 +195,18 @@ def find(conn: Connection, wanted: ServerFilter, page: Page = EVERYTHING) -> tup
 
     Raises ``Invalid`` for an unknown marker or sort key, or an invalid pattern.
     """
-    if wanted.name_pattern or wanted.address_pattern:
+    if wanted.has_patterns:
         wanted = replace(wanted, uuids=frozenset(find_uuids(conn, wanted, page)))
     return _load(conn, _ordered(conn, _select().where(*conditions(wanted)), page))
 
 
 def find_uuids(conn: Connection, wanted: ServerFilter, page: Page = EVERYTHING) -> tuple[str, ...]:
     """As ``find``, but only the UUIDs."""
-    query = sa.select(_t.uuid, _t.display_name).where(*conditions(wanted))
-    if not (wanted.name_pattern or wanted.address_pattern):
-        return tuple(conn.execute(_ordered(conn, query, page)).scalars())
-    name_matches = name_matcher(wanted.name_pattern or "")
+    if not wanted.has_patterns:
+        return tuple(conn.scalars(_ordered(conn, sa.select(_t.uuid).where(*conditions(wanted)), page)))
+    query = sa.select(*pattern_columns(wanted)).where(*conditions(wanted))
     rows = conn.execute(_ordered(conn, query, replace(page, limit=None))).all()
-    if wanted.address_pattern:
-        ip_matches, nics = name_matcher(wanted.address_pattern), interfaces.of_servers(conn, [row.uuid for row in rows])
-        rows = [row for row in rows if any(ip_matches(ip) for nic in nics.get(row.uuid, ()) for ip in nic.fixed_ips)]
-    return tuple(islice((uuid for uuid, name in rows if name_matches(name)), page.limit))
+    return tuple(islice(matching(conn, wanted, rows), page.limit))
 
 
 def _ordered(conn: Connection, query: Select[Any], page: Page) -> Select[Any]:

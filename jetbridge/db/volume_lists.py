@@ -29,6 +29,7 @@ _SHOWN_STATUS = sa.case(
 )
 _FIELDS: dict[str, sa.ColumnElement[Any]] = {
     **{name: _t[name] for name in ("id", "name", "description", "project_id", "created_at", "updated_at")},
+    **{name: _t[name] for name in ("user_id", "host")},
     "status": _SHOWN_STATUS,
     "size": _t.size_gb,
     "bootable": sa.case((_t.bootable, 1), else_=0),
@@ -38,22 +39,29 @@ _FIELDS: dict[str, sa.ColumnElement[Any]] = {
 
 @dataclass(frozen=True)
 class VolumeFilter:
-    """``equal`` has values by the API's field names. ``metadata`` are items that a volume must have."""
+    """``equal`` has values by the API's field names. ``containing`` has parts of values. A volume must have
+    the items of ``metadata`` and ``image_metadata``."""
 
     snapshots: bool
     equal: Mapping[str, str | int] = field(default_factory=dict)
     metadata: Mapping[str, str] = field(default_factory=dict)
+    image_metadata: Mapping[str, str] = field(default_factory=dict)
+    containing: Mapping[str, str] = field(default_factory=dict)
+
+    def matches_metadata(self, volume: LocalVolume) -> bool:
+        has_own = self.metadata.items() <= volume.metadata.items()
+        return has_own and self.image_metadata.items() <= volume.image_metadata.items()
 
 
 def matching(conn: Connection, wanted: VolumeFilter, page: Page = EVERYTHING) -> Iterator[LocalVolume]:
     """Yield the volumes or snapshots after the page's marker, newest first by default. Raises ``Invalid``."""
     query = sa.select(volumes).where(*_conditions(wanted))
     rows = scan(conn, query, page, keys=_FIELDS, default=(("created_at", "desc"),), unique=_t.id)
-    return (each for each in map(volume_of, rows) if wanted.metadata.items() <= each.metadata.items())
+    return filter(wanted.matches_metadata, map(volume_of, rows))
 
 
 def count(conn: Connection, wanted: VolumeFilter) -> int:
-    if wanted.metadata:
+    if wanted.metadata or wanted.image_metadata:
         return sum(1 for _ in matching(conn, wanted))
     return conn.execute(sa.select(sa.func.count()).select_from(volumes).where(*_conditions(wanted))).scalar_one()
 
@@ -66,6 +74,15 @@ def attachments(conn: Connection, volume_ids: Sequence[str]) -> dict[str, list[A
     return found
 
 
+def attachments_of(conn: Connection, **equal: str) -> list[Attachment]:
+    """Return the attachments of the volumes that have these column values, in the order of their IDs."""
+    query = sa.select(volume_attachments).where(_a.volume_id.in_(sa.select(_t.id).filter_by(**equal)))
+    return [attachment_of(row) for row in conn.execute(query.order_by(_a.id))]
+
+
 def _conditions(wanted: VolumeFilter) -> list[sa.ColumnElement[bool]]:
     kind = _t.snapshot_of.is_not(None) if wanted.snapshots else _t.snapshot_of.is_(None)
-    return [kind, *(_FIELDS[name] == value for name, value in wanted.equal.items())]
+    parts = (
+        sa.func.lower(_FIELDS[name]).contains(text.lower(), autoescape=True) for name, text in wanted.containing.items()
+    )
+    return [kind, *(_FIELDS[name] == value for name, value in wanted.equal.items()), *parts]

@@ -18,6 +18,7 @@ SERVER_GROUP_MEMBERS = "server_group_members"
 COMPUTE_RESOURCES = (*SERVER_RESOURCES, METADATA_ITEMS, KEY_PAIRS, SERVER_GROUPS, SERVER_GROUP_MEMBERS)
 IMAGE_SIZE = "image_size_total"
 VOLUMES, SNAPSHOTS, GIGABYTES = VOLUME_RESOURCES = ("volumes", "snapshots", "gigabytes")
+PER_VOLUME_GIGABYTES = "per_volume_gigabytes"
 IN_MIB = frozenset({RAM, IMAGE_SIZE})
 
 Amounts = Mapping[str, int]

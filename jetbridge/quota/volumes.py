@@ -5,7 +5,7 @@ from __future__ import annotations
 from jetbridge.db import quotas, volumes
 from jetbridge.db.connection import Connection, is_writer
 from jetbridge.quota.checks import Quotas
-from jetbridge.quota.resources import UNLIMITED, VOLUME_RESOURCES, Allowance, Amounts, require
+from jetbridge.quota.resources import PER_VOLUME_GIGABYTES, UNLIMITED, VOLUME_RESOURCES, Allowance, Amounts, require
 
 
 def allowances(conn: Connection, project_id: str) -> list[Allowance]:
@@ -16,6 +16,9 @@ def allowances(conn: Connection, project_id: str) -> list[Allowance]:
     return [Allowance(name, limits.get(name, UNLIMITED), n) for name, n in zip(VOLUME_RESOURCES, used, strict=True)]
 
 
-def admit(conn: Connection, project_id: str, added: Amounts) -> None:
-    """Raises ``OverQuota``."""
-    require((each for each in allowances(conn, project_id) if each.limit != UNLIMITED), added)
+def admit(conn: Connection, project_id: str, added: Amounts, volume_gb: int = 0) -> None:
+    """``volume_gb`` is the size of the one volume that is created or extended. Raises ``OverQuota``."""
+    limited = allowances(conn, project_id)
+    largest = Quotas().limits_for(conn, project_id).get(PER_VOLUME_GIGABYTES, UNLIMITED)
+    limited.append(Allowance(PER_VOLUME_GIGABYTES, largest, 0))
+    require((each for each in limited if each.limit != UNLIMITED), {**added, PER_VOLUME_GIGABYTES: volume_gb})

@@ -244,4 +244,7 @@ def cloud_entry(base_url: str, auth_strategy: str, keystone_url: str | None = No
             "project_domain_name": "Default",
         }
     domain = {"identity_api_version": "3"} if keystone_url else {}  # `openstack` then assumes the default domain
-    return {"auth_type": "password", "auth": auth, **domain, "compute_endpoint_override": f"{base_url}/compute/v2.1"}
+    # Without `private`, openstacksdk gives a server an interface_ip only if it has a public address.
+    addresses = {} if keystone_url else {"private": True}
+    endpoint = {"compute_endpoint_override": f"{base_url}/compute/v2.1"}
+    return {"auth_type": "password", "auth": auth, **domain, **endpoint, **addresses}

@@ -129,7 +129,7 @@ class EmbeddedVolumes:
     def _add(self, conn: Connection, context: RequestContext, volume: LocalVolume) -> tuple[LocalVolume, Queued]:
         objects.VOLUMES.admit(conn, self.settings, volume.project_id)
         kind = SNAPSHOTS if volume.snapshot_of else VOLUMES
-        volume_quotas.admit(conn, volume.project_id, {kind: 1, GIGABYTES: volume.size_gb})
+        volume_quotas.admit(conn, volume.project_id, {kind: 1, GIGABYTES: volume.size_gb}, volume.size_gb)
         with hosts.admitting(conn, volume.host, volume.size_gb):
             volume = rows.create(conn, volume if volume.host else replace(volume, status=AVAILABLE))
         return volume, _begin(conn, context, volume, "volume-create")
@@ -150,7 +150,7 @@ class EmbeddedVolumes:
             _require_idle(conn, volume)
             if (growth := size_gb - volume.size_gb) <= 0:
                 raise Invalid(f"{volume} has {volume.size_gb} GiB, but new_size is {size_gb}. A volume can only grow.")
-            volume_quotas.admit(conn, project, {GIGABYTES: growth})
+            volume_quotas.admit(conn, project, {GIGABYTES: growth}, size_gb)
             if volume.host is None:
                 hosts.choose(conn, size_gb, project, self.settings, blank=True)
                 rows.save(conn, replace(volume, size_gb=size_gb))
@@ -299,7 +299,11 @@ def _as_copy_of(conn: Connection, new: LocalVolume, source: LocalVolume) -> Loca
     _require_available(source)
     _require_not_moving(conn, source)
     return replace(
-        new, source_id=source.id, host=source.host, bootable=source.bootable, image_metadata=source.image_metadata
+        new,
+        source_id=source.id,
+        host=source.host,
+        bootable=new.bootable or source.bootable,
+        image_metadata=source.image_metadata,
     )
 
 

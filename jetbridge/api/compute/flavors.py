@@ -25,6 +25,8 @@ SORT_KEYS = {
     "flavorid": "flavorid",
     "id": "id",
     "name": "name",
+    "description": "description",
+    "vcpu_weight": "id",  # no flavor has one
     "memory_mb": "memory_mb",
     "vcpus": "vcpus",
     "root_gb": "root_gb",

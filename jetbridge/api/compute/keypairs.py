@@ -77,7 +77,6 @@ def create(body: CreateKeyPair, call: ComputeCall, response: Response) -> dict[s
             " pair yourself, for example with ssh-keygen."
         )
     private, public = (None, new.public_key) if new.public_key else generate()
-    public = public.strip()
     pair = KeyPair(
         name=new.name,
         user_id=_user(call, new.user_id),

@@ -28,7 +28,7 @@ _HOST_FIELDS = ("source_compute", "source_node", "dest_compute", "dest_node", "d
 @router.get("/os-migrations", dependencies=[needs(RULE)])
 def index(listing: Annotated[Listing, Query()], request: Request, call: ComputeCall) -> dict[str, Any]:
     query = request.query_params
-    refuse_unknown(call, query, {*_FILTERS, "host", "limit", "marker", "changes-since", "changes-before"})
+    refuse_unknown(call, query, {*_FILTERS, "host", "hidden", "limit", "marker", "changes-since", "changes-before"})
     since, before = (parse_time(name, query.get(name)) for name in ("changes-since", "changes-before"))
     project = None if call.allowed(f"{RULE}:all_projects") else call.context.project
     hidden, page = {} if call.allowed(f"{RULE}:host") else dict.fromkeys(_HOST_FIELDS), page_of(listing, {})

@@ -18,7 +18,7 @@ from jetbridge.api import fields
 from jetbridge.api.agents import call_agent
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute import remote_consoles, server_flavors, server_moves, server_rebuild, server_turns, servers
-from jetbridge.api.compute.action_arguments import no_argument, parse_argument
+from jetbridge.api.compute.action_arguments import parse_argument, parse_optional
 from jetbridge.api.compute.security_groups import change_group
 from jetbridge.api.compute.server_hardware import upgrade_hardware
 from jetbridge.api.compute.server_requests import SecurityGroup
@@ -77,13 +77,11 @@ class ResetState(fields.Body):
 
 
 def _without_argument(action: str, call: Call, server_id: str, argument: Any) -> Response:
-    no_argument(action, argument)
     return server_turns.power(call, server_id, action.removeprefix("os-"))
 
 
 def _force_delete(call: Call, server_id: str, argument: Any) -> Response:
     """Delete the server normally: deletes are never deferred, and work in every state."""
-    no_argument("forceDelete", argument)
     servers.begin_delete(call, server_id, "force-delete")
     return Response(status_code=202)
 
@@ -126,13 +124,12 @@ def _console_output(call: Call, server_id: str, argument: Any) -> Response:
 
 
 def _lock(call: Call, server_id: str, argument: Any) -> Response:
-    body = parse_argument(Lock, "lock", argument)
+    body = parse_optional(Lock, "lock", argument)
     check_request("lock", body.model_fields_set, call.version)
     return _set_lock(call, server_id, locked=True, reason=body.locked_reason)
 
 
 def _unlock(call: Call, server_id: str, argument: Any) -> Response:
-    no_argument("unlock", argument)
     return _set_lock(call, server_id, locked=False, reason=None)
 
 

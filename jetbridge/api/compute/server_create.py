@@ -368,7 +368,8 @@ def requested_keypair(call: Call, name: str | None) -> dict[str, str] | None:
             pair = keypairs.get(conn, call.context.user, name)
         except NotFound:
             raise Invalid(f"Invalid key_name provided: {name!r} is not a key pair of this user.") from None
-    return {"name": pair.name, "public_key": pair.public_key, "type": pair.type, "fingerprint": pair.fingerprint}
+    public_key = pair.public_key.strip()  # the API shows it as it was given, often with a line break
+    return {"name": pair.name, "public_key": public_key, "type": pair.type, "fingerprint": pair.fingerprint}
 
 
 def _destination(call: Call, new: NewServer) -> Destination:

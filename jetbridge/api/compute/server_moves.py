@@ -11,7 +11,7 @@ from pydantic import Field
 from jetbridge.api import fields
 from jetbridge.api.call import Call
 from jetbridge.api.compute import server_flavors
-from jetbridge.api.compute.action_arguments import no_argument, parse_argument
+from jetbridge.api.compute.action_arguments import parse_argument, parse_optional
 from jetbridge.api.compute.server_requests import FlavorRef
 from jetbridge.api.compute.server_workflows import load_for_workflow, next_spec, start
 from jetbridge.api.compute.servers import SOURCE, admit, find
@@ -81,7 +81,7 @@ def _require_time_left(call: Call, server: Server, flavor: Flavor) -> None:
 
 
 def migrate(call: Call, server_id: str, argument: Any) -> Response:
-    body = parse_argument(Migrate, "migrate", argument)
+    body = parse_optional(Migrate, "migrate", argument)
     check_request("migrate", body.model_fields_set, call.version)
     if body.host is not None:
         call.require("os_compute_api:os-migrate-server:migrate:host")
@@ -100,13 +100,11 @@ def evacuate(call: Call, server_id: str, argument: Any) -> Response:
 
 
 def confirm(call: Call, server_id: str, argument: Any) -> Response:
-    no_argument("confirmResize", argument)
     _confirm_or_revert(call, server_id, "confirm")
     return Response(status_code=204)
 
 
 def revert(call: Call, server_id: str, argument: Any) -> Response:
-    no_argument("revertResize", argument)
     _confirm_or_revert(call, server_id, "revert")
     return Response(status_code=202)
 
@@ -122,12 +120,10 @@ def _confirm_or_revert(call: Call, server_id: str, name: str) -> None:
 
 
 def shelve(call: Call, server_id: str, argument: Any) -> Response:
-    no_argument("shelve", argument)
     return start(call, find(call, server_id), "shelve")
 
 
 def shelve_offload(call: Call, server_id: str, argument: Any) -> Response:
-    no_argument("shelveOffload", argument)
     server = find(call, server_id)
     raise Conflict(
         f"Cannot 'shelveOffload' instance {server.uuid} in vm_state {server.vm_state}: shelve always offloads at once."
@@ -135,7 +131,7 @@ def shelve_offload(call: Call, server_id: str, argument: Any) -> Response:
 
 
 def unshelve(call: Call, server_id: str, argument: Any) -> Response:
-    body = parse_argument(Unshelve, "unshelve", argument)
+    body = parse_optional(Unshelve, "unshelve", argument)
     check_request("unshelve", body.model_fields_set, call.version)
     if body.host is not None:
         call.require("os_compute_api:os-shelve:unshelve_to_host")

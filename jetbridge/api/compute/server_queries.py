@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping, Sequence, Set
 from datetime import datetime
-from typing import Any
 
 from fastapi import Request
 
@@ -15,7 +14,7 @@ from jetbridge.api.compute.server_views import states_of
 from jetbridge.api.paging import MAX_LIMIT, STRICT_SINCE
 from jetbridge.api.times import parse_time
 from jetbridge.db.paging import Direction, Page
-from jetbridge.db.server_filter import name_matcher
+from jetbridge.db.server_filter import States, name_matcher
 from jetbridge.db.servers import ServerFilter
 from jetbridge.errors import Forbidden, Invalid
 from jetbridge.model.server import PowerState, TaskState, VmState
@@ -25,12 +24,17 @@ _USER_PARAMETERS = frozenset(
     not-tags not-tags-any reservation_id sort_dir sort_key status tags tags-any uuid""".split()  # noqa: SIM905
 )
 _ADMIN_PARAMETERS = frozenset(
-    """access_ip_v4 access_ip_v6 availability_zone config_drive created_at description display_description
-    display_name host hostname image_ref instance_type_id kernel_id key_name launch_index launched_at locked_by node
-    power_state progress project_id ramdisk_id root_device_name task_state tenant_id terminated_at user_id
+    """access_ip_v4 access_ip_v6 auto_disk_config availability_zone config_drive created_at description
+    display_description display_name host hostname image_ref kernel_id key_name launch_index launched_at locked_by node
+    power_state progress project_id ramdisk_id root_device_name soft_deleted task_state tenant_id terminated_at user_id
     vm_state""".split()  # noqa: SIM905
 )
-_USER_PARAMETERS_SINCE_83 = frozenset(("availability_zone", "key_name", "power_state", "task_state", "vm_state"))
+_OPEN_SINCE: Mapping[str, int] = {
+    **dict.fromkeys(("availability_zone", "config_drive", "key_name", "progress", "user_id"), 83),
+    **dict.fromkeys(("created_at", "launched_at", "terminated_at", "power_state", "task_state", "vm_state"), 83),
+    "hostname": 90,
+}
+"""The microversions from which every caller may use an admin's parameter."""
 _SINCE: Mapping[str, int] = {
     "tags": 26,
     "tags-any": 26,
@@ -39,28 +43,45 @@ _SINCE: Mapping[str, int] = {
     "changes-before": 66,
     "locked": 73,
 }
-_UNSUPPORTED_PARAMETERS = frozenset(
-    """access_ip_v4 access_ip_v6 config_drive created_at description display_description instance_type_id
-    kernel_id launch_index launched_at locked_by progress ramdisk_id root_device_name terminated_at""".split()  # noqa: SIM905
+_REFUSED_PARAMETERS = frozenset(
+    """block_device_mapping info_cache instance_type_id metadata pci_devices security_groups services
+    system_metadata""".split()  # noqa: SIM905
 )
-"""Compute API filters that Jetbridge does not support. They are refused, because ignoring them would list every server.
-"""
+"""As in Nova, an admin's request with one of these is refused, and other callers' are ignored."""
 
-PARAMETERS = (_USER_PARAMETERS | _ADMIN_PARAMETERS) - _UNSUPPORTED_PARAMETERS
+PARAMETERS = _USER_PARAMETERS | _ADMIN_PARAMETERS
 """All supported query parameters of a server list, for any caller and microversion."""
+
+_NAMES = ("availability_zone", "hostname", "key_name", "node", "reservation_id")
+"""A plain value of these must be equal, so that node=gpu1 does not select gpu10. Any other is a regular expression."""
+_PLAIN = re.compile(r"[\w @.:-]*")
+_PATTERNS = (
+    *("access_ip_v4", "access_ip_v6", "display_description", "kernel_id", "launch_index", "locked_by", "progress"),
+    *("ramdisk_id", "root_device_name"),
+)
+_TIMES = ("created_at", "launched_at", "terminated_at")
+_OTHER_STATUSES = ("MIGRATING", "PASSWORD", "RESCUE", "SHELVED", "SOFT_DELETED", "SUSPENDED")
+"""Nova's statuses that a filter may name, even where no server here can have them."""
 
 SORT_KEYS: Mapping[str, str] = {
     **{
         name: name
         for name in """created_at updated_at launched_at terminated_at display_name display_description uuid host node
-        hostname vm_state task_state power_state key_name availability_zone project_id user_id launch_index""".split()  # noqa: SIM905
+        hostname vm_state task_state power_state key_name availability_zone project_id user_id launch_index image_ref
+        access_ip_v4 access_ip_v6 auto_disk_config config_drive locked locked_by progress""".split()  # noqa: SIM905
     },
     "name": "display_name",
-    "image_ref": "image_ref",
     "tenant_id": "project_id",
-    "host": "host",
+    "instance_type_id": "flavorid",
+    **dict.fromkeys(("kernel_id", "ramdisk_id", "root_device_name"), "image_ref"),  # the image decides these
 }
 _ADMIN_SORT_KEYS = frozenset({"host", "node"})
+_IGNORED_SORT_KEYS = frozenset(
+    """architecture cell_name cleaned default_ephemeral_device default_swap_device deleted deleted_at disable_terminate
+    ephemeral_gb ephemeral_key_uuid id key_data launched_on memory_mb os_type reservation_id root_gb shutdown_terminate
+    user_data vcpus vm_mode""".split()  # noqa: SIM905
+)
+"""Nova ignores these before ``STRICT_SINCE``."""
 
 
 class Filters:
@@ -78,16 +99,15 @@ class Filters:
         names = _USER_PARAMETERS
         if self.unrestricted:
             names |= _ADMIN_PARAMETERS
-        elif self.call.at_least(83):
-            names |= _USER_PARAMETERS_SINCE_83
+        names |= {name for name, minor in _OPEN_SINCE.items() if self.call.at_least(minor)}
         names -= {name for name, minor in _SINCE.items() if not self.call.at_least(minor)}
-        unknown = sorted(set(self.all_values) - names - _ADMIN_PARAMETERS)
+        unknown = sorted(set(self.all_values) - names - _ADMIN_PARAMETERS - _REFUSED_PARAMETERS)
         if unknown and self.call.at_least(STRICT_SINCE):
             raise Invalid(
                 f"Additional properties are not allowed ({unknown[0]!r} was unexpected): leave the query parameter out."
             )
-        refused = sorted(set(self.all_values) & names & _UNSUPPORTED_PARAMETERS)
-        if refused:
+        refused = sorted(set(self.all_values) & _REFUSED_PARAMETERS)
+        if refused and self.unrestricted:
             raise Invalid(f"Servers can't be filtered by {refused[0]!r}: leave the query parameter out.")
         return names
 
@@ -111,6 +131,10 @@ class Filters:
             return False
         raise Invalid(f"Invalid value {text!r} for the query parameter {name!r}: use true or false.")
 
+    def plain(self, name: str) -> str | None:
+        text = self.text(name)
+        return text if text is not None and _PLAIN.fullmatch(text) else None
+
     def time(self, name: str) -> datetime | None:
         return parse_time(name, self.text(name))
 
@@ -124,11 +148,13 @@ def server_filter(filters: Filters) -> ServerFilter | None:
 
     Return None if no server can match, as with an unknown status before 2.38.
     """
-    vm_states, task_states = _states(filters)
-    if vm_states is not None and not vm_states:
+    statuses, (vm_states, task_states) = _statuses(filters), _states(filters)
+    if any(each is not None and not each for each in (statuses, vm_states, task_states)):
         return None
     power_state = filters.text("power_state")
-    since = filters.time("changes-since")
+    since, before = filters.time("changes-since"), filters.time("changes-before")
+    if since and before and since > before:
+        raise Invalid("The value of changes-since must be less than or equal to changes-before.")
     uuid = filters.text("uuid")
     return ServerFilter(
         project_id=_project(filters),
@@ -137,25 +163,39 @@ def server_filter(filters: Filters) -> ServerFilter | None:
         uuids=None if uuid is None else frozenset(limits.FILTER_VALUES.check(uuid.split(","))),
         host=filters.text("host"),
         address_pattern=check_pattern("ip", filters.text("ip", "ip6")),
-        node=filters.text("node"),
+        node=filters.plain("node"),
         vm_states=vm_states,
         task_states=task_states,
         power_state=None if power_state is None else _power_state(power_state),
         flavorid=_last_segment(filters.text("flavor")),
         image_ref=_last_segment(filters.text("image", "image_ref")),
-        key_name=filters.text("key_name"),
-        hostname=filters.text("hostname"),
-        availability_zone=filters.text("availability_zone"),
-        reservation_id=filters.text("reservation_id"),
+        key_name=filters.plain("key_name"),
+        hostname=filters.plain("hostname"),
+        availability_zone=filters.plain("availability_zone"),
+        reservation_id=filters.plain("reservation_id"),
         locked=filters.boolean("locked"),
         changes_since=since,
-        changes_before=filters.time("changes-before"),
+        changes_before=before,
         tags=filters.tags("tags"),
         tags_any=filters.tags("tags-any"),
         not_tags=filters.tags("not-tags"),
         not_tags_any=filters.tags("not-tags-any"),
-        deleted=_deleted(filters, since, vm_states),
+        deleted=_deleted(filters, since or before, vm_states or {each for some, _ in statuses or () for each in some}),
+        statuses=statuses,
+        patterns=_patterns(filters),
     )
+
+
+def _patterns(filters: Filters) -> dict[str, str]:
+    given = {name: filters.text(name) for name in _PATTERNS}
+    given["display_description"] = filters.text("description", "display_description")
+    given |= {name: filters.text(name) for name in _NAMES if filters.plain(name) is None}
+    # The stored times read "2026-01-31 12:00:00.000000".
+    given |= {name: (filters.text(name) or "").replace("T", " ").removesuffix("Z") for name in _TIMES}
+    for name in ("config_drive", "auto_disk_config"):
+        if (flag := filters.text(name)) is not None:
+            given[name] = "1" if flag and filters.boolean(name) else "0"
+    return {name: text for name, text in given.items() if text and check_pattern(name, text)}
 
 
 def _project(filters: Filters) -> str | None:
@@ -168,8 +208,8 @@ def _project(filters: Filters) -> str | None:
     return filters.text("project_id", "tenant_id")
 
 
-def _deleted(filters: Filters, since: datetime | None, vm_states: frozenset[VmState] | None) -> bool | None:
-    if vm_states == frozenset({VmState.DELETED}):
+def _deleted(filters: Filters, since: datetime | None, vm_states: Set[VmState]) -> bool | None:
+    if vm_states == {VmState.DELETED}:
         return True
     wanted = filters.boolean("deleted")
     if filters.unrestricted and wanted is not None:
@@ -178,41 +218,25 @@ def _deleted(filters: Filters, since: datetime | None, vm_states: frozenset[VmSt
     return None if since is not None else False
 
 
+def _statuses(filters: Filters) -> list[States] | None:
+    """Return the states of each status that a server can have, or None without that filter."""
+    found: list[States] = []
+    for status in (given := sorted(set(filters.texts("status")))):
+        if states := states_of(status):
+            if VmState.DELETED in states[0] and not filters.unrestricted:
+                raise Forbidden("Only administrators may list deleted instances")
+            found.append(states)
+        elif filters.call.at_least(38) and status.upper() not in _OTHER_STATUSES:
+            raise Invalid(f"Invalid value {status!r} for the query parameter 'status': use a status such as ACTIVE.")
+    return found if limits.FILTER_VALUES.check(given) else None
+
+
 def _states(filters: Filters) -> tuple[frozenset[VmState] | None, frozenset[TaskState | None] | None]:
-    vm_states: set[VmState] | None = None
-    tasks: set[TaskState | None] | None = None
-    statuses = filters.texts("status")
-    for status in statuses:
-        states = states_of(status)
-        if states is None:
-            if filters.call.at_least(38):
-                raise Invalid(
-                    f"Invalid value {status!r} for the query parameter 'status': use a status such as ACTIVE."
-                )
-            vm_states = vm_states or set()
-            continue
-        status_vm_states, status_tasks = states
-        if VmState.DELETED in status_vm_states and not filters.unrestricted:
-            raise Forbidden("Only administrators may list deleted instances")
-        if tasks is not None and tasks != set(status_tasks):
-            raise Invalid(f"The statuses {', '.join(statuses)} cannot be combined: filter by one at a time.")
-        vm_states = {*(vm_states or ()), *status_vm_states}
-        tasks = set(status_tasks)
-    vm_state, task_state = filters.text("vm_state"), filters.text("task_state")
-    if vm_state is not None:
-        requested_vm_states = {state for state in VmState if state == vm_state}
-        vm_states = requested_vm_states if vm_states is None else vm_states & requested_vm_states
-    if task_state is not None:
-        requested_tasks: set[TaskState | None] = {state for state in TaskState if state == task_state}
-        if task_state.lower() in ("none", ""):
-            requested_tasks = {None}
-        tasks = requested_tasks if tasks is None else tasks & requested_tasks
-        if not tasks:
-            vm_states = set()
-    return (
-        None if vm_states is None else frozenset(vm_states),
-        None if tasks is None else frozenset(tasks),
-    )
+    vm_state, task = filters.text("vm_state"), filters.text("task_state")
+    vm_states = None if vm_state is None else frozenset(state for state in VmState if state == vm_state)
+    if task is not None and task.lower() in ("none", ""):
+        return vm_states, frozenset({None})
+    return vm_states, None if task is None else frozenset(state for state in TaskState if state == task)
 
 
 def _power_state(text: str) -> PowerState:
@@ -242,16 +266,17 @@ def server_page(filters: Filters) -> Page:
 def _sort(filters: Filters, keys: Sequence[str], directions: Sequence[str]) -> list[tuple[str, Direction]]:
     pairs: list[tuple[str, Direction]] = []
     for position, key in enumerate(keys):
-        known: dict[str, Any] = {
-            name: column for name, column in SORT_KEYS.items() if name not in _ADMIN_SORT_KEYS or filters.unrestricted
-        }
-        if key not in known:
-            raise Invalid(f"Invalid sort_key={key!r}: use one of {', '.join(sorted(known))}.")
+        if key in _IGNORED_SORT_KEYS and not filters.call.at_least(STRICT_SINCE):
+            continue
+        if key in _ADMIN_SORT_KEYS and not filters.unrestricted:
+            raise Forbidden(f"Only administrators can sort servers by {key}.")
+        if key not in SORT_KEYS:
+            raise Invalid(f"Invalid sort_key={key!r}: use one of {', '.join(sorted(SORT_KEYS))}.")
         direction = directions[min(position, len(directions) - 1)] if directions else "desc"
         if direction not in ("asc", "desc"):
             raise Invalid(f"Invalid sort_dir={direction!r}: use asc or desc.")
-        if known[key] not in dict(pairs):  # a repeated key changes nothing but the size of the query
-            pairs.append((known[key], "asc" if direction == "asc" else "desc"))
+        if SORT_KEYS[key] not in dict(pairs):  # a repeated key changes nothing but the size of the query
+            pairs.append((SORT_KEYS[key], "asc" if direction == "asc" else "desc"))
     return pairs
 
 

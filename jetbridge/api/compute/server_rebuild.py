@@ -16,7 +16,7 @@ from jetbridge.api.compute import server_views
 from jetbridge.api.compute.action_arguments import parse_argument
 from jetbridge.api.compute.server_create import host_traits, requested_keypair
 from jetbridge.api.compute.server_images import boot_image, sized_for
-from jetbridge.api.compute.server_requests import AccessFields, UserData
+from jetbridge.api.compute.server_requests import BootFields, UserData
 from jetbridge.api.compute.server_workflows import load_for_workflow, start
 from jetbridge.api.compute.servers import SOURCE
 from jetbridge.api.microversions import check_request
@@ -43,7 +43,7 @@ class CreateImage(fields.Body):
     metadata: fields.Metadata | None = None
 
 
-class Rebuild(AccessFields):
+class Rebuild(BootFields):
     imageRef: fields.Uuid
     name: fields.Name | None = None
     description: fields.Description | None = None

@@ -61,9 +61,21 @@ def _last_segment(text: str) -> str:
 
 
 def _unique(tags: tuple[str, ...]) -> tuple[str, ...]:
-    if len(set(tags)) != len(tags):
-        raise ValueError("The tags are not unique: name each once")
-    return tags
+    return tuple(dict.fromkeys(tags))
+
+
+def _only_empty(fix: str) -> BeforeValidator:
+    """Accept a field that Jetbridge cannot honour, as long as it asks for nothing. Some clients always send it."""
+
+    def check(value: Any) -> None:
+        if value:
+            raise ValueError(f"This is not supported: {fix}")
+
+    return BeforeValidator(check)
+
+
+def _number_as_text(value: Any) -> Any:
+    return json.dumps(value) if isinstance(value, int | float) else value
 
 
 def _empty_is_false(value: Any) -> Any:
@@ -142,17 +154,46 @@ class AccessFields(Body):
         return changes
 
 
+class BootFields(AccessFields):
+    """Fields of create and rebuild."""
+
+    personality: Annotated[None, _only_empty("send the files in user_data, with cloud-init's write_files")] = None
+    trusted_image_certificates: Annotated[None, _only_empty("image signatures are not verified")] = None
+
+
+class LegacyBlockDevice(Body):
+    """An entry of ``block_device_mapping``, which fog and the ``nova`` command can send. The device vda boots."""
+
+    device_name: Line = ""
+    volume_id: Uuid | None = None
+    snapshot_id: Uuid | None = None
+    volume_size: Annotated[Positive | None, BeforeValidator(_empty_is_none)] = None
+    delete_on_termination: Annotated[bool, BeforeValidator(_empty_is_false)] = False
+
+    def converted(self) -> BlockDevice:
+        if not (source := self.snapshot_id or self.volume_id):
+            raise ValueError("An entry of block_device_mapping needs volume_id or snapshot_id")
+        return BlockDevice(
+            source_type="snapshot" if self.snapshot_id else "volume",
+            uuid=source,
+            boot_index=0 if self.device_name.removeprefix("/dev/") == "vda" else -1,
+            volume_size=self.volume_size,
+            delete_on_termination=self.delete_on_termination,
+        )
+
+
 class SecurityGroup(Body):
     name: Name
 
 
-class NewServer(AccessFields):
+class NewServer(BootFields):
     name: Name
     flavorRef: FlavorRef
     imageRef: ImageRef = ""
     block_device_mapping_v2: Annotated[tuple[BlockDevice, ...] | None, BeforeValidator(limits.SERVER_VOLUMES.check)] = (
         None
     )
+    block_device_mapping: Annotated[tuple[LegacyBlockDevice, ...], BeforeValidator(limits.SERVER_VOLUMES.check)] = ()
     networks: Annotated[
         Literal["none", "auto"] | tuple[NetworkItem, ...] | None, BeforeValidator(limits.NICS.check)
     ] = None
@@ -173,11 +214,21 @@ class NewServer(AccessFields):
     security_groups: tuple[SecurityGroup, ...] = ()
 
 
-HintValue = Text | tuple[Text, ...]
+def _with_v2_mappings(new: NewServer) -> NewServer:
+    if not new.block_device_mapping:
+        return new
+    if new.block_device_mapping_v2:
+        raise ValueError("Give only one of block_device_mapping and block_device_mapping_v2")
+    devices = tuple(each.converted() for each in new.block_device_mapping)
+    image = "" if any(each.boots for each in devices) else new.imageRef  # a root volume replaces the image
+    return new.model_copy(update={"block_device_mapping_v2": devices, "imageRef": image})
+
+
+HintValue = Annotated[Text | tuple[Text, ...], BeforeValidator(_number_as_text)]
 
 
 class CreateServer(Body):
-    server: NewServer
+    server: Annotated[NewServer, AfterValidator(_with_v2_mappings)]
     hints: dict[Text, HintValue] | None = Field(None, alias="OS-SCH-HNT:scheduler_hints")
     old_hints: dict[Text, HintValue] | None = Field(None, alias="os:scheduler_hints")
 
@@ -185,7 +236,7 @@ class CreateServer(Body):
         """Return the merged hints. Raises ``Invalid`` for an unsupported hint."""
         given = {**(self.old_hints or {}), **(self.hints or {})}
         for name, why in UNSUPPORTED_HINTS.items():
-            if name in given:
+            if given.get(name):
                 raise Invalid(f"Invalid scheduler hint {name}={given[name]!r}: {why}. Leave the hint out.")
         limits.SCHEDULER_HINTS.check(json.dumps(given).encode())  # a server's folder describes it with its hints
         return {name: (value,) if isinstance(value, str) else tuple(value) for name, value in given.items()}

@@ -69,8 +69,7 @@ def _servers(call: Call, query: UsageQuery, period: Period, project: str | None)
     with call.services.database.read() as conn:
         existing = servers.find(conn, wanted, page)
         deleted = servers.find(conn, replace(wanted, deleted=True, changes_since=period.start), page)
-    found = (server for server in (*existing, *deleted) if period.hours_of(server))
-    return sorted(found, key=lambda server: server.uuid)[:limit]
+    return sorted((*existing, *deleted), key=lambda server: server.uuid)[:limit]
 
 
 def _usage(project: str, found: Sequence[Server], period: Period, *, detailed: bool) -> dict[str, Any]:

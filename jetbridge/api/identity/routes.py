@@ -31,6 +31,7 @@ SERVICES = (
     ("identity", "keystone", "/identity/v3"),
     ("network", "neutron", "/network"),
     ("block-storage", "cinder", "/volume/v3"),
+    ("volumev3", "cinderv3", "/volume/v3"),  # the only type that Packer, Libcloud and older gophercloud look for
     ("accelerator", "cyborg", "/accelerator/v2"),
 )
 
@@ -192,7 +193,7 @@ def _services(request: Request) -> list[tuple[str, str, str]]:
     external_urls = {
         "image": services.settings.glance_endpoint_override if services.glance else None,
         "network": services.settings.neutron_endpoint_override,
-        "block-storage": services.settings.cinder_endpoint_override,
+        **dict.fromkeys(("block-storage", "volumev3"), services.settings.cinder_endpoint_override),
         "accelerator": None if services.accelerators else services.settings.cyborg_endpoint_override,
     }
     served = [*SERVICES, ("placement", "placement", placement.PREFIX)] if placement.is_served(services) else SERVICES

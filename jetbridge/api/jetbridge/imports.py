@@ -141,7 +141,9 @@ def _require_capacity(call: Call, plan: ImportPlan) -> None:
         size = sum(each.size for each in plan.manifest.files if each.name in plan.images)
         require_space(image_allowance(conn, project), size)
         if volumes and not uses_cinder(settings):
-            volume_quotas.admit(conn, project, {VOLUMES: len(volumes), GIGABYTES: sum(volumes)})
+            volume_quotas.admit(
+                conn, project, {VOLUMES: len(volumes), GIGABYTES: sum(volumes)}, max(volumes, default=0)
+            )
             objects.VOLUMES.require_room(conn, settings, project, len(volumes))
             own_disks_gb = plan.flavor.ephemeral_gb + (0 if plan.manifest.boot_volume else plan.flavor.root_gb)
             volume_hosts.require_one_with_room(conn, sum(volumes), own_disks_gb)

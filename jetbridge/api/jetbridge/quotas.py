@@ -31,6 +31,7 @@ from jetbridge.quota.resources import (
     COMPUTE_RESOURCES,
     IMAGE_SIZE,
     IN_MIB,
+    PER_VOLUME_GIGABYTES,
     SERVER_GROUPS,
     SERVER_RESOURCES,
     UNLIMITED,
@@ -40,7 +41,7 @@ from jetbridge.quota.resources import (
 from jetbridge.quota.usage import project_usage
 
 SHOW, UPDATE = "jetbridge:quotas:show", "jetbridge:quotas:update"
-_NON_DEVICE_RESOURCES = (*COMPUTE_RESOURCES, IMAGE_SIZE, *VOLUME_RESOURCES)
+_NON_DEVICE_RESOURCES = (*COMPUTE_RESOURCES, IMAGE_SIZE, *VOLUME_RESOURCES, PER_VOLUME_GIGABYTES)
 _ALWAYS_SHOWN = (*SERVER_RESOURCES, IMAGE_SIZE)
 
 
@@ -133,7 +134,7 @@ def _resource(services: ApiServices, name: str) -> str:
     """Return the resource that a name or alias stands for. Raises ``Invalid``."""
     if name in SIZES:
         raise Invalid(f"{name} cannot be limited. Use cores, ram, instances or the resource class of a device.")
-    if name in VOLUME_RESOURCES and uses_cinder(services.settings):
+    if name in (*VOLUME_RESOURCES, PER_VOLUME_GIGABYTES) and uses_cinder(services.settings):
         raise Invalid(f"Cinder keeps the quota for {name}. Run `openstack quota set --{name}`.")
     if name in _NON_DEVICE_RESOURCES:
         return name

@@ -7,12 +7,13 @@ from dataclasses import replace
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Depends, Response
+from pydantic import Field
 
 from jetbridge import limits
 from jetbridge.api.call import ContextOf, ServicesOf
-from jetbridge.api.fields import Body, Metadata
+from jetbridge.api.fields import Body, VolumeMetadata
 from jetbridge.api.policy import needs
-from jetbridge.errors import NotFound
+from jetbridge.errors import Invalid, NotFound
 from jetbridge.model.context import RequestContext
 from jetbridge.volume.embedded import EmbeddedVolumes
 
@@ -26,7 +27,11 @@ EmbeddedOf = Annotated[EmbeddedVolumes, Depends(_embedded_of)]
 
 
 class MetadataBody(Body):
-    metadata: Metadata
+    metadata: VolumeMetadata
+
+
+class MetadataItem(Body):
+    meta: Annotated[VolumeMetadata, Field(min_length=1, max_length=1)]
 
 
 def add_metadata(routes: APIRouter, collection: str, read: str, write: str) -> None:
@@ -56,7 +61,20 @@ def add_metadata(routes: APIRouter, collection: str, read: str, write: str) -> N
     def replace_all(embedded: EmbeddedOf, key: str, body: MetadataBody, context: ContextOf) -> Any:
         return change(embedded, context, key, lambda old: body.metadata)
 
-    @routes.delete(f"{path}/{{name}}", dependencies=[needs(write)])
+    @routes.get(f"{path}/{{name:path}}", dependencies=[needs(read)])
+    def show(embedded: EmbeddedOf, key: str, name: str, context: ContextOf) -> Any:
+        if name not in (items := index(embedded, key, context)["metadata"]):
+            raise NotFound(noun="Metadata item", key=name)
+        return {"meta": {name: items[name]}}
+
+    @routes.put(f"{path}/{{name:path}}", dependencies=[needs(write)])
+    def set_item(embedded: EmbeddedOf, key: str, name: str, body: MetadataItem, context: ContextOf) -> Any:
+        if name not in body.meta:
+            raise Invalid(f"The body has the key {next(iter(body.meta))!r}, the URL {name!r}: send the same one.")
+        change(embedded, context, key, lambda old: {**old, **body.meta})
+        return {"meta": body.meta}
+
+    @routes.delete(f"{path}/{{name:path}}", dependencies=[needs(write)])
     def delete(embedded: EmbeddedOf, key: str, name: str, context: ContextOf) -> Response:
         change(embedded, context, key, lambda old: without_key(old, name))
         return Response()

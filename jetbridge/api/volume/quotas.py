@@ -14,19 +14,27 @@ from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.db import quotas
 from jetbridge.quota import volumes
-from jetbridge.quota.resources import UNLIMITED, VOLUME_RESOURCES, Allowance
+from jetbridge.quota.resources import PER_VOLUME_GIGABYTES, UNLIMITED, VOLUME_RESOURCES, Allowance
 
 SHOW, UPDATE = "volume_extension:quotas:show", "volume_extension:quotas:update"
+_WITHOUT_USAGE = (PER_VOLUME_GIGABYTES, "backups", "backup_gigabytes", "groups")
+"""There are no backups or groups, so any limit on them holds."""
+RESOURCES = (*VOLUME_RESOURCES, *_WITHOUT_USAGE)
 
 
 class Limits(Body):
     volumes: QuotaLimit | None = None
     snapshots: QuotaLimit | None = None
     gigabytes: QuotaLimit | None = None
+    per_volume_gigabytes: QuotaLimit | None = None
+    backups: QuotaLimit | None = None
+    backup_gigabytes: QuotaLimit | None = None
+    groups: QuotaLimit | None = None
     tenant_id: Line | None = None
+    id: Line | None = None
 
     def changes(self) -> quotas.Changes:
-        return self.model_dump(include=set(VOLUME_RESOURCES), exclude_none=True)
+        return self.model_dump(include=set(RESOURCES), exclude_none=True)
 
 
 class UpdateQuotas(Body):
@@ -48,7 +56,7 @@ def allowances(services: ApiServices, project: str) -> list[Allowance]:
 def default_limits(services: ApiServices) -> dict[str, int]:
     with services.database.read() as conn:
         stored = quotas.defaults(conn)
-    return {name: stored.get(name, UNLIMITED) for name in VOLUME_RESOURCES}
+    return {name: stored.get(name, UNLIMITED) for name in RESOURCES}
 
 
 @router.get("/v3/limits", dependencies=[needs("limits_extension:used_limits")])
@@ -65,9 +73,12 @@ def limits(services: ServicesOf, context: ContextOf, project_id: Line | None = N
 @router.get("/v3/os-quota-sets/{project}", dependencies=[needs(SHOW)])
 def show(services: ServicesOf, project: Line, context: ContextOf, usage: bool = False) -> Any:
     policy.require_own_project(context, project, "Quota", project)
+    with services.database.read() as conn:
+        stored = quotas.defaults(conn) | quotas.limits(conn, project)
+    others = [Allowance(name, stored.get(name, UNLIMITED), 0) for name in _WITHOUT_USAGE]
     found = {
         each.resource: {"limit": each.limit, "in_use": each.used, "reserved": 0} if usage else each.limit
-        for each in allowances(services, project)
+        for each in (*allowances(services, project), *others)
     }
     return {"quota_set": {"id": project, **found}}
 
@@ -85,8 +96,13 @@ def update(services: ServicesOf, project: Line, body: UpdateQuotas, context: Con
 
 @router.delete("/v3/os-quota-sets/{project}", dependencies=[needs("volume_extension:quotas:delete")])
 def delete(services: ServicesOf, project: Line) -> Response:
-    services.database.write(lambda conn: quotas.reset(conn, project, VOLUME_RESOURCES))
+    services.database.write(lambda conn: quotas.reset(conn, project, RESOURCES))
     return Response()
+
+
+@router.get("/v3/os-quota-class-sets/{name}", dependencies=[needs(UPDATE)])
+def show_defaults(services: ServicesOf, name: Literal["default"]) -> Any:
+    return {"quota_class_set": {"id": name, **default_limits(services)}}
 
 
 @router.put("/v3/os-quota-class-sets/{name}", dependencies=[needs(UPDATE)])

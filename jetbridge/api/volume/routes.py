@@ -9,12 +9,12 @@ from fastapi import APIRouter, Depends, Request, Response
 from starlette.exceptions import HTTPException
 
 from jetbridge.api.policy import needs
-from jetbridge.api.volume import quotas, snapshots, views, volumes
+from jetbridge.api.volume import attachments, quotas, snapshots, views, volumes
 from jetbridge.errors import NotFound, NotSupported
 from jetbridge.model.local_volume import VOLUME_TYPE, VOLUME_TYPE_ID
 
 MAX_MINOR = 42
-"""The standard clients extend an attached volume only from microversion 3.42. All versions have the same fields here."""
+"""The standard clients extend an attached volume only from microversion 3.42."""
 TYPES = "volume_extension:type_get_all"
 
 
@@ -23,12 +23,14 @@ async def _microversion(request: Request, response: Response) -> None:
     version = asked[1].replace("latest", f"3.{MAX_MINOR}") if asked else "3.0"
     if version not in (f"3.{minor}" for minor in range(MAX_MINOR + 1)):
         raise HTTPException(406, f"Version {version[:20]} is not supported. Use 3.0 to 3.{MAX_MINOR}.")
+    request.state.volume_minor = int(version.removeprefix("3."))
     response.headers["OpenStack-API-Version"] = f"volume {version}"
 
 
 router = APIRouter(prefix="/volume", include_in_schema=False, dependencies=[Depends(_microversion)])
 router.include_router(volumes.router)
 router.include_router(snapshots.router)
+router.include_router(attachments.router)
 router.include_router(quotas.router)
 external_router = APIRouter(prefix="/volume", include_in_schema=False, dependencies=[Depends(_microversion)])
 """Replaces ``router`` with Cinder."""

@@ -21,15 +21,21 @@ from jetbridge.db.volume_lists import VolumeFilter
 from jetbridge.errors import Invalid
 from jetbridge.model.context import RequestContext
 from jetbridge.model.local_volume import VOLUME_TYPE, VOLUME_TYPE_ID
-from jetbridge.model.volume import AttachmentStatus, Volume, VolumeSnapshot, VolumeStatus
+from jetbridge.model.volume import Attachment, AttachmentStatus, Volume, VolumeSnapshot, VolumeStatus
 
 ZONE = "nova"
 HOST_RULE = "volume_extension:volume_host_attribute"
 View = dict[str, Any]
 
-_FILTERS = ("id", "name", "status", "size", "bootable", "volume_id", "availability_zone", "description")
-_SORT_KEYS = ("id", "name", "status", "size", "bootable", "created_at", "updated_at")
-_ALIASES = {"display_name": "name"}
+STRICT_SINCE, SUBSTRINGS_SINCE = 31, 34
+"""Before the first, a member's unknown filters are ignored. From the second, ``name~`` finds part of a name."""
+
+_FILTERS = ("id", "name", "status", "size", "bootable", "volume_id", "description", "user_id")
+_CONSTANTS = {"availability_zone": ZONE, "group_id": None, "migration_status": None, "volume_type_id": VOLUME_TYPE_ID}
+"""Filters on fields that are the same for every volume."""
+_SORT_KEYS = ("id", "name", "description", "status", "size", "bootable", "volume_id", "created_at", "updated_at")
+_ALIASES = {"display_name": "name", "display_description": "description", "volume_size": "size"}
+_SINCE = {"group_id": 13, "group_snapshot_id": 14, "provider_id": 21}
 _OTHER_PARAMETERS = (
     "all_tenants",
     "project_id",
@@ -41,6 +47,15 @@ _OTHER_PARAMETERS = (
     "sort_dir",
     "with_count",
 )
+
+
+def at_least(request: Request, minor: int) -> bool:
+    return bool(request.state.volume_minor >= minor)
+
+
+def _unset(request: Request, *names: str) -> View:
+    """Return those fields of unsupported features that the request's microversion has."""
+    return {name: None for name in names if at_least(request, _SINCE.get(name, 0))}
 
 
 def _time(moment: datetime | None) -> str | None:
@@ -86,7 +101,9 @@ def volume_view(request: Request, volume: Volume) -> View:
         "consistencygroup_id": None,
         "encrypted": False,
         "multiattach": False,
-        "replication_status": None,
+        **_unset(
+            request, "replication_status", "group_id", *(("migration_status", "provider_id") if sees_hosts else ())
+        ),
         "snapshot_id": volume.snapshot_id,
         "source_volid": volume.source_volume_id,
         "user_id": volume.user_id,
@@ -102,8 +119,23 @@ def snapshot_view(request: Request, snapshot: VolumeSnapshot) -> View:
     return {
         **_common(request, snapshot),
         "volume_id": snapshot.volume_id,
+        **_unset(request, "group_snapshot_id"),
+        **({"user_id": snapshot.user_id} if at_least(request, 41) else {}),
         "os-extended-snapshot-attributes:project_id": snapshot.project_id,
         "os-extended-snapshot-attributes:progress": "0%" if snapshot.status == VolumeStatus.CREATING else "100%",
+    }
+
+
+def attachment_view(attachment: Attachment) -> View:
+    return {
+        "id": attachment.id,
+        "status": attachment.status,
+        "instance": attachment.server_uuid,
+        "volume_id": attachment.volume_id,
+        "attached_at": _time(attachment.attached_at) or "",
+        "detached_at": "",
+        "attach_mode": "rw",
+        "connection_info": None,
     }
 
 
@@ -125,7 +157,7 @@ def type_view() -> View:
 
 
 def is_true(text: str | None) -> bool:
-    return (text or "").lower() in ("1", "true", "yes", "on")
+    return (text or "").lower() in ("1", "t", "true", "y", "yes", "on")
 
 
 def scope(request: Request) -> dict[str, str]:
@@ -141,15 +173,14 @@ def page(
 ) -> View:
     """Return one page of a list. Keep only ``fields``, if given. Raises ``Invalid``."""
     query, wanted = request.query_params, _filter(request, snapshots=collection == "snapshots")
-    offset, limit = _number(query, "offset", 0), min(_number(query, "limit", 0) or MAX_LIMIT, MAX_LIMIT)
+    offset, limit = window(query)
     order = Page(limit + 1, query.get("marker"), _order(query))
     with database.read() as conn:
         found = list(islice(volume_lists.matching(conn, wanted, order), offset, offset + limit + 1))
         attachments = volume_lists.attachments(conn, [each.id for each in found])
         body: View = {"count": volume_lists.count(conn, wanted)} if is_true(query.get("with_count")) else {}
     if len(found) > limit:
-        url = request.url.remove_query_params("offset").include_query_params(marker=found[limit - 1].id)
-        body[f"{collection}_links"] = [{"rel": "next", "href": str(url)}]
+        body[f"{collection}_links"] = next_link(request, found[limit - 1].id)
     views = (
         snapshot_view(request, each.as_snapshot())
         if wanted.snapshots
@@ -159,30 +190,50 @@ def page(
     return {collection: [{key: view[key] for key in fields or view} for view in views], **body}
 
 
+def next_link(request: Request, marker: str) -> list[View]:
+    return [{"rel": "next", "href": str(request.url.remove_query_params("offset").include_query_params(marker=marker))}]
+
+
+def window(query: Mapping[str, str]) -> tuple[int, int]:
+    """Return the offset and the limit. Raises ``Invalid``."""
+    return _number(query, "offset", 0), min(_number(query, "limit", 0) or MAX_LIMIT, MAX_LIMIT)
+
+
+def check_filters(request: Request, known: Sequence[str]) -> None:
+    """Raise ``Invalid`` for an unknown filter, unless Cinder ignores it. For an admin, Cinder would list nothing."""
+    unknown = {_ALIASES.get(key, key) for key in request.query_params} - {*known, *_OTHER_PARAMETERS}
+    if unknown and (at_least(request, STRICT_SINCE) or request.state.context.is_admin):
+        raise Invalid(f"Invalid filter {min(unknown)!r}: use one of {', '.join(known)}.")
+
+
 def _filter(request: Request, *, snapshots: bool) -> VolumeFilter:
     """Parse the filters. A value that no volume can have matches nothing. Raises ``Invalid``."""
-    query = request.query_params
-    given = {_ALIASES.get(key, key): value for key, value in query.items()}
-    for key in given.keys() - {*_FILTERS, *_OTHER_PARAMETERS, "metadata"}:
-        raise Invalid(f"Invalid filter {key!r}: use one of {', '.join(_FILTERS)} or metadata.")
-    equal: dict[str, str | int] = {key: value for key, value in given.items() if key in _FILTERS}
+    columns = (*_FILTERS, "host") if policy.allowed(request.state.context, HOST_RULE) else _FILTERS
+    substrings = ("name~", "description~", "status~") if at_least(request, SUBSTRINGS_SINCE) else ()
+    check_filters(request, (*columns, *substrings, *_CONSTANTS, "metadata", "glance_metadata"))
+    given = {_ALIASES.get(key, key): value for key, value in request.query_params.items()}
+    equal: dict[str, str | int] = {key: value for key, value in given.items() if key in columns}
     if "size" in given:
         equal["size"] = int(given["size"]) if re.fullmatch("[0-9]{1,9}", given["size"]) else -1
     if "bootable" in given:
-        equal["bootable"] = {"true": 1, "false": 0}.get(given["bootable"].lower(), -1)
-    if equal.pop("availability_zone", ZONE) != ZONE:
+        equal["bootable"] = int(is_true(given["bootable"]))
+        if not equal["bootable"] and given["bootable"].lower() not in ("0", "f", "false", "n", "no", "off"):
+            raise Invalid(f"Invalid bootable={given['bootable'][:100]!r}: write true or false.")
+    if any(given[key] != str(value) for key, value in _CONSTANTS.items() if key in given):
         equal["id"] = ""
-    return VolumeFilter(snapshots, equal | scope(request), _metadata(query.get("metadata", "{}")))
+    metadata, image_metadata = (_items(name, given.get(name, "{}")) for name in ("metadata", "glance_metadata"))
+    containing = {key.removesuffix("~"): given[key] for key in substrings if key in given}
+    return VolumeFilter(snapshots, equal | scope(request), metadata, image_metadata, containing)
 
 
-def _metadata(text: str) -> dict[str, str]:
-    """Parse the metadata filter, which Cinder's clients send as a Python literal."""
+def _items(name: str, text: str) -> dict[str, str]:
+    """Parse a metadata filter, which Cinder's clients send as a Python literal."""
     try:
         if isinstance(value := ast.literal_eval(text), dict):
             return value
     except (ValueError, TypeError, SyntaxError, MemoryError, RecursionError):
         pass
-    raise Invalid(f"Invalid metadata={text[:100]!r}: write an object such as {{'key': 'value'}}.")
+    raise Invalid(f"Invalid {name}={text[:100]!r}: write an object such as {{'key': 'value'}}.")
 
 
 def _order(query: Mapping[str, str]) -> tuple[tuple[str, Direction], ...]:
@@ -190,6 +241,8 @@ def _order(query: Mapping[str, str]) -> tuple[tuple[str, Direction], ...]:
     order: list[tuple[str, Direction]] = []
     for part in text.split(",")[: len(_SORT_KEYS)]:
         key, _, direction = part.strip().partition(":")
+        if key in _CONSTANTS:
+            continue
         if _ALIASES.get(key, key) not in _SORT_KEYS or direction not in ("", "asc", "desc"):
             raise Invalid(f"Invalid sort={part!r}: use one of {', '.join(_SORT_KEYS)}, with :asc or :desc.")
         order.append((_ALIASES.get(key, key), "asc" if direction == "asc" else "desc"))

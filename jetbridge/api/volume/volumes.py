@@ -11,7 +11,7 @@ from pydantic import Field
 from jetbridge import limits
 from jetbridge.api import policy
 from jetbridge.api.call import ContextOf, ServicesOf
-from jetbridge.api.fields import Body, Description, Json, Line, Metadata, Positive
+from jetbridge.api.fields import Body, Description, Json, Line, Positive, VolumeMetadata, is_uuid
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.api.volume import views
@@ -20,6 +20,7 @@ from jetbridge.db import servers, volume_lists
 from jetbridge.db.volume_lists import VolumeFilter
 from jetbridge.errors import Invalid, NotFound, NotSupported
 from jetbridge.model.context import RequestContext
+from jetbridge.model.image import Image, Visibility
 from jetbridge.model.volume import NewVolume, image_metadata, require_fit
 from jetbridge.volume.embedded import EmbeddedVolumes
 
@@ -30,24 +31,27 @@ class Hints(Body):
     local_to_instance: Line | None = None
 
 
-class VolumeFields(Body):
-    """The fields that must be null are those that the standard clients always send."""
+class VolumeFields(Body, extra="ignore"):
+    """As Cinder does before 3.53, this ignores unknown fields. Those that must be empty ask for an unsupported feature."""
 
     size: Positive | None = None
     name: Line | None = None
     display_name: Line | None = None
     description: Description | None = None
     display_description: Description | None = None
-    image: Annotated[Line | None, Field(alias="imageRef")] = None
+    imageRef: Line | None = None
+    image_id: Line | None = None
     snapshot_id: Line | None = None
     source_volid: Line | None = None
     volume_type: Line | None = None
-    availability_zone: Literal["nova"] | None = None
-    metadata: Metadata | None = None
-    multiattach: Literal[False] | None = None
-    backup_id: None = None
-    consistencygroup_id: None = None
-    group_id: None = None
+    availability_zone: Literal["nova", ""] | None = None
+    metadata: VolumeMetadata | None = None
+    bootable: bool | None = None
+    multiattach: Literal[False, "false", "False"] | None = None
+    backup_id: Literal[""] | None = None
+    consistencygroup_id: Literal[""] | None = None
+    group_id: Literal[""] | None = None
+    source_replica: Literal[""] | None = None
 
 
 class CreateVolume(Body):
@@ -60,7 +64,7 @@ class Change(Body):
     display_name: Line | None = None
     description: Description | None = None
     display_description: Description | None = None
-    metadata: Metadata | None = None
+    metadata: VolumeMetadata | None = None
 
     def fields(self) -> dict[str, Any]:
         given = {key.removeprefix("display_"): value for key, value in self.model_dump(exclude_unset=True).items()}
@@ -80,7 +84,7 @@ class Bootable(Body):
 
 
 class ImageMetadata(Body):
-    metadata: Metadata
+    metadata: VolumeMetadata
 
 
 class ImageMetadataKey(Body):
@@ -92,6 +96,7 @@ class Action(Body, extra="allow"):
     bootable: Annotated[Bootable | None, Field(alias="os-set_bootable")] = None
     set_image: Annotated[ImageMetadata | None, Field(alias="os-set_image_metadata")] = None
     unset_image: Annotated[ImageMetadataKey | None, Field(alias="os-unset_image_metadata")] = None
+    show_image: Annotated[Json, Field(alias="os-show_image_metadata")] = None
     force_delete: Annotated[Json, Field(alias="os-force_delete")] = None
 
 
@@ -167,7 +172,8 @@ add_metadata(router, "volumes", "volume:get", "volume:update_volume_metadata")
 
 def _new_volume(services: ApiServices, context: RequestContext, body: CreateVolume) -> NewVolume:
     given = body.volume
-    if sum(map(bool, (given.image, given.snapshot_id, given.source_volid))) > 1:
+    image_ref = given.image_id or given.imageRef
+    if sum(map(bool, (image_ref, given.snapshot_id, given.source_volid))) > 1:
         raise Invalid("Give only one of imageRef, snapshot_id and source_volid.")
     size = given.size
     if size is None and given.snapshot_id:
@@ -176,17 +182,14 @@ def _new_volume(services: ApiServices, context: RequestContext, body: CreateVolu
         size = services.volumes.get(context, given.source_volid).size_gb
     elif size is None:
         raise Invalid("Invalid input for field/attribute volume. 'size' is a required property.")
-    try:
-        image = services.image_catalog.get(context, given.image) if given.image else None
-    except NotFound as error:
-        raise Invalid(f"Invalid imageRef: {error.message}") from None
+    image = _image(services, context, image_ref) if image_ref else None
     if image is not None:
         require_fit(image, size)
     return NewVolume(
         key=services.new_id(),
         size_gb=size,
-        name=given.name or given.display_name,
-        description=given.description or given.display_description,
+        name=given.display_name if given.name is None else given.name,
+        description=given.display_description if given.description is None else given.description,
         image_id=image.id if image else None,
         snapshot_id=given.snapshot_id or None,
         source_volume_id=given.source_volid or None,
@@ -194,7 +197,23 @@ def _new_volume(services: ApiServices, context: RequestContext, body: CreateVolu
         image_metadata=image_metadata(image) if image else {},
         metadata=given.metadata or {},
         volume_type=given.volume_type or None,
+        bootable=bool(given.bootable),
     )
+
+
+def _image(services: ApiServices, context: RequestContext, reference: str) -> Image:
+    """Return the image with this ID, URL or name. Raises ``Invalid``."""
+    if is_uuid(image_id := reference.rpartition("/")[2]):
+        try:
+            return services.image_catalog.get(context, image_id)
+        except NotFound as error:
+            raise Invalid(f"Invalid imageRef: {error.message}") from None
+    named = services.image_catalog.list(context, keep=lambda image: image.name == reference)
+    # Any project can give a community image any name.
+    named = [each for each in named if each.visibility is not Visibility.COMMUNITY or each.owner == context.project]
+    if len(named) != 1:
+        raise Invalid(f"Invalid imageRef: {len(named)} images have the name {reference!r}. Give the image's ID.")
+    return named[0]
 
 
 def _host_of(services: ApiServices, context: RequestContext, server_uuid: str | None) -> str | None:
@@ -208,7 +227,7 @@ def _host_of(services: ApiServices, context: RequestContext, server_uuid: str | 
 
 
 def _act(embedded: EmbeddedVolumes, context: RequestContext, key: str, body: Action) -> Any:
-    embedded.get(context, key)
+    volume = embedded.get(context, key)
     if len(body.model_fields_set) != 1:
         raise Invalid("The request body must name exactly one action.")
     if body.extend:
@@ -219,6 +238,8 @@ def _act(embedded: EmbeddedVolumes, context: RequestContext, key: str, body: Act
         policy.require(context, FORCE_DELETE)
         embedded.remove(context, key, force=True)
         return Response(status_code=202)
+    if "show_image" in body.model_fields_set and not body.model_extra:
+        return {"metadata": volume.image_metadata}
     if flag := body.bootable:
         embedded.update(context, key, lambda old: replace(old, bootable=flag.bootable))
         return Response()

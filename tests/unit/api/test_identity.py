@@ -60,6 +60,7 @@ def test_a_token_has_user_project_roles_and_catalog(api: Api) -> None:
         "identity": f"{URL}/identity/v3",
         "network": f"{URL}/network",
         "block-storage": f"{URL}/volume/v3",
+        "volumev3": f"{URL}/volume/v3",
         "accelerator": f"{URL}/accelerator/v2",
     }
     headers = {"X-Auth-Token": response.headers["x-subject-token"]}

@@ -123,7 +123,7 @@ def test_an_action_on_an_unreachable_host_is_503_and_leaves_no_task(
         ({"os-stop": None, "os-start": None}, "2 actions"),
         ({"grow": {"flavorRef": "1"}}, "'grow'"),
         ({"suspend": None}, "Use pause"),
-        ({"os-stop": {"force": True}}, "os-stop"),
+        ({"jetbridge:release": {"force": True}}, "jetbridge:release"),
         ({"reboot": None}, "'type' is a required property"),
         ({"reboot": {"type": "WARM"}}, "'WARM'"),
         ({"reboot": {"type": "SOFT", "when": "now"}}, "'when'"),

@@ -158,7 +158,7 @@ def test_the_list_is_filtered(cloud: Cloud) -> None:
         f"?image={IMAGE}": ["db-1", "web-1"],
         "?image=other": [],
         "?status=ACTIVE": ["web-1"],
-        "?status=ACTIVE&status=BUILD&vm_state=active": None,
+        "?status=ACTIVE&status=BUILD&vm_state=active": ["web-1"],
         "?vm_state=building": ["db-1"],
         "?task_state=scheduling": ["db-1"],
         "?power_state=1": ["web-1"],
@@ -174,10 +174,7 @@ def test_the_list_is_filtered(cloud: Cloud) -> None:
         "?locked=True": ["db-1", "web-1"],  # not a filter before 2.73
     }
     for query, wanted in expected.items():
-        if wanted is None:
-            assert cloud.get(f"/servers{query}", version="2.26").status_code == 400, query
-        else:
-            assert names(cloud, query, version="2.26") == wanted, query
+        assert names(cloud, query, version="2.26") == wanted, query
     assert names(cloud, "?locked=True", version="2.73") == []
 
 
@@ -208,7 +205,7 @@ def test_the_list_is_paged(cloud: Cloud) -> None:
         "?power_state=9",
         "?deleted=perhaps",
         "?all_tenants=perhaps",
-        "?config_drive=True",
+        "?config_drive=perhaps",
     ],
 )
 def test_invalid_filters_are_400(shared_cloud: Cloud, query: str) -> None:

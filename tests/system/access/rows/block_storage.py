@@ -22,10 +22,17 @@ def volume_snapshot(world):
     return _create_and_wait(world, "snapshot", volume_id="<local_volume>")
 
 
+@provides
+def volume_attachment(world):
+    service = world.cloud.service.app.state.services.volumes
+    return service.reserve(None, _create_and_wait(world, "volume", size=1), world["server"]).id
+
+
 def _common_rows(noun, path):
     return [
         *gets(ANY_USER, V, f"/{noun}s?all_tenants=1", f"/{noun}s/detail?project_id=<project>"),
-        *gets(READ, path, "", "/metadata"),
+        *gets(READ, path, "", "/metadata", "/metadata/key"),
+        Row(f"PUT {path}/metadata/key", WRITE, {"meta": {"key": "new"}}),
         Row(f"PUT {path}", WRITE, {noun: {"description": "new"}}),
         Row(f"DELETE {path}", WRITE),
         Row(
@@ -49,6 +56,11 @@ ROWS = [
     Row(f"POST {V}/volumes", WRITE, {"volume": {"size": 1, "snapshot_id": "<volume_snapshot>"}}),
     Row(f"POST {V}/volumes/<local_volume>/action", WRITE, {"os-extend": {"new_size": 2}}),
     Row(f"POST {V}/snapshots", WRITE, {"snapshot": {"volume_id": "<local_volume>"}}),
+    *gets(ANY_USER, V, "/attachments?all_tenants=1", "/attachments/detail?all_tenants=1"),
+    Row(f"GET {V}/attachments/<volume_attachment>", READ),
+    Row(f"POST {V}/attachments", ANY_MEMBER, {}, ok=409),
+    *(Row(f"{method} {V}/attachments/any", ANY_MEMBER, ok=409) for method in ("PUT", "DELETE")),
+    Row(f"GET {V}/os-quota-class-sets/default", ADMIN),
     Row(f"GET {V}/os-quota-sets/<project>?usage=true", READ),
     Row(f"GET {V}/os-quota-sets/<project>/defaults", ANY_USER),
     Row(f"PUT {V}/os-quota-sets/<project>", ADMIN, {"quota_set": {"volumes": -1}}),
