@@ -193,7 +193,7 @@ def _warn_of_consequences(remote: RemoteAccess, state: Path) -> None:
 
 
 def _apply(setup: _Setup) -> None:
-    from jetbridge.install import machine
+    from jetbridge.install import machine, plan
     from jetbridge.install.apparmor_rules import CpuMapRule
 
     account = None
@@ -203,6 +203,8 @@ def _apply(setup: _Setup) -> None:
         machine.create_state(setup.state, setup.flavors, account)
     for file in setup.new_files:
         machine.write_file(file, account)
+    if setup.root == SYSTEM and any(file.path.name == plan.NETWORK_UNIT for file in setup.new_files):
+        machine.enable_network_unit()
     if setup.needs_rule:
         CpuMapRule(setup.root).add()
     for file in setup.changed_files:

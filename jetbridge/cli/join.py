@@ -55,6 +55,7 @@ def join(
     from jetbridge.install import machine, plan
     from jetbridge.install.apparmor_rules import CpuMapRule
     from jetbridge.service.statedir import make_state_dir
+    from jetbridge.virt.routed.store import FOLDER, Store
 
     join_token = read_pasted("Token", JoinToken.decode) if token == "-" else JoinToken.decode(token)
     root = root.resolve()
@@ -97,6 +98,8 @@ def join(
         _redeem_token(join_token, credential, state)
         if not credential_only:
             _record_host_name(state, join_token.host)
+            # Whoever has the old credential, such as a thief or a clone, also has the old WireGuard key.
+            Store(root / FOLDER.relative_to(SYSTEM)).forget_key()
         for file in files:
             machine.write_file(file, account)
         if needs_rule:
@@ -192,6 +195,7 @@ def _start(state: Path, host: str) -> None:
     path, link = link_state_path(state, host), NOT_RUNNING
     machine.systemctl("daemon-reload")
     machine.systemctl("enable", HOST_UNIT)
+    machine.enable_network_unit()
     machine.systemctl("stop", HOST_UNIT)
     path.unlink(missing_ok=True)
     machine.systemctl("start", HOST_UNIT)

@@ -21,6 +21,8 @@ if TYPE_CHECKING:
     from jetbridge.install.guests import Guest
     from jetbridge.install.removal import Installation
 
+_REMOVE_NETWORK = "remove the routed network from this machine: its bridge, nftables tables and WireGuard device"
+
 
 def uninstall(
     purge: Annotated[
@@ -59,6 +61,9 @@ def uninstall(
 
 
 def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[str, Any]:
+    from jetbridge.install.plan import NETWORK_UNIT
+    from jetbridge.model.routed import HOST_NETWORK
+
     owned = installation.owned()
     if owned.busy and installation.units and not force:
         raise CliError(
@@ -67,10 +72,21 @@ def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[s
         )
     try:
         guests, _ = installation.guests()
+        needs_network = any(network == HOST_NETWORK for guest in guests for network, _ in guest.nics)
     except JetbridgeError as error:
         warn(f"cannot list the guests: {error.message}")
-        guests = []
+        guests, needs_network = [], installation.has_routed_network
+    if needs_network:
+        installation.keep_network_unit()
     _show_units(installation)
+    if needs_network:
+        typer.echo(f"keep   {NETWORK_UNIT}: it keeps the guests connected and isolated, with their present rules")
+        warn(
+            f"{NETWORK_UNIT} runs this program. If you remove that, the next boot leaves the guests without a way out,"
+            " and lets them reach each other and this machine's services"
+        )
+    elif installation.has_routed_network:
+        typer.echo(_REMOVE_NETWORK)
     for guest in guests:
         typer.echo(f"keep   {_describe(guest)}")
     for name in owned.shelved:
@@ -97,6 +113,8 @@ def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[s
         typer.echo("Nothing to do.")
     elif not dry_run:
         installation.remove_units()
+        if not needs_network:
+            installation.remove_routed_network()
         if rules.are_needed:
             rules.allow(installation.base_images())
         typer.echo("\nDone. `virsh start DOMAIN` starts a guest, and `virsh autostart DOMAIN` does so at every boot.")
@@ -115,6 +133,8 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
         typer.echo(f"delete {_describe(guest)}")
     for name in shelved:
         typer.echo(f"delete shelved server {cell(name)}")
+    if has_network := installation.has_routed_network:
+        typer.echo(_REMOVE_NETWORK)
     for path in plan.paths:
         typer.echo(f"delete {cell(path)}")
     if rules := installation.image_rules.rules_except(plan.kept):
@@ -138,7 +158,9 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
             " Then remove it there with `openstack compute service delete`. If this machine is a clone of the host,"
             " do none of that: the records are the original's"
         )
-    if not (installation.units or plan.guests or plan.paths or rules or has_cpu_map_rule or removes_account):
+    if not (
+        installation.units or plan.guests or plan.paths or rules or has_cpu_map_rule or has_network or removes_account
+    ):
         typer.echo("Nothing to do.")
     elif not dry_run:
         confirm(yes, "nothing was removed", "This cannot be undone. Delete all of this?")
@@ -166,6 +188,7 @@ def _delete(installation: Installation, confirmed: list[Guest], removes_account:
                 for guest in plan.guests:
                     typer.echo(f"deleting {guest.domain}")
                     remove_guest(connection, guest)
+        installation.remove_routed_network()
         installation.image_rules.remove(installation.image_rules.rules_except(plan.kept))
         installation.cpu_map_rule.remove()
         installation.delete(plan.paths)

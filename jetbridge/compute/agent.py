@@ -102,6 +102,7 @@ class ComputeAgent:
         """
         volume_records.reconcile(self.host)
         may_resume = not replaces_agent and resume.is_wanted(self.host)  # the inventory ends a restore
+        self.host.routed_network.start(self._run_in_background)
         self.inventory(starting=True)
         self.providers.check()
         self._resume_cleaning(dead_owners, starting=not replaces_agent)
@@ -145,10 +146,12 @@ class ComputeAgent:
     def hand_over(self) -> None:
         """Stop background work, but keep handling messages until a successor serves."""
         self._retired = True
+        self.host.routed_network.stop()
 
     def resume_background_work(self) -> None:
         """Resume work after the successor failed to start."""
         self._retired = False
+        self.host.routed_network.start(self._run_in_background)
 
     def retire(self) -> None:
         """Stop serving. The hypervisor connection stays open for a successor."""
@@ -162,6 +165,7 @@ class ComputeAgent:
             self._report_storage()
             self._helper_check.run()
             self.inventory()
+            self.host.routed_network.reconcile()
             dead = dead_owners()
             self.resume_workflows(dead)
             self._resume_cleaning(dead, starting=False)
@@ -224,6 +228,7 @@ class ComputeAgent:
             "domain_xml": self._domain_xml,
             "update_resources": self._update_resources,
             "scan": self._scan,
+            "join_network": self._join_network,
             "uptime": lambda context, payload: queries.uptime_message(self.host),
             "clean_device": self._clean_device,
             "set_device_enabled": self._set_device_enabled,
@@ -277,6 +282,7 @@ class ComputeAgent:
     def _update_resources(self, context: RequestContext, payload: payloads.Empty) -> replies.Done:
         self._check_paused_guests()
         self.inventory()
+        self.host.routed_network.reconcile()
         reconcile(self.host)
         self._report_storage()
         self._start_cleaning()
@@ -320,6 +326,15 @@ class ComputeAgent:
         lost_volumes.recover(self.host, context, payload)
         self._run_in_background(self._run_follow_ups)
         return {}
+
+    def _join_network(self, context: RequestContext, payload: payloads.Empty) -> replies.HostRoutes:
+        """Set up the routed network now, if there is one, and list the subnets that the host uses otherwise."""
+        self.host.routed_network.reconcile()
+        self.inventory()
+        return {
+            "subnets": list(self.host.connection.routing.facts().subnets),
+            "problem": self.host.routed_network.problem,
+        }
 
     def _scan(self, context: RequestContext, payload: payloads.Empty) -> replies.Scan:
         with self.host.hypervisor_span(context, "node_devices"):

@@ -14,6 +14,8 @@ from jetbridge.accelerator.client import AcceleratorClient
 from jetbridge.accelerator.session import NEEDS_ENDPOINT
 from jetbridge.compute.devices.base import DeviceDriver, FollowUp
 from jetbridge.compute.events import ExternalEvents
+from jetbridge.compute.network_feed import NetworkFeed
+from jetbridge.compute.network_sync import NetworkSync
 from jetbridge.compute.specs import SpecReader
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
@@ -81,6 +83,7 @@ class AgentHost:
     fabric_manager: FabricManager | None = None
     switch: Switch | None = None  # None: the host is simulated, or the agent cannot get root
     joined: bool = False  # the host is reached over its link, and is not trusted
+    network_feed: NetworkFeed = field(default_factory=NetworkFeed)  # shared by the agents of a process
 
     @cached_property
     def drivers(self) -> tuple[DeviceDriver, ...]:
@@ -102,6 +105,10 @@ class AgentHost:
     @cached_property
     def ports(self) -> Ports:
         return self.neutron or EmbeddedPorts(self.database)
+
+    @cached_property
+    def routed_network(self) -> NetworkSync:
+        return NetworkSync(self)
 
     @cached_property
     def bindings(self) -> ServerBindings:

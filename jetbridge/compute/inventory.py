@@ -21,6 +21,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.networks import HostNetwork
 from jetbridge.errors import DomainNotFound, HostNotFound, HypervisorError, JetbridgeError
 from jetbridge.model.disk import fit_columns, is_uuid
+from jetbridge.model.routed import HOST_NETWORK
 from jetbridge.numa.networks import with_networks
 from jetbridge.numa.pages import ForeignMemory, with_reserved_pages
 from jetbridge.virt.capabilities import HostResources, host_resources, max_vcpus
@@ -72,7 +73,11 @@ def _probe(host: AgentHost, drivers: Sequence[DiscoversDevices]) -> Probe:
             HostNetwork(found.name, found.kind)
             for found in host.connection.networks()
             # A name that is a UUID would be taken for the ID of a network that other hosts serve.
-            if found.active and found.name and fit_columns(found.name) and not is_uuid(found.name)
+            if found.active
+            and found.name
+            and fit_columns(found.name)
+            and not is_uuid(found.name)
+            and (found.name != HOST_NETWORK or host.routed_network.is_offered)
         )
     except HypervisorError as error:
         return Probe(_empty_node(host), error=error.message)

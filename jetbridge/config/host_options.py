@@ -31,6 +31,17 @@ class HostOptions:
         False,
         "Whether `jetbridge up` runs no guests on its own machine, which then needs no libvirt. Joined hosts run them.",
     )
+    wireguard_address: str | None = text(
+        "[wireguard]address",
+        None,
+        "The IP address at which other hosts reach this one for the routed network. Without it: the address from which "
+        "it connects to the controller, or else that of its default route.",
+        "an IP address, such as 192.0.2.10",
+        type=types.IPAddress(),
+    )
+    wireguard_port: int = integer(
+        "[wireguard]port", 8773, "The UDP port on which this host accepts other hosts.", minimum=1024, maximum=65535
+    )
     hosts_max_passes_per_second: int = integer(
         "[hosts]max_passes_per_second",
         3,

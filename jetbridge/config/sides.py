@@ -27,6 +27,7 @@ _REPORTED = frozenset(
         *("[DEFAULT]cpu_allocation_ratio", "[DEFAULT]ram_allocation_ratio", "[DEFAULT]disk_allocation_ratio"),
         *("[DEFAULT]reserved_host_memory_mb", "[DEFAULT]reserved_host_disk_mb", "[jetbridge]min_free_disk_mb"),
         *("[libvirt]virt_type", "[libvirt]num_pcie_ports", "[libvirt]anti_spoofing", "[vnc]enabled"),
+        *("[wireguard]address", "[wireguard]port"),
     )
 )
 """The options that a joined host sets in its own files and reports to the controller."""

@@ -9,6 +9,7 @@ from datetime import datetime
 
 import sqlalchemy as sa
 
+from jetbridge.db import wireguard_peers
 from jetbridge.db.codec import from_row
 from jetbridge.db.connection import Connection
 from jetbridge.db.tables import host_credentials, link_certificates
@@ -85,7 +86,9 @@ def has_joined(conn: Connection, host: str) -> bool:
 
 
 def revoke(conn: Connection, host: str) -> bool:
-    """Remove the host's token and credential. Return whether it had either."""
+    """Remove the host's token, credential and WireGuard key. Return whether it had a token or a credential."""
+    if has_joined(conn, host):
+        wireguard_peers.forget(conn, host)
     update = host_credentials.update().where(_t.host == host, sa.or_(_t.token.is_not(None), _t.credential.is_not(None)))
     return bool(conn.execute(update.values(token=None, token_expires_at=None, credential=None)).rowcount)
 

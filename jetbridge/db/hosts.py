@@ -11,6 +11,7 @@ from jetbridge.db import (
     claims,
     compute_nodes,
     device_health,
+    host_addresses,
     host_credentials,
     servers,
     services,
@@ -18,6 +19,7 @@ from jetbridge.db import (
     volume_copies,
     volume_space,
     volumes,
+    wireguard_peers,
 )
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
@@ -82,6 +84,8 @@ def forget(conn: Connection, host: str, *, now: datetime) -> None:
     volume_copies.forget(conn, host=host)
     volume_space.save_folder(conn, host, volume_space.VolumeFolder())
     host_credentials.revoke(conn, host)
+    wireguard_peers.forget(conn, host)
+    host_addresses.replace(conn, host, ())
     if node is not None:
         claims.forget_node(conn, node.id)
         for kind in KINDS:

@@ -47,6 +47,12 @@ def create(conn: Connection, cidr: str, *, mtu: int = DEFAULT_MTU) -> RoutedNetw
     return RoutedNetwork(cidr, mtu)
 
 
+def renumber(conn: Connection, cidr: str) -> None:
+    """Change the subnet. Hold the lock, and check that the network has no ports."""
+    conn.execute(routed_network.update().values(cidr=cidr))
+    touch(conn)
+
+
 def get(conn: Connection) -> RoutedNetwork | None:
     row = conn.execute(_GET).first()
     return None if row is None else RoutedNetwork(row.cidr, row.mtu)

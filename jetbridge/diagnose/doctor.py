@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from jetbridge.diagnose.lint import lint
 from jetbridge.diagnose.machine import Machine
+from jetbridge.diagnose.networks import network_findings
 from jetbridge.diagnose.platform import check_platform, unchecked
 from jetbridge.diagnose.probe import Probe
 from jetbridge.diagnose.services import certificate_findings
@@ -39,6 +40,7 @@ def examine(configured: Machine, probe: Probe, folders: Folders | None = None) -
         checks["vGPU types"] = f"{some(types)}; enabled: {some(machine.vgpu_config.types) or 'none'}"
     findings = [each for each in lint([machine]) if each.severity is ERROR or not each.code.startswith(_NON_HOST_CODES)]
     findings += certificate_findings(machine.settings)
+    findings += network_findings(machine.name, probe.network_problems)
     devices = [
         {
             "address": report["address"],

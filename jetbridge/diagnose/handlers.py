@@ -7,6 +7,7 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.db import compute_nodes, device_health
 from jetbridge.diagnose.doctor import examine
 from jetbridge.diagnose.machine import Machine
+from jetbridge.diagnose.networks import sync_findings
 from jetbridge.diagnose.platform import check_space
 from jetbridge.diagnose.probe import Probe, probe_through
 from jetbridge.diagnose.record import record
@@ -27,6 +28,7 @@ def diagnosis_handlers(host: AgentHost) -> dict[str, Handler]:
         is_real = bool(host.files.list_dir("/proc"))
         machine, folders = Machine(host.name, host.settings, holds=holds), host.connection.folders
         machine.findings += helper_findings(host.name, helper_problem(host.files))
+        machine.findings += sync_findings(host.name, host.routed_network.problem)
         if not is_real:  # the only check of the folder that applies to a simulated host
             check_space(machine, folders)
         return examine(machine, probe(), folders if is_real else None)

@@ -9,7 +9,9 @@ from pathlib import Path
 
 from jetbridge.config.settings import Settings
 from jetbridge.diagnose.machine import Hardware
+from jetbridge.diagnose.networks import network_problems
 from jetbridge.errors import JetbridgeError
+from jetbridge.model.host_network import NetworkProblem
 from jetbridge.virt.connection import HostFiles, HypervisorConnection, HypervisorVersion
 from jetbridge.virt.helper import Helper
 from jetbridge.virt.nodedev import check_complete
@@ -30,6 +32,7 @@ class Probe:
     error: str | None = None
     paused: tuple[str, ...] = ()
     share_problems: Mapping[str, str] = field(default_factory=dict)
+    network_problems: tuple[NetworkProblem, ...] = ()
 
 
 def probe_through(connection: HypervisorConnection, files: HostFiles, settings: Settings) -> Probe:
@@ -57,6 +60,7 @@ def probe_through(connection: HypervisorConnection, files: HostFiles, settings: 
         domain_capabilities,
         paused=paused,
         share_problems=share_problems,
+        network_problems=network_problems(connection),
     )
 
 

@@ -25,6 +25,7 @@ from jetbridge.virt.exports import Exports
 from jetbridge.virt.fabric_manager import FabricManager
 from jetbridge.virt.firmware import Firmware
 from jetbridge.virt.read_ahead import BatchReader
+from jetbridge.virt.routing import Routing
 from jetbridge.virt.shares import SharedFolders
 from jetbridge.virt.storage import Folders, GuestDisks, ImageFile, Progress
 from jetbridge.virt.switch import Switch
@@ -75,6 +76,7 @@ class LeftoverCalls(Protocol):
 
 CONNECTION_INTERFACES: Mapping[str, type] = {
     "dhcp": Dhcp,
+    "routing": Routing,
     "consoles": Consoles,
     "shares": SharedFolders,
     "tunnels": Tunnels,
@@ -102,6 +104,8 @@ _REPLY_LIMIT_OVERRIDES = {
     "connection.capabilities": 4 << 20,
     "connection.domain_capabilities": 1 << 20,
     "connection.networks": 256 << 10,
+    "routing.facts": 256 << 10,
+    "routing.problems": 256 << 10,
     "disks.facts": 1 << 20,
     "firmware.files": HOST_BULK_BYTES.maximum,
     "firmware.current": HOST_BULK_BYTES.maximum,

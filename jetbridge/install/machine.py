@@ -22,7 +22,7 @@ from jetbridge.db import flavors as flavor_rows
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
 from jetbridge.install.gpus import HostSize
-from jetbridge.install.plan import ACCOUNT, CONFIG, HOST_UNIT, KEPT_UNITS, UNITS, PlannedFile
+from jetbridge.install.plan import ACCOUNT, CONFIG, HOST_UNIT, KEPT_UNITS, NETWORK_UNIT, UNITS, PlannedFile
 from jetbridge.install.shipped import DEFAULT_STATE, program
 from jetbridge.model.flavor import Flavor
 from jetbridge.service.host_process import own_credential
@@ -192,6 +192,13 @@ def systemctl(*arguments: str) -> None:
     done = subprocess.run(["systemctl", *arguments], capture_output=True, text=True, check=False)
     if done.returncode:
         raise JetbridgeError(f"`systemctl {' '.join(arguments)}` failed: {done.stderr.strip()}")
+
+
+def enable_network_unit() -> None:
+    """Start it at every boot, before libvirt starts any guest. The helper's unit starts it until then."""
+    if has_systemd():
+        systemctl("daemon-reload")
+        systemctl("enable", *(["--now"] if is_running("jetbridge-helper") else []), NETWORK_UNIT)
 
 
 def has_systemd() -> bool:

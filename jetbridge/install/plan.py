@@ -26,6 +26,8 @@ KEPT_UNITS = CONFIG.with_name("units")
 STATE = Path("var/lib/jetbridge")
 UNITS = Path("etc/systemd/system")
 HOST_UNIT = "jetbridge-compute.service"
+NETWORK_UNIT = "jetbridge-network.service"
+_NETWORK_PURPOSE = "keeps the guests' firewall rules in place"
 
 _OPTIONS = re.compile(r"(?<= up )--listen \S+ --port \d+")
 _API = """\
@@ -103,8 +105,9 @@ def plan_files(
         PlannedFile(root / USERS, user_line("admin", password, "admin", ["admin"]) + "\n", 0o640, "the user admin"),
         PlannedFile(root / UNITS / "jetbridge.service", service, 0o644, f"runs `jetbridge up` as the user {ACCOUNT}"),
         PlannedFile(root / UNITS / helper, shipped_text(helper, state), 0o644, "runs the privileged helper"),
+        PlannedFile(root / UNITS / NETWORK_UNIT, shipped_text(NETWORK_UNIT), 0o644, _NETWORK_PURPOSE),
     ]
-    return files[:-1] if controller_only else files
+    return files[:-2] if controller_only else files
 
 
 def plan_host_files(root: Path, gpus: Sequence[Gpu], *, kvm: bool, state: Path) -> list[PlannedFile]:
@@ -126,6 +129,7 @@ def plan_host_files(root: Path, gpus: Sequence[Gpu], *, kvm: bool, state: Path) 
     return [
         PlannedFile(root / CONFIG, text, 0o640, "the configuration"),
         *(PlannedFile(root / UNITS / name, shipped_text(name, state), 0o644, why) for name, why in units.items()),
+        PlannedFile(root / UNITS / NETWORK_UNIT, shipped_text(NETWORK_UNIT), 0o644, _NETWORK_PURPOSE),
     ]
 
 

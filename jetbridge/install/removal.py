@@ -20,7 +20,7 @@ from jetbridge.image.store import BUILTIN_MARKER
 from jetbridge.install import machine
 from jetbridge.install.apparmor_rules import CpuMapRule, ImageRules
 from jetbridge.install.guests import Guest, find_guests
-from jetbridge.install.plan import ACCOUNT, CONFIG, HOST_UNIT, KEPT_UNITS, STATE, UNITS
+from jetbridge.install.plan import ACCOUNT, CONFIG, HOST_UNIT, KEPT_UNITS, NETWORK_UNIT, STATE, UNITS
 from jetbridge.install.shipped import shipped_files
 from jetbridge.qcow2 import backing_file
 from jetbridge.service.statedir import DATABASE_NOTE
@@ -28,8 +28,9 @@ from jetbridge.virt.disks import STORAGE_ID
 from jetbridge.virt.folders import IMAGE_CACHE, GuestFolders
 from jetbridge.virt.libvirt.connection import LibvirtConnection
 from jetbridge.virt.libvirt.disks import QcowDisks
+from jetbridge.virt.routed.store import Store
 
-UNIT_NAMES = ("jetbridge.service", "jetbridge-helper.service")
+UNIT_NAMES = ("jetbridge.service", "jetbridge-helper.service", NETWORK_UNIT)
 _UUID = r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 _ENTRY_POINTS = ".cache/python-entrypoints"
 """The cache of the library stevedore. The state folder is the service user's home."""
@@ -39,7 +40,7 @@ _STATE_FILE = re.compile(
     r"|compute(-\d+)?\.(lock|log(\.\d+)?)|credential-.+\.(json|[0-9a-f]{16})|link-.+\.txt|database\.url"
 )
 _CONFIG_FILE = re.compile(
-    r"(jetbridge\.conf|users|clouds\.yaml|tls/(ca|server|own|own-ca)\.(pem|key)|units/jetbridge(-helper|-compute)?\.service)"
+    r"(jetbridge\.conf|users|clouds\.yaml|tls/(ca|server|own|own-ca)\.(pem|key)|units/jetbridge(-helper|-compute|-network)?\.service)"
     r"(\.\d{8}-\d{6}(-\d+)?\.bak)?"
 )
 
@@ -77,6 +78,19 @@ class Installation:
         ours = re.compile(r"^ExecStart=.*jetbridge\"? (up|compute|helper)\b", re.MULTILINE)
         paths = (self.root / UNITS / name for name in self._unit_names)
         return [path for path in paths if path.is_file() and ours.search(path.read_text(errors="replace"))]
+
+    @property
+    def has_routed_network(self) -> bool:
+        return self.root == Path("/") and Store().folder.is_dir()
+
+    def keep_network_unit(self) -> None:
+        self.units = [unit for unit in self.units if unit.name != NETWORK_UNIT]
+
+    def remove_routed_network(self) -> None:
+        """Raises ``HypervisorError``."""
+        if self.has_routed_network:
+            with closing(self.connect()) as connection:
+                connection.routing.remove()
 
     def separate_units(self) -> list[Path]:
         paths = (self.root / UNITS / name for name in shipped_files() if name not in self._unit_names)

@@ -19,8 +19,8 @@ SUBNET_ID = network_id(f"{HOST_NETWORK} subnet")
 LIBVIRT_DEFAULT = "libvirt-default"
 """The name under which the Network API shows libvirt's ``default`` once the routed network exists."""
 
-DEFAULT_MTU = 1420
-"""What WireGuard carries over a link with an MTU of 1500."""
+DEFAULT_MTU = 1500
+"""Containers in guests assume it. Between hosts, WireGuard carries less: hosts lower the MSS of TCP, and send ICMP errors."""
 
 
 @dataclass(frozen=True)

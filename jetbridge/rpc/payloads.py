@@ -225,6 +225,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "recover_volume": Method(RecoverVolume),
         "update_resources": Method(Empty),
         "scan": Method(Empty, replies.Scan),
+        "join_network": Method(Empty, replies.HostRoutes),
         "doctor": Method(Empty, replies.Examination),
         "record_host": Method(Empty, replies.Recording),
         "uptime": Method(Empty, replies.Uptime),

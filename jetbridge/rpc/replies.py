@@ -154,6 +154,11 @@ class Scan(TypedDict):
     functions: list[dict[str, Any]]
 
 
+class HostRoutes(TypedDict):
+    subnets: list[str]
+    problem: str | None
+
+
 class Examination(TypedDict):
     host: str
     checks: dict[str, str]

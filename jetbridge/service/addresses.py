@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 import json
-import re
 import subprocess
 from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
 
-_PRIVATE_BRIDGE = re.compile(r"(virbr|docker|podman|cni-podman|cni|lxcbr|lxdbr|incusbr)\d+|br-[0-9a-f]{12}")
+from jetbridge.virt.routed import lan
 
 
 def machine_addresses(*, ipv6: bool, private_bridges: bool = True) -> list[str]:
@@ -26,7 +25,7 @@ def machine_addresses(*, ipv6: bool, private_bridges: bool = True) -> list[str]:
 def ordered_addresses(
     interfaces: Sequence[Any], default_route_interfaces: Sequence[str], *, ipv6: bool, private_bridges: bool = True
 ) -> list[str]:
-    private = _private_bridges(interfaces).difference(default_route_interfaces)
+    private = lan.private_bridges(interfaces).difference(default_route_interfaces)
     found = [
         (name in private, name not in default_route_interfaces, address["family"] != "inet", address["local"])
         for interface in interfaces
@@ -35,14 +34,6 @@ def ordered_addresses(
         if address.get("scope") == "global" and not address.get("temporary") and (ipv6 or address["family"] == "inet")
     ]
     return [address for *_, address in sorted(found, key=lambda each: each[:3])]
-
-
-def _private_bridges(interfaces: Sequence[Any]) -> set[str]:
-    """Return the bridges of libvirt and of container engines, and any other that has no port but guests' taps."""
-    kinds = {each.get("ifname", ""): each.get("linkinfo", {}).get("info_kind") for each in interfaces}
-    with_uplink = {each.get("master") for each in interfaces if kinds[each.get("ifname", "")] != "tun"}
-    without_uplink = {name for name, kind in kinds.items() if kind == "bridge"} - with_uplink
-    return without_uplink | set(filter(_PRIVATE_BRIDGE.fullmatch, kinds))
 
 
 def _ip(*arguments: str) -> Any:

@@ -9,7 +9,7 @@ import threading
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import Executor, ThreadPoolExecutor
 from contextlib import closing, contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import cached_property, partial
 from itertools import count
@@ -20,6 +20,7 @@ from jetbridge.compute.agent import ComputeAgent
 from jetbridge.compute.devices.registry import DRIVERS
 from jetbridge.compute.disks import prune_image_cache
 from jetbridge.compute.host import AgentHost
+from jetbridge.compute.network_feed import NetworkFeed
 from jetbridge.compute.operations import resume
 from jetbridge.compute.periodic_audit import record_audit
 from jetbridge.compute.reporting.providers import retire_hosts
@@ -101,6 +102,7 @@ class AgentResources:
     lock_hosts: Callable[[Collection[str]], None] = lambda hosts: None
     neutron: Ports | None = None
     counts_as_up: Callable[[], bool] = lambda: True
+    network_feed: NetworkFeed = field(default_factory=NetworkFeed)
 
     def agent(
         self,
@@ -155,6 +157,7 @@ class AgentResources:
             neutron=self.neutron,
             unwritten_cleanings=self.unwritten_cleanings,
             stopping=self.stopping,
+            network_feed=self.network_feed,
         )
         cleaning = partial(_submit, self.cleaning)
         process_handlers = {**diagnosis_handlers(host), **(process_handlers or {})}

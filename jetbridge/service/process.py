@@ -11,7 +11,7 @@ from concurrent.futures import Executor, ThreadPoolExecutor
 from contextlib import ExitStack
 from dataclasses import replace
 from datetime import timedelta
-from functools import cached_property
+from functools import cached_property, partial
 from pathlib import Path
 
 from fastapi import FastAPI
@@ -19,6 +19,7 @@ from fastapi import FastAPI
 from jetbridge.accelerator.bindings import ServerBindings
 from jetbridge.accelerator.service import AcceleratorService
 from jetbridge.accelerator.session import NEEDS_ENDPOINT
+from jetbridge.compute.network_feed import POLL_SECONDS, NetworkFeed
 from jetbridge.compute.reporting.report_queue import MAX_CONCURRENT_REPORTS
 from jetbridge.config.fleet import Fleet
 from jetbridge.config.settings import Settings
@@ -45,6 +46,7 @@ from jetbridge.scheduler.queue.service import REVIEW_INTERVAL, QueueService
 from jetbridge.service.accelerators import LoopbackServer, embedded_service, external_client
 from jetbridge.service.agents import AgentResources, Agents, image_store, local_agent
 from jetbridge.service.conductor_tasks import DEADLINE_CHECK_SECONDS, ConductorTasks
+from jetbridge.service.controller_addresses import record_controller
 from jetbridge.service.fleet_agents import FleetAgents, fleet_settings
 from jetbridge.service.http import leads_to
 from jetbridge.service.joined.hosts import JoinedHosts
@@ -333,7 +335,14 @@ class Process:
             stopping=self._stopping,
             lock_hosts=lock_hosts,
             neutron=self.neutron,
+            network_feed=self._network_feed,
         )
+
+    @cached_property
+    def _network_feed(self) -> NetworkFeed:
+        feed = NetworkFeed(self.database)
+        self.ticker.add("routed network", POLL_SECONDS, feed.poll)
+        return feed
 
     def _conductor_tasks(self) -> ConductorTasks:
         """Build this process's conductor, without registering its handlers."""
@@ -378,6 +387,9 @@ class Process:
         """Start the heartbeat and the periodic tasks."""
         self._heartbeat_ticker.add("heartbeat", max(self.settings.report_interval, 1), self._heartbeat)
         self._heartbeat_ticker.start()
+        if self._fleet is None and self.neutron is None:
+            record = partial(record_controller, self.database, self.host_name)
+            self.ticker.add("addresses", max(self.settings.update_resources_interval, 1), record, after=0)
         self.ticker.start()
 
     def _heartbeat(self) -> None:

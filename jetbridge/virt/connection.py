@@ -18,6 +18,7 @@ from jetbridge.virt.dhcp import Dhcp
 from jetbridge.virt.exports import Exports
 from jetbridge.virt.firmware import Firmware
 from jetbridge.virt.open_devices import DeviceUsers
+from jetbridge.virt.routing import Routing
 from jetbridge.virt.shares import SharedFolders
 from jetbridge.virt.storage import Folders, GuestDisks, HostPath
 from jetbridge.virt.tunnels import Tunnels
@@ -95,6 +96,9 @@ class HypervisorConnection(Protocol):
 
     @property
     def dhcp(self) -> Dhcp: ...
+
+    @property
+    def routing(self) -> Routing: ...
 
     @property
     def consoles(self) -> Consoles: ...

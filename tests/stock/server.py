@@ -32,7 +32,7 @@ def install_tutorial(release, folder, earlier_wheel=None):
     wheel = build_wheel(folder)
     lines = [command.text for command in tutorial("install")]
     packages = [word for line in lines if line.startswith("apt ") for word in line.split()[3:]]
-    packages += SHARE_PACKAGES[release]
+    packages += [*SHARE_PACKAGES[release], "ufw"]  # it is off until a test enables it
     commands = "\n".join(line for line in lines if not line.startswith("apt "))
     if earlier_wheel:
         shutil.copy(earlier_wheel, folder)

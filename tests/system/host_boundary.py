@@ -26,6 +26,7 @@ from jetbridge.virt.simulated.consoles import SimulatedConsoles
 from jetbridge.virt.simulated.dhcp import SimulatedDhcp
 from jetbridge.virt.simulated.disks import SimulatedDisks
 from jetbridge.virt.simulated.exports import SimulatedExports
+from jetbridge.virt.simulated.routing import SimulatedRouting
 from jetbridge.virt.simulated.shares import SimulatedShares
 from jetbridge.virt.simulated.sysfs import SimulatedHostFiles
 from jetbridge.virt.simulated.tunnels import SimulatedTunnels
@@ -36,6 +37,7 @@ SIMULATED = {
     "connection": SimulatedConnection,
     "files": SimulatedHostFiles,
     "dhcp": SimulatedDhcp,
+    "routing": SimulatedRouting,
     "shares": SimulatedShares,
     "tunnels": SimulatedTunnels,
     "consoles": SimulatedConsoles,

@@ -178,6 +178,7 @@ def plug(host: AgentHost, job: Job) -> None:
                 require_unused(host, [device.address], "attach_device")
             function = binding.function_of(host, work.nic, device) if device else None
             bound = binding.bind_port(host, job.context, server, work.nic, function)
+            binding.enforce_rules(host, [work.nic])
         with job.part("plug"):
             name, settings = (
                 ownership.own_domain(host, server),

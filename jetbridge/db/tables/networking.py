@@ -172,6 +172,15 @@ host_addresses = Table(
     Column("is_gateway", Boolean, nullable=False),
 )
 
+wireguard_peers = Table(
+    "wireguard_peers",
+    metadata,
+    Column("host", short_text(255), primary_key=True),
+    Column("public_key", short_text(64), nullable=False),
+    Column("address", short_text(64)),
+    Column("port", Integer, nullable=False),
+)
+
 network_tags = Table(
     "network_tags",
     metadata,

@@ -18,6 +18,8 @@ from jetbridge.accelerator.device_spec import first_match, parse_accelerator_spe
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Forbidden
 from jetbridge.image.permissions import grant
+from jetbridge.jsonform import from_json
+from jetbridge.model.host_network import NetworkUpdate
 from jetbridge.model.network import Plug
 from jetbridge.pci.device_spec import parse_device_specs
 from jetbridge.sessions import is_configured
@@ -32,6 +34,7 @@ from jetbridge.virt.hostfacts import SysfsFacts
 from jetbridge.virt.libvirt.shares import install_launchers
 from jetbridge.virt.nodedev import host_report
 from jetbridge.virt.open_devices import DEVICE_FILE
+from jetbridge.virt.routed.keeper import Keeper
 from jetbridge.virt.storage import EMPTY_TPM_STATE, TPM_SAVED
 from jetbridge.virt.switch import Switch
 from jetbridge.virt.sysfs_documents import pci_documents
@@ -53,6 +56,7 @@ class Machine:
     files: HostFiles
     instances: Path
     firmware: LibvirtFirmware = field(default_factory=LibvirtFirmware.system)
+    network: Keeper = field(default_factory=Keeper)
 
 
 @dataclass(frozen=True)
@@ -193,12 +197,29 @@ def find_guest_address(machine: Machine, caller: Caller, *, bridge: str, tap: st
     return arp_probe.find_address(GuestLink(bridge, tap, mac), last)
 
 
+def apply_network(machine: Machine, caller: Caller, *, update: str) -> bool:
+    """Change only our own nftables tables, devices and routes, from plain data that the keeper validates."""
+    return machine.network.apply(from_json(NetworkUpdate, json.loads(update)))
+
+
+def network_key(machine: Machine, caller: Caller) -> str | None:
+    """Return the public WireGuard key. The private one never leaves this process's folder."""
+    return machine.network.public_key()
+
+
+def network_problems(machine: Machine, caller: Caller) -> object:
+    return [asdict(problem) for problem in machine.network.problems()]
+
+
 def version(machine: Machine, caller: Caller) -> str:
     return __version__
 
 
 ACTIONS: Mapping[str, Callable[..., object]] = {
     "apparmor_denials": apparmor_denials,
+    "apply_network": apply_network,
+    "network_key": network_key,
+    "network_problems": network_problems,
     "change_port": change_port,
     "device_users": device_users,
     "install_share_launchers": install_share_launchers,

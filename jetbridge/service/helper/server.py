@@ -18,10 +18,21 @@ from jetbridge.service.helper.actions import ACTIONS, Caller, Machine
 logger = logging.getLogger(__name__)
 
 MAX_REQUEST_BYTES = 8192
-# These change nothing, and come with every periodic pass.
+MAX_NETWORK_BYTES = 64 << 20
+"""The limit for the state of the routed network, which lists the guests of all hosts."""
+_NETWORK_PREFIX = b'{"action": "apply_network",'
+# These come with every periodic pass. Only apply_network changes anything, and the keeper logs when it does.
 _PERIODIC_REQUEST_PREFIXES = tuple(
     b'{"action": "%s",' % action
-    for action in (b"device_users", b"read_tpm", b"read_nvram", b"find_guest_address", b"version")
+    for action in (
+        b"device_users",
+        b"read_tpm",
+        b"read_nvram",
+        b"find_guest_address",
+        b"version",
+        b"network_key",
+        b"apply_network",
+    )
 )
 _CREDENTIALS = struct.Struct("3I")
 
@@ -41,6 +52,8 @@ class _Handler(StreamRequestHandler):
         line = self.rfile.readline(MAX_REQUEST_BYTES)
         level = logging.DEBUG if line.startswith(_PERIODIC_REQUEST_PREFIXES) else logging.INFO
         logger.log(level, "User %d requests %r", caller.uid, line.decode(errors="replace").strip())
+        if line.startswith(_NETWORK_PREFIX) and not line.endswith(b"\n"):
+            line += self.rfile.readline(MAX_NETWORK_BYTES)
         threading.Thread(target=self._wait_for_disconnect, args=(caller,), daemon=True).start()
         try:
             request = json.loads(line)

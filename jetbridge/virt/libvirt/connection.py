@@ -35,6 +35,7 @@ from jetbridge.virt.libvirt.disks import QcowDisks
 from jetbridge.virt.libvirt.explain import explain_start_failure
 from jetbridge.virt.libvirt.exports import QcowExports
 from jetbridge.virt.libvirt.files import LocalHostFiles
+from jetbridge.virt.libvirt.routing import LibvirtRouting
 from jetbridge.virt.libvirt.session import DEADLINES, Session
 from jetbridge.virt.libvirt.shares import LibvirtShares
 from jetbridge.virt.libvirt.tunnels import LibvirtTunnels
@@ -80,6 +81,7 @@ class LibvirtConnection:
         self.exports = QcowExports(self.disks, self.firmware)
         self._libvirt = self._session.libvirt
         self.dhcp = LibvirtDhcp(self._session)
+        self.routing = LibvirtRouting(self._session, helper)
         private = {"the state folder": self._state_dir, "the volume folder": volume_dir, "the image folder": image_dir}
         self.shares = LibvirtShares(private, helper)
         self.tunnels = LibvirtTunnels(self._session, helper)

@@ -40,6 +40,7 @@ from jetbridge.virt.simulated.guest import (
 from jetbridge.virt.simulated.hardware import hardware_of
 from jetbridge.virt.simulated.host_xml import DOMAIN_CAPABILITIES
 from jetbridge.virt.simulated.machine import SimulatedMachine
+from jetbridge.virt.simulated.routing import SimulatedRouting
 from jetbridge.virt.simulated.rules import (
     PciUse,
     Refused,
@@ -92,6 +93,7 @@ class SimulatedConnection:
         self._machine = machine
         self._dead_functions = DeadFunctions(SimulatedHostFiles(machine))
         self.dhcp = SimulatedDhcp(machine)
+        self.routing = SimulatedRouting(machine)
         self.shares = SimulatedShares()
         self.tunnels = SimulatedTunnels()
         self.consoles = SimulatedConsoles(machine)
@@ -140,7 +142,7 @@ class SimulatedConnection:
 
     def networks(self) -> Sequence[NetworkInfo]:
         with self._call("networks"):
-            return [NetworkInfo(name=name, kind="network") for name in self._machine.spec.networks]
+            return [NetworkInfo(name=name, kind="network") for name in self._machine.networks]
 
     # --- domains ---
 
@@ -163,7 +165,7 @@ class SimulatedConnection:
             document = read_domain(domain.xml)
             if document.host_cpus or document.host_nodes:
                 check_placement(document, host_resources(self._machine.capabilities(), None, None))
-            check_resources(document, self._machine.spec.networks)
+            check_resources(document, self._machine.networks)
             check_drives(domain.xml, name, state.domains)
             uses = [*document.pci, *(backing_use(path, self._machine) for path in document.host_backed)]
             check_devices(uses, name, state.domains, self._machine)
@@ -277,7 +279,7 @@ class SimulatedConnection:
             for text in (found.live_xml, found.xml):
                 if use and text and use.address in {u.address for u in read_domain(text).pci}:
                     raise Refused(f"operation failed: target pci device {use.address} already exists")
-            check_network(xml, self._machine.spec.networks)
+            check_network(xml, self._machine.networks)
             if found.live_xml is not None:
                 check_drives(plugged := add_device(found.live_xml, xml), domain, state.domains)
                 check_ports(found.live_xml, plugged)

@@ -13,6 +13,8 @@ from typing import Any
 from jetbridge.errors import HypervisorError, ProbeFailed
 from jetbridge.mdev.values import address_of
 from jetbridge.model.fleet import FleetHost, VgpuTypeSpec
+from jetbridge.model.host_network import NetworkState
+from jetbridge.model.routed import HOST_NETWORK
 from jetbridge.virt.connection import HypervisorEvent
 from jetbridge.virt.nodedev import parse_node_device
 from jetbridge.virt.simulated.documents import inactive_mdev_document
@@ -32,6 +34,7 @@ class SimulatedMachine:
         self.spec = spec
         self.store = Store(spec.name, folder)
         self.lock = threading.RLock()
+        self.routed: NetworkState | None = None  # not stored, so a new process gets a complete update
         self._hardware: Hardware | None = None
         self._state: MachineState | None = None
         self._listeners: list[Callable[[HypervisorEvent], None]] = []
@@ -39,6 +42,11 @@ class SimulatedMachine:
     @property
     def host(self) -> str:
         return self.spec.name
+
+    @property
+    def networks(self) -> tuple[str, ...]:
+        """The names of its libvirt networks."""
+        return (*self.spec.networks, HOST_NETWORK) if self.state.routed_subnet else self.spec.networks
 
     @property
     def hardware(self) -> Hardware:

@@ -66,6 +66,7 @@ class MachineState:
     last_id: int = 0
     last_group: int = 0
     dhcp: dict[str, dict[str, str]] = field(default_factory=dict)  # network -> MAC -> reserved address
+    routed_subnet: str | None = None  # set once the routed network is defined
 
 
 MAX_BYTES = 65536
@@ -124,6 +125,7 @@ class Store:
                 failures=values["failures"],
                 files=values["files"],
                 dhcp=values.get("dhcp", {}),
+                routed_subnet=values.get("routed_subnet"),
                 last_id=values["last_id"],
                 last_group=values.get("last_group", len(values["mdevs"])),
             )

@@ -14,6 +14,7 @@ from jetbridge.db import interfaces, ports, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import DomainNotFound, HypervisorError, PortBindingFailed
 from jetbridge.model.network import Port
+from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import NetworkRequest
 from jetbridge.pci.port import VnicType
 from jetbridge.virt.dhcp import Subnet
@@ -29,6 +30,9 @@ def assign(host: AgentHost, nic: NetworkRequest) -> None:
         return
     with host.locks.hold(f"network {nic.network}"):
         subnet = host.connection.dhcp.subnet(nic.network)
+        if nic.network_id == NETWORK_ID:
+            _reserve_routed(host, nic, subnet)
+            return
         requested = _requested_address(host, nic, subnet) if nic.requested_ips else None
         if subnet is None:
             return
@@ -40,9 +44,23 @@ def assign(host: AgentHost, nic: NetworkRequest) -> None:
     _record_addresses(host, nic, (address,))
 
 
+def _reserve_routed(host: AgentHost, nic: NetworkRequest, subnet: Subnet | None) -> None:
+    """The database has given the address to this port, so whatever else the host has for it is outdated."""
+    if subnet is None:
+        raise _failure(host, nic, "it is not on the routed network. `jetbridge doctor --host HOST` says why")
+    address = nic.fixed_ips[0]
+    outdated = {subnet.reservations.get(address), subnet.leases.get(address)} - {None, nic.mac}
+    if subnet.address_of(nic.mac) not in (None, address):
+        outdated.add(nic.mac)
+    for mac in outdated:
+        host.connection.dhcp.release(nic.network, str(mac))
+    if subnet.reservations.get(address) != nic.mac:
+        host.connection.dhcp.reserve(nic.network, nic.mac, address)
+
+
 def require_fixed_ip(host: AgentHost, nic: NetworkRequest) -> None:
     """Raise ``PortBindingFailed`` if the NIC has a fixed IP that it could not get on this host now."""
-    if _is_managed(host, nic) and nic.requested_ips:
+    if _is_managed(host, nic) and nic.requested_ips and nic.network_id != NETWORK_ID:
         _requested_address(host, nic, host.connection.dhcp.subnet(nic.network))
 
 
@@ -80,7 +98,9 @@ def _is_unchanged(host: AgentHost, server_uuid: str, nic: NetworkRequest) -> boo
 
 
 def _adopt_current_address(host: AgentHost, server_uuid: str, nic: NetworkRequest, subnet: Subnet | None) -> None:
-    if subnet is None:
+    if nic.network_id == NETWORK_ID:
+        assign(host, replace(nic, fixed_ips=host.ports.port(str(nic.port_id)).fixed_ips))
+    elif subnet is None:
         if server := store.server(host, server_uuid):
             find_bridge_address(host, server.domain_name, nic)
     else:

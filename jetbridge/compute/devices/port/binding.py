@@ -16,7 +16,9 @@ from jetbridge.errors import HypervisorError, NetworkServiceFailed, PciDeviceNot
 from jetbridge.model.accelerator import ServerArq
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
+from jetbridge.model.host_network import tap_name
 from jetbridge.model.network import Binding, NewPort, Port
+from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import NetworkRequest, Server, TaskState
 from jetbridge.network.vifs import check_binding
 from jetbridge.pci.device import DeviceType, PciDevice
@@ -126,6 +128,12 @@ def bind_port(
         extra=log_fields(context, server.uuid),
     )
     return guest_nic(host, server, replace(nic, mac=port.mac, plug=plugging.plug(host, nic, port)), port, function)
+
+
+def enforce_rules(host: AgentHost, nics: Iterable[NetworkRequest]) -> None:
+    """Return once the host filters these NICs. Call before they are connected. Raises ``HypervisorError``."""
+    if any(nic.network_id == NETWORK_ID for nic in nics):
+        host.routed_network.require()
 
 
 def release_ports(
@@ -238,6 +246,8 @@ def guest_nic(host: AgentHost, server: Server, nic: NetworkRequest, port: Port, 
         case VnicType.NORMAL if host.neutron is not None:
             # Projects name their Neutron networks, so the name must not select a bridge of the host.
             raise PortBindingFailed(port=port.id, host=host.name, reason="its vif_details name no bridge_name")
+        case VnicType.NORMAL if nic.network_id == NETWORK_ID:  # the host's own rules prevent spoofing
+            return replace(base_nic, network=_host_network(host, server, nic), tap=tap_name(nic.mac))
         case VnicType.NORMAL:
             network = _host_network(host, server, nic)
             return replace(base_nic, network=network, only_address=addresses.only_address(host, nic, port))

@@ -12,6 +12,7 @@ from jetbridge.compute.devices.base import (
     AuditFinding,
     CarriesTunnels,
     DeviceDriver,
+    HasPowerHooks,
     HostView,
     PlansReservation,
     Reservation,
@@ -22,6 +23,7 @@ from jetbridge.compute.host import log_fields
 from jetbridge.db import interfaces
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
+from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import NetworkRequest
 from jetbridge.model.verdict import Selection
 from jetbridge.model.workflow import is_deleting
@@ -30,7 +32,7 @@ from jetbridge.virt.guest import GuestDevices
 logger = logging.getLogger(__name__)
 
 
-class PortDriver(DeviceDriver, PlansReservation, WaitsForConnection, CarriesTunnels):
+class PortDriver(DeviceDriver, PlansReservation, HasPowerHooks, WaitsForConnection, CarriesTunnels):
     kind = "port"
     step = "ports"
     single_binding = True
@@ -57,6 +59,15 @@ class PortDriver(DeviceDriver, PlansReservation, WaitsForConnection, CarriesTunn
             if nic.claim_uuid == claim.uuid:
                 plugging.restore(self.host, nic)
 
+    def before_start(self, claim: Claim) -> None:
+        binding.enforce_rules(self.host, claim.server.networks)
+
+    def after_stop(self, server_uuid: str) -> None:
+        """Do nothing: the rules stay while the port is bound."""
+
+    def explain(self, context: RequestContext, claim: Claim, error: str) -> Sequence[str]:
+        return ()
+
     def wait_ready(self, claim: Claim, check_cancelled: Callable[[], None]) -> None:
         plugging.wait_until_active(self.host, claim.server.uuid, check_cancelled)
 
@@ -80,6 +91,10 @@ class PortDriver(DeviceDriver, PlansReservation, WaitsForConnection, CarriesTunn
                 if nic.claim_uuid == claim.uuid or (is_last_claim and nic.host == interfaces.UNBOUND)
             ]
         binding.unbind_ports(self.host, context, server, nics)
+        if any(
+            nic.network_id == NETWORK_ID for nic in nics
+        ):  # stop answering for a floating IP before its next host does
+            self.host.routed_network.catch_up()
         if server.deleted:  # the delete had to keep the rows of ports that were still bound
             self.host.database.write(partial(interfaces.forget, server_uuid=server.uuid))
 

@@ -1,0 +1,60 @@
+"""Checks of a host's guest networks."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+
+from jetbridge.errors import DomainNotFound, HypervisorError, NotSupported
+from jetbridge.findings import ERROR, WARNING, Finding
+from jetbridge.model.host_network import NetworkProblem
+from jetbridge.model.routed import HOST_NETWORK
+from jetbridge.reasons import some
+from jetbridge.virt.connection import HypervisorConnection
+from jetbridge.virt.xml import parse_xml
+
+_ERRORS = ("network.rules",)
+_NEUTRON_TAP_PREFIX = "tap"
+
+
+def network_problems(connection: HypervisorConnection) -> tuple[NetworkProblem, ...]:
+    found: list[NetworkProblem] = []
+    # An older agent lacks the call, and other checks report a helper or a libvirt that fails.
+    with suppress(NotSupported, HypervisorError):
+        found += connection.routing.problems()
+    with suppress(HypervisorError):
+        found += _shared_networks(connection)
+    return tuple(found)
+
+
+def _shared_networks(connection: HypervisorConnection) -> Iterator[NetworkProblem]:
+    projects: dict[str, set[str]] = defaultdict(set)
+    for info in connection.domains():
+        with suppress(DomainNotFound):
+            root = parse_xml(connection.domain_xml(info.name, defined=True))
+            for owner in root.findall("metadata/{*}server/{*}owner[@project]"):
+                for nic in root.findall("devices/interface"):
+                    names = [each.get("network") or each.get("bridge") for each in nic.findall("source")]
+                    is_neutrons = any(
+                        each.get("dev", "").startswith(_NEUTRON_TAP_PREFIX) for each in nic.findall("target")
+                    )
+                    if names and names[0] and names[0] != HOST_NETWORK and not is_neutrons:
+                        projects[names[0]].add(owner.get("project", ""))
+    for name, sharing in sorted(projects.items()):
+        if len(sharing) > 1:
+            cause = f"the projects {some(sharing)} reach each other's guests on the host's unfiltered network {name}"
+            fix = "run `jetbridge network adopt`, and move their servers to the routed network as it says"
+            yield NetworkProblem("network.shared", cause, fix)
+
+
+def network_findings(host: str, problems: Iterable[NetworkProblem]) -> Iterator[Finding]:
+    for each in problems:
+        yield Finding(each.code, ERROR if each.code in _ERRORS else WARNING, host, each.cause, each.fix)
+
+
+def sync_findings(host: str, problem: str | None) -> Iterator[Finding]:
+    """``problem`` says why the host's agent could not apply the routed network."""
+    if problem:
+        cause = f"the routed network is not set up or not current: {problem.rstrip('.')}"
+        yield Finding("network.update", WARNING, host, cause, "the agent tries again at each periodic pass")

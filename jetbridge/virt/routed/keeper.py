@@ -1,0 +1,283 @@
+"""Applies updates to this machine, and restores its state after a boot, a flush or a change of its devices."""
+
+from __future__ import annotations
+
+import errno
+import hashlib
+import logging
+import re
+import select
+import socket
+import subprocess
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager, suppress
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+
+from jetbridge.errors import HypervisorError
+from jetbridge.model.host_network import (
+    WIREGUARD,
+    FilterRule,
+    LocalNetwork,
+    NetworkProblem,
+    NetworkState,
+    NetworkUpdate,
+    tap_name,
+    updated,
+)
+from jetbridge.model.subnet_choice import overlap
+from jetbridge.reasons import some
+from jetbridge.virt.routed import bridge, ruleset, wireguard
+from jetbridge.virt.routed.commands import find, run
+from jetbridge.virt.routed.lan import Device, Lan
+from jetbridge.virt.routed.ruleset import Ruleset, Surroundings
+from jetbridge.virt.routed.store import Store
+from jetbridge.virt.routed.validation import require_free, validate
+
+logger = logging.getLogger(__name__)
+
+UNIT = "jetbridge-network.service"
+CHECK_SECONDS, RETRY_SECONDS, PAUSE_SECONDS = 60.0, 3.0, 0.5
+"""The time between checks without an event, after a failure, and at least."""
+_NETLINK_GROUPS = {
+    12: 1 << 6,  # NETLINK_NETFILTER: changes of nftables
+    socket.NETLINK_ROUTE: 0x1 | 0x10 | 0x40,  # links, IPv4 addresses and IPv4 routes
+}
+
+
+class Keeper:
+    """Methods raise ``HypervisorError``."""
+
+    def __init__(self, store: Store | None = None) -> None:
+        self._store = store or Store()
+        self._loaded: tuple[str, Ruleset] | None = None
+        self._warnings: dict[str, str] = {}
+        self._watching = threading.Lock()
+
+    @contextmanager
+    def _locked(self) -> Iterator[NetworkState | None]:
+        try:
+            with self._store.locked():
+                yield self._store.load()
+        except OSError as error:
+            raise HypervisorError(f"Could not set up the routed network: {error}") from error
+
+    @property
+    def is_in_use(self) -> bool:
+        return self._store.folder.is_dir()
+
+    def public_key(self) -> str | None:
+        """Return None until the host has a state."""
+        if not self.is_in_use:
+            return None
+        with self._locked() as state:
+            return None if state is None else self._store.public_key()
+
+    def apply(self, update: NetworkUpdate) -> bool:
+        """See ``Routing.apply``. Also raises the errors of ``validate``."""
+        validate(update)
+        with self._locked() as before:
+            lan, cidr = Lan.read(), update.local.cidr
+            previous = before if before and before.local.cidr == cidr else None
+            if (state := updated(previous, update)) is None:
+                return False
+            if previous is None:
+                require_free(cidr, lan.subnets)
+            else:
+                local = _with_forgotten_ports(state, previous.local, lan)
+                state, update = replace(state, local=local), replace(update, local=local)
+            try:
+                if before is None or (before.version, before.local) != (state.version, state.local):
+                    counts = len(state.local.ports), len(state.directory), len(state.peers)
+                    logger.info("The routed network has changed: %d ports here, %d in all, %d other hosts", *counts)
+                    self._store.save(state, update)
+            finally:  # a full disk must not keep a removed rule in force
+                self._enforce(state, lan)
+        return True
+
+    def restore(self) -> None:
+        """Make the machine match its stored state, if it has one."""
+        if self.is_in_use:
+            with self._locked() as state:
+                if state is not None:
+                    self._enforce(state, Lan.read(), is_repair=True)
+
+    def remove(self) -> None:
+        """Remove the tables, routes, WireGuard device and state. No guest may be on the network."""
+        with self._locked() as state:
+            lan = Lan.read()
+            if state is not None:
+                bridge.configure(replace(state.local, ports=()), {}, lan)
+            wireguard.remove(lan)
+            if find("nft"):
+                run("nft", "-f", "-", stdin=ruleset.REMOVE)
+            self._store.remove()
+
+    def _enforce(self, state: NetworkState, lan: Lan, *, is_repair: bool = False) -> None:
+        floating = _floating_devices(state.local, lan)
+        surroundings = _surroundings(floating, lan)
+        marker, found = _marker(state, surroundings), _loaded_marker()
+        # A process's first update always loads its own rendering, because it may be of a new release.
+        if found != marker or not (is_repair or self._loaded):
+            self._load(ruleset.render(state, surroundings, marker), marker, found)
+            if is_repair:
+                logger.warning("Loaded the routed network's rules, which were missing or outdated")
+        bridge.configure(state.local, floating, lan)
+        # Guests also run on a host that cannot connect to the others. `doctor` reports it.
+        self._warn_once(
+            "connect to the other hosts", partial(wireguard.configure, state, self._store.private_key(), lan)
+        )
+
+    def _load(self, rendered: Ruleset, marker: str, found: str | None) -> None:
+        loaded, self._loaded = self._loaded, None
+        if loaded is not None and found == loaded[0]:
+            with suppress(HypervisorError):  # a flush came in between
+                run("nft", "-f", "-", stdin=ruleset.script(rendered, loaded[1]))
+                self._loaded = marker, rendered
+                return
+        run("nft", "-f", "-", stdin=ruleset.script(rendered))
+        self._loaded = marker, rendered
+
+    def _warn_once(self, what: str, work: Callable[[], None]) -> bool:
+        """Return whether the work succeeded. Log its error unless it is the same as last time."""
+        try:
+            work()
+        except HypervisorError as error:
+            if self._warnings.get(what) != error.message:
+                logger.error("Could not %s; will retry: %s", what, error.message)
+            self._warnings[what] = error.message
+            return False
+        self._warnings.pop(what, None)
+        return True
+
+    def start_watching(self) -> None:
+        """Call ``restore`` now, and after every change to the machine's firewall or devices until the process ends."""
+        if self._watching.acquire(blocking=False):
+            self._warn_once("restore the routed network", self.restore)
+            threading.Thread(target=self._watch, name="network", daemon=True).start()
+
+    def _watch(self) -> None:
+        with ExitStack() as stack:
+            while not self.is_in_use:
+                time.sleep(RETRY_SECONDS)
+            stack.enter_context(self._store.locked("watcher"))  # one process watches, and another takes over
+            events = []
+            for protocol, groups in _NETLINK_GROUPS.items():
+                events.append(stack.enter_context(socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, protocol)))
+                events[-1].bind((0, groups))
+            waiting = select.poll()
+            for each in events:
+                waiting.register(each, select.POLLIN)
+            while True:
+                for each in events:
+                    _drain(each)
+                try:
+                    is_restored = self._warn_once("restore the routed network", self.restore)
+                except Exception:
+                    logger.exception("Could not restore the routed network; will retry")
+                    is_restored = False
+                time.sleep(PAUSE_SECONDS)
+                waiting.poll(1000 * (CHECK_SECONDS if is_restored else RETRY_SECONDS))
+
+    def problems(self) -> list[NetworkProblem]:
+        if not self.is_in_use:
+            return []
+        with self._locked() as state:
+            return [] if state is None else list(_problems(state, Lan.read()))
+
+
+def _drain(events: socket.socket) -> None:
+    while True:
+        try:
+            events.recv(65536, socket.MSG_DONTWAIT)
+        except OSError as error:
+            if error.errno != errno.ENOBUFS:  # events were lost, but the check that follows does not need them
+                return
+
+
+def _with_forgotten_ports(state: NetworkState, before: LocalNetwork, lan: Lan) -> LocalNetwork:
+    """Let a running guest that a restored database has forgotten keep its way out, until its address is taken."""
+    ports, rules = list(state.local.ports), dict(state.local.rules)
+    taken = {*(port.mac for port in ports), *(port.address for port in ports)}
+    for port in before.ports:
+        tap = tap_name(port.mac)
+        if taken.isdisjoint((port.mac, port.address)) and port.address not in state.directory and lan.has(tap):
+            rules[tap] = tuple(
+                filter(_is_way_out, (rule for each in port.groups for rule in before.rules.get(each, ())))
+            )
+            ports.append(replace(port, groups=(tap,), floating_ip=None))
+    return replace(state.local, ports=tuple(ports), rules=rules)
+
+
+def _is_way_out(rule: FilterRule) -> bool:
+    return rule.egress and rule.remote_group is None
+
+
+def _floating_devices(local: LocalNetwork, lan: Lan) -> dict[str, Device]:
+    wanted = (port.floating_ip for port in local.ports if port.floating_ip and port.enabled)
+    return {address: device for address in wanted if (device := lan.device_for(address))}
+
+
+def _surroundings(floating: dict[str, Device], lan: Lan) -> Surroundings:
+    return Surroundings({address: device.index for address, device in floating.items()}, lan.private_indexes)
+
+
+def _marker(state: NetworkState, surroundings: Surroundings) -> str:
+    return hashlib.sha256(repr((state.version, state.local, surroundings)).encode()).hexdigest()[:32]
+
+
+def _loaded_marker() -> str | None:
+    """Return the marker that both tables have, if they are there."""
+    with suppress(HypervisorError):
+        listed = (run("nft", f"list chain {table} {ruleset.MARKER_CHAIN}") for table in ruleset.TABLES)
+        first, second = (re.findall(r'comment "(\w+)"', text) for text in listed)
+        return str(first[0]) if first and first == second else None
+    return None
+
+
+def _problems(state: NetworkState, lan: Lan) -> Iterator[NetworkProblem]:
+    local, journal = state.local, "see `journalctl -u jetbridge-network -u jetbridge-helper`"
+    floating = _floating_devices(local, lan)
+    if _loaded_marker() != _marker(state, _surroundings(floating, lan)):
+        yield NetworkProblem("network.rules", "the routed network's nftables tables are missing or outdated", journal)
+    if used := overlap(local.cidr, lan.subnets):
+        cause = f"the route to {used} overlaps the routed network {local.cidr}, whose addresses lead only to guests"
+        yield NetworkProblem("network.subnet", cause, "renumber that network, if this host must reach all of it")
+    for port in local.ports:
+        if port.floating_ip and port.enabled and port.floating_ip not in floating:
+            cause = f"the floating IP {port.floating_ip} is on no LAN of this host, or is its own address or gateway"
+            yield NetworkProblem("network.floating-ip", cause, "move the server, or give it another floating IP")
+    if _is_unit_stopped():
+        cause = f"{UNIT} is not running, so nothing restores the rules while Jetbridge is stopped"
+        fix = f"run `jetbridge files {UNIT} > /etc/systemd/system/{UNIT}` and `systemctl enable --now {UNIT}`"
+        yield NetworkProblem("network.unit", cause, fix)
+    if state.peers:
+        yield from _peer_problems(state, lan, journal)
+
+
+def _is_unit_stopped() -> bool:
+    if not (Path("/run/systemd/system").is_dir() and (systemctl := find("systemctl"))):
+        return False
+    return subprocess.run([systemctl, "is-active", UNIT], capture_output=True, check=False).returncode != 0
+
+
+def _peer_problems(state: NetworkState, lan: Lan, journal: str) -> Iterator[NetworkProblem]:
+    cut_off, port = "so guests cannot reach those of other hosts", state.local.wireguard_port
+    if find("wg") is None:
+        yield NetworkProblem("network.wireguard", f"wg is missing, {cut_off}", "run `apt install wireguard-tools`")
+    elif not lan.has(WIREGUARD):
+        fix = f"run `modprobe wireguard` or `apt install wireguard-go`, and {journal}"
+        yield NetworkProblem("network.wireguard", f"the device {WIREGUARD} is missing, {cut_off}", fix)
+    elif (live := wireguard.read()).port != port or not lan.is_up(WIREGUARD):
+        fix = f"if another program has the port, set [wireguard]port; {journal}"
+        yield NetworkProblem("network.wireguard", f"WireGuard does not listen on UDP port {port}, {cut_off}", fix)
+    elif silent := [
+        f"{host} ({wireguard.endpoint_of(peer) or 'no address'})"
+        for host, peer in sorted(state.peers.items())
+        if peer.key not in live.peers or not live.peers[peer.key].is_connected
+    ]:
+        fix = f"if they are up, open UDP port {port} here or their port there, or correct [wireguard]address"
+        yield NetworkProblem("network.peer", f"no WireGuard session with {some(silent)}, {cut_off}", fix)

@@ -1,0 +1,119 @@
+"""Reads this machine's devices, addresses and routes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from ipaddress import IPv4Address, IPv4Interface, IPv4Network
+from typing import Any
+
+from jetbridge.model.host_network import BRIDGE, WIREGUARD, HostFacts
+from jetbridge.virt.routed.commands import ip_json
+
+_PRIVATE_BRIDGE = re.compile(r"(virbr|docker|podman|cni-podman|cni|lxcbr|lxdbr|incusbr)\d+|br-[0-9a-f]{12}")
+_OWN_DEVICES = (BRIDGE, WIREGUARD)
+
+
+def private_bridges(interfaces: Sequence[Any]) -> set[str]:
+    """Return the bridges of libvirt and of container engines, and any other that has no port but guests' taps."""
+    kinds = {each.get("ifname", ""): each.get("linkinfo", {}).get("info_kind") for each in interfaces}
+    with_uplink = {each.get("master") for each in interfaces if kinds[each.get("ifname", "")] != "tun"}
+    without_uplink = {name for name, kind in kinds.items() if kind == "bridge"} - with_uplink
+    return without_uplink | set(filter(_PRIVATE_BRIDGE.fullmatch, kinds))
+
+
+@dataclass(frozen=True)
+class Device:
+    name: str
+    index: int
+    mac: str
+
+
+@dataclass(frozen=True)
+class Lan:
+    """The JSON of ``ip address`` and ``ip route``."""
+
+    interfaces: Sequence[Any]
+    routes: Sequence[Any]
+
+    @classmethod
+    def read(cls) -> Lan:
+        """Raises ``HypervisorError``."""
+        return cls(ip_json("-details", "address", "show"), ip_json("-4", "route", "show", "table", "all"))
+
+    def has(self, name: str) -> bool:
+        return any(each.get("ifname") == name for each in self.interfaces)
+
+    def is_up(self, name: str) -> bool:
+        return any(each.get("ifname") == name and "UP" in each["flags"] for each in self.interfaces)
+
+    def destinations(self, device: str) -> set[IPv4Network]:
+        """Return the destinations of the routes that were added to a device."""
+        added = (each for each in self.routes if each.get("dev") == device and each.get("protocol") == "static")
+        return {IPv4Network(each["dst"]) for each in added if each["dst"] != "default"}
+
+    @cached_property
+    def _default_routes(self) -> list[Any]:
+        return [hop for each in self.routes if each.get("dst") == "default" for hop in each.get("nexthops", [each])]
+
+    @cached_property
+    def _private(self) -> set[str]:
+        return private_bridges(self.interfaces) - {each.get("dev") for each in self._default_routes}
+
+    @property
+    def private_indexes(self) -> tuple[int, ...]:
+        """The bridges behind which this machine's containers and other guests are."""
+        names = self._private.difference(_OWN_DEVICES)
+        return tuple(sorted(each["ifindex"] for each in self.interfaces if each.get("ifname") in names))
+
+    @cached_property
+    def _addresses(self) -> list[tuple[IPv4Interface, Any]]:
+        """The addresses that other machines can reach, each with its interface."""
+        preferred = {each.get("dev") for each in self._default_routes}
+        found = [
+            (IPv4Interface(f"{address['local']}/{address['prefixlen']}"), interface)
+            for interface in self.interfaces
+            if interface.get("ifname") not in (*self._private, *_OWN_DEVICES)
+            for address in interface.get("addr_info", ())
+            if address.get("family") == "inet" and address.get("scope") == "global"
+        ]
+        return sorted(found, key=lambda each: each[1]["ifname"] not in preferred)
+
+    @cached_property
+    def gateways(self) -> tuple[str, ...]:
+        hops = (hop for each in self.routes for hop in each.get("nexthops", [each]))
+        return tuple(sorted({hop["gateway"] for hop in hops if "gateway" in hop}))
+
+    def device_for(self, floating_ip: str) -> Device | None:
+        """Return the Ethernet device on whose subnet the address is, unless it is this machine's or a gateway's."""
+        wanted = IPv4Address(floating_ip)
+        if floating_ip in self.gateways or any(address.ip == wanted for address, _ in self._addresses):
+            return None
+        for address, interface in self._addresses:
+            if wanted in address.network and interface.get("link_type") == "ether":
+                return Device(interface["ifname"], interface["ifindex"], interface["address"])
+        return None
+
+    @property
+    def subnets(self) -> tuple[str, ...]:
+        """The destinations of all routes, apart from the routed network's own."""
+        foreign = (each for each in self.routes if each.get("dev") not in (*_OWN_DEVICES, "lo"))
+        routed = (each["dst"] for each in foreign if each["dst"] != "default" and each.get("type") != "broadcast")
+        return tuple(sorted({str(IPv4Network(each)) for each in routed}))
+
+    @property
+    def routed_subnet(self) -> str | None:
+        """The subnet of the routed network's bridge, if that exists."""
+        found = (
+            each
+            for interface in self.interfaces
+            if interface.get("ifname") == BRIDGE
+            for each in interface["addr_info"]
+        )
+        own = next((each for each in found if each["family"] == "inet"), None)
+        return None if own is None else str(IPv4Interface(f"{own['local']}/{own['prefixlen']}").network)
+
+    def facts(self, key: str | None = None) -> HostFacts:
+        return HostFacts(tuple(str(address) for address, _ in self._addresses), self.gateways, self.subnets, key)

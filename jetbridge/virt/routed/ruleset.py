@@ -1,0 +1,319 @@
+"""Renders a host's state as two nftables tables. Pure.
+
+The table ``bridge jetbridge`` ties each tap device to its port's MAC and IP address, and bridges nothing. So every packet
+is routed through ``inet jetbridge``, which has the security groups and NAT.
+
+The rules match a packet's connection, not the packet, and no rule accepts a connection because it is established. So a
+removed rule also ends open connections, in both directions. Two sets cache the verdicts, and every update empties them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from jetbridge.model.host_network import (
+    BRIDGE,
+    TAP_PREFIX,
+    WIREGUARD,
+    FilterRule,
+    LocalPort,
+    NetworkState,
+    Opening,
+    tap_name,
+)
+
+TABLES = ("inet jetbridge", "bridge jetbridge")
+MARKER_CHAIN = "applied"
+"""Its one rule names the state that the table was rendered from."""
+REMOVE = "".join(f"table {table}\ndelete table {table}\n" for table in TABLES)
+
+_INET, _BRIDGE_TABLE = TABLES
+_OURS = f'{{ "{BRIDGE}", "{WIREGUARD}" }}'
+_CLIENT, _SERVER = "ct original ip saddr", "ct reply ip saddr"  # before source NAT, and after destination NAT
+_CONNECTION = f"{_CLIENT} . {_SERVER} . meta l4proto . ct reply proto-src"
+_CACHES = ("allowed_egress", "allowed_ingress")
+_CACHE_TYPE = "type ipv4_addr . ipv4_addr . inet_proto . inet_service; size 65535; flags dynamic,timeout; timeout 1m;"
+_ICMP = 1
+_TRACKED_PORTS = (6, 17, 132)  # TCP, UDP and SCTP. Not every kernel tracks the ports of other protocols
+# A connection that began while the tables were gone must not be picked up in the middle, in the wrong direction.
+_NO_PICKUP = "ct state new tcp flags & (syn | ack) != syn drop"
+
+Chains = Mapping[str, Sequence[str]]
+
+
+@dataclass(frozen=True)
+class Surroundings:
+    """Interface indexes: of each floating IP's LAN, and of the bridges of containers and other guests."""
+
+    floating: Mapping[str, int]
+    private: tuple[int, ...] = ()
+
+
+@dataclass(frozen=True)
+class Ruleset:
+    """``sets`` has IPv4 addresses. ``chains`` belong to the ``inet`` table."""
+
+    sets: Mapping[str, frozenset[str]]
+    chains: Chains
+    bridge_chains: Chains
+
+
+def render(state: NetworkState, surroundings: Surroundings, marker: str) -> Ruleset:
+    local = state.local
+    ports = [port for port in local.ports if port.enabled]
+    rules = {group: local.rules.get(group, ()) for port in ports for group in port.groups}
+    floating = [port for port in ports if port.floating_ip in surroundings.floating]
+    marked = {MARKER_CHAIN: [f'return comment "{marker}"']}
+    chains = {
+        **marked,
+        **_forwarding(local.cidr, floating, surroundings.private),
+        **_host(local.gateway, local.openings),
+        **_groups(ports, rules),
+        **_nat(floating, surroundings.floating),
+    }
+    sets = {"ports": frozenset(port.address for port in ports), "machines": frozenset(state.machines.addresses)}
+    return Ruleset(sets | _members(state, rules), chains, {**marked, **_anti_spoofing(ports)})
+
+
+def script(ruleset: Ruleset, loaded: Ruleset | None = None) -> str:
+    """Return one transaction for ``nft -f``. Given the ``loaded`` ruleset, it changes only the differing set elements."""
+    if loaded is None:
+        lines, before = [REMOVE], {}
+    else:
+        before = dict(loaded.sets)
+        lines = [
+            f"delete table {_BRIDGE_TABLE}",
+            f"flush table {_INET}",
+            *(f"flush set {_INET} {name}" for name in _CACHES),
+            *(f"delete chain {_INET} {name}" for name in loaded.chains if name not in ruleset.chains),
+            *(f"delete set {_INET} {name}" for name in before if name not in ruleset.sets),
+        ]
+    declared = [f"set {name} {{ type ipv4_addr; }}" for name in ruleset.sets]
+    declared += [f"set {name} {{ {_CACHE_TYPE} }}" for name in _CACHES]
+    lines += [*_table(_INET, declared, ruleset.chains), *_table(_BRIDGE_TABLE, (), ruleset.bridge_chains)]
+    for name, elements in ruleset.sets.items():
+        old = before.get(name, frozenset())
+        for verb, changed in (("delete", old - elements), ("add", elements - old)):
+            if changed:
+                lines.append(f"{verb} element {_INET} {name} {_set(sorted(changed))}")
+    return "\n".join(lines) + "\n"
+
+
+def _table(name: str, declarations: Iterable[str], chains: Chains) -> Iterator[str]:
+    yield f"table {name} {{"
+    yield from (f"  {each}" for each in declarations)
+    for chain, rules in chains.items():
+        yield f"  chain {chain} {{"
+        yield from (f"    {rule}" for rule in rules)
+        yield "  }"
+    yield "}"
+
+
+def _set(elements: Iterable[object]) -> str:
+    return "{ " + ", ".join(map(str, elements)) + " }"
+
+
+def _dispatch(key: str, verdicts: Mapping[str, str]) -> list[str]:
+    return [f"{key} vmap {_set(f'{value} : {verdict}' for value, verdict in verdicts.items())}"] if verdicts else []
+
+
+def _forwarding(cidr: str, floating: Sequence[LocalPort], private: Collection[int]) -> Chains:
+    """A packet passes two base chains, so that one group cannot accept it for both the client and the server."""
+
+    def base(priority: int, target: str) -> list[str]:
+        jumps = [f"{key} {_OURS} goto {target}" for key in ("iifname", "oifname")]
+        return [f"type filter hook forward priority {priority};", *jumps]
+
+    def verdict(side: str, direction: str) -> list[str]:
+        return [
+            f"{side} != @ports accept",
+            *(f"meta l4proto {each} {_CONNECTION} @allowed_{direction} accept" for each in ("tcp", "udp")),
+            f"meta l4proto != {_set(_TRACKED_PORTS)} ct direction reply accept",
+            f"goto {direction}_groups",
+        ]
+
+    return {
+        "forward_egress": base(-11, "sender"),
+        "forward_ingress": base(-10, "receiver"),
+        "sender": [
+            "meta nfproto != ipv4 drop",
+            f'iifname "{BRIDGE}" ip saddr != @ports drop',
+            f'oifname "{BRIDGE}" ip daddr != @ports drop',
+            f"iifname != {_OURS} ip saddr {cidr} drop",
+            f'iifname "{WIREGUARD}" oifname != "{BRIDGE}" drop',
+            f'oifname "{WIREGUARD}" iifname != "{BRIDGE}" drop',
+            "ct state { invalid, untracked } drop",
+            "ct state related meta l4proto icmp accept",
+            _NO_PICKUP,
+            "tcp flags & syn == syn tcp option maxseg size set rt mtu",
+            f"{_CLIENT} @ports jump leaving",
+            *verdict(_CLIENT, "egress"),
+        ],
+        "leaving": [
+            f"{_SERVER} 169.254.0.0/16 drop",  # the metadata service of a host that is itself a cloud's guest
+            "ct original ip daddr @machines goto host_services",
+            f"ct status dnat {_SERVER} != {cidr} goto host_services",  # a port that Docker has published
+            *([f"ct direction original oif {_set(private)} goto host_services"] if private else []),
+        ],
+        "receiver": [
+            "ct state related meta l4proto icmp accept",
+            # A connection keeps its NAT when the floating IP goes to another port.
+            *(f"ct original ip daddr {port.floating_ip} {_SERVER} != {port.address} drop" for port in floating),
+            *verdict(_SERVER, "ingress"),
+        ],
+    }
+
+
+def _host(gateway: str, openings: Sequence[Opening]) -> Chains:
+    def matching(opening: Opening) -> str:
+        ports = _range(opening.first, opening.last)
+        return f"{_CLIENT} {_set(opening.guests)} meta l4proto {opening.protocol} ct original proto-dst {ports}"
+
+    usable = [each for each in openings if each.guests]
+    return {
+        "input": [
+            "type filter hook input priority -10;",
+            f'iifname "{WIREGUARD}" drop',
+            f'iifname "{BRIDGE}" goto to_host',
+        ],
+        "to_host": [
+            f"ip daddr {{ {gateway}, 255.255.255.255 }} udp sport 68 udp dport 67 accept",
+            "meta nfproto != ipv4 drop",
+            "ip saddr != @ports drop",
+            "ct state established ct direction reply accept",
+            "ct state related meta l4proto icmp accept",
+            f"ip daddr {gateway} icmp type echo-request accept",
+            "goto own_services",
+        ],
+        "own_services": [
+            # `nft list ruleset` would print a set of these ports in a form that it cannot load.
+            *(
+                f"ct original ip daddr {gateway} meta l4proto {protocol} ct original proto-dst {port} accept"
+                for protocol, port in (("tcp", 53), ("udp", 53), ("udp", 67))
+            ),
+            *(f"{matching(each)} goto egress_groups" for each in usable if each.here),
+            "drop",
+        ],
+        "host_services": [
+            *(f"{matching(each)} return" for each in usable if each.addresses is None),
+            *(
+                f"ct original ip daddr {_set(each.addresses)} {matching(each)} return"
+                for each in usable
+                if each.addresses
+            ),
+            "drop",
+        ],
+        "output": [
+            "type filter hook output priority -10;",
+            # Turning redirects off would need the sysctl of all devices.
+            f'oifname "{BRIDGE}" icmp type redirect drop',
+            f'oifname "{BRIDGE}" {_NO_PICKUP}',
+            f'oifname "{BRIDGE}" meta l4proto {{ tcp, udp }} ct direction reply goto own_services',
+        ],
+    }
+
+
+def _groups(ports: Sequence[LocalPort], rules: Mapping[str, Sequence[FilterRule]]) -> Chains:
+    chains: dict[str, Sequence[str]] = {}
+    for direction, own, remote in (("egress", _CLIENT, _SERVER), ("ingress", _SERVER, _CLIENT)):
+        remember = f"ct state established add @allowed_{direction} {{ {_CONNECTION} }}"
+        chains[f"allow_{direction}"] = [*(f"meta l4proto {each} {remember}" for each in ("tcp", "udp")), "accept"]
+        for group, listed in rules.items():
+            chains[f"{direction}_{_name(group)}"] = [
+                " ".join((*_matches(rule, remote), f"goto allow_{direction}"))
+                for rule in listed
+                if rule.egress == (direction == "egress")
+            ]
+        targets = {port.address: f"{direction}_{tap_name(port.mac)}" for port in ports}
+        for port in ports:
+            chains[targets[port.address]] = [*(f"jump {direction}_{_name(group)}" for group in port.groups), "drop"]
+        verdicts = {address: f"goto {chain}" for address, chain in targets.items()}
+        chains[f"{direction}_groups"] = [*_dispatch(own, verdicts), "drop"]
+    return chains
+
+
+def _matches(rule: FilterRule, remote: str) -> Iterator[str]:
+    if rule.protocol is not None:
+        yield f"meta l4proto {rule.protocol}"
+    if rule.protocol == _ICMP:
+        fields = (("type", rule.first), ("code", rule.last))
+        yield from (f"icmp {name} {value}" for name, value in fields if value is not None)
+    elif rule.first is not None:
+        field = "ct reply proto-src" if rule.protocol in _TRACKED_PORTS else "th dport"
+        yield f"{field} {_range(rule.first, rule.first if rule.last is None else rule.last)}"
+    if rule.remote_prefix not in (None, "0.0.0.0/0"):
+        yield f"{remote} {rule.remote_prefix}"
+    if rule.remote_group is not None:
+        yield f"{remote} @members_{_name(rule.remote_group)}"
+
+
+def _range(first: int, last: int) -> str:
+    return str(first) if first == last else f"{first}-{last}"
+
+
+def _name(group: str) -> str:
+    return f"group_{group.replace('-', '_')}"
+
+
+def _members(state: NetworkState, rules: Mapping[str, Sequence[FilterRule]]) -> dict[str, frozenset[str]]:
+    """Return the addresses of each group that a rule names."""
+    members: dict[str, list[str]] = {
+        rule.remote_group: [] for each in rules.values() for rule in each if rule.remote_group
+    }
+    for address, member in state.directory.items() if members else ():
+        for group in member.groups:
+            if group in members:
+                members[group].append(address)
+    return {f"members_{_name(group)}": frozenset(addresses) for group, addresses in members.items()}
+
+
+def _nat(floating: Sequence[LocalPort], lans: Mapping[str, int]) -> Chains:
+    inbound = [f"ip daddr {port.floating_ip} dnat ip to {port.address}" for port in floating]
+    outbound = [
+        f"ip saddr {port.address} {target} snat ip to {port.floating_ip}"
+        for port in floating
+        for target in (f"oif {lans[str(port.floating_ip)]}", f"ip daddr {port.address}")
+    ]
+    return {
+        "nat_prerouting": ["type nat hook prerouting priority -101;", *inbound],
+        "nat_output": ["type nat hook output priority -101;", *inbound],
+        "nat_postrouting": [
+            "type nat hook postrouting priority 99;",
+            *outbound,
+            f"ip saddr @ports oifname != {_OURS} masquerade",
+        ],
+    }
+
+
+def _anti_spoofing(ports: Sequence[LocalPort]) -> Chains:
+    taps = {f'"{tap_name(port.mac)}"': port for port in ports}
+    chains = {
+        "prerouting": ["type filter hook prerouting priority -300;", f'iifname "{TAP_PREFIX}*" goto from_guest'],
+        "from_guest": [
+            "ether type != { ip, arp } drop",  # also VLAN tags, which would hide a packet from the rules
+            *_dispatch("iifname", {tap: f"goto from_{tap_name(port.mac)}" for tap, port in taps.items()}),
+            "drop",
+        ],
+        "forward": [
+            "type filter hook forward priority -300;",
+            *(f'{key} "{TAP_PREFIX}*" drop' for key in ("iifname", "oifname")),
+        ],
+        "output": ["type filter hook output priority -300;", f'oifname "{TAP_PREFIX}*" goto to_guest'],
+        # A bridge floods frames for a MAC address that it has not learned, such as a stopped guest's.
+        "to_guest": [
+            *_dispatch("oifname . ether daddr", {f"{tap} . {port.mac}": "accept" for tap, port in taps.items()}),
+            "ether daddr ff:ff:ff:ff:ff:ff accept",
+            "drop",
+        ],
+    }
+    for port in ports:
+        sources = f"{{ {port.address}, 0.0.0.0 }}"
+        chains[f"from_{tap_name(port.mac)}"] = [
+            f"ether saddr != {port.mac} drop",
+            f"udp dport 67 @th,288,48 != 0x{port.mac.replace(':', '')} drop",  # the client of a DHCP message
+            f"ip saddr {sources} accept",
+            f"arp saddr ether {port.mac} arp saddr ip {sources} accept",
+            "drop",
+        ]
+    return chains

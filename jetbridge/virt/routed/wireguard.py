@@ -1,0 +1,117 @@
+"""Configures the WireGuard device. Each peer may send only from the addresses of its own guests."""
+
+from __future__ import annotations
+
+import subprocess
+import time
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from dataclasses import dataclass
+from ipaddress import IPv4Network, ip_address
+from itertools import chain
+
+from jetbridge.errors import HypervisorError
+from jetbridge.model.host_network import WIREGUARD, NetworkState, Peer
+from jetbridge.virt.routed.commands import TIMEOUT_SECONDS, find, run
+from jetbridge.virt.routed.lan import Lan
+
+MTU = 1420
+KEEPALIVE_SECONDS = 25
+"""Both ends keep sending, which opens stateful firewalls and NAT, and shows whether the other end answers."""
+SESSION_SECONDS = 180
+"""A working session has a new handshake within this time."""
+_PEERS_PER_COMMAND = 50
+
+
+@dataclass(frozen=True)
+class LivePeer:
+    endpoint: str
+    addresses: frozenset[str]
+    is_connected: bool
+
+
+@dataclass(frozen=True)
+class LiveDevice:
+    private_key: str
+    port: int
+    peers: Mapping[str, LivePeer]
+
+
+def read() -> LiveDevice:
+    """Raises ``HypervisorError``."""
+    (private_key, _, port, _), *rows = (line.split("\t") for line in run("wg", "show", WIREGUARD, "dump").splitlines())
+    peers = {
+        key: LivePeer(
+            endpoint, frozenset(allowed.split(",")) - {"(none)"}, time.time() - int(handshake) < SESSION_SECONDS
+        )
+        for key, _, endpoint, allowed, handshake, *_ in rows
+    }
+    return LiveDevice(private_key, int(port), peers)
+
+
+def configure(state: NetworkState, private_key: str, lan: Lan) -> None:
+    """Raises ``HypervisorError``. A host without peers has no device, and so opens no port."""
+    if not state.peers:
+        remove(lan)
+        return
+    if not lan.has(WIREGUARD):
+        _create()
+    live = read()
+    commands = list(_peer_changes(state, live))
+    for start in range(0, len(commands), _PEERS_PER_COMMAND):
+        run("wg", "set", WIREGUARD, *chain.from_iterable(commands[start : start + _PEERS_PER_COMMAND]))
+    if (live.private_key, live.port) != (private_key, port := state.local.wireguard_port):
+        run("wg", "set", WIREGUARD, "listen-port", str(port), "private-key", "/dev/stdin", stdin=private_key)
+    # The two halves win over the bridge's route to the whole subnet. Each local port has a route of its own.
+    halves, present = set(IPv4Network(state.local.cidr).subnets()), lan.destinations(WIREGUARD)
+    if halves != present:
+        lines = [f"link set {WIREGUARD} mtu {MTU} up"]
+        lines += (f"route delete {each} dev {WIREGUARD}" for each in present - halves)
+        lines += (f"route replace {each} dev {WIREGUARD} proto static" for each in halves)
+        run("ip", "-batch", "-", stdin="\n".join(lines) + "\n")
+
+
+def remove(lan: Lan) -> None:
+    if lan.has(WIREGUARD):
+        run("ip", "link", "delete", WIREGUARD)  # wireguard-go then exits
+
+
+def endpoint_of(peer: Peer) -> str | None:
+    if peer.address is None:
+        return None
+    return f"[{peer.address}]:{peer.port}" if ip_address(peer.address).version == 6 else f"{peer.address}:{peer.port}"
+
+
+def _peer_changes(state: NetworkState, live: LiveDevice) -> Iterator[list[str]]:
+    peers = state.peers
+    guests: dict[str, set[str]] = {host: set() for host in peers}
+    for address, member in state.directory.items():
+        if member.host in guests:
+            guests[member.host].add(f"{address}/32")
+    for key in live.peers.keys() - {peer.key for peer in peers.values()}:
+        yield ["peer", key, "remove"]
+    for host, peer in peers.items():
+        found, arguments = live.peers.get(peer.key), []
+        if found is None or found.addresses != guests[host]:
+            arguments += ["persistent-keepalive", str(KEEPALIVE_SECONDS), "allowed-ips", ",".join(sorted(guests[host]))]
+        # WireGuard learns the endpoint of a peer behind NAT from its packets.
+        if (endpoint := endpoint_of(peer)) and (
+            found is None or (not found.is_connected and found.endpoint != endpoint)
+        ):
+            arguments += ["endpoint", endpoint]
+        if arguments:
+            yield ["peer", peer.key, *arguments]
+
+
+def _create() -> None:
+    if find("wg") is None:
+        run("wg")  # raises the advice to install it
+    try:
+        run("ip", "link", "add", WIREGUARD, "type", "wireguard")
+    except HypervisorError as error:
+        if (program := find("wireguard-go")) is None:
+            raise HypervisorError(f"The kernel has no WireGuard ({error}). Run `apt install wireguard-go`") from error
+        # The daemon would keep a pipe open. If it fails, the next command says that the device is missing.
+        with suppress(OSError, subprocess.TimeoutExpired):
+            quiet = subprocess.DEVNULL
+            subprocess.run([program, WIREGUARD], stdin=quiet, stdout=quiet, stderr=quiet, timeout=TIMEOUT_SECONDS)

@@ -1,0 +1,24 @@
+"""A host's part of the routed network: its libvirt network, firewall, routes and WireGuard device."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Protocol
+
+from jetbridge.model.host_network import HostFacts, NetworkProblem, NetworkUpdate
+
+
+class Routing(Protocol):
+    """All methods raise ``HypervisorError``."""
+
+    def facts(self) -> HostFacts:
+        """Describe the host's own networks. Change nothing."""
+
+    def apply(self, update: NetworkUpdate) -> bool:
+        """Store the update and enforce it, then start the libvirt network. The host keeps enforcing it on its own.
+
+        Return False, and change nothing, if the update is based on a state that the host does not have.
+        """
+
+    def problems(self) -> Sequence[NetworkProblem]:
+        """Compare the host with its stored state. Change nothing."""

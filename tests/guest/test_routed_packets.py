@@ -1,0 +1,507 @@
+"""The routed network's rules against real packets, with namespaces as hosts and guests."""
+
+import errno
+import itertools
+import random
+import select
+import socket
+import struct
+import subprocess
+import sys
+import time
+from contextlib import ExitStack, suppress
+from dataclasses import dataclass, replace
+from ipaddress import ip_address, ip_network
+from pathlib import Path
+
+import pytest
+
+from jetbridge.errors import HypervisorError
+from jetbridge.model.host_network import WIREGUARD
+from jetbridge.model.routed import HostAllowance, RoutedPort, RoutedState
+from jetbridge.model.security_group import Rule, SecurityGroup, default_group_id, initial_rules
+from jetbridge.virt.routed.keeper import Keeper
+from lab.routed_hosts import NETWORK, Namespace, site
+from tests.guest.installed import until
+
+OUTSIDE = "192.0.2.200"
+SERVICES = (("tcp", 22), ("tcp", 80), ("tcp", 8888), ("udp", 80), ("udp", 5000), ("icmp", 0))
+ECHO = struct.pack("!BBHHH", 8, 0, 0, 0, 1)
+QUIET_SECONDS = 0.3
+
+
+@dataclass(frozen=True)
+class Flow:
+    source: Namespace
+    address: str
+    protocol: str
+    port: int
+    source_address: str = ""
+
+    def __repr__(self):
+        return f"{getattr(self.source, 'address', OUTSIDE)} -> {self.address} {self.protocol}/{self.port}"
+
+
+class Traffic:
+    """Listens in namespaces, and sends packets between them."""
+
+    def __init__(self, stack):
+        self.stack, self.listeners, self._greeting = stack, [], []
+
+    def listen(self, *namespaces):
+        for namespace, (protocol, port) in itertools.product(namespaces, SERVICES[:-1]):
+            kind = socket.SOCK_STREAM if protocol == "tcp" else socket.SOCK_DGRAM
+            server = self.stack.enter_context(namespace.socket(socket.AF_INET, kind | socket.SOCK_NONBLOCK))
+            server.setsockopt(socket.IPPROTO_IP, 8, 1)  # IP_PKTINFO, to answer from the address that was asked
+            server.bind(("", port))
+            if protocol == "tcp":
+                server.listen(500)
+            self.listeners.append(server)
+
+    def try_all(self, flows, expected):
+        """Return the flows that got through. Retry the expected ones, so that no result depends on the machine's load.
+
+        ``connections`` then has both ends of the TCP connections, and ``seen_as`` the source that each server saw.
+        """
+        clients = {flow: self._client(flow) for flow in flows}
+        answered, self.seen_as, accepted = set(), {}, {}
+        self._arrived, self._flows = set(), list(flows)
+        deadline, quiet_at, resend_at, pending = time.monotonic() + 30, None, 0, list(flows)
+        while time.monotonic() < (quiet_at or deadline):
+            if time.monotonic() > resend_at:
+                for flow in pending:
+                    self._send(flow, clients[flow])
+                resend_at = time.monotonic() + 1
+            time.sleep(0.02)
+            self._serve(accepted)
+            answered |= {flow for flow in clients.keys() - answered if self._is_answered(flow, clients[flow])}
+            pending = list(set(expected) - answered)
+            if not pending and quiet_at is None:
+                quiet_at = time.monotonic() + QUIET_SECONDS
+        self.connections = {flow: (clients.pop(flow), end) for flow, end in accepted.items()}
+        for each in itertools.chain(*self.connections.values()):
+            self.stack.enter_context(each)
+        for each in clients.values():
+            each.close()
+        return answered | (self._arrived - set(expected))
+
+    def _client(self, flow):
+        kind = socket.SOCK_STREAM if flow.protocol == "tcp" else socket.SOCK_DGRAM
+        protocol = socket.IPPROTO_ICMP if flow.protocol == "icmp" else 0
+        client = flow.source.socket(socket.AF_INET, kind | socket.SOCK_NONBLOCK, protocol)
+        client.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+        if flow.source_address:
+            client.bind((flow.source_address, 0))
+        assert client.connect_ex((flow.address, flow.port)) in (0, errno.EINPROGRESS)
+        return client
+
+    def _send(self, flow, client):
+        if flow.protocol != "tcp":
+            with suppress(OSError):
+                client.send(ECHO if flow.protocol == "icmp" else b"%8d" % self._flows.index(flow))
+
+    def _is_answered(self, flow, client):
+        with suppress(OSError):
+            if flow.protocol == "tcp" and flow not in self._arrived:
+                client.send(b"%8d" % self._flows.index(flow))
+                self._arrived.add(flow)
+            return bool(client.recv(100))
+        return False
+
+    def _serve(self, accepted):
+        for server in self.listeners:
+            with suppress(BlockingIOError):
+                while server.type == socket.SOCK_STREAM:
+                    self._greeting.append(server.accept())
+                while True:
+                    data, info, _, sender = server.recvmsg(100, 100)
+                    self._arrived.add(flow := self._flows[int(data)])
+                    self.seen_as[flow] = sender[0]
+                    server.sendmsg(
+                        [b"!"], [(level, kind, bytes(4) + value[4:]) for level, kind, value in info], 0, sender
+                    )
+        for entry in list(self._greeting):
+            end, sender = entry
+            with suppress(BlockingIOError):
+                flow = self._flows[int(end.recv(8, socket.MSG_DONTWAIT))]
+                end.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+                end.send(b"!")
+                accepted[flow], self.seen_as[flow] = end, sender[0]
+                self._greeting.remove(entry)
+
+    def check(self, allowed=(), blocked=()):
+        assert self.try_all([*allowed, *blocked], allowed) == set(allowed)
+
+    def check_open(self, connections, expected):
+        """Check that exactly the expected connections still carry data, in each direction. Close them all."""
+        ends = {end: (flow, side) for flow, pair in connections.items() for side, end in enumerate(pair)}
+        wanted, waiting = {(flow, side) for flow in expected for side in (0, 1)}, select.poll()
+        by_number = {end.fileno(): key for end, key in ends.items()}
+        for end in ends:
+            end.send(b"?")
+            waiting.register(end, select.POLLIN)
+
+        def received():
+            return {by_number[number] for number, _ in waiting.poll(0)}
+
+        with suppress(AssertionError):
+            until(lambda: received() >= wanted, 30, 0.02)
+        time.sleep(QUIET_SECONDS)
+        assert received() == wanted
+        for end in ends:
+            end.close()
+
+
+@pytest.fixture
+def traffic():
+    with ExitStack() as stack:
+        yield Traffic(stack)
+
+
+# --- the oracle: Neutron's rules, applied to the rows ---
+
+
+def permits(state, port, direction, remote, flow):
+    def names(rule):
+        members = [each.address for each in state.ports.values() if rule.remote_group_id in each.groups]
+        if rule.remote_group_id:
+            return remote in members
+        return rule.remote_prefix is None or ip_address(remote) in ip_network(rule.remote_prefix)
+
+    def covers(rule):
+        if rule.protocol is None:
+            return True
+        if {"1": "icmp", "6": "tcp", "17": "udp"}.get(rule.protocol, rule.protocol) != flow.protocol:
+            return False
+        if flow.protocol == "icmp":
+            return rule.port_min in (None, 8) and rule.port_max in (None, 0)
+        return rule.port_min is None or rule.port_min <= flow.port <= rule.port_max
+
+    rules = [rule for group in port.groups for rule in state.rules.get(group, ())]
+    return port.enabled and any(
+        rule.direction == direction and rule.ethertype == "IPv4" and covers(rule) and names(rule) for rule in rules
+    )
+
+
+def is_allowed(state, hosts, flow):
+    by_address = {port.address: port for port in state.ports.values()}
+    source = getattr(flow.source, "address", OUTSIDE)
+    client, server = by_address.get(source), by_address.get(flow.address)
+    if source == OUTSIDE:
+        server = next((port for port in state.ports.values() if port.floating_ip == flow.address), None)
+        return server is not None and permits(state, server, "ingress", source, flow)
+    if client is None:  # a host reaches its own guests
+        return server.enabled
+    if flow.address == NETWORK.gateway and flow.protocol == "icmp":
+        return client.enabled
+    target = client.host if flow.address == NETWORK.gateway else hosts.get(flow.address)
+    if target and not any(
+        each.protocol == flow.protocol
+        and each.port_min <= flow.port <= each.port_max
+        and each.host in (None, target)
+        and each.project_id in (None, client.project_id)
+        for each in state.allowances
+    ):
+        return False
+    return permits(state, client, "egress", flow.address, flow) and (
+        server is None or permits(state, server, "ingress", source, flow)
+    )
+
+
+# --- random rows ---
+
+PROJECTS = ("a", "b")
+GROUPS = {project: [f"{project}-{number}" for number in range(3)] for project in PROJECTS}
+FLOATING = ("192.0.2.101", "192.0.2.102")
+
+
+def random_rule(chance, project, group, guests):
+    protocol, ports = chance.choice([None, None, "tcp", "6", "udp", "icmp", "sctp", "gre"]), (None, None)
+    if protocol == "icmp":
+        ports = chance.choice([(None, None), (8, None), (8, 0), (8, 1), (0, None), (3, 4)])
+    elif protocol not in (None, "gre"):
+        ports = chance.choice([(None, None), (22, 22), (22, 80), (23, 79), (80, 80), (81, 8888), (5000, 65535)])
+    prefixes = ["0.0.0.0/0", NETWORK.cidr, "192.0.2.0/24", "10.213.0.4/30", f"{chance.choice(guests).address}/32"]
+    remote = chance.choice(
+        [{}, {"remote_prefix": chance.choice(prefixes)}, {"remote_group_id": chance.choice(GROUPS[project])}]
+    )
+    ethertype = "IPv6" if not remote and chance.random() < 0.2 else "IPv4"
+    return Rule("", group, project, chance.choice(["ingress", "egress"]), ethertype, protocol, *ports, **remote)
+
+
+def random_state(chance, before, lab, guests):
+    """Change about half of everything."""
+    rules, ports = dict(before.rules), {}
+    for project, group in [(name, each) for name in PROJECTS for each in GROUPS[name]]:
+        if group not in rules or chance.random() < 0.4:
+            way_out = [Rule("", group, project, "egress")] if chance.random() < 0.4 else []
+            rules[group] = (
+                *way_out,
+                *(random_rule(chance, project, group, guests) for _ in range(chance.randrange(7))),
+            )
+    floating = dict(zip(chance.sample(guests, len(FLOATING)), FLOATING, strict=True))
+    for guest in guests:
+        port = before.ports.get(guest.mac)
+        if port is None or chance.random() < 0.4:
+            project, host = chance.choice(PROJECTS), chance.choice(lab.hosts)
+            groups = tuple(sorted(chance.sample(GROUPS[project], chance.choice([0, 1, 1, 2, 2, 3]))))
+            port = RoutedPort(
+                guest.mac, guest.address, guest.mac, project, host.name, "", groups, None, chance.random() < 0.9
+            )
+            if guest.host is not host:
+                guest.plug(host)
+        ports[port.id] = replace(port, floating_ip=floating.get(guest))
+    allowances = tuple(
+        HostAllowance(
+            "",
+            *chance.choice([("tcp", 22, 22), ("tcp", 80, 8888), ("udp", 80, 80)]),
+            chance.choice([None, *(host.name for host in lab.hosts)]),
+            chance.choice([None, *PROJECTS]),
+        )
+        for _ in range(chance.randrange(3))
+    )
+    changed = frozenset(key for key in ports if ports[key] != before.ports.get(key))
+    return RoutedState(before.revision + 1, NETWORK, ports, rules, allowances, lab.addresses, changed)
+
+
+@pytest.mark.parametrize(
+    ("hosts", "seed", "rounds"),
+    [
+        pytest.param(1, 1, 4, marks=pytest.mark.ci),
+        pytest.param(2, 2, 6, marks=pytest.mark.ci),
+        (1, 3, 40),
+        (2, 4, 60),
+    ],
+)
+def test_random_groups_and_rules_pass_exactly_the_packets_that_they_allow(traffic, hosts, seed, rounds):
+    chance, outcomes = random.Random(seed), set()
+    with site(hosts) as lab:
+        guests = [lab.guest(number) for number in range(2, 8)]
+        names = {host.address: host.name for host in lab.hosts}
+        traffic.listen(lab.outside, *lab.hosts, *guests)
+        state, connections = RoutedState(0, NETWORK), {}
+        for _ in range(rounds):
+            before, state = state, random_state(chance, state, lab, guests)
+            lab.enforce(state)
+            # A move is cold, so it ends a guest's connections by itself. NAT ends with the floating IP.
+            disturbed = {
+                address
+                for key, old in before.ports.items()
+                if (old.host, old.floating_ip) != (state.ports[key].host, state.ports[key].floating_ip)
+                for address in (old.address, old.floating_ip)
+            }
+            for flow in [
+                each for each in connections if disturbed & {each.address, getattr(each.source, "address", "")}
+            ]:
+                for end in connections.pop(flow):
+                    end.close()
+            traffic.check_open(connections, [flow for flow in connections if is_allowed(state, names, flow)])
+            pairs = [(lab.outside, address) for address in FLOATING]
+            for guest in guests:
+                others = (each.address for each in guests if each is not guest)
+                pairs += [
+                    (guest.host, guest.address),
+                    *((guest, to) for to in (*others, *names, OUTSIDE, NETWORK.gateway)),
+                ]
+            flows = [Flow(*pair, *service) for pair in pairs for service in SERVICES]
+            expected = {flow for flow in flows if is_allowed(state, names, flow)}
+            assert traffic.try_all(flows, expected) == expected, state
+            connections = traffic.connections
+            lab.hosts[0].sh("(echo flush ruleset; nft list ruleset) | nft --check -f -")  # operators save and load it
+            between_guests = [
+                flow for flow in flows if flow.source in guests and flow.address in state_addresses(state)
+            ]
+            outcomes |= {(flow in expected, is_across_hosts(state, flow)) for flow in between_guests}
+    assert outcomes == set(itertools.product((False, True), (False, hosts > 1)))
+
+
+def state_addresses(state):
+    return {port.address: port.host for port in state.ports.values()}
+
+
+def is_across_hosts(state, flow):
+    return flow.source.host.name != state_addresses(state)[flow.address]
+
+
+# --- cases that random rules do not reach ---
+
+
+def default_state(lab, projects, **changes):
+    """Give each guest its project's default group, which here also allows port 80 from anywhere."""
+    rules, ports = {}, {}
+    for guest, project in projects.items():
+        group = SecurityGroup(default_group_id(project), project, "default")
+        rules[group.id] = (*initial_rules(group), Rule("", group.id, project, "ingress", "IPv4", "tcp", 80, 80))
+        ports[guest.mac] = RoutedPort(guest.mac, guest.address, guest.mac, project, guest.host.name, "", (group.id,))
+    return replace(RoutedState(0, NETWORK, ports, rules, (), lab.addresses), **changes)
+
+
+def with_floating_ip(state, guest, address=FLOATING[0]):
+    return replace(state, ports={**state.ports, guest.mac: replace(state.ports[guest.mac], floating_ip=address)})
+
+
+@pytest.fixture
+def lab(traffic):
+    """The guests ``a1``, ``a2`` and ``b1`` are on the first host, and ``a3`` is on the second."""
+    with site(2) as lab:
+        lab.a1, lab.a2, lab.b1, lab.a3 = guests = [lab.guest(number) for number in range(2, 6)]
+        for guest in guests:
+            guest.plug(lab.hosts[guest is lab.a3])
+        traffic.listen(lab.outside, *lab.hosts, *guests)
+        lab.state = default_state(lab, {lab.a1: "a", lab.a2: "a", lab.b1: "b", lab.a3: "a"})
+        lab.enforce(lab.state)
+        yield lab
+
+
+def tcp(source, target, port=22):
+    return Flow(source, getattr(target, "address", target), "tcp", port)
+
+
+def check_no_spoofing(lab, traffic):
+    b1, forged = lab.b1, Flow(lab.b1, lab.a1.address, "udp", 5000, lab.a2.address)
+    b1.sh(
+        f"ip neighbour replace {lab.a1.address} lladdr 52:54:00:4a:42:01 dev eth0; ip address add {lab.a2.address} dev eth0"
+    )
+    traffic.check([tcp(lab.a2, lab.a1)], [forged])
+    b1.sh(
+        f"ip link set eth0 address {lab.a2.mac}; ip neighbour replace {lab.a1.address} lladdr 52:54:00:4a:42:01 dev eth0"
+    )
+    traffic.check([tcp(lab.a2, lab.a1), tcp(lab.a1, lab.a2)], [forged])
+    b1.sh(f"ip link set eth0 address {b1.mac}; ip address delete {lab.a2.address}/32 dev eth0")
+
+
+@pytest.mark.ci
+def test_no_guest_and_no_machine_on_the_lan_can_send_from_another_guests_address(lab, traffic):
+    check_no_spoofing(lab, traffic)
+    lab.outside.sh(f"ip address add {lab.a3.address} dev lo; ip route add {lab.a1.address} via {lab.hosts[0].address}")
+    traffic.check([tcp(lab.a3, lab.a1)], [Flow(lab.outside, lab.a1.address, "udp", 5000, lab.a3.address)])
+    lab.b1.plug(lab.hosts[0], isolated=False)
+    lab.a1.plug(lab.hosts[0], isolated=False)
+    lab.b1.sh(f"ip neighbour replace {lab.a1.address} lladdr {lab.a1.mac} dev eth0")
+    traffic.check([tcp(lab.a2, lab.a1)], [Flow(lab.b1, lab.a1.address, "udp", 5000)])
+
+
+def test_a_host_sends_only_for_its_own_guests_and_a_revoked_one_for_none(lab, traffic):
+    first, second = lab.hosts
+    second.sh(f"ip address add {lab.a2.address} dev lo")
+    traffic.check([tcp(lab.a3, lab.a1)], [Flow(second, lab.a1.address, "udp", 5000, lab.a2.address)])
+    lab.hosts.remove(second)  # it gets no further update
+    lab.enforce(lab.state, {first.name: lab.peers[first.name]})
+    traffic.check([tcp(lab.a2, lab.a1), tcp(lab.a3, OUTSIDE)], [tcp(lab.a3, lab.a1), tcp(lab.a1, lab.a3)])
+    assert WIREGUARD not in first.sh("ip link")
+
+
+def test_traffic_between_hosts_is_encrypted_and_large_writes_arrive(lab, traffic):
+    traffic.check([flow := tcp(lab.a1, lab.a3)])
+    client, server = traffic.connections[flow]
+    with lab.hosts[0].socket(socket.AF_PACKET, socket.SOCK_RAW | socket.SOCK_NONBLOCK) as wire:
+        lab.hosts[0].call(wire.bind, ("eth0", 3))
+        client.send(data := b"secret" * 2000)
+        server.setblocking(True)
+        assert server.recv(len(data), socket.MSG_WAITALL) == data
+        seen = b""
+        with suppress(BlockingIOError):
+            while True:
+                seen += wire.recv(70000)
+    assert len(seen) > len(data)
+    assert b"secret" not in seen
+
+
+@pytest.mark.ci
+def test_a_floating_ip_follows_its_guest_and_no_host_service_answers_on_it(lab, traffic):
+    address, (first, second) = FLOATING[0], lab.hosts
+    lab.enforce(with_floating_ip(lab.state, lab.a1))
+    inbound, outbound, masqueraded = tcp(lab.outside, address, 80), tcp(lab.a1, OUTSIDE), tcp(lab.a2, OUTSIDE)
+    traffic.check(
+        [inbound, outbound, masqueraded, tcp(lab.a3, address, 80), tcp(first, address)], [tcp(lab.outside, address)]
+    )
+    assert [traffic.seen_as[each] for each in (inbound, outbound, masqueraded)] == [OUTSIDE, address, first.address]
+    earlier = {inbound: traffic.connections[inbound]}
+    lab.enforce(with_floating_ip(lab.state, lab.b1))
+    traffic.check_open(earlier, [])
+    lab.b1.plug(second)
+    moved = default_state(lab, {lab.a1: "a", lab.a2: "a", lab.b1: "b", lab.a3: "a"})
+    lab.enforce(with_floating_ip(moved, lab.b1))
+    assert second.sh("ip -brief link show eth0").split()[2] in lab.outside.sh(f"ip neighbour show {address}")
+    assert not first.sh("ip neighbour show proxy")
+    traffic.check([inbound])
+    second.sh("nft flush ruleset")
+    traffic.check([tcp(lab.outside, second)], [inbound, tcp(lab.outside, address)])
+
+
+def test_containers_and_link_local_addresses_count_as_the_hosts_services(lab, traffic):
+    host, container = lab.hosts[0], lab.keep(Namespace())
+    container.address = "172.17.0.2"
+    host.sh(
+        f"""ip link add docker0 up type bridge; ip address add 172.17.0.1/16 dev docker0
+        ip link add veth0 master docker0 up type veth peer eth0 netns {container.id}
+        iptables -t nat -A PREROUTING -m addrtype --dst-type LOCAL -p tcp --dport 8080 -j DNAT --to 172.17.0.2:22
+        iptables -t nat -A POSTROUTING -s 172.17.0.0/16 ! -o docker0 -j MASQUERADE"""
+    )
+    container.sh("ip address add 172.17.0.2/16 dev eth0; ip link set eth0 up; ip route add default via 172.17.0.1")
+    lab.outside.sh("ip address add 169.254.7.7 dev lo")
+    traffic.listen(container)
+    theirs = host.sh("iptables -t nat -S")
+    host.call(host.keeper.restore)
+    published = [tcp(lab.a1, host, 8080), tcp(lab.a1, NETWORK.gateway, 8080), tcp(lab.a3, host, 8080)]
+    others = [tcp(container, OUTSIDE), tcp(lab.outside, host, 8080), tcp(host, "169.254.7.7")]
+    traffic.check(others, [*published, tcp(lab.a1, container), tcp(lab.a1, "169.254.7.7"), tcp(container, lab.a1)])
+    lab.enforce(replace(lab.state, allowances=(HostAllowance("", "tcp", 8080, 8080),)))
+    traffic.check(published, [tcp(lab.a1, container)])
+    assert host.sh("iptables -t nat -S") == theirs
+
+
+def test_a_running_guest_that_the_database_has_forgotten_keeps_only_its_way_out(lab, traffic):
+    lab.enforce(forgetful := default_state(lab, {lab.a2: "a", lab.b1: "b"}))
+    traffic.check([tcp(lab.a1, OUTSIDE)], [tcp(lab.a1, lab.a2), tcp(lab.a2, lab.a1), tcp(lab.b1, lab.a1, 80)])
+    successor = RoutedPort("new", lab.a1.address, "fa:16:3e:00:01:01", "b", "host2")
+    lab.enforce(replace(forgetful, ports={**forgetful.ports, "new": successor}))
+    traffic.check([tcp(lab.a2, OUTSIDE)], [tcp(lab.a1, OUTSIDE)])
+
+
+def test_a_host_refuses_a_subnet_that_it_uses_and_reports_what_is_missing(lab, traffic):
+    first, second = lab.hosts
+    traffic.check([tcp(lab.a1, lab.a3)])
+    assert first.call(first.keeper.problems) == []
+    first.sh("ip route add 10.99.0.0/24 via 192.0.2.200")
+    update = lab.planner.update(first.name, 8773, None)
+    with pytest.raises(HypervisorError, match=r"10\.99\.0\.0/16 overlaps this host's route to 10\.99\.0\.0/24"):
+        first.apply(replace(update, local=replace(update.local, cidr="10.99.0.0/16", ports=()), directory={}))
+    silent = replace(lab.peers[second.name], key="A" * 43 + "=", address="192.0.2.77")
+    lab.enforce(with_floating_ip(lab.state, lab.a1, "198.51.100.5"), {**lab.peers, "host3": silent})
+    found = {each.code: each.cause for each in first.call(first.keeper.problems)}
+    assert found.keys() == {"network.floating-ip", "network.peer"}
+    assert "with host3 (192.0.2.77:8773)," in found["network.peer"]
+    traffic.check([tcp(lab.a1, OUTSIDE), tcp(lab.a1, lab.a3)])
+
+
+@pytest.mark.ci
+def test_the_network_unit_restores_everything_after_a_boot_and_a_flush(lab, traffic):
+    host = lab.hosts[0]
+    lab.enforce(with_floating_ip(lab.state, lab.a1))
+    stale = host.sh("nft list ruleset")
+    lab.enforce(replace(with_floating_ip(lab.state, lab.a1), allowances=(HostAllowance("", "tcp", 80, 80),)))
+    host.sh(f"nft flush ruleset; ip link delete {WIREGUARD}; ip link delete jetbridge0; ip link set eth0 down up")
+    command = [Path(sys.executable).with_name("jetbridge"), "helper", "--network"]
+    with host.call(subprocess.Popen, command, stdout=subprocess.PIPE) as unit:
+        try:
+            assert unit.stdout.readline() == b"ready network\n"
+            assert host.sh("nft list tables").split("\n")[:2] == ["table inet jetbridge", "table bridge jetbridge"]
+            host.create_bridge()
+            for guest in (lab.a1, lab.a2, lab.b1):
+                guest.plug(host)
+            allowed = [
+                tcp(lab.a1, lab.a2),
+                tcp(lab.a1, lab.a3),
+                tcp(lab.outside, FLOATING[0], 80),
+                tcp(lab.b1, host, 80),
+            ]
+            traffic.check(allowed)
+            for damage in ("flush ruleset", "flush table bridge jetbridge", f"flush ruleset\n{stale}"):
+                host.sh(f"nft -f - <<'END'\n{damage}\nEND")
+                until(lambda: not host.call(Keeper().problems), 10, 0.2)
+                traffic.check(allowed, [tcp(lab.b1, lab.a1), tcp(lab.b1, host), tcp(lab.b1, lab.hosts[1])])
+            check_no_spoofing(lab, traffic)
+        finally:
+            unit.terminate()
+    traffic.check([tcp(lab.a1, lab.a2)], [tcp(lab.b1, lab.a1)])
