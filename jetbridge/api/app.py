@@ -17,7 +17,7 @@ from jetbridge.api.compute import routes as compute_routes
 from jetbridge.api.console import routes as console
 from jetbridge.api.console.site import ConsoleSite
 from jetbridge.api.console_proxy import ConsoleProxy
-from jetbridge.api.identity import forwarding
+from jetbridge.api.identity import credentials, forwarding
 from jetbridge.api.identity import routes as identity
 from jetbridge.api.image import routes as image
 from jetbridge.api.jetbridge import (
@@ -126,6 +126,8 @@ def _routes(served: _Served) -> tuple[BaseRoute, ...]:
     routes = APIRouter()
     routes.include_router(compute_routes.router)
     routes.include_router(identity.router if served.identity else forwarding.router)
+    if served.identity:
+        routes.include_router(credentials.router)
     routes.include_router(image.router if served.images else image.external_router)
     routes.include_router(network.router if served.networks else network.external_router)
     routes.include_router(volume.router if served.volumes else volume.external_router)

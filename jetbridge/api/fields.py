@@ -109,6 +109,14 @@ def is_uuid(text: str) -> bool:
     return True
 
 
+def is_line(value: object) -> bool:
+    """Return whether the value is a valid ``Line``."""
+    try:
+        return isinstance(value, str) and len(_printable(value)) <= 255
+    except ValueError:
+        return False
+
+
 Text = Annotated[str, AfterValidator(_valid_text)]
 Json = Annotated[Any, AfterValidator(_valid_json)]
 Name = Annotated[str, StringConstraints(max_length=255, min_length=1), AfterValidator(_name)]

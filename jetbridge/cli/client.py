@@ -300,6 +300,9 @@ def connect(url: str | None, state_dir: Path | None, user: str | None = None, pa
     )
     if not user and environment.get("OS_USERNAME", client.user) != client.user:
         warn(f"OS_USERNAME is ignored, because {path} names the user {client.user}. Use --user or JETBRIDGE_USER")
-    if client.from_catalog and not (client.password and urlsplit(auth_url).path.startswith("/identity")):
+    has_credential = "application_credential_secret" in auth and not user
+    if has_credential or (
+        client.from_catalog and not (client.password and urlsplit(auth_url).path.startswith("/identity"))
+    ):
         client.log_in()
     return client

@@ -86,11 +86,13 @@ class Login:
             code = (
                 UNREACHABLE if isinstance(error, exceptions.ConnectionError | exceptions.DiscoveryFailure) else FAILURE
             )
-            raise CliError(
-                f"the Keystone login failed: {str(error).rstrip('.')}. Check username, password and project_name in"
-                " the cloud that OS_CLOUD names, or set OS_USERNAME, OS_PASSWORD and OS_PROJECT_NAME",
-                code,
-            ) from None
+            fix = (
+                "Check the application credential in the cloud that OS_CLOUD names"
+                if "application_credential_secret" in self.auth
+                else "Check username, password and project_name in the cloud that OS_CLOUD names, or set OS_USERNAME,"
+                " OS_PASSWORD and OS_PROJECT_NAME"
+            )
+            raise CliError(f"the Keystone login failed: {str(error).rstrip('.')}. {fix}", code) from None
 
     def _completed(self, keystone_url: str | None) -> dict[str, Any]:
         """Return ``auth``, with missing password-login fields filled from the OS_* variables and the defaults."""

@@ -111,6 +111,7 @@ def upgrade(
             connection.write(users.end_short_lived_secrets)
             warn(
                 "users and hosts have the access that they had at the dump: repeat any later removal, revocation or change of a password"
+                ", and any deletion of an application credential"
             )
     finally:
         connection.close()

@@ -12,8 +12,10 @@ from pathlib import Path
 
 import sqlalchemy as sa
 
+from jetbridge.db import application_credentials as credential_rows
 from jetbridge.db import users as rows
-from jetbridge.db.tables import console_tickets, ended_access, logins, services, users
+from jetbridge.db.tables import application_credentials, console_tickets, ended_access, logins, services, users
+from jetbridge.model.application_credential import ApplicationCredential
 from jetbridge.model.ended_access import EndedAccess, Key
 from jetbridge.model.user import UserRecords
 
@@ -49,6 +51,14 @@ def end_access(copy: Path, ended: Mapping[Key, EndedAccess]) -> None:
         if ended:
             ended_access.create(conn, checkfirst=True)
             rows.save_changes(conn, ended_access, rows.read_ended(conn), ended)
+
+
+def end_credentials(copy: Path) -> tuple[list[ApplicationCredential], list[ApplicationCredential]]:
+    """Delete the application credentials that ``end_access`` has recorded. Return those, and the ones that remain."""
+    with _connected(copy, "rw") as conn:
+        if not sa.inspect(conn).has_table(application_credentials.name):
+            return [], []
+        return credential_rows.delete_ended(conn), credential_rows.listing(conn)
 
 
 @contextmanager

@@ -11,6 +11,7 @@ import time
 from collections import OrderedDict
 from collections.abc import Callable, Mapping
 from contextlib import suppress
+from datetime import UTC
 from functools import cache
 from pathlib import Path
 from typing import Protocol
@@ -20,7 +21,8 @@ import bcrypt
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
 from jetbridge.errors import Conflict, InvalidConfiguration, ServiceUnavailable, Unauthorized
-from jetbridge.identity import overrides
+from jetbridge.identity import credentials, overrides
+from jetbridge.identity.credentials import LOGIN_PREFIX
 from jetbridge.identity.directory import UserDirectory
 from jetbridge.identity.keystone import Keystone
 from jetbridge.identity.overrides import digest as _digest
@@ -33,6 +35,7 @@ from jetbridge.identity.users import (
     Principal,
     read_password_file,
 )
+from jetbridge.model.application_credential import ApplicationCredential
 from jetbridge.model.context import RequestContext
 from jetbridge.model.token import Token
 from jetbridge.policy.engine import Policy, default_policy, policy_source
@@ -194,6 +197,31 @@ class Authenticator:
                 self._password_cache.popitem(last=False)
         return entry.principal
 
+    def check_application_credential(self, wanted: Mapping[str, str], secret: str, client: str) -> Principal:
+        """Check the secret of the credential that has the ``wanted`` field values. Raises as ``check_password`` does."""
+        if self.open_to_all:
+            return ADMIN
+        subject = _digest(json.dumps(wanted))
+        self.throttle.admit(client, subject)
+        found = self._application_credential(**wanted)
+        hashed = found.secret_hash.encode() if found else _decoy_hash()
+        if not bcrypt.checkpw(credentials.bcrypt_input(secret).encode(), hashed) or found is None:
+            self.throttle.failed(client, subject)
+            logger.warning("Authentication failed from %s for application credential %a", client, list(wanted.values()))
+            raise Unauthorized(reason="the application credential is unknown or deleted, or its secret is wrong")
+        self.throttle.succeeded(client, subject)
+        return self._delegated(f"{LOGIN_PREFIX}{found.id}")
+
+    def _application_credential(self, **equal: str) -> ApplicationCredential | None:
+        return next(iter(self._directory.credentials(**equal)), None) if self._directory else None
+
+    def _delegated(self, login: str) -> Principal:
+        """Return the caller of an application credential's login, with its present roles. Raises ``Unauthorized``."""
+        found = self._application_credential(id=login.removeprefix(LOGIN_PREFIX))
+        if found is None or (entry := self._entry_by_id(found.user_id)) is None:
+            raise Unauthorized(reason="the application credential was deleted")
+        return credentials.principal_of(found, entry.principal)
+
     def _cache_key(self, entry: PasswordEntry, password: str) -> bytes:
         return hmac.digest(self._key, json.dumps([entry.line, password]).encode(), "sha256")
 
@@ -203,6 +231,9 @@ class Authenticator:
         if self.open_to_all:
             return token, expires
         credential = principal.login or _credential(self._entry(principal.user_name))
+        delegated = principal.delegation and self._application_credential(id=principal.delegation.id)
+        if delegated and delegated.expires_at:
+            expires = min(expires, int(delegated.expires_at.replace(tzinfo=UTC).timestamp()))
         if parent is not None:
             chain = self._chain(parent)
             if len(chain) > MAX_EXCHANGES:
@@ -217,6 +248,8 @@ class Authenticator:
         if self.open_to_all:
             return ADMIN, self.clock() + TOKEN_SECONDS
         stored = self._chain(token)[0]
+        if stored.credential.startswith(LOGIN_PREFIX):
+            return self._delegated(stored.credential), stored.expires
         entry = self._entry(stored.user_name)
         if stored.credential != _credential(entry):
             raise Unauthorized(reason="the user's password or project changed. Log in again")
@@ -229,6 +262,8 @@ class Authenticator:
 
     def credential(self, context: RequestContext) -> str:
         """Return a value with which ``check_credential`` can later check that the caller's login is still valid."""
+        if context.delegation:
+            return f"{LOGIN_PREFIX}{context.delegation.id}"
         entry = self._entry_by_id(context.user)
         return context.token or (_credential(entry) if entry else "")
 
@@ -241,6 +276,8 @@ class Authenticator:
             return ADMIN
         if self.keystone:
             return self.keystone.identify("POST", route, {"x-auth-token": credential})
+        if credential.startswith(LOGIN_PREFIX):
+            return self._delegated(credential)
         entry = self._entry_by_id(user_id)
         if entry is None or credential != _credential(entry):
             raise Unauthorized(reason="the user was removed, or has a new password or project")
@@ -254,6 +291,10 @@ class Authenticator:
         if self.keystone and self.clock() < principal.expires - EXPIRY_MARGIN_SECONDS:
             with suppress(ServiceUnavailable):
                 self.keystone.identify(method, path, {"x-auth-token": headers["x-auth-token"]})
+        elif principal.delegation:
+            with suppress(ServiceUnavailable):
+                if not self._delegated(principal.login).roles >= principal.roles:
+                    raise Unauthorized(reason="the user's roles changed. Log in again")
         elif principal.login:
             current = self._entry(principal.user_name).principal
             if current.login != principal.login or not current.roles >= principal.roles:

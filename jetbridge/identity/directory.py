@@ -10,15 +10,17 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from jetbridge import limits
+from jetbridge.db import application_credentials
 from jetbridge.db import users as rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.errors import Conflict, Invalid, NotFound, ServiceUnavailable
-from jetbridge.identity import endings, overrides
+from jetbridge.errors import Conflict, Invalid, NotFound, ServiceUnavailable, Unauthorized
+from jetbridge.identity import credentials, endings, overrides
 from jetbridge.identity.endings import Lines
 from jetbridge.identity.overrides import NO_PASSWORD, Account, digest
-from jetbridge.identity.users import PasswordEntry, hash_password, hashed_line
+from jetbridge.identity.users import PasswordEntry, Principal, hash_password, hashed_line
+from jetbridge.model.application_credential import ApplicationCredential
 from jetbridge.model.user import StoredUser, UserRecords
 
 logger = logging.getLogger(__name__)
@@ -109,13 +111,15 @@ class UserDirectory:
         lines, stored = self._lines(), rows.read_records(conn)
         return lines, stored, _settled(lines, stored)
 
-    def _change(self, change: Callable[[Lines, Accounts], StoredUser]) -> Account:
-        """Store the row that ``change`` returns."""
+    def _change(self, change: Callable[[Lines, Accounts], StoredUser], *, by_owner: bool = False) -> Account:
+        """Store the row that ``change`` returns. A change ``by_owner`` keeps the user's application credentials."""
 
         def write(conn: Connection) -> Account:
             lines, before, records = self._locked(conn)
             row = change(lines, overrides.accounts(lines, records.users))
-            _save(conn, lines, before, replace(records, users={**records.users, row.name: row}))
+            records = _save(conn, lines, before, records)
+            changed = replace(records, users={**records.users, row.name: row})
+            _save(conn, lines, records, changed, keeps_credentials=by_owner)
             return _account(lines, row)
 
         return self._database.write(write)
@@ -153,6 +157,11 @@ class UserDirectory:
             return after
 
         return self._change(updated)
+
+    def change_own_password(self, key: str, password: str) -> None:
+        """Unlike a reset by an admin, this keeps the user's application credentials."""
+        changes = _with_password(password)
+        self._change(lambda lines, accounts: replace(find(accounts, key).stored, **changes), by_owner=True)
 
     def remove(self, key: str) -> Account:
         def write(conn: Connection) -> Account:
@@ -199,6 +208,32 @@ class UserDirectory:
                 return account
         raise NotFound("The invitation is unknown, already used or expired. Ask an administrator for a new one.")
 
+    def credentials(self, **equal: str) -> list[ApplicationCredential]:
+        """Return the application credentials that have these field values."""
+        self.notice_edits()
+        with self._database.read() as conn:
+            return application_credentials.listing(conn, **equal)
+
+    def add_credential(self, user: Principal, credential: ApplicationCredential) -> None:
+        """Raises ``Unauthorized`` if the user's access has ended since the request began."""
+
+        def write(conn: Connection) -> None:
+            lines, before, records = self._locked(conn)
+            records = _save(conn, lines, before, records)
+            account = overrides.accounts(lines, records.users).get(user.user_name)
+            if account is None or _with_login(account.entry, records.serials).principal.login != user.login:
+                raise Unauthorized(reason="the user's password or project changed. Log in again")
+            credentials.add(conn, credential)
+
+        self._database.write(write)
+
+    def delete_credential(self, credential_id: str) -> None:
+        def write(conn: Connection) -> None:
+            rows.lock(conn)
+            credentials.end(conn, application_credentials.listing(conn, id=credential_id))
+
+        self._database.write(write)
+
 
 def find(accounts: Mapping[str, Account], key: str) -> Account:
     """Return the user with this id or name. Raises ``NotFound``."""
@@ -231,10 +266,14 @@ def _settled(lines: Lines, records: UserRecords) -> UserRecords:
     return endings.settle(lines, records, utcnow(), secrets.token_hex(16))
 
 
-def _save(conn: Connection, lines: Lines, stored: UserRecords, changed: UserRecords) -> UserRecords:
+def _save(
+    conn: Connection, lines: Lines, stored: UserRecords, changed: UserRecords, *, keeps_credentials: bool = False
+) -> UserRecords:
     """Store changed users, with the access that the change ends."""
     after = _settled(lines, changed)
     rows.save(conn, stored, after)
+    for user_id in () if keeps_credentials else endings.lose_credentials(stored, after):
+        credentials.end(conn, application_credentials.listing(conn, user_id=user_id))
     for name, line in lines.items():
         if (key := endings.password_key(line)) in stored.ended and key not in after.ended:
             logger.warning("The password file has given user %a a password back that had ended", name)

@@ -51,6 +51,26 @@ def settle(lines: Lines, records: UserRecords, now: datetime, serial: str) -> Us
     return UserRecords(users, logins, ended)
 
 
+def lose_credentials(before: UserRecords, after: UserRecords) -> set[str]:
+    """Return the ids of the users whose application credentials end: by a removal, a new project or a new password.
+
+    A password that a restore has carried over does not count. If that was a reset, each credential has its own record.
+    """
+    stored_hashes = {row.password_hash for row in after.users.values()}
+    carried_over = {
+        (each.subject, digest(each.replacement))
+        for each in before.ended.values()
+        if each.pending and each.replacement and each.replacement in stored_hashes
+    }
+
+    def keeps_them(old: Login, new: Login) -> bool:
+        return old == new or (old.project_id == new.project_id and (new.user_id, new.password) in carried_over)
+
+    return {
+        key for key, old in before.logins.items() if not (key in after.logins and keeps_them(old, after.logins[key]))
+    }
+
+
 def carry_over(records: UserRecords, ended: Mapping[Key, EndedAccess]) -> UserRecords:
     """Add the records of a later database to those of a backup."""
     return replace(

@@ -17,6 +17,7 @@ from pathlib import Path
 import bcrypt
 
 from jetbridge.errors import Invalid, InvalidConfiguration
+from jetbridge.model.application_credential import Delegation
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.textfile import NotText, read_text
 
@@ -46,9 +47,10 @@ class Principal:
     """Changes when the user's access ends. Empty unless the users are in the database."""
     expires: float = field(default=0.0, compare=False, repr=False)
     """When a Keystone token expires, as a Unix time."""
+    delegation: Delegation | None = field(default=None, compare=False, repr=False)
 
     def context(self, request_id: str) -> RequestContext:
-        return RequestContext(self.user_id, self.project_id, self.roles, request_id)
+        return RequestContext(self.user_id, self.project_id, self.roles, request_id, delegation=self.delegation)
 
 
 ADMIN = Principal(ADMIN_ID, "admin", ADMIN_ID, "admin", frozenset(ALL_ROLES))
@@ -121,11 +123,12 @@ def parse_user(line: str) -> PasswordEntry:
     if not roles:
         raise ValueError(f"user {user!r} has no role (admin, member, reader or service)")
     _check_roles(user, roles)
-    implied = {more for role in roles for more in _IMPLIED.get(role, ())}
-    principal = Principal(
-        stable_id("user", user), user, stable_id("project", project), project, frozenset(roles | implied)
-    )
+    principal = Principal(stable_id("user", user), user, stable_id("project", project), project, with_implied(roles))
     return PasswordEntry(principal, password.encode())
+
+
+def with_implied(roles: Iterable[str]) -> frozenset[str]:
+    return frozenset(each for role in roles for each in (role, *_IMPLIED.get(role, ())))
 
 
 def _check_roles(user: str, roles: set[str]) -> None:

@@ -143,5 +143,6 @@ def _image(found: Mapping[str, Any]) -> Image:
         min_disk=found.get("min_disk") or 0,
         min_ram=found.get("min_ram") or 0,
         protected=bool(found.get("protected")),
+        os_hidden=bool(found.get("os_hidden")),
         properties=_properties(found),
     )

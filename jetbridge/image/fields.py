@@ -9,7 +9,7 @@ from datetime import datetime
 from typing import Any, TypeGuard
 
 from jetbridge import limits
-from jetbridge.errors import Forbidden, Invalid
+from jetbridge.errors import Conflict, Forbidden, Invalid
 from jetbridge.image.access import require_visibility
 from jetbridge.image.formats import DISK_FORMATS
 from jetbridge.model.context import RequestContext
@@ -53,6 +53,7 @@ BASE = frozenset(
         "tags",
     ]
 )
+_OPERATIONS = ("add", "replace", "remove")
 _MAX_TEXT = 255
 _MAX_NUMBER = 2**31 - 1
 
@@ -96,12 +97,15 @@ def with_field(context: RequestContext, image: Image, name: str, value: Any) -> 
         case "protected":
             return replace(image, protected=_boolean(name, value))
         case "os_hidden":
-            if _boolean(name, value):
-                raise Invalid(reason="os_hidden=true is not supported: set visibility=private instead")
-            return image
+            return replace(image, os_hidden=_boolean(name, value))
         case "tags":
             return replace(image, tags=_tags(value))
-    properties = {**image.properties, _property_name(name): _text(name, value)}
+    properties = {**image.properties, _property_name(name): _text(name, value, limits.IMAGE_PROPERTY_TEXT.maximum)}
+    if (length := sum(map(len, (*properties, *properties.values())))) > limits.IMAGE_PROPERTY_TEXT.maximum:
+        raise Invalid(
+            reason=f"with {name}, the image's properties have {length} characters, but at most"
+            f" {limits.IMAGE_PROPERTY_TEXT.maximum} are allowed"
+        )
     return replace(image, properties=limits.IMAGE_PROPERTIES.check(properties))
 
 
@@ -117,8 +121,10 @@ def patched(context: RequestContext, image: Image, operations: Any) -> Image:
 
 
 def _apply(context: RequestContext, image: Image, operation: Mapping[str, Any]) -> Image:
-    op, path = operation.get("op"), operation.get("path")
-    if op not in ("add", "replace", "remove"):
+    # Version 2.0 of the patch format writes {"replace": PATH}.
+    old_format = next(((each, operation[each]) for each in _OPERATIONS if each in operation), (None, None))
+    op, path = (operation["op"], operation.get("path")) if "op" in operation else old_format
+    if op not in _OPERATIONS:
         raise Invalid(reason=f"op={op!r}: use add, replace or remove")
     if not isinstance(path, str) or not path.startswith("/") or "/" in path[1:]:
         raise Invalid(reason=f"path={path!r}: write /NAME")
@@ -130,7 +136,7 @@ def _apply(context: RequestContext, image: Image, operation: Mapping[str, Any]) 
     if name in READ_ONLY or name in BASE:
         raise Forbidden(reason=f"attribute {name!r} can't be removed")
     if name not in image.properties:
-        raise Invalid(reason=f"image {image.id} has no property {name!r}")
+        raise Conflict(f"Image {image.id} has no property {name!r}.")
     return replace(image, properties={key: value for key, value in image.properties.items() if key != name})
 
 
@@ -147,11 +153,11 @@ def _tags(value: Any) -> tuple[str, ...]:
     return tuple(dict.fromkeys(tag(_text("tags", item)) for item in limits.IMAGE_TAGS.check(value)))
 
 
-def _text(name: str, value: Any) -> str:
+def _text(name: str, value: Any, maximum: int = _MAX_TEXT) -> str:
     if not isinstance(value, str):
         raise Invalid(reason=f"{name}={value!r} is not text")
-    if len(value) > _MAX_TEXT:
-        raise Invalid(reason=f"{name} has {len(value)} characters, at most {_MAX_TEXT} are allowed")
+    if len(value) > maximum:
+        raise Invalid(reason=f"{name} has {len(value)} characters, at most {maximum} are allowed")
     try:
         value.encode()
     except UnicodeEncodeError:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import csv
+import operator
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from itertools import islice
@@ -13,13 +14,25 @@ from jetbridge.db.paging import Direction, Page
 from jetbridge.errors import Invalid
 from jetbridge.model.context import RequestContext
 from jetbridge.model.image import Image, Visibility
+from jetbridge.model.times import read_time
 
 SORT_KEYS = tuple(rows.SORT_KEYS)
-_TEXT_FILTERS = ("id", "name", "owner", "status", "container_format", "disk_format", "checksum", "os_hash_value")
+_TEXT_FILTERS = (
+    *("id", "name", "owner", "status", "container_format", "disk_format"),
+    *("checksum", "os_hash_algo", "os_hash_value"),
+)
 _LIST_FILTERS = ("id", "name", "status", "container_format", "disk_format")  # these accept in:a,b,c
-_NUMBER_FILTERS = ("min_disk", "min_ram")
+_NUMBER_FILTERS = ("min_disk", "min_ram", "size", "virtual_size")
 _SIZE_FILTERS = ("size_min", "size_max")
-_IGNORED_FILTERS = ("member_status", "os_hidden")
+_IGNORED_FILTERS = ("member_status",)
+_COMPARISONS = {
+    "eq": operator.eq,
+    "neq": operator.ne,
+    "gt": operator.gt,
+    "gte": operator.ge,
+    "lt": operator.lt,
+    "lte": operator.le,
+}
 _DIRECTIONS: dict[bool, Direction] = {True: "asc", False: "desc"}
 
 
@@ -48,13 +61,14 @@ class _Filter:
 
 def select(conn: Connection, context: RequestContext, query: ImageQuery) -> Listing:
     """Return the requested page of the images that the caller may see. Raises ``Invalid``."""
-    parsed = [_parse_filter(name, value) for name, value in query.filters if name not in _IGNORED_FILTERS]
+    filters = query.filters if "os_hidden" in dict(query.filters) else (*query.filters, ("os_hidden", "false"))
+    parsed = [_parse_filter(name, value) for name, value in filters if name not in _IGNORED_FILTERS]
     equal = {name: value for name, value in query.filters if name in _TEXT_FILTERS and value and value[:3] != "in:"}
     order = tuple((key, _DIRECTIONS[ascending]) for key, ascending in query.sort)
     usable = rows.usable(conn, context.project_scope, Page(query.limit + 1, query.marker, order), **equal)
     listed = (image for image in usable if _is_listed(context, image, query.filters))
     found = tuple(islice((image for image in listed if all(each.passes(image) for each in parsed)), query.limit + 1))
-    return Listing(found[: query.limit], more=len(found) > query.limit)
+    return Listing(found[: query.limit], more=len(found) > query.limit > 0)
 
 
 def _is_listed(context: RequestContext, image: Image, filters: Sequence[tuple[str, str]]) -> bool:
@@ -74,10 +88,10 @@ def _parse_filter(name: str, value: str) -> _Filter:
         if value not in set(Visibility):
             raise Invalid(reason=f"visibility={value!r}: use {', '.join(Visibility)} or all")
         return _Filter(lambda image: image.visibility == value)
-    if name == "protected":
+    if name in ("protected", "os_hidden"):
         if value.lower() not in ("true", "false"):
-            raise Invalid(reason=f"protected={value!r}: use true or false")
-        return _Filter(lambda image: image.protected is (value.lower() == "true"))
+            raise Invalid(reason=f"{name}={value!r}: use true or false")
+        return _Filter(lambda image: getattr(image, name) is (value.lower() == "true"))
     if name == "tag":
         return _Filter(lambda image: value in image.tags)
     if name in _NUMBER_FILTERS:
@@ -88,8 +102,21 @@ def _parse_filter(name: str, value: str) -> _Filter:
         at_least = name == "size_min"
         return _Filter(lambda image: (image.size or 0) >= number if at_least else (image.size or 0) <= number)
     if name in ("created_at", "updated_at"):
-        raise Invalid(reason=f"images can't be filtered by {name}: sort by it instead")
+        return _time_filter(name, value)
     return _Filter(lambda image: image.properties.get(name) == value)
+
+
+def _time_filter(name: str, value: str) -> _Filter:
+    """Parse TIME or OPERATOR:TIME. It compares whole seconds, as the API shows them."""
+    word, _, rest = value.partition(":")
+    compare, text = (_COMPARISONS[word], rest) if word in _COMPARISONS else (operator.eq, value)
+    try:
+        moment = read_time(text)
+    except ValueError as error:
+        raise Invalid(
+            reason=f"{name}={value!r}: {error}. Put one of {', '.join(_COMPARISONS)} and : before it"
+        ) from None
+    return _Filter(lambda image: compare((getattr(image, name) or image.created_at).replace(microsecond=0), moment))
 
 
 def _values(name: str, value: str) -> frozenset[str]:

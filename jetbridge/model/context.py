@@ -5,6 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Protocol
 
+from jetbridge.model.application_credential import Delegation
+
 ADMIN_ID = "a0000000000000000000000000000001"
 """The user and project id when authentication is off. It has 32 hexadecimal digits, like a Keystone id."""
 
@@ -25,6 +27,8 @@ class RequestContext:
     """The operator's rules, set by the API. None: the defaults."""
     token: str | None = field(default=None, compare=False, repr=False)
     """The caller's Keystone token, for requests to other services on the caller's behalf."""
+    delegation: Delegation | None = field(default=None, compare=False, repr=False)
+    """Set by the API if the caller has logged in with an application credential."""
 
     @property
     def is_admin(self) -> bool:

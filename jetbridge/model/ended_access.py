@@ -7,6 +7,8 @@ from datetime import datetime
 
 PASSWORD = "password"
 """The kind of a user's password. Its subject is the user's id."""
+APPLICATION_CREDENTIAL = "application_credential"
+"""Its subject is the credential's id. The restore itself deletes the credential from the backup's database."""
 
 Key = tuple[str, str, str]
 """The kind, the subject and the secret."""

@@ -48,3 +48,4 @@ class Image:
     properties: Mapping[str, str] = field(default_factory=dict)
     tags: tuple[str, ...] = ()
     updated_at: datetime | None = None
+    os_hidden: bool = False

@@ -14,7 +14,7 @@ import yaml
 
 from jetbridge.errors import Forbidden, InvalidConfiguration
 from jetbridge.model.context import RequestContext
-from jetbridge.policy.rules import RULES
+from jetbridge.policy.rules import NEED_PASSWORD, RULES
 from jetbridge.textfile import NotText, read_text
 from jetbridge.watched import WatchedFile
 
@@ -50,7 +50,11 @@ class Policy:
     def allows(self, context: RequestContext, rule: str, project: str, user: str) -> bool:
         if rule not in RULES:
             raise KeyError(f"{rule} is not in jetbridge.policy.rules")
-        return self._decide(rule, (context.project, context.user), context.roles, (project, user))
+        caller, owner, delegation = (context.project, context.user), (project, user), context.delegation
+        # A rule can refuse a role, so fewer roles do not always mean fewer rights.
+        if delegation and (rule in NEED_PASSWORD or not self._decide(rule, caller, delegation.user_roles, owner)):
+            return False
+        return self._decide(rule, caller, context.roles, owner)
 
     def _enforce(self, rule: str, caller: tuple[str, str], roles: frozenset[str], owner: tuple[str, str]) -> bool:
         credentials = {
@@ -108,6 +112,8 @@ def require(context: RequestContext, rule: str, project: str | None = None, user
     """Raise ``Forbidden`` unless ``allowed``. The message names the rule and a role that would satisfy it."""
     if allowed(context, rule, project, user):
         return
+    if context.delegation and rule in NEED_PASSWORD:
+        raise Forbidden(f"Policy doesn't allow {rule} with an application credential. Log in with a password.")
     for role in ("reader", "member", "admin", "service"):
         if allowed(replace(context, roles=context.roles | {role}), rule, project, user):
             raise Forbidden(f"Policy doesn't allow {rule} to be performed: it needs the role {role}.")

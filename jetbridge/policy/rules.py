@@ -140,7 +140,19 @@ ACCELERATOR: Mapping[str, str] = {
 IDENTITY: Mapping[str, str] = {
     **_each("identity:", SELF, "validate_token", "revoke_token", "change_password"),
     **_each("identity:", ADMIN, "list_users", "create_user", "update_user", "delete_user"),
+    **_each("identity:", SELF, "list_application_credentials", "get_application_credential"),
+    "identity:delete_application_credential": SELF,
+    "identity:create_application_credential": "user_id:%(user_id)s",
 }
+
+NEED_PASSWORD = frozenset(
+    (
+        *("identity:create_user", "identity:update_user", "identity:delete_user", "identity:change_password"),
+        *("identity:create_application_credential", "identity:delete_application_credential"),
+        *("jetbridge:hosts:token", "jetbridge:hosts:revoke"),
+    )
+)
+"""No policy file grants these to an application credential. They would give it access that outlasts it."""
 
 JETBRIDGE: Mapping[str, str] = {
     "jetbridge:placement": SERVICE,

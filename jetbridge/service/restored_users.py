@@ -18,6 +18,10 @@ from jetbridge.service.backup import MAIN_DATABASE, Entry, Manifest
 from jetbridge.service.operator_files import CONFIGURATION, NOTE, USERS
 
 UNKNOWN = "users may have the access that they had at the backup: repeat any later removal or change of a password"
+CREDENTIALS_UNKNOWN = (
+    "the backup's application credentials work again, even those that were deleted since."
+    " `openstack application credential list --user NAME` lists them"
+)
 
 Accounts = Mapping[str, Account]
 
@@ -37,6 +41,7 @@ def keep_access_ended(manifest: Manifest, staged: Sequence[tuple[Entry, Path]], 
         current = _settled(lines, endings.carry_over(current, current.ended) if is_recreated else current)
     restored = endings.carry_over(backup, current.ended if current else {})
     backup_users.end_access(copy, restored.ended)
+    deleted, remaining = backup_users.end_credentials(copy)
     if not lines:
         return []
     in_backup, after = (
@@ -46,10 +51,14 @@ def keep_access_ended(manifest: Manifest, staged: Sequence[tuple[Entry, Path]], 
     report = list(_carried_over(in_backup, after))
     if report and not backup.logins:
         report.append("the backup is of an earlier release. If you go back to it, repeat these changes to users")
+    report += [
+        f"application credential {each.name} ({each.id}) ended after the backup, and stays ended" for each in deleted
+    ]
     if current and backup_users.have_common_history(copy, state / MAIN_DATABASE):
         report += _brought_back(overrides.accounts(lines, current.users), in_backup, after)
     else:
         report.append(UNKNOWN)
+        report += [CREDENTIALS_UNKNOWN] if remaining else []
     if not any(each.is_active_admin for each in after.values()):
         report.append(f"no admin is left. To add one, run as root: {_command_to_add_admin(manifest, state)}")
     return report

@@ -3,6 +3,7 @@
 import gzip
 
 import httpx
+import yaml
 from playwright.sync_api import expect
 
 from jetbridge.api.compute.keypairs import generate
@@ -25,8 +26,26 @@ def test_a_public_key_is_added_and_deleted_and_a_private_key_is_never_sent(page,
     submit(page, "Add key")
     expect(page.locator("tbody tr")).to_contain_text("ssh-ed25519")
     confirm(page, "Delete", "Delete: member")
-    expect(page.locator(".empty")).to_contain_text("No SSH keys")
+    expect(page.get_by_text("No SSH keys")).to_be_visible()
     assert not any("PRIVATE" in body for body in sent)
+
+
+def test_an_application_credential_is_shown_once_logs_in_and_is_deleted(page, cloud):
+    sign_in(page, cloud, "member", "account")
+    button(page, "Create credential").click()
+    page.get_by_label("Role").select_option("reader")
+    page.get_by_label("Credential name").fill("prometheus")
+    page.get_by_role("dialog").get_by_role("button", name="Create").click()
+    auth = yaml.safe_load(page.get_by_role("dialog").locator("pre").inner_text())["clouds"]["jetbridge"]["auth"]
+    given = {key: auth[f"application_credential_{key}"] for key in ("id", "secret")}
+    login = {"auth": {"identity": {"methods": ["application_credential"], "application_credential": given}}}
+    token = cloud.client.post(f"{auth['auth_url']}/auth/tokens", json=login).json()["token"]
+    assert [role["name"] for role in token["roles"]] == ["reader"]
+    button(page, "Close").click()
+    expect(page.locator("tbody tr")).to_contain_text(given["id"])
+    confirm(page, "Delete", "Delete: prometheus")
+    expect(page.get_by_text("No application credentials")).to_be_visible()
+    assert cloud.client.post(f"{auth['auth_url']}/auth/tokens", json=login).status_code == 401
 
 
 def test_an_image_is_edited_and_deleted_and_a_refused_upload_leaves_nothing(page, cloud):

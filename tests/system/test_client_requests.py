@@ -209,3 +209,24 @@ def test_every_volume_quota_of_cinder_reads_back_and_holds(teams, storage):
     admin.ok("DELETE", path)
     assert storage.ok("GET", path)["quota_set"]["per_volume_gigabytes"] == -1
     storage.delete(volume)
+
+
+def test_images_can_be_hidden_have_long_properties_and_are_filtered_by_time(teams):
+    notes = "x" * 4000
+    image = teams.ok("POST", "/image/v2/images", {"name": "old", "os_hidden": True, "notes": notes})
+    assert (image["os_hidden"], image["notes"]) == (True, notes)
+
+    def listed(query):
+        return [each["name"] for each in teams.ok("GET", f"/image/v2/images?{query}")["images"]]
+
+    assert (listed(""), listed("os_hidden=true"), listed("limit=0")) == (["tiny"], ["old"], [])
+    path, old_format = (
+        f"/image/v2/images/{image['id']}",
+        {"Content-Type": "application/openstack-images-v2.0-json-patch"},
+    )
+    teams.ok("PATCH", path, [{"replace": "/os_hidden", "value": False}], headers=old_format)
+    assert listed(f"name=old&created_at=gte:{image['created_at']}") == ["old"]
+    assert listed(f"created_at=gt:{image['created_at']}") == listed("updated_at=lt:2001-01-01T00:00:00Z") == []
+    too_long = teams.send("PATCH", path, [{"add": "/more", "value": "x" * 62000}], headers=old_format)
+    assert (too_long.status_code, "at most 65535" in too_long.text) == (400, True)
+    teams.ok("DELETE", path)

@@ -37,7 +37,8 @@ class ImageListing(Listing):
     def matches(self, image: Image) -> bool:
         since = parse_time("changes-since", self.changes_since)
         return (
-            self.name in (None, image.name)
+            not image.os_hidden
+            and self.name in (None, image.name)
             and self.type in (None, image.properties.get("image_type"))
             and (self.status is None or self.status.upper() == _status(image))
             and (self.server is None or self.server.rpartition("/")[2] == image.properties.get("instance_uuid"))

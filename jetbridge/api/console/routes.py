@@ -38,6 +38,7 @@ def session(services: ServicesOf, names: NamesOf, context: ContextOf) -> Any:
         "project_id": context.project,
         "project": names.projects[context.project],
         "projects": {project: name for project, name in names.projects.items() if context.sees(project)},
+        "roles": sorted(context.roles),
         "rules": [rule for rule in policy.RULES if policy.allowed(context, rule)],
         "version": __version__,
         "embedded": {

@@ -15,14 +15,16 @@ from fastapi import APIRouter, Body, Depends, Request, Response
 from fastapi.responses import JSONResponse
 
 from jetbridge.api import placement, policy
+from jetbridge.api.fields import is_line
 from jetbridge.api.logins import run_throttled
 from jetbridge.api.middleware.auth import Authenticator, Principal, authenticator_of, client_of, principal_of
 from jetbridge.api.services import ApiServices
 from jetbridge.errors import Invalid, NotFound, Unauthorized
 from jetbridge.identity.directory import find
-from jetbridge.identity.users import require_long_enough
+from jetbridge.identity.users import require_long_enough, stable_id
 
 REGION = "RegionOne"
+APPLICATION_CREDENTIAL = "application_credential"
 DOMAIN = {"id": "default", "name": "Default"}
 SERVICES = (
     # type, name, path of the endpoint
@@ -48,6 +50,10 @@ def _base(request: Request) -> str:
 
 def _stable_id(*parts: str) -> str:
     return hashlib.sha256(" ".join(parts).encode()).hexdigest()[:32]
+
+
+def role_view(name: str) -> dict[str, Any]:
+    return {"id": _stable_id("role", name), "name": name, "domain_id": None}
 
 
 def _version(request: Request) -> dict[str, Any]:
@@ -94,10 +100,27 @@ def authenticate(
         if not isinstance(token, str):
             raise Invalid(reason="auth.identity.token needs id")
         principal, _ = authenticator.check_token(token)
+    elif methods == [APPLICATION_CREDENTIAL]:
+        principal = authenticator.check_application_credential(*_named_credential(identity), client)
     else:
-        raise Unauthorized(reason=f"auth.identity.methods={methods!r}: use ['password'] or ['token']")
+        raise Unauthorized(
+            reason=f"auth.identity.methods={methods!r}: use ['password'], ['token'] or [{APPLICATION_CREDENTIAL!r}]"
+        )
     _check_scope(authenticator, principal, auth.get("scope"))
     return principal
+
+
+def _named_credential(identity: Mapping[str, Any]) -> tuple[dict[str, str], str]:
+    """Return the fields that identify an application credential, and its secret. Raises ``Invalid``."""
+    given = _mapping(identity, APPLICATION_CREDENTIAL)
+    wanted: dict[str, Any] = {"id": given.get("id")}
+    if not wanted["id"]:
+        user = _mapping(given, "user") if "user" in given else {}
+        user_id = stable_id("user", user["name"]) if is_line(user.get("name")) else None
+        wanted = {"name": given.get("name"), "user_id": user.get("id") or user_id}
+    if not isinstance(given.get("secret"), str) or not all(map(is_line, wanted.values())):
+        raise Invalid(reason=f"auth.identity.{APPLICATION_CREDENTIAL} needs secret, and id or both name and user")
+    return wanted, given["secret"]
 
 
 def _check_scope(authenticator: Authenticator, principal: Principal, scope: Any) -> None:
@@ -120,9 +143,12 @@ def _mapping(parent: Mapping[str, Any], key: str) -> Mapping[str, Any]:
 
 
 def token_view(principal: Principal, expires: float, request: Request, method: str = "password") -> dict[str, Any]:
+    used = principal.delegation
+    credential = {APPLICATION_CREDENTIAL: {"id": used.id, "name": used.name, "restricted": True}} if used else {}
     return {
         "token": {
-            "methods": [method],
+            "methods": list(credential) or [method],
+            **credential,
             "user": {
                 "id": principal.user_id,
                 "name": principal.user_name,
@@ -359,7 +385,7 @@ def show_domain(key: str) -> Any:
 @router.get("/v3/roles")
 def list_roles(request: Request, authenticator: AuthenticatorOf, principal: PrincipalOf) -> Any:
     names = sorted({role for each in _visible_users(principal, authenticator) for role in each.roles})
-    found = [{"id": _stable_id("role", name), "name": name, "domain_id": None} for name in names]
+    found = map(role_view, names)
     return {"roles": _filter_by_name(found, request), "links": _links(request)}
 
 
@@ -379,6 +405,6 @@ async def change_password(
         directory = authenticator.require_directory()
         authenticator.check_password(find(directory.accounts(), key).stored.name, old, client_of(request))
         require_long_enough(new)
-        directory.update(key, password=new)
+        directory.change_own_password(key, new)
 
     await run_throttled(change, request.state.bcrypt_threads)

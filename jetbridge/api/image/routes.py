@@ -62,9 +62,9 @@ async def image_query(request: Request) -> ImageQuery:
             case "marker":
                 query = replace(query, marker=value)
             case "limit":
-                if not value.isascii() or not value.isdigit() or int(value[:9]) < 1:
-                    raise Invalid(reason=f"limit={value!r} is not a whole number from 1")
-                query = replace(query, limit=min(int(value[:9]), LIMIT))
+                if not value.isascii() or not value.isdigit() or len(value) > 20:
+                    raise Invalid(reason=f"limit={value!r} is not a whole number")
+                query = replace(query, limit=min(int(value), LIMIT))
             case "sort":
                 parts = [part.partition(":") for part in value.split(",")]
                 keys += [key for key, _, _ in parts]

@@ -37,7 +37,7 @@ def image_view(image: Image) -> dict[str, Any]:
         "checksum": image.checksum,
         "os_hash_algo": image.os_hash_algo,
         "os_hash_value": image.os_hash_value,
-        "os_hidden": False,
+        "os_hidden": image.os_hidden,
         "min_disk": image.min_disk,
         "min_ram": image.min_ram,
         "protected": image.protected,

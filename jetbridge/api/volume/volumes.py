@@ -208,7 +208,7 @@ def _image(services: ApiServices, context: RequestContext, reference: str) -> Im
             return services.image_catalog.get(context, image_id)
         except NotFound as error:
             raise Invalid(f"Invalid imageRef: {error.message}") from None
-    named = services.image_catalog.list(context, keep=lambda image: image.name == reference)
+    named = services.image_catalog.list(context, keep=lambda image: image.name == reference and not image.os_hidden)
     # Any project can give a community image any name.
     named = [each for each in named if each.visibility is not Visibility.COMMUNITY or each.owner == context.project]
     if len(named) != 1:

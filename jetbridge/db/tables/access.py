@@ -38,6 +38,19 @@ logins = Table(
     Column("serial", short_text(32), nullable=False),
 )
 
+application_credentials = Table(
+    "application_credentials",
+    metadata,
+    Column("id", short_text(32), primary_key=True),
+    Column("user_id", short_text(64), nullable=False, index=True),
+    Column("project_id", short_text(64), nullable=False),
+    Column("name", short_text(255), nullable=False),
+    Column("description", long_text()),
+    Column("secret_hash", short_text(64), nullable=False),
+    Column("roles", long_text(), nullable=False),  # separated by commas
+    Column("expires_at", moment()),
+)
+
 # `jetbridge restore` also creates this table in backups of earlier schemas, before any migration runs on them.
 ended_access = Table(
     "ended_access",

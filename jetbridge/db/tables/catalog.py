@@ -1,6 +1,6 @@
 """Tables for flavors and images."""
 
-from sqlalchemy import BigInteger, Boolean, Column, Float, Index, Integer, Table, UniqueConstraint
+from sqlalchemy import BigInteger, Boolean, Column, Float, Index, Integer, Table, UniqueConstraint, false
 
 from jetbridge.db.tables.base import metadata, timestamps
 from jetbridge.db.types import long_text, moment, short_text
@@ -60,6 +60,7 @@ images = Table(
     Column("min_disk", Integer, nullable=False, default=0),
     Column("min_ram", Integer, nullable=False, default=0),
     Column("protected", Boolean, nullable=False, default=False),
+    Column("os_hidden", Boolean, nullable=False, server_default=false()),
     Column("properties", long_text(), nullable=False, default="{}"),
     Column("tags", long_text(), nullable=False, default="[]"),
     *timestamps(),

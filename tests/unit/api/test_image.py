@@ -105,7 +105,7 @@ def test_upload_of_another_media_type_is_a_415(api: Api) -> None:
         ({"tags": [1]}, 400, ["tags=1"]),
         ({"id": "x"}, 400, ["id='x'", "UUID"]),
         ({"name": "n" * 256}, 400, ["name", "255"]),
-        ({"os_hidden": True}, 400, ["os_hidden"]),
+        ({"os_hidden": "yes"}, 400, ["os_hidden"]),
         ({"any_property": 5}, 400, ["any_property=5"]),
         ({"any_property": None}, 400, ["any_property=None"]),
         ({"status": "active"}, 403, ["status", "read-only"]),
@@ -164,7 +164,7 @@ def test_patch_sets_replaces_and_removes(api: Api) -> None:
         ({"op": "remove", "path": "/name"}, 403),
         ({"op": "replace", "path": "/status", "value": "active"}, 403),
         ({"op": "replace", "path": "/id", "value": "x"}, 403),
-        ({"op": "remove", "path": "/nothing"}, 400),
+        ({"op": "remove", "path": "/nothing"}, 409),
         ({"op": "move", "path": "/a"}, 400),
         ({"op": "add", "path": "a", "value": "x"}, 400),
         ({"op": "add", "path": "/a/b", "value": "x"}, 400),
@@ -221,7 +221,7 @@ def test_list_comes_in_pages_that_follow_each_other(api: Api) -> None:
 
 @pytest.mark.parametrize(
     "query",
-    ["limit=0", "limit=x", "limit=²", "marker=nope", "sort_key=nope", "sort_dir=up", "sort=name:up", "visibility=nope",
+    ["limit=-1", "limit=x", "limit=²", "marker=nope", "sort_key=nope", "sort_dir=up", "sort=name:up", "visibility=nope",
      "protected=maybe", "size_min=x", "created_at=gt:2020"],
 )  # fmt: skip
 def test_an_invalid_query_is_a_400_that_names_the_parameter(api: Api, query: str) -> None:

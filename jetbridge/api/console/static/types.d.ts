@@ -10,6 +10,7 @@ type Session = {
   user_id: string;
   project: string;
   project_id: string;
+  roles: string[];
   rules: string[];
   version: string;
   /** Whether Jetbridge itself provides the service. The browser cannot reach an external one. */

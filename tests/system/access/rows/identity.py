@@ -17,6 +17,8 @@ from tests.system.access.table import (
 
 V3 = "/identity/v3"
 LOGIN = {"auth": {"identity": {"methods": ["password"], "password": {"user": {"name": "owner", "password": "pw"}}}}}
+CREDENTIALS = f"{V3}/users/<user>/application_credentials"
+NEW_CREDENTIAL = {"application_credential": {"name": "<unique>"}}
 KEYS = f"{C}/os-keypairs"
 NEW_KEY = {"keypair": {"name": "<unique>", "user_id": "<user>"}}
 
@@ -41,7 +43,15 @@ def keypair(world):
     return world.ok("owner", f"POST {KEYS}", NEW_KEY, version="2.10")["keypair"]["name"]
 
 
+@provides
+def application_credential(world):
+    return world.ok("owner", f"POST {CREDENTIALS}", NEW_CREDENTIAL)["application_credential"]["id"]
+
+
 ROWS = [
+    Row(f"POST {CREDENTIALS}", (401, 403, 403, OK, 403), NEW_CREDENTIAL),
+    *gets(SELF, CREDENTIALS, "", "/<application_credential>"),
+    Row(f"DELETE {CREDENTIALS}/<application_credential>", SELF),
     Row(f"POST {V3}/auth/tokens", PUBLIC, LOGIN),
     *(
         Row(f"{how} {V3}/auth/tokens", SELF, headers={"X-Subject-Token": "<token>"})

@@ -3,7 +3,7 @@
 export const COMPUTE = "/compute/v2.1";
 export const OURS = "/jetbridge/v1";
 export const CONSOLE = `${OURS}/console`;
-const IDENTITY = "/identity/v3";
+export const IDENTITY = "/identity/v3";
 const TOKENS = `${IDENTITY}/auth/tokens`;
 const TOKEN = "jetbridge.token";
 
@@ -23,6 +23,7 @@ export const session = {
   project: "",
   project_id: "",
   projects: {},
+  roles: [],
   rules: [],
   version: "",
   embedded: {},

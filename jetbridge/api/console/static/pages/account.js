@@ -1,5 +1,6 @@
-// The user's SSH keys and password.
+// The user's SSH keys, password and application credentials.
 
+import { credentialsCard } from "../components/credentials.js";
 import { deleteButton, field, form } from "../components/forms.js";
 import { addKey, KEYS, loadKeys } from "../components/keys.js";
 import { live, refreshAll } from "../components/live.js";
@@ -19,6 +20,7 @@ export default function accountPage({ signal }) {
       card("SSH keys", live(signal, loadKeys, keyTable), add),
       session.embedded.users && card("Password", passwordForm()),
     ),
+    session.embedded.users && credentialsCard(signal),
   ];
 }
 
@@ -43,7 +45,9 @@ function passwordForm() {
       h("input", { name: "old", type: "password", required: true, autocomplete: "current-password" }),
     ),
     newPassword(),
-    hint("Your other sessions end. Run jetbridge login again on your computers."),
+    hint(
+      "Your other sessions end, but application credentials stay valid. Run jetbridge login again on your computers.",
+    ),
   ];
   const element = form(fields, "Change password", async ({ old, password }) => {
     await changePassword(old, password);
