@@ -31,6 +31,7 @@ nav:
       - how-to/take-turns.md
       - how-to/queue.md
       - how-to/reservations.md
+      - how-to/idle-gpus.md
   - Devices:
       - how-to/vgpus.md
       - how-to/accelerators.md

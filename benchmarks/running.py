@@ -111,8 +111,12 @@ def all_in_one(
     database: str | None = None,
     kept: Path | None = None,
     fleet_file: str | None = None,
+    source: Path = HERE,
 ) -> Iterator[Service]:
-    """Run `jetbridge up` with its state in ``kept``, or in a temporary folder. ``fleet_file`` replaces the default hosts."""
+    """Run `jetbridge up` with its state in ``kept``, or in a temporary folder. ``fleet_file`` replaces the default hosts.
+
+    ``source`` is the folder with the package to run.
+    """
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name) if kept is None else kept
         folder.mkdir(parents=True, exist_ok=True)
@@ -123,7 +127,8 @@ def all_in_one(
         if database is not None:
             command += ["--database", database]
         start = time.monotonic()
-        process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True, cwd=HERE)
+        environment = {**os.environ, "PYTHONPATH": str(source)}  # also for the process of Placement
+        process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True, cwd=source, env=environment)
         try:
             assert process.stdout is not None
             url = next((line.split()[1] for line in process.stdout if line.startswith("ready ")), None)
@@ -211,6 +216,10 @@ class Client:
         credentials.redeem(token, credential)
         state.mkdir(exist_ok=True)
         write_credential(credential_path(state, host), credential)
+
+    def servers_with_gpu_load(self) -> int:
+        listed = self._request("GET", "/jetbridge/v1/servers")[1]["servers"]
+        return sum((each["load"] or {}).get("gpu") is not None for each in listed)
 
     def image(self) -> str:
         return str(self._request("GET", "/image/v2/images")[1]["images"][0]["id"])

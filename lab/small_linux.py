@@ -15,7 +15,7 @@ READY = "small-linux: ready"
 """Printed on the console after the server's user data has run as a shell script."""
 MODULES = (
     *("virtio_pci", "virtio_blk", "virtio_net", "virtio_scsi", "sd_mod", "sr_mod", "isofs", "button", "evdev"),
-    *("ext4", "crc32c_generic", "e1000", "e1000e", "nvme", "efivarfs", "tpm_tis", "virtiofs"),
+    *("ext4", "crc32c_generic", "e1000", "e1000e", "nvme", "efivarfs", "tpm_tis", "virtiofs", "virtio_console"),
 )
 
 

@@ -28,6 +28,7 @@ from jetbridge.cli import (
     join,
     journey,
     lint,
+    load,
     login,
     nova,
     queue,
@@ -119,6 +120,7 @@ app.add_typer(quota.quota, name="quota", rich_help_panel=_SHARE)
 app.command(rich_help_panel=_SHARE)(usage.usage)
 app.command(rich_help_panel=_SHARE)(shares.shares)
 app.command(rich_help_panel=_SHARE)(deadline.deadline)
+app.command(rich_help_panel=_SHARE)(load.load)
 app.command(rich_help_panel=_SHARE)(turns.release)
 app.command(rich_help_panel=_SHARE)(turns.start)
 app.command(rich_help_panel=_SHARE)(change_flavor.change_flavor)

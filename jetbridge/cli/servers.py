@@ -11,8 +11,9 @@ import typer
 from jetbridge.cli import completion
 from jetbridge.cli.failures import USAGE, CliError
 from jetbridge.cli.findings import exit_on_error, print_findings
+from jetbridge.cli.load import age, figure, idle_notice
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
-from jetbridge.cli.output import cell, print_json
+from jetbridge.cli.output import cell, print_json, warn
 from jetbridge.findings import Finding
 from jetbridge.reasons import NOT_CHECKED_IN_PLACEMENT, OTHER_DEVICES, counted
 
@@ -30,7 +31,10 @@ def servers(
     user: User = None,
     password: Password = None,
 ) -> None:
-    """List servers with their hosts and devices, vGPUs (mediated devices by UUID) and accelerators included.
+    """List servers with their owners, age, load, hosts and devices.
+
+    IDLE is the time since the server last used its GPUs, CPUs, disks or network.
+    A dash means that a figure is unknown. vGPUs are listed by UUID.
 
     [bold]Examples[/bold]
 
@@ -45,7 +49,7 @@ def servers(
     if as_json:
         print_json(found)
         return
-    columns = ("ID", "NAME", "STATE", "TASK", "HOST", "FLAVOR", "DEVICES")
+    columns = ("ID", "NAME", "STATE", "TASK", "HOST", "FLAVOR", "OWNER", "AGE", "GPU", "CPU", "IDLE", "DEVICES")
     rows = [
         (
             each["id"],
@@ -54,11 +58,18 @@ def servers(
             _task(each),
             each.get("host"),
             each["flavor"],
+            each.get("user"),
+            age(each["created_at"]),
+            *(figure(name, (each.get("load") or {}).get(name)) for name in ("gpu", "cpu")),
+            age(each.get("idle", {}).get("since")),
             each["held_as"],
         )
         for each in found
     ]
     print_table(columns, rows, empty="there are no servers: make one with `openstack server create`")
+    for each in found:
+        if each.get("idle", {}).get("release_at"):
+            warn(cell(idle_notice(each)))
 
 
 def _task(server: Mapping[str, Any]) -> str | None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import csv
 import re
 import sys
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta
 from typing import Annotated, Any
 
@@ -14,6 +14,7 @@ import typer
 from jetbridge.cli.failures import USAGE, CliError
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 
+_HOURS = ("device_hours", "busy_hours", "measured_hours")
 _NOT_TEXT = re.compile(r"\s*(?:[=+\-@'\uff1d\uff0b\uff0d\uff20].*|[\d.][\d\s.,:/%e+-]*|true|false)", re.IGNORECASE)
 """Cells that a spreadsheet reads as a formula, number, date or boolean."""
 
@@ -35,6 +36,9 @@ def usage(
 
     A device counts while a server holds it, also if the server is stopped or
     has since been deleted. Admins see all projects, and members their own.
+
+    MEASURED are the hours for which the server's GPU load is known, and BUSY
+    those of them in which its GPUs worked.
 
     [bold]Examples[/bold]
 
@@ -59,18 +63,26 @@ def usage(
         write_csv(report)
     else:
         period = f"from {report['start']} to {report['end']}"
-        rows = [(*(row[name] for name in report["by"]), f"{row['device_hours']:.2f}") for row in report["rows"]]
-        print_table([*map(str.upper, report["by"]), "DEVICE-HOURS"], rows, empty=f"no device was held {period}")
+        rows = [(*(row[name] for name in report["by"]), *_hours(row, "{:.2f}".format)) for row in report["rows"]]
+        print_table(
+            [*map(str.upper, report["by"]), "DEVICE-HOURS", "BUSY", "MEASURED"],
+            rows,
+            empty=f"no device was held {period}",
+        )
         if rows:
             note(f"{report['total_hours']:.2f} device-hours {period}")
 
 
 def write_csv(report: Mapping[str, Any]) -> None:
     writer = csv.writer(sys.stdout, quoting=csv.QUOTE_NONNUMERIC)
-    writer.writerow([*report["by"], "device_hours"])
+    writer.writerow([*report["by"], *_HOURS])
     for row in report["rows"]:
         cells = (row[name] if name == "day" else _as_text(row[name]) for name in report["by"])
-        writer.writerow([*cells, round(row["device_hours"], 4)])
+        writer.writerow([*cells, *_hours(row, lambda hours: round(hours, 4))])
+
+
+def _hours(row: Mapping[str, Any], form: Callable[[float], object]) -> list[object]:
+    return [None if row.get(name) is None else form(row[name]) for name in _HOURS]
 
 
 def _as_text(value: str) -> str:

@@ -29,6 +29,7 @@ from jetbridge.compute.devices.base import Background, CleansDevices, FollowUp, 
 from jetbridge.compute.helper_check import HelperCheck
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.inventory import take_inventory
+from jetbridge.compute.load import LoadSampler
 from jetbridge.compute.operations import export, power, recovery, resume
 from jetbridge.compute.operations.registry import workflow_runner
 from jetbridge.compute.reconcile import reconcile
@@ -78,6 +79,7 @@ class ComputeAgent:
         self._process_handlers = process_handlers or {}
         self.providers = ProviderReport(host)
         self._helper_check = HelperCheck(host)
+        self._load = LoadSampler(host)
         self._inventory_lock = threading.Lock()  # an older scan must not be stored after a newer one
         self._refresh_lock = threading.Lock()
         self._run_in_background = background
@@ -169,9 +171,11 @@ class ComputeAgent:
             dead = dead_owners()
             self.resume_workflows(dead)
             self._resume_cleaning(dead, starting=False)
-            reconcile(self.host)
+            view = reconcile(self.host)
             self._start_cleaning()
             self._queue_report(self.report)
+            if view is not None:
+                self._load.run(view)
         except JetbridgeError as error:
             logger.error("The periodic pass of host %s failed: %s", self.host.name, error)
         except Exception:

@@ -6,7 +6,7 @@ import json
 import logging
 import time
 from collections.abc import Callable, Collection, Mapping, Sequence
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from dataclasses import replace
 from itertools import count
 
@@ -17,15 +17,16 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.host_use import require_unused
 from jetbridge.db import aggregates, interfaces, request_specs, servers
 from jetbridge.db.compute_nodes import ComputeNode, traits_of
-from jetbridge.errors import BuildAborted, Conflict, Forbidden, HypervisorError, Invalid, NotFound
+from jetbridge.errors import BuildAborted, Conflict, Forbidden, HypervisorError, Invalid, NotFound, NotSupported
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.extra_specs.traits import SECURE_BOOT
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.hardware_version import TUNED
+from jetbridge.model.load import reports_load
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.share import requested_shares
-from jetbridge.virt import boot_hook
+from jetbridge.virt import boot_hook, load_reporter
 from jetbridge.virt.capabilities import parse_cpu_set
 from jetbridge.virt.config_drive import config_drive_files
 from jetbridge.virt.connection import DiskRequest
@@ -99,6 +100,7 @@ def make_config_drive(host: AgentHost, context: RequestContext, server: Server) 
         networks=networks,
         boot_parts=[
             boot_hook.mount_shares(share_names),
+            load_reporter.BOOT_PART if reports_load(server.flavor) else "",
         ],
     )
     with host.hypervisor_span(context, "create_config_drive", server.uuid):
@@ -249,6 +251,9 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -
     server = claim.server
     if ownership.owns_folder(host, server):
         host.connection.folders.reset_console_log(server.folder)
+        if reports_load(server.flavor):
+            with suppress(NotSupported):  # an older agent cannot read the reports either
+                host.connection.load.reset_reports(server.folder)
     for attempt in count(1):
         try:
             with host.hypervisor_span(context, "start_domain", server.uuid, domain=server.domain_name):

@@ -24,15 +24,18 @@ from jetbridge.model.server import VmState
 logger = logging.getLogger(__name__)
 
 
-def reconcile(host: AgentHost, *, starting: bool = False) -> None:
-    """Run one pass. With ``starting``, no operation can be running, but a joined host's earlier call may hold a lock."""
+def reconcile(host: AgentHost, *, starting: bool = False) -> HostView | None:
+    """Run one pass, and return what it saw, or None if it did not run.
+
+    With ``starting``, no operation can be running, but a joined host's earlier call may hold a lock.
+    """
     try:
         node = store.node(host)
         if node.probe_error is not None:
             logger.warning("Host %s is not reconciled: its last discovery failed", host.name)
-            return
+            return None
         if starting and _is_idle(host, node):
-            return
+            return None
         view = store.view(host)
         if released := _remove_released_guests(host, view):
             view = store.view(host)
@@ -48,7 +51,7 @@ def reconcile(host: AgentHost, *, starting: bool = False) -> None:
         firmware.back_up_all(host, view)
     except HypervisorError as error:
         logger.warning("Host %s is not reconciled: %s", host.name, error)
-        return
+        return None
     for driver in reversed(host.drivers):
         try:
             driver.reconcile(view, starting=starting)
@@ -56,6 +59,7 @@ def reconcile(host: AgentHost, *, starting: bool = False) -> None:
             logger.warning("Host %s is not reconciled: %s", host.name, error)
     for claim in released:
         host.database.write(partial(claims.forget, claim=claim))
+    return view
 
 
 def _is_idle(host: AgentHost, node: ComputeNode) -> bool:

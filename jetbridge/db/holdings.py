@@ -35,6 +35,7 @@ class Holding:
     resource_class: str
     started_at: datetime
     ended_at: datetime | None
+    id: int = 0
 
 
 class Device(NamedTuple):

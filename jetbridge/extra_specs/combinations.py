@@ -10,6 +10,8 @@ from jetbridge.extra_specs.table import NIC_DIRECTIONS, VIDEO_WITH_RAM
 from jetbridge.model.capacity import disk_gb
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import RELEASE_KEY, releases_on_stop
+from jetbridge.model.idle import WARNING_KEY, WHEN_KEY
+from jetbridge.model.load import IDLE_KEY, REPORT_KEY, reports_load
 from jetbridge.model.time_limit import LIMIT_KEY, MAX_KEY, limit_seconds, parse_duration
 
 MAX_SERIAL_PORTS = 4
@@ -21,7 +23,7 @@ Problems = Iterator[tuple[str, str]]
 def check_combination(settings: GuestSettings, flavor: Flavor, image_properties: Mapping[str, str]) -> None:
     """Raise ``NotSupported`` for the first setting that cannot take effect."""
     _check_size_overrides(flavor)
-    for key, reason in _time_limit_problems(flavor):
+    for key, reason in (*_time_limit_problems(flavor), *_idle_limit_problems(flavor)):
         raise Entry(key, flavor.extra_specs[key], None, from_image=False).refusal(reason)
     cpu_topology(settings, flavor.vcpus)
     for name, reason in (
@@ -53,6 +55,13 @@ def _time_limit_problems(flavor: Flavor) -> Problems:
             LIMIT_KEY,
             f"shelving would delete the ephemeral disk. Use a flavor without one, or set {RELEASE_KEY}=true",
         )
+
+
+def _idle_limit_problems(flavor: Flavor) -> Problems:
+    if IDLE_KEY not in flavor.extra_specs:
+        yield from ((key, f"it needs {IDLE_KEY}") for key in (WARNING_KEY, WHEN_KEY) if key in flavor.extra_specs)
+    elif not reports_load(flavor):
+        yield IDLE_KEY, f"without GPU figures no server counts as idle. Set {REPORT_KEY}=true"
 
 
 def _machine_problems(settings: GuestSettings, image: Mapping[str, str]) -> Problems:

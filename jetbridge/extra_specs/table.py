@@ -8,6 +8,8 @@ from functools import partial
 
 from jetbridge.extra_specs.key import BOOLEAN, TEXT, Conflict, Effect, Key, Syntax, Value, integer, matching, one_of
 from jetbridge.model.footprint import RELEASE_KEY
+from jetbridge.model.idle import ALWAYS, WARNING_KEY, WHEN_KEY, WHEN_NEEDED
+from jetbridge.model.load import IDLE_KEY, REPORT_KEY
 from jetbridge.model.mobility import STAY_KEY
 from jetbridge.model.time_limit import DURATION_SYNTAX, LIMIT_KEY, MAX_KEY, parse_duration
 from jetbridge.model.waiting import PREEMPTIBLE_KEY, WAIT_KEY
@@ -109,6 +111,7 @@ KEYS: tuple[Key, ...] = (
     _guest(*_hw("watchdog_action"), one_of("none pause poweroff reset disabled"), "Watchdog action.", Conflict.FLAVOR),
     _guest(*_hw("serial_port_count"), _COUNT, "Serial ports, at most 4. The first is the console.", Conflict.LOWER),
     _guest("", "hw_qemu_guest_agent", BOOLEAN, "Channel for the QEMU guest agent."),
+    _guest(REPORT_KEY, "", BOOLEAN, "A reporter in the guest sends the GPUs' load. Default: true with an idle limit."),
     _guest("hw_rng:allowed", "", BOOLEAN, "Random number generator. Default: true."),
     _guest("hw_rng:rate_bytes", "", _INT32, "Random bytes in each period."),
     _guest("hw_rng:rate_period", "", _INT32, "Length of that period, in milliseconds."),
@@ -142,6 +145,9 @@ KEYS: tuple[Key, ...] = (
     _scheduling(MAX_KEY, "", _DURATION, "The total time up to which the owner can extend the limit."),
     _scheduling(WAIT_KEY, "", _DURATION, "How long a create, start or unshelve waits for devices instead of failing."),
     _scheduling(PREEMPTIBLE_KEY, "", BOOLEAN, "May use idle or reserved devices, and is stopped when they are needed."),
+    _scheduling(IDLE_KEY, "", _DURATION, "Warn and then release a server whose GPUs and CPUs have been idle this long."),
+    _scheduling(WARNING_KEY, "", _DURATION, "The time from that warning to the release. Default: 15m."),
+    _scheduling(WHEN_KEY, "", one_of(f"{WHEN_NEEDED} {ALWAYS}"), "By default, an idle server is released only to let a waiting request start."),
     _scheduling("capabilities:*", "", TEXT, "Required host capability."),
     _scheduling("", "hw_architecture architecture", TEXT, "Required host architecture."),
     _scheduling("", "img_hv_type hypervisor_type", TEXT, "Required hypervisor."),

@@ -24,6 +24,7 @@ from jetbridge.virt.dhcp import Dhcp
 from jetbridge.virt.exports import Exports
 from jetbridge.virt.fabric_manager import FabricManager
 from jetbridge.virt.firmware import Firmware
+from jetbridge.virt.load import GuestLoad
 from jetbridge.virt.read_ahead import BatchReader
 from jetbridge.virt.routing import Routing
 from jetbridge.virt.shares import SharedFolders
@@ -78,6 +79,7 @@ CONNECTION_INTERFACES: Mapping[str, type] = {
     "dhcp": Dhcp,
     "routing": Routing,
     "consoles": Consoles,
+    "load": GuestLoad,
     "shares": SharedFolders,
     "tunnels": Tunnels,
     "folders": Folders,

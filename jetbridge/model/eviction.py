@@ -14,6 +14,7 @@ class Eviction(enum.StrEnum):
     TIME_LIMIT = "time-limit"
     RESERVATION = "reservation"
     PREEMPTION = "preemption"
+    IDLE = "idle-limit"
 
     def shelves(self, server: Server) -> bool:
         """Return whether the server is shelved. Otherwise it is released, and keeps its disks on its host."""
@@ -24,4 +25,5 @@ CAUSES = {
     Eviction.TIME_LIMIT: "has reached its time limit",
     Eviction.RESERVATION: "has reached the end of its reservation",
     Eviction.PREEMPTION: "is being preempted",
+    Eviction.IDLE: "has stayed idle since its warning",
 }

@@ -23,6 +23,7 @@ HYPERVISOR_CALLS: tuple[str, ...] = (
     "undefine_domain",
     "domains",
     "domain_xml",
+    "domain_stats",
     "attach_device",
     "detach_device",
     "resize_volume",

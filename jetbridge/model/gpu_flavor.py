@@ -6,6 +6,7 @@ from dataclasses import dataclass
 
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import RELEASE_KEY
+from jetbridge.model.load import REPORT_KEY
 
 ALIAS_KEY = "pci_passthrough:alias"
 _FRACTION_KEPT_FOR_HOST = 0.2
@@ -38,4 +39,4 @@ def _sized(name: str, request: dict[str, str], hosts: tuple[tuple[HostSize, int]
         )
 
     sizes = share("cpus", _MAX_VCPUS), share("memory_gb", _MAX_MEMORY_GB) * 1024, share("disk_gb", _MAX_DISK_GB)
-    return Flavor(0, name, name, *sizes, extra_specs={**request, RELEASE_KEY: "true"})
+    return Flavor(0, name, name, *sizes, extra_specs={**request, RELEASE_KEY: "true", REPORT_KEY: "true"})

@@ -162,6 +162,7 @@ JETBRIDGE: Mapping[str, str] = {
     "jetbridge:queue:cancel": MEMBER,
     **_each("jetbridge:hosts:", ADMIN, "token", "revoke"),
     "jetbridge:servers:extend": MEMBER,
+    "jetbridge:servers:postpone": MEMBER,
     "jetbridge:shares:list": READER,
     # Unlike a console, a tunnel bypasses the guest's login. So an admin needs to be in the server's project.
     "jetbridge:servers:tunnel": f"project_id:%(project_id)s and ({MEMBER})",

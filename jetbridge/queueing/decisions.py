@@ -15,6 +15,7 @@ class Cause(enum.StrEnum):
     QUEUED = "queued"  # free resources are promised to waiting requests
     RESERVED = "reserved"  # a reservation needs the free resources before the request would end
     PREEMPTING = "preempting"  # preemptible servers must shut down first
+    IDLE = "idle"  # idle servers hold the resources until their warnings end
     STAYING = "staying"  # its own host is free sooner than a copy of its disks would end
     UNFIT = "unfit"  # the scheduler would refuse it even with the devices, as for lack of disk space
     UNAVAILABLE = "unavailable"  # it fits only with hosts or devices that are down, disabled or faulty

@@ -15,6 +15,7 @@ from math import inf
 from jetbridge.queueing.calendar import Calendar
 from jetbridge.queueing.decisions import Admission, Cause, Plan, Wait
 from jetbridge.queueing.entries import UNDATED
+from jetbridge.queueing.idle import after_warnings
 from jetbridge.queueing.planner import Planner
 from jetbridge.queueing.resources import cards_of
 from jetbridge.queueing.state import Demand, Holder, Host, Need, Request, Shape, State
@@ -62,6 +63,15 @@ def _overtaken_requests(planner: Planner, ordered: Sequence[Request]) -> tuple[s
 
 def forecast(state: State) -> dict[str, Wait]:
     """Return each waiting request's position, why it waits and its expected start, in the order of the queue."""
+    waits = _forecast(state)
+    for server, wait in _forecast(after_warnings(state)).items() if state.idle else ():
+        known = waits[server].expected
+        if wait.expected is not None and (known is None or wait.expected < known):
+            waits[server] = wait._replace(position=waits[server].position, cause=Cause.IDLE)
+    return waits
+
+
+def _forecast(state: State) -> dict[str, Wait]:
     planner = Planner(state)
     ordered = planner.run(state.waiting)
     causes: dict[Hashable, tuple[Cause, str | None]] = {}

@@ -212,7 +212,10 @@ class Rules(NamedTuple):
 
 @dataclass(frozen=True)
 class State:
-    """``usage`` is each project's decayed device-hours. ``reservations`` are in the order in which they were granted."""
+    """``usage`` is each project's decayed device-hours. ``reservations`` are in the order in which they were granted.
+
+    ``idle`` has the servers that were warned for being idle, with the time from which each may be released.
+    """
 
     now: datetime
     hosts: Sequence[Host]
@@ -221,3 +224,4 @@ class State:
     reservations: Sequence[Reservation] = ()
     usage: Mapping[str, float] = field(default_factory=dict)
     rules: Rules = field(default_factory=Rules)
+    idle: Mapping[str, datetime] = field(default_factory=dict)

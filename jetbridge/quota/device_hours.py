@@ -1,12 +1,13 @@
-"""Sum the time for which devices were held. Pure."""
+"""Sum the time for which devices were held, and busy. Pure."""
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, time, timedelta
 
 from jetbridge.db.holdings import Holding
+from jetbridge.db.load import BusyTime
 
 DAY = "day"
 FIELDS = {
@@ -28,9 +29,37 @@ def device_hours(
         interval = max(holding.started_at, start), min(holding.ended_at or end, end)
         for first, last in _by_day(*interval) if DAY in by else [interval]:
             if first < last:
-                key = tuple(str(first.date()) if name == DAY else getattr(holding, FIELDS[name]) for name in by)
-                totals[key] += last - first
+                totals[_key(holding, first, by)] += last - first
     return {key: total / timedelta(hours=1) for key, total in totals.items()}
+
+
+def busy_hours(
+    holdings: Iterable[Holding],
+    times: Mapping[tuple[int, datetime], BusyTime],
+    period: tuple[datetime, datetime],
+    by: Sequence[str],
+    now: datetime,
+) -> dict[tuple[str, ...], tuple[float, float]]:
+    """Like ``device_hours``, for the hours with GPU figures and the busy ones among them.
+
+    ``times`` are by holding and day. A period that begins or ends within a day gets its share of that day.
+    """
+    totals: dict[tuple[str, ...], tuple[float, float]] = {}
+    for holding in holdings:
+        ended_at = holding.ended_at or now
+        for first, last in _by_day(max(holding.started_at, period[0]), min(ended_at, period[1])):
+            day = datetime.combine(first.date(), time())
+            if (found := times.get((holding.id, day))) is not None:
+                held = min(ended_at, day + timedelta(days=1)) - max(holding.started_at, day)
+                # A sample can reach back before the holding or the day began.
+                scale = (last - first).total_seconds() / max(held.total_seconds(), found.measured_seconds) / 3600
+                measured, busy = totals.get(key := _key(holding, first, by), (0, 0))
+                totals[key] = measured + found.measured_seconds * scale, busy + found.busy_seconds * scale
+    return totals
+
+
+def _key(holding: Holding, at: datetime, by: Sequence[str]) -> tuple[str, ...]:
+    return tuple(str(at.date()) if name == DAY else getattr(holding, FIELDS[name]) for name in by)
 
 
 def _by_day(start: datetime, end: datetime) -> Iterator[tuple[datetime, datetime]]:

@@ -1,12 +1,13 @@
-"""Takes a server's devices from it: at a time limit, at the end of a reservation, or by preemption.
+"""Takes a server's devices from it: at a time limit, at the end of a reservation, by preemption, or as idle.
 
-An evicted server keeps its data, and is never deleted. An eviction can start only on an idle server, so admission
-refuses new tasks to one that is overdue.
+An evicted server keeps its data, and is never deleted. An eviction can start only on a server without a task, so
+admission refuses new tasks to one that is overdue.
 """
 
 from __future__ import annotations
 
 import logging
+from collections.abc import Sequence
 from datetime import datetime, timedelta
 from functools import partial
 from uuid import uuid4
@@ -22,6 +23,7 @@ from jetbridge.model.admission import SERVICE, refusal
 from jetbridge.model.context import RequestContext
 from jetbridge.model.eviction import CAUSES, Eviction
 from jetbridge.model.footprint import releases_on_stop
+from jetbridge.model.idle import releases_always
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Footprint, Server, VmState
 from jetbridge.model.time_limit import Timer
@@ -29,7 +31,7 @@ from jetbridge.model.waiting import is_preemptible
 from jetbridge.model.workflow import ACTIONS
 from jetbridge.quota.checks import Quotas
 from jetbridge.rpc.bus import Bus
-from jetbridge.steps import admission, turns, workflows
+from jetbridge.steps import admission, idle_servers, turns, workflows
 from jetbridge.steps.runner import Job
 
 logger = logging.getLogger(__name__)
@@ -82,12 +84,28 @@ def preempt(conn: Connection, server_uuid: str, settings: Settings) -> Operation
     return evict(conn, servers.get(conn, server_uuid, deleted_too=True), Eviction.PREEMPTION, settings)
 
 
+def release_idle(conn: Connection, server_uuids: Sequence[str], settings: Settings) -> list[Operation]:
+    """Release all of these idle servers or none, because a part of them would let no request start."""
+    found, now = [servers.get(conn, uuid, deleted_too=True) for uuid in server_uuids], utcnow()
+    if not idle_servers.due(conn, now).issuperset(server_uuids):  # under the servers' locks, so after any postponement
+        return []
+    for server in found:
+        facts = admission.load(conn, server, settings.service_down_time, for_copy=False)
+        if refusal(ACTIONS["evict-by-release"], facts, SERVICE):
+            return []
+        if _failed_within(conn, server, Eviction.IDLE, RETRY_RELEASE_AFTER, now):
+            return []
+    return [operation for server in found if (operation := evict(conn, server, Eviction.IDLE, settings))]
+
+
 def evict_overdue(database: Database, bus: Bus, settings: Settings, source: str, now: datetime | None = None) -> None:
-    """Evict the servers whose reservation or time limit has ended by ``now``. A later call retries those that cannot be."""
+    """Evict the servers whose reservation, time limit or idle warning has ended by ``now``. A later call retries."""
     now = now or utcnow()
     with database.read() as conn:
         due = [uuid for uuid, end in reservation_members.end_times(conn, now).items() if end <= now]
         due += [server.uuid for server, timer in time_limits.running(conn) if _has_expired(conn, server, timer, now)]
+        idle = servers.get_many(conn, idle_servers.due(conn, now))
+        due += [uuid for uuid, server in idle.items() if releases_always(server.flavor)]
     for uuid in dict.fromkeys(due):
         try:
             operation = database.write(partial(_evict_if_overdue, uuid, settings, now))
@@ -151,7 +169,7 @@ def _evict_if_overdue(uuid: str, settings: Settings, now: datetime, conn: Connec
         reservation_members.enter(conn, uuid, None, now)
     if _has_expired(conn, server, time_limits.of_server(conn, server), now):
         return evict(conn, server, Eviction.TIME_LIMIT, settings)
-    return None
+    return next(iter(release_idle(conn, [uuid], settings)), None) if releases_always(server.flavor) else None
 
 
 def _has_expired(conn: Connection, server: Server, timer: Timer | None, now: datetime) -> bool:

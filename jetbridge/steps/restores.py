@@ -13,6 +13,7 @@ from dataclasses import replace
 from jetbridge.db import (
     block_devices,
     claims,
+    load,
     operations,
     restores,
     servers,
@@ -40,6 +41,7 @@ _ALLOCATION_STEPS = ("finish", "finish-start", UPDATE_ALLOCATION)
 def record_restore(conn: Connection) -> int:
     """Prepare a restored database, before any service uses it. Return the number of cancelled operations."""
     used_devices.record_restore(conn)
+    load.forget_idleness(conn)  # a server may have been used, or its release postponed, since the backup
     volume_copies.forget_unless_unconfirmed(conn)
     cancelled = 0
     # A server keeps the task of its delete until that ends, so the deletes come first.

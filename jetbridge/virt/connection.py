@@ -17,6 +17,7 @@ from jetbridge.virt.consoles import Consoles
 from jetbridge.virt.dhcp import Dhcp
 from jetbridge.virt.exports import Exports
 from jetbridge.virt.firmware import Firmware
+from jetbridge.virt.load import GuestLoad
 from jetbridge.virt.open_devices import DeviceUsers
 from jetbridge.virt.routing import Routing
 from jetbridge.virt.shares import SharedFolders
@@ -102,6 +103,9 @@ class HypervisorConnection(Protocol):
 
     @property
     def consoles(self) -> Consoles: ...
+
+    @property
+    def load(self) -> GuestLoad: ...
 
     @property
     def shares(self) -> SharedFolders: ...

@@ -19,6 +19,8 @@ Progress = Callable[[int], None]
 
 IMAGE_CACHE = "_base"
 """The folder of downloaded images, beside the guest folders."""
+LOAD_REPORTS = "console.load"
+"""Its prefix keeps moves and exports from copying it, also with the agents of earlier releases."""
 EPHEMERAL_DISK = "ephemeral.qcow2"
 NVRAM, TPM_SAVED = "nvram.fd", "tpm.saved"
 EMPTY_TPM_STATE = b"{}"

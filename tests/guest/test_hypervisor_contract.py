@@ -8,6 +8,7 @@ import pytest
 
 from jetbridge.errors import HypervisorError
 from jetbridge.model.fleet import FleetDevice, FleetHost
+from jetbridge.model.load import REPORT_KEY, TAIL_BYTES
 from jetbridge.model.space import GIB
 from jetbridge.model.volume import LOCAL, VolumeConnection
 from jetbridge.virt.children import PCI_DEVICES
@@ -125,6 +126,31 @@ def test_a_running_guests_volume_grows_but_never_shrinks(hypervisor):
         for size_gb in (3, 1):
             connection.resize_volume(guest.name, volume, size_gb * GIB)
             assert connection.volumes.size_gb(volume) == 3
+    finally:
+        connection.destroy_domain(guest.name)
+        connection.undefine_domain(guest.name)
+
+
+def test_a_running_guest_has_counters_and_its_reports_which_begin_anew_at_each_start(hypervisor):
+    connection, folder = hypervisor.connection, "reporting"
+    files = GuestFiles(console_log=connection.folders.path(folder) / "console.log")
+    guest = guest_of({REPORT_KEY: "true"}, 1, nics=(), files=files, options=GuestOptions("qemu"))
+    connection.folders.create(folder, guest.uuid)
+    connection.define_domain(build_domain(replace(guest, memory_kib=64 * 1024)))
+    runs = set()
+    try:
+        for _ in range(2):
+            connection.load.reset_reports(folder)
+            connection.start_domain(guest.name)
+            with Path(guest.file_channels[0].path).open("a") as reports:
+                reports.write("gpu 1 2 3\n" * 1000)
+            counters = connection.load.counters({guest.uuid: folder})[guest.uuid]
+            assert (counters.report_bytes, len(counters.reports)) == (10_000, TAIL_BYTES)
+            assert counters.cpu_ns is not None
+            runs.add(counters.run)
+            connection.destroy_domain(guest.name)
+        assert len(runs) == 2
+        assert connection.load.counters({guest.uuid: folder}) == {}
     finally:
         connection.destroy_domain(guest.name)
         connection.undefine_domain(guest.name)

@@ -16,6 +16,7 @@ from tests.long.admin import Admin
 from tests.long.cloud import TeamCloud
 from tests.long.facts import RESERVATIONS, Facts
 from tests.long.fleet import ADMIN, HOSTS, MEMBERS
+from tests.long.idleness import laze
 from tests.long.members import Members
 from tests.long.properties import Properties
 from tests.long.report import write_report
@@ -124,6 +125,9 @@ class Driver:
             case op.Advance(minutes):
                 period = timedelta(minutes=minutes) if minutes else self._reservations.next_event()
                 self._pass_time((period or timedelta(hours=1)).total_seconds() + 1)
+            case op.Laze(die):
+                self._slow_down()
+                laze(self.cloud, self._properties, self._pass_time, die)
             case op.Quota(user, gpus):
                 self._admin.set_quota(user, gpus)
             case op.Change(host, hardware):

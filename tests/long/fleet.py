@@ -84,6 +84,7 @@ class Flavor:
     releases: bool = False
     preemptible: bool = False
     hours: int | None = None
+    idle_limit: bool = False
 
     @property
     def demand(self) -> Counter[str]:
@@ -110,6 +111,7 @@ class Flavor:
             "jetbridge:release_on_stop": self.releases and "true",
             "jetbridge:preemptible": self.preemptible and "true",
             "jetbridge:time_limit": self.hours and f"{self.hours}h",
+            "jetbridge:idle_limit": self.idle_limit and "20m",
             "jetbridge:time_limit_max": self.hours and f"{self.hours * 3}h",
         }
         return {key: value for key, value in specs.items() if value}
@@ -118,19 +120,19 @@ class Flavor:
 FLAVORS = {
     "none": Flavor(),
     "none-large": Flavor(disk_gb=600),
-    "one": Flavor(gpu=1, releases=True),
-    "one-kept": Flavor(gpu=1),
+    "one": Flavor(gpu=1, releases=True, idle_limit=True),
+    "one-kept": Flavor(gpu=1, idle_limit=True),
     "one-turn": Flavor(gpu=1, waits=True, releases=True, hours=2),
     "one-shelved": Flavor(gpu=1, waits=True, hours=3),
-    "two-turn": Flavor(gpu=2, waits=True, releases=True, hours=4),
+    "two-turn": Flavor(gpu=2, waits=True, releases=True, hours=4, idle_limit=True),
     "large-disk": Flavor(gpu=1, disk_gb=600, waits=True, releases=True),
     "large-memory": Flavor(gpu=1, memory_mb=20480, releases=True, hours=6),
     "pinned": Flavor(pinned=4, releases=True),
     "pinned-gpu": Flavor(gpu=1, pinned=4, waits=True, releases=True, hours=2),
-    "drive": Flavor(gpu=1, drive=1, waits=True, releases=True),
-    "vgpu": Flavor(vgpu=1, releases=True),
+    "drive": Flavor(gpu=1, drive=1, waits=True, releases=True, idle_limit=True),
+    "vgpu": Flavor(vgpu=1, releases=True, idle_limit=True),
     "vgpu-turn": Flavor(vgpu=1, waits=True, releases=True, hours=2),
-    "accelerator": Flavor(accelerator=1, releases=True),
+    "accelerator": Flavor(accelerator=1, releases=True, idle_limit=True),
     "accelerator-turn": Flavor(accelerator=1, waits=True, releases=True, hours=3),
     "mixed": Flavor(gpu=1, vf=1, releases=True),
     "vf": Flavor(vf=1),

@@ -83,6 +83,13 @@ class Advance:
 
 
 @dataclass(frozen=True)
+class Laze:
+    """For an hour, most guests report that their GPUs are idle. ``die`` picks the others, and an owner who postpones."""
+
+    die: int
+
+
+@dataclass(frozen=True)
 class Quota:
     user: str
     gpus: int  # -1: unlimited
@@ -177,6 +184,7 @@ WEIGHTS = {
     "volume": 10,
     "image": 3,
     "advance": 5,
+    "laze": 0.7,
     "quota": 0.7,
     "change": 1.2,
     "trouble": 3,
@@ -267,6 +275,8 @@ class _Generator:
                 yield Image(die, rng.choice(("upload", "edit", "delete", "delete", "delete")))
             case "advance":
                 yield Advance(rng.choice((None, None, None, 20, 60, 60, 180)))
+            case "laze":
+                yield Laze(die)
             case "quota":
                 self._after(rng.randrange(10, 60), Quota(user, -1))
                 yield Quota(user, rng.randrange(1, 4))

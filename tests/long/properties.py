@@ -21,9 +21,9 @@ EXPECTED_FAILURES = re.compile("No valid host|cancelled|none became available|wa
 HOST_IS_DOWN = re.compile("on a host that is down|is not running, or not connected")
 
 _PREEMPTIONS = """
-SELECT a.id, a.instance_uuid, a.start_time, max(e.host) FROM instance_actions a
+SELECT a.id, a.instance_uuid, a.start_time, max(e.host), a.user_id FROM instance_actions a
 JOIN instance_actions_events e ON e.action_id = a.id
-WHERE a.id > :seen AND a.user_id = 'preemption' AND a.action IN ('stop', 'release') GROUP BY a.id
+WHERE a.id > :seen AND a.user_id IN ('preemption', 'idle-limit') AND a.action IN ('stop', 'release') GROUP BY a.id
 """
 _NEW_UNCLEANED = "SELECT 1 FROM used_devices WHERE clearance = 'cleaner' AND instance_uuid IS NULL"
 _STARTS = """
@@ -70,7 +70,8 @@ class Properties:
             if unexpected and not all(each.up for each in Facts(self._cloud).hosts.values()):
                 unexpected = [each for each in unexpected if not HOST_IS_DOWN.search(each[3] or "")]
             assert not unexpected, f"an operation failed although nothing is broken: {unexpected}"
-        self._counts["preemptions"] += len(self._cloud.sql(_PREEMPTIONS, seen=self._seen_action))
+        for *_, cause in self._cloud.sql(_PREEMPTIONS, seen=self._seen_action):
+            self._counts["preemptions" if cause == "preemption" else "idle releases"] += 1
         [(self._seen_action,)] = self._cloud.sql("SELECT coalesce(max(id), 0) FROM instance_actions")
         self._seen_failures, self._failed_cleanings = failures, self._count_failed_cleanings()
         self._disturbed = not self.calm
@@ -112,13 +113,14 @@ class Properties:
         return oracle.idle_devices() + oracle.needless_risks()
 
     def _vain_preemptions(self) -> list[str]:
-        """Each time that a server is preempted, a regular server must then start on its host."""
+        """Each time that a server is preempted, a regular server must then start on its host. For an idle one, any."""
         found, times = [], Counter()
-        for _, victim, since, host in reversed(self._cloud.sql(_PREEMPTIONS, seen=self._seen_action)):
+        for _, victim, since, host, cause in reversed(self._cloud.sql(_PREEMPTIONS, seen=self._seen_action)):
             times[victim, host] += 1
             starts = self._cloud.sql(_STARTS, since=since, host=host)
-            if sum(not FLAVORS[flavor].preemptible for (flavor,) in starts) < times[victim, host]:
-                found.append(f"server {victim} on {host} was preempted in vain at {since}")
+            useful = [flavor for (flavor,) in starts if cause == "idle-limit" or not FLAVORS[flavor].preemptible]
+            if len(useful) < times[victim, host]:
+                found.append(f"server {victim} on {host} was stopped in vain at {since}, by {cause}")
         return [] if found and self._something_failed() else found
 
     def _count_failed_cleanings(self) -> int:

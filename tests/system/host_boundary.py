@@ -26,6 +26,7 @@ from jetbridge.virt.simulated.consoles import SimulatedConsoles
 from jetbridge.virt.simulated.dhcp import SimulatedDhcp
 from jetbridge.virt.simulated.disks import SimulatedDisks
 from jetbridge.virt.simulated.exports import SimulatedExports
+from jetbridge.virt.simulated.load import SimulatedLoad
 from jetbridge.virt.simulated.routing import SimulatedRouting
 from jetbridge.virt.simulated.shares import SimulatedShares
 from jetbridge.virt.simulated.sysfs import SimulatedHostFiles
@@ -41,6 +42,7 @@ SIMULATED = {
     "shares": SimulatedShares,
     "tunnels": SimulatedTunnels,
     "consoles": SimulatedConsoles,
+    "load": SimulatedLoad,
     "exports": SimulatedExports,
     "folders": GuestFolders,
     "disks": SimulatedDisks,

@@ -110,5 +110,5 @@ def test_the_command_prints_csv(history, capsys):
 )
 def test_a_csv_cell_stays_text(name, capsys):
     write_csv({"by": ["server"], "rows": [{"server": name, "device_hours": 1.5}]})
-    _, (text, hours) = csv.reader(capsys.readouterr().out.splitlines())
+    _, (text, hours, _, _) = csv.reader(capsys.readouterr().out.splitlines())
     assert (text[0], text[1:].strip(), hours) == ("'", name.strip(), "1.5")

@@ -42,6 +42,7 @@ from jetbridge.extra_specs.traits import required_traits
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.hardware_version import LATEST
 from jetbridge.model.image import Image
+from jetbridge.model.load import reports_load
 from jetbridge.model.mobility import check_stay_property
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_group import RequestGroup
@@ -261,6 +262,7 @@ def _server(call: Call, planned: Plan, index: int, count: int, requests: Sequenc
         user_data=new.user_data,
         config_drive=new.config_drive
         or bool(requested_shares(planned.hints))
+        or reports_load(planned.flavor)
         or planned.image.properties.get("img_config_drive") == "mandatory"
         or any(not subnet.dhcp for nic in planned.nics for subnet in nic.network.subnets),
         access_ip_v4=new.accessIPv4,

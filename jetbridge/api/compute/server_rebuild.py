@@ -26,6 +26,7 @@ from jetbridge.image.fields import BASE, READ_ONLY
 from jetbridge.image.snapshots import Snapshots, describe
 from jetbridge.model import states
 from jetbridge.model.image import Image
+from jetbridge.model.load import reports_load
 from jetbridge.model.mobility import check_stay_property
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
@@ -103,7 +104,7 @@ def rebuild(call: Call, server_id: str, argument: Any) -> Response:
         changes["display_description"] = body.description
     if "user_data" in fields_set:
         changes["user_data"] = body.user_data
-    if image.properties.get("img_config_drive") == "mandatory":
+    if image.properties.get("img_config_drive") == "mandatory" or reports_load(server.flavor):
         changes["config_drive"] = True
     rebuilt = replace(server, task_state=states.REBUILD.task, image_ref=image.id, **changes)
     if "key_name" in fields_set:

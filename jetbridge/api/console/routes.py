@@ -13,10 +13,12 @@ from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.console import flavor_devices, fleet, journeys
 from jetbridge.api.host_names import SHOW_HOST
 from jetbridge.api.jetbridge.access import PREFIX, find_server
+from jetbridge.api.jetbridge.load import summaries
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
 from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import activity, holdings
+from jetbridge.db import servers as server_rows
 from jetbridge.image.store import TINY_ID
 from jetbridge.model.image import ImageStatus, Visibility
 from jetbridge.network.ports import visible_networks
@@ -106,6 +108,13 @@ def held(services: ServicesOf, context: ContextOf, servers: Annotated[str, Query
         found = holdings.current_of_servers(conn, servers.split(","))
     hidden = {} if policy.allowed(context, SHOW_HOST) else {"host": None}
     return {"holdings": [asdict(each) | hidden for each in found if context.sees(each.project_id)]}
+
+
+@router.get("/loads", dependencies=[needs("jetbridge:servers:show")])
+def loads(services: ServicesOf, context: ContextOf, servers: Annotated[str, Query(max_length=4000)] = "") -> Any:
+    with services.database.read() as conn:
+        found = server_rows.get_many(conn, servers.split(",")).values()
+        return {"loads": summaries(conn, [each for each in found if context.sees(each.project_id)])}
 
 
 @router.get("/journeys", dependencies=_JOURNEY)

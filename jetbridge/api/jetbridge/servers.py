@@ -16,6 +16,8 @@ from jetbridge.api.compute.flavor_resources import unattached_devices
 from jetbridge.api.compute.server_turns import confinement
 from jetbridge.api.host_names import SHOW_HOST, visible_faults
 from jetbridge.api.jetbridge.access import PREFIX, find_server
+from jetbridge.api.jetbridge.load import summaries
+from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.jetbridge.views import journey_view, server_view, verdict_view
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
@@ -36,7 +38,7 @@ router = APIRouter(prefix=f"{PREFIX}/servers", include_in_schema=False)
 _COPY_STATES = {AWAIT_COPY: "waiting", FETCH_VOLUMES: "volumes", **dict.fromkeys(COPY_STEPS, "running")}
 
 
-def views(services: ApiServices, context: RequestContext, found: list[Server]) -> list[dict[str, Any]]:
+def views(services: ApiServices, context: RequestContext, names: Names, found: list[Server]) -> list[dict[str, Any]]:
     ids = [server.uuid for server in found]
     with services.database.read() as conn:
         devices = kinds.of_servers(conn, ids)
@@ -44,6 +46,7 @@ def views(services: ApiServices, context: RequestContext, found: list[Server]) -
         reasons = visible_faults(conn, context, failed, services.settings.service_down_time)
         may_copy = any(server.task_state or server.volumes for server in found)  # an attach has no task state
         unfinished = operations.unfinished(conn) if may_copy else ()
+        loads = summaries(conn, found)
     copies = {each.instance_uuid: _COPY_STATES[each.step] for each in unfinished if each.step in _COPY_STATES}
     return [
         server_view(
@@ -52,24 +55,26 @@ def views(services: ApiServices, context: RequestContext, found: list[Server]) -
             reasons[server.uuid].message if server.uuid in reasons else None,
             admin=policy.allowed(context, SHOW_HOST),
         )
-        | {"copy": copies.get(server.uuid)}
+        | {"copy": copies.get(server.uuid), **loads[server.uuid]}
+        | {"user_id": server.user_id, "user": names.users.get(server.user_id, server.user_id)}
+        | {"project": names.projects.get(server.project_id, server.project_id)}
         for server in found
     ]
 
 
 @router.get("", dependencies=[needs("jetbridge:servers:list")])
-def index(services: ServicesOf, context: ContextOf, host: str | None = None) -> Any:
+def index(services: ServicesOf, context: ContextOf, names: NamesOf, host: str | None = None) -> Any:
     project = context.project_scope
     if host is not None:
         policy.require(context, SHOW_HOST)
     with services.database.read() as conn:
         found = rows.find(conn, ServerFilter(project_id=project, host=host, deleted=False))
-    return {"servers": views(services, context, list(found))}
+    return {"servers": views(services, context, names, list(found))}
 
 
 @router.get("/{key}", dependencies=[needs("jetbridge:servers:show")])
-def show(services: ServicesOf, key: str, context: ContextOf) -> Any:
-    return {"server": views(services, context, [find_server(services, context, key)])[0]}
+def show(services: ServicesOf, key: str, context: ContextOf, names: NamesOf) -> Any:
+    return {"server": views(services, context, names, [find_server(services, context, key)])[0]}
 
 
 @router.get("/{key}/xml", dependencies=[needs("jetbridge:servers:xml")])

@@ -14,11 +14,11 @@ from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
 from jetbridge.api.times import parse_time
-from jetbridge.db import holdings
+from jetbridge.db import holdings, load
 from jetbridge.db.clock import utcnow
 from jetbridge.db.holdings import Holding
 from jetbridge.errors import Invalid
-from jetbridge.quota.device_hours import GROUPINGS, device_hours
+from jetbridge.quota.device_hours import GROUPINGS, busy_hours, device_hours
 
 router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
@@ -46,13 +46,17 @@ def usage(
             period_end,
             groupings,
         )
+        times = load.busy_times(conn, period_start, period_end, scope)
+        again = holdings.in_period(conn, period_start, period_end, scope) if times else ()
+        busy = busy_hours(again, times, (period_start, period_end), groupings, utcnow())
     names_by_grouping = {"project": names.projects, "user": names.users, "server": servers}
     rows = []
     for key, value in hours.items():
         row: dict[str, Any] = dict(zip(groupings, key, strict=True))
         for name in filter(names_by_grouping.__contains__, groupings):
             row |= {f"{name}_id": row[name], name: names_by_grouping[name].get(row[name], row[name])}
-        rows.append({**row, "device_hours": value})
+        measured, used = busy.get(key, (0, None))
+        rows.append({**row, "device_hours": value, "busy_hours": used, "measured_hours": measured})
     rows.sort(key=lambda row: [row[name] for name in groupings])
     period = {"start": timestamp(period_start), "end": timestamp(period_end)}
     return {**period, "by": groupings, "total_hours": sum(hours.values()), "rows": rows}

@@ -12,6 +12,7 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, gene
 from jetbridge.api.console.fleet import model_counts
 from jetbridge.api.console.journey_hops import operation_of, service_of
 from jetbridge.api.jetbridge import space
+from jetbridge.api.metrics.load import LoadMetrics
 from jetbridge.api.services import ApiServices
 from jetbridge.db import activity, host_audits, inventory, queue, servers, verdicts
 from jetbridge.db.clock import utcnow
@@ -61,6 +62,7 @@ class Metrics:
         self._waits = Histogram(
             "queue_wait_seconds", "Time in the queue.", ("outcome",), buckets=WAIT_BUCKETS, **common
         )
+        self._load = LoadMetrics(common)
         for outcome in ("served", "left"):
             self._waits.labels(outcome)
         for outcome in ("active", "refused", "failed"):
@@ -76,6 +78,7 @@ class Metrics:
             self._report_space(conn)
             self._report_audits(conn, [host.name for host in hosts if host.state != inventory.DOWN])
             self._report_queue(conn, now)
+            self._load.report(conn, now)
             self._count_boots(conn, now)
             self._time_stages(conn)
         self._devices.clear()

@@ -6,15 +6,17 @@ import shlex
 import tempfile
 import time
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import closing, contextmanager
+from contextlib import AbstractContextManager, closing, contextmanager
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from pathlib import Path
 
 import typer
 
 from jetbridge.cli.client import Client
 from jetbridge.cli.demo.fleet_options import with_options
+from jetbridge.cli.demo.load import store_example_day, training
 from jetbridge.cli.demo.passthrough import BUILD_SECONDS, COMPUTE, JETBRIDGE_API
 from jetbridge.cli.demo.placement import PCI_IN_PLACEMENT_OPTIONS
 from jetbridge.cli.failures import CliError
@@ -40,8 +42,9 @@ class Example:
 
 
 BY_ALIAS = Example("inference", "alias passthrough", "t4.x1", 4, {ALIAS: "T4:1"})
+TRAINING = Example("training", "PCI in Placement", "h100.x2", 32, {ALIAS: "H100:2", "jetbridge:report_load": "true"})
 WITH_PLACEMENT = (
-    Example("training", "PCI in Placement", "h100.x2", 32, {ALIAS: "H100:2"}),
+    TRAINING,
     Example("desktop", "a vGPU", "a40.12q", 4, {"resources:VGPU": "1"}),
     Example("transcode", "a Cyborg device profile", "v100.x1", 8, {"accel:device_profile": "v100"}),
     Example("too-large", "a request that no host can serve", "t4.x6", 16, {ALIAS: "T4:6"}, "ERROR"),
@@ -76,10 +79,10 @@ def example_cloud(folder: Path, port: int = 0) -> Iterator[str]:
     ``pci_in_placement`` applies to every alias, so the first server boots before a restart enables it.
     """
     fleet = load_fleet(FLEET)
-    with _running(fleet, folder, port) as client:
+    with _running(fleet, folder, port) as (client, _):
         client.post("/accelerator/v2/device_profiles", [{"name": "v100", "groups": [{"resources:PGPU": "1"}]}])
         _boot(client, BY_ALIAS)
-    with _running(with_options(fleet, PCI_IN_PLACEMENT_OPTIONS), folder, port) as client:
+    with _running(with_options(fleet, PCI_IN_PLACEMENT_OPTIONS), folder, port) as (client, service):
         _wait(
             lambda: all(each["rp_uuid"] for each in client.get(f"{JETBRIDGE_API}/devices")["devices"]),
             "the PCI providers",
@@ -87,17 +90,18 @@ def example_cloud(folder: Path, port: int = 0) -> Iterator[str]:
         servers = {example.server: _boot(client, example) for example in (*WITH_PLACEMENT, *TAKING_TURNS)}
         _attach_volume(client, servers["training"])
         _reserve(client, BY_ALIAS.flavor)
-        yield client.base
+        with _example_load(client, service, servers[TRAINING.server]):
+            yield client.base
 
 
 @contextmanager
-def _running(fleet: Fleet, folder: Path, port: int) -> Iterator[Client]:
+def _running(fleet: Fleet, folder: Path, port: int) -> Iterator[tuple[Client, AllInOne]]:
     service = AllInOne(Settings(), fleet, folder, "127.0.0.1", port)
     url = service.start()
     try:
         with closing(Client(url)) as client:
             _wait(lambda: all(host["reported"] for host in client.get(f"{JETBRIDGE_API}/hosts")["hosts"]), "the hosts")
-            yield client
+            yield client, service
     finally:
         service.stop()
 
@@ -143,6 +147,14 @@ def _reserve(client: Client, flavor: str) -> None:
     body = {"name": "workshop", "flavor": flavor, "count": 4, "start": start, "duration": "8h"}
     granted = client.post(f"{JETBRIDGE_API}/reservations", {"reservation": body})["reservation"]
     _announce("workshop", granted["status"], f"a reservation of four {flavor} servers for tomorrow")
+
+
+def _example_load(client: Client, service: AllInOne, server: str) -> AbstractContextManager[None]:
+    shown = client.get(f"{JETBRIDGE_API}/servers/{server}")["server"]
+    service.database.write(partial(store_example_day, server))
+    _announce("load", "simulated", f"a day of GPU, CPU, disk and network load of the server {TRAINING.server}")
+    assert service.agents is not None
+    return training(service.agents[shown["host"]], shown["domain"], TRAINING.vcpus)
 
 
 def _announce(name: str, status: str, shows: str) -> None:

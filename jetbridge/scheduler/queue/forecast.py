@@ -12,6 +12,7 @@ REASONS = {
     Cause.QUEUED: "other requests come first",
     Cause.RESERVED: "the devices are reserved",
     Cause.PREEMPTING: "preemptible servers are shutting down",
+    Cause.IDLE: "idle servers will be released, unless they are used",
     Cause.STAYING: "waiting for its own host is quicker than a move",
     Cause.UNFIT: "no host can take it",
     Cause.UNAVAILABLE: "the hosts or devices that fit are out of service",

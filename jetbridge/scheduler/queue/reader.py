@@ -31,6 +31,7 @@ from jetbridge.scheduler.queue.shapes import ShapeBuilder, shape_key
 from jetbridge.scheduler.queue.usage import RecentUsage
 from jetbridge.scheduler.queue.view import QueueView, RequestKind, Servers
 from jetbridge.scheduler.snapshot import SnapshotCache
+from jetbridge.steps import idle_servers
 
 T = TypeVar("T")
 
@@ -136,13 +137,14 @@ class StateReader:
             )
             waiting = self._waiting(servers, entries, kinds, models)
             usage = self._usage.read(conn, now) if waiting else {}
+            idle = idle_servers.release_times(conn, now) if waiting else {}
         held = [holder for model in models.values() for holder in servers.holders(model)]
         held += filter(
             None,
             (servers.promised_holder(kinds[entries[each].shape], entries[each], granted[each]) for each in granted),
         )
         promises = [to_policy(each, kinds[each.id]) for each in booked]
-        state = State(now, [model.host for model in models.values()], held, waiting, promises, usage, self._rules)
+        state = State(now, [model.host for model in models.values()], held, waiting, promises, usage, self._rules, idle)
         return QueueView(state, tuple(kinds[key] for key in asked), fleet, models, entries, kinds, servers)
 
     def _update_hosts(self, conn: Connection, fleet: Fleet) -> None:

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import logging
 import threading
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Sequence
 from datetime import datetime, timedelta
 
 from jetbridge.config.settings import Settings
@@ -24,6 +24,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import Operation
 from jetbridge.model.time_limit import format_duration
 from jetbridge.queueing import policy
+from jetbridge.queueing.idle import idle_victims
 from jetbridge.rpc.bus import Bus
 from jetbridge.scheduler.allocation import SOURCE
 from jetbridge.scheduler.fleet import Fleet
@@ -94,7 +95,7 @@ class QueueService:
         due = any(each.compute_node_id or is_overdue(each, now) for each in parked)
         times = [plan.review_at, *(each.expires_at for each in parked)]
         self._review_at = min([self._review_at, *(time for time in times if time is not None and time > now)])
-        if due or plan.starts or plan.preemptions or plan.protect:
+        if due or plan.starts or plan.preemptions or plan.protect or idle_victims(view.state):
             self._review_at = min(
                 self._review_at, now + timedelta(seconds=1)
             )  # a server to preempt may be busy, so retry soon
@@ -120,10 +121,16 @@ class QueueService:
             changed.append(waiting.resume(conn, start.server, entry.operation_id))
         for server in plan.protect:
             queue.protect(conn, server, now)
+        stops: dict[str, Sequence[Operation | None]] = {
+            server: [evictions.preempt(conn, victim, self._settings) for victim in victims]
+            for server, victims in plan.preemptions
+        }
+        if idle := idle_victims(view.state):
+            stops[idle.server] = evictions.release_idle(conn, idle.victims, self._settings)
         handed_over = now + timedelta(seconds=view.state.rules.turnover)
-        for server, victims in plan.preemptions:
-            changed += (stops := [evictions.preempt(conn, victim, self._settings) for victim in victims])
-            if any(stops) and (view.entries[server].expires_at or datetime.max) < handed_over:
+        for server, operations in stops.items():
+            changed += operations
+            if any(operations) and (view.entries[server].expires_at or datetime.max) < handed_over:
                 queue.extend_wait(conn, server, handed_over + HAND_OVER_MARGIN)  # or the stops would be in vain
         return [each for each in changed if each is not None]
 

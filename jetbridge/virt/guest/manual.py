@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from itertools import product
 from string import ascii_lowercase
 
+from jetbridge.model.load import PORT
 from jetbridge.virt.guest import mapping
 from jetbridge.virt.guest.definition import folder_of
 from jetbridge.virt.guest.document import hostdevs_of, mdevs_of
@@ -19,7 +20,7 @@ from jetbridge.virt.xml import Element
 _ROOT_DISKS = ("root.qcow2", "disk")
 _OUR_DISKS = (*_ROOT_DISKS, "config-drive.iso", "disk.config", "ephemeral.qcow2", "swap.qcow2", "cdrom.iso")
 _NEVER_GENERATED = ("sound", "redirdev", "smartcard", "shmem", "vsock", "parallel", "hub")
-_AGENT_CHANNEL = "target[@name='org.qemu.guest_agent.0']"
+_OUR_CHANNELS = ("org.qemu.guest_agent.0", PORT)
 # libvirt fills these in by itself, some only at the first start or after an upgrade.
 _ADDED_BY_LIBVIRT = ("address", "alias", "backingStore", "loader", "nvram", "firmware", "profile", "active_pcr_banks")
 _DEVICES_ADDED_BY_LIBVIRT = ("controller", "audio", "emulator", "console")
@@ -131,7 +132,8 @@ def _is_portable(element: Element, folder: HostPath | None) -> bool:
         case "input":
             return element.get("type") in ("passthrough", "evdev")
         case "channel":
-            return element.get("type") != "spicevmc" and element.find(_AGENT_CHANNEL) is None
+            is_ours = any(each.get("name") in _OUR_CHANNELS for each in element.findall("target"))
+            return element.get("type") != "spicevmc" and not is_ours
     return element.tag in _NEVER_GENERATED and element.get("type") != "spicevmc"
 
 

@@ -5,9 +5,22 @@ from __future__ import annotations
 from dataclasses import replace
 
 from jetbridge.extra_specs.settings import GuestSettings
+from jetbridge.model.flavor import Flavor
+from jetbridge.model.load import PORT, reports_load
 from jetbridge.virt.guest.options import GuestOptions
-from jetbridge.virt.guest.spec import Balloon, Controller, Graphics, GuestSpec, Input, Rng, Serial, Tpm, Video
-from jetbridge.virt.storage import HostPath
+from jetbridge.virt.guest.spec import (
+    Balloon,
+    Controller,
+    FileChannel,
+    Graphics,
+    GuestSpec,
+    Input,
+    Rng,
+    Serial,
+    Tpm,
+    Video,
+)
+from jetbridge.virt.storage import LOAD_REPORTS, HostPath
 
 
 def with_peripherals(
@@ -26,6 +39,13 @@ def with_peripherals(
         rngs=() if settings.flag("hw_rng:allowed") is False else (rng,),
     )
     return _with_usb(_with_inputs(_with_display(guest, settings, options), settings, options), settings, options)
+
+
+def with_load_port(guest: GuestSpec, flavor: Flavor, console_log: HostPath | None) -> GuestSpec:
+    """Add the port of the load reporter. Without ``append``, virtlogd would replace the file with one that is root's."""
+    if console_log is None or not reports_load(flavor):
+        return guest
+    return replace(guest, file_channels=(FileChannel(str(console_log.with_name(LOAD_REPORTS)), True, PORT),))
 
 
 def _serial_ports(settings: GuestSettings, options: GuestOptions, log: HostPath | None) -> tuple[Serial, ...]:

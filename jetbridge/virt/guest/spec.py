@@ -275,6 +275,15 @@ class Serial:
     bus: str | None = value("target/@type", default=None)
 
 
+@dataclass(frozen=True)
+class FileChannel:
+    """A virtio-serial port whose output goes to a file. virtlogd limits the file's size, as for the console log."""
+
+    path: str | None = value("source/@path", default=None)
+    append: bool | None = value("source/@append", ON_OFF, default=None)
+    name: str | None = value("target[@type='virtio']/@name", default=None)
+
+
 @dataclass(frozen=True, kw_only=True)
 class PciHostdev:
     """A PCI function given to the guest. ``managed``: libvirt binds it to vfio-pci and back."""
@@ -415,6 +424,7 @@ class GuestSpec:
     agent_channel: bool = present(
         "devices/channel[@type='unix']/target[@type='virtio'][@name='org.qemu.guest_agent.0']"
     )
+    file_channels: tuple[FileChannel, ...] = children("devices/channel[@type='file']", FileChannel)
     inputs: tuple[Input, ...] = children("devices/input", Input)
     tpm: Tpm | None = child("devices/tpm", Tpm)
     watchdog_action: str | None = value("devices/watchdog[@model='i6300esb']/@action", default=None)

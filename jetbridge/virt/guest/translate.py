@@ -17,7 +17,7 @@ from jetbridge.virt.guest.disks import GuestFiles, disk_controllers, disks
 from jetbridge.virt.guest.nics import GuestNic, tuned_element
 from jetbridge.virt.guest.options import GuestOptions
 from jetbridge.virt.guest.pci_layout import Facts, with_pci_layout
-from jetbridge.virt.guest.peripherals import with_peripherals
+from jetbridge.virt.guest.peripherals import with_load_port, with_peripherals
 from jetbridge.virt.guest.placement import Placement, placement
 from jetbridge.virt.guest.platform import with_cpu_tuning, with_features, with_firmware
 from jetbridge.virt.guest.sizing import with_address_space, with_vcpu_support
@@ -142,6 +142,7 @@ def guest_spec(
     guest = with_features(guest, settings, options)
     guest = with_cpu_tuning(guest, settings)
     guest = with_peripherals(guest, settings, options, files.console_log)
+    guest = with_load_port(guest, flavor, files.console_log)
     guest = with_pci_layout(with_vcpu_support(guest, options), devices.facts)
     guest, size_warnings = with_address_space(guest, devices.facts, options)
     return Translation(guest, (*devices.warnings, *size_warnings, *settings.warnings))

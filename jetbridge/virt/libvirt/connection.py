@@ -35,6 +35,7 @@ from jetbridge.virt.libvirt.disks import QcowDisks
 from jetbridge.virt.libvirt.explain import explain_start_failure
 from jetbridge.virt.libvirt.exports import QcowExports
 from jetbridge.virt.libvirt.files import LocalHostFiles
+from jetbridge.virt.libvirt.load import LibvirtLoad
 from jetbridge.virt.libvirt.routing import LibvirtRouting
 from jetbridge.virt.libvirt.session import DEADLINES, Session
 from jetbridge.virt.libvirt.shares import LibvirtShares
@@ -86,6 +87,7 @@ class LibvirtConnection:
         self.shares = LibvirtShares(private, helper)
         self.tunnels = LibvirtTunnels(self._session, helper)
         self.consoles = LibvirtConsoles(self._session)
+        self.load = LibvirtLoad(self.folders, self._session, helper)
 
     @property
     def host(self) -> str:

@@ -39,6 +39,7 @@ from jetbridge.virt.simulated.guest import (
 )
 from jetbridge.virt.simulated.hardware import hardware_of
 from jetbridge.virt.simulated.host_xml import DOMAIN_CAPABILITIES
+from jetbridge.virt.simulated.load import SimulatedLoad
 from jetbridge.virt.simulated.machine import SimulatedMachine
 from jetbridge.virt.simulated.routing import SimulatedRouting
 from jetbridge.virt.simulated.rules import (
@@ -99,6 +100,7 @@ class SimulatedConnection:
         self.consoles = SimulatedConsoles(machine)
         self.folders = GuestFolders(PosixPath(machine.store.folder, "guests"), machine.host)
         self.firmware = Firmware(self.folders, LibvirtFirmware.system(machine.store.folder))
+        self.load = SimulatedLoad(self.folders, machine, self._call)
         self.disks = SimulatedDisks(self.folders, self._call)
         self.exports = SimulatedExports(self.disks, self.firmware)
         self.volumes = SimulatedVolumes(self.disks, None)

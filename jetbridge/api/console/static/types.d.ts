@@ -188,3 +188,23 @@ type Journey = ServerRequest & {
   hops: Hop[];
   failure: { hop: number | null; reason: string; undone: string[] } | null;
 };
+
+type Load = Record<"gpu" | "gpu_peak" | "cpu" | "disk" | "network", number | null>;
+type LoadPoint = Load & { time: string; seconds: number };
+interface Idleness {
+  since: string | null;
+  release_at: string | null;
+  only_when_needed: boolean;
+  postponed_until: string | null;
+}
+interface LoadSummary {
+  load: Load | null;
+  idle: Idleness;
+}
+interface LoadHistory extends LoadSummary {
+  reporter: boolean;
+  start: string;
+  end: string;
+  step_seconds: number;
+  history: LoadPoint[];
+}

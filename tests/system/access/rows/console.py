@@ -3,6 +3,6 @@ from tests.system.access.table import ADMIN, ANY_USER, HOST, J, Row, gets
 ROWS = [
     *gets(ADMIN, f"{J}/console", "/flavor-devices", "/fleet", "/journeys", "/journeys/<server>"),
     *gets(ADMIN, f"{J}/console/hosts/{HOST}", "", "/devices/0000:10:00.0/history"),
-    *gets(ANY_USER, f"{J}/console", "/session", "/holdings", "/images", "/networks"),
+    *gets(ANY_USER, f"{J}/console", "/session", "/holdings", "/loads", "/images", "/networks"),
     Row("GET /metrics", ADMIN),
 ]

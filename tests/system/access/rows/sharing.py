@@ -55,5 +55,7 @@ ROWS = [
     Row(f"GET {J}/deadlines", ANY_USER),
     Row(f"GET {J}/servers/<server>/deadline", READ),
     Row(f"POST {J}/servers/<server>/deadline", WRITE, {"extend": "1h"}, ok=409),
+    Row(f"GET {J}/servers/<server>/load", READ),
+    Row(f"POST {J}/servers/<server>/load", WRITE, {"postpone": "1h"}, ok=409),
     Row(f"PUT {J}/default-quotas", ADMIN, {"limits": {"cores": -1}}),
 ]

@@ -153,10 +153,10 @@ export function code(text) {
 }
 
 /** @param {string} name the query value that selects the tab @param {Record<string, string>} labels @param {string} selected */
-export function tabs(name, labels, selected) {
+export function tabs(name, labels, selected, title = "Sections") {
   return h(
     "nav",
-    { class: "tabs", "aria-label": "Sections" },
+    { class: "tabs", "aria-label": title },
     Object.entries(labels).map(([value, label]) =>
       h("a", { href: withQuery({ [name]: value, offset: "" }), "aria-current": value === selected && "page" }, label),
     ),

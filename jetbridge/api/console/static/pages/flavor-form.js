@@ -55,8 +55,10 @@ function fields(devices) {
       "columns keep",
       field("Time limit (optional)", h("input", { name: "jetbridge:time_limit", placeholder: "8h" })),
       field("Wait for GPUs (optional)", h("input", { name: "jetbridge:wait", placeholder: "1d" })),
+      field("Idle limit (optional)", h("input", { name: "jetbridge:idle_limit", placeholder: "4h" })),
     ),
     checkbox("jetbridge:release_on_stop", "A stopped server gives back its GPUs", true),
+    checkbox("jetbridge:report_load", "A reporter in the guest sends the GPU load"),
     checkbox("jetbridge:preemptible", "Preemptible: it uses idle GPUs, and stops when others need them"),
     field(
       "More extra specs (optional)",

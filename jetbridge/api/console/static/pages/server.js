@@ -26,6 +26,7 @@ import { href } from "../lib/route.js";
 import { actionBar, shortageNotice } from "./server-actions.js";
 import { connectCard, consoleButton } from "./server-connect.js";
 import { deadlineNotice } from "./server-deadline.js";
+import { idleNotice, loadTab } from "./server-load.js";
 import { sharesCard, volumesCard } from "./server-storage.js";
 import { hostLink, isBusy, loadHoldings, loadWaiting, pollSeconds, statusBadge } from "./servers.js";
 
@@ -34,6 +35,7 @@ const JOURNEY = "jetbridge:servers:journey";
 /** @type {Record<string, {label: string, rule: string, view: (server: Server, signal: AbortSignal) => Child}>} */
 const TABS = {
   "": { label: "Overview", rule: "os_compute_api:servers:show", view: overview },
+  load: { label: "Load", rule: "jetbridge:servers:show", view: loadTab },
   scheduling: { label: "Scheduling", rule: "jetbridge:servers:explain", view: scheduling },
   events: { label: "Events", rule: "os_compute_api:os-instance-actions:list", view: events },
   log: { label: "Console log", rule: "os_compute_api:os-console-output", view: consoleLog },
@@ -75,6 +77,7 @@ export default function serverPage({ params: [id], query, signal }) {
       faultNotice(server),
       !server.fault && !isBusy(server) && failedAction(server, latest),
       deadlineNotice(server, shown),
+      idleNotice(server, shown),
       tabs("tab", Object.fromEntries(allowed.map(([name, { label }]) => [name, label])), selected),
       TABS[selected].view(server, shown),
     ];

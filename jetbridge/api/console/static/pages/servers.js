@@ -7,9 +7,10 @@ import { loadQueue } from "../components/queue.js";
 import { badge, card, empty, heading, hint, link, markerPager, PAGE, table } from "../components/ui.js";
 import { COMPUTE, CONSOLE, can, get, session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { time, words } from "../lib/format.js";
+import { elapsed, time, words } from "../lib/format.js";
 import { current } from "../lib/route.js";
 import { importButton } from "./server-backup.js";
+import { figure } from "./server-load.js";
 
 /** @type {Record<string, [string, Tone]>} */
 const STATUSES = {
@@ -70,6 +71,8 @@ async function load() {
   return {
     servers,
     holdings: await loadHoldings(servers.map((each) => each.id)),
+    /** @type {Record<string, LoadSummary>} */
+    loads: (await get(`${CONSOLE}/loads`, { servers: servers.map((each) => each.id).join() })).loads,
     waiting: await loadWaiting(servers),
     marker,
     filtered: Boolean(q || status || host || marker),
@@ -106,8 +109,19 @@ export default function serversPage({ query, signal }) {
   ];
 }
 
+/** @param {Server} server @param {LoadSummary} [summary] */
+function loadCell(server, summary) {
+  const { gpu, cpu } = summary?.load ?? {};
+  const text = [gpu != null && `GPU ${figure("gpu", gpu)}`, cpu != null && `CPU ${figure("cpu", cpu)}`];
+  return [
+    text.some(Boolean) && link(text.filter(Boolean).join(" · "), ["servers", server.id], { tab: "load" }),
+    summary?.idle.since && hint(`Idle for ${elapsed(summary.idle.since, null)}`),
+    summary?.idle.release_at && badge("Warned", "warn"),
+  ];
+}
+
 /** @param {Awaited<ReturnType<typeof load>>} data */
-function serverTable({ servers, holdings, waiting, marker, filtered }) {
+function serverTable({ servers, holdings, loads, waiting, marker, filtered }) {
   if (!servers.length)
     return filtered
       ? empty("No server matches", link("Clear the filters", ["servers"]))
@@ -123,6 +137,7 @@ function serverTable({ servers, holdings, waiting, marker, filtered }) {
       statusBadge(server, waiting),
       server.flavor.original_name,
       deviceList(Object.fromEntries([...models].map(([model, held]) => [model, held.length]))),
+      loadCell(server, loads[server.id]),
       ...(withHosts ? [hostLink(server)] : []),
       ...(can(ALL_PROJECTS) ? [session.projects[server.tenant_id] ?? server.tenant_id] : []),
       time(server.created),
@@ -135,6 +150,7 @@ function serverTable({ servers, holdings, waiting, marker, filtered }) {
         "Status",
         "Flavor",
         "Devices",
+        "Load",
         ...(withHosts ? ["Host"] : []),
         ...(can(ALL_PROJECTS) ? ["Project"] : []),
         "Created",

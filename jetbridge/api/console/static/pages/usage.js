@@ -10,7 +10,7 @@ import { h } from "../lib/dom.js";
 import { decimal, sum, words } from "../lib/format.js";
 import { current } from "../lib/route.js";
 
-/** @typedef {{day: string, name: string, hours: number}} Row */
+/** @typedef {{day: string, name: string, hours: number, busy: number, measured: number}} Row */
 
 const DAY_MS = 86_400_000;
 const PERIODS = ["7", "30", "90"];
@@ -20,6 +20,12 @@ const PATTERNS = 6;
 
 /** @param {Row[]} rows */
 const hoursOf = (rows) => sum(rows.map((row) => row.hours));
+
+/** Only servers with a reporter have GPU figures. @param {Row[]} rows */
+function busyCell(rows) {
+  const measured = sum(rows.map((row) => row.measured));
+  return measured > 0 && [decimal(sum(rows.map((row) => row.busy))), hint(`of ${decimal(measured)} measured`)];
+}
 
 function selection() {
   const { query } = current();
@@ -36,7 +42,17 @@ async function load() {
   ).reverse();
   /** @type {{rows: Record<string, string>[]}} */
   const { rows } = await get(`${OURS}/usage`, { start: `${dates[0]}T00:00:00Z`, by: `${by},day` });
-  return { dates, by, rows: rows.map((row) => ({ day: row.day, name: row[by], hours: Number(row.device_hours) })) };
+  return {
+    dates,
+    by,
+    rows: rows.map((row) => ({
+      day: row.day,
+      name: row[by],
+      hours: Number(row.device_hours),
+      busy: Number(row.busy_hours),
+      measured: Number(row.measured_hours),
+    })),
+  };
 }
 
 /** @param {Visit} visit */
@@ -119,13 +135,14 @@ function render({ dates, by, rows }) {
   const totals = series.map(({ name, own, pattern }) => [
     h("span", "row", h("i", `swatch ${pattern}`), h("strong", "", name)),
     decimal(hoursOf(own)),
+    busyCell(own),
     [hint(`${Math.round((100 * hoursOf(own)) / all)}%`), meter(hoursOf(own), all)],
   ]);
   return [
     card("Device-hours per day", chart, hint(h("b", "", decimal(all)), " in total · days in UTC")),
     card(
       `Totals by ${by}`,
-      table([words(by), "Device-hours", "Share"], totals),
+      table([words(by), "Device-hours", "Busy", "Share"], totals),
       hint("Export with jetbridge usage --csv"),
     ),
   ];
