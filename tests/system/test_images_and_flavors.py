@@ -140,7 +140,14 @@ def test_only_a_present_gpu_without_a_flavor_gets_one(cloud, jetbridge):
     assert "gpu.a100" in jetbridge("flavor", "generate", "--dry-run")
     expected = {"name": "gpu.a100", "vcpus": 12, "ram": 51 * 1024, "disk": 80}
     assert json.loads(jetbridge("flavor", "generate", "--json")) == [
-        {**expected, "extra_specs": {"pci_passthrough:alias": "a100:1", "jetbridge:release_on_stop": "true"}}
+        {
+            **expected,
+            "extra_specs": {
+                "pci_passthrough:alias": "a100:1",
+                "jetbridge:release_on_stop": "true",
+                "jetbridge:report_load": "true",
+            },
+        }
     ]
     assert json.loads(jetbridge("flavor", "generate", "--json")) == []
     (flavor,) = (each["id"] for each in cloud.client.get("/flavors").json()["flavors"] if each["name"] == "gpu.a100")
