@@ -25,6 +25,7 @@ nav:
   - Data:
       - how-to/volumes.md
       - how-to/shares.md
+      - how-to/windows.md
       - how-to/snapshots.md
       - how-to/export.md
   - Taking turns:

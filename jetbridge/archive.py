@@ -48,6 +48,7 @@ class ExportedVolume(_StrictModel):
     size_gb: _Count
     boot: bool = False
     delete_on_termination: bool = False
+    disk_bus: Literal["scsi", "sata"] | None = None  # of a data volume, unless it is the default for this guest
 
 
 class Member(_StrictModel):
@@ -262,7 +263,11 @@ def _header(name: str, size: int) -> bytes:
 
 
 def _encoded(manifest: Manifest) -> bytes:
-    return manifest.model_dump_json(indent=1).encode() + b"\n"
+    # Earlier releases refuse a field that they do not know.
+    unset = {
+        n: {"volume": {"disk_bus"}} for n, each in enumerate(manifest.files) if each.volume and not each.volume.disk_bus
+    }
+    return manifest.model_dump_json(indent=1, exclude={"files": unset}).encode() + b"\n"
 
 
 def _checksums(digests: Iterable[tuple[str, xxhash.xxh3_128]]) -> bytes:

@@ -7,12 +7,14 @@ from collections.abc import Sequence
 from functools import partial
 
 from jetbridge.api.call import Call
-from jetbridge.api.host_names import redact_host_in_errors
+from jetbridge.api.host_names import hidden_hosts, redact_host_in_errors, redact_hosts
 from jetbridge.db import operations as operation_rows
-from jetbridge.errors import JetbridgeError
+from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server
+from jetbridge.model.workflow import Details
 from jetbridge.rpc.bus import Payload
+from jetbridge.rpc.wire import decode_error
 from jetbridge.steps import workflows
 
 SOURCE = "api"
@@ -45,6 +47,19 @@ def wait_for_end(call: Call, operation: Operation) -> Operation:
         time.sleep(min(0.02 + waited / 4, 0.5))
         with call.services.database.read() as conn:
             operation = operation_rows.get(conn, operation.id)
+    return operation
+
+
+def run_and_wait(call: Call, operation: Operation, *, may_fail: bool = False) -> Operation:
+    """Send the operation and return it as ``wait_for_end`` does. Raises its error, unless it ``may_fail``."""
+    if operation.state in IN_PROGRESS:
+        send_operations(call, [operation])
+    operation = wait_for_end(call, operation)
+    details = Details(**operation.details)
+    if details.error is not None and not may_fail:
+        with call.services.database.read() as conn:
+            message = redact_hosts(hidden_hosts(conn, call.context, [details.error]), details.error)
+        raise decode_error({"code": details.error_code or Conflict.__name__, "message": message, "facts": {}})
     return operation
 
 

@@ -1,4 +1,4 @@
-"""Refuses a device for an existing server if it is promised to a waiting request or a reservation.
+"""Refuses a device or disk space for an existing server if it is promised to a waiting request or a reservation.
 
 These requests go to the server's host without passing the scheduler.
 """
@@ -11,6 +11,7 @@ from jetbridge.api.call import Call
 from jetbridge.db import queue, request_specs
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import Conflict
+from jetbridge.model.flavor import Flavor
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
 from jetbridge.pci.request import PciRequest
@@ -21,6 +22,12 @@ def refuse_promised_port(call: Call, server: Server, device: PciRequest) -> None
     spec = RequestSpec(device.request_id, server.project_id, flavor, None, pci_requests=(device,))
     if refusal := _check(call, server, spec)[0]:
         raise Conflict(f"The port needs a device of the server's host, but {refusal}. Try again later.")
+
+
+def refuse_promised_disk(call: Call, server: Server, added_gb: int) -> None:
+    flavor = Flavor(server.flavor.id, server.flavor.flavorid, server.flavor.name, 0, 0, added_gb)
+    if refusal := _check(call, server, RequestSpec(call.services.new_id(), server.project_id, flavor, None))[0]:
+        raise Conflict(f"The disk needs {added_gb} GiB more of the server's host, but {refusal}. Try again later.")
 
 
 def refuse_reserved_replacement(call: Call, server: Server) -> None:

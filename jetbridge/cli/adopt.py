@@ -96,6 +96,7 @@ def _what(item: Item) -> str:
         "new-disk": f"got a new disk{place}",
         "shelved": "was shelved or deleted",
         "detached": f"volume {item['volume']} was detached",
+        "grown": f"its root disk grew to {item.get('size_gb')} GiB",
         "new-flavor": f"got flavor {item['flavor']}",
     }
     return texts.get(item["change"], f"{item['change']}{place}")
@@ -131,6 +132,8 @@ class _Adoption:
     def _record(self, item: Item) -> None:
         if item["volume"]:
             self.client.send("DELETE", f"{COMPUTE}/servers/{item['id']}/os-volume_attachments/{item['volume']}", {})
+        elif item["change"] == "grown":
+            self.client.send("PUT", f"/jetbridge/v1/servers/{item['id']}/root-disk", {}, {"size_gb": item["size_gb"]})
         elif item["change"] == "shelved":
             self.client.post(f"/jetbridge/v1/servers/{item['id']}/adopt-shelve", {})
             with progress_bar(f"shelving server {cell(item['name'])}") as show:

@@ -18,6 +18,7 @@ from jetbridge.cli import (
     devices,
     disks,
     doctor,
+    drives,
     export,
     flavors,
     fleet,
@@ -124,6 +125,8 @@ app.command(rich_help_panel=_SHARE)(load.load)
 app.command(rich_help_panel=_SHARE)(turns.release)
 app.command(rich_help_panel=_SHARE)(turns.start)
 app.command(rich_help_panel=_SHARE)(change_flavor.change_flavor)
+app.command(rich_help_panel=_SHARE)(drives.grow_disk)
+app.add_typer(drives.cd, name="cd", rich_help_panel=_SHARE)
 app.add_typer(reservations.reservation, name="reservation", rich_help_panel=_SHARE)
 app.command(rich_help_panel=_SHARE)(queue.queue)
 app.add_typer(fleet.fleet, name="fleet", rich_help_panel=_HARDWARE)

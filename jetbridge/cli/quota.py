@@ -58,7 +58,8 @@ def set_limits(
     """Set limits for a project.
 
     CLASS is a resource class, a PCI alias, instances, cores, ram or
-    image_size_total, volumes, snapshots, gigabytes. Other sizes are in MiB. N is a number, unlimited or default.
+    image_size_total, volumes, snapshots, gigabytes, root_disk_growth.
+    The last two are in GiB, and other sizes in MiB. N is a number, unlimited or default.
     A limit below the current use stops no server.
 
     [bold]Examples[/bold]

@@ -10,7 +10,19 @@ from contextlib import ExitStack, suppress
 from dataclasses import replace
 from itertools import count
 
-from jetbridge.compute import firmware, lost_disks, manual_edits, ownership, quarantine, shares, space, store, volumes
+from jetbridge.compute import (
+    cds,
+    firmware,
+    lost_disks,
+    manual_edits,
+    ownership,
+    quarantine,
+    root_disk,
+    shares,
+    space,
+    store,
+    volumes,
+)
 from jetbridge.compute.devices.base import CleansDevices, DeviceDriver, HasPowerHooks, WaitsForConnection, drivers_with
 from jetbridge.compute.holders import devices_of
 from jetbridge.compute.host import AgentHost, log_fields
@@ -47,7 +59,7 @@ BUSY_GROUP_SECONDS = 1.0
 
 
 def wants_root_disk(server: Server) -> bool:
-    return bool(server.image_ref or server.flavor.root_gb) and not server.flavor.volume_backed
+    return bool(server.image_ref or server.flavor.root_disk_gb) and not server.flavor.volume_backed
 
 
 def make_root_disk(host: AgentHost, context: RequestContext, server: Server) -> None:
@@ -56,7 +68,7 @@ def make_root_disk(host: AgentHost, context: RequestContext, server: Server) -> 
         return
     image = _image_file(host, context, server, server.image_ref) if server.image_ref else None
     if image is None:
-        request = DiskRequest(server.folder, None, "raw", server.flavor.root_gb)
+        request = DiskRequest(server.folder, None, "raw", server.flavor.root_disk_gb)
     elif image.disk_format == "iso":
         with space.copying(host, "copying the ISO image", image.size):
             host.connection.disks.insert_iso(server.folder, image.path)
@@ -98,8 +110,9 @@ def make_config_drive(host: AgentHost, context: RequestContext, server: Server) 
         public_key=key["public_key"] if key else None,
         random_seed=host.random(512),
         networks=networks,
+        shares=share_names,
         boot_parts=[
-            boot_hook.mount_shares(share_names),
+            boot_hook.MOUNT_SHARES,
             load_reporter.BOOT_PART if reports_load(server.flavor) else "",
         ],
     )
@@ -128,6 +141,9 @@ def define_domain(
     """
     lost_disks.write_server_note(host, claim)
     _provide_scratch_disks(host, claim)
+    cds.provide(host, context, claim)
+    if previous and shares.differ(host, claim, previous):
+        make_config_drive(host, context, claim.server)  # it lists them
     verify_devices(context, claim, drivers)
     devices = sum((driver.guest_devices(context, claim) for driver in drivers), GuestDevices())
     devices += GuestDevices(filesystems=shares.filesystems(host, claim))
@@ -172,6 +188,7 @@ def domain_xml(host: AgentHost, context: RequestContext, claim: Claim, devices: 
         settings=stored_settings(server.flavor, properties),
         options=_options(host, node),
         volumes=[volumes.guest_volume(host, claim, each) for each in server.attached_volumes],
+        cds=cds.in_folder(host, claim),
     )
     for warning in translation.warnings:
         logger.warning("%s", warning, extra=log_fields(context, server.uuid))
@@ -191,6 +208,8 @@ def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, trie
         _redefine_if_outdated(host, context, claim, drivers)
         lost_disks.require_no_other_guest(host, claim.server.uuid)
         firmware.load_from_folder(host, claim)
+        if claim.server.flavor.grown_gb:
+            root_disk.grow_before_start(host, context, claim.server)
     volumes.require_exclusive(host, claim.server.uuid, claim.server.attached_volumes)
     # The parent of an mdev stays on its host driver.
     require_unused(host, [key for key, address in host.functions_of(claim).items() if key == address], "start_domain")
@@ -220,7 +239,7 @@ def wait_ready(host: AgentHost, claim: Claim, check_cancelled: Callable[[], None
 def _redefine_if_outdated(
     host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]
 ) -> None:
-    """Redefine a domain whose devices, shares, volume folder or hardware version changed.
+    """Redefine a domain whose devices, shares, CDs, volume folder or hardware version changed.
 
     Its old PCI addresses may be another server's.
     """
@@ -232,7 +251,8 @@ def _redefine_if_outdated(
     if (
         same_devices
         and hardware_version_of(previous) == claim.server.hardware_version
-        and not shares.is_outdated(host, claim, info.name)
+        and not shares.differ(host, claim, previous)
+        and not cds.differ(host, claim, previous)
         and not volumes.paths_are_outdated(host, claim, info.name)
     ):
         return

@@ -6,7 +6,6 @@ import logging
 from contextlib import suppress
 from functools import partial
 
-from jetbridge import limits
 from jetbridge.compute import lost_disks, ownership, store
 from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.holders import RUNNING, uses_folder
@@ -37,7 +36,7 @@ def record_volumes(host: AgentHost, view: HostView) -> bool:
         with host.locks.try_hold(uuid) as is_idle, suppress(DomainNotFound, GuestXmlInvalid):
             slots = slots_of(host.connection.domain_xml(info.name)) if is_idle and not store.is_busy(host, uuid) else {}
             for volume_id, slot in slots.items():
-                if volume_id not in free or slot is None or not 0 <= slot < limits.SERVER_VOLUMES.maximum:
+                if volume_id not in free or slot is None:
                     continue
                 if host.database.write(partial(record_attached, server_uuid=uuid, volume_id=volume_id, slot=slot)):
                     text = "Volume %s was attached to server %s after the backup, and is recorded again"
@@ -47,8 +46,8 @@ def record_volumes(host: AgentHost, view: HostView) -> bool:
 
 
 def changes(host: AgentHost) -> replies.GuestChanges:
-    """Name the servers that were started, released or shelved, have another flavor, or have lost a volume."""
-    found: replies.GuestChanges = {"goals": {}, "flavors": {}, "detached": {}}
+    """Name the servers that were started, released or shelved, have another flavor or disk size, or have lost a volume."""
+    found: replies.GuestChanges = {"goals": {}, "flavors": {}, "grown": {}, "detached": {}}
     with host.database.read() as conn:
         if not used_devices.was_ever_restored(conn):
             return found
@@ -65,6 +64,8 @@ def changes(host: AgentHost) -> replies.GuestChanges:
             xml, flavor = host.connection.domain_xml(info.name), lost_disks.noted_flavor(host, server)
             if flavor is not None and flavor.flavorid != server.flavor.flavorid:
                 found["flavors"][server.uuid] = flavor_to_json(flavor)
+            elif flavor is not None and flavor.grown_gb > server.flavor.grown_gb:
+                found["grown"][server.uuid] = flavor.root_gb
             if goal := _goal(host, claim, info, xml, has_new_flavor=server.uuid in found["flavors"]):
                 found["goals"][server.uuid] = goal.value
             data = {str(each.volume_id) for each in server.attached_volumes if not each.boots}

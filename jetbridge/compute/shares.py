@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 
 from jetbridge.compute.devices.base import AuditFinding, HostView
@@ -15,7 +15,7 @@ from jetbridge.errors import ComputeResourcesUnavailable, DomainNotFound, Hyperv
 from jetbridge.identity.users import stable_id
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.model.share import Share, requested_shares, usable
+from jetbridge.model.share import SHARE_HINT, Share, requested_shares, usable
 from jetbridge.virt.guest import parse_domain
 from jetbridge.virt.guest.spec import Filesystem
 from jetbridge.virt.shares import LAUNCHERS
@@ -40,8 +40,11 @@ def offered(settings: Settings) -> tuple[Share, ...]:
 
 def filesystems(host: AgentHost, claim: Claim) -> tuple[Filesystem, ...]:
     """Return the requested shares that the host offers to the server's project."""
-    names = requested_shares(claim.spec.hints)
-    allowed = usable(offered(host.settings), claim.server.project_id) if names else {}
+    return _as_offered(host, claim.server.project_id, requested_shares(claim.spec.hints))
+
+
+def _as_offered(host: AgentHost, project_id: str, names: Sequence[str]) -> tuple[Filesystem, ...]:
+    allowed = usable(offered(host.settings), project_id) if names else {}
     return tuple(
         Filesystem(launcher=LAUNCHERS[allowed[name].writable], folder=host.settings.shares[name].path, tag=name)
         for name in names
@@ -57,11 +60,9 @@ def check_claim(host: AgentHost, claim: Claim) -> None:
         raise ComputeResourcesUnavailable(reason="; ".join(problems))
 
 
-def is_outdated(host: AgentHost, claim: Claim, domain: str) -> bool:
-    """Return whether the configuration of the server's shares has changed since its domain was defined."""
-    if not requested_shares(claim.spec.hints):
-        return False
-    return _shares_in(host.connection.domain_xml(domain, defined=True)) != set(filesystems(host, claim))
+def differ(host: AgentHost, claim: Claim, definition: str) -> bool:
+    """Return whether the server's shares, or their configuration, have changed since its domain was defined."""
+    return SHARE_HINT in claim.spec.hints and _shares_in(definition) != set(filesystems(host, claim))
 
 
 def before_start(host: AgentHost, context: RequestContext, claim: Claim) -> None:
@@ -87,9 +88,10 @@ def findings(host: AgentHost, view: HostView) -> list[AuditFinding]:
     found = []
     for claim in view.live.values():
         uuid, info = claim.server.uuid, view.domains.get(claim.server.uuid)
-        if requested_shares(claim.spec.hints) and info and info.state in RUNNING and uuid not in view.busy:
+        if SHARE_HINT in claim.spec.hints and info and info.state in RUNNING and uuid not in view.busy:
             with suppress(DomainNotFound):
-                stale = _shares_in(host.connection.domain_xml(info.name)) - set(filesystems(host, claim))
+                given = _shares_in(host.connection.domain_xml(info.name))  # also one that its owner has removed
+                stale = given - set(_as_offered(host, claim.server.project_id, [each.tag for each in given]))
                 for name in sorted(each.tag for each in stale):
                     text = f"still has share {name}, which was changed or withdrawn. Run `openstack server reboot --hard {uuid}`"
                     found.append(AuditFinding("domains", info.name, text))

@@ -48,10 +48,9 @@ def decoded(text: str | None) -> Any:
 
 def flavor_to_json(flavor: Flavor) -> dict[str, Any]:
     stored = {**vars(flavor), "extra_specs": dict(flavor.extra_specs)}
-    if not flavor.image_gb:
-        del stored["image_gb"]
-    if not flavor.volume_backed:
-        del stored["volume_backed"]
+    for name in ("image_gb", "volume_backed", "grown_gb"):
+        if not stored[name]:
+            del stored[name]
     return stored
 
 

@@ -207,4 +207,4 @@ def _specs(conn: Connection, flavor_ids: Sequence[int]) -> dict[int, dict[str, s
 
 
 def _flavor(row: Row[Any], specs: Mapping[str, str]) -> Flavor:
-    return from_row(Flavor, row, swap_mb=row.swap, extra_specs=specs, image_gb=0, volume_backed=False)
+    return from_row(Flavor, row, swap_mb=row.swap, extra_specs=specs, image_gb=0, volume_backed=False, grown_gb=0)

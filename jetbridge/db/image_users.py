@@ -48,21 +48,18 @@ def disk_owners(conn: Connection, image_id: str) -> list[ImageUser]:
 
 
 def _base_image_users(conn: Connection, image_id: str) -> Iterator[ImageUser]:
-    for row in conn.execute(_EXISTING_SERVERS.where(_i.image_ref == image_id)):
-        yield _user(row, Use.BASE)
+    """Yield the servers whose disk, boot file or CD the image is."""
     claim_has_disk = sa.or_(_c.role != Role.RELEASED.value, _c.keep_disk)
     for query, spec in (
         (_EXISTING_SERVERS.join(request_specs, _s.instance_uuid == _i.uuid), _s.spec),
         (_EXISTING_SERVERS.join(claims, _c.instance_uuid == _i.uuid).where(claim_has_disk), _c.request_spec),
     ):
         for row in conn.execute(query.add_columns(spec.label("spec")).where(spec.contains(image_id, autoescape=True))):
-            if _spec_uses_image(decoded(row.spec), image_id):
-                yield _user(row, Use.BASE)
+            if use := _use_in_spec(decoded(row.spec), image_id):
+                yield _user(row, use)
     for each in operations.unfinished(conn):
-        if _spec_uses_image(each.details.get("spec") or {}, image_id):
-            yield from (
-                _user(row, Use.BASE) for row in conn.execute(_EXISTING_SERVERS.where(_i.uuid == each.instance_uuid))
-            )
+        if use := _use_in_spec(each.details.get("spec") or {"cds": each.details.get("cds")}, image_id):
+            yield from (_user(row, use) for row in conn.execute(_EXISTING_SERVERS.where(_i.uuid == each.instance_uuid)))
 
 
 def _copiers(conn: Connection, image_id: str) -> Iterator[ImageUser]:
@@ -83,9 +80,11 @@ def _lost_folders(conn: Connection, image_id: str) -> Iterator[ImageUser]:
             yield ImageUser(str(disk.server), name, project, Use.LOST_BASE)
 
 
-def _spec_uses_image(spec: Mapping[str, Any], image_id: str) -> bool:
-    image = spec.get("image") or {}
-    return image_id in images_of(image.get("id"), image.get("properties") or {})
+def _use_in_spec(spec: Mapping[str, Any], image_id: str) -> Use | None:
+    image, cds = spec.get("image") or {}, spec.get("cds") or {}
+    if image_id in images_of(None if cds.get("installer") else image.get("id"), image.get("properties") or {}):
+        return Use.BASE
+    return Use.CD if image_id in cds.get("images", ()) else None
 
 
 def _user(row: sa.Row[*tuple[Any, ...]], use: Use, claim: str | None = None) -> ImageUser:

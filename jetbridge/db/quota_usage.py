@@ -9,12 +9,13 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db.codec import canonical, decoded
+from jetbridge.db.codec import canonical, decoded, flavor_from_text
 from jetbridge.db.request_specs import from_json
 from jetbridge.db.tables import (
     claims,
     images,
     instance_actions,
+    instance_extra,
     instances,
     key_pairs,
     pci_devices,
@@ -124,6 +125,19 @@ def reserve(conn: Connection, server: Server, request_id: str, amounts: Mapping[
             instance_uuid=server.uuid, request_id=request_id, project_id=server.project_id, amounts=canonical(amounts)
         )
     )
+
+
+def grown_disks(conn: Connection, project_id: str) -> dict[str, int]:
+    """Return the GiB by which each root disk exceeds its flavor's. Until a resize is confirmed, the larger amount counts."""
+    flavor, marker = instance_extra.c.flavor, '"grown_gb":'
+    own = sa.select(_i.uuid, flavor).join_from(instances, instance_extra, instance_extra.c.instance_uuid == _i.uuid)
+    rows = conn.execute(own.where(_OF_PROJECT, flavor.contains(marker)), {"project": project_id})
+    found = {uuid: flavor_from_text(text).grown_gb for uuid, text in rows}
+    outgoing = sa.select(_i.uuid, _c.request_spec).join_from(instances, claims, _c.instance_uuid == _i.uuid)
+    outgoing = outgoing.where(_OF_PROJECT, _c.role == Role.OUTGOING.value, _c.request_spec.contains(marker))
+    for uuid, text in conn.execute(outgoing, {"project": project_id}):
+        found[uuid] = max(found.get(uuid, 0), from_json(decoded(text)).flavor.grown_gb)
+    return found
 
 
 def image_bytes(conn: Connection, project_id: str) -> int:

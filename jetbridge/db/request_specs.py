@@ -17,6 +17,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, flavor_from_json, flavor_to_json
 from jetbridge.db.tables import request_specs
 from jetbridge.errors import ServerNotFound
+from jetbridge.model.cds import NO_CDS, Cds
 from jetbridge.model.request_group import groups_from_json, groups_to_json
 from jetbridge.model.request_spec import Omitted, RequestSpec
 from jetbridge.model.server import Footprint
@@ -72,6 +73,8 @@ def to_json(spec: RequestSpec) -> dict[str, Any]:
         "port_device_profiles": dict(spec.port_profiles),
         **({"omitted": _omitted_to_json(spec.omitted)} if spec.omitted else {}),
         **({"home": spec.home} if spec.home else {}),
+        **({"cds": cds_to_json(spec.cds)} if spec.cds.images else {}),
+        **({"added_shares": list(spec.added_shares)} if spec.added_shares else {}),
     }
 
 
@@ -95,7 +98,17 @@ def from_json(value: Mapping[str, Any]) -> RequestSpec:
         port_profiles=value.get("port_device_profiles", {}),
         omitted=_omitted_from_json(value["omitted"]) if "omitted" in value else None,
         home=value.get("home"),
+        cds=cds_from_json(value["cds"]) if "cds" in value else NO_CDS,
+        added_shares=tuple(value.get("added_shares", ())),
     )
+
+
+def cds_to_json(cds: Cds) -> dict[str, Any]:
+    return {"images": list(cds.images), "installer": cds.installer}
+
+
+def cds_from_json(value: Mapping[str, Any]) -> Cds:
+    return Cds(tuple(value["images"]), bool(value["installer"]))
 
 
 def _omitted_to_json(omitted: Omitted) -> dict[str, Any]:

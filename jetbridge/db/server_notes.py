@@ -66,6 +66,9 @@ def _is_plausible(note: ServerNote, spec: RequestSpec) -> bool:
         is_uuid(note.uuid)
         and note.hardware_version in VERSIONS
         and all(0 <= size < 2**31 for size in (*sizes, flavor.vcpus - 1, flavor.memory_mb - 1))
+        and 0 <= flavor.grown_gb <= flavor.root_gb
+        and len(spec.cds.images) <= limits.CD_DRIVES.maximum
+        and all(each is None or is_uuid(each) for each in spec.cds.images)
         and fit_columns(*names, *images_of(spec.image_ref, spec.image_properties), *flavor.extra_specs)
         and len(note.nics) <= limits.NICS.maximum
         and all(fit_columns(nic.network_id) and _MAC.fullmatch(nic.mac) for nic in note.nics)

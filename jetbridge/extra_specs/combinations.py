@@ -36,7 +36,7 @@ def check_combination(settings: GuestSettings, flavor: Flavor, image_properties:
 
 
 def _check_size_overrides(flavor: Flavor) -> None:
-    sizes = {"resources:MEMORY_MB": flavor.memory_mb, "resources:DISK_GB": disk_gb(flavor)}
+    sizes = {"resources:MEMORY_MB": flavor.memory_mb, "resources:DISK_GB": disk_gb(flavor) - flavor.grown_gb}
     if flavor.extra_specs.get("resources:PCPU", "0") == "0":
         sizes["resources:VCPU"] = flavor.vcpus
     for key, size in sizes.items():

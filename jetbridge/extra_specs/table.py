@@ -91,8 +91,9 @@ KEYS: tuple[Key, ...] = (
     _guest("quota:cpu_quota", "", integer(1000, 2**44 - 1, also=(0, -1)), "Microseconds for each vCPU in each period."),
     # Disks
     _guest("", "hw_disk_bus", _BUS, "Bus of the disks. Default: virtio.", refused="fdc xen lxc uml"),
-    _guest("", "hw_cdrom_bus", _BUS, "Bus of the config drive (default: scsi) and of an ISO image (default: sata).",
+    _guest("", "hw_cdrom_bus", _BUS, "Bus of CDs and the config drive. Default: scsi, but sata for Windows and for the CDs of an installation.",
            refused="virtio fdc xen lxc uml"),
+    _guest("", "hw_volume_bus", one_of("scsi sata"), "Bus of data volumes. Default: scsi. With sata, attach and detach need a stopped server."),
     _guest("", "hw_scsi_model", one_of("virtio-scsi lsilogic lsisas1068 lsisas1078 vmpvscsi buslogic ibmvscsi"),
            "SCSI controller. Default: virtio-scsi.", refused="buslogic ibmvscsi"),
     _guest("", "img_config_drive", one_of("optional mandatory"), "`mandatory` always attaches a config drive."),

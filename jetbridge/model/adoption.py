@@ -24,6 +24,7 @@ class Change(enum.StrEnum):
     RELEASED = "released"
     SHELVED = "shelved"  # it boots from a volume, so its shelve has left no image
     NEW_FLAVOR = "new-flavor"
+    GROWN = "grown"  # its root disk
 
 
 class Goal(enum.StrEnum):
@@ -55,6 +56,7 @@ class Item:
     goal: Goal | None = None
     may_release: bool = False
     risks: tuple[str, ...] = ()
+    size_gb: int | None = None
 
 
 @dataclass(frozen=True)

@@ -8,7 +8,14 @@ from dataclasses import dataclass, field, replace
 from string import ascii_lowercase
 from typing import ClassVar
 
+from jetbridge.limits import SATA_VOLUMES
 from jetbridge.model.volume import NewVolume, VolumeConnection
+
+SLOTS = {
+    "scsi": range(64),
+    "sata": range(64, 64 + SATA_VOLUMES.maximum),
+}
+"""The places of data volumes on each bus. They are stored, and a guest's definition shows them in its disks' names."""
 
 
 class BlockDeviceState(enum.StrEnum):
@@ -29,8 +36,8 @@ class HostAttachment:
 class BlockDevice:
     """A row of ``block_devices``.
 
-    ``volume_id`` is None until the build has created the volume from ``source``. ``slot`` is the disk's place on the
-    guest's SCSI controller, or None for the boot volume. ``compute_node_id`` is the host of a local volume.
+    ``volume_id`` is None until the build has created the volume from ``source``. ``slot`` is the disk's place on a
+    bus of the guest, or None for the boot volume. ``compute_node_id`` is the host of a local volume.
 
     ``attachments`` is by compute node ID: a move has two. The key None reserves the volume for a server without a host.
     While ``pending`` is set, the service may have other attachments than these.
@@ -63,6 +70,11 @@ class BlockDevice:
     def boots(self) -> bool:
         """Whether this is the boot volume."""
         return self.slot is None
+
+    @property
+    def on_sata(self) -> bool:
+        """Whether this is a data volume that a running guest can neither get nor give up."""
+        return self.slot in SLOTS["sata"]
 
     def connection_on(self, compute_node_id: int | None) -> VolumeConnection | None:
         attachment = self.attachments.get(compute_node_id)

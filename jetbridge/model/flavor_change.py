@@ -16,11 +16,20 @@ _PROFILE_KEY = "accel:device_profile"
 
 
 def with_disks_of(old: Flavor, new: Flavor) -> Flavor:
-    """Return the server's copy of a new flavor. Raises ``Invalid`` if a disk would shrink."""
+    """Return the server's copy of a new flavor. Raises ``Invalid`` if a disk would shrink.
+
+    A grown root disk keeps its size. The new flavor's own disk must not be smaller, or the growth would exceed its quota.
+    """
     if old.volume_backed:
         new = replace(new, volume_backed=True)
     elif new.root_gb == 0:
-        new = replace(new, image_gb=old.root_disk_gb)
+        new = replace(new, image_gb=old.own_root_disk_gb)
+    if old.grown_gb and new.root_disk_gb < old.own_root_disk_gb:
+        raise Invalid(
+            f"Flavor {new.name} has a smaller root disk than the server's flavor {old.name}."
+            f" Choose one with at least {old.own_root_disk_gb} GiB. The disk keeps its {old.root_gb} GiB."
+        )
+    new = new.grown_to(old.root_disk_gb) if old.grown_gb else new
     for disk, old_gb, new_gb in (
         ("root", old.root_disk_gb, new.root_disk_gb),
         ("ephemeral", old.ephemeral_gb, new.ephemeral_gb),

@@ -27,6 +27,8 @@ HYPERVISOR_CALLS: tuple[str, ...] = (
     "attach_device",
     "detach_device",
     "resize_volume",
+    "resize_root_disk",
+    "change_medium",
     "create_mdev",
     "start_mdev",
     "destroy_mdev",

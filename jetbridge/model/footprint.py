@@ -85,6 +85,12 @@ def restored(spec: RequestSpec) -> RequestSpec:
     )
 
 
+def with_root_disk(spec: RequestSpec, size_gb: int) -> RequestSpec:
+    """Return the request with a root disk of at least this size, whatever the server holds."""
+    omitted = spec.omitted and replace(spec.omitted, flavor=spec.omitted.flavor.grown_to(size_gb))
+    return replace(spec, flavor=spec.flavor.grown_to(size_gb), omitted=omitted)
+
+
 def reduced_like(spec: RequestSpec, footprint: Footprint, held: RequestSpec) -> RequestSpec:
     """Like ``reduced``, and keep the aliases and the device profile that the reduced spec ``held`` has kept."""
     full, aliases = restored(spec), {each.alias_name for each in held.pci_requests}

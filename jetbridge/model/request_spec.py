@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from jetbridge.model.cds import NO_CDS, Cds
 from jetbridge.model.constraints import UNCONSTRAINED, Constraints
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.request_group import RequestGroup
@@ -53,6 +54,8 @@ class RequestSpec:
     constraints: Constraints = UNCONSTRAINED  # not stored: the scheduler reads them before each decision
     omitted: Omitted | None = None
     home: str | None = None
+    cds: Cds = NO_CDS
+    added_shares: tuple[str, ...] = ()  # those of its shares that were requested after the server's first boot
 
     @property
     def required_shares(self) -> frozenset[str]:

@@ -142,6 +142,7 @@ class Server:
     shelved_image: str | None = None  # holds the disk while the server is shelved
     stale_definition: bool = False  # after an unfinished move, its domain may name devices that it no longer has
     paused_on_full_disk: bool = False
+    lacks_login_hook: bool | None = None  # cloud-init keeps the boot hook of an earlier release
     footprint: Footprint = Footprint.FULL
     volumes: tuple[BlockDevice, ...] = ()
     preempted_at: datetime | None = None  # when the scheduler last found it too busy to be preempted

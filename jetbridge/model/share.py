@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 SHARE_HINT = "share"
-"""The scheduler hint that requests shares by name."""
+"""The scheduler hint that requests shares by name. It stays, empty, when a server's last share is removed."""
 ALL_PROJECTS = "*"
 
 

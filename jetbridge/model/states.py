@@ -76,6 +76,9 @@ RECOVER = Transition(
 )
 REPLACE_DEVICES = Transition("replaceDevices", STOP_AND_RELEASE.vm_states, None)
 CHANGE_FLAVOR = Transition("changeFlavor", STOP_AND_RELEASE.vm_states, None)
+GROW_DISK = Transition("growDisk", (*STOP_AND_RELEASE.vm_states, VmState.SHELVED_OFFLOADED), None)
+CHANGE_CD = Transition("changeCd", GROW_DISK.vm_states, None)
+CHANGE_SHARES = Transition("changeShares", GROW_DISK.vm_states, None)
 # A power task on a dead host never ends.
 _POWER_TASKS = tuple(each.task for each in (START, STOP, SOFT_REBOOT, HARD_REBOOT, PAUSE, UNPAUSE))
 EVACUATE = Transition(

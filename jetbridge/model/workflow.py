@@ -203,6 +203,9 @@ class Details:
     grace_seconds: float | None = None  # replaces the guest's shutdown timeout
     volume: str | None = None  # the UUID of the block device that is being attached, detached or extended
     volume_gb: int = 0
+    root_gb: int = 0  # the size to which the root disk grows
+    cds: dict[str, Any] = field(default_factory=dict)  # what the CD drives are to hold
+    at_next_start: bool = False  # the running guest could not take the change
     export: dict[str, Any] = field(default_factory=dict)  # an export's options, and then its size
     imported: dict[str, str] | None = None  # the images that a build copies into the guest's disks, by role
     without_gpus: bool = False  # the server starts without its GPUs, or ran so until this release
@@ -242,6 +245,7 @@ STOP_AND_RELEASE = "stop-and-release"
 CLAIM_AND_START = "claim-and-start"
 MOVE_AND_START = "move-and-start"
 CHANGE_FLAVOR = "change-flavor"
+GROW_DISK, CHANGE_CD, CHANGE_SHARES = "grow-disk", "change-cd", "change-shares"
 AWAIT_COPY = "await-copy"  # wait until both hosts are below their limit of concurrent copies
 COPY_STEPS = ("copy-disks", "transfer-disks", COPY_VOLUMES, RETURN_VOLUMES)  # these count towards that limit
 MOVE_EVENT = "compute_move_disks"
@@ -694,6 +698,36 @@ WORKFLOWS: Mapping[str, Workflow] = {
         needs=Needs(rule=f"{_SERVERS}:resize", conditions=(needs.has_run, needs.is_released)),
         after_restore="The server has its new flavor all the same.",
     ),
+    # The request's own transaction stores the size. If the host's step fails, the next start grows the disk.
+    GROW_DISK: Workflow(
+        states.GROW_DISK,
+        {
+            UPDATE_ALLOCATION: _step(_CONDUCTOR, "grow-root-disk", always=True),
+            "grow-root-disk": _step(_SOURCE, on_error=END, if_down=END),
+        },
+        needs=Needs(
+            rule="jetbridge:servers:grow_disk",
+            root_disk="grows with `openstack volume set --size`",
+            conditions=(needs.has_run,),
+        ),
+        shows_errors="all",
+        after_restore="The disk gets its new size at the server's next start.",
+    ),
+    CHANGE_CD: Workflow(
+        states.CHANGE_CD,
+        {"change-cds": _step(_SOURCE, on_error=END, if_down=END)},
+        needs=Needs(rule="jetbridge:servers:cds", conditions=(needs.has_run,)),
+        changes_devices=True,
+        shows_errors="all",
+    ),
+    # The request's own transaction stores the shares, and the next start gives them to the guest.
+    CHANGE_SHARES: Workflow(
+        states.CHANGE_SHARES,
+        {"write-note": _step(_SOURCE, on_error=END, if_down=END, optional=True)},
+        needs=Needs(rule="jetbridge:servers:shares", conditions=(needs.has_run,)),
+        changes_devices=True,
+        after_restore="The server has its new shares all the same.",
+    ),
     "resize": _long(
         states.RESIZE,
         _MOVE,
@@ -803,6 +837,7 @@ ACTIONS: Mapping[str, Action] = {
     ),
     **{kind: _starts(kind) for kind in ("pause", "unpause", "snapshot", "export", "shelve", "unshelve", "resize")},
     CHANGE_FLAVOR: _starts(CHANGE_FLAVOR),
+    **{kind: _starts(kind) for kind in (GROW_DISK, CHANGE_CD, CHANGE_SHARES)},
     "migrate": _starts("migration"),
     # The other copy is deleted, so the one that stays must be reachable.
     "confirm": Action(replace(_AT_ANY_TIME, rule=f"{_SERVERS}:confirm_resize", host=Host.UP), states.CONFIRM),

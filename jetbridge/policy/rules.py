@@ -164,6 +164,8 @@ JETBRIDGE: Mapping[str, str] = {
     "jetbridge:servers:extend": MEMBER,
     "jetbridge:servers:postpone": MEMBER,
     "jetbridge:shares:list": READER,
+    **_each("jetbridge:servers:", MEMBER, "grow_disk", "cds", "shares"),
+    "jetbridge:servers:grow_disk:without_quota": ADMIN,
     # Unlike a console, a tunnel bypasses the guest's login. So an admin needs to be in the server's project.
     "jetbridge:servers:tunnel": f"project_id:%(project_id)s and ({MEMBER})",
     "jetbridge:servers:release": MEMBER,

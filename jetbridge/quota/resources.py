@@ -17,6 +17,7 @@ SERVER_GROUPS = "server_groups"
 SERVER_GROUP_MEMBERS = "server_group_members"
 COMPUTE_RESOURCES = (*SERVER_RESOURCES, METADATA_ITEMS, KEY_PAIRS, SERVER_GROUPS, SERVER_GROUP_MEMBERS)
 IMAGE_SIZE = "image_size_total"
+DISK_GROWTH = "root_disk_growth"
 VOLUMES, SNAPSHOTS, GIGABYTES = VOLUME_RESOURCES = ("volumes", "snapshots", "gigabytes")
 PER_VOLUME_GIGABYTES = "per_volume_gigabytes"
 IN_MIB = frozenset({RAM, IMAGE_SIZE})
@@ -47,7 +48,7 @@ class Allowance:
         return max(self.limit - self.used, 0)
 
     def describe(self, requested: int) -> str:
-        unit = " MiB" if self.resource in IN_MIB else ""
+        unit = " MiB" if self.resource in IN_MIB else " GiB" if self.resource == DISK_GROWTH else ""
         return (
             f"{self.resource}: requested {requested}{unit}, but the {self.owner} already uses {self.used}{unit} "
             f"of its limit of {self.limit}{unit}"

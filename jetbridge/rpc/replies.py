@@ -126,6 +126,7 @@ class VolumeFiles(TypedDict):
 class GuestChanges(TypedDict):
     goals: dict[str, str]  # a model.adoption.Goal, by server
     flavors: dict[str, dict[str, Any]]  # by server, if it differs from the recorded one
+    grown: dict[str, int]  # the GiB of each root disk that is larger than the recorded one
     detached: dict[str, str]  # the recorded server of each volume that its guest lacks
 
 

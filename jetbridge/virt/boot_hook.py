@@ -5,7 +5,6 @@ A cloud-config would not do: ``mounts`` or ``bootcmd`` in the user data would re
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Sequence
 
 from jetbridge.model.share import mount_point
@@ -20,7 +19,15 @@ def vendor_data(parts: Sequence[str]) -> dict[str, str]:
     return {"cloud-init": "\n".join(["#cloud-boothook", "#!/bin/sh", *blocks, ""])} if blocks else {}
 
 
-def mount_shares(names: Sequence[str]) -> str:
-    """Return the part that mounts the shares."""
-    folders = {shlex.quote(name): shlex.quote(mount_point(name)) for name in names}
-    return "\n".join(f"mkdir -p {folder} && mount -t virtiofs {tag} {folder}" for tag, folder in folders.items())
+SHARE_LIST = "jetbridge/shares"
+"""The file on the config drive that has the name of one share in each line."""
+
+MOUNT_SHARES = f"""
+drive=$(mktemp -d) && mount -t iso9660 -o ro LABEL=config-2 "$drive" || exit
+names=$(cat "$drive/{SHARE_LIST}" 2>/dev/null)
+umount "$drive" && rmdir "$drive"
+for name in $names; do
+    mkdir -p "{mount_point("$name")}" && mount -t virtiofs "$name" "{mount_point("$name")}"
+done
+"""
+"""The part that mounts the shares. It reads the drive, because cloud-init keeps the hook of a guest's first boot."""

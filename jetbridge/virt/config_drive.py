@@ -14,7 +14,7 @@ from typing import Any
 from jetbridge.errors import Invalid
 from jetbridge.model.network import Network
 from jetbridge.model.server import Server
-from jetbridge.virt.boot_hook import vendor_data
+from jetbridge.virt.boot_hook import SHARE_LIST, vendor_data
 from jetbridge.virt.network_data import network_data
 
 _FOLDER = "openstack/latest"
@@ -27,6 +27,7 @@ def config_drive_files(
     random_seed: bytes | None = None,
     networks: Mapping[str, Network] | None = None,
     boot_parts: Sequence[str] = (),
+    shares: Sequence[str] = (),
 ) -> Mapping[str, bytes]:
     """Return the drive's contents by path. Raises ``Invalid`` for user data that is not base64.
 
@@ -38,6 +39,8 @@ def config_drive_files(
         f"{_FOLDER}/network_data.json": _json(network_data(server.networks, networks or {})),
         f"{_FOLDER}/vendor_data.json": _json(vendor_data(boot_parts)),
     }
+    if shares:
+        files[SHARE_LIST] = "".join(f"{name}\n" for name in shares).encode()
     if server.user_data:
         files[f"{_FOLDER}/user_data"] = _decoded(server.user_data)
     return files

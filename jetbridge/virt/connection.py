@@ -177,6 +177,12 @@ class HypervisorConnection(Protocol):
     def resize_volume(self, domain: str, volume_id: str, size_bytes: int) -> None:
         """Give a running guest's volume a new size. QEMU enlarges the volume if it is still smaller. It never shrinks."""
 
+    def resize_root_disk(self, domain: str, folder: str, size_bytes: int) -> None:
+        """Enlarge the root disk in a guest folder, which this running guest has open. It never shrinks."""
+
+    def change_medium(self, domain: str, xml: str) -> None:
+        """Give a running guest's CD drive the source of this ``<disk>``, even if the guest has locked the tray."""
+
     # --- mediated devices ---
     def create_mdev(self, xml: str) -> str:
         """Define and start an mdev, enable its autostart, and return its node device name."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import shutil
 import tempfile
 import uuid
@@ -19,8 +20,10 @@ from jetbridge.pinned_tls import KeyPair
 from jetbridge.virt import disk_stream
 from jetbridge.virt.folders import CONSOLE_LOG, NOTE_FILE, OWNER_FILE, GuestFolders
 from jetbridge.virt.storage import (
+    CD_FILE,
     EPHEMERAL_DISK,
     NVRAM,
+    OWN_ISO,
     DiskExport,
     FolderFacts,
     GuestFiles,
@@ -33,7 +36,6 @@ from jetbridge.virt.storage import (
 
 STORAGE_ID = ".storage-id"
 _BASE_LINK = ".base"
-_ISO = "cdrom.iso"
 _SCRATCH_DISKS = {"ephemeral": EPHEMERAL_DISK, "swap": "swap.qcow2"}
 _STAGING = ".staging-"
 _UNMOVED_PREFIXES = (".", OWNER_FILE, "console", "config-drive", "disk.config")
@@ -66,7 +68,7 @@ class Disks(ABC):
             config_drive=drives.get(self.config_drive_name),
             ephemeral_disk=drives.get(EPHEMERAL_DISK),
             swap_disk=drives.get(_SCRATCH_DISKS["swap"]),
-            iso=drives.get(_ISO),
+            iso=drives.get(OWN_ISO),
         )
 
     def facts(self, folder: str) -> FolderFacts:
@@ -82,11 +84,20 @@ class Disks(ABC):
             base, base_known = self.recorded_base(disk), True
         return FolderFacts(size, modified, note, base, base_known)
 
-    def insert_iso(self, folder: str, image: HostPath) -> None:
+    def insert_iso(self, folder: str, image: HostPath, name: str = OWN_ISO) -> None:
         """Copy an ISO image into the guest's folder, so that it moves with the guest."""
-        iso = self.folders.path(folder) / _ISO
+        iso = self._iso(folder, name)
         with self.staging(iso, "copying the ISO image") as staging:
             publish(shutil.copyfile(image, staging / "iso"), iso, replace=True)
+
+    def remove_iso(self, folder: str, name: str) -> None:
+        with self.folders.errors("removing the ISO image"):
+            self._iso(folder, name).unlink(missing_ok=True)
+
+    def _iso(self, folder: str, name: str) -> Path:
+        if name != OWN_ISO and not re.fullmatch(CD_FILE, name):
+            raise self._error("changing a CD", f"{name!a} is not the name of a CD")
+        return self.folders.path(folder) / name
 
     def provide_scratch_disk(self, folder: str, kind: ScratchKind, size_mb: int, *, formatted: bool = True) -> None:
         """Create a stopped guest's ephemeral or swap disk, or adapt it to a new size. Ephemeral data is always kept."""

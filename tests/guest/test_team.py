@@ -6,7 +6,7 @@ import pytest
 
 from lab.cache import LabError
 from lab.cloud_image import cloud_image
-from tests.guest.installed import Machine
+from tests.guest.installed import Guest, Machine
 from tests.stock.server import CONFIG
 
 pytestmark = pytest.mark.timeout(2400)
@@ -44,6 +44,7 @@ def machine(host):
         mkdir set; echo page >set/index.html; printf '[share_set]\npath = %s\nprojects = vision\n' $PWD/set >>{CONFIG}
         systemctl enable --now jetbridge
         export OS_CLIENT_CONFIG_FILE=/etc/jetbridge/clouds.yaml OS_CLOUD=jetbridge
+        jetbridge quota set --default root_disk_growth=1
         openstack flavor create lab --vcpus 1 --ram 1024 --disk 5
         openstack image create debian --public --disk-format qcow2 --property os_admin_user=debian --file {cloud_image()}"""
     )
@@ -103,6 +104,19 @@ def test_cloud_init_mounts_the_share_beside_the_mounts_of_the_user_data(ann, vm)
         "tmpfs",
         "/run/own-bootcmd",
     ]
+
+
+def test_cloud_init_mounts_a_share_that_was_added_after_the_first_boot(machine, ann, vm):
+    uuid = ann.run(
+        "openstack server create later --flavor lab --image debian --key-name key --network default --wait -f value -c id"
+    ).strip()
+    guest = Guest(machine, uuid)
+    guest.log("finished at")
+    ann.run("jetbridge shares later --add set; jetbridge grow-disk later +1; openstack server reboot --wait later")
+    guest.log("finished at")
+    output = ssh(ann, "cat /shares/set/index.html; df --output=size -BG /", "later")
+    assert output.split() == ["page", "1G-blocks", "6G"]
+    guest.delete()
 
 
 def test_forward_fetches_a_page(machine, ann, vm):

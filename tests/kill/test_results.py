@@ -14,6 +14,7 @@ from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data
 from tests.kill.joined import Fault, KillableJoinedCloud
 from tests.kill.results import check_results
+from tests.system import drives
 from tests.system.block_storage import BlockStorage
 from tests.system.child import CleanStop, KillableCloud, KillPoint
 from tests.system.moves import Guest, check_agreement, flavor, force_down, post
@@ -116,6 +117,36 @@ def change_flavor(cloud, interrupted):
         cloud.act(guest.id, "jetbridge:changeFlavor", {"flavorRef": larger})
     guest.do("os-start")
     assert cloud.show(guest.id)["flavor"]["disk"] == 2
+    assert_runs(guest)
+
+
+@case("grow-disk", "grow-root-disk", "update-allocation")
+def grow_disk(cloud, interrupted):
+    guest = Guest.boot(cloud, GPU)
+    with interrupted():
+        drives.grow(guest, 3)
+    assert drives.sizes(guest) == (3, 3, 3)
+    assert_runs(guest)
+
+
+@case("change-cd", "change-cds")
+def change_cd(cloud, interrupted):
+    guest, old, new = Guest.boot(cloud, GPU), drives.add_iso(cloud), drives.add_iso(cloud)
+    drives.insert(guest, old).raise_for_status()
+    with interrupted():
+        drives.insert(guest, new, drive=1)
+    assert (drives.cds_in(guest), len(drives.cd_files(guest))) == ([new], 1)
+    assert_runs(guest)
+
+
+@case("change-shares", "write-note")
+def change_shares(cloud, interrupted):
+    cloud.reload(hosts() | {"config": hosts()["config"] | {"share_set": {"path": "/data/set", "projects": "*"}}})
+    guest = Guest.boot(cloud, GPU)
+    with interrupted():
+        cloud.client.put(f"{cloud.url}/jetbridge/v1/servers/{guest.id}/shares/set")
+    guest.do("reboot", {"type": "SOFT"})
+    assert "/data/set" in guest.xml
     assert_runs(guest)
 
 

@@ -15,6 +15,7 @@ from jetbridge.service.restore import restore_backup
 from tests.long.cloud import PASSWORD, PowerCut, project_of
 from tests.long.fleet import ADMIN, FLAVORS, HEALTHY, HOSTS, PROJECTS, content, flavor_names
 from tests.schema import migrated
+from tests.unit.image.files import iso
 
 PATCH = {"Content-Type": "application/openstack-images-v2.1-json-patch"}
 OCTETS = {"Content-Type": "application/octet-stream"}
@@ -91,6 +92,15 @@ class Admin:
         body = {"name": "upload", "disk_format": "raw", "container_format": "bare", "visibility": "public"}
         image = self._request("POST", "/image/v2/images", body).json()["id"]
         self._request("PUT", f"/image/v2/images/{image}/file", content=b"x" * 512, headers=OCTETS)
+        return image
+
+    def cd_image(self):
+        uploads = self.cloud.sql("SELECT id FROM images WHERE name = 'cd' AND status = 'active' ORDER BY rowid")
+        if uploads:
+            return uploads[-1][0]
+        body = {"name": "cd", "disk_format": "iso", "container_format": "bare", "visibility": "public"}
+        image = self._request("POST", "/image/v2/images", body).json()["id"]
+        self._request("PUT", f"/image/v2/images/{image}/file", content=iso(), headers=OCTETS)
         return image
 
     def edit(self, image):

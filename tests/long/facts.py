@@ -20,7 +20,7 @@ _NODE = "JOIN compute_nodes n ON n.id = compute_node_id AND n.deleted = 0"
 _QUERIES = {
     "servers": """
         SELECT uuid, display_name, project_id, flavorid, vm_state, task_state, host, footprint, locked, launched_at,
-            image_ref, g.group_uuid, (SELECT policy FROM server_groups s WHERE s.uuid = g.group_uuid) AS policy
+            image_ref, root_gb, g.group_uuid, (SELECT policy FROM server_groups s WHERE s.uuid = g.group_uuid) AS policy
         FROM instances i LEFT JOIN server_group_members g ON g.instance_uuid = i.uuid
         WHERE i.deleted = 0 ORDER BY i.id""",
     "waiting": """
@@ -62,6 +62,7 @@ class Server:
     locked: bool
     launched_at: str | None
     image_ref: str | None
+    root_gb: int
     group_uuid: str | None
     policy: str | None
 

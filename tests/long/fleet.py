@@ -164,6 +164,7 @@ def content(
     config = {
         "pci": {"device_spec": specs, "alias": aliases, "report_in_placement": in_placement},
         "filter_scheduler": {"pci_in_placement": in_placement},
+        "share_data": {"path": "/data", "projects": "*"},
         "devices": {"enabled_mdev_types": ["nvidia-222"]},
         "accelerator": {"device_spec": [{**V100, "type": "GPU"}]},
     }

@@ -32,6 +32,7 @@ WEIGHTS = {
         5: "resize change-flavor",
         3: "start-without-gpus cancel",
         1.5: "shelve pause hard-reboot delete",
+        2: "grow-disk change-cd change-shares",
         1: "reboot rebuild replace-devices upgrade-hardware",
         0.5: "snapshot export reset-state force-delete",
     }.items()
@@ -75,6 +76,8 @@ BAD_ARGUMENTS = {
     "resize": re.compile("No valid host|Quota exceeded|would not fit on any host|time limit|drive"),
     "change-flavor": re.compile("could never start|Quota exceeded|no space for the disks|gave the server a drive"),
     "replace-devices": re.compile("healthy"),
+    "grow-disk": re.compile("no space for a root disk|promised to|could not be grown yet"),
+    "change-cd": re.compile("drives are in use|No space left|failed on host"),
 }
 """The only refusals of an offered action: the new flavor does not suit, or the host has no spare device."""
 
@@ -263,6 +266,16 @@ class Members:
                 return "POST", f"{ours}/replace-devices", {}
             case "extend":
                 return "POST", f"{ours}/deadline", {"extend": "1h"}
+            case "grow-disk":
+                return "PUT", f"{ours}/root-disk", {"size_gb": server.root_gb + 20}
+            case "change-cd":
+                drives = self._cloud.send(ADMIN, "GET", f"{ours}/cds").json().get("cds", ())
+                if any(each["image"] for each in drives):
+                    return "DELETE", f"{ours}/cds", None
+                return "POST", f"{ours}/cds", {"image": self._admin.cd_image()}
+            case "change-shares":
+                has_share = self._cloud.send(ADMIN, "GET", f"{ours}/shares").json().get("shares")
+                return "DELETE" if has_share else "PUT", f"{ours}/shares/data", None
             case "resize":
                 body = {"resize": {"flavorRef": flavor}}
             case "change-flavor":

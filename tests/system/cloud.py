@@ -193,9 +193,10 @@ class Cloud:
         return server_id
 
     def image(self) -> str:
-        """Return the newest image that is not part of an import. The conductor deletes those in the background."""
+        """Return the newest image that is no ISO and not part of an import. The conductor deletes those in the background."""
         response = self._ok(self.client.get(f"{self.url}/image/v2/images"))
-        image_id: str = next(each["id"] for each in response["images"] if "-imported-" not in (each["name"] or ""))
+        disks = (each for each in response["images"] if each.get("disk_format") != "iso")
+        image_id: str = next(each["id"] for each in disks if "-imported-" not in (each["name"] or ""))
         return image_id
 
     def show(self, server_id: str) -> dict[str, Any]:

@@ -14,6 +14,7 @@ from jetbridge.service.restore import restore_backup
 from jetbridge.virt.simulated.disks import read_data
 from tests.system.block_storage import BlockStorage
 from tests.system.cloud import fleet, gpu, host
+from tests.system.drives import add_iso, cds_in, grow, insert, sizes
 from tests.system.moves import EVERYTHING, Guest, check_agreement, every_kind, flavor, post, prepare
 from tests.system.queues import RELEASE, gpus
 from tests.system.volumes import GPU, Volume, boot, check_attachments, check_no_copies, new, volume_files
@@ -199,6 +200,20 @@ def test_a_change_of_flavor_is_adopted_although_the_database_lacks_the_flavor(la
     assert adopt(cloud, "--yes") == {(idle.id, "new-flavor"), (started.id, "new-flavor")}
     assert [cloud.show(each.id)["flavor"]["disk"] for each in guests] == [3, 3, 3]
     assert (state_of(idle)[2], len(started.devices), started.running_on) == ("disks_only", 2, ["h1"])
+    check_adopted(cloud, adopt)
+
+
+def test_a_disk_that_grew_since_the_backup_is_counted_again_without_a_restart(launch, adopt):
+    cloud = launch(hosts(2))
+    guest = Guest.boot(cloud, GPU)
+    with forgotten(cloud):
+        grow(guest, 5).raise_for_status()
+        created = Guest.boot(cloud, {})
+        grow(created, 7).raise_for_status()
+        insert(created, cd := add_iso(cloud)).raise_for_status()
+    running = guest.xml
+    assert adopt(cloud, "--yes") >= {(guest.id, "grown"), (created.id, "created")}
+    assert (sizes(guest), guest.xml, sizes(created), cds_in(created)) == ((5, 5, 5), running, (7, 7, 7), [cd])
     check_adopted(cloud, adopt)
 
 

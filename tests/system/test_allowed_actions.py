@@ -89,7 +89,7 @@ def stopped(queue, flavor, user="ana"):
 def test_the_role_and_a_lock_limit_the_actions(queue):
     server = queue.run("cpu")
     assert offered(queue, server, "rita") == set()
-    assert offered(queue, server, "admin") - offered(queue, server) == {"reset-state"}
+    assert offered(queue, server, "admin") - offered(queue, server) == {"reset-state", "grow-disk"}
     assert "No valid host" in refusal(queue, server, "migrate", "admin")
     queue.act(server, "lock")
     assert offered(queue, server) == COPIES
@@ -101,7 +101,15 @@ def test_a_server_on_a_host_that_is_down_can_only_be_deleted(queue):
     server = queue.run("cpu")
     queue.act(server, "pause")
     queue.cloud.wait(server, "PAUSED")
-    assert offered(queue, server) == {"hard-reboot", "unpause", "shelve", *COPIES, *DELETES}
+    assert offered(queue, server) == {
+        "hard-reboot",
+        "unpause",
+        "shelve",
+        "change-cd",
+        "change-shares",
+        *COPIES,
+        *DELETES,
+    }
     assert "Unpause it" in refusal(queue, server, "stop")
     force_down(queue.cloud, "h1")
     assert offered(queue, server) == DELETES

@@ -11,6 +11,8 @@ import yaml
 
 from tests.system.clients import OpenStack, openstack_client
 from tests.system.cloud import Cloud, fleet, gpu, host, running
+from tests.system.drives import add_iso, cds_in
+from tests.system.moves import Guest
 
 pytestmark = pytest.mark.slow
 
@@ -221,3 +223,22 @@ def test_quotas_limits_and_usage(
         assert absolute["total_instances_used"] == 1
         assert "counted" in names(known.json("usage", "show"))
     openstack.ok("server", "delete", "--wait", "counted")
+
+
+def test_an_installer_gets_a_boot_volume_and_a_driver_cd(cloud: Cloud, openstack: OpenStack) -> None:
+    installer, drivers = add_iso(cloud), add_iso(cloud)
+    options = (
+        "--flavor",
+        cloud.flavor("desktop", {}),
+        "--image",
+        installer,
+        "--nic",
+        "none",
+        "--boot-from-volume",
+        "1",
+    )
+    cd = f"source_type=image,device_type=cdrom,uuid={drivers}"
+    guest = Guest(cloud, openstack.json("server", "create", *options, "--block-device", cd, "desktop")["id"])
+    assert (guest.wait_stable(), cds_in(guest)) == ("ACTIVE", [installer, drivers])
+    cloud.delete(guest.id)
+    cloud.wait_gone(guest.id)

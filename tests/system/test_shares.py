@@ -14,6 +14,7 @@ from jetbridge.virt.guest import parse_domain
 from jetbridge.virt.shares import LAUNCHERS
 from jetbridge.virt.simulated.connection import open_fleet_host
 from tests.system.cloud import fleet, gpu, host, running
+from tests.system.drives import add_iso
 from tests.system.queues import WAIT, Queue, gpus
 from tests.system.teams import Teams, host_of, with_users
 
@@ -123,7 +124,8 @@ def test_the_guest_gets_its_shares_beside_its_own_user_data(teams):
     assert domain(teams, server).memory_access == "shared"
     files = config_drive(teams, server)
     assert files["user_data"] == user_data
-    assert "mount -t virtiofs set /shares/set" in json.loads(files["vendor_data.json"])["cloud-init"]
+    assert "mount -t virtiofs" in json.loads(files["vendor_data.json"])["cloud-init"]
+    assert files["shares"].split() == [b"set", b"results"]
     assert "prepare_shares" in json.dumps(teams.ok("GET", f"/jetbridge/v1/servers/{server}/journey"))
     assert "by hand" not in audit(teams)
 
@@ -142,7 +144,7 @@ def test_every_operation_keeps_the_shares_and_a_host_that_has_them(teams):
             shown = do(teams, server, *step)
         assert host_of(shown) != "h1"
         assert shares_of(teams, server) == EXPECTED_MOUNTS
-        assert b"/shares/results" in config_drive(teams, server)["vendor_data.json"]
+        assert b"results" in config_drive(teams, server)["shares"]
 
 
 def test_the_scheduler_names_a_missing_share(teams):
@@ -218,3 +220,42 @@ def test_a_wrong_section_is_refused_with_its_line(tmp_path, text, cause):
     finding = read_settings([path]).findings[0]
     assert cause in finding.cause
     assert finding.location.startswith(f"{path}:")
+
+
+def change(teams, server, *words):
+    return run(["shares", server, *words, "--url", teams.cloud.url, "--user", "ana", "--password", "secret"])
+
+
+@pytest.mark.parametrize("reboot", ["SOFT", "HARD"])
+def test_added_and_removed_shares_apply_at_the_next_start(teams, reboot):
+    server = teams.boot(teams.cloud.flavor(f"gpu-{reboot}", gpus(1)))["id"]
+    assert (change(teams, server, "--add", "set", "--add", "results"), shares_of(teams, server)) == (0, {})
+    do(teams, server, "reboot", {"type": reboot})
+    assert (shares_of(teams, server), config_drive(teams, server)["shares"]) == (EXPECTED_MOUNTS, b"set\nresults\n")
+    assert change(teams, server, "--remove", "set", "--remove", "results") == 0
+    assert (shares_of(teams, server), "share" in audit(teams)) == (EXPECTED_MOUNTS, False)
+    do(teams, server, "reboot", {"type": reboot})
+    assert (shares_of(teams, server), "shares" in config_drive(teams, server)) == ({}, False)
+
+
+def test_only_a_share_of_the_project_and_the_host_can_be_added(teams):
+    server = teams.boot(teams.small, "bo")
+    path = f"/jetbridge/v1/servers/{server['id']}/shares"
+    assert (host_of(server), teams.send("PUT", f"{path}/set", user="bo").status_code) == ("h1", 409)
+    assert teams.send("PUT", f"{path}/results").status_code == 400  # an admin is no exception
+    do(teams, server["id"], "shelve", status="SHELVED_OFFLOADED")
+    teams.ok("PUT", f"{path}/set", user="bo")
+    do(teams, server["id"], "unshelve")
+    assert shares_of(teams, server["id"]) == {"set": EXPECTED_MOUNTS["set"]}
+
+
+def test_a_mount_point_is_shown_only_where_the_guest_mounts_the_share(teams, capsys):
+    installer = add_iso(teams.cloud, os_type="windows", visibility="public")
+    assert change(teams, teams.boot(teams.small, hints={"share": "set"}, imageRef=installer)["id"]) == 0
+    output = capsys.readouterr()
+    assert ("/shares/set" in output.out, "WinFsp" in output.err) == (False, True)
+    earlier = teams.boot(teams.small, hints={"share": "set"})["id"]
+    teams.cloud.execute_sql("UPDATE instances SET lacks_login_hook = :yes WHERE uuid = :id", yes=True, id=earlier)
+    listed = teams.ok("PUT", f"/jetbridge/v1/servers/{earlier}/shares/results")["shares"]
+    assert [each["mount_point"] for each in listed] == ["/shares/set", None]
+    assert "mount -t virtiofs results" in listed[1]["mount_advice"]

@@ -1,19 +1,26 @@
-"""Resolves a request's volumes with the caller's rights, and assigns their slots and device names in the guest."""
+"""Resolves a request's image, CDs and volumes with the caller's rights, and gives the volumes their places in the guest."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from jetbridge import limits
 from jetbridge.api.call import Call
-from jetbridge.api.compute.server_images import active_image
+from jetbridge.api.compute import disk_layout
+from jetbridge.api.compute.server_images import active_image, boot_image, cd_image, sized_for, volume_image
 from jetbridge.api.compute.server_requests import BlockDevice as BlockDeviceMapping
+from jetbridge.api.compute.server_requests import NewServer
 from jetbridge.db import compute_nodes
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid, NotFound
+from jetbridge.extra_specs.buses import cd_bus, volume_bus
+from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.extra_specs.settings import GuestSettings
-from jetbridge.model.block_device import BlockDevice
+from jetbridge.model.block_device import SLOTS, BlockDevice
+from jetbridge.model.cds import Cds, for_installation
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.image import Image
 from jetbridge.model.volume import NewVolume, Volume, VolumeStatus, image_metadata, require_fit
 from jetbridge.volume.slots import data_device
 
@@ -31,12 +38,57 @@ class RequestedVolume:
     image_metadata: Mapping[str, str] = field(default_factory=dict)
 
 
-def resolve(call: Call, mappings: Sequence[BlockDeviceMapping]) -> tuple[RequestedVolume, ...]:
-    """Check the mappings whose destination is a volume. Raises ``Invalid``."""
+@dataclass(frozen=True)
+class RequestedDisks:
+    """``image`` has the guest's properties. It has no ID if the server boots from a volume."""
+
+    flavor: Flavor
+    image: Image
+    volumes: tuple[RequestedVolume, ...]
+    cds: Cds
+
+
+def resolve(call: Call, new: NewServer, flavor: Flavor) -> RequestedDisks:
+    """Check the request's image and mappings. Return them with the server's copy of the flavor. Raises ``Invalid``."""
+    layout = disk_layout.of_request(new)
     try:
-        return tuple(_resolve(call, each) for each in mappings if each.destination == "volume")
+        volumes = [_resolve(call, each) for each in layout.volumes]
     except NotFound as error:
         raise Invalid(f"{_FIELD}: {error.message}") from None
+    if volumes:
+        call.require("os_compute_api:servers:create:attach_volume")
+    cds = [cd_image(call, str(each.uuid), "uuid in block_device_mapping_v2") for each in layout.cds]
+    if layout.image_id is not None:
+        image = boot_image(call, layout.image_id, flavor)
+        installs = image.disk_format == "iso"
+        cds = [image, *cds] if installs else cds
+    else:
+        number, root = next((number, each) for number, each in enumerate(volumes) if each.mapping.boots)
+        if root.source and root.source.image_id and root.image_metadata.get("disk_format") == "iso":
+            cds.insert(0, cd_image(call, root.source.image_id, "uuid in block_device_mapping_v2"))
+            root = replace(root, mapping=root.mapping.model_copy(update={"source_type": "blank"}))
+        if installs := root.mapping.source_type == "blank":
+            root = volumes[number] = _install_target(root, cds[0].properties if cds else {})
+        installs |= any((each.boot_index or 0) > 0 for each in layout.cds)
+        image = volume_image(call, root.image_metadata or (cds[0].properties if installs and cds else {}), flavor)
+    flavor = disk_layout.with_scratch_disks(layout, sized_for(flavor, image))
+    flavor = replace(flavor, volume_backed=layout.image_id is None)
+    ids = limits.CD_DRIVES.check(tuple(dict.fromkeys(each.id for each in cds)))
+    for mapping in (each for each in layout.cds if each.disk_bus):
+        if mapping.disk_bus != (bus := cd_bus(guest_settings(flavor, image.properties), installer=installs)):
+            raise Invalid(
+                f"{_FIELD}: disk_bus={mapping.disk_bus!r}, but this server's CDs are on {bus}. Leave it out, or set"
+                " hw_cdrom_bus on the image that it boots."
+            )
+    return RequestedDisks(flavor, image, tuple(volumes), for_installation(ids) if installs else Cds(ids))
+
+
+def _install_target(volume: RequestedVolume, properties: Mapping[str, str]) -> RequestedVolume:
+    """Return a blank boot volume with the installer's properties, so that a later server gets the same firmware."""
+    assert volume.source is not None
+    metadata = {**properties, **({"hw_disk_bus": volume.mapping.disk_bus} if volume.mapping.disk_bus else {})}
+    source = replace(volume.source, image_id=None, image_metadata=metadata, bootable=True)
+    return replace(volume, source=source, image_metadata=metadata)
 
 
 def _resolve(call: Call, mapping: BlockDeviceMapping) -> RequestedVolume:
@@ -84,14 +136,15 @@ def new_devices(
     """Return the rows of one new server. Raises ``Invalid``."""
     devices: list[BlockDevice] = []
     for each in requested:
-        uuid, mapping, bus = new_id(), each.mapping, "scsi"
+        uuid, mapping = new_id(), each.mapping
         if mapping.boots:
             bus = settings.text("hw_disk_bus", "virtio")
             device = boot_device(uuid, settings)
         else:
-            device = data_device(uuid, flavor, settings, devices)
+            bus = mapping.disk_bus if mapping.disk_bus in SLOTS else volume_bus(settings)
+            device = data_device(uuid, flavor, settings, devices, bus=bus)
         if mapping.disk_bus not in (None, bus):
-            fix = "Set hw_disk_bus in its image metadata" if mapping.boots else "Leave it out"
+            fix = "Set hw_disk_bus in its image metadata" if mapping.boots else "Use scsi or sata"
             raise Invalid(f"{_FIELD}: disk_bus={mapping.disk_bus!r}, but this volume is attached by {bus}. {fix}.")
         devices.append(
             replace(

@@ -19,7 +19,6 @@ from jetbridge.api.compute.flavor_resources import requested_groups
 from jetbridge.api.compute.flavors import visible_flavor
 from jetbridge.api.compute.security_groups import with_groups
 from jetbridge.api.compute.server_groups import checked_hints, join_group
-from jetbridge.api.compute.server_images import boot_image, sized_for, volume_image
 from jetbridge.api.compute.server_images import check_size as check_size
 from jetbridge.api.compute.server_profiles import port_groups, port_profiles, profile_groups
 from jetbridge.api.compute.server_requests import (
@@ -28,7 +27,6 @@ from jetbridge.api.compute.server_requests import (
     NewServer,
     check_new_server,
     counts,
-    image_id,
 )
 from jetbridge.api.compute.server_shares import check_shares
 from jetbridge.api.compute.zones import require_zone
@@ -39,6 +37,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import HostNotFound, Invalid, NotFound, PortInUse
 from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.extra_specs.traits import required_traits
+from jetbridge.model.cds import NO_CDS, Cds
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.hardware_version import LATEST
 from jetbridge.model.image import Image
@@ -66,7 +65,7 @@ from jetbridge.placement.host_traits import (
     image_traits,
     with_host_traits,
 )
-from jetbridge.quota import objects
+from jetbridge.quota import disk_growth, objects
 from jetbridge.quota.resources import METADATA_ITEMS
 from jetbridge.steps import workflows
 
@@ -96,32 +95,30 @@ class Plan:
     now: datetime
     volumes: tuple[block_devices.RequestedVolume, ...] = ()
     imported: dict[str, str] | None = None
+    cds: Cds = NO_CDS
     hardware_version: int = LATEST
 
 
-def plan(call: Call, body: CreateServer) -> Plan:
-    """Validate the request, without changing anything. Raises ``Invalid``, ``NotFound`` or ``Forbidden``."""
+def plan(call: Call, body: CreateServer, grown: Flavor | None = None) -> Plan:
+    """Validate the request, without changing anything. Raises ``Invalid``, ``NotFound`` or ``Forbidden``.
+
+    ``grown`` is an import's copy of the requested flavor, whose root disk may be larger.
+    """
     new = body.server
     check_new_server(new, call.version)
     hints = body.scheduler_hints()
     destination = _destination(call, new)
     with call.services.database.read() as conn:
-        flavor = requested_flavor(call, conn, new.flavorRef)
+        flavor = grown or requested_flavor(call, conn, new.flavorRef)
         hints = checked_hints(call, conn, hints)
         check_hint(flavor, hints)
         check_reservation_hint(hints)
         check_shares(conn, call.context.project, hints)
         if destination.zone is not None:
             require_zone(conn, destination.zone, destination.host)
-    image_ref, volumes = image_id(new), block_devices.resolve(call, new.block_device_mapping_v2 or ())
-    if volumes:
-        call.require("os_compute_api:servers:create:attach_volume")
-    if image_ref is None:
-        image = volume_image(call, next(each.image_metadata for each in volumes if each.mapping.boots), flavor)
-    else:
-        image = boot_image(call, image_ref, flavor)
-    flavor = replace(sized_for(flavor, image), volume_backed=image_ref is None)
-    if flavor.root_gb == 0 and image_ref is not None:
+    disks = block_devices.resolve(call, new, flavor)
+    flavor, image = disks.flavor, disks.image
+    if flavor.root_gb == 0 and not flavor.volume_backed:
         call.require("os_compute_api:servers:create:zero_disk_flavor")
     nics = with_groups(call, _nics(call, new), [group.name for group in new.security_groups])
     if nics:
@@ -143,7 +140,8 @@ def plan(call: Call, body: CreateServer) -> Plan:
         ),
         reservation_id=f"r-{call.services.new_id().replace('-', '')[:8]}",
         now=utcnow(),
-        volumes=volumes,
+        volumes=disks.volumes,
+        cds=disks.cds,
     )
 
 
@@ -174,6 +172,7 @@ def create(
         minimum, maximum = counts(planned.new)
         maximum = min(maximum, objects.SERVERS.admit(conn, call.services.settings, sample.project_id, minimum))
         count = quotas.admit(conn, sample, call.context.user, minimum, maximum)
+        disk_growth.admit(conn, call.context, sample.project_id, count * planned.flavor.grown_gb)
         if planned.new.metadata:
             check_stay_property(planned.new.metadata)
             quotas.check(conn, call.context, METADATA_ITEMS, len(planned.new.metadata))
@@ -220,6 +219,7 @@ def _draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, R
         networks=required_host_networks(call, planned.nics),
         groups=(*planned.groups, *alias_groups),
         port_profiles=port_profiles(planned.nics),
+        cds=planned.cds,
     )
 
 

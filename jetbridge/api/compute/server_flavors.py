@@ -146,12 +146,18 @@ def _claim_with_space(conn: Connection, server: Server, spec: RequestSpec) -> Cl
     """Return the server's claim. Raises ``Conflict`` if its host has no space for the larger disks."""
     claim = claims.current(conn, server)
     assert claim is not None
-    if disk_gb(spec.flavor) > disk_gb(claim.spec.flavor):
-        usage, guests, _ = resources_without_claim(conn, claim.compute_node_id, claim)
-        state = host_state(compute_nodes.get(conn, claim.compute_node_id), usage, guests, frozenset(), None)
-        for reason in capacity_refusals(state, spec.flavor):
-            raise Conflict(
-                f"The host of server {server.uuid} has no space for the disks of flavor {spec.flavor.name}:"
-                f" {reason.text}. Choose a flavor with smaller disks."
-            )
+    if shortage := disk_shortage(conn, claim, spec.flavor):
+        raise Conflict(
+            f"The host of server {server.uuid} has no space for the disks of flavor {spec.flavor.name}:"
+            f" {shortage}. Choose a flavor with smaller disks."
+        )
     return claim
+
+
+def disk_shortage(conn: Connection, claim: Claim, flavor: Flavor) -> str | None:
+    """Return why the claim's host has no space for the flavor's disks in place of the claim's own, or None."""
+    if disk_gb(flavor) <= disk_gb(claim.spec.flavor):
+        return None
+    usage, guests, _ = resources_without_claim(conn, claim.compute_node_id, claim)
+    state = host_state(compute_nodes.get(conn, claim.compute_node_id), usage, guests, frozenset(), None)
+    return next((reason.text for reason in capacity_refusals(state, flavor) if reason.rule == "disk"), None)

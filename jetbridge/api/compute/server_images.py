@@ -69,6 +69,13 @@ def active_image(call: Call, image_id: str, field: str) -> Image:
     return image
 
 
+def cd_image(call: Call, image_id: str, field: str) -> Image:
+    image = active_image(call, image_id, field)
+    if image.disk_format != "iso":
+        raise Invalid(f"Image {image_id} has the disk_format {image.disk_format}, but a CD needs iso. Choose another.")
+    return image
+
+
 def sized_for(flavor: Flavor, image: Image) -> Flavor:
     """Return the server's copy of the flavor, with the image's size counted for a disk of 0. Raises ``Invalid``."""
     check_size(flavor, image)

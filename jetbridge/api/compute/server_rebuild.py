@@ -149,6 +149,11 @@ def _with_image(call: Call, server: Server, spec: RequestSpec, image: Image) -> 
             root = compute_nodes.of_host(conn, server.host).uuid
         if missing := traits - call.services.placement.by(SOURCE, call.context, server.uuid).traits(root)[1]:
             raise refusal(f"a host with {', '.join(sorted(missing))}")
+    cds = spec.cds.after_rebuild(spec.image_ref, image.id if image.disk_format == "iso" else None)
     return replace(
-        spec, image_ref=image.id, image_properties=image.properties, groups=with_host_traits(spec.groups, traits)
+        spec,
+        cds=cds,
+        image_ref=image.id,
+        image_properties=image.properties,
+        groups=with_host_traits(spec.groups, traits),
     )

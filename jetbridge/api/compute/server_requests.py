@@ -108,7 +108,7 @@ class NetworkItem(Body):
 
 
 class BlockDevice(Body):
-    """A volume, or the boot disk on the host from the image. The guest names its disks, whatever ``device_name`` says."""
+    """A volume, a CD, or one of the flavor's disks on the host. The guest names its disks, whatever ``device_name`` says."""
 
     source_type: Literal["image", "volume", "snapshot", "blank"]
     destination_type: Literal["local", "volume"] | None = None
@@ -118,9 +118,9 @@ class BlockDevice(Body):
     volume_size: Annotated[Positive | None, BeforeValidator(_empty_is_none)] = None
     volume_type: Name | None = None
     device_name: Line | None = None
-    device_type: Literal["disk"] | None = None
+    device_type: Literal["disk", "cdrom"] | None = None
     disk_bus: Line | None = None
-    guest_format: None = None
+    guest_format: Line | None = None
     tag: Tag | None = None
 
     @property
@@ -130,6 +130,10 @@ class BlockDevice(Body):
     @property
     def boots(self) -> bool:
         return self.boot_index == 0
+
+    @property
+    def is_cd(self) -> bool:
+        return self.device_type == "cdrom"
 
 
 def _access_ip(kind: type[IPv4Address | IPv6Address]) -> AfterValidator:
@@ -300,45 +304,6 @@ def counts(new: NewServer) -> tuple[int, int]:
     """Return the minimum and maximum number of servers requested."""
     low = new.min_count or 1
     return low, new.max_count or low
-
-
-def image_id(new: NewServer) -> str | None:
-    """Return the ID of the boot image, or None for a server that boots from a volume. Raises ``Invalid``."""
-    devices = new.block_device_mapping_v2 or ()
-    roots = [each for each in devices if each.boots or each.destination == "local"]
-    for device in devices:
-        _check_mapping(device)
-    if len(roots) > 1:
-        raise _invalid(f"{len(roots)} mappings are boot disks. Give one of them boot_index=0, and the others -1")
-    if not roots and not new.imageRef:
-        raise Invalid("Invalid imageRef provided: it is empty. Give the id of an image, or a boot volume.")
-    if roots and new.imageRef and roots[0].uuid != new.imageRef:
-        raise _invalid(f"uuid={roots[0].uuid!r} differs from imageRef={new.imageRef!r}: name one boot disk")
-    return new.imageRef if not roots else roots[0].uuid if roots[0].destination == "local" else None
-
-
-def _check_mapping(device: BlockDevice) -> None:
-    if device.destination == "local":
-        allowed: Mapping[str, tuple[Any, ...]] = {
-            "source_type": ("image",),
-            "boot_index": (0, None),
-            "delete_on_termination": (True, None),
-            **dict.fromkeys(("volume_size", "volume_type", "disk_bus", "tag"), (None,)),
-        }
-        for name, values in allowed.items():
-            if (value := getattr(device, name)) not in values:
-                raise _invalid(
-                    f"{name}={value!r} is not supported for a local disk, which the flavor and the image define."
-                    " Use destination_type='volume'"
-                )
-    elif device.source_type in ("image", "blank") and device.volume_size is None:
-        raise _invalid(f"source_type={device.source_type!r} with destination_type='volume' needs volume_size, in GiB")
-    elif device.source_type == "volume" and device.volume_type is not None:
-        raise _invalid(f"volume_type={device.volume_type!r} applies only to a new volume. Leave it out")
-    elif device.source_type == "blank" and (device.boots or device.uuid):
-        raise _invalid("a volume with source_type='blank' cannot boot and has no uuid. Use boot_index=-1")
-    if device.uuid is None and device.source_type != "blank":
-        raise _invalid(f"uuid is missing: give the {device.source_type}'s id")
 
 
 def _check_mappings(devices: tuple[BlockDevice, ...], servers: int, version: Version) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from dataclasses import replace
 from typing import Annotated, Any
 
@@ -11,29 +10,25 @@ from pydantic import StringConstraints
 
 from jetbridge import limits
 from jetbridge.api import fields
-from jetbridge.api.agents import SOURCE, send_operations
+from jetbridge.api.agents import SOURCE, run_and_wait
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.block_devices import attachable, node_of
 from jetbridge.api.compute.servers import admit, find
-from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
-from jetbridge.db import block_devices, operations, request_specs, servers
+from jetbridge.db import block_devices, request_specs, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, NotFound
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.block_device import BlockDevice, BlockDeviceState
-from jetbridge.model.operation import IN_PROGRESS, Operation
-from jetbridge.model.server import Server
+from jetbridge.model.operation import Operation
+from jetbridge.model.server import Server, VmState
 from jetbridge.model.workflow import EXTEND_VOLUME, FETCH_VOLUMES, SETTLE, Details
-from jetbridge.rpc.wire import decode_error
 from jetbridge.steps import workflows
 from jetbridge.volume.slots import data_device
 
 router = APIRouter(tags=["servers"])
 
-WAIT_SECONDS = 50.0
-"""How long a response waits for the operation, which continues afterwards. Clients and proxies give up at 60 s."""
 _PATH, _RULE = "/servers/{server_id}/os-volume_attachments", "os_compute_api:os-volumes-attachments"
 DeviceName = Annotated[str, StringConstraints(max_length=255, pattern=r"^/dev/x?[a-z]?d?[a-z]+[0-9]*$")]
 
@@ -116,11 +111,12 @@ def attach(server_id: str, body: AttachVolume, call: ComputeCall) -> dict[str, A
             tag=attachment.tag,
             compute_node_id=node_of(conn, volume.host),
         )
+        _require_stopped_for_sata(server, device, "attach")
         block_devices.add(conn, server.uuid, [device])
         return server, device, workflows.begin(conn, call.context, server, "attach-volume", volume=uuid)
 
     server, device, operation = call.services.database.write(write)
-    _run(call, operation)
+    run_and_wait(call, operation)
     return {"volumeAttachment": call.shape("volume-attached", _all_fields(server, device))}
 
 
@@ -168,10 +164,11 @@ def detach(server_id: str, volume_id: str, call: ComputeCall) -> Response:
                 return workflows.go_to(conn, server, each, details, SETTLE)
             if each.details.get("volume") == device.uuid:
                 raise Conflict(f"Volume {volume_id} has an unfinished {each.kind} (step {each.step}). Wait for it.")
+        _require_stopped_for_sata(server, device, "detach")
         return workflows.begin(conn, call.context, server, "detach-volume", volume=device.uuid)
 
     operation = call.services.database.write(write)
-    _run(call, operation, may_fail=operation.details["cancelled"])
+    run_and_wait(call, operation, may_fail=operation.details["cancelled"])
     return Response(status_code=202)
 
 
@@ -190,23 +187,16 @@ def on_volume_extended(call: Call, server: Server, volume_id: str | None) -> boo
     return True
 
 
+def _require_stopped_for_sata(server: Server, device: BlockDevice, verb: str) -> None:
+    if device.on_sata and server.vm_state in (VmState.ACTIVE, VmState.PAUSED):
+        raise Conflict(
+            f"Cannot {verb} volume {device.volume_id} while server {server.uuid} runs, because SATA has no hot plug."
+            " Stop the server first."
+        )
+
+
 def _device(server: Server, volume_id: str) -> BlockDevice:
     for device in server.listed_volumes:
         if device.volume_id == volume_id:
             return device
     raise NotFound(f"Instance {server.uuid} is not attached to volume {volume_id}. See `openstack server volume list`.")
-
-
-def _run(call: Call, operation: Operation, *, may_fail: bool = False) -> None:
-    """Send the operation and wait for it. Raises its error, unless it ``may_fail``."""
-    send_operations(call, [operation])
-    start = time.monotonic()
-    while operation.state in IN_PROGRESS and (waited := time.monotonic() - start) < WAIT_SECONDS:
-        time.sleep(min(0.02 + waited / 4, 0.5))
-        with call.services.database.read() as conn:
-            operation = operations.get(conn, operation.id)
-    details = Details(**operation.details)
-    if details.error is not None and not may_fail:
-        with call.services.database.read() as conn:
-            message = redact_hosts(hidden_hosts(conn, call.context, [details.error]), details.error)
-        raise decode_error({"code": details.error_code or Conflict.__name__, "message": message, "facts": {}})

@@ -22,6 +22,7 @@ from jetbridge.model.footprint import reduced_like, restored
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
+from jetbridge.model.share import requested_shares
 from jetbridge.model.workflow import ACTIONS, Action
 from jetbridge.network.nics import ResolvedNic
 from jetbridge.numa.request import guest_topology
@@ -60,6 +61,8 @@ def begin(
         server, action, _ = admit(call, conn, loaded.uuid, name)
         require_unchanged(server, loaded)
         check(conn)
+        if spec is not None and ACTIONS[name].claims and _media(spec) != _media(request_specs.get(conn, server.uuid)):
+            raise Conflict(f"Instance {server.uuid} got another CD or share by another request. Retry.")
         admitted = request_specs.to_json(_within_quota(call, conn, server, action, spec)) if spec else {}
         return workflows.begin(conn, call.context, server, str(action.kind), spec=admitted, **details)
 
@@ -86,6 +89,10 @@ def _spec_inputs(server: Server) -> tuple[object, ...]:
     """Return what a request spec depends on. A resize or rebuild gives the server another folder."""
     volumes = [each.volume_id for each in server.attached_volumes]
     return server.folder, server.flavor, server.footprint, server.networks, volumes
+
+
+def _media(spec: RequestSpec) -> tuple[object, ...]:
+    return spec.cds, requested_shares(spec.hints)
 
 
 def _within_quota(call: Call, conn: Connection, server: Server, action: Action, spec: RequestSpec) -> RequestSpec:

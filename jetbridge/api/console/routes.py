@@ -64,7 +64,12 @@ def images(services: ServicesOf, context: ContextOf) -> Any:
             each.id == TINY_ID,
         ),
     )
-    return {"images": [{"id": each.id, "name": each.name, "builtin": each.id == TINY_ID} for each in ordered]}
+    return {
+        "images": [
+            {"id": each.id, "name": each.name, "builtin": each.id == TINY_ID, "iso": each.disk_format == "iso"}
+            for each in ordered
+        ]
+    }
 
 
 @router.get("/networks", dependencies=[needs("get_network")])

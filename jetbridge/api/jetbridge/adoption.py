@@ -134,10 +134,12 @@ def _items_of_disk(call: Call, disk: UnusedDisk) -> Iterator[Item]:
 
 def _items_of_host(call: Call, host: str, report: Payload) -> Iterator[Item]:
     with call.services.database.read() as conn:
-        found = servers.get_many(conn, [*report["goals"], *report["detached"].values()])
+        found = servers.get_many(conn, [*report["goals"], *report["grown"], *report["detached"].values()])
     for volume_id, uuid in report["detached"].items():
         if uuid in found:
             yield Item("server", uuid, found[uuid].display_name, Change.DETACHED, host, volume=volume_id)
+    for uuid in (each for each in report["grown"] if each in found):
+        yield Item("server", uuid, found[uuid].display_name, Change.GROWN, host, size_gb=report["grown"][uuid])
     for uuid in (each for each in report["goals"] if each in found):
         goal, flavor = Goal(report["goals"][uuid]), report["flavors"].get(uuid, {}).get("name")
         change = Change.NEW_FLAVOR if flavor else _CHANGES.get(goal, Change.STARTED)

@@ -18,9 +18,10 @@ from jetbridge.api.compute.server_workflows import check_claim, load_for_workflo
 from jetbridge.api.compute.servers import find
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.exports import check_export
-from jetbridge.errors import JetbridgeError
+from jetbridge.errors import Forbidden, JetbridgeError, OverQuota
 from jetbridge.model.admission import reason_to_withhold, resolve
 from jetbridge.model.server import Server
+from jetbridge.quota import disk_growth
 from jetbridge.steps import admission
 
 Check = Callable[[Call, Server, str], None]
@@ -33,6 +34,11 @@ def _check_start(call: Call, server: Server, name: str) -> None:
 
 def _check_move(call: Call, server: Server, name: str) -> None:
     check_claim(call, server, name, next_spec(call, *load_for_workflow(call, server.uuid, name)))
+
+
+def _check_growth(call: Call, server: Server, name: str) -> None:
+    with call.services.database.read() as conn:
+        disk_growth.admit(conn, call.context, server.project_id, 1)
 
 
 LISTED: Mapping[str, Check | None] = {
@@ -50,6 +56,9 @@ LISTED: Mapping[str, Check | None] = {
     "shelve": None,
     "unshelve": _check_move,
     "change-flavor": None,
+    "grow-disk": _check_growth,
+    "change-cd": None,
+    "change-shares": None,
     "resize": None,
     "migrate": _check_move,
     "confirm": None,
@@ -82,6 +91,7 @@ def allowed_actions(server_id: str, call: ComputeCall) -> Any:
                 check(call, server, name)
             except JetbridgeError as error:
                 withheld[name] = error.message
-                lacking.append(name)
+                if isinstance(error, OverQuota) or not isinstance(error, Forbidden):
+                    lacking.append(name)
     actions = [name for name in LISTED if name not in withheld]
     return {"actions": actions, "withheld": withheld, "lacking_resources": lacking}

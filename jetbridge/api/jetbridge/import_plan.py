@@ -9,6 +9,7 @@ from typing import Any
 
 from pydantic import TypeAdapter, ValidationError
 
+from jetbridge import limits
 from jetbridge.api.call import Call
 from jetbridge.api.compute import server_create
 from jetbridge.api.compute.server_requests import CreateServer, check_new_server
@@ -30,6 +31,7 @@ from jetbridge.model.share import SHARE_HINT
 from jetbridge.model.space import GIB
 from jetbridge.network.nics import choose
 from jetbridge.network.ports import visible_networks
+from jetbridge.quota import disk_growth
 
 _VOLUME_NAMES = TypeAdapter(list[Description | None])
 _GUEST_PROPERTY = re.compile(r"(hw_|os_(?!glance|hash_|hidden$)|trait:).+|architecture")
@@ -65,7 +67,7 @@ class ImportPlan:
 
     def for_create(self, call: Call) -> server_create.Plan:
         """Return the plan of the server, once its images exist."""
-        planned = server_create.plan(call, self.body)
+        planned = server_create.plan(call, self.body, self.flavor)
         names = (each.volume.name for each in self.manifest.files if each.volume)
         volumes = tuple(
             replace(each, source=each.source and replace(each.source, name=name))
@@ -77,6 +79,7 @@ class ImportPlan:
 def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
     """Raises ``Invalid``, ``NotFound`` or ``Forbidden``, and changes nothing."""
     flavor = find_flavor(call, options.flavor) if options.flavor else _same_flavor(call, manifest.flavor)
+    flavor = _with_grown_disk(manifest, flavor)
     _require_disk_fits(manifest, flavor)
     version = hardware_version.of_export(manifest.properties)
     name, base_disk = options.name or manifest.name, manifest.file("base") or manifest.file("root")
@@ -89,6 +92,7 @@ def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
     hints = {SHARE_HINT: list(options.shares)} if options.shares else {}
     with call.services.database.read() as conn:
         check_shares(conn, call.context.project, hints)
+        disk_growth.admit(conn, call.context, call.context.project, flavor.grown_gb)
     server: dict[str, Any] = {
         "name": name,
         "flavorRef": flavor.flavorid,
@@ -108,6 +112,7 @@ def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
                 "volume_size": each.volume.size_gb,
                 "boot_index": 0 if each.volume.boot else -1,
                 "delete_on_termination": each.volume.delete_on_termination,
+                "disk_bus": each.volume.disk_bus,
             }
             for each in manifest.files
             if each.volume
@@ -147,6 +152,17 @@ def _same_flavor(call: Call, exported: ExportedFlavor) -> Flavor:
             " with --flavor."
         )
     return matches[0]
+
+
+def _with_grown_disk(manifest: Manifest, flavor: Flavor) -> Flavor:
+    """Return the new server's copy of the flavor. A root disk that exceeds the export's own flavor was grown."""
+    root = manifest.file("root")
+    if root is None or root.virtual_size <= manifest.flavor.root_gb * GIB:
+        return flavor
+    size_gb, image_gb = (-(-each.virtual_size // GIB) for each in (root, manifest.file("base") or root))
+    if size_gb > limits.ROOT_DISK_GB.maximum:
+        return flavor
+    return replace(flavor, image_gb=0 if flavor.root_gb else image_gb).grown_to(size_gb)
 
 
 def _require_disk_fits(manifest: Manifest, flavor: Flavor) -> None:

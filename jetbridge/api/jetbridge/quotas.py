@@ -26,9 +26,10 @@ from jetbridge.pci.alias import find_alias
 from jetbridge.pci.parsing import nearest
 from jetbridge.placement.groups import SIZES
 from jetbridge.placement.names import is_resource_class
-from jetbridge.quota import demand, images
+from jetbridge.quota import demand, disk_growth, images
 from jetbridge.quota.resources import (
     COMPUTE_RESOURCES,
+    DISK_GROWTH,
     IMAGE_SIZE,
     IN_MIB,
     PER_VOLUME_GIGABYTES,
@@ -41,7 +42,7 @@ from jetbridge.quota.resources import (
 from jetbridge.quota.usage import project_usage
 
 SHOW, UPDATE = "jetbridge:quotas:show", "jetbridge:quotas:update"
-_NON_DEVICE_RESOURCES = (*COMPUTE_RESOURCES, IMAGE_SIZE, *VOLUME_RESOURCES, PER_VOLUME_GIGABYTES)
+_NON_DEVICE_RESOURCES = (*COMPUTE_RESOURCES, IMAGE_SIZE, DISK_GROWTH, *VOLUME_RESOURCES, PER_VOLUME_GIGABYTES)
 _ALWAYS_SHOWN = (*SERVER_RESOURCES, IMAGE_SIZE)
 
 
@@ -88,6 +89,7 @@ def _of_project(services: ApiServices, names: Names, project_id: str) -> dict[st
     with services.database.read() as conn:
         used = project_usage(conn, project_id, quota_usage.device_kinds(conn)).total()
         used[IMAGE_SIZE] = images.used_mib(conn, project_id)
+        used[DISK_GROWTH] = disk_growth.used_gb(conn, project_id)
         used.update(dict(zip(VOLUME_RESOURCES, volumes.usage(conn, project_id), strict=True)))
         used[SERVER_GROUPS] = quota_usage.group_count(conn, project_id)
         rows = _rows(services, conn, services.quotas.limits_for(conn, project_id), used)
@@ -106,12 +108,12 @@ def _rows(
         with suppress(Invalid):  # the alias has no single class
             aliases.setdefault(_resource(services, name), []).append(name)
     classes = sorted(filter(is_device_class, {*offered, *limits, *(used or ())}))
-    shown = {*_ALWAYS_SHOWN, *limits, *(name for name in VOLUME_RESOURCES if used and used[name])}
-    with_usage = {*classes, *_ALWAYS_SHOWN, *VOLUME_RESOURCES, SERVER_GROUPS}
+    shown = {*_ALWAYS_SHOWN, *limits, *(name for name in (*VOLUME_RESOURCES, DISK_GROWTH) if used and used[name])}
+    with_usage = {*classes, *_ALWAYS_SHOWN, *VOLUME_RESOURCES, SERVER_GROUPS, DISK_GROWTH}
     return [
         {
             "resource": name,
-            "limit": limits.get(name, UNLIMITED),
+            "limit": limits.get(name, 0 if name == DISK_GROWTH else UNLIMITED),
             "used": used[name] if used is not None and name in with_usage else None,
             "unit": "MiB" if name in IN_MIB else None,
             "aliases": aliases.get(name, []),

@@ -22,6 +22,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, NotFound, ServerNotFound
 from jetbridge.image import notes
+from jetbridge.model.cds import Cds
 from jetbridge.model.disk import DiskKind, ServerNote, UnusedDisk
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import reduced, releases_on_stop, wants_devices
@@ -79,7 +80,8 @@ def recover(call: Call, disk: UnusedDisk, choices: Choices) -> Outcome:
     if not choices.dry_run:
         _require_consent(disk, review, choices)
         recovered_volumes.require_none_moved(disk, lost)
-        for image_id in (*images_of(spec.image_ref, spec.image_properties), *(() if disk.host else (disk.id,))):
+        images = (*images_of(spec.image_ref, spec.image_properties), *spec.cds.inserted)
+        for image_id in (*images, *(() if disk.host else (disk.id,))):
             _adopt(call, image_id, server.project_id)
         for each in volumes.lost:
             recovered_volumes.recover(call, each)
@@ -256,11 +258,14 @@ def _spec_for(call: Call, disk: UnusedDisk, server: Server, choices: Choices, is
         if choices.flavor is not None:
             flavor = _flavor(call, conn, choices.flavor)
             earlier = (disk_spec or spec).flavor
-            image_gb = 0 if flavor.root_gb else earlier.root_disk_gb
+            image_gb = 0 if flavor.root_gb else earlier.own_root_disk_gb
             flavor = replace(flavor, image_gb=image_gb, volume_backed=earlier.volume_backed)
+        if disk_spec is not None and disk_spec.flavor.grown_gb:
+            flavor = flavor.grown_to(disk_spec.flavor.root_gb)
         host = compute_nodes.of_host(conn, choices.to_host).host if choices.to_host else None
     if disk_spec is not None:
         spec = replace(spec, image_ref=disk_spec.image_ref, image_properties=disk_spec.image_properties)
+        spec = replace(spec, cds=_trusted_cds(disk, disk_spec))
     if disk.base not in (None, spec.image_ref):
         base = _image(call, str(disk.base))
         spec = replace(spec, image_ref=disk.base, image_properties=base.properties if base else spec.image_properties)
@@ -273,6 +278,12 @@ def _spec_for(call: Call, disk: UnusedDisk, server: Server, choices: Choices, is
                 raise Invalid(f"Server {server.uuid} has a passed drive, which it would lose. Leave out `released`.")
     is_released = choices.released or (is_new and was_released(disk, spec))
     return reduced(spec, Footprint.DISKS_ONLY, ()) if is_released else spec
+
+
+def _trusted_cds(disk: UnusedDisk, spec: RequestSpec) -> Cds:
+    """A joined host's word alone gets it no image, so those drives are empty. The server's own image is reviewed."""
+    images = (each if disk.verified or each == spec.image_ref else None for each in spec.cds.images)
+    return replace(spec.cds, images=tuple(images))
 
 
 def _share_hints(spec: RequestSpec | None) -> dict[str, tuple[str, ...]]:

@@ -1,18 +1,36 @@
-"""/jetbridge/v1/shares: the dataset shares that the caller's project may use, and those of one server."""
+"""/jetbridge/v1/shares: the dataset shares that the caller's project may use. A server's own can be listed and changed."""
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from dataclasses import replace
 from typing import Any
 
 from fastapi import APIRouter
 
-from jetbridge.api.call import ComputeCall
+from jetbridge import limits
+from jetbridge.api.agents import run_and_wait
+from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.compute.servers import admit
+from jetbridge.api.fields import Line
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
-from jetbridge.db import compute_nodes, request_specs, shares
-from jetbridge.model.share import Share, mount_point, requested_shares, usable
+from jetbridge.api.validation import shorten
+from jetbridge.db import compute_nodes, request_specs, servers, shares
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, Invalid, NotFound
+from jetbridge.extra_specs.resolve import stored_settings
+from jetbridge.model.operation import Operation
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Server
+from jetbridge.model.share import SHARE_HINT, Share, mount_point, requested_shares, usable
+from jetbridge.model.workflow import CHANGE_SHARES
+from jetbridge.reasons import some
+from jetbridge.steps import workflows
 
 router = APIRouter(prefix=PREFIX, include_in_schema=False)
+
+_RULE = "jetbridge:servers:shares"
 
 
 @router.get("/shares", dependencies=[needs("jetbridge:shares:list")])
@@ -23,15 +41,90 @@ def index(call: ComputeCall) -> Any:
 
 @router.get("/servers/{key}/shares", dependencies=[needs("jetbridge:servers:show")])
 def of_server(key: str, call: ComputeCall) -> Any:
+    """A share that the guest does not mount by itself has no ``mount_point``, and ``mount_advice`` instead."""
     server = find_server(call.services, call.context, key)
     call.require_owner(server.project_id, server.user_id)
     with call.services.database.read() as conn:
-        names = requested_shares(request_specs.get(conn, server.uuid).hints)
-        if server.compute_node_id is None:
-            offered = shares.of_project(conn, server.project_id)
-        else:
-            offered = usable(compute_nodes.get(conn, server.compute_node_id).shares, server.project_id)
-    return {"shares": [{**_view(offered.get(name, Share(name, ()))), "available": name in offered} for name in names]}
+        spec, offered = request_specs.get(conn, server.uuid), _offered(conn, server)
+    listed = []
+    for name in requested_shares(spec.hints):
+        view = {**_view(offered.get(name, Share(name, ()))), "available": name in offered}
+        advice = _mount_advice(server, spec, name)
+        listed.append(view | {"mount_point": None, "mount_advice": advice} if advice else view)
+    return {"shares": listed}
+
+
+@router.put("/servers/{key}/shares/{name}", dependencies=[needs(_RULE)])
+def add(key: str, name: Line, call: ComputeCall) -> Any:
+    """The guest gets the share at its next start."""
+
+    def change(conn: Connection, server: Server, spec: RequestSpec) -> RequestSpec:
+        if name in (names := requested_shares(spec.hints)):
+            return spec
+        _require_offered(conn, server, name)
+        if _runs_cloud_init(server, spec):
+            servers.update(conn, server.uuid, config_drive=True)
+        hints = {**spec.hints, SHARE_HINT: limits.SHARES.check((*names, name))}
+        return replace(spec, hints=hints, added_shares=(*spec.added_shares, name))
+
+    return _change(call, key, change)
+
+
+@router.delete("/servers/{key}/shares/{name}", dependencies=[needs(_RULE)])
+def remove(key: str, name: Line, call: ComputeCall) -> Any:
+    """A running guest keeps the share until it stops."""
+
+    def change(conn: Connection, server: Server, spec: RequestSpec) -> RequestSpec:
+        if name not in (names := requested_shares(spec.hints)):
+            raise NotFound(f"Server {server.uuid} has no share {shorten(name)}. See `jetbridge shares {server.uuid}`.")
+        hints = {**spec.hints, SHARE_HINT: tuple(each for each in names if each != name)}
+        return replace(spec, hints=hints, added_shares=tuple(each for each in spec.added_shares if each != name))
+
+    return _change(call, key, change)
+
+
+def _change(call: Call, key: str, change: Callable[[Connection, Server, RequestSpec], RequestSpec]) -> Any:
+    uuid = find_server(call.services, call.context, key).uuid
+
+    def write(conn: Connection) -> Operation:
+        server, *_ = admit(call, conn, uuid, CHANGE_SHARES)
+        request_specs.save(conn, change(conn, server, request_specs.get(conn, uuid)))
+        return workflows.begin(conn, call.context, server, CHANGE_SHARES)
+
+    run_and_wait(call, call.services.database.write(write), may_fail=True)  # only the disk's note would be outdated
+    return of_server(uuid, call)
+
+
+def _offered(conn: Connection, server: Server) -> dict[str, Share]:
+    if server.compute_node_id is None:
+        return shares.of_project(conn, server.project_id)
+    return usable(compute_nodes.get(conn, server.compute_node_id).shares, server.project_id)
+
+
+def _require_offered(conn: Connection, server: Server, name: str) -> None:
+    """Another project's share is reported as unknown."""
+    if name in (offered := _offered(conn, server)):
+        return
+    if name in shares.of_project(conn, server.project_id):
+        raise Conflict(
+            f"The host of server {server.uuid} does not offer the share {name}. Ask an admin to declare it there, or"
+            " add it while the server is shelved."
+        )
+    fix = f"Use one of: {some(offered, 10)}" if offered else "An admin declares shares in the host's configuration"
+    raise Invalid(f"The server's project has no share {shorten(name)}. {fix}.")
+
+
+def _runs_cloud_init(server: Server, spec: RequestSpec) -> bool:
+    return not (spec.cds.installer or stored_settings(server.flavor, spec.image_properties).windows)
+
+
+def _mount_advice(server: Server, spec: RequestSpec, name: str) -> str | None:
+    if stored_settings(server.flavor, spec.image_properties).windows:
+        return f"Windows needs WinFsp and the virtio-fs service of the driver CD, which gives the tag {name} a drive letter"
+    has_old_hook = server.lacks_login_hook and name in spec.added_shares  # it names the shares of its first boot
+    if has_old_hook or not _runs_cloud_init(server, spec):
+        return f"mount it in the guest: mount -t virtiofs {name} FOLDER"
+    return None
 
 
 def _view(share: Share) -> dict[str, Any]:

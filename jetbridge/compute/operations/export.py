@@ -13,6 +13,7 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import guest, power
 from jetbridge.db import request_specs, servers, shelved_firmware
 from jetbridge.errors import Conflict
+from jetbridge.extra_specs.buses import volume_bus
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.context import RequestContext
@@ -28,6 +29,7 @@ from jetbridge.rpc import payloads, replies
 from jetbridge.steps.admission import overdue
 from jetbridge.steps.runner import Job
 from jetbridge.virt.exports import ExportRequest, VolumeSource
+from jetbridge.virt.guest import cds
 from jetbridge.virt.storage import GuestFiles
 from jetbridge.virt.xml import parse_xml
 
@@ -122,7 +124,7 @@ def _request(host: AgentHost, job: Job) -> ExportRequest:
             name=flavor.name,
             vcpus=flavor.vcpus,
             memory_mb=flavor.memory_mb,
-            root_gb=flavor.root_disk_gb,
+            root_gb=flavor.own_root_disk_gb,
             ephemeral_gb=flavor.ephemeral_gb,
             extra_specs=dict(flavor.extra_specs),
         ),
@@ -132,7 +134,7 @@ def _request(host: AgentHost, job: Job) -> ExportRequest:
     left_out = _left_out(
         server, spec, host.connection.disks.paths(server.folder), xml, running=running_domain is not None
     )
-    sources = tuple(_volume(host, job, each) for each in server.attached_volumes)
+    sources = tuple(_volume(host, job, each, volume_bus(settings)) for each in server.attached_volumes)
     if not job.details.export["volumes"]:
         left_out += tuple(f"the volume {each.volume.name or each.id} (add --volumes)" for each in sources)
         sources = ()
@@ -140,12 +142,14 @@ def _request(host: AgentHost, job: Job) -> ExportRequest:
     return ExportRequest(server.folder, running_domain, manifest, "hw_tpm_version" in properties, sources)
 
 
-def _volume(host: AgentHost, job: Job, device: BlockDevice) -> VolumeSource:
+def _volume(host: AgentHost, job: Job, device: BlockDevice, default_bus: str) -> VolumeSource:
     volume_id = str(device.volume_id)
+    bus: Literal["scsi", "sata"] = "sata" if device.on_sata else "scsi"
     described = ExportedVolume(
         **job.details.export["attached"][volume_id],
         boot=device.boots,
         delete_on_termination=device.delete_on_termination,
+        disk_bus=None if device.boots or bus == default_bus else bus,
     )
     return VolumeSource(volume_id, volumes.guest_volume(host, job.source, device).path, described)
 
@@ -158,6 +162,7 @@ def _left_out(server: Server, spec: RequestSpec, files: GuestFiles, xml: str, *,
         for disk in domain.iterfind("devices/disk")
         for source, target in product(disk.iterfind("source"), disk.iterfind("target"))
         if source.get("file") not in own_paths and disk.findtext("serial") not in attached
+        if not cds.needs_no_report(disk, files.console_log and files.console_log.parent)
     ]
     omissions = {
         "the guest's memory, and data that it has not yet written to disk": running,
@@ -165,7 +170,7 @@ def _left_out(server: Server, spec: RequestSpec, files: GuestFiles, xml: str, *,
         "ports, with their MAC and IP addresses": server.networks,
         "the user data and key pair, which have already been applied to the disk": server.user_data or server.key_name,
         "the swap disk": files.swap_disk,
-        "the ISO image in the CD-ROM drive": files.iso,
+        "the ISO images in the CD drives": spec.cds.inserted or files.iso,
         "the kernel and ramdisk images": any(map(spec.image_properties.get, BOOT_FILES)),
     }
     shares = (f"the share {name} (import with --share {name})" for name in requested_shares(spec.hints))

@@ -67,7 +67,8 @@ def recover_disks(host: AgentHost, job: Job) -> None:
             f"Host {host.name} cannot see the server's disk. Evacuate without onSharedStorage to start from the image"
         )
     job.commit(disk_left_behind=True)
-    guest.create_disks(host, job, job.target.server)
+    server = job.target.server  # an installer may have been ejected and deleted
+    guest.create_disks(host, job, replace(server, image_ref=None) if job.target.spec.cds.installer else server)
 
 
 def _copy(host: AgentHost, job: Job, source_host: str | None) -> None:

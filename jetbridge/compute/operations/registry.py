@@ -9,6 +9,7 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import (
     build,
     delete,
+    drives,
     export,
     guest,
     interface,
@@ -63,6 +64,8 @@ def workflow_runner(
         "stop-guest": partial(turns.stop_guest, waits=waits),
         "give-back": _then_refresh(partial(turns.release_resources, report=report), refresh_if_requested),
         "write-note": turns.write_note,
+        "grow-root-disk": drives.grow_root_disk,
+        "change-cds": drives.change_cds,
         "claim-again": turns.claim_again,
         "hand-over": partial(move_and_start.hand_over, waits=waits),
         "transfer-disks": move_and_start.transfer_disks,

@@ -9,13 +9,13 @@ import logging
 from collections.abc import Callable
 from dataclasses import replace
 
-from jetbridge.compute import claims, domain, firmware, lost_disks, manual_edits, mobility, ownership, store
+from jetbridge.compute import claims, domain, firmware, lost_disks, manual_edits, mobility, ownership, root_disk, store
 from jetbridge.compute.devices.base import FollowUp, HostTransaction
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.operations import guest, power
 from jetbridge.db import claims as claim_rows
 from jetbridge.db import request_specs, servers, time_limits
-from jetbridge.errors import ClaimLost, HypervisorError, JetbridgeError
+from jetbridge.errors import ClaimLost, JetbridgeError
 from jetbridge.model.claim import Claim
 from jetbridge.model.footprint import reduced
 from jetbridge.model.server import Footprint
@@ -71,7 +71,7 @@ def release_resources(host: AgentHost, job: Job, report: Callable[[], None]) -> 
 
 
 def write_note(host: AgentHost, job: Job) -> None:
-    """Describe the server in its folder with its new flavor, which a restore of the database would otherwise lose."""
+    """Describe the server in its folder as it is now, which a restore of the database would otherwise lose."""
     if ownership.owns_folder(host, job.server):
         lost_disks.write_server_note(host, store.current_claim(host, job.server.uuid))
 
@@ -87,24 +87,10 @@ def grow_claim(host: AgentHost, job: Job, held: Claim, allocation: Allocation) -
     enlarged_claim = replace(held, spec=replace(request_specs.from_json(details.spec), home=None))
     try:
         ownership.destroy_domain(host, job.context, job.server.uuid)  # an administrator may have started it by hand
-        _grow_root_disk(host, job)
+        root_disk.grow_before_start(host, job.context, job.server)
         claims.grow(host, job.context, held, enlarged_claim, selection, job.complete)
     except ClaimLost:
         raise  # another server won the race, and the scheduler may find other devices
     except JetbridgeError:
         job.commit(failed_hosts=[*details.failed_hosts, host.name])
         raise
-
-
-def _grow_root_disk(host: AgentHost, job: Job) -> None:
-    """Give the root disk the size of a flavor that the server got while it was released.
-
-    A failure does not stop the start. After a restore, the disk may be larger than the flavor that the database has.
-    """
-    server = job.server
-    if server.flavor.root_gb and not server.flavor.volume_backed and ownership.owns_folder(host, server):
-        try:
-            host.connection.disks.grow(server.folder, server.flavor.root_gb)
-        except HypervisorError as error:
-            fields = log_fields(job.context, server.uuid)
-            logger.warning("The root disk of server %s keeps its size: %s", server.uuid, error, extra=fields)

@@ -7,6 +7,7 @@ import logging
 from jetbridge.conductor.orphans import SOURCE
 from jetbridge.db import compute_nodes, pci_devices, request_specs
 from jetbridge.errors import PlacementConflict
+from jetbridge.model.capacity import disk_gb
 from jetbridge.model.claim import Claim
 from jetbridge.model.server import Footprint
 from jetbridge.model.workflow import Allocation, is_deleting
@@ -28,6 +29,8 @@ def update_allocation(placement: PlacementClient, job: Job) -> None:
             by_consumer[server.uuid] = scheduled
         elif claim.spec.footprint is not Footprint.FULL:
             by_consumer[server.uuid] = _remaining_allocation(job, claim, client.allocations(server.uuid).by_provider)
+        elif details.root_gb and (before := client.allocations(server.uuid).by_provider):  # else its host restores it
+            by_consumer[server.uuid] = _with_claimed_disk(job, claim, before)
     try:
         client.set_allocations(by_consumer, server.project_id, server.user_id)
     except PlacementConflict as error:
@@ -35,6 +38,12 @@ def update_allocation(placement: PlacementClient, job: Job) -> None:
         logger.error("Placement refused the allocation of server %s; its host will restore it: %s", server.uuid, error)
         for consumer in by_consumer:
             client.delete_allocations(consumer)
+
+
+def _with_claimed_disk(job: Job, claim: Claim, before: Allocation) -> Allocation:
+    with job.database.read() as conn:
+        root = compute_nodes.get(conn, claim.compute_node_id).uuid
+    return {**before, root: {**before.get(root, {}), "DISK_GB": disk_gb(claim.spec.flavor)}}
 
 
 def _remaining_allocation(job: Job, claim: Claim, before: Allocation) -> Allocation:

@@ -6,18 +6,26 @@ from collections.abc import Sequence
 from dataclasses import replace
 from string import ascii_lowercase
 
+from jetbridge.extra_specs.buses import cd_bus
 from jetbridge.extra_specs.settings import GuestSettings
 from jetbridge.extra_specs.table import DISK_LIMITS
+from jetbridge.virt.guest.cds import ALIAS as CD_ALIAS
+from jetbridge.virt.guest.cds import NO_DRIVES, GuestCds, cd_drive
 from jetbridge.virt.guest.spec import Controller, Disk, DiskLimits
-from jetbridge.virt.guest.volumes import VIRTIO_SCSI, GuestVolume, scsi_disk, volume_disk
+from jetbridge.virt.guest.volumes import VIRTIO_SCSI, GuestVolume, data_disk, volume_disk
 from jetbridge.virt.storage import GuestFiles as GuestFiles
+from jetbridge.virt.storage import HostPath
 
 _PREFIXES = {"virtio": "vd", "ide": "hd"}
 _IDE_DRIVES = 4
 
 
 def disks(
-    files: GuestFiles, settings: GuestSettings, arch: str, volumes: Sequence[GuestVolume] = ()
+    files: GuestFiles,
+    settings: GuestSettings,
+    arch: str,
+    volumes: Sequence[GuestVolume] = (),
+    cds: GuestCds = NO_DRIVES,
 ) -> tuple[Disk, ...]:
     """Return the drives in Nova's order: root, ephemeral, swap, then CD-ROMs. Volumes that do not boot come last."""
     drives: list[Disk] = []
@@ -42,23 +50,32 @@ def disks(
             target = next_target(bus)
             drives.append(Disk(format=kind, discard="unmap", path=str(path), target=target, bus=bus, limits=limits))
 
-    # Cloud kernels have no SATA driver. Installers, Windows and images that avoid virtio may have no other.
-    onboard = "scsi" if arch != "x86_64" else "ide" if settings.i440fx else "sata"
-    lacks_virtio = settings.windows or bus in ("sata", "ide")
-    for path, default in ((files.iso, onboard), (files.config_drive, onboard if lacks_virtio else "scsi")):
-        if path is not None:
-            bus = settings.text("hw_cdrom_bus", default)
-            drives.append(Disk(device="cdrom", path=str(path), target=next_target(bus), bus=bus, read_only=True))
-    drives += [scsi_disk(each, _volume_controller(settings)) for each in volumes if each.slot is not None]
-    # An ISO image boots until it has installed a system on the root disk.
-    order = {str(files.root_disk): 1, str(files.iso): 2} if files.iso else {}
-    return tuple(replace(drive, boot_order=order.get(drive.path or "")) for drive in drives)
+    has_root = files.root_disk is not None or any(each.slot is None for each in volumes)
+    bootable = drives[:1] if has_root else []
+
+    def in_order(bus: str, path: HostPath | None) -> Disk:
+        return Disk(device="cdrom", path=str(path) if path else None, target=next_target(bus), bus=bus, read_only=True)
+
+    if cds.installer or (files.iso and not cds.paths):
+        first = in_order(cd_bus(settings, arch, installer=True), cds.paths[0] if cds.paths else files.iso)
+        drives.append(replace(first, alias=f"{CD_ALIAS}0") if cds.paths else first)
+        bootable.append(drives[-1])
+    if files.config_drive is not None:
+        drives.append(in_order(cd_bus(settings, arch), files.config_drive))
+    for number, path in enumerate(cds.paths):
+        if number or not cds.installer:
+            bus = cd_bus(settings, arch, installer=cds.installer)
+            drives.append(cd_drive(number, path, bus, [each.target for each in drives]))
+    drives += [data_disk(each, _volume_controller(settings)) for each in volumes if each.slot is not None]
+    # An installer boots until it has put a system on the root disk.
+    order = {drive.target: number for number, drive in enumerate(bootable, 1) if bootable[-1].device == "cdrom"}
+    return tuple(replace(drive, boot_order=order.get(drive.target)) for drive in drives)
 
 
 def disk_controllers(drives: tuple[Disk, ...], settings: GuestSettings) -> tuple[Controller, ...]:
     if settings.text("hw_scsi_model") or any(drive.bus == "scsi" for drive in drives):
         first = Controller("scsi", 0, settings.text("hw_scsi_model", VIRTIO_SCSI))
-        needs_second = any(drive.address and drive.address.controller for drive in drives)
+        needs_second = any(drive.bus == "scsi" and drive.address and drive.address.controller for drive in drives)
         return (first, Controller("scsi", 1, VIRTIO_SCSI)) if needs_second else (first,)
     return ()
 

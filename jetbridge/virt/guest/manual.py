@@ -9,7 +9,7 @@ from itertools import product
 from string import ascii_lowercase
 
 from jetbridge.model.load import PORT
-from jetbridge.virt.guest import mapping
+from jetbridge.virt.guest import cds, mapping
 from jetbridge.virt.guest.definition import folder_of
 from jetbridge.virt.guest.document import hostdevs_of, mdevs_of
 from jetbridge.virt.guest.volumes import volume_of
@@ -54,6 +54,8 @@ def manual_edits(xml: str, generated: str | None, assigned: Collection[str]) -> 
     has_root = any(_source(disk) == f"{folder}/{name}" for disk in disks for name in _ROOT_DISKS)
     edits = []
     for element in _elements(root):
+        if cds.needs_no_report(element, folder):
+            continue
         if _is_portable(element, folder):
             replaces_root = not has_root and element in disks[:1]
             in_guest_folder = folder is not None and HostPath(_source(element)).is_relative_to(folder)
@@ -124,7 +126,7 @@ def _is_portable(element: Element, folder: HostPath | None) -> bool:
     """Return whether it is a manually added device of a kind that Jetbridge does not assign, and so is safe to keep."""
     match element.tag:
         case "disk":
-            return _source(element) not in {f"{folder}/{name}" for name in _OUR_DISKS}
+            return not cds.is_own_drive(element) and _source(element) not in {f"{folder}/{name}" for name in _OUR_DISKS}
         case "filesystem":
             return not any(each.get("path") in LAUNCHERS.values() for each in element.findall("binary"))
         case "hostdev":

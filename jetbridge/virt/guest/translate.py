@@ -13,6 +13,7 @@ from jetbridge.extra_specs.settings import GuestSettings
 from jetbridge.model.hardware_version import ORIGINAL, TUNED
 from jetbridge.model.server import Server
 from jetbridge.numa.topology import GuestTopology, HostTopology
+from jetbridge.virt.guest.cds import NO_DRIVES, GuestCds
 from jetbridge.virt.guest.disks import GuestFiles, disk_controllers, disks
 from jetbridge.virt.guest.nics import GuestNic, tuned_element
 from jetbridge.virt.guest.options import GuestOptions
@@ -82,6 +83,7 @@ def guest_spec(
     options: GuestOptions,
     settings: GuestSettings | None = None,
     volumes: Sequence[GuestVolume] = (),
+    cds: GuestCds = NO_DRIVES,
 ) -> Translation:
     """Build the guest definition of ``server``.
 
@@ -100,7 +102,7 @@ def guest_spec(
     tuned = server.hardware_version >= TUNED
     shape = CpuTopology(*cpu_topology(settings, flavor.vcpus, len(placed.cells), few_sockets=tuned))
     machine = settings.text("hw:machine_type", _default_machine(options.arch))
-    drives = disks(files, settings, options.arch, volumes)
+    drives = disks(files, settings, options.arch, volumes, cds)
     guest = GuestSpec(
         virt_type=options.virt_type,
         name=server.domain_name,
@@ -122,7 +124,7 @@ def guest_spec(
         kernel=_text(files.kernel),
         initrd=_text(files.ramdisk),
         cmdline=_cmdline(settings, drives, options) if files.kernel else None,
-        boot_device=None if files.kernel or files.iso else "hd",
+        boot_device=None if files.kernel or any(drive.boot_order for drive in drives) else "hd",
         cpu=Cpu(
             _CPU_MODES.get(options.virt_type),
             shape,

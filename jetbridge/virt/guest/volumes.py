@@ -1,6 +1,7 @@
 """The disks of attached volumes, in a new definition and in an existing domain.
 
 Volumes share one virtio-scsi controller, so any number of them takes at most one PCI port beside the assigned devices.
+Those on SATA have controllers of their own, because the local disks and the CD drives can fill the first.
 """
 
 from __future__ import annotations
@@ -10,8 +11,7 @@ from dataclasses import dataclass
 from itertools import count
 
 from jetbridge.errors import NotSupported
-from jetbridge.limits import SERVER_VOLUMES
-from jetbridge.model.block_device import drive_letters
+from jetbridge.model.block_device import SLOTS, drive_letters
 from jetbridge.model.volume import LOCAL, RBD, VolumeConnection
 from jetbridge.virt.guest import mapping
 from jetbridge.virt.guest.spec import CephAuth, Controller, Disk, DiskLimits, DriveAddress, NetworkHost
@@ -20,6 +20,7 @@ from jetbridge.virt.xml import Element
 
 VIRTIO_SCSI = "virtio-scsi"
 _ALIAS = "ua-volume-"  # libvirt keeps aliases that start with ua- in the definition
+_SATA_PORTS = 6
 _FIRST_TARGET = 26  # sdaa, after the names of all other drives
 
 
@@ -61,13 +62,16 @@ def volume_disk(volume: GuestVolume, target: str, bus: str, address: DriveAddres
     )
 
 
-def scsi_disk(volume: GuestVolume, controller: int) -> Disk:
-    """Build a SCSI disk with a fixed address. Otherwise libvirt would add a controller for every few disks."""
+def data_disk(volume: GuestVolume, scsi_controller: int) -> Disk:
+    """Build a disk with a fixed address. Otherwise libvirt would add a controller for every few disks."""
     assert volume.slot is not None
-    return volume_disk(volume, _scsi_target(volume.slot), "scsi", DriveAddress(controller, target=volume.slot + 1))
+    if volume.slot in SLOTS["sata"]:
+        controller, port = divmod(SLOTS["sata"].index(volume.slot), _SATA_PORTS)
+        return volume_disk(volume, _target(volume.slot), "sata", DriveAddress(1 + controller, unit=port))
+    return volume_disk(volume, _target(volume.slot), "scsi", DriveAddress(scsi_controller, target=volume.slot + 1))
 
 
-def _scsi_target(slot: int) -> str:
+def _target(slot: int) -> str:
     return f"sd{drive_letters(_FIRST_TARGET + slot)}"
 
 
@@ -76,8 +80,15 @@ def hot_plug_xml(domain_xml: str, volume: GuestVolume) -> list[str]:
     controllers = mapping.read(domain_xml).findall("devices/controller[@type='scsi']")
     models = {int(each.get("index", "0")): each.get("model") for each in controllers}
     index = next(number for number in count() if models.get(number, VIRTIO_SCSI) == VIRTIO_SCSI)
-    added = [] if index in models else [mapping.build("controller", Controller("scsi", index, VIRTIO_SCSI))]
-    return [mapping.to_text(each) for each in (*added, mapping.build("disk", scsi_disk(volume, index)))]
+    return with_controller(domain_xml, data_disk(volume, index), index)
+
+
+def with_controller(domain_xml: str, disk: Disk, index: int = 0) -> list[str]:
+    """Return the XML of a new disk, after that of its SCSI controller if the domain lacks it."""
+    present = mapping.read(domain_xml).findall("devices/controller[@type='scsi']")
+    is_missing = disk.bus == "scsi" and index not in (int(each.get("index", "0")) for each in present)
+    added = [mapping.build("controller", Controller("scsi", index, VIRTIO_SCSI))] if is_missing else []
+    return [mapping.to_text(each) for each in (*added, mapping.build("disk", disk))]
 
 
 def volume_of(disk: Element) -> str | None:
@@ -94,7 +105,7 @@ def volumes_of(domain_xml: str) -> dict[str, str]:
 
 def slots_of(domain_xml: str) -> dict[str, int | None]:
     """Return the slot of each volume in a domain, by volume ID. The boot volume has None."""
-    slots = {_scsi_target(slot): slot for slot in range(SERVER_VOLUMES.maximum)}
+    slots = {_target(slot): slot for on_bus in SLOTS.values() for slot in on_bus}
     return {
         volume: slots.get(target.get("dev", ""))
         for disk in mapping.read(domain_xml).findall("devices/disk")

@@ -315,6 +315,20 @@ class LibvirtConnection:
 
         self._session.call("resize_volume", resize, subject=domain)
 
+    def resize_root_disk(self, domain: str, folder: str, size_bytes: int) -> None:
+        def resize(virt: Any) -> None:
+            found, path = virt.lookupByName(domain), str(self.disks.root_disk(folder))
+            if found.blockInfo(path)[0] < size_bytes:
+                found.blockResize(path, size_bytes, self._libvirt.VIR_DOMAIN_BLOCK_RESIZE_BYTES)
+
+        self._session.call("resize_root_disk", resize, subject=domain)
+
+    def change_medium(self, domain: str, xml: str) -> None:
+        flags = self._libvirt.VIR_DOMAIN_AFFECT_LIVE | self._libvirt.VIR_DOMAIN_DEVICE_MODIFY_FORCE
+        self._session.call(
+            "change_medium", lambda virt: virt.lookupByName(domain).updateDeviceFlags(xml, flags), subject=domain
+        )
+
     # --- mediated devices ---
 
     def create_mdev(self, xml: str) -> str:

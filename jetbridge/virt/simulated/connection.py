@@ -22,7 +22,7 @@ from jetbridge.virt.simulated import mdevs
 from jetbridge.virt.simulated.consoles import SimulatedConsoles
 from jetbridge.virt.simulated.dhcp import SimulatedDhcp
 from jetbridge.virt.simulated.disks import SimulatedDisks, set_size
-from jetbridge.virt.simulated.drives import check_drives
+from jetbridge.virt.simulated.drives import check_drives, check_hot_plug, with_medium
 from jetbridge.virt.simulated.exports import SimulatedExports
 from jetbridge.virt.simulated.firmware import create_state, remove_state
 from jetbridge.virt.simulated.guest import (
@@ -285,6 +285,7 @@ class SimulatedConnection:
             if found.live_xml is not None:
                 check_drives(plugged := add_device(found.live_xml, xml), domain, state.domains)
                 check_ports(found.live_xml, plugged)
+                check_hot_plug(xml)
             if found.xml is not None:
                 read_domain(add_device(found.xml, xml))
             if found.running:
@@ -306,6 +307,8 @@ class SimulatedConnection:
             live = found.running and not defined
             current = found.live_xml if live else found.xml
             assert current is not None
+            if live:
+                check_hot_plug(xml)
             new_xml = remove_device(current, xml)
             if new_xml is None:
                 device_text = f"host pci device {use.address}" if use else "matching network device"
@@ -325,6 +328,22 @@ class SimulatedConnection:
             file = child_attribute(parse_xml(disk), "source", "file")
             if file and self.disks.virtual_size(Path(file)) < size_bytes:
                 set_size(Path(file), size_bytes)
+
+    def resize_root_disk(self, domain: str, folder: str, size_bytes: int) -> None:
+        with self._call("resize_root_disk", domain=domain, size=str(size_bytes)), self._machine.lock:
+            live, disk = (
+                parse_xml(str(self._running(self._machine.state, domain).live_xml)),
+                self.disks.root_disk(folder),
+            )
+            if str(disk) not in (source.get("file") for source in live.findall("devices/disk/source")):
+                raise Refused(f"invalid argument: invalid path {disk} not assigned to domain")
+            if self.disks.virtual_size(disk) < size_bytes:
+                set_size(disk, size_bytes)
+
+    def change_medium(self, domain: str, xml: str) -> None:
+        with self._call("change_medium", domain=domain), self._machine.changing() as state:
+            found = self._running(state, domain)
+            found.live_xml = with_medium(str(found.live_xml), xml)
 
     # --- mediated devices ---
 

@@ -189,8 +189,8 @@ def test_the_networks_field_follows_the_microversion(cloud: Cloud) -> None:
         ({"block_device_mapping_v2": [{"source_type": "image"}]}, "uuid is missing"),
         ({"block_device_mapping_v2": [{"source_type": "image", "uuid": IMAGE}] * 2}, "2 mappings"),
         (
-            {"block_device_mapping_v2": [{"source_type": "image", "uuid": IMAGE, "volume_size": 1}]},
-            "volume_size=1",
+            {"block_device_mapping_v2": [{"source_type": "image", "uuid": IMAGE, "volume_type": "fast"}]},
+            "volume_type='fast'",
         ),
     ],
 )

@@ -23,8 +23,8 @@ from tests.unit.extra_specs.samples import (
 )
 from tests.unit.virt.guests import FILES, HOST, SERVER
 
-OUTSIDE_XML = ("img_config_drive", "os_shutdown_timeout", "os_require_quiesce")
-"""Covered by tests/system/test_guests.py, test_cloud_images.py and tests/guest/test_gpu_machine.py."""
+OUTSIDE_XML = ("img_config_drive", "os_shutdown_timeout", "os_require_quiesce", "hw_volume_bus")
+"""Covered by tests/system/test_guests.py, test_cds.py, test_cloud_images.py and tests/guest/test_gpu_machine.py."""
 LIMITS = ("hw:cpu_max_threads", "hw_video:ram_max_mb")
 """Keys whose only effect is to permit or refuse another key."""
 

@@ -28,6 +28,7 @@ from jetbridge.virt.guest import (
     guest_spec,
     read_address,
 )
+from jetbridge.virt.guest.cds import NO_DRIVES, GuestCds
 from jetbridge.virt.guest.volumes import GuestVolume
 
 GPU = {"vendor_id": "10de", "product_id": "1eb8"}
@@ -120,6 +121,7 @@ def translate(
     vfs: tuple[PciHostdev, ...] = (),
     vgpus: tuple[MdevHostdev, ...] = (),
     volumes: Sequence[GuestVolume] = (),
+    cds: GuestCds = NO_DRIVES,
 ) -> Translation:
     return guest_spec(
         server,
@@ -130,6 +132,7 @@ def translate(
         files=files,
         options=options or GuestOptions(),
         volumes=volumes,
+        cds=cds,
     )
 
 

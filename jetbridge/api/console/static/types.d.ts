@@ -140,7 +140,14 @@ type Volume = Named & {
   created_at: string;
   attachments: { server_id: string; device: string }[];
 };
-type Share = { name: string; writable: boolean; description: string; mount_point: string; available?: boolean };
+type Share = {
+  name: string;
+  writable: boolean;
+  description: string;
+  mount_point: string | null;
+  mount_advice?: string;
+  available?: boolean;
+};
 type ServerEvent = {
   action: string;
   request_id: string;

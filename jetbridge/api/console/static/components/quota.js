@@ -15,6 +15,7 @@ const NAMES = {
   volumes: "Volumes",
   snapshots: "Volume snapshots",
   gigabytes: "Volume storage in GiB",
+  root_disk_growth: "Growth of root disks in GiB",
 };
 
 /** @param {Quota} quota */

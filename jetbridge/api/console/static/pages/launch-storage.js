@@ -1,6 +1,6 @@
-// The launch form's volumes and dataset shares.
+// The launch form's volumes, CD and dataset shares.
 
-import { checkbox, field } from "../components/forms.js";
+import { byId, checkbox, field, options } from "../components/forms.js";
 import { card, hint, mono } from "../components/ui.js";
 import { loadVolumes, volumeLabel } from "../components/volumes.js";
 import { can, get, OURS, session } from "../lib/api.js";
@@ -19,8 +19,9 @@ export const loadStorage = async () => ({
 export const bootVolumes = (volumes) =>
   volumes.filter((each) => each.bootable === "true").map((each) => [VOLUME + each.id, `Volume ${volumeLabel(each)}`]);
 
-/** @param {Awaited<ReturnType<typeof loadStorage>>} storage */
-export function storageCard({ volumes, shares }) {
+/** @param {Awaited<ReturnType<typeof loadStorage>>} storage @param {(Named & {iso?: boolean})[]} images */
+export function storageCard({ volumes, shares }, images) {
+  const isos = images.filter((each) => each.iso);
   /** @param {string} title @param {Child[]} boxes */
   const group = (title, boxes) => boxes.length > 0 && h("fieldset", "field", h("legend", "", title), boxes);
   /** @param {Share} share */
@@ -40,6 +41,12 @@ export function storageCard({ volumes, shares }) {
         "New volume in GiB (optional)",
         h("input", { name: "new_volume", type: "number", min: 1 }),
         "An empty disk that stays when the server is deleted.",
+      ),
+    isos.length > 0 &&
+      field(
+        "Further CD (optional)",
+        h("select", { name: "cd" }, options([["", "None"], ...byId(isos)])),
+        "Such as the drivers for an installer.",
       ),
   ];
   return fields.some(Boolean) && card("Data", h("div", "stack", fields));
@@ -62,6 +69,7 @@ export function storageRequest(values) {
     ...(values.new_volume
       ? [{ ...kept, source_type: "blank", volume_size: Number(values.new_volume), boot_index: -1 }]
       : []),
+    ...(values.cd ? [{ source_type: "image", uuid: values.cd, device_type: "cdrom" }] : []),
   ];
   const share = ids(SHARE);
   return {

@@ -95,7 +95,7 @@ function launchForm({ query, signal }, [flavors, images, { networks }, keys, sto
       "div",
       "stack",
       card("Flavor", h("div", { class: "choices", role: "radiogroup", "aria-label": "Flavor" }, flavors.map(choice))),
-      storageCard(storage),
+      storageCard(storage, images),
     ),
     card("Server", h("div", "stack", settings, verdict)),
   );

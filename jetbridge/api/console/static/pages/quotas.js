@@ -11,6 +11,8 @@ import { fill, h } from "../lib/dom.js";
 import { current } from "../lib/route.js";
 
 const VOLUME_RESOURCES = ["volumes", "snapshots", "gigabytes"];
+/** Unlike the others, it allows members nothing until it is set. */
+const GROWTH = "root_disk_growth";
 
 /** @param {Visit} visit */
 export default function quotasPage({ query, signal }) {
@@ -22,9 +24,9 @@ export default function quotasPage({ query, signal }) {
   /** @param {{path: string, project?: string, quotas: Quota[]}} data */
   function render({ path, project, quotas }) {
     // The API lists these only once they have a limit or are in use.
-    const unlisted = (session.embedded.volumes ? VOLUME_RESOURCES : [])
+    const unlisted = [...(session.embedded.volumes ? VOLUME_RESOURCES : []), GROWTH]
       .filter((resource) => !quotas.some((each) => each.resource === resource))
-      .map((resource) => ({ resource, limit: -1, used: 0, unit: null, aliases: [] }));
+      .map((resource) => ({ resource, limit: resource === GROWTH ? 0 : -1, used: 0, unit: null, aliases: [] }));
     const rows = [...quotas, ...unlisted].map((quota) => [
       resourceName(quota),
       quota.limit < 0 ? "Unlimited" : amount(quota, quota.limit),
@@ -66,7 +68,9 @@ function limitButton(path, { resource, limit, unit }, ofProject) {
     field(
       unit ? `Limit in ${unit}` : "Limit",
       h("input", { name: "limit", type: "number", min: -1, max: 2 ** 31 - 1, value: limit < 0 ? "" : limit }),
-      ofProject ? "Leave it empty for the default, or enter -1 for no limit." : "Leave it empty for no limit.",
+      ofProject || resource === GROWTH
+        ? "Leave it empty for the default, or enter -1 for no limit."
+        : "Leave it empty for no limit.",
     );
   return changeButton("Edit", resource, fields, (values) =>
     send("PUT", path, { limits: { [resource]: values.limit ? Number(values.limit) : null } }),

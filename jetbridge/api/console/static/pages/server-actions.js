@@ -1,11 +1,11 @@
 // The operations on a server. The API lists the ones that are allowed; this file has their dialogs.
 
 import { flavorSummary, loadCapacity, releasesOnStop } from "../components/flavors.js";
-import { byId, checkbox, dialog, field, options } from "../components/forms.js";
+import { byId, checkbox, dialog, field, number, options } from "../components/forms.js";
 import { loadImages } from "../components/images.js";
 import { messageOf, refreshAll } from "../components/live.js";
 import { button, notice, toast } from "../components/ui.js";
-import { COMPUTE, OURS, send, url } from "../lib/api.js";
+import { COMPUTE, get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { href } from "../lib/route.js";
 import { exportFields, exportServer } from "./server-backup.js";
@@ -129,6 +129,15 @@ const ACTIONS = {
     effect: "No disk is copied. The next start claims the new flavor's devices. A disk that grows cannot shrink again.",
     run: post("jetbridge:changeFlavor"),
     fields: flavorField,
+  },
+  "grow-disk": {
+    label: "Grow disk",
+    effect: "The root disk grows at once and cannot shrink again. cloud-init grows its file system at the next boot.",
+    run: (server, { size }) => send("PUT", url(OURS, "servers", server.id, "root-disk"), { size_gb: Number(size) }),
+    fields: async (server) => {
+      const { size_gb } = (await get(url(OURS, "servers", server.id, "root-disk"))).root_disk;
+      return field("New size in GiB", number("size", size_gb, { min: size_gb }), `It has ${size_gb} GiB.`);
+    },
   },
   resize: {
     label: "Resize",

@@ -1,8 +1,9 @@
-// A server's volumes and dataset shares.
+// A server's volumes, dataset shares and CDs.
 
-import { changeButton, field, select } from "../components/forms.js";
+import { byId, changeButton, field, select } from "../components/forms.js";
+import { loadImages } from "../components/images.js";
 import { live } from "../components/live.js";
-import { actions, badge, card, hint, link, mono, table } from "../components/ui.js";
+import { actions, badge, card, hint, link, mono, table, toast } from "../components/ui.js";
 import {
   ATTACH,
   attach,
@@ -12,7 +13,7 @@ import {
   volumeBadge,
   volumeLabel,
 } from "../components/volumes.js";
-import { COMPUTE, can, get, OURS, session, url } from "../lib/api.js";
+import { COMPUTE, can, get, OURS, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 
 /** @typedef {{volumeId: string, delete_on_termination: boolean}} Attachment */
@@ -65,19 +66,80 @@ export function volumesCard(server, signal) {
 
 /** @param {Server} server @param {AbortSignal} signal */
 export function sharesCard(server, signal) {
+  const path = url(OURS, "servers", server.id, "shares");
+  const mayChange = can("jetbridge:servers:shares");
+  const later = "This applies at the server's next start or reboot.";
   /** @param {Share} share */
-  const row = ({ name, description, mount_point, writable, available }) => [
+  const row = ({ name, description, mount_point, mount_advice, writable, available }) => [
     [h("strong", "", name), hint(description)],
-    mono(mount_point),
+    mount_point ? mono(mount_point) : hint(mount_advice),
     available ? (writable ? "Writable" : "Read-only") : badge("No longer offered", "warn"),
+    actions(
+      mayChange &&
+        changeButton(
+          "Remove",
+          name,
+          () => h("p", "", `The share's content is kept. ${later}`),
+          () => send("DELETE", url(path, name)),
+        ),
+    ),
   ];
-  return (
-    can("jetbridge:shares:list") &&
-    live(
-      signal,
-      () => get(url(OURS, "servers", server.id, "shares")),
-      ({ shares }) => shares.length > 0 && card("Shares", table(["Share", "Mounted at", "Access"], shares.map(row))),
-      () => 0,
-    )
-  );
+  /** @param {{shares: Share[]}[]} data */
+  function render([{ shares }, offered]) {
+    const others = offered.shares.filter(({ name }) => !shares.some((each) => each.name === name));
+    const choices = others.map(({ name }) => [name, name]);
+    const fields = () => field("Share", select("share", choices), later);
+    const add =
+      mayChange &&
+      others.length > 0 &&
+      changeButton("Add share", "", fields, ({ share }) => send("PUT", url(path, share)), "Add");
+    const list = shares.length ? table(["Share", "Mounted at", "Access", ""], shares.map(row)) : hint("None.");
+    return (shares.length > 0 || add) && card("Shares", list, add);
+  }
+  const load = () => Promise.all([get(path), get(`${OURS}/shares`)]);
+  return can("jetbridge:shares:list") && live(signal, load, render, () => 30);
+}
+
+/** @typedef {{drive: number, image: string | null, name: string | null}} CdDrive */
+/** @typedef {{finished: boolean, error: string | null, at_next_start: boolean}} CdChange */
+
+/** @param {Server} server @param {AbortSignal} signal */
+export function cdsCard(server, signal) {
+  const path = url(OURS, "servers", server.id, "cds");
+  const mayChange = can("jetbridge:servers:cds");
+  /** @returns {Promise<[{cds: CdDrive[], last_change: CdChange | null}, Awaited<ReturnType<typeof loadImages>>]>} */
+  const load = () => Promise.all([get(path), can("get_images") ? loadImages() : []]);
+  /** @param {CdDrive} cd */
+  const row = ({ drive, image, name }) => [
+    `Drive ${drive}`,
+    image ? h("strong", "", name || mono(image)) : hint("Empty"),
+    actions(
+      mayChange &&
+        image &&
+        changeButton(
+          "Eject",
+          name || image,
+          () => h("p", "", "The CD is ejected even if the guest is using it."),
+          () => send("DELETE", `${path}?drive=${drive}`),
+        ),
+    ),
+  ];
+  /** @param {Record<string, string>} values */
+  async function insert(values) {
+    const { last_change } = await send("POST", path, values);
+    if (last_change.at_next_start) toast("The guest gets its new CD drive at its next start or reboot");
+  }
+  /** @param {Awaited<ReturnType<typeof load>>} data */
+  function render([{ cds, last_change }, images]) {
+    const isos = images.filter((each) => each.iso && !cds.some(({ image }) => image === each.id));
+    const fields = () => field("ISO image", select("image", byId(isos)));
+    const add = mayChange && isos.length > 0 && changeButton("Insert CD", "", fields, insert, "Insert");
+    const body = [
+      cds.length ? table(["Drive", "CD", ""], cds.map(row)) : hint("None is inserted."),
+      last_change?.finished === false && hint("A CD is being copied to the server's host."),
+      last_change?.error && hint(`The last change failed: ${last_change.error}`),
+    ];
+    return (cds.length > 0 || add) && card("CDs", body, add);
+  }
+  return live(signal, load, render, ([{ last_change }]) => (last_change?.finished === false ? 1 : 30));
 }

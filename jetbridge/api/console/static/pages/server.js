@@ -27,7 +27,7 @@ import { actionBar, shortageNotice } from "./server-actions.js";
 import { connectCard, consoleButton } from "./server-connect.js";
 import { deadlineNotice } from "./server-deadline.js";
 import { idleNotice, loadTab } from "./server-load.js";
-import { sharesCard, volumesCard } from "./server-storage.js";
+import { cdsCard, sharesCard, volumesCard } from "./server-storage.js";
 import { hostLink, isBusy, loadHoldings, loadWaiting, pollSeconds, statusBadge } from "./servers.js";
 
 const JOURNEY = "jetbridge:servers:journey";
@@ -171,6 +171,7 @@ function overview(server, signal) {
       card("Addresses", addresses),
       volumesCard(server, signal),
       sharesCard(server, signal),
+      cdsCard(server, signal),
     ),
     card("Details", details),
   );

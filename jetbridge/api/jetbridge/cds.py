@@ -1,0 +1,113 @@
+"""/jetbridge/v1/servers/ID/cds: lists, inserts and ejects a server's CDs. Drives are counted from 1."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import replace
+from typing import Annotated, Any
+
+from fastapi import APIRouter, Query
+from pydantic import Field
+
+from jetbridge import limits
+from jetbridge.api import fields
+from jetbridge.api.agents import run_and_wait
+from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.compute.server_images import cd_image
+from jetbridge.api.compute.server_workflows import load_for_workflow, require_unchanged
+from jetbridge.api.compute.servers import admit
+from jetbridge.api.host_names import hidden_hosts, redact_hosts
+from jetbridge.api.jetbridge.access import PREFIX, find_server
+from jetbridge.api.policy import needs
+from jetbridge.db import operations, request_specs
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Forbidden, NotFound
+from jetbridge.model.cds import Cds
+from jetbridge.model.image import Image
+from jetbridge.model.operation import IN_PROGRESS, Operation
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.workflow import CHANGE_CD
+from jetbridge.steps import workflows
+
+router = APIRouter(prefix=f"{PREFIX}/servers/{{key}}/cds", include_in_schema=False)
+
+_RULE = "jetbridge:servers:cds"
+
+
+class NewCd(fields.Body):
+    """Without ``drive``, the first empty one is used."""
+
+    image: fields.Uuid
+    drive: Annotated[fields.Positive, Field(le=limits.CD_DRIVES.maximum)] | None = None
+
+
+@router.get("", dependencies=[needs("jetbridge:servers:show")])
+def index(key: str, call: ComputeCall) -> Any:
+    server = find_server(call.services, call.context, key)
+    call.require_owner(server.project_id, server.user_id)
+    return _view(call, server.uuid)
+
+
+@router.post("", dependencies=[needs(_RULE)])
+def insert(key: str, body: NewCd, call: ComputeCall) -> Any:
+    def change(cds: Cds) -> Cds:
+        return cds.with_image(cd_image(call, body.image, "image").id, body.drive and body.drive - 1)
+
+    return _change(call, key, change)
+
+
+@router.delete("", dependencies=[needs(_RULE)])
+def eject(
+    key: str, call: ComputeCall, drive: Annotated[int | None, Query(ge=1, le=limits.CD_DRIVES.maximum)] = None
+) -> Any:
+    """Empty one drive, or all."""
+    return _change(call, key, lambda cds: cds.ejected(drive and drive - 1))
+
+
+def _change(call: Call, key: str, change: Callable[[Cds], Cds]) -> dict[str, Any]:
+    loaded, spec = load_for_workflow(call, find_server(call.services, call.context, key).uuid, CHANGE_CD)
+    wanted = change(_cds_of(call, spec))
+
+    def write(conn: Connection) -> Operation:
+        server, *_ = admit(call, conn, loaded.uuid, CHANGE_CD)
+        require_unchanged(server, loaded)
+        if server.host is None:  # the unshelve copies the CDs
+            request_specs.save(conn, replace(request_specs.get(conn, server.uuid), cds=wanted))
+        return workflows.begin(conn, call.context, server, CHANGE_CD, cds=request_specs.cds_to_json(wanted))
+
+    run_and_wait(call, call.services.database.write(write))
+    return _view(call, loaded.uuid)
+
+
+def _view(call: Call, uuid: str) -> dict[str, Any]:
+    """``last_change`` describes the latest insert or eject."""
+    with call.services.database.read() as conn:
+        changes = [each for each in operations.of_server(conn, uuid) if each.kind == CHANGE_CD]
+        spec, drives = request_specs.get(conn, uuid), []
+        last_change = _change_view(call, conn, changes[-1]) if changes else None
+    for number, image_id in enumerate(_cds_of(call, spec).images, 1):
+        image = _visible_image(call, image_id)
+        drives.append({"drive": number, "image": image_id, "name": image and image.name})
+    return {"cds": drives, "last_change": last_change}
+
+
+def _change_view(call: Call, conn: Connection, change: Operation) -> dict[str, Any]:
+    error = change.reason and redact_hosts(hidden_hosts(conn, call.context, [change.reason]), change.reason)
+    return {
+        "finished": change.state not in IN_PROGRESS,
+        "error": error,
+        "at_next_start": change.details["at_next_start"],
+    }
+
+
+def _cds_of(call: Call, spec: RequestSpec) -> Cds:
+    """An earlier release did not record the drive of a server that it created from an ISO image."""
+    image = None if spec.cds.images else _visible_image(call, spec.image_ref)
+    return Cds((image.id,), installer=True) if image and image.disk_format == "iso" else spec.cds
+
+
+def _visible_image(call: Call, image_id: str | None) -> Image | None:
+    with suppress(NotFound, Forbidden):
+        return call.services.image_catalog.get(call.context, image_id) if image_id else None
+    return None

@@ -1,0 +1,85 @@
+"""/jetbridge/v1/servers/ID/root-disk: grows a root disk in place.
+
+The size is part of the server's copy of its flavor, which claims, moves and the disk's note already carry. The request's
+transaction stores it, so the host's capacity is taken before the disk grows.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Annotated, Any
+
+from fastapi import APIRouter
+from pydantic import Field
+
+from jetbridge import limits
+from jetbridge.api import fields
+from jetbridge.api.agents import run_and_wait
+from jetbridge.api.call import ComputeCall
+from jetbridge.api.compute.server_flavors import disk_shortage
+from jetbridge.api.compute.server_workflows import load_for_workflow, require_unchanged
+from jetbridge.api.compute.servers import admit
+from jetbridge.api.jetbridge.access import PREFIX, find_server
+from jetbridge.api.policy import needs
+from jetbridge.api.promises import refuse_promised_disk
+from jetbridge.db import claims, compute_nodes, request_specs, servers
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, Invalid
+from jetbridge.model.flavor import Flavor
+from jetbridge.model.footprint import with_root_disk
+from jetbridge.model.operation import IN_PROGRESS, Operation
+from jetbridge.model.workflow import GROW_DISK
+from jetbridge.quota import disk_growth
+from jetbridge.steps import workflows
+
+router = APIRouter(prefix=f"{PREFIX}/servers/{{key}}/root-disk", include_in_schema=False)
+
+
+class NewSize(fields.Body):
+    size_gb: Annotated[fields.Positive, Field(le=limits.ROOT_DISK_GB.maximum)]
+
+
+@router.get("", dependencies=[needs("jetbridge:servers:show")])
+def show(key: str, call: ComputeCall) -> Any:
+    server = find_server(call.services, call.context, key)
+    call.require_owner(server.project_id, server.user_id)
+    return {"root_disk": _view(server.flavor)}
+
+
+@router.put("", dependencies=[needs("jetbridge:servers:grow_disk")])
+def grow(key: str, body: NewSize, call: ComputeCall) -> Any:
+    """The present size is accepted too, so that a request that has failed on the host can be repeated."""
+    loaded, _ = load_for_workflow(call, find_server(call.services, call.context, key).uuid, GROW_DISK)
+    added_gb, flavor = body.size_gb - loaded.flavor.root_disk_gb, loaded.flavor.grown_to(body.size_gb)
+    if added_gb < 0:
+        raise Invalid(
+            f"Invalid size_gb={body.size_gb}: the root disk has {loaded.flavor.root_disk_gb} GiB, and cannot shrink."
+            " Give a larger size."
+        )
+    if added_gb:
+        refuse_promised_disk(call, loaded, added_gb)
+
+    def write(conn: Connection) -> Operation:
+        if loaded.compute_node_id is not None:
+            compute_nodes.lock(conn, loaded.compute_node_id)
+        server, *_ = admit(call, conn, loaded.uuid, GROW_DISK)
+        require_unchanged(server, loaded)
+        disk_growth.admit(conn, call.context, server.project_id, added_gb)
+        spec = with_root_disk(request_specs.get(conn, server.uuid), body.size_gb)
+        if (claim := claims.current(conn, server)) is not None:
+            if shortage := disk_shortage(conn, claim, spec.flavor):
+                raise Conflict(
+                    f"The host of server {server.uuid} has no space for a root disk of {body.size_gb} GiB: {shortage}."
+                    " Choose a smaller size."
+                )
+            claims.save(conn, replace(claim, spec=spec))
+        request_specs.save(conn, spec)
+        servers.set_flavor(conn, server.uuid, flavor)
+        return workflows.begin(conn, call.context, server, GROW_DISK, root_gb=body.size_gb)
+
+    operation = run_and_wait(call, call.services.database.write(write))
+    return {"root_disk": _view(flavor), "finished": operation.state not in IN_PROGRESS}
+
+
+def _view(flavor: Flavor) -> dict[str, Any]:
+    return {"size_gb": flavor.root_disk_gb, "grown_gb": flavor.grown_gb, "on_volume": flavor.volume_backed}

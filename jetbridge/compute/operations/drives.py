@@ -1,0 +1,94 @@
+"""The host's steps that grow a server's root disk and change its CDs, also while the guest runs."""
+
+from __future__ import annotations
+
+import logging
+from dataclasses import replace
+
+from jetbridge.compute import cds, lost_disks, ownership, root_disk
+from jetbridge.compute.host import AgentHost, log_fields
+from jetbridge.compute.hot_plug import attach_device
+from jetbridge.compute.operations import power
+from jetbridge.db import request_specs
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, JetbridgeError
+from jetbridge.extra_specs.buses import cd_bus
+from jetbridge.extra_specs.resolve import stored_settings
+from jetbridge.model.claim import Claim
+from jetbridge.steps.runner import Job
+from jetbridge.virt.guest import cds as guest_cds
+from jetbridge.virt.guest import parse_domain
+from jetbridge.virt.guest.volumes import with_controller
+
+logger = logging.getLogger(__name__)
+
+
+def grow_root_disk(host: AgentHost, job: Job) -> None:
+    assert job.current is not None
+    try:
+        ownership.require_folder(host, job.server)
+        lost_disks.write_server_note(host, job.current)  # first, so that the disk is never larger than its note says
+        root_disk.grow(host, job.context, job.server)
+    except JetbridgeError as error:
+        raise Conflict(
+            f"The root disk now counts as {job.details.root_gb} GiB, but could not be grown yet:"
+            f" {error.message.rstrip('.')}. Repeat the request, or stop and start the server."
+        ) from error
+
+
+def change_cds(host: AgentHost, job: Job) -> None:
+    """Copy the new CD, put it into the guest, and only then record it and delete the old one."""
+    before = job.current
+    assert before is not None
+    ownership.require_folder(host, job.server)
+    wanted = request_specs.cds_from_json(job.details.cds)
+    after = replace(before, spec=replace(before.spec, cds=wanted))
+
+    def record(conn: Connection) -> None:
+        request_specs.save(conn, replace(request_specs.get(conn, job.server.uuid), cds=wanted))
+
+    try:
+        for image_id in set(wanted.inserted) - set(before.spec.cds.inserted):
+            cds.copy(host, job.context, after, image_id)
+        at_next_start = not _put_into_guest(host, job, after)
+    except JetbridgeError:
+        _remove_unused(host, job, before)
+        raise
+    job.commit(record, at_next_start=at_next_start)
+    lost_disks.write_server_note(host, after)
+    _remove_unused(host, job, after)
+
+
+def _put_into_guest(host: AgentHost, job: Job, claim: Claim) -> bool:
+    """Change the definition and the running guest. Return False if that guest lacks a drive until its next start."""
+    connection, uuid, paths = host.connection, job.server.uuid, cds.in_folder(host, claim).paths
+    if (info := power.info_of(host, job.server)) is None:
+        return True
+    defined = guest_cds.with_media(connection.domain_xml(info.name, defined=True), paths)
+    with host.hypervisor_span(job.context, "change_cd", uuid, domain=info.name):
+        if info.state != "shutoff":
+            for disk in guest_cds.live_changes(connection.domain_xml(info.name), defined):
+                connection.change_medium(info.name, disk)
+        connection.define_domain(defined)
+    if info.state == "shutoff":
+        return True
+    settings = stored_settings(job.server.flavor, claim.spec.image_properties)
+    bus = cd_bus(settings, parse_domain(defined).arch, installer=claim.spec.cds.installer)
+    for number, path in enumerate(paths):
+        if path is not None and number not in guest_cds.media_of(defined):
+            live = connection.domain_xml(info.name)
+            drive = guest_cds.cd_drive(number, path, bus, ())
+            if bus != "scsi" or drive.target in guest_cds.targets_of(live):
+                return False
+            for element in with_controller(live, drive):
+                attach_device(host, job.context, uuid, info.name, element, what="a CD drive")
+    return True
+
+
+def _remove_unused(host: AgentHost, job: Job, claim: Claim) -> None:
+    try:
+        cds.remove_unused(host, claim)
+    except JetbridgeError as error:
+        uuid = job.server.uuid
+        fields = log_fields(job.context, uuid)
+        logger.warning("Server %s keeps the copy of a CD until its next change: %s", uuid, error, extra=fields)

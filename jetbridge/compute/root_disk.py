@@ -1,0 +1,38 @@
+"""Gives a root disk the size that the database records for it."""
+
+from __future__ import annotations
+
+import logging
+
+from jetbridge.compute import ownership
+from jetbridge.compute.host import AgentHost, log_fields
+from jetbridge.errors import HypervisorError
+from jetbridge.model.context import RequestContext
+from jetbridge.model.server import Server
+from jetbridge.model.space import GIB
+
+logger = logging.getLogger(__name__)
+
+
+def grow(host: AgentHost, context: RequestContext, server: Server) -> None:
+    """Grow the disk. While the guest runs, only its QEMU can."""
+    ownership.require_folder(host, server)
+    info, size_gb = host.connection.domain_by_uuid(server.uuid), server.flavor.root_gb
+    with host.hypervisor_span(context, "grow_disk", server.uuid, size_gb=str(size_gb)):
+        if info is None or info.state == "shutoff":
+            host.connection.disks.grow(server.folder, size_gb)
+        else:
+            host.connection.resize_root_disk(info.name, server.folder, size_gb * GIB)
+
+
+def grow_before_start(host: AgentHost, context: RequestContext, server: Server) -> None:
+    """Catch up with a change of flavor, or with a growth that has failed.
+
+    A failure does not stop the start. After a restore, the disk may be larger than the database says.
+    """
+    if server.flavor.root_gb and not server.flavor.volume_backed and ownership.owns_folder(host, server):
+        try:
+            host.connection.disks.grow(server.folder, server.flavor.root_gb)
+        except HypervisorError as error:
+            fields = log_fields(context, server.uuid)
+            logger.warning("The root disk of server %s keeps its size: %s", server.uuid, error, extra=fields)

@@ -1,0 +1,127 @@
+"""CDs and growing root disks on real libvirt, as a Linux guest sees them."""
+
+import io
+import random
+from contextlib import closing
+from dataclasses import replace
+
+import pycdlib
+import pytest
+
+from jetbridge.errors import NotSupported
+from jetbridge.model.block_device import SLOTS
+from jetbridge.model.volume import LOCAL, VolumeConnection
+from jetbridge.virt.guest import GuestOptions, build_domain
+from jetbridge.virt.guest.cds import GuestCds, media_of, with_media
+from jetbridge.virt.guest.regenerate import keep_layout
+from jetbridge.virt.guest.volumes import GuestVolume
+from jetbridge.virt.libvirt.connection import LibvirtConnection
+from lab.installer import installer_cds
+from tests.guest.test_moves import upload
+from tests.guest.test_volumes import boot, cloud, image, remove, wait_for_output  # noqa: F401
+from tests.system.drives import cd_mapping, eject, grow, insert
+from tests.system.moves import Guest
+from tests.system.test_cds import WINDOWS, audit, delete_image
+from tests.system.volumes import Volume, new
+from tests.unit.extra_specs.samples import guest_of
+from tests.unit.virt.guests import FILES, FOLDER
+
+# ruff: noqa: F811 - the fixtures are imported
+pytestmark = pytest.mark.timeout(1800)
+
+# Keeps a CD mounted, which locks its tray, and reports what the guest has whenever that changes.
+REPORT = b"""
+report() {
+    label=$(dd if=/dev/sr1 bs=2048 skip=16 count=1 iflag=direct 2>/dev/null | head -c 43 | tail -c 3)
+    [ -z "$label" ] || grep -q sr1 /proc/mounts || mount -t iso9660 -o ro /dev/sr1 /mnt
+    echo "gib=$(($(cat /sys/block/vda/size) / 2097152)) cd=$label end"
+}
+while :; do now=$(report); [ "$now" = "$last" ] || echo "$now"; last=$now; sleep 1; done &
+"""
+
+
+def labelled_cd(cloud, label):
+    iso = pycdlib.PyCdlib()
+    iso.new(vol_ident=label)
+    iso.add_fp(io.BytesIO(bytes(1 << 20)), 1 << 20, "/DATA.;1")
+    iso.write_fp(content := io.BytesIO())
+    return upload(cloud, "iso", content.getvalue())
+
+
+@pytest.mark.ci
+def test_a_running_guest_sees_its_disk_grow_and_its_cd_change(cloud, image):
+    guest, first, second = boot(cloud, "linux", image, REPORT), labelled_cd(cloud, "ONE"), labelled_cd(cloud, "TWO")
+    wait_for_output(guest, "gib=1 cd= end")
+    grow(guest, 3).raise_for_status()
+    wait_for_output(guest, "gib=3 cd= end")
+    assert not insert(guest, first).json()["last_change"]["at_next_start"]
+    wait_for_output(guest, "gib=3 cd=ONE end")
+    insert(guest, second, drive=1).raise_for_status()
+    wait_for_output(guest, "gib=3 cd=TWO end")
+    grow(guest, 4).raise_for_status()
+    eject(guest).raise_for_status()
+    wait_for_output(guest, "gib=4 cd= end")
+    assert (audit(cloud), list(guest.disk.parent.glob("cd-*"))) == ([], [])
+    insert(guest, first).raise_for_status()
+    guest.do("reboot", {"type": "HARD"})
+    wait_for_output(guest, "gib=4 cd=ONE end")
+    assert audit(cloud) == []
+    remove(guest)
+
+
+def test_linux_installs_from_two_cds_onto_a_volume_with_the_hardware_for_windows(cloud):
+    """Secure Boot is left out, because the boot loader is not signed."""
+    cds, properties = installer_cds(), WINDOWS | {"os_secure_boot": "disabled", "os_shutdown_timeout": "1"}
+    first, second = (
+        upload(cloud, "iso", cds.boot.read_bytes(), **properties),
+        upload(cloud, "iso", cds.packages.read_bytes()),
+    )
+    mappings = [new("image", uuid=first, boot_index=0), cd_mapping(second)]
+    size = cloud.flavor("desktop", {}, ram=512, vcpus=2)
+    guest = Guest(cloud, cloud.boot(size, imageRef="", block_device_mapping_v2=mappings))
+    assert guest.wait_stable() == "ACTIVE", cloud.show(guest.id)
+    wait_for_output(guest, "installer: cds=2 disks=1 cpus=2 tpm=tpm0 end")
+    eject(guest).raise_for_status()
+    assert [delete_image(cloud, each).status_code for each in (first, second)] == [204, 204]
+    guest.do("os-stop")
+    Volume.create(cloud).attach(guest).raise_for_status()
+    guest.do("os-start")
+    wait_for_output(guest, "system: cds=0 disks=2 cpus=2 tpm=tpm0 end")
+    assert audit(cloud) == []
+    remove(guest)
+
+
+def test_libvirt_accepts_drives_on_every_bus_and_adding_one_moves_no_other(host):
+    rng, defined, paths = random.Random(62), 0, (FOLDER / "cdrom.iso", None)
+    choices = {
+        "hw_disk_bus": ["virtio", "sata", "scsi", "ide"],
+        "hw_cdrom_bus": ["", "", "scsi", "ide", "usb"],
+        "hw_machine_type": ["q35", "pc"],
+        "hw_scsi_model": ["", "lsilogic"],
+        "os_type": ["", "windows"],
+    }
+    slots = (SLOTS["scsi"][0], SLOTS["sata"][0], SLOTS["sata"][-1])
+    volumes = [GuestVolume(VolumeConnection(LOCAL, f"v{slot}"), slot, FOLDER / f"v{slot}") for slot in slots]
+    with closing(LibvirtConnection(host.uri, "gpubox", host.folder)) as libvirt:
+        while defined < 25:
+            written = {key: value for key, values in choices.items() if (value := rng.choice(values))}
+            if defined == 0:
+                written = WINDOWS
+            names = rng.sample(["config_drive", "swap_disk", "ephemeral_disk"], rng.randrange(4))
+            file_names = {"config_drive": "config-drive.iso"}
+            files = replace(FILES, **{name: FOLDER / file_names.get(name, name) for name in names})
+            parts = {"files": files, "volumes": volumes, "options": GuestOptions(virt_type="qemu", secure_boot=True)}
+            installer = rng.random() < 0.5
+            try:
+                before, after = (
+                    guest_of(written, cds=GuestCds(paths[:count], installer), **parts) for count in (installer, 2)
+                )
+            except NotSupported:
+                continue
+            defined += 1
+            assert set(before.disks) <= set(after.disks), written
+            libvirt.define_domain(build_domain(before))
+            libvirt.define_domain(keep_layout(build_domain(after), libvirt.domain_xml(after.name)))
+            libvirt.define_domain(with_media(libvirt.domain_xml(after.name), paths[::-1]))
+            assert media_of(libvirt.domain_xml(after.name)) == {0: None, 1: paths[0]}, written
+            libvirt.undefine_domain(after.name, nvram=True)
