@@ -80,6 +80,7 @@ class Conductor:
             "switch-back": move.switch_back,
             "release": move.release,
             "finish": move.finish,
+            "drop-image": move.drop_image,
             "update-allocation": partial(update_allocation, self.placement),
             "begin-move": start.begin,
             "reschedule": start.reschedule,

@@ -121,7 +121,7 @@ _LONG_CALLS = frozenset(
         *("disks.insert_iso", "disks.provide_scratch_disk", "disks.fetch", "disks.flatten", "disks.snapshot"),
         *("exports.offer", "exports.wait", "exports.restore", "transfers.fetch_image", "transfers.upload_image"),
         *("volumes.create", "volumes.copy", "volumes.delete", "firmware.files", "firmware.current", "firmware.put"),
-        *("volumes.fetch", "volumes.discard"),
+        *("volumes.fetch", "volumes.discard", "volumes.as_image", "volumes.clear_staging"),
     )
 )
 """The calls with a long timeout. Their duration grows with the guest's disks, firmware or memory."""

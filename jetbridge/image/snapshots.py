@@ -23,11 +23,15 @@ from jetbridge.sessions import is_configured
 _NOT_INHERITED = ("img_signature", "os_glance", "owner_specified.", "description", "cinder_encryption")
 
 
+def inheritable(properties: Mapping[str, str]) -> dict[str, str]:
+    return {key: value for key, value in properties.items() if not key.startswith(_NOT_INHERITED)}
+
+
 def describe(
     image_id: str, name: str, server: Server, inherited: Mapping[str, str], metadata: Mapping[str, str]
 ) -> Image:
     """Return the record of a new snapshot. ``inherited`` are the properties of the server's image."""
-    properties = {key: value for key, value in inherited.items() if not key.startswith(_NOT_INHERITED)}
+    properties = inheritable(inherited)
     origin = {"instance_uuid": server.uuid, "base_image_ref": server.image_ref or ""}
     return Image(
         id=image_id,
@@ -56,7 +60,8 @@ class Snapshots:
             if self._glance is None:
                 self.directory.create(image)
                 return
-            names = ("id", "name", "owner", "visibility", "min_disk", "protected", "disk_format", "container_format")
+            names: tuple[str, ...] = ("id", "name", "owner", "visibility", "min_disk", "min_ram", "protected")
+            names += ("disk_format", "container_format")
             body = {name: value for name in names if (value := getattr(image, name)) is not None}
             self._glance.request(context, "POST", "/images", json={**image.properties, **body})
 

@@ -118,6 +118,10 @@ _CANCEL = ("cancel", "Cancel that with `jetbridge queue --cancel {uuid}`.")
 _AWAIT_BUILD = ("delete", "Retry when it is built, or delete it.")
 _STOP = ("stop", "Stop it first: openstack server stop {uuid}")
 _RELEASE = ("release", "First run: jetbridge release {uuid}")
+_NEED_THE_BOOT_DISK = (
+    *(states.START, states.HARD_REBOOT, states.UNSHELVE, states.EXPORT),
+    *(states.RESIZE, states.MIGRATE, states.EVACUATE),
+)
 _BY_STATE: dict[VmState, _Remedies] = {
     VmState.PAUSED: [("unpause", "Unpause it to use it again.")],
     VmState.SHELVED_OFFLOADED: [("unshelve", "Unshelve it to use it again.")],
@@ -155,6 +159,11 @@ def _objections(action: Action, facts: Facts, caller: Caller) -> Iterator[tuple[
     yield from _state_objections(action, facts)
     if needs.root_disk is not None and server.flavor.volume_backed:
         yield Invalid(f"{instance} boots from a volume, which {needs.root_disk}."), ()
+    if action.transition in _NEED_THE_BOOT_DISK and _has_lost_boot_volume(facts):
+        yield (
+            Conflict(f"{instance} no longer has its boot volume. Delete it, and create a server from that volume."),
+            (),
+        )
     yield from _eviction_objections(needs.overdue, facts, caller)
     for condition in needs.conditions:
         if unmet := condition(server):
@@ -165,6 +174,14 @@ def _objections(action: Action, facts: Facts, caller: Caller) -> Iterator[tuple[
         yield Conflict(f"The image of server {server.uuid} {cause}."), [_STOP]
     if error := obstacle(needs.overlap, server, facts.unfinished):
         yield error, [_leave_queue(server)]
+
+
+def _has_lost_boot_volume(facts: Facts) -> bool:
+    """Return whether the Block Storage API's ``os-detach`` has taken the volume, or is taking it."""
+    if not (facts.server.flavor.volume_backed and facts.server.launched_at):
+        return False
+    leaving = {each.details.get("volume") for each in facts.unfinished if each.kind == "detach-volume"}
+    return not any(each.boots and each.uuid not in leaving for each in facts.server.attached_volumes)
 
 
 def _state_objections(action: Action, facts: Facts) -> Iterator[tuple[JetbridgeError, _Remedies]]:

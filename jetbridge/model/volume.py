@@ -19,6 +19,7 @@ class VolumeStatus(enum.StrEnum):
     ATTACHING = "attaching"
     IN_USE = "in-use"
     EXTENDING = "extending"
+    UPLOADING = "uploading"
     DELETING = "deleting"
     ERROR = "error"
 
@@ -176,6 +177,14 @@ def image_metadata(image: Image) -> dict[str, str]:
         "size": image.size,
     }
     return {**image.properties, **{key: str(value) for key, value in fields.items() if value is not None}}
+
+
+_IMAGE_FIELDS = ("image_id", "image_name", "checksum", "container_format", "disk_format", "min_disk", "min_ram", "size")
+
+
+def image_properties(metadata: Mapping[str, str]) -> dict[str, str]:
+    """Return the properties among a volume's ``image_metadata``."""
+    return {key: value for key, value in metadata.items() if key not in _IMAGE_FIELDS}
 
 
 def require_fit(image: Image, size_gb: int) -> None:

@@ -175,7 +175,9 @@ class Details:
     attempts: int = 0
     failed_hosts: list[str] = field(default_factory=list)
     image_id: str | None = None
-    changes: dict[str, Any] = field(default_factory=dict)  # the server's fields that a rebuild exchanges
+    changes: dict[str, Any] = field(
+        default_factory=dict
+    )  # the server's fields that a rebuild exchanges, or an upload's format
     swapped: bool = False  # a rebuild has exchanged the disks
     needs_shared_storage: bool = False
     disk_left_behind: bool = False
@@ -398,6 +400,11 @@ _DETACH_VOLUME = {
     "unplug-volume": _step(_SOURCE, "release-volume", on_error=END, if_down=END),
     "release-volume": _step(_CONDUCTOR, SETTLE, when=lambda server, details: server.host is None),
     SETTLE: _settle_volumes_step(),
+}
+_VOLUME_UPLOAD = {
+    "upload-volume-file": _step(_SOURCE, on_error="drop-image"),
+    "drop-image": _step(_CONDUCTOR, "fail-volume", on_error="fail-volume"),
+    "fail-volume": _step(_SOURCE),
 }
 _VOLUME_MOVE = {
     AWAIT_COPY: _step(_CONDUCTOR, COPY_VOLUMES, on_error="wake-copies"),
@@ -792,6 +799,7 @@ WORKFLOWS: Mapping[str, Workflow] = {
     "volume-create": _volume_workflow("create-volume-file", creates=True),
     "volume-move": Workflow(None, _VOLUME_MOVE, long=True, subject=Subject.VOLUME),
     "volume-extend": _volume_workflow("extend-volume-file"),
+    "volume-upload": Workflow(None, _VOLUME_UPLOAD, long=True, subject=Subject.VOLUME),
     "volume-delete": Workflow(
         None, {"delete-volume-file": _step(_SOURCE)}, long=True, subject=Subject.VOLUME, deletes=True
     ),

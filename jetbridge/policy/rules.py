@@ -122,6 +122,7 @@ VOLUME: Mapping[str, str] = {
     **_each("volume:", MEMBER, "create", "update", "delete", "extend", "update_volume_metadata"),
     **_each("volume:", MEMBER, "create_snapshot", "update_snapshot", "delete_snapshot"),
     **_each("volume_extension:", MEMBER, "volume_image_metadata:set", "volume_image_metadata:remove"),
+    "volume_extension:volume_actions:upload_image": MEMBER,
     **_each("volume_extension:", READER, "type_get_all", "quotas:show"),
     **_each("volume_extension:", ADMIN, "quotas:update", "quotas:delete", "volume_host_attribute"),
     **_each("volume_extension:", ADMIN, "volume_admin_actions:force_delete", "snapshot_admin_actions:force_delete"),

@@ -79,6 +79,8 @@ def _cancel(conn: Connection, server: Server | None, operation: Operation) -> No
     if server is None:
         details.moves = [_cancelled_move(move) for move in details.moves]
         _forget_volume_work(conn, operation.instance_uuid)
+        if details.image_id:
+            restores.forget_unwritten_image(conn, details.image_id)
     elif workflow.creates and not server.deleted:
         _forget_build(conn, server)
     elif not server.deleted:

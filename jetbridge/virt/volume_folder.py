@@ -161,6 +161,17 @@ class VolumeFolder(ABC):
             if self._size(file) < size_gb * GIB:
                 self._grow(file, size_gb)
 
+    def as_image(self, volume_id: str, disk_format: str) -> ImageFile:
+        """Return a file with the content of a volume that no guest has open. Call ``clear_staging`` after its use."""
+        self.clear_staging(volume_id)
+        with self._errors(f"making an image of volume {volume_id}"):
+            self._staging(volume_id).mkdir(0o700)
+            file, disk_format = self._as_image(self.path(volume_id), self._staging(volume_id) / "image", disk_format)
+            return ImageFile(PosixPath(file), disk_format, file.stat().st_size)
+
+    def clear_staging(self, volume_id: str) -> None:
+        shutil.rmtree(self._staging(volume_id), ignore_errors=True)
+
     def grow(self, volume_id: str, size_gb: int) -> None:
         """Enlarge a volume that no guest has open, unless it has this size."""
         with self._errors(f"extending volume {volume_id}"):
@@ -281,6 +292,10 @@ class VolumeFolder(ABC):
 
     @abstractmethod
     def _copy(self, source: Path, file: Path, domain: str | None, progress: Progress) -> None: ...
+
+    @abstractmethod
+    def _as_image(self, source: Path, spare: Path, disk_format: str) -> tuple[Path, str]:
+        """Return the image's file and format. A conversion goes to ``spare``."""
 
     @abstractmethod
     def _grow(self, file: Path, size_gb: int) -> None: ...

@@ -161,6 +161,18 @@ class EmbeddedVolumes:
 
         self._announce(context, self.database.write(write))
 
+    def upload(self, context: RequestContext, volume_id: str, image_id: str, disk_format: str) -> None:
+        """Start copying a volume into an image that has no data yet."""
+
+        def write(conn: Connection) -> Queued:
+            volume = visible(conn, context, volume_id)
+            require_uploadable(conn, volume)
+            rows.save(conn, replace(volume, status=VolumeStatus.UPLOADING, fault=None))
+            details = {"image_id": image_id, "changes": {"disk_format": disk_format}}
+            return _begin(conn, context, volume, "volume-upload", **details)
+
+        self._announce(context, self.database.write(write))
+
     def delete(self, context: RequestContext | None, volume_id: str) -> None:
         if self.find(volume_id) is not None:
             self.remove(context or _service_context(), volume_id)
@@ -260,6 +272,18 @@ def visible(conn: Connection, context: RequestContext | None, key: str, *, snaps
     return found
 
 
+def require_uploadable(conn: Connection, volume: LocalVolume) -> None:
+    """Raises ``Invalid``. As in Cinder by default, no ``force`` permits the upload of an attached volume."""
+    if attachments := rows.attachments(conn, volume_id=volume.id):
+        raise Invalid(
+            f"{volume} is attached to server {attachments[0].server_uuid}. Detach it, or upload a copy:"
+            f" openstack volume create --source {volume.id} NAME"
+        )
+    _require_idle(conn, volume)
+    if volume.host is None:
+        raise Invalid(f"{volume} is empty, because it has never been attached. There is nothing to upload.")
+
+
 def _lock_attachment(conn: Connection, attachment_id: str) -> tuple[LocalVolume, Attachment]:
     for seen in rows.attachments(conn, id=attachment_id):
         volume = visible(conn, None, seen.volume_id)
@@ -337,8 +361,8 @@ def _delete(conn: Connection, context: RequestContext, volume: LocalVolume, *, l
     return _begin(conn, context, rows.save(conn, replace(volume, status=DELETING, fault=None)), "volume-delete")
 
 
-def _begin(conn: Connection, context: RequestContext, volume: LocalVolume, kind: str) -> Queued:
-    return [workflows.begin_on_host(conn, context, volume.id, kind, volume.host)] if volume.host else []
+def _begin(conn: Connection, context: RequestContext, volume: LocalVolume, kind: str, **details: Any) -> Queued:
+    return [workflows.begin_on_host(conn, context, volume.id, kind, volume.host, **details)] if volume.host else []
 
 
 def _service_context() -> RequestContext:

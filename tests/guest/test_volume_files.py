@@ -67,6 +67,35 @@ def test_a_header_that_a_guest_wrote_is_only_data(storage, tmp_path):
         assert (head(storage, each, len(header)), file_of(storage, each).stat().st_size) == (header, 2 * GIB)
 
 
+@pytest.mark.ci
+def test_a_volume_becomes_an_image_and_a_header_that_a_guest_wrote_reads_no_file_of_the_host(storage, tmp_path):
+    (tmp_path / "secret").write_bytes(b"of the host".ljust(1024**2, b"\0"))
+    command = ["qemu-img", "create", "-f", "qcow2", "-F", "raw", "-b", tmp_path / "secret", tmp_path / "header"]
+    subprocess.run(command, check=True, capture_output=True)
+    header, volume = (tmp_path / "header").read_bytes(), storage.create()
+    with file_of(storage, volume).open("r+b") as file:
+        file.write(header)
+    image = storage.upload(volume, disk_format="qcow2")
+    assert "fault" not in storage.wait(volume)
+    shown = storage.image(image)
+    assert (shown["disk_format"], shown["virtual_size"], shown["size"] < 1024**2) == ("qcow2", GIB, True)
+    assert head(storage, storage.create(imageRef=image), len(header)) == header
+    assert not list(storage.cloud.settings.volume_dir.glob(".staging-*"))
+
+
+def test_a_raw_image_is_read_from_the_volume_and_inspected(storage):
+    volume = storage.create()
+    for start, fault in ((b"system", None), (b"QFI\xfb\0\0\0\3", "does not match its content")):
+        with file_of(storage, volume).open("r+b") as file:
+            file.write(start)
+        image = storage.upload(volume)
+        shown = storage.wait(volume)
+        if fault:
+            assert (fault in shown["fault"], storage.image(image)) == (True, None)
+        else:
+            assert (storage.image(image)["size"], head(storage, storage.create(imageRef=image), 6)) == (GIB, start)
+
+
 def test_a_running_guests_volume_is_copied_and_is_not_deleted_under_it(storage):
     cloud, linux, volume = storage.cloud, small_linux(), storage.create()
     kernel, ramdisk = upload(cloud, "aki", linux.kernel.read_bytes()), upload(cloud, "ari", linux.initrd.read_bytes())

@@ -11,7 +11,7 @@ import pytest
 from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.network.embedded import network_id
 from jetbridge.steps.observer import Moment
-from jetbridge.virt.simulated.disks import read_data
+from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.kill.joined import Fault, KillableJoinedCloud
 from tests.kill.results import check_results
 from tests.system import drives
@@ -328,6 +328,16 @@ def volume_extend(cloud, interrupted):
     with interrupted():
         storage.extend(volume, 2)
     assert (storage.show(volume)["size"], storage.audit()) == (2, [])
+
+
+@case("volume-upload", "upload-volume-file")
+def volume_upload(cloud, interrupted):
+    volume = (storage := BlockStorage(cloud)).create(imageRef=cloud.image())
+    write_data(storage.file(volume), volume)
+    with interrupted():
+        storage.upload(volume)
+    assert (storage.show(volume)["status"], len(storage.leftovers()), storage.audit()) == ("available", 2, [])
+    assert read_data(storage.file(storage.create(imageRef="uploaded"))) == volume
 
 
 @case("volume-delete", "delete-volume-file")

@@ -197,7 +197,7 @@ WEIGHTS = {
     "rename": 0.05,
     "backup": 0.15,
 }
-VOLUME_USES = (*["attach"] * 5, *["detach"] * 3, "create", "create", "extend", "snapshot", "delete", "delete")
+VOLUME_USES = (*["attach"] * 5, *["detach"] * 3, "create", "create", "extend", "snapshot", "upload", "delete", "delete")
 TROUBLES = ("broken cleaner", "slow cleaner", "disabled card", "drain", "drain", "drain", "forced down", "dead")
 
 

@@ -15,6 +15,7 @@ CANDIDATES = {
     "detach": "WHERE id IN (SELECT volume_id FROM block_devices)",
     "extend": "WHERE snapshot_of IS NULL",
     "snapshot": "WHERE snapshot_of IS NULL",
+    "upload": "WHERE snapshot_of IS NULL AND host IS NOT NULL",
 }
 _DOOMED = """
 SELECT volume_id FROM block_devices JOIN instances i ON i.uuid = instance_uuid WHERE i.deleted AND delete_on_termination
@@ -70,6 +71,9 @@ class VolumeUser:
             self._send(what, USERS[project], "POST", path, body, headers=ONLINE_EXTEND_HEADERS)
         elif what == "snapshot":
             self._send(what, USERS[project], "POST", SNAPSHOTS, {"snapshot": {"volume_id": volume, "force": True}})
+        elif what == "upload":
+            body = {"os-volume_upload_image": {"image_name": "volume"}}
+            self._send(what, USERS[project], "POST", f"{VOLUMES}/{volume}/action", body)
         elif what == "delete":
             marker = self._written.pop(volume, None)
             if not self._delete(USERS[project], volume) and marker:

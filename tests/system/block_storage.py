@@ -45,6 +45,16 @@ class BlockStorage:
     def extend(self, volume, size):
         self.ok("POST", f"/volumes/{volume}/action", {"os-extend": {"new_size": size}})
 
+    def upload(self, volume, **fields):
+        """Start an upload, and return the image's ID."""
+        body = {"os-volume_upload_image": {"image_name": "uploaded", **fields}}
+        return self.ok("POST", f"/volumes/{volume}/action", body)["os-volume_upload_image"]["image_id"]
+
+    def image(self, key):
+        """Return the image, or None if it does not exist."""
+        response = self.cloud.client.get(f"{self.cloud.url}/image/v2/images/{key}", **self._auth)
+        return None if response.status_code == 404 else response.json()
+
     def delete(self, key, noun="volume", query=""):
         self.ok("DELETE", f"/{noun}s/{key}{query}")
         self.wait_gone(key, noun)

@@ -152,10 +152,24 @@ def detach(server_id: str, volume_id: str, call: ComputeCall) -> Response:
 
     An attach that still copies the volume from another host is cancelled.
     """
+    _detach(call, server_id, volume_id, only_if_stopped=False)
+    return Response(status_code=202)
 
+
+def take_from_stopped(call: Call, server_id: str, volume_id: str) -> None:
+    """Detach a volume for Cinder's ``os-detach``, with which Packer takes the boot volume of its stopped server."""
+    _detach(call.with_rule(f"{_RULE}:delete"), server_id, volume_id, only_if_stopped=True)
+
+
+def _detach(call: Call, server_id: str, volume_id: str, *, only_if_stopped: bool) -> None:
     def write(conn: Connection) -> Operation:
-        device = _device(find(call, server_id, conn), volume_id)
-        if device.boots:
+        found = find(call, server_id, conn)
+        device = _device(found, volume_id)
+        if only_if_stopped and (found.vm_state is not VmState.STOPPED or found.task_state is not None):
+            raise Conflict(
+                f"Server {server_id} is not stopped. Stop it first, or use `openstack server remove volume`."
+            )
+        if device.boots and not only_if_stopped:
             raise Invalid(f"Cannot detach a root device volume: server {server_id} boots from volume {volume_id}.")
         server, _, facts = admit(call, conn, server_id, "detach-volume")
         for each in facts.unfinished:
@@ -169,7 +183,6 @@ def detach(server_id: str, volume_id: str, call: ComputeCall) -> Response:
 
     operation = call.services.database.write(write)
     run_and_wait(call, operation, may_fail=operation.details["cancelled"])
-    return Response(status_code=202)
 
 
 def on_volume_extended(call: Call, server: Server, volume_id: str | None) -> bool:

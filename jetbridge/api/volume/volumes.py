@@ -6,22 +6,24 @@ from dataclasses import replace
 from typing import Annotated, Any, Literal
 
 from fastapi import APIRouter, Request, Response
+from fastapi.responses import JSONResponse
 from pydantic import Field
 
 from jetbridge import limits
 from jetbridge.api import policy
-from jetbridge.api.call import ContextOf, ServicesOf
+from jetbridge.api.call import Call, ComputeCall, ContextOf, ServicesOf
+from jetbridge.api.compute import server_volumes
 from jetbridge.api.fields import Body, Description, Json, Line, Positive, VolumeMetadata, is_uuid
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.api.volume import views
+from jetbridge.api.volume import images, views
 from jetbridge.api.volume.metadata import EmbeddedOf, add_metadata, without_key
 from jetbridge.db import servers, volume_lists
 from jetbridge.db.volume_lists import VolumeFilter
 from jetbridge.errors import Invalid, NotFound, NotSupported
 from jetbridge.model.context import RequestContext
 from jetbridge.model.image import Image, Visibility
-from jetbridge.model.volume import NewVolume, image_metadata, require_fit
+from jetbridge.model.volume import NewVolume, Volume, image_metadata, require_fit
 from jetbridge.volume.embedded import EmbeddedVolumes
 
 FORCE_DELETE = "volume_extension:volume_admin_actions:force_delete"
@@ -91,11 +93,17 @@ class ImageMetadataKey(Body):
     key: Line
 
 
+class Detach(Body):
+    attachment_id: Line | None = None
+
+
 class Action(Body, extra="allow"):
     extend: Annotated[Extend | None, Field(alias="os-extend")] = None
     bootable: Annotated[Bootable | None, Field(alias="os-set_bootable")] = None
     set_image: Annotated[ImageMetadata | None, Field(alias="os-set_image_metadata")] = None
     unset_image: Annotated[ImageMetadataKey | None, Field(alias="os-unset_image_metadata")] = None
+    upload: Annotated[images.UploadImage | None, Field(alias="os-volume_upload_image")] = None
+    detach: Annotated[Detach | None, Field(alias="os-detach")] = None
     show_image: Annotated[Json, Field(alias="os-show_image_metadata")] = None
     force_delete: Annotated[Json, Field(alias="os-force_delete")] = None
 
@@ -103,7 +111,6 @@ class Action(Body, extra="allow"):
 _ALTERNATIVES = {
     "os-update_readonly_flag": "A volume is always writable. For read-only data, see `jetbridge shares`.",
     "os-reset_status": "The status follows the volume's file and server. `jetbridge audit` finds mismatches.",
-    "os-volume_upload_image": "To copy it, use `openstack volume create --source` or `jetbridge export --volumes`.",
     "revert": "Create a new volume with `openstack volume create --snapshot`.",
 }
 """Advice for the unsupported actions that the standard client offers."""
@@ -163,8 +170,8 @@ def delete(embedded: EmbeddedOf, key: str, context: ContextOf, cascade: bool = F
 
 
 @router.post("/v3/volumes/{key}/action", dependencies=[needs("volume:update")])
-def action(embedded: EmbeddedOf, key: str, body: Action, context: ContextOf) -> Any:
-    return _act(embedded, context, key, body)
+def action(embedded: EmbeddedOf, key: str, body: Action, call: ComputeCall) -> Any:
+    return _act(call, embedded, key, body)
 
 
 add_metadata(router, "volumes", "volume:get", "volume:update_volume_metadata")
@@ -226,7 +233,16 @@ def _host_of(services: ApiServices, context: RequestContext, server_uuid: str | 
     return host
 
 
-def _act(embedded: EmbeddedVolumes, context: RequestContext, key: str, body: Action) -> Any:
+def _detach(call: Call, volume: Volume, attachment_id: str | None) -> None:
+    named = [each for each in volume.attachments if attachment_id in (None, each.id)]
+    if attachment_id and not named:
+        raise NotFound(noun="Attachment", key=attachment_id)
+    if named:
+        server_volumes.take_from_stopped(call, named[0].server_uuid, volume.id)
+
+
+def _act(call: Call, embedded: EmbeddedVolumes, key: str, body: Action) -> Any:
+    context = call.context
     volume = embedded.get(context, key)
     if len(body.model_fields_set) != 1:
         raise Invalid("The request body must name exactly one action.")
@@ -237,6 +253,12 @@ def _act(embedded: EmbeddedVolumes, context: RequestContext, key: str, body: Act
     if "force_delete" in body.model_fields_set and not body.model_extra:
         policy.require(context, FORCE_DELETE)
         embedded.remove(context, key, force=True)
+        return Response(status_code=202)
+    if body.upload:
+        accepted = images.upload(call.services, embedded, context, key, body.upload)
+        return JSONResponse({"os-volume_upload_image": accepted}, 202)
+    if "detach" in body.model_fields_set and not body.model_extra:
+        _detach(call, volume, body.detach.attachment_id if body.detach else None)
         return Response(status_code=202)
     if "show_image" in body.model_fields_set and not body.model_extra:
         return {"metadata": volume.image_metadata}

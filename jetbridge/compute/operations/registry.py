@@ -107,6 +107,7 @@ def workflow_runner(
         "clean": _then_refresh(guest.clean, refresh_if_requested),
         "create-volume-file": volume_file.create,
         "extend-volume-file": volume_file.extend,
+        "upload-volume-file": volume_file.upload,
         "delete-volume-file": volume_file.delete,
         "fail-volume": volume_file.record_failure,
     }

@@ -1,9 +1,9 @@
-"""The host's steps that create, extend and delete the file of a local volume or snapshot."""
+"""The host's steps that create, extend, upload and delete the file of a local volume or snapshot."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -13,7 +13,7 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import volume_moves
 from jetbridge.db import volumes
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, JetbridgeError
+from jetbridge.errors import Conflict, HypervisorError, JetbridgeError
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.space import GIB
 from jetbridge.model.volume import VolumeStatus
@@ -68,8 +68,37 @@ def extend(host: AgentHost, job: Job) -> None:
     _finish(host, job, status=VolumeStatus.AVAILABLE, size_gb=size_gb, growth_gb=0)
 
 
+def upload(host: AgentHost, job: Job) -> None:
+    """Copy the volume into the operation's image. Its status keeps servers from attaching it meanwhile."""
+    volume, image_id = _load(host, job.operation.instance_uuid), str(job.details.image_id)
+    try:
+        if not host.image_files.has_data(job.context, image_id):
+            _send(host, job, volume, image_id)
+        elif not job.details.upload_started:
+            raise Conflict(f"Image {image_id} already has data that is not from this volume. Retry")
+    finally:
+        with suppress(HypervisorError):  # an older agent lacks the call, and has staged nothing
+            host.connection.volumes.clear_staging(volume.id)
+    _finish(host, job, status=VolumeStatus.AVAILABLE)
+
+
+def _send(host: AgentHost, job: Job, volume: LocalVolume, image_id: str) -> None:
+    volume_files.path_of(host, volume.id)
+    if guest := volume_files.running_guest(host, volume.id):
+        raise Conflict(f"The guest of server {guest.uuid} has the volume open. Stop that server first")
+    disk_format = job.details.changes["disk_format"]
+    if disk_format != "raw":
+        _require_space(host, host.connection.volumes.allocated(volume.id))
+    file = host.connection.volumes.as_image(volume.id, disk_format)
+    # A joined host must not fill the image store. 10% is for qcow2's metadata.
+    if file.disk_format not in ("qcow2", "raw") or not 0 <= file.size <= 1.1 * volume.size_gb * GIB:
+        raise Conflict(f"The host offers {file.size} bytes of {file.disk_format[:20]!a} for {volume.size_gb} GiB")
+    job.commit(upload_started=True)
+    host.image_files.upload(job.context, image_id, file)
+
+
 def record_failure(host: AgentHost, job: Job) -> None:
-    """Record the error on the volume. One that could not be extended stays usable."""
+    """Record the error on the volume. One that could not be extended or uploaded stays usable."""
     status = VolumeStatus.ERROR if job.workflow.creates else VolumeStatus.AVAILABLE
     _finish(host, job, status=status, growth_gb=0, fault=job.details.error)
 

@@ -169,6 +169,11 @@ class MoveSteps:
         else:
             self._delete_if_empty(job, image_id)
 
+    def drop_image(self, job: Job) -> None:
+        """Delete the image of a volume's failed upload, so that nobody waits for its data."""
+        if not self.snapshots.has_data(job.context, image_id := str(job.details.image_id)):
+            self.snapshots.delete(job.context, image_id)
+
     def _delete_if_empty(self, job: Job, image_id: str) -> None:
         try:
             keep = self.snapshots.has_data(job.context, image_id)

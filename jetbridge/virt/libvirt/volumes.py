@@ -44,5 +44,12 @@ class RawVolumes(VolumeFolder):
         file.touch(0o600)
         self._disks.qemu_img("convert", "-O", "raw", backup, file)
 
+    def _as_image(self, source: Path, spare: Path, disk_format: str) -> tuple[Path, str]:
+        if disk_format == "raw":
+            self._regain_access(source)
+            return source, "raw"
+        self._disks.qemu_img("convert", "-O", "qcow2", source, spare, disk_format="raw")
+        return spare, "qcow2"
+
     def _grow(self, file: Path, size_gb: int) -> None:
         self._disks.qemu_img("resize", file, f"{size_gb}G", disk_format="raw")

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from jetbridge.model.space import GIB
 from jetbridge.virt.disks import publish
-from jetbridge.virt.simulated.disks import SimulatedDisks, read_data
+from jetbridge.virt.simulated.disks import SimulatedDisks, read_data, write_image
 from jetbridge.virt.storage import ImageFile, Progress, Remote
 from jetbridge.virt.volume_folder import VolumeFolder
 
@@ -34,6 +34,10 @@ class SimulatedVolumes(VolumeFolder):
 
     def _copy(self, source: Path, file: Path, domain: str | None, progress: Progress) -> None:
         shutil.copyfile(source, file)
+
+    def _as_image(self, source: Path, spare: Path, disk_format: str) -> tuple[Path, str]:
+        write_image(source, spare)
+        return spare, "raw"
 
     def _grow(self, file: Path, size_gb: int) -> None:
         new = file.with_suffix(".new")

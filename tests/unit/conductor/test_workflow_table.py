@@ -48,7 +48,7 @@ def test_no_step_on_a_host_waits_for_ever_if_the_host_is_down(workflow: Workflow
     # The server is in ERROR by then, and deleting it ends that wait.
     waiting = {name for name, step in on_hosts.items() if step.if_down is None} - {"roll-back-later"}
     # Only a volume's own host can change its file. A forced delete of the volume ends that wait.
-    assert waiting <= {"create-volume-file", "extend-volume-file", "delete-volume-file", "fail-volume"}
+    assert waiting <= {*(f"{verb}-volume-file" for verb in ("create", "extend", "upload", "delete")), "fail-volume"}
 
 
 @every_workflow

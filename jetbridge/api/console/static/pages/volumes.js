@@ -134,6 +134,18 @@ function volumeActions(volume, servers) {
         (values) =>
           send("POST", SNAPSHOTS, { snapshot: { name: values.name, volume_id: id, force: status === "in-use" } }),
       ),
+    status === "available" &&
+      can("volume_extension:volume_actions:upload_image") &&
+      volume.bootable === "true" &&
+      changeButton(
+        "Make image",
+        name,
+        () => nameField("Image name", name),
+        (values) =>
+          send("POST", `${path}/action`, {
+            "os-volume_upload_image": { image_name: values.name, disk_format: "qcow2" },
+          }),
+      ),
     !volume.attachments.length &&
       !isChanging(volume) &&
       can("volume:delete") &&
