@@ -18,6 +18,11 @@ def local_volume(world):
 
 
 @provides
+def volume_with_data(world):
+    return _create_and_wait(world, "volume", size=1, imageRef="tiny")
+
+
+@provides
 def volume_snapshot(world):
     return _create_and_wait(world, "snapshot", volume_id="<local_volume>")
 
@@ -55,7 +60,7 @@ ROWS = [
     Row(f"POST {V}/volumes", WRITE, {"volume": {"source_volid": "<local_volume>"}}),
     Row(f"POST {V}/volumes", WRITE, {"volume": {"size": 1, "snapshot_id": "<volume_snapshot>"}}),
     Row(f"POST {V}/volumes/<local_volume>/action", WRITE, {"os-extend": {"new_size": 2}}),
-    Row(f"POST {V}/volumes/<local_volume>/action", WRITE, {"os-volume_upload_image": {"image_name": "<unique>"}}),
+    Row(f"POST {V}/volumes/<volume_with_data>/action", WRITE, {"os-volume_upload_image": {"image_name": "<unique>"}}),
     Row(f"POST {V}/volumes/<local_volume>/action", WRITE, {"os-detach": {}}),
     Row(f"POST {V}/snapshots", WRITE, {"snapshot": {"volume_id": "<local_volume>"}}),
     *gets(ANY_USER, V, "/attachments?all_tenants=1", "/attachments/detail?all_tenants=1"),
