@@ -22,6 +22,7 @@ nav:
       - how-to/web-console.md
       - how-to/serial-and-vnc.md
       - how-to/resize-and-move.md
+      - how-to/repair-a-server.md
   - Data:
       - how-to/volumes.md
       - how-to/shares.md

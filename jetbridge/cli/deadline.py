@@ -14,24 +14,33 @@ from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 def deadline(
     server: Annotated[str | None, typer.Argument(help="Name or id. Default: all servers with a time limit.")] = None,
     extend: Annotated[str | None, typer.Option(help="Time to add, such as 90m, 8h or 2d.")] = None,
+    limit: Annotated[
+        str | None,
+        typer.Option(help="For admins: give the server its own limit, such as 8h, from now. none removes it."),
+    ] = None,
     as_json: Json = False,
     url: Url = None,
     state_dir: ServiceStateDir = None,
     user: User = None,
     password: Password = None,
 ) -> None:
-    """Show or extend the time until a server is shelved or released.
+    """Show, set or extend the time until a server is shelved or released.
 
     The flavor property jetbridge:time_limit sets the time. At the deadline
     the server releases its devices and keeps its disk. Resume it with
     `openstack server unshelve`, or with `openstack server start` if its
     flavor has jetbridge:release_on_stop=true.
 
+    A limit from --limit also applies to each later period, with any flavor.
+    At its end the server is released, and `openstack server start` resumes it.
+
     [bold]Examples[/bold]
 
       jetbridge deadline
 
       jetbridge deadline train --extend 2h
+
+      jetbridge deadline train --limit 2d
     """
     from jetbridge.cli.client import connect
     from jetbridge.cli.output import note, print_json, print_table
@@ -39,10 +48,15 @@ def deadline(
 
     if extend is not None and not server:
         raise CliError("--extend needs a server, as in `jetbridge deadline train --extend 2h`", USAGE)
+    if limit is not None and (extend is not None or not server):
+        raise CliError("--limit needs a server and no --extend, as in `jetbridge deadline train --limit 2d`", USAGE)
     client = connect(url, state_dir, user, password)
     if server:
         path = f"/jetbridge/v1/servers/{quote(server, safe='')}/deadline"
-        found = [client.get(path) if extend is None else client.post(path, {"extend": extend})]
+        if limit is not None:
+            found = [client.send("PUT", path, {}, {"limit": None if limit.strip().lower() == "none" else limit})]
+        else:
+            found = [client.get(path) if extend is None else client.post(path, {"extend": extend})]
     else:
         found = client.get("/jetbridge/v1/deadlines")["deadlines"]
     if as_json:
@@ -56,5 +70,7 @@ def deadline(
     empty = f"no time limit is running for server {server}" if server else "no server has a running time limit"
     print_table(("SERVER", "DEADLINE", "LEFT", "EXTENDABLE UNTIL", "ID"), rows, empty=empty)
     for one in found:
+        if (own := one.get("own_limit_seconds")) and not one["deadline"]:
+            note(f"its limit of {format_duration(own)} starts when it next gets its devices")
         if (end := one.get("reservation_end")) and (not one["deadline"] or end < one["deadline"]):
             note(f"server {one['name']} stops at {end}, with its reservation. See `jetbridge reservation change`")

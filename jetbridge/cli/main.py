@@ -34,6 +34,7 @@ from jetbridge.cli import (
     nova,
     queue,
     quota,
+    repair,
     reservations,
     scan,
     serial_console,
@@ -106,6 +107,9 @@ app.command(rich_help_panel=_INSPECT)(servers.xml)
 app.command(rich_help_panel=_INSPECT)(serial_console.console)
 app.command(rich_help_panel=_INSPECT, context_settings=tunnels.SSH_CONTEXT)(tunnels.ssh)
 app.command(rich_help_panel=_INSPECT)(tunnels.forward)
+app.command(rich_help_panel=_DIAGNOSE)(repair.rescue)
+app.command(rich_help_panel=_DIAGNOSE)(repair.unrescue)
+app.command(rich_help_panel=_DIAGNOSE)(repair.rekey)
 app.add_typer(devices.devices, name="devices", rich_help_panel=_INSPECT)
 app.command(rich_help_panel=_INSPECT)(inventory.pools)
 app.add_typer(inventory.host_commands, name="hosts", rich_help_panel=_INSPECT)

@@ -72,9 +72,12 @@ def ssh(
         raise CliError("name the server first, as in `jetbridge ssh debian@train -- -i KEY`", USAGE)
     login, _, name = server.rpartition("@")
     client = connect(url, state_dir, user, password)
-    uuid = client.get(f"/jetbridge/v1/servers/{segment(name)}/verdicts")["server"]
+    found = client.get(f"/jetbridge/v1/servers/{segment(name)}/verdicts")
+    uuid = found["server"]
     # The host key is stored under the server's id, because names and addresses are reused.
     command_line = ["ssh", "-o", f"ProxyCommand={_proxy_command(options, [])} %h %p"]
+    if found["vm_state"] == "rescued":  # each rescue system has a new host key, and the tunnel identifies the server
+        command_line += ["-o", f"UserKnownHostsFile={os.devnull}", "-o", "StrictHostKeyChecking=no"]
     if login:
         command_line += ["-l", login]
     elif not any(each.startswith("-l") for each in arguments or ()) and (default_login := _image_login(client, uuid)):
@@ -96,8 +99,9 @@ def _image_login(client: Client, uuid: str) -> str | None:
     """Return the image's default login. Accept only a plain account name, because another project may own the image."""
     import re
 
-    image = client.get(f"/compute/v2.1/servers/{uuid}")["server"]["image"]
-    found = client.get_or_none(f"/compute/v2.1/images/{image['id']}", "image") if image else None
+    server = client.get(f"/jetbridge/v1/servers/{uuid}")["server"]
+    image = server.get("rescue_image_id") or server["image_id"]
+    found = client.get_or_none(f"/compute/v2.1/images/{image}", "image") if image else None
     login = found["metadata"].get("os_admin_user", "") if found else ""
     return login if re.fullmatch(r"\w[\w.-]*", login) else None
 

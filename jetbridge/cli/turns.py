@@ -48,7 +48,7 @@ def release(
     from jetbridge.cli.client import connect
 
     client = connect(url, state_dir, user, password)
-    _run(client, server, {"jetbridge:release": None}, "is released", wait=not no_wait, as_json=as_json)
+    run_action(client, server, {"jetbridge:release": None}, "is released", wait=not no_wait, as_json=as_json)
 
 
 def start(
@@ -85,11 +85,23 @@ def start(
     if stay:
         action = {"jetbridge:startOnHost": {"without_gpus": without_gpus}}
     result = "runs without its GPUs" if without_gpus else "runs"
-    _run(connect(url, state_dir, user, password), server, action, result, wait=not no_wait, as_json=as_json)
+    run_action(connect(url, state_dir, user, password), server, action, result, wait=not no_wait, as_json=as_json)
 
 
-def _run(client: Client, key: str, action: dict[str, Any], result: str, *, wait: bool, as_json: bool) -> None:
-    """Send ``action`` to the server whose name or id is ``key``. ``result`` completes the message "Server NAME ..."."""
+def run_action(
+    client: Client,
+    key: str,
+    action: dict[str, Any],
+    result: str | None,
+    *,
+    wait: bool = True,
+    as_json: bool = False,
+    patience: str = "Still waiting. Ctrl-C does not cancel the request; `jetbridge queue` shows waits.",
+) -> None:
+    """Send ``action`` to the server whose name or id is ``key``.
+
+    ``result`` completes the message "Server NAME ...". ``patience`` is shown if that takes a while.
+    """
     from jetbridge.cli.output import cell, print_json
     from jetbridge.model.workflow import MOVE_EVENT
 
@@ -106,7 +118,7 @@ def _run(client: Client, key: str, action: dict[str, Any], result: str, *, wait:
         if server.get("copy") in MOVING:
             _follow_copy(partial(show, uuid), server)
         elif (polls := polls + 1) == 10:
-            typer.echo("Still waiting. Ctrl-C does not cancel the request; `jetbridge queue` shows waits.", err=True)
+            typer.echo(patience, err=True)
         time.sleep(POLL_SECONDS)
     with_events = {"OpenStack-API-Version": "compute 2.51"}  # a member sees no events before that version
     outcome = client.send("GET", f"{path}/os-instance-actions/{request_id}", {}, None, with_events)["instanceAction"]
@@ -121,7 +133,7 @@ def _run(client: Client, key: str, action: dict[str, Any], result: str, *, wait:
         typer.echo("The server moved to another host.", err=True)
     if as_json:
         print_json(server)
-    else:
+    elif result is not None:
         typer.echo(f"Server {cell(server['name'])} {result}." if wait else "The request is accepted.")
 
 

@@ -13,6 +13,7 @@ from functools import partial
 from jetbridge.compute import (
     disks,
     full_disk,
+    logins,
     lost_disks,
     lost_volumes,
     ownership,
@@ -128,6 +129,12 @@ class ComputeAgent:
     def _check_paused_guests(self, *, may_resume: bool = True) -> None:
         if not self._retired and full_disk.check_paused_guests(self.host, resume=may_resume):
             self._run_later(f"full disk of {self.host.name}", full_disk.CHECK_SECONDS, self._check_paused_guests)
+
+    def _check_logins(self) -> None:
+        with self.host.database.read() as conn:
+            placed = servers.of_host(conn, self.host.name)
+        if not self._retired and logins.check(self.host, placed):
+            self._run_later(f"new logins on {self.host.name}", logins.CHECK_SECONDS, self._check_logins)
 
     def _run_start_checks(self) -> None:
         self._helper_check.run()
@@ -382,6 +389,7 @@ class ComputeAgent:
         work = {
             FollowUp.INVENTORY: self._refresh_inventory,
             FollowUp.CLEAN: self._start_cleaning,
+            FollowUp.LOGINS: self._check_logins,
             FollowUp.REPORT: self._report_providers,
         }
         for follow_up, run in work.items():

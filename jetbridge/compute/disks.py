@@ -286,6 +286,8 @@ def prune_image_cache(host: AgentHost) -> None:
         for domain in host.connection.domains():
             root = parse_xml(host.connection.domain_xml(domain.name))
             in_use.update(HostPath(path) for tag in ("os/kernel", "os/initrd") if (path := root.findtext(tag)))
+            # A rescue system's image is under no root disk.
+            in_use.update(HostPath(each.get("file", "")) for each in root.iterfind("devices/disk//source[@file]"))
         host.image_files.prune(cached, [file.name for file in in_use])
     except (JetbridgeError, OSError) as error:
         logger.warning("Could not clean the image cache of host %s; will retry: %s", host.name, error)

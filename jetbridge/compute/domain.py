@@ -13,6 +13,7 @@ from itertools import count
 from jetbridge.compute import (
     cds,
     firmware,
+    logins,
     lost_disks,
     manual_edits,
     ownership,
@@ -29,7 +30,16 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.host_use import require_unused
 from jetbridge.db import aggregates, interfaces, request_specs, servers
 from jetbridge.db.compute_nodes import ComputeNode, traits_of
-from jetbridge.errors import BuildAborted, Conflict, Forbidden, HypervisorError, Invalid, NotFound, NotSupported
+from jetbridge.errors import (
+    BuildAborted,
+    Conflict,
+    Forbidden,
+    HypervisorError,
+    Invalid,
+    JetbridgeError,
+    NotFound,
+    NotSupported,
+)
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.extra_specs.traits import SECURE_BOOT
 from jetbridge.model.claim import Claim
@@ -38,7 +48,7 @@ from jetbridge.model.hardware_version import TUNED
 from jetbridge.model.load import reports_load
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.share import requested_shares
-from jetbridge.virt import boot_hook, load_reporter
+from jetbridge.virt import boot_hook, load_reporter, login_script
 from jetbridge.virt.capabilities import parse_cpu_set
 from jetbridge.virt.config_drive import config_drive_files
 from jetbridge.virt.connection import DiskRequest
@@ -48,7 +58,7 @@ from jetbridge.virt.guest.manual import keep_devices
 from jetbridge.virt.guest.pcie_ports import with_spare_ports
 from jetbridge.virt.guest.regenerate import keep_layout, keeps_buses
 from jetbridge.virt.guest.vacate import vacated
-from jetbridge.virt.storage import IMAGE_CACHE, HostPath, ImageFile
+from jetbridge.virt.storage import IMAGE_CACHE, GuestFiles, HostPath, ImageFile
 from jetbridge.virt.vfio import is_group_busy
 from jetbridge.virt.xml import passthrough_elements
 
@@ -88,7 +98,9 @@ def _provide_scratch_disks(host: AgentHost, claim: Claim) -> None:
 
 
 def wants_config_drive(server: Server) -> bool:
-    return bool(server.config_drive or server.user_data or server.key_name or server.admin_password)
+    return bool(
+        server.config_drive or server.user_data or server.key_name or server.admin_password or server.login_offer
+    )
 
 
 def make_config_drive(host: AgentHost, context: RequestContext, server: Server) -> None:
@@ -100,7 +112,18 @@ def make_config_drive(host: AgentHost, context: RequestContext, server: Server) 
         return
     with host.database.read() as conn:
         key = servers.keypair(conn, server.uuid)
-        share_names = requested_shares(request_specs.get(conn, server.uuid).hints)
+    files = config_drive_contents(host, server, key)
+    with host.hypervisor_span(context, "create_config_drive", server.uuid):
+        host.connection.create_config_drive(server.folder, files)
+
+
+def config_drive_contents(
+    host: AgentHost, server: Server, key: Mapping[str, str] | None, properties: Mapping[str, str] | None = None
+) -> dict[str, bytes]:
+    """Return the drive's files. ``properties`` are those of the image that boots, by default the server's."""
+    with host.database.read() as conn:
+        spec = request_specs.get(conn, server.uuid)
+        share_names = requested_shares(spec.hints)
         server = replace(server, availability_zone=aggregates.zones(conn, [host.name]).get(host.name))
         # port binding may have changed the NICs
         server = replace(server, networks=interfaces.of_server(conn, server.uuid))
@@ -112,12 +135,39 @@ def make_config_drive(host: AgentHost, context: RequestContext, server: Server) 
         networks=networks,
         shares=share_names,
         boot_parts=[
+            login_script.HOOK,
             boot_hook.MOUNT_SHARES,
             load_reporter.BOOT_PART if reports_load(server.flavor) else "",
         ],
     )
-    with host.hypervisor_span(context, "create_config_drive", server.uuid):
-        host.connection.create_config_drive(server.folder, files)
+    if server.login_offer is None:
+        return dict(files)
+    admin_user = (spec.image_properties if properties is None else properties).get("os_admin_user", "")
+    return {**files, login_script.PATH: login_script.login_script(server.login_offer, admin_user)}
+
+
+def _deliver_login(host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]) -> bool:
+    """Put the server's pending offer on its config drive, which it may not have yet. The guest can start without."""
+    server = claim.server
+    try:
+        ownership.require_folder(host, server)
+        make_config_drive(host, context, server)
+        previous = host.connection.domain_xml(ownership.own_domain(host, server), defined=True)
+        if str(host.connection.disks.paths(server.folder).config_drive) not in previous:
+            manual_edits.report_losses(host, context, claim)
+            define_domain(host, context, claim, drivers, previous=previous)
+    except JetbridgeError as error:
+        fields = log_fields(context, server.uuid)
+        logger.warning("Server %s starts without its new login: %s", server.uuid, error, extra=fields)
+        return False
+    return True
+
+
+def guest_devices(
+    host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]
+) -> GuestDevices:
+    devices = sum((driver.guest_devices(context, claim) for driver in drivers), GuestDevices())
+    return devices + GuestDevices(filesystems=shares.filesystems(host, claim))
 
 
 def verify_devices(context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]) -> None:
@@ -145,9 +195,7 @@ def define_domain(
     if previous and shares.differ(host, claim, previous):
         make_config_drive(host, context, claim.server)  # it lists them
     verify_devices(context, claim, drivers)
-    devices = sum((driver.guest_devices(context, claim) for driver in drivers), GuestDevices())
-    devices += GuestDevices(filesystems=shares.filesystems(host, claim))
-    xml = domain_xml(host, context, claim, devices)
+    xml = domain_xml(host, context, claim, guest_devices(host, context, claim, drivers))
     has_new_buses = True
     if previous:
         xml = keep_devices(xml, previous)
@@ -172,7 +220,10 @@ def vacate(host: AgentHost, context: RequestContext | None, server_uuid: str, ke
             host.connection.define_domain(xml)
 
 
-def domain_xml(host: AgentHost, context: RequestContext, claim: Claim, devices: GuestDevices) -> str:
+def domain_xml(
+    host: AgentHost, context: RequestContext, claim: Claim, devices: GuestDevices, files: GuestFiles | None = None
+) -> str:
+    """Return the domain's XML. ``files`` replaces those in the server's folder."""
     server, node, properties = claim.server, store.node(host), claim.spec.image_properties
     translation = guest_spec(
         server,
@@ -181,7 +232,7 @@ def domain_xml(host: AgentHost, context: RequestContext, claim: Claim, devices: 
         topology=claim.topology,
         host=node.numa,
         files=replace(
-            host.connection.disks.paths(server.folder),
+            files or host.connection.disks.paths(server.folder),
             kernel=_boot_file(host, context, server, properties, "kernel_id"),
             ramdisk=_boot_file(host, context, server, properties, "ramdisk_id"),
         ),
@@ -195,9 +246,12 @@ def domain_xml(host: AgentHost, context: RequestContext, claim: Claim, devices: 
     return build_domain(translation.guest)
 
 
-def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, tries: int = 1) -> None:
+def start_domain(
+    host: AgentHost, context: RequestContext, claim: Claim, *, tries: int = 1, instead: Callable[[], str] | None = None
+) -> None:
     """Start the guest, or quarantine the device that keeps it from starting.
 
+    ``instead`` returns XML to start in place of the definition, once that is up to date.
     Raises ``HypervisorError``. Its ``facts["devices"]`` lists the claim's PCI functions that the hypervisor named.
     """
     if claim.spec.footprint is Footprint.DISKS_ONLY:
@@ -210,6 +264,10 @@ def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, trie
         firmware.load_from_folder(host, claim)
         if claim.server.flavor.grown_gb:
             root_disk.grow_before_start(host, context, claim.server)
+    if claim.server.login_offer is not None and claim.server.login_offer.is_pending:
+        delivered = instead is None and _deliver_login(host, context, claim, drivers)
+        logins.record_start(host, claim.server, delivered=delivered)
+    xml = instead() if instead else None
     volumes.require_exclusive(host, claim.server.uuid, claim.server.attached_volumes)
     # The parent of an mdev stays on its host driver.
     require_unused(host, [key for key, address in host.functions_of(claim).items() if key == address], "start_domain")
@@ -221,7 +279,7 @@ def start_domain(host: AgentHost, context: RequestContext, claim: Claim, *, trie
         for driver in drivers_with(HasPowerHooks, drivers):
             driver.before_start(claim)
         try:
-            _start(host, context, claim, tries)
+            _start(host, context, claim, tries, xml)
         except HypervisorError as error:
             error.facts["devices"] = quarantine.after_failed_start(host, claim, error.message)
             raise
@@ -263,7 +321,7 @@ def _redefine_if_outdated(
     define_domain(host, context, claim, drivers, previous=previous)
 
 
-def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -> None:
+def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int, xml: str | None) -> None:
     """Start the domain, and retry up to ``tries`` times while an IOMMU group is still busy.
 
     Raises ``HypervisorError`` with the drivers' explanations.
@@ -277,7 +335,7 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int) -
     for attempt in count(1):
         try:
             with host.hypervisor_span(context, "start_domain", server.uuid, domain=server.domain_name):
-                host.connection.start_domain(ownership.own_domain(host, server))
+                host.connection.start_domain(ownership.own_domain(host, server), xml)
         except HypervisorError as error:
             drivers = drivers_with(HasPowerHooks, host.drivers_of(claim))
             explanations = [text for driver in drivers for text in driver.explain(context, claim, error.message)]

@@ -17,6 +17,7 @@ from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
 from jetbridge.virt.guest.manual import manual_edits
+from jetbridge.virt.guest.rescue import rescue_image_of
 
 logger = logging.getLogger(__name__)
 
@@ -70,11 +71,11 @@ def _changes(host: AgentHost, claim: Claim) -> list[_Change]:
             _Change(edit.text, Scope.HOST if edit.kept else Scope.DEFINITION, edit.blocks)
             for edit in manual_edits(persistent, generated, assigned)
         ]
-        if info.state in RUNNING:
+        if info.state in RUNNING and rescue_image_of(live := connection.domain_xml(info.name)) is None:
             defined = {edit.text for edit in manual_edits(persistent, None, assigned)}
             changes += [
                 _Change(f"{edit.text} (attached without --config)", Scope.RUN, edit.blocks)
-                for edit in manual_edits(connection.domain_xml(info.name), None, assigned)
+                for edit in manual_edits(live, None, assigned)
                 if edit.text not in defined
             ]
         changes += [_Change(text, Scope.FOLDER) for text in _snapshots(host, info.name, claim.server.folder)]

@@ -9,7 +9,17 @@ import logging
 from contextlib import suppress
 from functools import partial
 
-from jetbridge.compute import claims, firmware, mobility, ownership, released_guests, restored_guests, store
+from jetbridge.compute import (
+    claims,
+    firmware,
+    logins,
+    mobility,
+    ownership,
+    released_guests,
+    rescues,
+    restored_guests,
+    store,
+)
 from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.holders import orphaned_domains
 from jetbridge.compute.host import AgentHost, log_fields
@@ -39,12 +49,18 @@ def reconcile(host: AgentHost, *, starting: bool = False) -> HostView | None:
         view = store.view(host)
         if released := _remove_released_guests(host, view):
             view = store.view(host)
-        for repair in (_remove_orphaned_domains, interface.remove_marked_nics, restored_guests.record_volumes):
+        for repair in (
+            _remove_orphaned_domains,
+            interface.remove_marked_nics,
+            restored_guests.record_volumes,
+            rescues.reconcile,
+        ):
             if repair(host, view):
                 view = store.view(host)
         if starting:
             _remove_partial_copies(host, view)
         _sync_power_states(host, view)
+        logins.check(host, view.servers.values())
         released_guests.vacate_stopped(host, view)
         mobility.measure_released(host, view)
         _mark_folders_in_service(host, view)

@@ -20,7 +20,7 @@ from jetbridge.model.time_limit import Timer
 from jetbridge.model.waiting import PREEMPTIBLE_KEY
 
 _t, _b, _h, _i = time_limits.c, builds.c, device_holdings.c, instances.c
-_TIMERS = sa.select(_t.instance_uuid, _t.started_at, _t.extended_seconds, _t.extended_for).where(
+_TIMERS = sa.select(_t.instance_uuid, _t.started_at, _t.extended_seconds, _t.extended_for, _i.time_limit_seconds).where(
     _i.uuid == _t.instance_uuid, NOT_DELETED, _i.host.is_not(None)
 )
 _PREEMPTIBLE = sa.select(flavor_extra_specs.c.key).where(flavor_extra_specs.c.key == PREEMPTIBLE_KEY).limit(1)

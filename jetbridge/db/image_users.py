@@ -21,7 +21,7 @@ _EXISTING_SERVERS = sa.select(_i.uuid, _i.display_name, _i.project_id).where(_i.
 
 
 def find(conn: Connection, image_id: str) -> list[ImageUser]:
-    finders = (disk_owners, _base_image_users, _copiers, _lost_folders)
+    finders = (disk_owners, _base_image_users, _rescued, _copiers, _lost_folders)
     return [user for finder in finders for user in finder(conn, image_id)]
 
 
@@ -60,6 +60,16 @@ def _base_image_users(conn: Connection, image_id: str) -> Iterator[ImageUser]:
     for each in operations.unfinished(conn):
         if use := _use_in_spec(each.details.get("spec") or {"cds": each.details.get("cds")}, image_id):
             yield from (_user(row, use) for row in conn.execute(_EXISTING_SERVERS.where(_i.uuid == each.instance_uuid)))
+
+
+def _rescued(conn: Connection, image_id: str) -> Iterator[ImageUser]:
+    starting = [
+        each.instance_uuid
+        for each in operations.unfinished(conn)
+        if (rescue := each.details.get("rescue")) and image_id in images_of(rescue["image_id"], rescue["properties"])
+    ]
+    for row in conn.execute(_EXISTING_SERVERS.where(sa.or_(_i.rescue_image == image_id, _i.uuid.in_(starting)))):
+        yield _user(row, Use.RESCUE)
 
 
 def _copiers(conn: Connection, image_id: str) -> Iterator[ImageUser]:

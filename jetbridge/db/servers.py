@@ -37,6 +37,7 @@ from jetbridge.errors import ServerNotFound
 from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.claim import Role
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.login_offer import LoginOffer
 from jetbridge.model.server import Footprint, NetworkRequest, PowerState, Server, TaskState, VmState
 from jetbridge.model.states import BUILD, DELETED, Transition
 from jetbridge.numa.topology import GuestTopology
@@ -77,6 +78,9 @@ class Changes(TypedDict, total=False):
     paused_on_full_disk: bool
     footprint: Footprint
     preempted_at: datetime | None
+    rescue_image: str | None
+    lacks_login_hook: bool
+    time_limit_seconds: int | None
 
 
 def create(
@@ -242,6 +246,8 @@ def transition(
     values: dict[str, Any] = {"of": uuid, "updated_at": now or utcnow(), "task_state": event.task, **changes}
     if event.vm_state is not None:
         values |= {"vm_state": event.vm_state, "admin_password": None}  # the build has written the config drive
+    if event.vm_state not in (None, VmState.RESCUED):
+        values["rescue_image"] = None
     if event.power_state is not None:
         values["power_state"] = event.power_state
     return conn.execute(_update_in_states(tuple(event.vm_states), tuple(event.task_states)), values).rowcount == 1
@@ -312,6 +318,10 @@ def keypair(conn: Connection, uuid: str) -> dict[str, str] | None:
 def set_keypair(conn: Connection, uuid: str, key: Mapping[str, str] | None) -> None:
     conn.execute(_UPDATE_EXTRA, {"of": uuid, "keypair": None if key is None else canonical(dict(key))})
     update(conn, uuid, key_name=None if key is None else key["name"])
+
+
+def set_login_offer(conn: Connection, uuid: str, offer: LoginOffer | None) -> None:
+    conn.execute(_UPDATE, {"of": uuid, "updated_at": utcnow(), "login_offer": offer and canonical(offer.to_json())})
 
 
 def set_flavor(conn: Connection, uuid: str, flavor: Flavor) -> None:
@@ -387,6 +397,7 @@ _SOFT_DELETE = (
     .values(
         deleted=_t.id,
         user_data=None,
+        login_offer=None,
         deleted_at=_AT,
         updated_at=_AT,
         terminated_at=sa.func.coalesce(_t.terminated_at, _AT),
@@ -450,5 +461,7 @@ def _server(
         # Workflows change the power state without this column.
         paused_on_full_disk=bool(row.paused_on_full_disk) and row.power_state == PowerState.PAUSED and not row.deleted,
         progress=row.progress or 0,
+        login_offer=LoginOffer.from_json(decoded(row.login_offer)) if row.login_offer else None,
+        lacks_login_hook=bool(row.lacks_login_hook),
         footprint=Footprint(row.footprint or Footprint.FULL),
     )

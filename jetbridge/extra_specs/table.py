@@ -160,7 +160,7 @@ KEYS: tuple[Key, ...] = (
     _descriptive("img_root_device_name root_device_name img_bdm_v2 bdm_v2 hw_auto_disk_config auto_disk_config",
                  "The image's disk layout."),
     _descriptive("hw_disk_type vmware_disktype img_compression_level xenapi_image_compression_level", "The file's encoding."),
-    _descriptive("hw_rescue_bus hw_rescue_device", "Marks a rescue image. An ordinary boot does not use it."),
+    _descriptive("hw_rescue_bus hw_rescue_device", "Nova's choice of a rescue drive. Here the image's format decides."),
     _descriptive("hw_rng_model", "The image has a driver for virtio-rng, which guests get by default."),
     _descriptive("img_signature img_signature_hash_method img_signature_certificate_uuid img_signature_key_type",
                  "The image's signature. Jetbridge does not verify it."),

@@ -26,6 +26,7 @@ from jetbridge.virt.fabric_manager import FabricManager
 from jetbridge.virt.firmware import Firmware
 from jetbridge.virt.load import GuestLoad
 from jetbridge.virt.read_ahead import BatchReader
+from jetbridge.virt.rescue import Rescues
 from jetbridge.virt.routing import Routing
 from jetbridge.virt.shares import SharedFolders
 from jetbridge.virt.storage import Folders, GuestDisks, ImageFile, Progress
@@ -87,6 +88,7 @@ CONNECTION_INTERFACES: Mapping[str, type] = {
     "volumes": VolumeFiles,
     "firmware": Firmware,
     "exports": Exports,
+    "rescues": Rescues,
 }
 """The interfaces that are attributes of a ``HypervisorConnection``."""
 INTERFACES: Mapping[str, type] = {

@@ -181,7 +181,7 @@ class ImageDirectory:
 
         def forget(conn: Connection) -> bool:
             image = rows.get(conn, image_id, lock=True)
-            if any(user.use in (Use.BASE, Use.LOST_BASE) for user in image_users.find(conn, image_id)):
+            if any(user.use in (Use.BASE, Use.LOST_BASE, Use.RESCUE) for user in image_users.find(conn, image_id)):
                 rows.update(conn, replace(image, protected=False))
                 return False
             rows.delete(conn, image_id)

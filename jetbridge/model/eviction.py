@@ -17,8 +17,11 @@ class Eviction(enum.StrEnum):
     IDLE = "idle-limit"
 
     def shelves(self, server: Server) -> bool:
-        """Return whether the server is shelved. Otherwise it is released, and keeps its disks on its host."""
-        return self is Eviction.TIME_LIMIT and not releases_on_stop(server.flavor)
+        """Return whether the server is shelved. Otherwise it is released, and keeps its disks on its host.
+
+        A server with its own limit may have an ephemeral disk or a passed drive, which only a release keeps.
+        """
+        return self is Eviction.TIME_LIMIT and not releases_on_stop(server.flavor) and not server.time_limit_seconds
 
 
 CAUSES = {

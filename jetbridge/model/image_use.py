@@ -22,6 +22,7 @@ class Use(enum.Enum):
     SNAPSHOT = "is being written by a snapshot of {}. Wait for it, or delete the image to cancel it"
     BASE = "is in use by {}, as the base of a disk or as a boot file. Rebuild or delete them first"
     CD = "is in a CD drive of {}. Eject it first, with `jetbridge cd eject`"
+    RESCUE = "is the rescue system of {}. End the rescue first"
     SOURCE = "is to be copied into a disk or volume of {}. Wait until the server is built, or delete it"
     LOST_BASE = (
         "is the base of a disk of {} that the database has lost track of."

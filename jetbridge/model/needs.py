@@ -7,6 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from jetbridge.model.hardware_version import LATEST
+from jetbridge.model.login_offer import rescue_advice
 from jetbridge.model.server import Footprint, Server, VmState
 
 
@@ -97,7 +98,13 @@ def is_not_shelved(server: Server) -> str | None:
 
 
 def is_not_running(server: Server) -> str | None:
-    return "is running." if server.vm_state in (VmState.ACTIVE, VmState.PAUSED) else None
+    return "is running." if server.vm_state in (VmState.ACTIVE, VmState.PAUSED, VmState.RESCUED) else None
+
+
+def has_login_hook(server: Server) -> str | None:
+    if not server.lacks_login_hook:
+        return None
+    return f"first booted under an earlier release, so its guest cannot take a new login. {rescue_advice(server.uuid)}"
 
 
 def is_released(server: Server) -> str | None:

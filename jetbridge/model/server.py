@@ -11,6 +11,7 @@ from typing import Literal
 from jetbridge.model.block_device import BlockDevice, BlockDeviceState
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.hardware_version import ORIGINAL
+from jetbridge.model.login_offer import LoginOffer
 from jetbridge.model.network import Plug
 from jetbridge.pci.port import VnicType
 
@@ -25,6 +26,7 @@ class VmState(enum.StrEnum):
     DELETED = "deleted"
     PAUSED = "paused"
     RESIZED = "resized"
+    RESCUED = "rescued"
     SHELVED_OFFLOADED = "shelved_offloaded"
 
 
@@ -45,6 +47,8 @@ class TaskState(enum.StrEnum):
     RESIZE_MIGRATING = "resize_migrating"
     RESIZE_CONFIRMING = "resize_confirming"
     RESIZE_REVERTING = "resize_reverting"
+    RESCUING = "rescuing"
+    UNRESCUING = "unrescuing"
 
 
 class Footprint(enum.StrEnum):
@@ -142,11 +146,14 @@ class Server:
     shelved_image: str | None = None  # holds the disk while the server is shelved
     stale_definition: bool = False  # after an unfinished move, its domain may name devices that it no longer has
     paused_on_full_disk: bool = False
-    lacks_login_hook: bool | None = None  # cloud-init keeps the boot hook of an earlier release
+    lacks_login_hook: bool = False  # cloud-init keeps the boot hook of an earlier release
     footprint: Footprint = Footprint.FULL
     volumes: tuple[BlockDevice, ...] = ()
     preempted_at: datetime | None = None  # when the scheduler last found it too busy to be preempted
     hardware_version: int = ORIGINAL
+    rescue_image: str | None = None
+    login_offer: LoginOffer | None = None
+    time_limit_seconds: int | None = None  # set by an administrator, beside that of its flavor
 
     @property
     def listed_volumes(self) -> tuple[BlockDevice, ...]:

@@ -34,6 +34,7 @@ class Transition:
 
 
 _ACTIVE_OR_STOPPED = (VmState.ACTIVE, VmState.STOPPED)
+_ON_A_HOST = (*_ACTIVE_OR_STOPPED, VmState.PAUSED, VmState.ERROR, VmState.RESCUED)
 _ANY_STATE = tuple(VmState)
 _ANY_TASK = (None, *TaskState)
 NOT_DELETING = tuple(task for task in _ANY_TASK if task is not TaskState.DELETING)
@@ -48,8 +49,8 @@ ATTACH_VOLUME = Transition("attach_volume", (*_ACTIVE_OR_STOPPED, VmState.PAUSED
 DETACH_VOLUME = Transition("detach_volume", (*ATTACH_VOLUME.vm_states, VmState.ERROR), None)
 EXTEND_VOLUME = Transition("extend_volume", _ANY_STATE, None, _ANY_TASK)
 START = Transition("start", (VmState.STOPPED,), TaskState.POWERING_ON)
-STOP = Transition("stop", (VmState.ACTIVE, VmState.ERROR), TaskState.POWERING_OFF)
-STOP_AND_RELEASE = Transition("release", (*_ACTIVE_OR_STOPPED, VmState.PAUSED, VmState.ERROR), TaskState.POWERING_OFF)
+STOP = Transition("stop", (VmState.ACTIVE, VmState.ERROR, VmState.RESCUED), TaskState.POWERING_OFF)
+STOP_AND_RELEASE = Transition("release", _ON_A_HOST, TaskState.POWERING_OFF)
 SOFT_REBOOT = Transition("reboot", (VmState.ACTIVE,), TaskState.REBOOTING)
 # A hard reboot may interrupt a reboot that hangs.
 HARD_REBOOT = Transition(
@@ -64,26 +65,28 @@ SNAPSHOT = Transition("createImage", (*_ACTIVE_OR_STOPPED, VmState.PAUSED), Task
 EXPORT = Transition("export", SNAPSHOT.vm_states, TaskState.IMAGE_SNAPSHOT)
 REBUILD = Transition("rebuild", (*_ACTIVE_OR_STOPPED, VmState.ERROR), TaskState.REBUILDING)
 SHELVE = Transition("shelve", (*_ACTIVE_OR_STOPPED, VmState.PAUSED), TaskState.SHELVING)
-# A server in ERROR still holds its devices.
-SHELVE_EXPIRED = Transition("shelve", (*SHELVE.vm_states, VmState.ERROR), TaskState.SHELVING)
+# A server in ERROR or in a rescue still holds its devices.
+SHELVE_EXPIRED = Transition("shelve", _ON_A_HOST, TaskState.SHELVING)
 UNSHELVE = Transition("unshelve", (VmState.SHELVED_OFFLOADED,), TaskState.UNSHELVING)
 RESIZE = Transition("resize", _ACTIVE_OR_STOPPED, TaskState.RESIZE_MIGRATING)
 MIGRATE = Transition("migrate", _ACTIVE_OR_STOPPED, TaskState.RESIZE_MIGRATING)
 CONFIRM = Transition("confirmResize", (VmState.RESIZED,), TaskState.RESIZE_CONFIRMING)
 REVERT = Transition("revertResize", (VmState.RESIZED,), TaskState.RESIZE_REVERTING)
-RECOVER = Transition(
-    "recoverDisk", (*_ACTIVE_OR_STOPPED, VmState.PAUSED, VmState.ERROR, VmState.SHELVED_OFFLOADED), TaskState.REBUILDING
-)
+RECOVER = Transition("recoverDisk", (*_ON_A_HOST, VmState.SHELVED_OFFLOADED), TaskState.REBUILDING)
+RESCUE = Transition("rescue", (*_ACTIVE_OR_STOPPED, VmState.ERROR), TaskState.RESCUING)
+UNRESCUE = Transition("unrescue", (VmState.RESCUED,), TaskState.UNRESCUING)
+# A rebuild exchanges the offer together with the disk.
+_OFFER_TASKS = tuple(task for task in NOT_DELETING if task is not TaskState.REBUILDING)
+REKEY = Transition("rekey", (*RECOVER.vm_states, VmState.RESIZED), None, _OFFER_TASKS)
+CHANGE_PASSWORD = Transition("changePassword", REKEY.vm_states, None, _OFFER_TASKS)
 REPLACE_DEVICES = Transition("replaceDevices", STOP_AND_RELEASE.vm_states, None)
 CHANGE_FLAVOR = Transition("changeFlavor", STOP_AND_RELEASE.vm_states, None)
-GROW_DISK = Transition("growDisk", (*STOP_AND_RELEASE.vm_states, VmState.SHELVED_OFFLOADED), None)
+GROW_DISK = Transition("growDisk", (*ATTACH_VOLUME.vm_states, VmState.ERROR), None)
 CHANGE_CD = Transition("changeCd", GROW_DISK.vm_states, None)
 CHANGE_SHARES = Transition("changeShares", GROW_DISK.vm_states, None)
 # A power task on a dead host never ends.
 _POWER_TASKS = tuple(each.task for each in (START, STOP, SOFT_REBOOT, HARD_REBOOT, PAUSE, UNPAUSE))
-EVACUATE = Transition(
-    "evacuate", (*_ACTIVE_OR_STOPPED, VmState.PAUSED, VmState.ERROR), TaskState.REBUILDING, (None, *_POWER_TASKS)
-)
+EVACUATE = Transition("evacuate", _ON_A_HOST, TaskState.REBUILDING, (None, *_POWER_TASKS))
 # After a host's boot. The caller has checked that the guest was running before.
 RESUME = Transition("start", (*_ACTIVE_OR_STOPPED, VmState.PAUSED, VmState.ERROR), TaskState.POWERING_ON)
 
@@ -110,13 +113,15 @@ def observed(
     """Return the states that follow from the domain's state, which is None if the domain is missing.
 
     A server stays in ERROR until its guest runs or a task on it ends. A paused or sleeping guest is PAUSED whatever
-    the cause, so ``full_disk`` makes no difference.
+    the cause, so ``full_disk`` makes no difference. A rescue ends when its guest stops.
     """
     vm_state, power_state = _BY_DOMAIN_STATE[domain_state]
     if server.vm_state is VmState.ERROR and vm_state is not VmState.ACTIVE and not task_ended:
         vm_state = VmState.ERROR
     elif server.vm_state is VmState.RESIZED:
         vm_state = VmState.RESIZED
+    elif server.vm_state is VmState.RESCUED and vm_state is not VmState.STOPPED:
+        vm_state = VmState.RESCUED
     return vm_state, power_state
 
 
@@ -126,6 +131,8 @@ def settled(server: Server, *, failed: bool) -> VmState:
         return VmState.SHELVED_OFFLOADED
     if failed and server.vm_state is VmState.ERROR:
         return VmState.ERROR
+    if server.vm_state is VmState.RESCUED and server.power_state in (PowerState.RUNNING, PowerState.PAUSED):
+        return VmState.RESCUED
     return {PowerState.RUNNING: VmState.ACTIVE, PowerState.PAUSED: VmState.PAUSED}.get(
         server.power_state, VmState.STOPPED
     )
@@ -136,6 +143,6 @@ def to_state(vm_state: VmState, power_state: PowerState | None = None, *, task_e
     return Transition(str(vm_state), _ANY_STATE, None, NOT_DELETING if task_ended else (None,), vm_state, power_state)
 
 
-def to_power_state(power_state: PowerState, task: TaskState | None) -> Transition:
-    """Return the transition that records the guest's power state during a task."""
-    return Transition(power_state.name, _ANY_STATE, task, (task,), None, power_state)
+def to_power_state(power_state: PowerState, task: TaskState | None, vm_state: VmState | None = None) -> Transition:
+    """Return the transition that records the guest's power state during a task, and the start or end of a rescue."""
+    return Transition(power_state.name, _ANY_STATE, task, (task,), vm_state, power_state)

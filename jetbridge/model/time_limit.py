@@ -1,4 +1,4 @@
-"""The time for which a flavor lets a server hold its devices."""
+"""The time for which its flavor, or an administrator, lets a server hold its devices."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.server import Server
 
 LIMIT_KEY = "jetbridge:time_limit"
 MAX_KEY = "jetbridge:time_limit_max"
@@ -50,6 +51,10 @@ def limit_seconds(flavor: Flavor) -> int | None:
     return parse_duration(flavor.extra_specs.get(LIMIT_KEY, ""))
 
 
+def has_limit(server: Server) -> bool:
+    return server.time_limit_seconds is not None or limit_seconds(server.flavor) is not None
+
+
 @dataclass(frozen=True)
 class Timer:
     """Runs from the server's first claim. The deadline follows the current flavor, so a resize or revert changes it."""
@@ -58,9 +63,11 @@ class Timer:
     extended_seconds: int = 0
     extended_for: str | None = None
     """The flavorid for which the extension was granted. Under any other flavor it ends at that flavor's maximum."""
+    own_limit: int | None = None
+    """The seconds that an administrator has set for this server. The shorter limit applies, and only they can extend."""
 
     def deadline(self, flavor: Flavor) -> datetime | None:
-        limit = limit_seconds(flavor)
+        limit = min(filter(None, (limit_seconds(flavor), self.own_limit)), default=None)
         return None if limit is None else self.started_at + timedelta(seconds=limit + self._extension(flavor))
 
     def has_ended(self, flavor: Flavor, now: datetime) -> bool:
@@ -69,7 +76,7 @@ class Timer:
 
     def extendable_seconds(self, flavor: Flavor) -> int:
         """Return the time that the owner can still add."""
-        return max(_max_extension(flavor) - self._extension(flavor), 0)
+        return 0 if self.own_limit else max(_max_extension(flavor) - self._extension(flavor), 0)
 
     def extended(self, flavor: Flavor, seconds: int) -> Timer:
         return replace(self, extended_seconds=self._extension(flavor) + seconds, extended_for=flavor.flavorid)

@@ -211,6 +211,7 @@ class Details:
     export: dict[str, Any] = field(default_factory=dict)  # an export's options, and then its size
     imported: dict[str, str] | None = None  # the images that a build copies into the guest's disks, by role
     without_gpus: bool = False  # the server starts without its GPUs, or ran so until this release
+    rescue: dict[str, Any] = field(default_factory=dict)  # a ``RescueRequest``
 
     def host_of(self, site: Site) -> str | None:
         return {
@@ -246,6 +247,7 @@ DELETE_EVENT = "compute_terminate_instance"
 STOP_AND_RELEASE = "stop-and-release"
 CLAIM_AND_START = "claim-and-start"
 MOVE_AND_START = "move-and-start"
+CLAIM_AND_RESCUE = "claim-and-rescue"
 CHANGE_FLAVOR = "change-flavor"
 GROW_DISK, CHANGE_CD, CHANGE_SHARES = "grow-disk", "change-cd", "change-shares"
 AWAIT_COPY = "await-copy"  # wait until both hosts are below their limit of concurrent copies
@@ -386,6 +388,32 @@ _CLAIM_AND_START = {
     RENEW: _renew_volumes_step(FETCH_VOLUMES),
     FETCH_VOLUMES: _fetch_volumes_step("spawn", "give-back"),
     "spawn": _step(_SOURCE, UPDATE_ALLOCATION, on_error="give-back", if_down=UPDATE_ALLOCATION),
+    **_RELEASE_RESOURCES,
+}
+
+
+def _boot_rescue_system(then: str) -> dict[str, WorkflowStep]:
+    return {
+        FETCH_VOLUMES: _fetch_volumes_step("prepare-rescue", "end-rescue"),
+        "prepare-rescue": _step(_SOURCE, "start-rescue", on_error="end-rescue", if_down=then),
+        "start-rescue": _step(_SOURCE, "plug-disks", on_error="end-rescue", if_down=then),
+        "plug-disks": _step(_SOURCE, then, on_error="end-rescue", if_down=then),
+    }
+
+
+_UNRESCUE = {
+    "end-rescue": _step(_SOURCE, "power-on", on_error=END, if_down=END),
+    "power-on": _step(_SOURCE, on_error=END, if_down=END, when=lambda server, details: details.start_guest),
+}
+_RESCUE = {**_boot_rescue_system(END), **_UNRESCUE}
+# A released server claims only CPUs and memory, on its own host.
+_CLAIM_AND_RESCUE = {
+    "schedule": _step(_CONDUCTOR, "claim-again", on_error=UPDATE_ALLOCATION),
+    WAIT: _CLAIM_AND_START[WAIT],
+    "claim-again": _CLAIM_AND_START["claim-again"],
+    RENEW: _renew_volumes_step(FETCH_VOLUMES),
+    **_boot_rescue_system(UPDATE_ALLOCATION),
+    "end-rescue": _step(_SOURCE, "give-back", on_error="give-back", if_down=UPDATE_ALLOCATION),
     **_RELEASE_RESOURCES,
 }
 _ATTACH_VOLUME = {
@@ -552,7 +580,9 @@ _RECOVER = {
 _SERVERS, _SHELVE_RULE = "os_compute_api:servers", "os_compute_api:os-shelve"
 _VOLUMES_RULE, _NICS_RULE = "os_compute_api:os-volumes-attachments", "os_compute_api:os-attach-interfaces"
 _START_NEEDS = Needs(rule=f"{_SERVERS}:start", quota=Quota.INCREASE)
+_RESCUE_NEEDS = Needs(rule="os_compute_api:os-rescue", conditions=(needs.has_run, needs.has_host))
 _AT_ANY_TIME = Needs(host=Host.ANY, overlap=Overlap.ANY, overdue=Overdue.ALLOWED)
+_LOGIN_NEEDS = replace(_AT_ANY_TIME, host=Host.UP, conditions=(needs.has_run, needs.has_login_hook))
 
 
 def _power(
@@ -795,6 +825,27 @@ WORKFLOWS: Mapping[str, Workflow] = {
         _REBUILD,
         Needs(rule=f"{_SERVERS}:rebuild", root_disk="a rebuild would erase. Create a new server instead"),
     ),
+    "rescue": Workflow(
+        states.RESCUE, _RESCUE, result=_settled_result, long=True, needs=_RESCUE_NEEDS, shows_errors="all"
+    ),
+    CLAIM_AND_RESCUE: Workflow(
+        states.RESCUE,
+        _CLAIM_AND_RESCUE,
+        UPDATE_ALLOCATION,
+        result=_settled_result,
+        long=True,
+        owns_allocations=True,
+        needs=replace(_RESCUE_NEEDS, quota=Quota.INCREASE),
+        may_stay=True,
+        shows_errors="all",
+    ),
+    "unrescue": Workflow(
+        states.UNRESCUE,
+        _UNRESCUE,
+        result=_settled_result,
+        needs=Needs(rule="os_compute_api:os-unrescue"),
+        shows_errors="ours",
+    ),
     # These belong to a local volume or snapshot. They wait for a host that is down.
     "volume-create": _volume_workflow("create-volume-file", creates=True),
     "volume-move": Workflow(None, _VOLUME_MOVE, long=True, subject=Subject.VOLUME),
@@ -851,6 +902,10 @@ ACTIONS: Mapping[str, Action] = {
     "confirm": Action(replace(_AT_ANY_TIME, rule=f"{_SERVERS}:confirm_resize", host=Host.UP), states.CONFIRM),
     "revert": Action(replace(_AT_ANY_TIME, rule=f"{_SERVERS}:revert_resize", host=Host.OTHER_UP), states.REVERT),
     "rebuild": _starts("rebuild"),
+    "rescue": _where(lambda server: server.is_released, _starts(CLAIM_AND_RESCUE), _starts("rescue")),
+    "unrescue": _starts("unrescue"),
+    "rekey": Action(replace(_LOGIN_NEEDS, rule="jetbridge:servers:rekey"), states.REKEY),
+    "change-password": Action(replace(_LOGIN_NEEDS, rule="os_compute_api:os-admin-password"), states.CHANGE_PASSWORD),
     "evacuate": _starts("evacuation"),
     "cancel": Action(replace(_AT_ANY_TIME, rule="jetbridge:queue:cancel"), cancels=True),
     "replace-devices": Action(

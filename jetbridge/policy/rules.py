@@ -46,6 +46,9 @@ COMPUTE: Mapping[str, str] = {
     "compute:servers:create:requested_destination": ADMIN,
     **_nova("servers", MEMBER, "create_image", "rebuild", "resize", "confirm_resize", "revert_resize"),
     **_nova("os-pause-server", MEMBER, "pause", "unpause"),
+    **_nova("os-rescue", MEMBER),
+    **_nova("os-unrescue", MEMBER),
+    **_nova("os-admin-password", MEMBER),
     **_nova("os-shelve", MEMBER, "shelve", "unshelve"),
     **_nova("os-shelve", ADMIN, "shelve_offload", "unshelve_to_host"),
     **_nova("os-deferred-delete", MEMBER, "force"),
@@ -170,6 +173,8 @@ JETBRIDGE: Mapping[str, str] = {
     # Unlike a console, a tunnel bypasses the guest's login. So an admin needs to be in the server's project.
     "jetbridge:servers:tunnel": f"project_id:%(project_id)s and ({MEMBER})",
     "jetbridge:servers:release": MEMBER,
+    "jetbridge:servers:rekey": MEMBER,
+    "jetbridge:servers:time_limit": ADMIN,
     "jetbridge:servers:extend:beyond_max": ADMIN,
     **_each("jetbridge:", READER, "usage", "quotas:show"),
     **_each("jetbridge:", ADMIN, "usage:all_projects", "quotas:update"),

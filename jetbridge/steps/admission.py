@@ -19,7 +19,7 @@ from jetbridge.model.eviction import Eviction
 from jetbridge.model.needs import Quota
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, Server
-from jetbridge.model.time_limit import limit_seconds
+from jetbridge.model.time_limit import has_limit
 from jetbridge.model.workflow import Action
 from jetbridge.policy.engine import allowed
 from jetbridge.quota.checks import Quotas
@@ -110,7 +110,7 @@ def overdue(conn: Connection, server: Server, now: datetime) -> Eviction | None:
 
 
 def deadline(conn: Connection, server: Server) -> datetime | None:
-    timer = None if limit_seconds(server.flavor) is None else time_limits.of_server(conn, server)
+    timer = time_limits.of_server(conn, server) if has_limit(server) else None
     return timer.deadline(server.flavor) if timer else None
 
 

@@ -22,7 +22,6 @@ from jetbridge.model import states
 from jetbridge.model.admission import SERVICE, refusal
 from jetbridge.model.context import RequestContext
 from jetbridge.model.eviction import CAUSES, Eviction
-from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.idle import releases_always
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Footprint, Server, VmState
@@ -146,7 +145,7 @@ def promised_from(conn: Connection, server: Server, now: datetime) -> datetime |
     if is_preemptible(server.flavor):
         return now
     deadline = admission.deadline(conn, server)
-    if deadline and not (releases_on_stop(server.flavor) or queue.has_promises(conn, now)):
+    if deadline and Eviction.TIME_LIMIT.shelves(server) and not queue.has_promises(conn, now):
         deadline = None
     return min(filter(None, (deadline, admission.reservation_end(conn, server))), default=None)
 

@@ -73,7 +73,7 @@ def begin(
         uuid=str(uuid4()),
         context={},
         action=transition.name,
-        start_guest=server.vm_state is not VmState.STOPPED,
+        start_guest=server.vm_state not in (VmState.STOPPED, VmState.RESCUED),  # its disk may be half repaired
         project_id=server.project_id,
         old_flavor_id=server.flavor.id,
         source_host=server.host,

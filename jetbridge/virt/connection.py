@@ -19,6 +19,7 @@ from jetbridge.virt.exports import Exports
 from jetbridge.virt.firmware import Firmware
 from jetbridge.virt.load import GuestLoad
 from jetbridge.virt.open_devices import DeviceUsers
+from jetbridge.virt.rescue import Rescues
 from jetbridge.virt.routing import Routing
 from jetbridge.virt.shares import SharedFolders
 from jetbridge.virt.storage import Folders, GuestDisks, HostPath
@@ -134,7 +135,8 @@ class HypervisorConnection(Protocol):
     # --- domains ---
     def define_domain(self, xml: str) -> None: ...
 
-    def start_domain(self, name: str) -> None: ...
+    def start_domain(self, name: str, instead: str | None = None) -> None:
+        """With ``instead``, the guest runs with that XML until it stops. The definition stays as it is."""
 
     def shutdown_domain(self, name: str) -> None:
         """Ask the guest to power off, without waiting for it."""
@@ -208,6 +210,9 @@ class HypervisorConnection(Protocol):
 
     @property
     def exports(self) -> Exports: ...
+
+    @property
+    def rescues(self) -> Rescues: ...
 
     def create_root_disk(self, disk: DiskRequest) -> HostPath: ...
 

@@ -4,6 +4,7 @@ import re
 
 from playwright.sync_api import expect
 
+from jetbridge.api.compute.keypairs import generate
 from tests.console.steps import act, boot_as, button, link, sign_in, submit, visit
 from tests.system.cloud import fleet, host, running
 from tests.system.test_paused_on_full_disk import RESUME_FAILS
@@ -68,6 +69,8 @@ def test_each_operation_has_an_action_and_a_journey(page, cloud):
         ("Confirm", "Active", 2),
         ("Snapshot", "Active", 2),
         ("Rebuild", "Active", 2),
+        ("Rescue", "In rescue", 2),
+        ("End rescue", "Active", 2),
         ("Reset state", "Active", 2),
     ):
         act(page, label)
@@ -100,6 +103,27 @@ def test_a_server_is_evacuated_from_a_host_that_is_down(page, cloud):
         cloud.update_resources(source)
         cloud.client.put(f"/os-services/{service['id']}", json={"forced_down": False}).raise_for_status()
         cloud.update_resources(source)
+
+
+def test_a_pasted_key_and_a_password_are_offered_and_an_admin_sets_a_time_limit(page, cloud):
+    server = boot_as(cloud, "member", "locked-out")
+    sign_in(page, cloud, "admin", f"servers/{server}")
+    for label, values in (
+        ("New SSH key", {"Public key": generate()[1]}),
+        ("New password", {"New password": "long enough", "Repeat the password": "long enough"}),
+    ):
+        button(page, "More actions").click()
+        button(page, label).click()
+        if label == "New SSH key":
+            page.locator("dialog select").select_option(label="Paste a public key")
+        for name, value in values.items():
+            page.locator("dialog").get_by_label(name, exact=True).fill(value)
+        submit(page, label)
+        expect(page.locator("main")).to_contain_text("The new login is offered")
+    button(page, "Set time limit: locked-out").click()
+    page.locator("dialog").get_by_label("Limit").fill("2d")
+    submit(page, "Set time limit")
+    expect(page.locator("main")).to_contain_text("It will be stopped on")
 
 
 def test_a_paused_server_can_be_hard_rebooted(page, cloud):

@@ -288,6 +288,37 @@ def rebuild(cloud, interrupted):
     assert_runs(guest)
 
 
+def assert_rescued_and_back(guest, devices):
+    assert (guest.wait_stable(), guest.disk.parent.name, len(guest.devices)) == ("RESCUE", "rescue", devices)
+    assert guest.xml.count(f'"{guest.disk.parent.parent}/disk"') == 1
+    assert (guest.do("unrescue"), guest.read()) == ("ACTIVE", guest.id)
+
+
+@case("rescue", "plug-disks", "prepare-rescue", "start-rescue")
+def rescue(cloud, interrupted):
+    guest = Guest.boot(cloud, GPU)
+    with interrupted():
+        cloud.act(guest.id, "rescue")
+    assert_rescued_and_back(guest, 1)
+
+
+@case("claim-and-rescue", "start-rescue", "claim-again")
+def claim_and_rescue(cloud, interrupted):
+    (guest := Guest.boot(cloud, RELEASES)).do("os-stop")
+    with interrupted():
+        cloud.act(guest.id, "rescue")
+    assert_rescued_and_back(guest, 0)
+
+
+@case("unrescue", "end-rescue", "power-on")
+def unrescue(cloud, interrupted):
+    (guest := Guest.boot(cloud, GPU)).do("rescue")
+    with interrupted():
+        cloud.act(guest.id, "unrescue")
+    assert_runs(guest)
+    assert not guest.disk.with_name("rescue").exists()
+
+
 @case("recovery", "take-disk", "free-disk", "set-aside", "spawn", "drop-disk")
 def recovery(cloud, interrupted):
     guest = Guest.boot(cloud, GPU)

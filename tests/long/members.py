@@ -9,6 +9,7 @@ from itertools import count
 
 import httpx
 
+from jetbridge.api.compute.keypairs import generate
 from jetbridge.model.workflow import COPY_STEPS, MOVE_AND_START, WORKFLOWS
 from tests.long.admin import Admin
 from tests.long.cloud import TeamCloud
@@ -28,13 +29,13 @@ WEIGHTS = {
         40: "evacuate",
         30: "confirm revert unpause unshelve",
         20: "start",
-        10: "stop release migrate",
+        10: "stop release migrate unrescue",
         5: "resize change-flavor",
-        3: "start-without-gpus cancel",
+        3: "start-without-gpus cancel rescue",
         1.5: "shelve pause hard-reboot delete",
         2: "grow-disk change-cd change-shares",
         1: "reboot rebuild replace-devices upgrade-hardware",
-        0.5: "snapshot export reset-state force-delete",
+        0.5: "rekey change-password snapshot export reset-state force-delete",
     }.items()
     for name in names.split()
 }
@@ -58,6 +59,8 @@ BODIES = {
     "force-delete": {"forceDelete": None},
     "upgrade-hardware": {"jetbridge:upgradeHardware": None},
     "old-hardware": {"jetbridge:upgradeHardware": {"version": 1}},
+    "rekey": {"jetbridge:rekey": {"public_key": generate()[1], "replace": True}},
+    "change-password": {"changePassword": {"adminPass": "secret"}},
     "reset-state": {"os-resetState": {"state": "error"}},
 }
 COMMANDS = {
@@ -219,7 +222,7 @@ class Members:
         if self._properties.hurried or (server.locked and user != ADMIN):
             return
         assert "delete" in offered, f"{user} cannot delete {server}"
-        if server.vm_state == "active" and not (server.task_state or is_stranded):
+        if server.vm_state in ("active", "rescued") and not (server.task_state or is_stranded):
             assert "stop" in offered, f"{user} cannot stop {server}"
 
     def _follow_advice(self, user: str, text: str, rng: random.Random) -> None:
@@ -280,6 +283,8 @@ class Members:
                 body = {"resize": {"flavorRef": flavor}}
             case "change-flavor":
                 body = {"jetbridge:changeFlavor": {"flavorRef": flavor}}
+            case "rescue":
+                body = {"rescue": {"rescue_image_ref": self._admin.boot_image()}}
             case "rebuild":
                 body = {"rebuild": {"imageRef": self._admin.boot_image()}}
             case _:
@@ -311,7 +316,7 @@ class Members:
 
     def stop_and_delete_all(self) -> None:
         """Every server can still be stopped, and deleted. Nothing may wait or be broken."""
-        for name in ("confirm", "unpause", "stop", "delete"):
+        for name in ("confirm", "unpause", "unrescue", "stop", "delete"):
             for server in self._properties.quiet().servers.values():
                 user = ADMIN if server.locked else server.owner
                 if name == "delete" or server.vm_state == _STATES[name]:
@@ -322,7 +327,7 @@ class Members:
         assert not Facts(self._cloud).servers
 
 
-_STATES = {"confirm": "resized", "unpause": "paused", "stop": "active"}
+_STATES = {"confirm": "resized", "unpause": "paused", "unrescue": "rescued", "stop": "active"}
 
 
 def _interest(server: Server, facts: Facts) -> float:
@@ -333,7 +338,9 @@ def _interest(server: Server, facts: Facts) -> float:
         return 5
     if server.vm_state == "stopped" and not server.released:
         return 4
-    return {"resized": 8, "paused": 5, "shelved_offloaded": 2, "stopped": 1.5, "error": 3}.get(server.vm_state, 1)
+    return {"resized": 8, "paused": 5, "rescued": 2, "shelved_offloaded": 2, "stopped": 1.5, "error": 3}.get(
+        server.vm_state, 1
+    )
 
 
 def _unlisted(server: Server) -> list[str]:

@@ -128,7 +128,7 @@ class Oracle:
             each.uuid
             for each in self._facts.servers.values()
             if each.flavor.preemptible and not request.flavor.preemptible
-            if each.task_state is None and each.vm_state in ("active", "paused", "stopped")
+            if each.task_state is None and each.vm_state in ("active", "paused", "stopped", "rescued")
         }
         free, groups = [Part("disk", -VOLUME_SPACE_GB)], set()
         for part in host.parts:

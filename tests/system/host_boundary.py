@@ -27,6 +27,7 @@ from jetbridge.virt.simulated.dhcp import SimulatedDhcp
 from jetbridge.virt.simulated.disks import SimulatedDisks
 from jetbridge.virt.simulated.exports import SimulatedExports
 from jetbridge.virt.simulated.load import SimulatedLoad
+from jetbridge.virt.simulated.rescue import SimulatedRescues
 from jetbridge.virt.simulated.routing import SimulatedRouting
 from jetbridge.virt.simulated.shares import SimulatedShares
 from jetbridge.virt.simulated.sysfs import SimulatedHostFiles
@@ -44,6 +45,7 @@ SIMULATED = {
     "consoles": SimulatedConsoles,
     "load": SimulatedLoad,
     "exports": SimulatedExports,
+    "rescues": SimulatedRescues,
     "folders": GuestFolders,
     "disks": SimulatedDisks,
     "volumes": SimulatedVolumes,

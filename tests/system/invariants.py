@@ -172,8 +172,10 @@ def check_at_rest(cloud: Cloud, *, queue: bool = False) -> None:
             running = domain["state"] in ACTIVE_DOMAIN_STATES
             held = sorted(addresses.get(domain["uuid"], [])) if running else []
             assert sorted(domain["held"]) == held, f"domain {name} on {folder.name}"
-            if server["vm_state"] in ("active", "stopped"):
-                assert running == (server["vm_state"] == "active"), f"{server} {domain['state']}"
+            if server["vm_state"] in ("active", "stopped", "rescued"):
+                assert running == (server["vm_state"] != "stopped"), f"{server} {domain['state']}"
+                is_rescue_system = running and "/rescue/" in domain["live_xml"]
+                assert is_rescue_system == (server["vm_state"] == "rescued"), server
         files = {path.name for path in (folder / "guests").glob("*")}
         files -= set(cloud.foreign.get(folder.name, ()))
         files -= {

@@ -29,7 +29,7 @@ KINDS = {
 """The extra specs that request one device."""
 EVERYTHING = {name: value for specs in KINDS.values() for name, value in specs.items()}
 """The extra specs that request a PCI GPU, a vGPU and an accelerator together."""
-STABLE = ("ACTIVE", "SHUTOFF", "PAUSED", "ERROR", "VERIFY_RESIZE", "SHELVED_OFFLOADED")
+STABLE = ("ACTIVE", "SHUTOFF", "PAUSED", "ERROR", "VERIFY_RESIZE", "SHELVED_OFFLOADED", "RESCUE")
 
 
 def every_kind(*, in_placement=True, fail=None):

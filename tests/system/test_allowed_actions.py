@@ -10,6 +10,7 @@ from tests.system.teams import with_users
 pytestmark = pytest.mark.all_in_one
 
 DELETES = {"delete", "force-delete"}
+LOGINS = {"rekey", "change-password"}
 COPIES = {"snapshot", "export"}
 REQUESTS = {
     "start": {"os-start": None},
@@ -108,6 +109,7 @@ def test_a_server_on_a_host_that_is_down_can_only_be_deleted(queue):
         "change-cd",
         "change-shares",
         *COPIES,
+        *LOGINS,
         *DELETES,
     }
     assert "Unpause it" in refusal(queue, server, "stop")
@@ -185,7 +187,7 @@ def test_a_waiting_start_can_be_repeated_and_other_actions_name_the_queue(queue)
     place = queue.wait_queued(server)
     queue.ok("POST", f"/servers/{server}/action", REQUESTS["start"], "ana")
     assert queue.wait_queued(server)["since"] == place["since"]
-    assert offered(queue, server) == {"cancel", *DELETES}
+    assert offered(queue, server) == {"cancel", *LOGINS, *DELETES}
     (planned,) = (
         each for each in queue.ok("GET", "/jetbridge/v1/hosts/h1/drain-plan")["servers"] if each["id"] == server
     )
@@ -208,7 +210,7 @@ def test_a_resize_that_waits_for_a_preemption_is_not_one_that_awaits_confirmatio
     queue.act(server, "resize", {"flavorRef": "one"})
     row = queue.wait_queued(server)
     assert (row["action"], row["cancellable"], queue.status(server)) == ("resize", False, "RESIZE")
-    assert offered(queue, server) == DELETES
+    assert offered(queue, server) == LOGINS | DELETES
     for name in "confirm", "revert", "stop":
         reason = refusal(queue, server, name)
         assert ("It waits for devices" in reason, "--cancel" in reason) == (True, False)
@@ -223,7 +225,7 @@ def test_a_resize_that_waits_for_a_preemption_is_not_one_that_awaits_confirmatio
         queue.active(holder.id)
     else:
         queue.cloud.wait(server, "VERIFY_RESIZE")
-        assert offered(queue, server) == {"confirm", "revert", *DELETES}
+        assert offered(queue, server) == {"confirm", "revert", *LOGINS, *DELETES}
         assert server not in queue.listed()
 
 

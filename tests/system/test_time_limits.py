@@ -262,3 +262,34 @@ def test_a_migration_keeps_anti_affinity(teams):
     server, _ = (teams.boot("one", hints=hints)["id"] for _ in range(2))
     refused = teams.send("POST", f"/servers/{server}/action", {"migrate": None})
     assert (refused.status_code, "ServerGroupAntiAffinityFilter" in refused.text) == (409, True)
+
+
+def set_limit(teams, server, limit, user="admin"):
+    return teams.send("PUT", f"/jetbridge/v1/servers/{server}/deadline", {"limit": limit}, user)
+
+
+def test_an_admins_limit_releases_an_existing_server_in_every_period_and_with_any_flavor(teams):
+    server = teams.boot("one")["id"]
+    assert set_limit(teams, server, "4h", user="ana").status_code == 403
+    assert set_limit(teams, server, "soon").status_code == 400
+    set_limit(teams, server, "4h").raise_for_status()
+    resize(teams, server, "one-month")
+    act(teams, server, "confirmResize").raise_for_status()
+    teams.cloud.wait(server, "ACTIVE")
+    assert (hours_left(teams, server), extend(teams, server, "1h").status_code) == (4, 403)
+    extend(teams, server, "1h", user="admin").raise_for_status()
+    assert [status_after_hours(teams, server, hours) for hours in (4.5, 5.5)] == ["ACTIVE", "SHUTOFF"]
+    assert (teams.cloud.owned_addresses(server), hours_left(teams, server)) == ([], None)
+    act(teams, server, "os-start").raise_for_status()
+    teams.cloud.wait(server, "ACTIVE")
+    assert hours_left(teams, server) == 4
+    set_limit(teams, server, None).raise_for_status()
+    assert hours_left(teams, server) == 24
+
+
+def test_the_command_sets_and_removes_a_servers_own_limit(teams):
+    server = teams.boot("one")["id"]
+    command = ["deadline", server, "--url", teams.cloud.url, "--user", "admin", "--password", "secret", "--limit"]
+    assert (run([*command, "2d"]), hours_left(teams, server)) == (0, 48)
+    assert (run([*command, "none"]), hours_left(teams, server)) == (0, None)
+    assert status_after_hours(teams, server, 50) == "ACTIVE"

@@ -364,7 +364,7 @@ def test_the_audit_compares_vgpus_with_guests_and_placement(cloud: Cloud) -> Non
 def test_unsupported_actions_with_a_vgpu_are_refused_and_the_guest_keeps_running(cloud: Cloud) -> None:
     [server] = boot(cloud, "whole", ONE_VGPU)
     kept = vgpus_of(cloud, server["id"])
-    for action in ("suspend", "os-migrateLive", "rescue"):
+    for action in ("suspend", "os-migrateLive"):
         response = cloud.client.post(f"/servers/{server['id']}/action", json={action: None})
         assert response.status_code == 400, action
         assert "is not supported" in response.json()["badRequest"]["message"]

@@ -17,7 +17,16 @@ from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api import fields
 from jetbridge.api.agents import call_agent
 from jetbridge.api.call import Call, ComputeCall
-from jetbridge.api.compute import remote_consoles, server_flavors, server_moves, server_rebuild, server_turns, servers
+from jetbridge.api.compute import (
+    remote_consoles,
+    server_flavors,
+    server_logins,
+    server_moves,
+    server_rebuild,
+    server_rescue,
+    server_turns,
+    servers,
+)
 from jetbridge.api.compute.action_arguments import parse_argument, parse_optional
 from jetbridge.api.compute.security_groups import change_group
 from jetbridge.api.compute.server_hardware import upgrade_hardware
@@ -182,6 +191,10 @@ ACTIONS: Mapping[str, tuple[str, Callable[[Call, str, Any], Response]]] = {
     "os-resetState": (_rule("reset-state"), _reset_state),
     "createImage": (_rule("snapshot"), server_rebuild.create_image),
     "rebuild": (_rule("rebuild"), server_rebuild.rebuild),
+    "rescue": (_rule("rescue"), server_rescue.rescue),
+    "unrescue": (_rule("unrescue"), server_rescue.unrescue),
+    "changePassword": (_rule("change-password"), server_logins.change_password),
+    "jetbridge:rekey": (_rule("rekey"), server_logins.rekey),
     "shelve": (_rule("shelve"), server_moves.shelve),
     "shelveOffload": ("os_compute_api:os-shelve:shelve_offload", server_moves.shelve_offload),
     "unshelve": (_rule("unshelve"), server_moves.unshelve),
@@ -199,8 +212,6 @@ ALTERNATIVES: Mapping[str, str] = {
     "os-migrateLive": "Use a cold migration, which restarts the guest: openstack server migrate",
     "suspend": "Use pause to keep the guest's memory, or shelve to free its devices",
     "resume": "Use unpause or unshelve",
-    "rescue": "Use the serial console, or take a snapshot and rebuild the server",
-    "unrescue": "Use a hard reboot",
     "createBackup": "Take a snapshot: openstack server image create",
 }
 """The alternative to each unsupported action."""

@@ -94,7 +94,9 @@ def evacuate(call: Call, server_id: str, argument: Any) -> Response:
     check_request("evacuate", body.model_fields_set, call.version)
     server, spec = load_for_workflow(call, server_id, "evacuate")
     spec = next_spec(call, server, spec, host=_destination(call, server, body.host))
-    start_guest = server.vm_state is not VmState.STOPPED and not call.at_least(STOPPED_AFTER_EVACUATION_SINCE)
+    start_guest = server.vm_state not in (VmState.STOPPED, VmState.RESCUED) and not call.at_least(
+        STOPPED_AFTER_EVACUATION_SINCE
+    )
     start(call, server, "evacuate", spec, start_guest=start_guest, needs_shared_storage=body.onSharedStorage)
     return Response(status_code=200)
 

@@ -16,6 +16,7 @@ from jetbridge.api.compute import server_views
 from jetbridge.api.compute.action_arguments import parse_argument
 from jetbridge.api.compute.server_create import host_traits, requested_keypair
 from jetbridge.api.compute.server_images import boot_image, sized_for
+from jetbridge.api.compute.server_logins import rebuild_changes
 from jetbridge.api.compute.server_requests import BootFields, UserData
 from jetbridge.api.compute.server_workflows import load_for_workflow, start
 from jetbridge.api.compute.servers import SOURCE
@@ -110,6 +111,7 @@ def rebuild(call: Call, server_id: str, argument: Any) -> Response:
     if "key_name" in fields_set:
         changes["keypair"] = requested_keypair(call, body.key_name)
         rebuilt = replace(rebuilt, key_name=body.key_name)
+    changes |= rebuild_changes(call, server, image, changes)
     start(call, server, "rebuild", spec, changes=changes, preserve_ephemeral=body.preserve_ephemeral)
     with call.services.database.read() as conn:
         view = server_views.updated(call, rebuilt, server_views.related_data(call, conn, [rebuilt]))

@@ -49,6 +49,8 @@ HOPS = {
     "libvirt create_mdev": ("Create the vGPU", "The GPU's driver creates a mediated device, which is identified by a UUID."),
     "libvirt destroy_mdev": ("Remove the vGPU", "Its share of the card becomes free."),
     "libvirt create_root_disk": ("Create the root disk", "The guest's disk is created from its image."),
+    "libvirt create_rescue_disk": ("Create the rescue disk", "A temporary disk is created from the rescue image, with a config drive for its login."),
+    "libvirt plug_rescue_disks": ("Attach the server's disks", "The rescue system has mounted its own root, so it cannot mistake the server's for it."),
     "libvirt fetch_volume": ("Copy a volume", "Its allocated data is copied from the other host and verified."),
     "libvirt deactivate_volume": ("Take the old file out of use", "It is renamed, so that no guest can write to it."),
     "libvirt fetch_disk": ("Copy a disk", "The disk is copied from the source host and verified. The original stays in place."),

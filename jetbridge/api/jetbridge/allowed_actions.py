@@ -13,6 +13,7 @@ from fastapi import APIRouter
 from jetbridge.api import policy
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_rebuild import check_snapshot
+from jetbridge.api.compute.server_rescue import check_rescue
 from jetbridge.api.compute.server_turns import check_start
 from jetbridge.api.compute.server_workflows import check_claim, load_for_workflow, next_spec
 from jetbridge.api.compute.servers import find
@@ -64,6 +65,10 @@ LISTED: Mapping[str, Check | None] = {
     "confirm": None,
     "revert": None,
     "rebuild": None,
+    "rescue": lambda call, server, name: check_rescue(call, server),
+    "unrescue": None,
+    "rekey": None,
+    "change-password": None,
     "evacuate": _check_move,
     "upgrade-hardware": None,
     "replace-devices": None,

@@ -1,7 +1,8 @@
-"""/jetbridge/v1/deadlines: when servers with a time limit will be shelved or released, and extensions of that time."""
+"""/jetbridge/v1/deadlines: when servers with a time limit will be shelved or released, and changes of that time."""
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -13,18 +14,19 @@ from jetbridge.api.compute.servers import find
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
-from jetbridge.db import actions, queue, reservation_members, reservations, time_limits
+from jetbridge.db import actions, queue, reservation_members, reservations, servers, time_limits
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Forbidden, Invalid
-from jetbridge.model.footprint import releases_on_stop
-from jetbridge.model.server import Server, TaskState
+from jetbridge.model.eviction import Eviction
+from jetbridge.model.server import Footprint, Server, TaskState, VmState
 from jetbridge.model.time_limit import (
     DURATION_SYNTAX,
     MAX_KEY,
     MAX_SECONDS,
     Timer,
     format_duration,
+    has_limit,
     limit_seconds,
     parse_duration,
 )
@@ -35,6 +37,10 @@ EXTEND = "jetbridge:servers:extend"
 
 class Extension(Body):
     extend: Line
+
+
+class OwnLimit(Body):
+    limit: Line | None
 
 
 router = APIRouter(prefix=PREFIX, include_in_schema=False)
@@ -63,6 +69,53 @@ def extend(key: str, body: Extension, call: ComputeCall) -> Any:
     if seconds is None:
         raise Invalid(f"Invalid extension {body.extend!r}: write {DURATION_SYNTAX}.")
     return _extend(call, uuid, seconds)
+
+
+@router.put("/servers/{key}/deadline", dependencies=[needs("jetbridge:servers:time_limit")])
+def set_limit(key: str, body: OwnLimit, call: ComputeCall) -> Any:
+    """Give the server its own time limit, counted from now and from each later claim of its devices. Null removes it."""
+    uuid, context = find_server(call.services, call.context, key).uuid, call.context
+    seconds = None if body.limit is None else parse_duration(body.limit)
+    if body.limit is not None and seconds is None:
+        raise Invalid(f"Invalid limit {body.limit!r}: write {DURATION_SYNTAX}.")
+
+    def write(conn: Connection) -> dict[str, Any]:
+        server, now = find(call, uuid, conn), utcnow()
+        timer = _with_own_limit(conn, server, seconds, now)
+        servers.update(conn, uuid, time_limit_seconds=seconds)
+        if timer is None:
+            time_limits.end(conn, uuid)
+        else:
+            time_limits.save(conn, uuid, timer)
+        actions.start(
+            conn, uuid, "set_time_limit", context.request_id, user_id=context.user, project_id=context.project
+        )
+        actions.finish(conn, uuid, context.request_id)
+        text = f"set a time limit of {format_duration(seconds)}" if seconds else "removed the server's own time limit"
+        actions.set_message(conn, uuid, context.request_id, f"An administrator {text}.")
+        return _view(replace(server, time_limit_seconds=seconds), timer, reservation_end(conn, server))
+
+    return call.services.database.write(write)
+
+
+def _with_own_limit(conn: Connection, server: Server, seconds: int | None, now: datetime) -> Timer | None:
+    """Return the server's timer under a new limit. A later deadline than before needs the scheduler, as an extension."""
+    if server.task_state is not None and server.vm_state is not VmState.BUILDING and not server.is_released:
+        raise Conflict(f"Server {server.display_name} is {server.task_state}. Retry when that has ended.")
+    if server.host is None or server.footprint is not Footprint.FULL:
+        return None
+    old = time_limits.of_server(conn, server) if has_limit(server) else None
+    if seconds is not None:
+        new: Timer | None = Timer(now, own_limit=seconds)
+    else:
+        new = replace(old, own_limit=None) if old and limit_seconds(server.flavor) else None
+    before, after = (timer.deadline(server.flavor) if timer else None for timer in (old, new))
+    if before and (after is None or after > before) and queue.has_promises(conn, now):
+        raise Conflict(
+            f"After {timestamp(before)}, the resources of server {server.display_name} may be promised to the queue or a"
+            " reservation. Extend its deadline instead, or change its limit while it is released."
+        )
+    return new
 
 
 def _extend(call: Call, uuid: str, seconds: int) -> dict[str, Any]:
@@ -100,9 +153,9 @@ def _extend(call: Call, uuid: str, seconds: int) -> dict[str, Any]:
 def _extended(call: Call, conn: Connection, uuid: str, seconds: int) -> tuple[Server, Timer]:
     server = find(call, uuid, conn)  # the row lock excludes a shelve at the deadline
     timer, refused = time_limits.of_server(conn, server), f"Cannot extend server {server.display_name}"
-    if limit_seconds(server.flavor) is None:
+    if not has_limit(server):
         raise Conflict(f"{refused}: it has no time limit.")
-    releasing = server.task_state is TaskState.POWERING_OFF and releases_on_stop(server.flavor)
+    releasing = server.task_state is TaskState.POWERING_OFF and not Eviction.TIME_LIMIT.shelves(server)
     if timer is None or server.task_state is TaskState.SHELVING or releasing:
         raise Conflict(
             f"{refused}: its time limit is not running. A new one starts when it is built, unshelved, or started"
@@ -110,6 +163,8 @@ def _extended(call: Call, conn: Connection, uuid: str, seconds: int) -> tuple[Se
         )
     allowed = timer.extendable_seconds(server.flavor)
     if seconds > allowed and not call.allowed(f"{EXTEND}:beyond_max"):
+        if server.time_limit_seconds:
+            raise Forbidden(f"{refused}: an administrator has set its time limit. Ask an admin.")
         rest = f"only {format_duration(allowed)} more" if allowed else "no extension"
         raise Forbidden(f"{refused} by {format_duration(seconds)}: its flavor allows {rest} ({MAX_KEY}). Ask an admin.")
     timer = timer.extended(server.flavor, seconds)
@@ -126,6 +181,7 @@ def _view(server: Server, timer: Timer | None, reserved_until: datetime | None) 
         "name": server.display_name,
         "project_id": server.project_id,
         "reservation_end": timestamp(stop),
+        "own_limit_seconds": server.time_limit_seconds,
     }
     if timer is None or (deadline := timer.deadline(server.flavor)) is None:
         return {**view, "deadline": None, "latest": None, "seconds_left": None}

@@ -13,6 +13,7 @@ from jetbridge.db.pci_devices import ListedDevice
 from jetbridge.db.services import Service
 from jetbridge.db.verdicts import StoredVerdict
 from jetbridge.journey.tree import Step
+from jetbridge.model.login_offer import view_of
 from jetbridge.model.server import Server
 from jetbridge.model.space import Space
 from jetbridge.pci.pool import Pool
@@ -151,6 +152,8 @@ def server_view(
         "footprint": server.footprint.value,
         "hardware_version": server.hardware_version,
         "progress": server.progress,
+        "rescue_image_id": server.rescue_image,
+        "login": server.login_offer and view_of(server.login_offer, server.uuid),
         **devices,
         "held_as": [each["held_as"] for of_kind in devices.values() for each in of_kind if each["held_as"]],
     }

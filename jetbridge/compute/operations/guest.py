@@ -9,7 +9,7 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
-from jetbridge.compute import claims, domain, firmware, manual_edits, ownership, volume_copies
+from jetbridge.compute import claims, domain, firmware, manual_edits, ownership, rescues, volume_copies
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import power
@@ -17,7 +17,7 @@ from jetbridge.db import servers
 from jetbridge.errors import Conflict, HypervisorError, JetbridgeError
 from jetbridge.model import states
 from jetbridge.model.claim import Claim, Role
-from jetbridge.model.server import Server
+from jetbridge.model.server import Server, VmState
 from jetbridge.steps.runner import Interrupted, Job
 
 logger = logging.getLogger(__name__)
@@ -132,7 +132,11 @@ def clean(host: AgentHost, job: Job) -> None:
 
 
 def record_power_state(host: AgentHost, job: Job) -> None:
-    info = power.info_of(host, job.server)
-    _, power_state = states.observed(job.server, info.state if info else None, task_ended=False)
-    event = states.to_power_state(power_state, job.server.task_state)
+    """Record the guest's power state during a task. If its rescue system has stopped, that ends the rescue."""
+    server, info, vm_state = job.server, power.info_of(host, job.server), None
+    _, power_state = states.observed(server, info.state if info else None, task_ended=False)
+    if server.vm_state is VmState.RESCUED and rescues.running_image(host, server) is None:
+        rescues.discard(host, server)
+        vm_state = VmState.STOPPED
+    event = states.to_power_state(power_state, server.task_state, vm_state)
     job.commit(lambda conn: servers.transition(conn, job.server.uuid, event))

@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import count
 from uuid import uuid4
 
-from jetbridge.compute import claims, domain, firmware, manual_edits, ownership, store
+from jetbridge.compute import claims, domain, firmware, manual_edits, ownership, rescues, store
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import actions, request_specs, servers
@@ -80,6 +80,8 @@ def power_off(host: AgentHost, job: Job, waits: StopWaits) -> None:
     with _recording_domain_state(host, job) as claim:
         manual_edits.report_losses(host, job.context, claim, manual_edits.Scope.RUN)
         shut_down(host, job.context, job.server, waits)
+        if job.server.vm_state is VmState.RESCUED:
+            rescues.discard(host, job.server)
         firmware.back_up(host, job.server.uuid)
 
 
@@ -92,7 +94,7 @@ def power_on(host: AgentHost, job: Job) -> None:
         elif state != "running":
             if state == "crashed":  # libvirt keeps its QEMU process
                 ownership.destroy_domain(host, job.context, job.server.uuid)
-            _check_definition(host, job.context, claim)
+            check_definition(host, job.context, claim)
             domain.start_domain(host, job.context, claim, tries=START_TRIES)
 
 
@@ -120,7 +122,7 @@ def soft_reboot(host: AgentHost, job: Job, waits: StopWaits) -> None:
     """
     context, server = job.context, job.server
     with _recording_domain_state(host, job) as claim:
-        _check_definition(host, context, claim)
+        check_definition(host, context, claim)
         claim = store.current_claim(host, server.uuid)  # redefining the domain may have renamed it
         manual_edits.report_losses(host, context, claim, manual_edits.Scope.RUN)
         seconds = _shutdown_seconds(host, server)
@@ -144,7 +146,7 @@ def hard_reboot(host: AgentHost, job: Job) -> None:
     """Power the guest off, and start it with a new definition."""
     context, server = job.context, job.server
     with _recording_domain_state(host, job) as claim:
-        _check_definition(host, context, claim)
+        check_definition(host, context, claim)
         claim = store.current_claim(host, server.uuid)  # redefining the domain may have renamed it
         manual_edits.report_losses(host, context, claim)
         ownership.destroy_domain(host, context, server.uuid)
@@ -220,7 +222,8 @@ def define_from_claim(
     claims.activate(host, context, claim, drivers, mark)
 
 
-def _check_definition(host: AgentHost, context: RequestContext, claim: Claim) -> None:
+def check_definition(host: AgentHost, context: RequestContext, claim: Claim) -> None:
+    """Make the domain fit to start: define it if it is missing or stale, and otherwise verify its devices."""
     if info_of(host, claim.server) is None:
         _define_missing_domain(host, context, claim)
     elif claim.server.stale_definition:
@@ -261,7 +264,7 @@ def record_state(host: AgentHost, server: Server, info: DomainInfo | None) -> bo
     if not differs(server, info):
         return False
     event, full_disk = _observed_transition(server, info, task_ended=False), info is not None and info.io_error
-    was_running = server.vm_state in (VmState.ACTIVE, VmState.PAUSED)
+    was_running = server.vm_state in (VmState.ACTIVE, VmState.PAUSED, VmState.RESCUED)
     must_release = was_running and info is not None and info.powered_off and releases_on_stop(server.flavor)
     context = RequestContext(GUEST_USER, server.project_id, frozenset({"admin"}), f"req-{uuid4()}")
 
@@ -275,6 +278,8 @@ def record_state(host: AgentHost, server: Server, info: DomainInfo | None) -> bo
         changed, release = host.database.write(write)
     except Conflict:  # a NIC or volume is being changed. Reconciliation records the stop and the release afterwards.
         return False
+    if changed and server.vm_state is VmState.RESCUED and event.vm_state is not VmState.RESCUED:
+        rescues.discard(host, server)
     if release is not None:
         workflows.announce(host.bus, context, release, host.source)
     return changed

@@ -13,6 +13,7 @@ from jetbridge.compute.operations import guest, power
 from jetbridge.db import claims, compute_nodes, request_specs, server_labels, servers
 from jetbridge.db.connection import Connection
 from jetbridge.model.claim import Role
+from jetbridge.model.login_offer import LoginOffer
 from jetbridge.steps.runner import Job
 from jetbridge.virt.storage import EPHEMERAL_DISK, TPM_SAVED
 
@@ -66,12 +67,17 @@ def _swap(job: Job) -> None:
     def write(conn: Connection) -> None:
         compute_nodes.lock(conn, source_claim.compute_node_id)
         changes = dict(job.details.changes)
-        previous_values = {
-            name: servers.keypair(conn, server.uuid) if name == "keypair" else getattr(server, name) for name in changes
+        stored = {
+            "keypair": servers.keypair(conn, server.uuid),
+            "login_offer": server.login_offer and server.login_offer.to_json(),
         }
+        previous_values = {name: stored[name] if name in stored else getattr(server, name) for name in changes}
         job.save(conn, changes=previous_values, swapped=not job.details.swapped)
         if "keypair" in changes:
             servers.set_keypair(conn, server.uuid, changes.pop("keypair"))
+        if "login_offer" in changes:
+            offer = changes.pop("login_offer")
+            servers.set_login_offer(conn, server.uuid, offer and LoginOffer.from_json(offer))
         if "metadata" in changes:
             server_labels.set_metadata(conn, server.uuid, changes.pop("metadata"), replace=True)
         servers.update(conn, server.uuid, **changes)

@@ -111,7 +111,8 @@ class Servers:
         ends = None if None in deadlines else max(filter(None, deadlines))
         member = self.members.get(uuid) if claim.spec.omitted is None else None
         preemptible = all(map(is_preemptible, flavors))
-        keeps_disk = claim.role is not Role.OUTGOING and (releases_on_stop(flavor) or preemptible or member is not None)
+        is_released_at_end = releases_on_stop(flavor) or bool(timer and timer.own_limit)
+        keeps_disk = claim.role is not Role.OUTGOING and (is_released_at_end or preemptible or member is not None)
         if uuid in self.leaving:
             kind, began = self.leaving[uuid]
             ends, keeps_disk = began, not (WORKFLOWS[kind].deletes or WORKFLOWS[kind].image)

@@ -36,6 +36,7 @@ from jetbridge.virt.libvirt.explain import explain_start_failure
 from jetbridge.virt.libvirt.exports import QcowExports
 from jetbridge.virt.libvirt.files import LocalHostFiles
 from jetbridge.virt.libvirt.load import LibvirtLoad
+from jetbridge.virt.libvirt.rescue import LibvirtRescues
 from jetbridge.virt.libvirt.routing import LibvirtRouting
 from jetbridge.virt.libvirt.session import DEADLINES, Session
 from jetbridge.virt.libvirt.shares import LibvirtShares
@@ -80,6 +81,7 @@ class LibvirtConnection:
         libvirt_firmware = LibvirtFirmware.session() if "/session" in uri else LibvirtFirmware.system()
         self.firmware = Firmware(self.folders, libvirt_firmware, helper)
         self.exports = QcowExports(self.disks, self.firmware)
+        self.rescues = LibvirtRescues(self.disks, self._session)
         self._libvirt = self._session.libvirt
         self.dhcp = LibvirtDhcp(self._session)
         self.routing = LibvirtRouting(self._session, helper)
@@ -178,15 +180,18 @@ class LibvirtConnection:
             lambda virt: virt.defineXMLFlags(xml, self._libvirt.VIR_DOMAIN_DEFINE_VALIDATE),
         )
 
-    def start_domain(self, name: str) -> None:
+    def start_domain(self, name: str, instead: str | None = None) -> None:
         def start(virt: Any) -> None:
             domain = virt.lookupByName(name)
-            defined = domain.XMLDesc(self._libvirt.VIR_DOMAIN_XML_INACTIVE | self._libvirt.VIR_DOMAIN_XML_SECURE)
+            flags = self._libvirt.VIR_DOMAIN_XML_INACTIVE | self._libvirt.VIR_DOMAIN_XML_SECURE
+            defined = instead or domain.XMLDesc(flags)
             live = with_backing(defined, self.disks.backing_of)
             try:
                 with self._session.optional():
                     provide_filter(virt, defined)
-                if live is None or domain.isActive() or domain.hasManagedSaveImage():
+                if instead is not None:
+                    virt.createXML(live or instead)
+                elif live is None or domain.isActive() or domain.hasManagedSaveImage():
                     domain.create()
                 else:  # the domain stays persistent, and keeps its definition
                     virt.createXML(live)

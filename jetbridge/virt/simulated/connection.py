@@ -41,6 +41,7 @@ from jetbridge.virt.simulated.hardware import hardware_of
 from jetbridge.virt.simulated.host_xml import DOMAIN_CAPABILITIES
 from jetbridge.virt.simulated.load import SimulatedLoad
 from jetbridge.virt.simulated.machine import SimulatedMachine
+from jetbridge.virt.simulated.rescue import SimulatedRescues
 from jetbridge.virt.simulated.routing import SimulatedRouting
 from jetbridge.virt.simulated.rules import (
     PciUse,
@@ -103,6 +104,7 @@ class SimulatedConnection:
         self.load = SimulatedLoad(self.folders, machine, self._call)
         self.disks = SimulatedDisks(self.folders, self._call)
         self.exports = SimulatedExports(self.disks, self.firmware)
+        self.rescues = SimulatedRescues(self.disks, machine)
         self.volumes = SimulatedVolumes(self.disks, None)
 
     @property
@@ -158,25 +160,26 @@ class SimulatedConnection:
             else:
                 state.domains[document.name] = Domain(document.name, document.uuid, xml)
 
-    def start_domain(self, name: str) -> None:
+    def start_domain(self, name: str, instead: str | None = None) -> None:
         with self._call("start_domain", domain=name), self._machine.changing() as state:
             domain = self._domain(state, name)
             if domain.running:
                 raise Refused("Requested operation is not valid: domain is already running")
             assert domain.xml is not None
-            document = read_domain(domain.xml)
+            xml = instead or domain.xml
+            document = read_domain(xml)
             if document.host_cpus or document.host_nodes:
                 check_placement(document, host_resources(self._machine.capabilities(), None, None))
             check_resources(document, self._machine.networks)
-            check_drives(domain.xml, name, state.domains)
+            check_drives(xml, name, state.domains)
             uses = [*document.pci, *(backing_use(path, self._machine) for path in document.host_backed)]
             check_devices(uses, name, state.domains, self._machine)
             check_mdevs(document.mdevs, name, state.domains, mdevs.active_uuids(self._machine, state))
-            create_state(self.firmware, domain.uuid, domain.xml)
+            create_state(self.firmware, domain.uuid, xml)
             domain.mdevs = list(document.mdevs)
             state.last_id += 1
             domain.id = state.last_id
-            live = live_domain(with_ports(domain.xml), domain.id)
+            live = live_domain(with_ports(xml), domain.id)
             domain.live_xml = as_text(live)
             domain.state = "running"
             self._write_console(name, boot_messages(document, live, self._machine.parts()), new=True)

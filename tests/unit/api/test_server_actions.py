@@ -253,7 +253,7 @@ def test_lists_that_are_always_empty(cloud: Cloud, running: str, path: str, resp
     assert cloud.get(f"/servers/nope/{path}").status_code == 404
 
 
-@pytest.mark.parametrize("action", ["suspend", "rescue", "os-migrateLive"])
+@pytest.mark.parametrize("action", ["suspend", "os-migrateLive"])
 def test_an_unsupported_action_names_an_alternative_and_the_device_profile(cloud: Cloud, action: str) -> None:
     cloud.flavor("plain")
     server = cloud.booted("plain")

@@ -108,6 +108,8 @@ type Server = Named & {
   image: { id?: string };
   "os-extended-volumes:volumes_attached": { id: string }[];
   "jetbridge:footprint"?: "without_gpus" | "disks_only";
+  "jetbridge:login"?: { state: "offered" | "applied" | "not_taken"; message: string };
+  "jetbridge:time_limit_seconds"?: number;
   fault?: { message: string; details?: string };
   flavor: { original_name: string; vcpus: number; ram: number; disk: number; extra_specs?: Record<string, string> };
   addresses: Record<string, { addr: string }[]>;

@@ -12,6 +12,9 @@ ROWS = [
         action(name, WRITE, ok=409)
         for name in ("jetbridge:release", "jetbridge:startWithoutGpus", "jetbridge:startOnHost")
     ),
+    action("rescue", WRITE),
+    action("unrescue", WRITE, ok=409),
+    *(action(name, WRITE, {"adminPass": "secret"}) for name in ("changePassword", "jetbridge:rekey")),
     action("createImage", WRITE, {"name": "<unique>"}),
     action("rebuild", WRITE, {"imageRef": "<image>"}),
     action("jetbridge:changeFlavor", WRITE, {"flavorRef": "<flavor>"}, ok=409),

@@ -63,5 +63,6 @@ ROWS = [
     Row(f"POST {J}/servers/<server>/deadline", WRITE, {"extend": "1h"}, ok=409),
     Row(f"GET {J}/servers/<server>/load", READ),
     Row(f"POST {J}/servers/<server>/load", WRITE, {"postpone": "1h"}, ok=409),
+    Row(f"PUT {J}/servers/<server>/deadline", ADMIN, {"limit": None}),
     Row(f"PUT {J}/default-quotas", ADMIN, {"limits": {"cores": -1}}),
 ]

@@ -4,11 +4,13 @@ import { flavorSummary, loadCapacity, releasesOnStop } from "../components/flavo
 import { byId, checkbox, dialog, field, number, options } from "../components/forms.js";
 import { loadImages } from "../components/images.js";
 import { messageOf, refreshAll } from "../components/live.js";
+import { newPassword } from "../components/passwords.js";
 import { button, notice, toast } from "../components/ui.js";
 import { COMPUTE, get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { href } from "../lib/route.js";
 import { exportFields, exportServer } from "./server-backup.js";
+import { given, keyFields, rescueFields } from "./server-repair.js";
 
 /**
  * @typedef {object} Action
@@ -187,6 +189,36 @@ const ACTIONS = {
         ),
       ),
     ],
+  },
+  rescue: {
+    label: "Rescue",
+    effect: (server) =>
+      `The guest shuts down. A fresh system boots with the server's disks attached, so that you can repair them.${server["jetbridge:footprint"] ? " It gets no GPUs." : ""}`,
+    run: (server, values, closed) => post("rescue")(server, given(values), closed),
+    fields: rescueFields,
+  },
+  unrescue: {
+    label: "End rescue",
+    prominent: true,
+    effect: "The rescue system shuts down and its own disk is deleted. The server boots from its disk again.",
+    run: post("unrescue"),
+  },
+  rekey: {
+    label: "New SSH key",
+    effect: "The guest applies the key at the server's next start or reboot. Its first-boot script does not run again.",
+    run: (server, { replace, ...key }, closed) =>
+      post("jetbridge:rekey", { ...given(key), replace: Boolean(replace) })(server, {}, closed),
+    fields: async () => [
+      await keyFields([]),
+      checkbox("replace", "Remove the keys that the guest got from Jetbridge before"),
+    ],
+  },
+  "change-password": {
+    label: "New password",
+    effect:
+      "The guest sets it at the server's next start or reboot, for root or the image's os_admin_user. Use it in the console.",
+    run: (server, { password }, closed) => post("changePassword", { adminPass: password })(server, {}, closed),
+    fields: async () => newPassword(),
   },
   evacuate: {
     label: "Evacuate",

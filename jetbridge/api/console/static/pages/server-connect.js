@@ -7,13 +7,13 @@ import { href } from "../lib/route.js";
 
 /** @param {Server} server */
 export const consoleButton = (server) =>
-  ["ACTIVE", "PAUSED", "VERIFY_RESIZE"].includes(server.status) &&
+  ["ACTIVE", "PAUSED", "VERIFY_RESIZE", "RESCUE"].includes(server.status) &&
   can("os_compute_api:os-remote-consoles") &&
   h("a", { class: "button", href: href(["servers", server.id, "console"]) }, "Console");
 
 /** @param {Server} server */
 export function connectCard(server) {
-  if (server.status !== "ACTIVE" || !Object.keys(server.addresses).length) return null;
+  if (!["ACTIVE", "RESCUE"].includes(server.status) || !Object.keys(server.addresses).length) return null;
   // The user pastes these lines into a shell, and a colleague may have chosen the name.
   const name = /^\w[\w.-]*$/.test(server.name) ? server.name : server.id;
   /** @param {Child} purpose @param {string} command */
@@ -30,7 +30,8 @@ export function connectCard(server) {
       "div",
       "stack",
       !server.key_name &&
-        notice("warn", "This server has no SSH key", "SSH works only if its image or user data adds one."),
+        server.status === "ACTIVE" &&
+        notice("warn", "This server has no SSH key", "Add one with New SSH key, under More actions."),
       step(
         ["Log in. USER is the image's account, such as ", mono("debian"), " or ", mono("ubuntu"), "."],
         `jetbridge ssh USER@${name}`,

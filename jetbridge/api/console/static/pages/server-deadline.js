@@ -1,12 +1,29 @@
-// A server's time limit, and its extension.
+// A server's time limit, its extension, and the limit that an admin sets for it.
 
 import { releasesOnStop } from "../components/flavors.js";
-import { dialog, field } from "../components/forms.js";
+import { changeButton, dialog, field } from "../components/forms.js";
 import { live, refreshAll } from "../components/live.js";
 import { button, notice } from "../components/ui.js";
 import { can, get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { time } from "../lib/format.js";
+
+const OWN_LIMIT = "jetbridge:time_limit_seconds";
+
+/** @param {Server} server */
+export const limitButton = (server) =>
+  can("jetbridge:servers:time_limit") &&
+  changeButton(
+    "Set time limit",
+    server.name,
+    () =>
+      field(
+        "Limit",
+        h("input", { name: "limit", value: server[OWN_LIMIT] ? `${server[OWN_LIMIT] / 3600}h` : "" }),
+        "For example 8h or 2d, from now and from each later claim of its devices. The server is then stopped and released. Leave it empty for no limit but the flavor's.",
+      ),
+    ({ limit }) => send("PUT", url(OURS, "servers", server.id, "deadline"), { limit: limit.trim() || null }),
+  );
 
 /** @param {Server} server @param {AbortSignal} signal */
 export function deadlineNotice(server, signal) {
@@ -26,7 +43,7 @@ export function deadlineNotice(server, signal) {
         "info",
         "This server has a time limit",
         [
-          `It will be ${releasesOnStop(server) ? "stopped" : "shelved"} on `,
+          `It will be ${releasesOnStop(server) || server[OWN_LIMIT] ? "stopped" : "shelved"} on `,
           time(deadline),
           ". Its devices are then released and its disk is kept.",
         ],
@@ -35,7 +52,7 @@ export function deadlineNotice(server, signal) {
     );
   }
   return (
-    server.flavor.extra_specs?.["jetbridge:time_limit"] &&
+    (server.flavor.extra_specs?.["jetbridge:time_limit"] || server[OWN_LIMIT]) &&
     live(
       signal,
       () => get(path),

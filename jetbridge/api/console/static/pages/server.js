@@ -25,8 +25,9 @@ import { counted, size, sum, time, words } from "../lib/format.js";
 import { href } from "../lib/route.js";
 import { actionBar, shortageNotice } from "./server-actions.js";
 import { connectCard, consoleButton } from "./server-connect.js";
-import { deadlineNotice } from "./server-deadline.js";
+import { deadlineNotice, limitButton } from "./server-deadline.js";
 import { idleNotice, loadTab } from "./server-load.js";
+import { repairNotices } from "./server-repair.js";
 import { cdsCard, sharesCard, volumesCard } from "./server-storage.js";
 import { hostLink, isBusy, loadHoldings, loadWaiting, pollSeconds, statusBadge } from "./servers.js";
 
@@ -76,6 +77,7 @@ export default function serverPage({ params: [id], query, signal }) {
       shortageNotice(offers),
       faultNotice(server),
       !server.fault && !isBusy(server) && failedAction(server, latest),
+      repairNotices(server, latest),
       deadlineNotice(server, shown),
       idleNotice(server, shown),
       tabs("tab", Object.fromEntries(allowed.map(([name, { label }]) => [name, label])), selected),
@@ -124,6 +126,7 @@ function overview(server, signal) {
     Zone: server["OS-EXT-AZ:availability_zone"],
     Project: session.projects[server.tenant_id] ?? mono(server.tenant_id),
     "Key pair": server.key_name,
+    "Time limit": limitButton(server),
     Created: time(server.created),
   });
   const devices = live(

@@ -19,6 +19,7 @@ const STATUSES = {
   SHUTOFF: ["Stopped", "quiet"],
   PAUSED: ["Paused", "quiet"],
   SHELVED_OFFLOADED: ["Shelved", "quiet"],
+  RESCUE: ["In rescue", "warn"],
   VERIFY_RESIZE: ["Awaiting confirmation", "warn"],
   ERROR: ["Failed", "bad"],
 };

@@ -1,0 +1,58 @@
+"""A confined guest with a passed device is rescued and changed."""
+
+import pytest
+
+from lab.small_linux import COMMAND_LINE, small_linux
+from lab.stock_host import GPU_IDS
+from tests.guest.test_rescue import PROMPT, REPAIR
+from tests.stock.server import CONFIG, SECONDS
+from tests.stock.test_stock_host import IGNORES_POWER_BUTTON, act, boot_log
+
+pytestmark = pytest.mark.timeout(3 * SECONDS)
+
+USER_DATA = """/usr/bin/lspci -n
+echo "root holds: $(head -c 8 /dev/vda | tr -d '\\0')."; printf broken | dd of=/dev/vda conv=fsync"""
+
+
+def linux_image(server):
+    files, disk = small_linux(), server.host.folder / "ami"
+    disk.write_bytes(bytes(1 << 20))
+    parts = {"kernel_id": server.image(files.kernel, "aki"), "ramdisk_id": server.image(files.initrd, "ari")}
+    return server.image(disk, "ami", os_command_line=f"{COMMAND_LINE} noxsave", **parts, **IGNORES_POWER_BUTTON)
+
+
+def type_in(server, guest, command):
+    """QEMU reads a terminal only while it is open."""
+    server.host.run(f"(echo '{command}'; sleep 20) >$(virsh ttyconsole {guest.id})")
+
+
+class TestRepairUnderAppArmor:
+    @pytest.fixture(scope="class")
+    @staticmethod
+    def image(server):
+        server.follow("export PATH", "jetbridge doctor")
+        server.shell(f"sed -i 's/^virt_type.*/virt_type = qemu/' {CONFIG}  # the emulated AMD-V is less reliable")
+        server.follow("systemctl", "export OS_")
+        return linux_image(server)
+
+    @pytest.fixture(autouse=True)
+    def no_denial(self, server):
+        yield
+        assert server.denials() == []
+
+    def test_a_rescue_system_reads_its_own_image_and_the_one_under_the_servers_disk(self, server, image):
+        guest = server.boot("broken", server.flavor("rescued", server.gpu), image, USER_DATA)
+        boot_log(guest)
+        guest.act("rescue", {"rescue_image_ref": linux_image(server)})
+        server.until(lambda: "/rescue/" in guest.virsh("domblklist"))
+        boot_log(guest)
+        type_in(server, guest, PROMPT)
+        guest.wait("RESCUE")
+        server.assert_confined(guest)
+        # The second half of the first MiB is only in the image.
+        type_in(server, guest, f"{REPAIR}; echo image: $(dd if=/dev/sda bs=512k skip=1 count=1 | wc -c); lspci -n")
+        log = guest.log(GPU_IDS)
+        assert ("found: broken" in log, "image: 524288" in log) == (True, True)
+        log = boot_log(act(guest, "unrescue"))
+        assert ("root holds: repaired." in log, GPU_IDS in log) == (True, True)
+        guest.delete()
