@@ -82,6 +82,7 @@ class Manifest(_StrictModel):
     metadata: dict[str, str] = {}
     tags: tuple[str, ...] = ()
     networks: tuple[str, ...] = ()
+    security_groups: tuple[str, ...] | None = None  # their names; None: only the default group, or not filtered
     flavor: ExportedFlavor
     properties: dict[str, str] = {}
     left_out: tuple[str, ...] = ()

@@ -172,8 +172,6 @@ RENAMED: dict[str, dict[str, str]] = {
     "jetbridge.api.middleware.http": {"RequestFrame": "RequestMiddleware"},
     "jetbridge.api.network.ports": {"MOST_PROFILE": "MAX_PROFILE_LENGTH"},
     "jetbridge.api.network.routes": {
-        "MOST_VLANS": "MAX_VLAN_ID",
-        "MOST_TUNNELS": "MAX_TUNNEL_ID",
         "NOTHING_INSTEAD": "UNSUPPORTED_REASON",
     },
     "jetbridge.cli.demo.accelerator": {

@@ -50,6 +50,7 @@ from jetbridge.api.jetbridge import (
     users,
     vgpus,
 )
+from jetbridge.api.jetbridge import network as routed_network
 from jetbridge.api.metrics import routes as metrics
 from jetbridge.api.middleware.auth import AuthenticationMiddleware, Authenticator
 from jetbridge.api.middleware.guards import HostGuard
@@ -94,6 +95,7 @@ _OWN_MODULES = (
     shares,
     cds,
     root_disks,
+    routed_network,
     tunnels,
     metrics,
 )

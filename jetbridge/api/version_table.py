@@ -219,6 +219,7 @@ REQUEST_FIELDS: Mapping[str, Mapping[str, VersionRange]] = {
 ROUTES: Mapping[str, VersionRange] = {
     "images": until(35),
     "image-metadata": until(38),
+    "network-lists": until(35),
     "flavor-update": since(55),
     "hypervisor-uptime": until(87),
     "hypervisor-statistics": until(87),

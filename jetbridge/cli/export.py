@@ -89,6 +89,9 @@ def import_(
     network: Annotated[
         list[str] | None, typer.Option(help="Name, id or none; repeatable. Default: the networks of the same names.")
     ] = None,
+    security_group: Annotated[
+        list[str] | None, typer.Option(help="Name, id or none; repeatable. Default: the groups of the same names.")
+    ] = None,
     key_name: Annotated[str | None, typer.Option(help="A key pair for cloud-init to add to the guest.")] = None,
     libvirt: Libvirt = False,
     as_json: Json = False,
@@ -118,6 +121,7 @@ def import_(
 
     client = connect(url, state_dir, user, password)
     given = {"name": name, "flavor": flavor, "network": network, "key_name": key_name, "share": share}
+    given["security_group"] = security_group
     options = {key: value for key, value in given.items() if value is not None}
 
     def check(head: bytes) -> None:

@@ -31,6 +31,7 @@ from jetbridge.cli import (
     lint,
     load,
     login,
+    network,
     nova,
     queue,
     quota,
@@ -133,6 +134,7 @@ app.command(rich_help_panel=_SHARE)(drives.grow_disk)
 app.add_typer(drives.cd, name="cd", rich_help_panel=_SHARE)
 app.add_typer(reservations.reservation, name="reservation", rich_help_panel=_SHARE)
 app.command(rich_help_panel=_SHARE)(queue.queue)
+app.add_typer(network.network, name="network", rich_help_panel=_SHARE)
 app.add_typer(fleet.fleet, name="fleet", rich_help_panel=_HARDWARE)
 app.command(rich_help_panel=_RUN)(uninstall.uninstall)
 app.command(rich_help_panel=_RUN)(login.login)

@@ -27,6 +27,7 @@ from jetbridge.compute import (
 )
 from jetbridge.compute.audit import audit_message
 from jetbridge.compute.devices.base import Background, CleansDevices, FollowUp, WaitsForConnection, drivers_with
+from jetbridge.compute.group_notes import GroupNotes
 from jetbridge.compute.helper_check import HelperCheck
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.inventory import take_inventory
@@ -81,6 +82,7 @@ class ComputeAgent:
         self.providers = ProviderReport(host)
         self._helper_check = HelperCheck(host)
         self._load = LoadSampler(host)
+        self._group_notes = GroupNotes(host)
         self._inventory_lock = threading.Lock()  # an older scan must not be stored after a newer one
         self._refresh_lock = threading.Lock()
         self._run_in_background = background
@@ -303,6 +305,7 @@ class ComputeAgent:
 
     def _report_storage(self) -> None:
         lost_disks.report(self.host)
+        self._group_notes.refresh()
         space.report(self.host)
         volume_records.reconcile(self.host)
 

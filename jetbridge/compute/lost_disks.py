@@ -24,9 +24,10 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, DomainNotFound, GuestXmlInvalid, HypervisorError, JetbridgeError
 from jetbridge.limits import LOST_DISKS, SERVER_VOLUMES
 from jetbridge.model.claim import Claim
-from jetbridge.model.disk import DiskKind, UnusedDisk, fit_columns, is_uuid
+from jetbridge.model.disk import DiskKind, ServerNote, UnusedDisk, fit_columns, is_uuid
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.image_use import images_of
+from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.virt.connection import DomainInfo
@@ -40,10 +41,13 @@ _FOLDER_NAME = re.compile(r"\w[\w.+-]{0,254}")  # it appears in the commands tha
 
 def write_server_note(host: AgentHost, claim: Claim) -> None:
     """Describe the server in its folder, so that it can be recovered without the database."""
-    text = server_notes.to_text(server_notes.describe(claim.server, claim.spec))
-    text = signatures.signed(host, text, _scope(host, claim.server.folder))
+    note = server_notes.describe(claim.server, claim.spec)
+    if any(nic.network_id == NETWORK_ID for nic in note.nics):
+        with host.database.read() as conn:
+            nics, groups = server_notes.network_of(conn, note.uuid)
+        note = replace(note, nics=nics, groups=groups)
     try:
-        host.connection.folders.store_note(claim.server.folder, text)
+        store_note(host, claim.server, note)
     except HypervisorError as error:  # the guest can run without it
         logger.warning(
             "Could not describe server %s in its folder: %s",
@@ -53,14 +57,24 @@ def write_server_note(host: AgentHost, claim: Claim) -> None:
         )
 
 
+def store_note(host: AgentHost, server: Server, note: ServerNote) -> None:
+    text = signatures.signed(host, server_notes.to_text(note), _scope(host, server.folder))
+    host.connection.folders.store_note(server.folder, text)
+
+
 def noted_flavor(host: AgentHost, server: Server) -> Flavor | None:
-    """Return the flavor in the note of the server's own folder. A joined host's note counts only if it is signed."""
+    note = trusted_note(host, server)
+    return request_specs.from_json(note.spec).flavor if note else None
+
+
+def trusted_note(host: AgentHost, server: Server) -> ServerNote | None:
+    """Return the note of the server's own folder. A joined host's note counts only if it is signed."""
     text = host.connection.disks.facts(server.folder).note
     note = server_notes.from_text(text)
     if note is None or note.uuid != server.uuid:
         return None
     is_trusted = not host.joined or signatures.is_authentic(host, text, _scope(host, server.folder))
-    return request_specs.from_json(note.spec).flavor if is_trusted else None
+    return note if is_trusted else None
 
 
 def _scope(host: AgentHost, folder: str) -> str:

@@ -68,6 +68,10 @@ class LimitOptions:
     unattached_ports_per_project: int = _objects(
         "unattached_ports_per_project", 5000, "ports of a project that no server uses."
     )
+    security_groups_per_project: int = _objects("security_groups_per_project", 1000, "security groups of a project.")
+    security_group_rules_per_project: int = _objects(
+        "security_group_rules_per_project", 5000, "rules in all security groups of a project."
+    )
     unbound_arqs_per_project: int = _objects(
         "unbound_arqs_per_project", 10_000, "accelerator requests of a project that no server uses."
     )

@@ -38,6 +38,10 @@ def listing(conn: Connection, project_id: str | None = None) -> list[FloatingIp]
     return [from_row(FloatingIp, row) for row in conn.execute(query)]
 
 
+def addresses(conn: Connection) -> frozenset[str]:
+    return frozenset(conn.scalars(sa.select(_t.address)))
+
+
 def of_ports(conn: Connection, port_ids: Sequence[str]) -> dict[str, FloatingIp]:
     """Return the floating IP of each port that has one."""
     return {row.port_id: from_row(FloatingIp, row) for row in _OF_PORTS.among(conn, port_ids)}

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from contextlib import suppress
+from ipaddress import IPv4Address
 
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db import routed
 from jetbridge.db.codec import from_row, to_row
-from jetbridge.db.tables import host_addresses
+from jetbridge.db.tables import compute_nodes, host_addresses
 from jetbridge.model.routed import HostAddress
 
 _t = host_addresses.c
@@ -33,3 +35,12 @@ def by_host(conn: Connection) -> dict[str, tuple[HostAddress, ...]]:
     for row in conn.execute(sa.select(host_addresses).order_by(_t.host, _t.address)):
         found.setdefault(row.host, []).append(from_row(HostAddress, row))
     return {host: tuple(addresses) for host, addresses in found.items()}
+
+
+def known(conn: Connection) -> dict[str, tuple[HostAddress, ...]]:
+    """Like ``by_host``, and with the one known address of each host that reports none, such as an older agent's."""
+    found, nodes = by_host(conn), compute_nodes.c
+    for host, address in conn.execute(sa.select(nodes.host, nodes.host_ip).where(nodes.deleted == 0)):
+        with suppress(ValueError):
+            found.setdefault(host, (HostAddress(str(IPv4Address(address))),))
+    return found

@@ -121,6 +121,10 @@ def set_automatic_ips(conn: Connection, nic_id: int, addresses: Sequence[str]) -
     conn.execute(query.values(fixed_ips=canonical(list(addresses)), automatic_ips=bool(addresses)))
 
 
+def set_groups(conn: Connection, nic_id: int, group_ids: Sequence[str]) -> None:
+    conn.execute(virtual_interfaces.update().where(_t.id == nic_id).values(security_groups=canonical(list(group_ids))))
+
+
 def set_plug(conn: Connection, nic_id: int, plug: Plug | None) -> None:
     conn.execute(virtual_interfaces.update().where(_t.id == nic_id).values(plug=plug and canonical(asdict(plug))))
 

@@ -33,7 +33,11 @@ def listing(conn: Connection, host: str | None = None) -> list[UnusedDisk]:
 
 def of_server(conn: Connection, server_uuid: str) -> list[UnusedDisk]:
     """Return one server's lost disks, without decoding those of the whole fleet."""
-    return [disk for disk in _disks(conn.execute(_MENTIONING, {"text": server_uuid})) if disk.server == server_uuid]
+    return [disk for disk in mentioning(conn, server_uuid) if disk.server == server_uuid]
+
+
+def mentioning(conn: Connection, uuid: str) -> list[UnusedDisk]:
+    return _disks(conn.execute(_MENTIONING, {"text": uuid}))
 
 
 def _disks(rows: Iterable[sa.Row[str, str]]) -> list[UnusedDisk]:

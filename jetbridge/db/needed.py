@@ -41,6 +41,12 @@ def port(conn: Connection, port_id: str) -> list[str]:
     return list(conn.scalars(sa.select(_i.uuid).where(_n.instance_uuid == _i.uuid, _MAY_RUN, _n.uuid == port_id)))
 
 
+def security_group(conn: Connection, group_id: str) -> list[str]:
+    """Return the servers with a port that is still to be created in this group."""
+    is_pending = sa.and_(_n.uuid.is_(None), _n.security_groups.contains(canonical(group_id), autoescape=True))
+    return list(conn.scalars(sa.select(_i.uuid).distinct().where(_n.instance_uuid == _i.uuid, _MAY_RUN, is_pending)))
+
+
 def fixed_ips(conn: Connection, network_id: str) -> frozenset[str]:
     """Return the addresses that servers have requested on the network for ports that do not exist yet."""
     is_pending = sa.and_(_n.network_id == network_id, _n.uuid.is_(None))

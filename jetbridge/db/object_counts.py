@@ -1,4 +1,4 @@
-"""Counts the objects that ``[limits]`` bounds. Each kind is named after its option."""
+"""Counts the objects that ``[limits]`` or a network quota bounds. Each kind is named after its option or resource."""
 
 from __future__ import annotations
 
@@ -20,7 +20,25 @@ def _count(table: sa.Table, *conditions: sa.ColumnElement[bool]) -> sa.Select[in
     return sa.select(sa.func.count()).select_from(table).where(*conditions)
 
 
-_QUERIES = {
+def _of_project(table: sa.Table) -> sa.Select[int]:
+    return _count(table, table.c.project_id == _OWNER)
+
+
+_n = tables.virtual_interfaces.c
+_PENDING_PORTS = _count(
+    tables.virtual_interfaces, _n.uuid.is_(None), _n.instance_uuid == _i.uuid, _i.project_id == _OWNER, _i.deleted == 0
+)
+_OWN_NETWORKS = sa.select(tables.networks.c.id).where(tables.networks.c.project_id == _OWNER)
+
+_QUERIES: dict[str, sa.Select[int]] = {
+    "network": _of_project(tables.networks),
+    "subnet": _count(tables.floating_subnets, tables.floating_subnets.c.network_id.in_(_OWN_NETWORKS)),
+    "port": sa.select(_of_project(tables.ports).scalar_subquery() + _PENDING_PORTS.scalar_subquery()),
+    "floatingip": _of_project(tables.floating_ips),
+    "security_group": _of_project(tables.security_groups),
+    "security_group_rule": _of_project(tables.security_group_rules),
+    "security_groups_per_project": _of_project(tables.security_groups),
+    "security_group_rules_per_project": _of_project(tables.security_group_rules),
     "servers_per_project": _count(tables.instances, _i.project_id == _OWNER, _i.deleted == 0),
     "server_groups_per_project": _count(server_groups, server_groups.c.project_id == _OWNER),
     "images_per_project": _count(tables.images, _m.owner == _OWNER),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -10,6 +10,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db import floating_ips, network_tags, routed, security_groups
+from jetbridge.db.batches import LookupQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, to_row
 from jetbridge.db.connection import is_writer
@@ -22,6 +23,7 @@ from jetbridge.pci.port import VnicType
 from jetbridge.pci.request import NumaPolicy
 
 _t = ports.c
+_BY_ID = LookupQuery(sa.select(ports), _t.id)
 
 LIST_COLUMNS = ("id", "name", "network_id", "project_id", "mac_address", "device_id", "device_owner")
 """The columns by which ``matching`` filters and sorts."""
@@ -50,6 +52,11 @@ def get(conn: Connection, port_id: str) -> Port:
     if row is None:
         raise NotFound(noun="Port", key=port_id)
     return _port(row)
+
+
+def find(conn: Connection, port_ids: Sequence[str]) -> dict[str, Port]:
+    """Return those of the ports that exist, by id."""
+    return {row.id: _port(row) for row in _BY_ID.among(conn, port_ids)}
 
 
 def listing(

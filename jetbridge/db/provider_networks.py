@@ -8,6 +8,7 @@ from typing import Any, TypedDict, Unpack
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
+from jetbridge.db import network_tags
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, to_row
 from jetbridge.db.tables import networks
@@ -50,6 +51,7 @@ def delete(conn: Connection, network_id: str) -> None:
     """Raises ``NotFound``."""
     if conn.execute(networks.delete().where(_t.id == network_id)).rowcount == 0:
         raise NotFound(noun="Network", key=network_id)
+    network_tags.replace(conn, network_id, ())
 
 
 def _network(row: Row[Any]) -> Network:

@@ -10,8 +10,14 @@ from sqlalchemy.engine import Connection
 from jetbridge.db import locks
 from jetbridge.db.tables import networks, routed_changes, routed_network
 from jetbridge.errors import Conflict
-from jetbridge.model.network import network_id
-from jetbridge.model.routed import DEFAULT_MTU, HOST_NETWORK, LIBVIRT_DEFAULT, NETWORK_ID, RoutedNetwork
+from jetbridge.model.routed import (
+    DEFAULT_MTU,
+    HOST_NETWORK,
+    LIBVIRT_DEFAULT,
+    LIBVIRT_DEFAULT_ID,
+    NETWORK_ID,
+    RoutedNetwork,
+)
 
 Kind = Literal["port", "group", "hosts"]
 
@@ -42,7 +48,7 @@ def create(conn: Connection, cidr: str, *, mtu: int = DEFAULT_MTU) -> RoutedNetw
     if name := conn.scalar(sa.select(networks.c.name).where(networks.c.name == LIBVIRT_DEFAULT)):
         raise Conflict(f"The routed network needs the name {name} for libvirt's default. Delete the network {name}.")
     conn.execute(networks.delete().where(networks.c.name == HOST_NETWORK))
-    conn.execute(networks.update().where(networks.c.id == network_id("default")).values(shared=False))
+    conn.execute(networks.update().where(networks.c.id == LIBVIRT_DEFAULT_ID).values(shared=False))
     conn.execute(routed_network.insert().values(id=NETWORK_ID, cidr=cidr, mtu=mtu, revision=0))
     return RoutedNetwork(cidr, mtu)
 

@@ -13,6 +13,7 @@ from jetbridge.db import host_addresses, host_allowances, routed, security_group
 from jetbridge.db.batches import LookupQuery
 from jetbridge.db.tables import floating_ips, port_security_groups, ports
 from jetbridge.model.routed import RoutedPort, RoutedState
+from jetbridge.model.security_group import Rule, normalised
 
 T = TypeVar("T")
 
@@ -43,17 +44,21 @@ def read(conn: Connection, since: RoutedState | None = None) -> RoutedState | No
     network = routed.get(conn)
     assert network is not None
     if since is None or changes is None:
-        rules = security_groups.rules_by_group(conn)
+        rules = _rules(conn)
         allowances, addresses = host_allowances.listing(conn), host_addresses.by_host(conn)
         return RoutedState(revision, network, _ports(conn), rules, allowances, addresses)
     state = replace(since, revision=revision, network=network, changed_ports=frozenset(changes["port"]))
     if changed := changes["port"]:
         state = replace(state, ports=_updated(state.ports, changed, _ports(conn, changed)))
     if changed := changes["group"]:
-        state = replace(state, rules=_updated(state.rules, changed, security_groups.rules_by_group(conn, changed)))
+        state = replace(state, rules=_updated(state.rules, changed, _rules(conn, changed)))
     if changes["hosts"]:
         state = replace(state, allowances=host_allowances.listing(conn), host_addresses=host_addresses.by_host(conn))
     return state
+
+
+def _rules(conn: Connection, ids: Collection[str] | None = None) -> dict[str, tuple[Rule, ...]]:
+    return {key: tuple(map(normalised, rules)) for key, rules in security_groups.rules_by_group(conn, ids).items()}
 
 
 def _ports(conn: Connection, ids: Collection[str] | None = None) -> dict[str, RoutedPort]:

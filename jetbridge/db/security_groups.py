@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
@@ -93,6 +93,12 @@ def of_ports(conn: Connection, port_ids: Sequence[str]) -> dict[str, list[str]]:
     for row in _OF_PORTS.among(conn, port_ids):
         found[row.port_id].append(row.group_id)
     return found
+
+
+def common_names(conn: Connection, port_ids: Iterable[str | None]) -> tuple[str, ...] | None:
+    """Return the names of the groups that all these ports are in, or None without a port."""
+    each = [set(ids) for ids in of_ports(conn, list(filter(None, port_ids))).values()]
+    return tuple(sorted(group.name for group in find(conn, list(set.intersection(*each))).values())) if each else None
 
 
 def ports_in(conn: Connection, group_id: str) -> list[str]:

@@ -4,21 +4,29 @@ from __future__ import annotations
 
 import json
 import re
+from collections.abc import Sequence
+from ipaddress import IPv4Address
+from uuid import UUID
 
 from pydantic import TypeAdapter
 
 from jetbridge import limits
-from jetbridge.db import request_specs
+from jetbridge.db import interfaces, request_specs, security_groups
+from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError
-from jetbridge.model.disk import NicNote, ServerNote, fit_columns, is_uuid
+from jetbridge.model.disk import GroupNote, NicNote, ServerNote, fit_columns, is_uuid
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import restored
 from jetbridge.model.hardware_version import VERSIONS
 from jetbridge.model.image_use import images_of
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.server import Server
+from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.security_group import DEFAULT_GROUP, Rule, checked, default_group_id
+from jetbridge.model.server import NetworkRequest, Server
 from jetbridge.model.share import requested_shares
 from jetbridge.pci.port import VnicType
+
+NetworkNote = tuple[tuple[NicNote, ...], tuple[GroupNote, ...]]
 
 _NOTE, _FLAVOR = TypeAdapter(ServerNote), TypeAdapter(Flavor)
 _TEXTS, _NAMES = TypeAdapter(list[dict[str, str]]), TypeAdapter(tuple[str, ...])
@@ -26,9 +34,8 @@ _MAC = re.compile(r"[0-9a-fA-F]{2}(:[0-9a-fA-F]{2}){5}")
 
 
 def describe(server: Server, spec: RequestSpec) -> ServerNote:
-    nics = tuple(
-        NicNote(nic.network_id or nic.network, nic.mac) for nic in server.networks if nic.vnic_type is VnicType.NORMAL
-    )
+    """Describe a server without its security groups, which ``network_of`` adds."""
+    nics = tuple(_nic(nic) for nic in server.networks if nic.vnic_type is VnicType.NORMAL)
     return ServerNote(
         server.uuid,
         server.display_name,
@@ -39,6 +46,33 @@ def describe(server: Server, spec: RequestSpec) -> ServerNote:
         nics,
         hardware_version=server.hardware_version,
     )
+
+
+def network_of(conn: Connection, server_uuid: str) -> NetworkNote:
+    """Return a note's NICs with their security groups. Only a note that is kept current may have them."""
+    nics = [nic for nic in interfaces.of_server(conn, server_uuid) if nic.vnic_type is VnicType.NORMAL]
+    of_ports = security_groups.of_ports(
+        conn, [nic.port_id for nic in nics if nic.port_id and nic.network_id == NETWORK_ID]
+    )
+    rules: dict[str, tuple[Rule, ...]] = {}
+    wanted = {group_id for ids in of_ports.values() for group_id in ids}
+    while wanted:
+        rules |= dict.fromkeys(wanted, ()) | security_groups.rules_by_group(conn, wanted)
+        if len(rules) + sum(map(len, rules.values())) > limits.NOTED_RULES.maximum:
+            return tuple(map(_nic, nics)), ()
+        wanted = {
+            rule.remote_group_id for each in wanted for rule in rules[each] if rule.remote_group_id
+        } - rules.keys()
+    groups = sorted(security_groups.find(conn, list(rules)).values(), key=lambda group: group.id)
+    return (
+        tuple(_nic(nic, of_ports.get(nic.port_id or "")) for nic in nics),
+        tuple(GroupNote(group.id, group.name, group.description, rules[group.id]) for group in groups),
+    )
+
+
+def _nic(nic: NetworkRequest, groups: Sequence[str] | None = None) -> NicNote:
+    address = next(iter(nic.fixed_ips), None) if nic.network_id == NETWORK_ID else None
+    return NicNote(nic.network_id or nic.network, nic.mac, address, None if groups is None else tuple(groups))
 
 
 def to_text(note: ServerNote) -> str:
@@ -72,4 +106,26 @@ def _is_plausible(note: ServerNote, spec: RequestSpec) -> bool:
         and fit_columns(*names, *images_of(spec.image_ref, spec.image_properties), *flavor.extra_specs)
         and len(note.nics) <= limits.NICS.maximum
         and all(fit_columns(nic.network_id) and _MAC.fullmatch(nic.mac) for nic in note.nics)
+        and all(nic.address is None or str(IPv4Address(nic.address)) == nic.address for nic in note.nics)
+        and all(len(nic.groups or ()) <= limits.PORT_GROUPS.maximum for nic in note.nics)
+        and _are_plausible(note.project_id, note.groups)
+    )
+
+
+def _are_plausible(project: str, groups: Sequence[GroupNote]) -> bool:
+    """Raises ``Invalid`` for a rule that the API would refuse."""
+    rules = [rule for group in groups for rule in group.rules]
+    ids = [each.id for each in groups] + [each.id for each in rules]
+    return (
+        len(set(ids)) == len(ids) <= limits.NOTED_RULES.maximum
+        and all(map(is_uuid, ids))
+        # Another project's default group has a derived id, which a note must not take from it.
+        and all(
+            group.id == default_group_id(project)
+            if group.name.lower() == DEFAULT_GROUP
+            else UUID(group.id).version == 4
+            for group in groups
+        )
+        and all(fit_columns(group.name, group.description) for group in groups)
+        and all(fit_columns(rule.description) and checked(rule) == rule for rule in rules)
     )

@@ -10,6 +10,7 @@ from typing import Any
 
 from jetbridge.model.hardware_version import ORIGINAL
 from jetbridge.model.local_volume import LocalVolume
+from jetbridge.model.security_group import Rule
 
 _UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
@@ -18,6 +19,16 @@ _UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 class NicNote:
     network_id: str
     mac: str
+    address: str | None = None  # on the routed network
+    groups: tuple[str, ...] | None = None  # the ids of its security groups there; None if they are not noted
+
+
+@dataclass(frozen=True)
+class GroupNote:
+    id: str
+    name: str
+    description: str = ""
+    rules: tuple[Rule, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -31,6 +42,7 @@ class ServerNote:
     spec: dict[str, Any]
     hostname: str | None = None
     nics: tuple[NicNote, ...] = ()
+    groups: tuple[GroupNote, ...] = ()  # those of its NICs, and those that their rules name
     hardware_version: int = ORIGINAL
 
 

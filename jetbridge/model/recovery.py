@@ -97,6 +97,7 @@ def _claims(disk: UnusedDisk) -> str:
     return (
         f"disk {disk.id} is server {note.name} ({disk.server}) of project {note.project_id}, with flavor {flavor['name']}"
         f" ({flavor['vcpus']} vCPUs, {flavor['memory_mb']} MiB) and the networks: {networks}"
+        + "".join(f"; security group {each.name} has {len(each.rules)} rules" for each in note.groups)
     )
 
 

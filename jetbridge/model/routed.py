@@ -9,6 +9,7 @@ from ipaddress import IPv4Network
 
 from jetbridge.model.network import Subnet, network_id
 from jetbridge.model.security_group import Rule
+from jetbridge.model.server import NetworkRequest
 
 HOST_NETWORK = "jetbridge-routed"
 """Its libvirt network on every host. The Network API shows it as ``default``."""
@@ -19,8 +20,17 @@ SUBNET_ID = network_id(f"{HOST_NETWORK} subnet")
 LIBVIRT_DEFAULT = "libvirt-default"
 """The name under which the Network API shows libvirt's ``default`` once the routed network exists."""
 
+LIBVIRT_DEFAULT_ID = network_id("default")
+
 DEFAULT_MTU = 1500
 """Containers in guests assume it. Between hosts, WireGuard carries less: hosts lower the MSS of TCP, and send ICMP errors."""
+
+
+def shown_name(nic: NetworkRequest, *, has_routed: bool) -> str:
+    """Return the name under which the APIs show a NIC's network. The NIC has the name that hosts use."""
+    if nic.network_id == NETWORK_ID:
+        return "default"
+    return LIBVIRT_DEFAULT if has_routed and nic.network_id == LIBVIRT_DEFAULT_ID else nic.network
 
 
 @dataclass(frozen=True)

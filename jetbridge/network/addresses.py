@@ -7,10 +7,10 @@ from collections.abc import Iterator, Sequence
 from ipaddress import IPv4Address, ip_address
 from itertools import chain, islice
 
-from jetbridge.db import ports
+from jetbridge.db import lost_disks, needed, ports
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid
-from jetbridge.model.routed import RoutedNetwork
+from jetbridge.model.routed import NETWORK_ID, RoutedNetwork
 
 _LOOKUPS = 16
 """How many candidates are looked up one by one, before all addresses in use are read."""
@@ -22,8 +22,9 @@ def allocate(conn: Connection, network: RoutedNetwork, mac: str, requested: Sequ
     Addresses are scattered by MAC address, so a freed one is rarely used again while rules or known_hosts still name it.
     """
     if requested:
-        return require_free(conn, network, requested)
-    candidates = _candidates(network, mac)
+        return require_free(conn, network, requested, mac)
+    held = _held_by_lost_guests(conn, mac) | needed.fixed_ips(conn, NETWORK_ID)
+    candidates = (address for address in _candidates(network, mac) if address not in held)
     for address in islice(candidates, _LOOKUPS):
         if not ports.has_routed_address(conn, address):
             return address
@@ -34,7 +35,7 @@ def allocate(conn: Connection, network: RoutedNetwork, mac: str, requested: Sequ
     raise Conflict(f"Network default has no free address in {network.cidr}. Delete unused ports or servers.")
 
 
-def require_free(conn: Connection, network: RoutedNetwork, requested: Sequence[str]) -> str:
+def require_free(conn: Connection, network: RoutedNetwork, requested: Sequence[str], mac: str = "") -> str:
     """Return the one requested address. Raises ``Invalid``, and ``Conflict`` if a port has it."""
     address, *others = requested
     if others:
@@ -43,9 +44,15 @@ def require_free(conn: Connection, network: RoutedNetwork, requested: Sequence[s
     parsed = ip_address(address)
     if not isinstance(parsed, IPv4Address) or not IPv4Address(first) <= parsed <= IPv4Address(last):
         raise Invalid(f"Fixed IP {address} is not on network default. Choose one from {first} to {last}.")
-    if ports.has_routed_address(conn, address):
+    if ports.has_routed_address(conn, address) or address in _held_by_lost_guests(conn, mac):
         raise Conflict(f"Fixed IP {address} is already in use on network default. Choose another.")
     return address
+
+
+def _held_by_lost_guests(conn: Connection, except_mac: str) -> frozenset[str]:
+    """Return the addresses of guests that a restored database does not know. They get them back when they are recovered."""
+    notes = (disk.note for disk in lost_disks.mentioning(conn, NETWORK_ID) if disk.note)
+    return frozenset(nic.address for note in notes for nic in note.nics if nic.address and nic.mac != except_mac)
 
 
 def _candidates(network: RoutedNetwork, seed: str) -> Iterator[str]:

@@ -8,11 +8,20 @@ from __future__ import annotations
 import hashlib
 import uuid
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Any
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import floating_ips, interfaces, needed, networks, provider_networks, routed
+from jetbridge.db import (
+    floating_ips,
+    interfaces,
+    needed,
+    network_tags,
+    networks,
+    provider_networks,
+    routed,
+    security_groups,
+)
 from jetbridge.db import ports as rows
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -21,10 +30,14 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.network import DEVICE_OWNER, Binding, Network, NewPort, Port
 from jetbridge.model.network import network_id as network_id
 from jetbridge.model.routed import HOST_NETWORK, LIBVIRT_DEFAULT, NETWORK_ID
-from jetbridge.network import addresses, groups
+from jetbridge.model.security_group import NO_GROUP
+from jetbridge.model.server import NetworkRequest
+from jetbridge.network import addresses, floating, groups
 from jetbridge.network.nics import DEFAULT
 from jetbridge.pci.port import VnicType, without_binding
+from jetbridge.quota import networks as quota
 from jetbridge.quota import objects
+from jetbridge.quota.resources import NETWORK, PORT
 from jetbridge.reasons import some
 
 FORWARDER_SOCKETS = "/run/virtio-forwarder"
@@ -35,6 +48,15 @@ def mac_address(seed: str) -> str:
     """Derive a MAC address under fa:16:3e from a seed, such as a server's id and the NIC's index."""
     digest = hashlib.sha256(seed.encode()).digest()
     return "fa:16:3e:" + ":".join(f"{byte:02x}" for byte in digest[:3])
+
+
+@dataclass(frozen=True)
+class RequestedPort:
+    """A port to create through the API. It gets a MAC address if it has none, and the default groups for None."""
+
+    port: Port
+    groups: Sequence[str] | None = None
+    tags: Sequence[str] = ()
 
 
 class EmbeddedPorts:
@@ -58,14 +80,7 @@ class EmbeddedPorts:
 
     def create_network(self, network: Network) -> Network:
         """Create a network, with an id derived from its name. Raises ``Conflict`` if the name is taken."""
-        created = replace(network, id=network_id(network.name))
-
-        def write(conn: Connection) -> None:
-            objects.NETWORKS.admit(conn, self._settings)
-            provider_networks.create(conn, created)
-
-        self._database.write(write)
-        return self.network(created.id)
+        return self._database.write(lambda conn: store_network(conn, self._settings, network))
 
     def update_network(self, key: str, changes: provider_networks.Changes) -> Network:
         """Change a network. A host's network is recorded at its first change. Raises ``NotFound``."""
@@ -84,16 +99,23 @@ class EmbeddedPorts:
         network = self._api_network(key)
 
         def write(conn: Connection) -> None:
+            routed.lock(conn)
             if count := rows.of_network(conn, network.id):
                 raise Conflict(f"Network {network.name} has {count} ports: delete them first.")
             if waiting := needed.network(conn, network.id):
                 raise Conflict(f"Network {network.name} is needed by servers that are not built yet: {some(waiting)}.")
+            for subnet in floating_ips.subnets(conn).get(network.id, ()):
+                floating.withdraw(conn, subnet.id)
             provider_networks.delete(conn, network.id)
 
         self._database.write(write)
 
     def _api_network(self, key: str) -> Network:
         network = self.network(key)
+        if network.id == NETWORK_ID:
+            raise Forbidden(
+                f"Network {network.name} is the routed network, which cannot be deleted. Unshare it instead."
+            )
         with self._database.read() as conn:
             if all(stored.id != network.id for stored in provider_networks.listing(conn)):
                 raise Forbidden(
@@ -121,32 +143,51 @@ class EmbeddedPorts:
             return {port.id: port.vnic_type.value for port in rows.listing(conn, host=host)}
 
     def create_port(self, port: Port) -> Port:
-        """Create a port, generating a MAC address if it has none. Raises ``Conflict`` if the network has that address."""
-        created = replace(port, mac=port.mac or mac_address(port.id))
+        """Create one port with the default groups."""
+        return self.create_ports([RequestedPort(port)])[0]
 
-        def write(conn: Connection) -> Port:
-            objects.PORTS.admit(conn, self._settings, created.project_id)
-            return _store_port(conn, created, ())
+    def create_ports(self, requested: Sequence[RequestedPort]) -> list[Port]:
+        """Create all ports or none. Raises ``Conflict`` if the network has one of their addresses."""
 
-        return self._database.write(write)
+        def create(conn: Connection, wanted: RequestedPort) -> Port:
+            port = replace(wanted.port, mac=wanted.port.mac or mac_address(wanted.port.id))
+            objects.PORTS.admit(conn, self._settings, port.project_id)
+            quota.require_room(conn, port.project_id, {PORT: 1})
+            routed.lock(conn)
+            _refuse_promised(conn, port)
+            port = _store_port(conn, port, ())
+            if wanted.groups is not None:
+                groups.set_for_port(conn, port, wanted.groups)
+            network_tags.replace(conn, port.id, wanted.tags)
+            return rows.get(conn, port.id)
 
-    def update_port(self, port_id: str, **changes: Any) -> Port:
-        """Change fields of a port. Raises ``NotFound``.
+        return self._database.write(lambda conn: [create(conn, each) for each in requested])
 
-        Raises ``Conflict`` if a server has the port and the change affects a field that its scheduling depended on.
+    def update_port(self, port_id: str, group_ids: Sequence[str] | None = None, **changes: Any) -> Port:
+        """Change fields of a port, and its security groups unless ``group_ids`` is None. Raises ``NotFound``.
+
+        Raises ``Conflict`` if a server has the port and the change affects a field that its guest depends on.
         """
 
         def write(conn: Connection) -> Port:
+            routed.lock(conn)
             port = rows.get(conn, port_id)
             changed = replace(port, **changes)
-            holder = interfaces.holder(conn, port_id)
-            for name in ("vnic_type", "mac", "profile", "numa_policy", "device_profile"):
-                if holder is not None and getattr(changed, name) != getattr(port, name):
+            holder = interfaces.holder(conn, port_id) or port.device_id
+            is_readdressed = port.network_id == NETWORK_ID and changed.fixed_ips != port.fixed_ips
+            fixed = ("vnic_type", "mac", "profile", "numa_policy", "device_profile", "device_owner")
+            for name in (*fixed, "fixed_ips") if is_readdressed else fixed:
+                if holder and getattr(changed, name) != getattr(port, name):
                     raise Conflict(
                         f"Port {port_id} is in use by server {holder}: its {name} can't be changed meanwhile."
                     )
+            if is_readdressed:
+                _refuse_promised(conn, changed)
+                changed = _with_address(conn, changed)
             rows.save(conn, changed)
-            return changed
+            if group_ids is not None:
+                groups.set_for_port(conn, changed, group_ids)
+            return rows.get(conn, port_id)
 
         return self._database.write(write)
 
@@ -181,7 +222,7 @@ class EmbeddedPorts:
                 binding,
             )
             try:
-                return _store_port(conn, created, new.security_groups)
+                return _store_port(conn, created, _current_groups(conn, new, binding))
             except (Conflict, Invalid) as error:
                 raise PortBindingFailed(
                     port=f"a new one on network {new.network_id}", host=binding.host, reason=error.message
@@ -209,6 +250,7 @@ class EmbeddedPorts:
             if port.device_id != server_uuid:
                 return
             if delete:
+                _remember_groups(conn, port)
                 rows.delete(conn, port_id)
                 return
             # Drop the MAC address adopted from the PF, or the PF's next port would collide with it.
@@ -238,6 +280,7 @@ def _networks(conn: Connection) -> tuple[Network, ...]:
     # A host's bridge may lead to the management network, so no project has it until an administrator shares it.
     found = {name: Network(network_id(name), name, project_id="", shared=False) for name in kinds}
     routed_network = routed.get(conn)
+    found.pop(HOST_NETWORK, None)  # a host may still have it after a restore, but nothing would filter its ports
     if routed_network is not None:
         found[HOST_NETWORK] = Network(NETWORK_ID, HOST_NETWORK)
     elif DEFAULT in found:
@@ -258,18 +301,64 @@ def _networks(conn: Connection) -> tuple[Network, ...]:
             port_security=True,
             subnets=(routed_network.subnet,),
         )
-    return tuple(sorted(found.values(), key=lambda network: (network.name, network.name_on_hosts is None)))
+    return tuple(sorted(found.values(), key=lambda network: network.name))
+
+
+def store_network(conn: Connection, settings: Settings, network: Network) -> Network:
+    """Store a new network, with an id derived from its name. Raises ``Conflict`` if the name is taken."""
+    objects.NETWORKS.admit(conn, settings)
+    quota.require_room(conn, network.project_id, {NETWORK: 1})
+    if network.external:
+        floating.require_routed(conn, "floating IPs")
+    # A row for a host's network adds attributes to it. That suits neither an external network nor a renamed one.
+    taken = {each.name for each in _networks(conn) if network.external or each.name_on_hosts}
+    if network.name in (*taken, HOST_NETWORK, LIBVIRT_DEFAULT):
+        raise Conflict(f"There is a network of the name {network.name!r} already: choose another name.")
+    provider_networks.create(conn, replace(network, id=network_id(network.name)))
+    return _network(conn, network_id(network.name))
 
 
 def _store_port(conn: Connection, port: Port, group_ids: Sequence[str]) -> Port:
     """Store a new port with its groups and, on the routed network, its address."""
-    if port.network_id == NETWORK_ID or group_ids:
-        routed.lock(conn)
-    if port.network_id == NETWORK_ID and (network := routed.get(conn)) is not None:
-        port = replace(port, fixed_ips=(addresses.allocate(conn, network, port.mac, port.fixed_ips),))
+    port = _with_address(conn, port)
     rows.create(conn, port)
     groups.bind_new_port(conn, port, group_ids)
     return port
+
+
+def _with_address(conn: Connection, port: Port) -> Port:
+    network = routed.get(conn) if port.network_id == NETWORK_ID else None
+    if network is None:
+        return port
+    return replace(port, fixed_ips=(addresses.allocate(conn, network, port.mac, port.fixed_ips),))
+
+
+def _refuse_promised(conn: Connection, port: Port) -> None:
+    if port.network_id == NETWORK_ID and (taken := needed.fixed_ips(conn, NETWORK_ID).intersection(port.fixed_ips)):
+        raise Conflict(f"Fixed IP {min(taken)} is already in use by a server that is not built yet. Choose another.")
+
+
+def _current_groups(conn: Connection, new: NewPort, binding: Binding) -> Sequence[str]:
+    """Return the groups for a server's new port. They may have changed since its host read them."""
+    if new.network_id != NETWORK_ID and not new.security_groups:
+        return ()
+    routed.lock(conn)
+    nic = _nic_of(conn, binding.server_uuid, new.network_id, new.mac)
+    return new.security_groups if nic is None else nic.security_groups
+
+
+def _remember_groups(conn: Connection, port: Port) -> None:
+    """Keep a port's groups in its NIC. A build that is rolled back creates the port again on its next host."""
+    group_ids = security_groups.of_ports(conn, [port.id])[port.id]
+    if (group_ids or port.network_id == NETWORK_ID) and (
+        nic := _nic_of(conn, port.device_id, port.network_id, port.mac)
+    ):
+        interfaces.set_groups(conn, nic.id, group_ids or (NO_GROUP,))
+
+
+def _nic_of(conn: Connection, server_uuid: str, network_id: str, mac: str) -> NetworkRequest | None:
+    nics = interfaces.of_server(conn, server_uuid)
+    return next((nic for nic in nics if (nic.network_id, nic.mac) == (network_id, mac)), None)
 
 
 def _network(conn: Connection, network_id: str) -> Network:

@@ -9,6 +9,7 @@ from typing import Literal
 from jetbridge.errors import Forbidden, Invalid, NotSupported, PortInUse
 from jetbridge.model.context import RequestContext
 from jetbridge.model.network import Network, Port
+from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import NetworkRequest
 from jetbridge.network.ports import Ports, visible_network, visible_networks, visible_port
 from jetbridge.pci.port import VnicType, request_of_port
@@ -107,6 +108,7 @@ def _resolve(ports: Ports, context: RequestContext, requested: NicRequest) -> Re
     if requested.port is None:
         assert requested.network is not None
         network = visible_network(ports, context, requested.network)
+        refuse_external(network)
         _check_addresses(context, network, requested.fixed_ips)
         return ResolvedNic(network, None, requested.tag, requested.fixed_ips)
     port = visible_port(ports, context, requested.port)
@@ -117,9 +119,17 @@ def _resolve(ports: Ports, context: RequestContext, requested: NicRequest) -> Re
     return ResolvedNic(visible_network(ports, context, port.network_id), port, requested.tag)
 
 
+def refuse_external(network: Network) -> None:
+    if network.external:
+        raise Invalid(
+            f"Network {network.name} only supplies floating IPs. Use the network {DEFAULT}, and add an address with"
+            f" `openstack floating ip create {network.name}`."
+        )
+
+
 def _check_addresses(context: RequestContext, network: Network, addresses: Sequence[str]) -> None:
     """Apply Neutron's rules for fixed IPs. The service user creates the port, so Neutron would not."""
-    for address in addresses if network.subnets else ():
+    for address in addresses if network.subnets and network.id != NETWORK_ID else ():
         if context.token and not context.sees(network.project_id):
             raise Forbidden(reason=f"only the owner of network {network.name} may choose the fixed IP {address}")
         if network.subnet_of(address) is None:
@@ -128,6 +138,7 @@ def _check_addresses(context: RequestContext, network: Network, addresses: Seque
 
 
 def _auto_network(known: Sequence[Network]) -> Network:
+    known = [network for network in known if not network.external]
     by_name = {network.name: network for network in known}
     if DEFAULT in by_name:
         return by_name[DEFAULT]

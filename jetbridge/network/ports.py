@@ -56,7 +56,7 @@ class Ports(Protocol):
 
 
 def may_see(context: RequestContext, network: Network) -> bool:
-    return network.shared or context.sees(network.project_id)
+    return network.shared or network.external or context.sees(network.project_id)
 
 
 def visible_networks(ports: Ports, context: RequestContext) -> Sequence[Network]:

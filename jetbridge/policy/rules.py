@@ -72,7 +72,9 @@ COMPUTE: Mapping[str, str] = {
     **_nova("os-lock-server", ADMIN, "unlock:unlock_override"),
     **_nova("os-instance-actions", READER, "list", "show"),
     **_nova("os-instance-actions", ADMIN, "events", "events:details"),
-    **_nova("os-security-groups", READER, "list"),
+    **_nova("os-security-groups", READER, "list", "get", "show"),
+    **_nova("os-floating-ips", READER, "list", "show"),
+    "os_compute_api:os-floating-ip-pools": ANYONE,
     **_nova("os-security-groups", MEMBER, "add", "remove"),
     **_nova("os-volumes-attachments", READER, "index", "show"),
     **_nova("os-volumes-attachments", MEMBER, "create", "update", "delete"),
@@ -118,6 +120,13 @@ NETWORK: Mapping[str, str] = {
     **_each("", ADMIN, "create_network", "update_network", "delete_network", "get_network:provider:network_type"),
     **_each("", ADMIN, "create_port:tenant_id", "create_port:binding:profile", "get_port:binding:host_id"),
     "update_port:port_security_enabled": ADMIN,
+    **_each("", READER, "get_subnet", "get_security_group", "get_security_group_rule", "get_floatingip"),
+    **_each("", ADMIN, "create_subnet", "update_subnet", "delete_subnet", "update_quota", "delete_quota"),
+    **_each("", MEMBER, "create_security_group", "update_security_group", "delete_security_group"),
+    **_each("", MEMBER, "create_security_group_rule", "delete_security_group_rule"),
+    **_each("", MEMBER, "create_floatingip", "update_floatingip", "delete_floatingip"),
+    **_each("", ADMIN, "create_security_group:tenant_id", "create_floatingip:tenant_id"),
+    "create_floatingip:floating_ip_address": ADMIN,
 }
 
 VOLUME: Mapping[str, str] = {
@@ -170,6 +179,8 @@ JETBRIDGE: Mapping[str, str] = {
     "jetbridge:shares:list": READER,
     **_each("jetbridge:servers:", MEMBER, "grow_disk", "cds", "shares"),
     "jetbridge:servers:grow_disk:without_quota": ADMIN,
+    "jetbridge:network:show": READER,
+    "jetbridge:network:update": ADMIN,
     # Unlike a console, a tunnel bypasses the guest's login. So an admin needs to be in the server's project.
     "jetbridge:servers:tunnel": f"project_id:%(project_id)s and ({MEMBER})",
     "jetbridge:servers:release": MEMBER,

@@ -20,6 +20,10 @@ IMAGE_SIZE = "image_size_total"
 DISK_GROWTH = "root_disk_growth"
 VOLUMES, SNAPSHOTS, GIGABYTES = VOLUME_RESOURCES = ("volumes", "snapshots", "gigabytes")
 PER_VOLUME_GIGABYTES = "per_volume_gigabytes"
+NETWORK, SUBNET, PORT = "network", "subnet", "port"
+FLOATING_IP, SECURITY_GROUP, SECURITY_GROUP_RULE = "floatingip", "security_group", "security_group_rule"
+NETWORK_RESOURCES = (FLOATING_IP, SECURITY_GROUP, SECURITY_GROUP_RULE, PORT, NETWORK, SUBNET)
+"""Neutron's names. The Compute API's older ``floating_ips`` and ``security_groups`` have no effect, as in Nova."""
 IN_MIB = frozenset({RAM, IMAGE_SIZE})
 
 Amounts = Mapping[str, int]

@@ -8,11 +8,12 @@ import shutil
 import tarfile
 import tempfile
 import zlib
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
+from jetbridge.db import backup_networks, backup_users
 from jetbridge.db.migrations.head import HEAD
 from jetbridge.db.snapshot import keep_revocations
 from jetbridge.errors import Conflict, Invalid, JetbridgeError
@@ -52,12 +53,13 @@ def restore_backup(archive: Path, state: Path, progress: Callable[[str], None]) 
             staged = _extract(archive, manifest, state, Path(scratch), progress)
             host_advice = _keep_revocations(staged, state)
             user_advice = keep_access_ended(manifest, staged, state)
+            network_advice = _keep_guests_closed(staged, state)
             folder.restored.touch()
             replaced_dir = Path(tempfile.mkdtemp(prefix=f"restore-{datetime.now(UTC):%Y%m%d-%H%M%S}-", dir=state))
             done = [_install(entry, source, state, replaced_dir) for entry, source in staged]
         with suppress(OSError):  # fails unless it is empty
             replaced_dir.rmdir()
-        return done + host_advice + user_advice
+        return done + host_advice + user_advice + network_advice
     except OSError as error:
         raise JetbridgeError(f"Cannot restore into {state}: {error}. Fix this and restore again") from None
     finally:
@@ -123,6 +125,24 @@ def _require_space(image: Entry, size: int, state: Path, min_free_mb: int | None
     for folder in (state, (state / image.path).parent):
         if refusal := measure(folder, min_free_mb).refusal(size):
             raise Conflict(f"Nothing was restored. Image {image.path.name} does not fit: {refusal}.")
+
+
+def _keep_guests_closed(staged: Sequence[tuple[Entry, Path]], state: Path) -> list[str]:
+    """Carry the present security groups into the unpacked database. Return what the operator must know."""
+    present = state / MAIN_DATABASE
+    copy = next((path for entry, path in staged if entry.path == Path(MAIN_DATABASE)), None)
+    if copy is None:
+        return []
+    is_routed = backup_networks.has_routed_network(present) and backup_users.have_common_history(copy, present)
+    if is_routed and backup_networks.carry_over(copy, present):
+        return ["security groups stay as they are now, and no removed floating IP or host service is connected again"]
+    if backup_networks.has_routed_network(copy):
+        return ["security groups, floating IPs and host services are those of the backup: repeat any later removal"]
+    return (
+        ["the backup has no routed network. Run `jetbridge network adopt` before `jetbridge adopt`"]
+        if is_routed
+        else []
+    )
 
 
 def _keep_revocations(staged: list[tuple[Entry, Path]], state: Path) -> list[str]:

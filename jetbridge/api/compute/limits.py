@@ -9,6 +9,8 @@ from fastapi import APIRouter
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.quota_sets import limits_of, used_by
 from jetbridge.api.policy import needs
+from jetbridge.quota import networks as network_quota
+from jetbridge.quota.resources import FLOATING_IP, SECURITY_GROUP
 
 router = APIRouter(tags=["limits"])
 
@@ -41,13 +43,14 @@ def limits(call: ComputeCall, tenant_id: str | None = None, reserved: str | None
     project = _project(call, tenant_id)
     with call.services.database.read() as conn:
         quota, used = limits_of(call, conn, project), used_by(conn, project)
+        network = network_quota.used(conn, project, (SECURITY_GROUP, FLOATING_IP))
     absolute = {
         **{field: quota[resource] for field, resource in _LIMITS.items()},
         "totalInstancesUsed": used["instances"],
         "totalCoresUsed": used["cores"],
         "totalRAMUsed": used["ram"],
         "totalServerGroupsUsed": used["server_groups"],
-        "totalSecurityGroupsUsed": 0,
-        "totalFloatingIpsUsed": 0,
+        "totalSecurityGroupsUsed": network[SECURITY_GROUP],
+        "totalFloatingIpsUsed": network[FLOATING_IP],
     }
     return {"limits": {"rate": [], "absolute": call.shape("limits", absolute)}}

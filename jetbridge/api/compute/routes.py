@@ -16,6 +16,7 @@ from jetbridge.api.compute import (
     keypairs,
     limits,
     migrations,
+    network_lists,
     quota_sets,
     remote_consoles,
     server_actions,
@@ -53,6 +54,7 @@ _RESOURCE_MODULES = (
     external_events,
     extensions,
     images,
+    network_lists,
 )
 
 

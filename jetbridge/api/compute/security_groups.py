@@ -1,4 +1,4 @@
-"""A server's security groups. Neutron stores and enforces them; the embedded networks have none."""
+"""A server's security groups, in the embedded Network service or in Neutron."""
 
 from __future__ import annotations
 
@@ -7,16 +7,25 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
+from jetbridge import limits
 from jetbridge.api.call import Call
-from jetbridge.errors import Invalid, NetworkServiceFailed, NotFound, NotSupported
+from jetbridge.api.network.requests import write
+from jetbridge.api.network.views import group_views
+from jetbridge.db import security_groups
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Invalid, NetworkServiceFailed, NotFound
+from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.security_group import DEFAULT_GROUP, SecurityGroup, default_group_id
 from jetbridge.model.server import Server
-from jetbridge.network.neutron import NeutronPorts
+from jetbridge.network import groups
 from jetbridge.network.nics import ResolvedNic
 
 
 def with_groups(call: Call, nics: tuple[ResolvedNic, ...], keys: Sequence[str]) -> tuple[ResolvedNic, ...]:
     """Apply the groups to the ports that will be created. An existing port keeps its own. Raises ``Invalid``."""
-    if set(keys) <= {"default"}:  # clients send it by default; Neutron applies it by itself where it can
+    if call.services.neutron is None:
+        return _with_embedded_groups(call, nics, keys)
+    if set(keys) <= {DEFAULT_GROUP}:  # clients send it by default; Neutron applies it by itself where it can
         return nics
     ids = _resolve(call, call.context.project, keys)
     for nic in nics:
@@ -27,30 +36,60 @@ def with_groups(call: Call, nics: tuple[ResolvedNic, ...], keys: Sequence[str]) 
     return tuple(nic if nic.port else replace(nic, security_groups=ids) for nic in nics)
 
 
+def _with_embedded_groups(call: Call, nics: tuple[ResolvedNic, ...], keys: Sequence[str]) -> tuple[ResolvedNic, ...]:
+    project = call.context.project
+    ids = _resolve(call, project, limits.PORT_GROUPS.check(keys)) if keys else ()
+    if ids:
+        with call.services.database.read() as conn:
+            for nic in nics:
+                groups.require_enforced(conn, f"Network {nic.network.name}", nic.network.id, project, ids)
+
+    def of(nic: ResolvedNic) -> tuple[str, ...]:
+        return ids or ((default_group_id(project),) if nic.network.id == NETWORK_ID else ())
+
+    return tuple(nic if nic.port else replace(nic, security_groups=of(nic)) for nic in nics)
+
+
 def change_group(call: Call, server: Server, key: str, *, member: bool) -> None:
     """Add the group to all of the server's ports, or remove it from them."""
     (group,) = _resolve(call, server.project_id, [key])
-    if not _neutron(call).set_security_group(server.uuid, group, member=member):
+    if call.services.neutron is not None:
+        changed = call.services.neutron.set_security_group(server.uuid, group, member=member)
+    else:
+        changed = write(call.services, lambda conn: groups.set_for_server(conn, server, group, member=member))
+    if not changed:
         raise NotFound(f"Server {server.uuid} has no port{'' if member else f' in security group {key}'}.")
 
 
-def groups_of(call: Call, servers: Sequence[Server]) -> Mapping[str, Sequence[Mapping[str, Any]]]:
-    """Return Neutron's groups by server. Raises ``NetworkServiceFailed``."""
-    neutron = call.services.neutron
-    return neutron.groups_of([server.uuid for server in servers if server.networks]) if neutron else {}
+def views_of(call: Call, server: Server) -> list[dict[str, Any]]:
+    """Return the server's groups with their rules. Raises ``NetworkServiceFailed``."""
+    if (neutron := call.services.neutron) is not None:
+        found = neutron.groups_of([server.uuid] if server.networks else [])
+        return [_view(group, {}) for group in found.get(server.uuid, ())]
+    with call.services.database.read() as conn:
+        return embedded_views(conn, groups.of_servers(conn, [server]).get(server.uuid, ()))
 
 
-def names_of(call: Call, servers: Sequence[Server]) -> Mapping[str, object]:
+def names_of(call: Call, conn: Connection, servers: Sequence[Server]) -> Mapping[str, object]:
     """Return the ``security_groups`` field by server. Servers are still listed, without it, while Neutron is down."""
+    if (neutron := call.services.neutron) is None:
+        own = groups.of_servers(conn, servers)
+        return {uuid: [{"name": group.name} for group in found] for uuid, found in own.items()}
     with suppress(NetworkServiceFailed):
-        return {
-            uuid: [{"name": group["name"]} for group in groups] for uuid, groups in groups_of(call, servers).items()
-        }
+        by_server = neutron.groups_of([server.uuid for server in servers if server.networks])
+        return {uuid: [{"name": group["name"]} for group in found] for uuid, found in by_server.items()}
     return {}
 
 
-def group_view(group: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the Compute API's form of a group, which has only its ingress rules."""
+def embedded_views(conn: Connection, found: Sequence[SecurityGroup]) -> list[dict[str, Any]]:
+    views = group_views(conn, found)
+    remote_ids = {rule["remote_group_id"] for view in views for rule in view["security_group_rules"]} - {None}
+    names = {group.id: group.name for group in security_groups.find(conn, list(remote_ids)).values()}
+    return [_view(view, names) for view in views]
+
+
+def _view(group: Mapping[str, Any], names: Mapping[str, str]) -> dict[str, Any]:
+    """Return the Compute API's form of a group, which has only its ingress rules. ``names`` is by group id."""
     rules = [
         {
             "id": rule["id"],
@@ -59,8 +98,8 @@ def group_view(group: Mapping[str, Any]) -> dict[str, Any]:
             "from_port": rule["port_range_min"],
             "to_port": rule["port_range_max"],
             "ip_range": {"cidr": rule["remote_ip_prefix"]} if rule["remote_ip_prefix"] else {},
-            "group": {"name": rule["remote_group_id"], "tenant_id": group["project_id"]}
-            if rule["remote_group_id"]
+            "group": {"name": names.get(remote, remote), "tenant_id": group["project_id"]}
+            if (remote := rule["remote_group_id"])
             else {},
         }
         for rule in group["security_group_rules"]
@@ -74,7 +113,11 @@ def group_view(group: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _resolve(call: Call, project: str, keys: Sequence[str]) -> tuple[str, ...]:
-    names = _neutron(call).security_groups(call.context, project)
+    if call.services.neutron is not None:
+        names = call.services.neutron.security_groups(call.context, project)
+    else:
+        with call.services.database.read() as conn:
+            names = groups.names(conn, project)
     ids = []
     for key in keys:
         matches = [key] if key in names else [group for group, name in names.items() if name == key]
@@ -83,11 +126,3 @@ def _resolve(call: Call, project: str, keys: Sequence[str]) -> tuple[str, ...]:
             raise Invalid(f"Security group {key!r} {problem}. Give an id from `openstack security group list`.")
         ids += matches
     return tuple(dict.fromkeys(ids))
-
-
-def _neutron(call: Call) -> NeutronPorts:
-    if call.services.neutron is None:
-        raise NotSupported(
-            reason="the embedded networks do not enforce security_groups. Omit them, or configure [neutron]"
-        )
-    return call.services.neutron

@@ -34,7 +34,7 @@ from jetbridge.db import compute_nodes, keypairs, needed, request_specs, servers
 from jetbridge.db import ports as port_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.errors import HostNotFound, Invalid, NotFound, PortInUse
+from jetbridge.errors import Conflict, HostNotFound, Invalid, NotFound, PortInUse
 from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.extra_specs.traits import required_traits
 from jetbridge.model.cds import NO_CDS, Cds
@@ -47,10 +47,15 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import check_reservation_hint
+from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.security_group import default_group_id
 from jetbridge.model.server import PowerState, Server, TaskState, VmState
 from jetbridge.model.share import requested_shares
 from jetbridge.model.waiting import check_hint, wait_seconds
+from jetbridge.network.addresses import require_free
 from jetbridge.network.embedded import mac_address
+from jetbridge.network.floating import require_routed
+from jetbridge.network.groups import ensure_default
 from jetbridge.network.nics import NicRequest, Requested, ResolvedNic, choose, nic_of, request_of
 from jetbridge.numa.request import guest_topology
 from jetbridge.numa.topology import GuestTopology
@@ -66,7 +71,8 @@ from jetbridge.placement.host_traits import (
     with_host_traits,
 )
 from jetbridge.quota import disk_growth, objects
-from jetbridge.quota.resources import METADATA_ITEMS
+from jetbridge.quota import networks as network_quota
+from jetbridge.quota.resources import METADATA_ITEMS, PORT
 from jetbridge.steps import workflows
 
 
@@ -178,6 +184,9 @@ def create(
             quotas.check(conn, call.context, METADATA_ITEMS, len(planned.new.metadata))
         for nic in planned.nics:
             require_unpromised(conn, nic.port.id if nic.port else None, nic.network.id, nic.fixed_ips)
+        admit_ports(call, conn, sample.project_id, count * sum(nic.port is None for nic in planned.nics))
+        if any(default_group_id(sample.project_id) in nic.security_groups for nic in planned.nics):
+            ensure_default(conn, sample.project_id)
         drafts = [_draft(call, planned, index, count) for index in range(count)]
         join_group(call, conn, planned.hints, [server.uuid for server, _ in drafts])
         stored = tuple(_store(call, conn, planned, *draft) for draft in drafts)
@@ -323,9 +332,24 @@ def _resolve_nics(call: Call, requested: Requested) -> tuple[ResolvedNic, ...]:
     # Only the host knows an embedded network's subnet, so it checks the address again.
     for nic in (nic for nic in nics if nic.fixed_ips and call.services.neutron is None):
         with call.services.database.read() as conn:
-            if taken := port_rows.addresses(conn, nic.network.id).intersection(nic.fixed_ips):
+            if nic.network.id == NETWORK_ID:
+                _require_free_address(conn, nic.fixed_ips)
+            elif taken := port_rows.addresses(conn, nic.network.id).intersection(nic.fixed_ips):
                 raise Invalid(f"Fixed IP {min(taken)} is already in use on network {nic.network.name}. Choose another.")
     return nics
+
+
+def _require_free_address(conn: Connection, requested: Sequence[str]) -> None:
+    try:
+        require_free(conn, require_routed(conn, "fixed IPs"), requested)
+    except Conflict as error:  # the Compute API answers 400
+        raise Invalid(error.message) from None
+
+
+def admit_ports(call: Call, conn: Connection, project_id: str, count: int) -> None:
+    """Raise ``OverQuota`` unless the project may have this many more ports. Neutron checks its own quota."""
+    if count and call.services.neutron is None:
+        network_quota.require_room(conn, project_id, {PORT: count})
 
 
 def require_unpromised(conn: Connection, port_id: str | None, network_id: str | None, addresses: Sequence[str]) -> None:

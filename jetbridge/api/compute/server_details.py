@@ -9,9 +9,9 @@ from pydantic import Field
 
 from jetbridge import limits
 from jetbridge.api.call import Call, ComputeCall, at_version
-from jetbridge.api.compute.security_groups import group_view, groups_of
+from jetbridge.api.compute.security_groups import views_of
+from jetbridge.api.compute.server_addresses import Addresses
 from jetbridge.api.compute.server_requests import MAX_TAGS, Tags
-from jetbridge.api.compute.server_views import addresses
 from jetbridge.api.compute.servers import admit, find
 from jetbridge.api.fields import Body, Metadata, MetadataKey, MetadataValue, Tag
 from jetbridge.api.policy import needs
@@ -185,12 +185,12 @@ def delete_tag(server_id: str, tag: str, call: ComputeCall) -> Response:
 
 @router.get("/servers/{server_id}/ips", dependencies=[needs("os_compute_api:ips:index")])
 def ips(server_id: str, call: ComputeCall) -> dict[str, Any]:
-    return {"addresses": addresses(find(call, server_id))}
+    return {"addresses": _addresses(call, server_id)}
 
 
 @router.get("/servers/{server_id}/ips/{network}", dependencies=[needs("os_compute_api:ips:show")])
 def ips_of_network(server_id: str, network: str, call: ComputeCall) -> dict[str, Any]:
-    known = addresses(find(call, server_id))
+    known = _addresses(call, server_id)
     if network not in known:
         raise NotFound(f"Server {server_id} has no network {network!r}.")
     return {network: known[network]}
@@ -198,5 +198,10 @@ def ips_of_network(server_id: str, network: str, call: ComputeCall) -> dict[str,
 
 @router.get("/servers/{server_id}/os-security-groups", dependencies=[needs("os_compute_api:os-security-groups:list")])
 def security_groups(server_id: str, call: ComputeCall) -> dict[str, Any]:
+    return {"security_groups": views_of(call, find(call, server_id))}
+
+
+def _addresses(call: Call, server_id: str) -> dict[str, list[Any]]:
     server = find(call, server_id)
-    return {"security_groups": [group_view(group) for group in groups_of(call, [server]).get(server.uuid, ())]}
+    with call.services.database.read() as conn:
+        return Addresses.read(conn, [server]).of(server)

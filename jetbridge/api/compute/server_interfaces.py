@@ -13,7 +13,7 @@ from pydantic import Field
 from jetbridge import limits
 from jetbridge.api.agents import call_agent, cancel_unsent, send_operations
 from jetbridge.api.call import Call, ComputeCall
-from jetbridge.api.compute.server_create import require_unpromised
+from jetbridge.api.compute.server_create import admit_ports, require_unpromised
 from jetbridge.api.compute.servers import admit, find
 from jetbridge.api.fields import Body, IpAddress, Line, Tag
 from jetbridge.api.host_names import redact_host_in_errors
@@ -31,6 +31,7 @@ from jetbridge.errors import (
     ServiceUnavailable,
 )
 from jetbridge.model.operation import Operation
+from jetbridge.model.routed import NETWORK_ID, SUBNET_ID
 from jetbridge.model.server import NetworkRequest, Server
 from jetbridge.model.workflow import Details
 from jetbridge.network.nics import NicRequest, choose, request_of
@@ -65,7 +66,9 @@ def interface_view(call: Call, nic: NetworkRequest) -> dict[str, Any]:
     if call.services.neutron is not None and nic.port_id is not None:
         with suppress(NotFound):
             port = call.services.neutron.port(nic.port_id)
-    subnets = port.subnet_ids if port else dict.fromkeys(nic.fixed_ips)
+    subnets = (
+        port.subnet_ids if port else dict.fromkeys(nic.fixed_ips, SUBNET_ID if nic.network_id == NETWORK_ID else None)
+    )
     return call.shape(
         "interface",
         {
@@ -186,6 +189,8 @@ def _begin(
     def write(conn: Connection) -> tuple[Server, Operation]:
         server, *_ = admit(call, conn, server_id, kind)
         check(conn)
+        if kind == "attach" and not nic["port_id"]:
+            admit_ports(call, conn, server.project_id, 1)
         operation = workflows.begin(conn, call.context, server, kind, nic=nic)
         if device is not None:
             call.services.quotas.reserve_port(conn, server, device, call.context.request_id)

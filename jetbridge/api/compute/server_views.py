@@ -11,6 +11,7 @@ from typing import Any
 from jetbridge.api.call import Call
 from jetbridge.api.compute.flavor_views import embedded, links, reference
 from jetbridge.api.compute.security_groups import names_of
+from jetbridge.api.compute.server_addresses import Addresses
 from jetbridge.api.host_names import visible_faults
 from jetbridge.api.policy import RULES
 from jetbridge.db import aggregates, images, server_groups, services
@@ -90,6 +91,7 @@ class RelatedData:
     zones: Mapping[str, str] = field(default_factory=dict)  # by host
     groups: Mapping[str, str] = field(default_factory=dict)  # by server
     security_groups: Mapping[str, object] = field(default_factory=dict)  # by server
+    addresses: Addresses = field(default_factory=Addresses)
 
 
 def related_data(call: Call, conn: Connection, servers: Sequence[Server]) -> RelatedData:
@@ -98,7 +100,8 @@ def related_data(call: Call, conn: Connection, servers: Sequence[Server]) -> Rel
     public = RelatedData(
         faults=visible_faults(conn, call.context, failed, call.services.settings.service_down_time),
         zones=aggregates.zones(conn, hosts),
-        security_groups=names_of(call, servers),
+        security_groups=names_of(call, conn, servers),
+        addresses=Addresses.read(conn, servers),
         groups=server_groups.of_servers(conn, [server.uuid for server in servers]) if call.at_least(71) else {},
     )
     if not call.allowed(ATTRIBUTES):
@@ -165,7 +168,7 @@ def _all_fields(call: Call, server: Server, related: RelatedData) -> dict[str, A
         "flavor@embedded": embedded(server.flavor),
         "created": timestamp(server.created_at),
         "updated": timestamp(server.updated_at or server.created_at),
-        "addresses": addresses(server),
+        "addresses": related.addresses.of(server),
         "accessIPv4": server.access_ip_v4 or "",
         "accessIPv6": server.access_ip_v6 or "",
         "OS-DCF:diskConfig": _disk_config(server),
@@ -214,23 +217,6 @@ def _all_fields(call: Call, server: Server, related: RelatedData) -> dict[str, A
     if server.uuid in related.faults:
         full["fault"] = _fault(call, related.faults[server.uuid])
     return full
-
-
-def addresses(server: Server) -> dict[str, list[Any]]:
-    """Return the server's IP addresses by network name."""
-    found: dict[str, list[Any]] = {nic.network: [] for nic in server.networks}
-    never_built = server.vm_state is VmState.ERROR and server.launched_at is None
-    for nic in () if never_built else server.networks:
-        found[nic.network] += [
-            {
-                "version": 6 if ":" in address else 4,
-                "addr": address,
-                "OS-EXT-IPS:type": "fixed",
-                "OS-EXT-IPS-MAC:mac_addr": nic.mac,
-            }
-            for address in nic.fixed_ips
-        ]
-    return found
 
 
 def host_id(server: Server) -> str:

@@ -17,10 +17,11 @@ from jetbridge.api.jetbridge.load import summaries
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
 from jetbridge.config.volume_options import uses_cinder
-from jetbridge.db import activity, holdings
+from jetbridge.db import activity, holdings, routed
 from jetbridge.db import servers as server_rows
 from jetbridge.image.store import TINY_ID
 from jetbridge.model.image import ImageStatus, Visibility
+from jetbridge.model.routed import NETWORK_ID
 from jetbridge.network.ports import visible_networks
 
 PAGE = 25
@@ -34,6 +35,8 @@ _JOURNEY = [needs("jetbridge:servers:journey")]
 
 @router.get("/session")
 def session(services: ServicesOf, names: NamesOf, context: ContextOf) -> Any:
+    with services.database.read() as conn:
+        has_routed = services.neutron is None and routed.get(conn) is not None
     return {
         "user": names.users[context.user],
         "user_id": context.user,
@@ -46,6 +49,7 @@ def session(services: ServicesOf, names: NamesOf, context: ContextOf) -> Any:
         "embedded": {
             "images": services.glance is None,
             "networks": services.neutron is None,
+            "routed": has_routed,
             "volumes": not uses_cinder(services.settings),
             "users": services.settings.auth_strategy == "http_basic",
         },
@@ -74,7 +78,8 @@ def images(services: ServicesOf, context: ContextOf) -> Any:
 
 @router.get("/networks", dependencies=[needs("get_network")])
 def networks(services: ServicesOf, context: ContextOf) -> Any:
-    return {"networks": [{"id": each.id, "name": each.name} for each in visible_networks(services.ports, context)]}
+    usable = (each for each in visible_networks(services.ports, context) if not each.external)
+    return {"networks": [{"id": each.id, "name": each.name, "routed": each.id == NETWORK_ID} for each in usable]}
 
 
 @router.get("/flavor-devices", dependencies=[needs("os_compute_api:os-flavor-manage:create")])

@@ -12,6 +12,7 @@ from pydantic import TypeAdapter, ValidationError
 from jetbridge import limits
 from jetbridge.api.call import Call
 from jetbridge.api.compute import server_create
+from jetbridge.api.compute.security_groups import with_groups
 from jetbridge.api.compute.server_requests import CreateServer, check_new_server
 from jetbridge.api.compute.server_shares import check_shares
 from jetbridge.api.fields import Description
@@ -27,11 +28,14 @@ from jetbridge.model import hardware_version
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.image import Image
 from jetbridge.model.network import Network
+from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.security_group import NO_GROUP
 from jetbridge.model.share import SHARE_HINT
 from jetbridge.model.space import GIB
-from jetbridge.network.nics import choose
+from jetbridge.network.nics import ResolvedNic, choose
 from jetbridge.network.ports import visible_networks
 from jetbridge.quota import disk_growth
+from jetbridge.reasons import some
 
 _VOLUME_NAMES = TypeAdapter(list[Description | None])
 _GUEST_PROPERTY = re.compile(r"(hw_|os_(?!glance|hash_|hidden$)|trait:).+|architecture")
@@ -45,6 +49,7 @@ class ImportOptions:
     networks: Sequence[str] = ()
     key_name: str | None = None
     shares: Sequence[str] = ()
+    security_groups: Sequence[str] = ()
 
 
 @dataclass(frozen=True)
@@ -57,6 +62,7 @@ class ImportPlan:
     body: CreateServer
     images: dict[str, Image]
     hardware_version: int
+    security_groups: tuple[str, ...] | None  # ids; None: the default
 
     @property
     def copied(self) -> dict[str, str]:
@@ -73,6 +79,9 @@ class ImportPlan:
             replace(each, source=each.source and replace(each.source, name=name))
             for each, name in zip(planned.volumes, names, strict=True)
         )
+        if self.security_groups is not None:
+            ids = self.security_groups or (NO_GROUP,)
+            planned = replace(planned, nics=tuple(replace(nic, security_groups=ids) for nic in planned.nics))
         return replace(planned, volumes=volumes, imported=self.copied, hardware_version=self.hardware_version)
 
 
@@ -125,7 +134,15 @@ def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
         raise Invalid(f"The export cannot be imported. {describe_validation(error.errors())}") from None
     check_new_server(body.server, call.version)
     server_create.requested_keypair(call, options.key_name)
-    return ImportPlan(manifest, flavor, tuple(each.name for each in networks), body, images, version)
+    return ImportPlan(
+        manifest,
+        flavor,
+        tuple(each.name for each in networks),
+        body,
+        images,
+        version,
+        _groups(call, manifest, options, networks),
+    )
 
 
 def _same_flavor(call: Call, exported: ExportedFlavor) -> Flavor:
@@ -188,6 +205,31 @@ def _image(call: Call, server_name: str, disk: Member, properties: dict[str, str
         "disk_format": disk.disk_format,
     }
     return fields.new_image(call.context, body, call.services.new_id())
+
+
+def _groups(
+    call: Call, manifest: Manifest, options: ImportOptions, networks: Sequence[Network]
+) -> tuple[str, ...] | None:
+    """Return the ids of the requested groups, or else of those with the exported names. Raises ``Invalid``.
+
+    Any other choice could leave the server more open than it was, so only the caller makes it.
+    """
+    wanted = list(options.security_groups) or manifest.security_groups
+    if wanted is None or not networks:
+        return None
+    try:
+        if wanted and wanted != [NO_GROUP]:
+            return with_groups(call, tuple(map(ResolvedNic, networks)), wanted)[0].security_groups or None
+        if unfiltered := [each.name for each in networks if each.id != NETWORK_ID]:
+            raise Invalid(f"Network {unfiltered[0]} cannot cut off a server that has no security group.")
+    except Invalid as error:
+        if options.security_groups:
+            raise
+        raise Invalid(
+            f"The exported server had these security groups: {some(wanted) if wanted else 'none'}. {error.message}"
+            " To choose others, import with --security-group, such as --security-group default."
+        ) from None
+    return ()
 
 
 def _networks(call: Call, manifest: Manifest, options: ImportOptions) -> list[Network]:

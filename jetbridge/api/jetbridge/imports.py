@@ -64,6 +64,7 @@ async def create(
     name: str | None = None,
     flavor: str | None = None,
     network: Annotated[list[str], Query(max_length=limits.NICS.maximum)] = [],  # noqa: B006
+    security_group: Annotated[list[str], Query(max_length=limits.PORT_GROUPS.maximum)] = [],  # noqa: B006
     key_name: str | None = None,
     check: bool = False,
     share: Annotated[list[str], Query(max_length=limits.SHARES.maximum)] = [],  # noqa: B006
@@ -72,7 +73,7 @@ async def create(
     threads = call.services.import_threads
     if not threads.available_tokens:
         raise ServiceUnavailable(reason=f"{limits.IMPORTS.maximum} imports are running. Retry when one has ended")
-    options = ImportOptions(name, flavor, network, key_name, share)
+    options = ImportOptions(name, flavor, network, key_name, share, security_group)
     work = partial(
         _import, replace(call, version=MAXIMUM), _read_from_thread(merged_chunks(request.stream())), options, check
     )

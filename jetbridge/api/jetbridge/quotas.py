@@ -26,12 +26,14 @@ from jetbridge.pci.alias import find_alias
 from jetbridge.pci.parsing import nearest
 from jetbridge.placement.groups import SIZES
 from jetbridge.placement.names import is_resource_class
-from jetbridge.quota import demand, disk_growth, images
+from jetbridge.quota import demand, disk_growth, images, networks
 from jetbridge.quota.resources import (
     COMPUTE_RESOURCES,
     DISK_GROWTH,
+    FLOATING_IP,
     IMAGE_SIZE,
     IN_MIB,
+    NETWORK_RESOURCES,
     PER_VOLUME_GIGABYTES,
     SERVER_GROUPS,
     SERVER_RESOURCES,
@@ -42,7 +44,14 @@ from jetbridge.quota.resources import (
 from jetbridge.quota.usage import project_usage
 
 SHOW, UPDATE = "jetbridge:quotas:show", "jetbridge:quotas:update"
-_NON_DEVICE_RESOURCES = (*COMPUTE_RESOURCES, IMAGE_SIZE, DISK_GROWTH, *VOLUME_RESOURCES, PER_VOLUME_GIGABYTES)
+_NON_DEVICE_RESOURCES = (
+    *COMPUTE_RESOURCES,
+    IMAGE_SIZE,
+    DISK_GROWTH,
+    *VOLUME_RESOURCES,
+    PER_VOLUME_GIGABYTES,
+    *NETWORK_RESOURCES,
+)
 _ALWAYS_SHOWN = (*SERVER_RESOURCES, IMAGE_SIZE)
 
 
@@ -91,6 +100,7 @@ def _of_project(services: ApiServices, names: Names, project_id: str) -> dict[st
         used[IMAGE_SIZE] = images.used_mib(conn, project_id)
         used[DISK_GROWTH] = disk_growth.used_gb(conn, project_id)
         used.update(dict(zip(VOLUME_RESOURCES, volumes.usage(conn, project_id), strict=True)))
+        used.update(networks.used(conn, project_id))
         used[SERVER_GROUPS] = quota_usage.group_count(conn, project_id)
         rows = _rows(services, conn, services.quotas.limits_for(conn, project_id), used)
     return {"project": names.projects.get(project_id, project_id), "project_id": project_id, "quotas": rows}
@@ -108,8 +118,12 @@ def _rows(
         with suppress(Invalid):  # the alias has no single class
             aliases.setdefault(_resource(services, name), []).append(name)
     classes = sorted(filter(is_device_class, {*offered, *limits, *(used or ())}))
-    shown = {*_ALWAYS_SHOWN, *limits, *(name for name in (*VOLUME_RESOURCES, DISK_GROWTH) if used and used[name])}
-    with_usage = {*classes, *_ALWAYS_SHOWN, *VOLUME_RESOURCES, SERVER_GROUPS, DISK_GROWTH}
+    shown = {
+        *_ALWAYS_SHOWN,
+        *limits,
+        *(name for name in (*VOLUME_RESOURCES, DISK_GROWTH, FLOATING_IP) if used and used[name]),
+    }
+    with_usage = {*classes, *_ALWAYS_SHOWN, *VOLUME_RESOURCES, *NETWORK_RESOURCES, SERVER_GROUPS, DISK_GROWTH}
     return [
         {
             "resource": name,
@@ -138,6 +152,8 @@ def _resource(services: ApiServices, name: str) -> str:
         raise Invalid(f"{name} cannot be limited. Use cores, ram, instances or the resource class of a device.")
     if name in (*VOLUME_RESOURCES, PER_VOLUME_GIGABYTES) and uses_cinder(services.settings):
         raise Invalid(f"Cinder keeps the quota for {name}. Run `openstack quota set --{name}`.")
+    if name in NETWORK_RESOURCES and services.neutron is not None:
+        raise Invalid(f"Neutron keeps the quota for {name}. Run `openstack quota set`.")
     if name in _NON_DEVICE_RESOURCES:
         return name
     if alias := find_alias(name, services.aliases):

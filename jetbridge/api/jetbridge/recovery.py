@@ -33,6 +33,7 @@ from jetbridge.model.recovery import Review, review_folder, review_volume
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, NetworkRequest, PowerState, Server, VmState
 from jetbridge.model.share import SHARE_HINT, requested_shares
+from jetbridge.network import recovered
 from jetbridge.network.nics import ResolvedNic, nic_of
 from jetbridge.steps import admission, workflows
 
@@ -73,6 +74,8 @@ def recover(call: Call, disk: UnusedDisk, choices: Choices) -> Outcome:
         return _recover_volume(call, disk, lost, choices)
     server, is_new = _server_for(call, disk, choices.server)
     spec = _spec_for(call, disk, server, choices, is_new)
+    with call.services.database.read() as conn:
+        warnings = recovered.restore(conn, disk.note, server.networks)[1] if is_new and disk.note else []
     volumes = recovered_volumes.plan(call, disk, server, spec, lost)
     named = None if is_new or choices.server else server
     review = review_folder(disk, named, lost, _unverified_images(call, disk, spec, None if is_new else server))
@@ -86,7 +89,7 @@ def recover(call: Call, disk: UnusedDisk, choices: Choices) -> Outcome:
         for each in volumes.lost:
             recovered_volumes.recover(call, each)
         _start(call, disk, server, spec, volumes.hosts, is_new)
-    return Outcome(server.uuid, review, volumes.warnings)
+    return Outcome(server.uuid, review, (*volumes.warnings, *warnings))
 
 
 def _recover_volume(call: Call, disk: UnusedDisk, lost: Sequence[UnusedDisk], choices: Choices) -> Outcome:
@@ -147,7 +150,9 @@ def _start(
 
     def write(conn: Connection) -> Operation:
         if is_new:
-            servers.create(conn, server, pci_requests=spec.pci_requests, numa_topology=spec.numa_topology)
+            assert disk.note is not None
+            new = replace(server, networks=recovered.restore(conn, disk.note, server.networks)[0])
+            servers.create(conn, new, pci_requests=spec.pci_requests, numa_topology=spec.numa_topology)
             request_specs.create(conn, spec)
         if disk.note is not None:  # the system on the disk knows this hardware
             servers.update(conn, server.uuid, hardware_version=disk.note.hardware_version)

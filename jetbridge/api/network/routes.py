@@ -1,27 +1,16 @@
-"""Network routes of the embedded Network API at /network/v2.0."""
+"""Registers the routes of the embedded Network API at /network/v2.0, and serves its discovery."""
 
 from __future__ import annotations
 
-from typing import Annotated, Any, Literal
+from typing import Any
 
-from fastapi import APIRouter, Request, Response
-from fastapi.responses import JSONResponse
-from pydantic import Field
+from fastapi import APIRouter, Request
 
-from jetbridge.api import policy
-from jetbridge.api.call import ContextOf, ServicesOf
-from jetbridge.api.fields import Body, Description, Name, Whole
-from jetbridge.api.network import ports
-from jetbridge.api.network.ports import EmbeddedOf
-from jetbridge.api.network.views import filtered, network_view
-from jetbridge.api.policy import needs
-from jetbridge.db.provider_networks import Changes
-from jetbridge.errors import Invalid, NotFound, NotSupported
-from jetbridge.model.network import Network
-from jetbridge.network.ports import visible_network, visible_networks
-from jetbridge.quota.resources import UNLIMITED
+from jetbridge.api.call import ServicesOf
+from jetbridge.api.network import floating_ips, networks, ports, quotas, security_groups, subnets, tags
+from jetbridge.errors import NotFound, NotSupported
 
-COLLECTIONS = ("subnets", "security-groups", "floatingips", "routers", "subnetpools", "trunks", "address-groups")
+COLLECTIONS = ("routers", "subnetpools", "trunks", "address-groups")
 """Neutron collections that are always empty here."""
 
 EXTENSIONS = {
@@ -30,45 +19,26 @@ EXTENSIONS = {
     "port-numa-affinity-policy": "Port NUMA affinity policy",
     "port-device-profile": "Port device profile",
     "port-security": "Port Security",
+    "security-group": "security-group",
+    "port-security-groups-filtering": "Port filtering on security groups",
+    "external-net": "Neutron external network",
+    "fip-port-details": "Floating IP Port Details Extension",
+    "standard-attr-tag": "Tag support for resources with standard attribute",
+    "standard-attr-description": "standard-attr-description",
+    "quotas": "Quota management support",
+    "quota_details": "Quota details management support",
+    "filter-validation": "Filter parameters validation",
+    "ip-substring-filtering": "IP address substring filtering",
+    "pagination": "Pagination support",
+    "sorting": "Sorting support",
 }
 """The supported API extensions: names by alias."""
-
-MAX_VLAN_ID = 4094
-MAX_TUNNEL_ID = 2**24 - 1
-
-
-class NetworkBody(Body):
-    name: Name
-    description: Description = ""
-    shared: bool = False
-    admin_state_up: Literal[True] = True
-    port_security_enabled: Literal[False] = False
-    network_type: Annotated[
-        Literal["flat", "vlan", "vxlan", "geneve", "gre", "local"] | None, Field(alias="provider:network_type")
-    ] = None
-    physical_network: Annotated[Name | None, Field(alias="provider:physical_network", max_length=64)] = None
-    segmentation_id: Annotated[Whole | None, Field(alias="provider:segmentation_id")] = None
-
-
-class NewNetwork(Body):
-    network: NetworkBody
-
-
-class NetworkChange(Body):
-    name: Name | None = None
-    description: Description | None = None
-    shared: bool | None = None
-    admin_state_up: Literal[True] = True
-
-
-class UpdateNetwork(Body):
-    network: NetworkChange
-
 
 router = APIRouter(prefix="/network", include_in_schema=False)
 external_router = APIRouter(prefix="/network", include_in_schema=False)
 """Replaces ``router`` with an external Neutron."""
-router.include_router(ports.router)
+for _module in (ports, networks, subnets, security_groups, floating_ips, quotas, tags):
+    router.include_router(_module.router)
 
 
 @external_router.get("")
@@ -115,96 +85,10 @@ def extension(alias: str) -> Any:
     return {"extension": described(alias)}
 
 
-@router.get("/v2.0/networks", dependencies=[needs("get_network")])
-def index(embedded: EmbeddedOf, request: Request, context: ContextOf) -> Any:
-    views = [network_view(network, context) for network in visible_networks(embedded, context)]
-    return {"networks": filtered(views, request)}
-
-
-@router.get("/v2.0/networks/{key}", dependencies=[needs("get_network")])
-def show(embedded: EmbeddedOf, key: str, context: ContextOf) -> Any:
-    return {"network": network_view(visible_network(embedded, context, key), context)}
-
-
-@router.post("/v2.0/networks", dependencies=[needs("create_network")])
-def create(embedded: EmbeddedOf, body: NewNetwork, context: ContextOf) -> Any:
-    created = embedded.create_network(_network(body.network, context.project))
-    return JSONResponse({"network": network_view(created, context)}, status_code=201)
-
-
-@router.put("/v2.0/networks/{key}", dependencies=[needs("update_network")])
-def update(embedded: EmbeddedOf, key: str, body: UpdateNetwork, context: ContextOf) -> Any:
-    change = body.network
-    network = visible_network(embedded, context, key)
-    if change.name not in (None, network.name):
-        raise Invalid(
-            "Invalid input for field/attribute name. Embedded networks cannot be renamed. Create another network."
-        )
-    changes: Changes = {}
-    if change.description is not None:
-        changes["description"] = change.description
-    if change.shared is not None:
-        changes["shared"] = change.shared
-    return {"network": network_view(embedded.update_network(network.id, changes), context)}
-
-
-@router.delete("/v2.0/networks/{key}", dependencies=[needs("delete_network")])
-def delete(embedded: EmbeddedOf, key: str, context: ContextOf) -> Response:
-    embedded.delete_network(visible_network(embedded, context, key).id)
-    return Response(status_code=204)
-
-
-@router.get("/v2.0/quotas/{project}")
-@router.get("/v2.0/quotas/{project}/default")
-def quota(project: str) -> Any:
-    return {"quota": {"network": UNLIMITED, "port": UNLIMITED}}
-
-
-@router.get("/v2.0/quotas/{project}/details")
-def details(embedded: EmbeddedOf, project: str, context: ContextOf) -> Any:
-    policy.require_own_project(context, project, "Quota", project)
-    networks = sum(each.project_id == project for each in embedded.networks())
-    used = {"network": networks, "port": len(embedded.ports(project_id=project))}
-    return {"quota": {name: {"limit": UNLIMITED, "used": count, "reserved": 0} for name, count in used.items()}}
-
-
-def _network(body: NetworkBody, project: str) -> Network:
-    """Raises ``Invalid`` for provider attributes that contradict each other."""
-    kind = None if body.network_type == "local" else body.network_type
-    physnet, segmentation_id = body.physical_network, body.segmentation_id
-
-    def invalid(field: str, value: object, fix: str) -> Invalid:
-        return Invalid(
-            f"Invalid input for field/attribute provider:{field}. Value: {value}. With"
-            f" provider:network_type={body.network_type or 'local'}: {fix}."
-        )
-
-    if kind in ("flat", "vlan") and physnet is None:
-        raise invalid("physical_network", physnet, "name the physical network")
-    if kind not in ("flat", "vlan") and physnet is not None:
-        raise invalid("physical_network", physnet, "leave it out, or make the network flat or vlan")
-    if kind == "vlan" and (segmentation_id is None or not 1 <= segmentation_id <= MAX_VLAN_ID):
-        raise invalid("segmentation_id", segmentation_id, f"give the VLAN, 1 to {MAX_VLAN_ID}")
-    if kind in ("vxlan", "geneve", "gre") and segmentation_id is not None and not 1 <= segmentation_id <= MAX_TUNNEL_ID:
-        raise invalid("segmentation_id", segmentation_id, f"use 1 to {MAX_TUNNEL_ID}, or leave it out")
-    if kind in ("flat", None) and segmentation_id is not None:
-        raise invalid("segmentation_id", segmentation_id, "leave it out")
-    return Network(
-        id="",
-        name=body.name,
-        project_id=project,
-        shared=body.shared,
-        network_type=kind,
-        physical_network=physnet,
-        segmentation_id=segmentation_id,
-        description=body.description,
-    )
-
-
-UNSUPPORTED_REASON = "the embedded Network service has only networks and ports; for other resources, set [neutron]endpoint_override to a Neutron"
-_ALTERNATIVES = {
-    "subnets": "the embedded Network service needs no subnets: boot with --network NETWORK; to manage subnets, set [neutron]endpoint_override to a Neutron"
-}
+UNSUPPORTED_REASON = (
+    "the embedded Network service routes and translates addresses by itself; for other resources, set"
+    " [neutron]endpoint_override to a Neutron"
+)
 
 
 def _add_empty_collection(collection: str) -> None:
@@ -215,9 +99,7 @@ def _add_empty_collection(collection: str) -> None:
         raise NotFound(noun=collection, key=key)
 
     def create() -> Any:
-        raise NotSupported(
-            reason=f"there are no {collection} to make: {_ALTERNATIVES.get(collection, UNSUPPORTED_REASON)}"
-        )
+        raise NotSupported(reason=f"there are no {collection} to make: {UNSUPPORTED_REASON}")
 
     router.add_api_route(f"/v2.0/{collection}", index)
     router.add_api_route(f"/v2.0/{collection}", create, methods=["POST"])

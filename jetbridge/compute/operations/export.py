@@ -11,7 +11,7 @@ from jetbridge.archive import ExportedFlavor, ExportedVolume, Manifest
 from jetbridge.compute import firmware, ownership, space, volumes
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import guest, power
-from jetbridge.db import request_specs, servers, shelved_firmware
+from jetbridge.db import request_specs, security_groups, servers, shelved_firmware
 from jetbridge.errors import Conflict
 from jetbridge.extra_specs.buses import volume_bus
 from jetbridge.extra_specs.resolve import stored_settings
@@ -22,6 +22,8 @@ from jetbridge.model.footprint import restored
 from jetbridge.model.hardware_version import EXPORT_PROPERTY
 from jetbridge.model.image_use import BOOT_FILES
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.routed import NETWORK_ID, shown_name
+from jetbridge.model.security_group import DEFAULT_GROUP
 from jetbridge.model.server import Server
 from jetbridge.model.share import requested_shares
 from jetbridge.model.workflow import END
@@ -109,6 +111,9 @@ def _request(host: AgentHost, job: Job) -> ExportRequest:
     server, flavor, info = job.server, job.server.flavor, power.info_of(host, job.server)
     with host.database.read() as conn:
         spec = restored(request_specs.get(conn, server.uuid))
+        groups = security_groups.common_names(
+            conn, [nic.port_id for nic in server.networks if nic.network_id == NETWORK_ID]
+        )
     settings = stored_settings(flavor, spec.image_properties)
     properties = {name: value for key, name in _FIRMWARE_FLAVOR_KEYS.items() if (value := settings.text(key))}
     xml = host.connection.domain_xml(info.name) if info else "<domain/>"
@@ -119,7 +124,8 @@ def _request(host: AgentHost, job: Job) -> ExportRequest:
         hostname=server.hostname,
         metadata=dict(server.metadata),
         tags=server.tags,
-        networks=tuple(nic.network for nic in server.networks if nic.request_id is None),
+        networks=tuple(shown_name(nic, has_routed=False) for nic in server.networks if nic.request_id is None),
+        security_groups=None if groups == (DEFAULT_GROUP,) else groups,
         flavor=ExportedFlavor(
             name=flavor.name,
             vcpus=flavor.vcpus,

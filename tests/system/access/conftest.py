@@ -6,6 +6,7 @@ from dataclasses import replace
 
 import pytest
 
+from tests.system import routed
 from tests.system.access import rows
 from tests.system.access.table import HOST, USERS, World
 from tests.system.cloud import fleet, gpu, host, running
@@ -31,5 +32,6 @@ def world(tmp_path_factory):
     )
     with running(folder, content, replace(accounts.settings, reservations_enabled=True)) as cloud:
         cloud.client.auth = ("admin", "pw")
+        routed.adopt(cloud)
         cloud.flavor("small", {}, id="small")
         yield World(cloud)

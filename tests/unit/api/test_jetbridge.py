@@ -164,7 +164,7 @@ def test_the_network_api_publishes_its_versions(api: Api) -> None:
     assert version["links"][0]["href"] == "http://127.0.0.1:8774/network/v2.0/"
 
 
-@pytest.mark.parametrize("collection", ["subnets", "security-groups", "routers", "floatingips"])
+@pytest.mark.parametrize("collection", ["subnets", "routers", "floatingips"])
 def test_unsupported_network_collections_are_empty(api: Api, collection: str) -> None:
     response = api.get(f"/network/v2.0/{collection}")
     assert response.json() == {collection.replace("-", "_"): []}

@@ -118,7 +118,7 @@ def test_a_port_is_created_listed_updated_and_deleted(api: Api) -> None:
         ({"fixed_ips": [{"ip_address": "10.0.0.300"}]}, ["10.0.0.300"]),
         ({"fixed_ips": [{"ip_address": "fe80::1%eth0"}]}, ["fixed_ips.0.ip_address", "remove the %"]),
         ({"numa_affinity_policy": "near"}, ["numa_affinity_policy", "near"]),
-        ({"security_groups": ["default"]}, ["security_groups"]),
+        ({"extra_dhcp_opts": [{"opt_name": "mtu"}]}, ["extra_dhcp_opts"]),
         ({"device_id": "x"}, ["device_id"]),
         ({"qos_policy_id": "x"}, ["qos_policy_id"]),
     ],

@@ -171,7 +171,7 @@ def test_the_networks_field_follows_the_microversion(cloud: Cloud) -> None:
         ({"tags": [str(n) for n in range(51)]}, "tags"),
         ({"trusted_image_certificates": ["x"]}, "signatures"),
         ({"personality": []}, "'personality'"),
-        ({"security_groups": [{"name": "x"}]}, "do not enforce security_groups"),
+        ({"security_groups": [{"name": "x"}]}, "Security group 'x' could not be found"),
         ({"accessIPv4": "1.2.3"}, "accessIPv4"),
         ({"adminPass": 1}, "adminPass"),
         ({"OS-DCF:diskConfig": "SOMETIMES"}, "OS-DCF:diskConfig"),

@@ -25,6 +25,7 @@ const PAGES = [
   ["journeys/*", "journeys", () => import("./pages/journey.js")],
   ["usage", "usage", () => import("./pages/usage.js")],
   ["volumes", "volumes", () => import("./pages/volumes.js")],
+  ["network", "network", () => import("./pages/network.js")],
   ["queue", "queue", () => import("./pages/queue.js")],
   ["images", "images", () => import("./pages/images.js")],
   ["flavors", "admin", () => import("./pages/flavors.js")],

@@ -32,8 +32,17 @@ def port(world):
 
 ROWS = [
     Row(f"GET {NETWORK}/networks/<network>", (401, 404, 404, 404, OK)),
-    *gets(READ, NETWORK, "/ports/<port>", "/quotas/<project>/details"),
-    *gets(ANY_USER, NETWORK, "/networks", "/ports?id=<port>", "/quotas/<project>", "/quotas/<project>/default"),
+    *gets(
+        READ,
+        NETWORK,
+        "/ports/<port>",
+        "/quotas/<project>",
+        "/quotas/<project>/details",
+        "/quotas/<project>/details.json",
+    ),
+    Row(f"PUT {NETWORK}/quotas/<project>", ADMIN, {"quota": {"router": 0}}),
+    Row(f"DELETE {NETWORK}/quotas/<project>", ADMIN),
+    *gets(ANY_USER, NETWORK, "/networks", "/ports?id=<port>", "/quotas/<project>/default"),
     Row(f"POST {NETWORK}/networks", ADMIN, NEW),
     Row(f"PUT {NETWORK}/networks/<network>", ADMIN, {"network": {"description": "new"}}),
     Row(f"DELETE {NETWORK}/networks/<network>", ADMIN),

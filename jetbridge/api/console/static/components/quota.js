@@ -16,6 +16,10 @@ const NAMES = {
   snapshots: "Volume snapshots",
   gigabytes: "Volume storage in GiB",
   root_disk_growth: "Growth of root disks in GiB",
+  floatingip: "Floating IPs",
+  security_group: "Security groups",
+  security_group_rule: "Security group rules",
+  port: "Ports",
 };
 
 /** @param {Quota} quota */

@@ -21,6 +21,7 @@ export function sections() {
     servers: "Servers",
     queue: can("jetbridge:queue:list") && "Queue",
     volumes: session.embedded.volumes && "Volumes",
+    network: session.embedded.routed && "Network",
     images: session.embedded.images && "Images",
     journeys: can("jetbridge:servers:journey") && "Journeys",
     usage: can("jetbridge:usage") && "Usage",

@@ -1,19 +1,30 @@
 // The launch form.
 
 import { fitBadge, flavorSummary, loadCapacity, noFlavors } from "../components/flavors.js";
-import { byId, field, form, options, select } from "../components/forms.js";
+import { byId, field, form, options, select, shownFor } from "../components/forms.js";
 import { addImageButton, loadImages } from "../components/images.js";
 import { addKey, loadKeys } from "../components/keys.js";
 import { live } from "../components/live.js";
+import { chosenGroups, groupBoxes, loadGroups } from "../components/network.js";
 import { button, card, empty, heading, hint, link } from "../components/ui.js";
-import { COMPUTE, CONSOLE, can, get, send } from "../lib/api.js";
+import { COMPUTE, CONSOLE, can, get, send, session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { href, remember } from "../lib/route.js";
 import { dryRun } from "./launch-dry-run.js";
 import { bootVolumes, loadStorage, storageCard, storageRequest } from "./launch-storage.js";
 
-/** @returns {Promise<[Capacity[], Named[], {networks: Named[]}, {name: string}[], Awaited<ReturnType<typeof loadStorage>>]>} */
-const load = () => Promise.all([loadCapacity(), loadImages(), get(`${CONSOLE}/networks`), loadKeys(), loadStorage()]);
+/** @returns {Promise<{networks: (Named & {routed: boolean})[]}>} */
+const loadNetworks = () => get(`${CONSOLE}/networks`);
+
+const load = () =>
+  Promise.all([
+    loadCapacity(),
+    loadImages(),
+    loadNetworks(),
+    loadKeys(),
+    loadStorage(),
+    session.embedded.routed ? loadGroups() : [],
+  ]);
 
 /** @param {Visit} visit */
 export default function launchPage(visit) {
@@ -29,7 +40,7 @@ export default function launchPage(visit) {
 }
 
 /** @param {Visit} visit @param {Awaited<ReturnType<typeof load>>} choices */
-function launchForm({ query, signal }, [flavors, images, { networks }, keys, storage]) {
+function launchForm({ query, signal }, [flavors, images, { networks }, keys, storage, groups]) {
   if (!flavors.length) return card("Flavor", noFlavors());
   if (!images.length)
     return card(
@@ -60,6 +71,8 @@ function launchForm({ query, signal }, [flavors, images, { networks }, keys, sto
       key.prepend(...options([[name, name]]));
       key.value = name;
     });
+  const routed = networks.find((each) => each.routed);
+  const network = h("select", { name: "network" }, options([...byId(networks), ["", "No network"]], routed?.id));
   const settings = [
     h(
       "div",
@@ -71,12 +84,13 @@ function launchForm({ query, signal }, [flavors, images, { networks }, keys, sto
       ),
     ),
     field("Image", select("image", [...byId(images), ...bootVolumes(storage.volumes)], query.get("image"))),
-    h(
-      "div",
-      "columns",
-      field("Network", h("select", { name: "network" }, options([...byId(networks), ["", "No network"]]))),
-      field("SSH key", key, button("Add SSH key", newKey, "plain")),
-    ),
+    h("div", "columns", field("Network", network), field("SSH key", key, button("Add SSH key", newKey, "plain"))),
+    routed &&
+      groups.length > 1 &&
+      shownFor(network, routed.id, [
+        hint("Security groups. If you choose none, the server gets the group default."),
+        groupBoxes(groups, (group) => group.name === "default"),
+      ]),
     field(
       "Console password (optional)",
       h("input", { name: "password", type: "password", autocomplete: "new-password" }),
@@ -125,6 +139,7 @@ async function launch(values) {
       flavorRef: flavor,
       ...disks,
       networks: network ? [{ uuid: network }] : "none",
+      security_groups: chosenGroups(values).map((id) => ({ name: id })),
       min_count: Number(count),
       key_name: key || undefined,
       user_data: userData(user_data, password),

@@ -25,6 +25,7 @@ export default function quotasPage({ query, signal }) {
   function render({ path, project, quotas }) {
     // The API lists these only once they have a limit or are in use.
     const unlisted = [...(session.embedded.volumes ? VOLUME_RESOURCES : []), GROWTH]
+      .concat(session.embedded.routed ? ["floatingip"] : [])
       .filter((resource) => !quotas.some((each) => each.resource === resource))
       .map((resource) => ({ resource, limit: resource === GROWTH ? 0 : -1, used: 0, unit: null, aliases: [] }));
     const rows = [...quotas, ...unlisted].map((quota) => [

@@ -29,6 +29,7 @@ import { deadlineNotice, limitButton } from "./server-deadline.js";
 import { idleNotice, loadTab } from "./server-load.js";
 import { repairNotices } from "./server-repair.js";
 import { cdsCard, sharesCard, volumesCard } from "./server-storage.js";
+import { accessCard } from "./server-network.js";
 import { hostLink, isBusy, loadHoldings, loadWaiting, pollSeconds, statusBadge } from "./servers.js";
 
 const JOURNEY = "jetbridge:servers:journey";
@@ -172,6 +173,7 @@ function overview(server, signal) {
       connectCard(server),
       card("Devices", devices),
       card("Addresses", addresses),
+      accessCard(server, signal),
       volumesCard(server, signal),
       sharesCard(server, signal),
       cdsCard(server, signal),

@@ -1,0 +1,179 @@
+"""/jetbridge/v1/network: the routed network, its offers of floating IPs, and the host services that guests may reach."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Annotated, Any, Literal
+
+from fastapi import APIRouter, Depends
+from pydantic import Field
+
+from jetbridge import limits
+from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.fields import Body, Description, HostName, Line, Name, Positive
+from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.jetbridge.names import Names, NamesOf
+from jetbridge.api.network.requests import Ipv4Address, write
+from jetbridge.api.network.subnets import Prefix
+from jetbridge.api.policy import needs
+from jetbridge.db import floating_ips, host_addresses, host_allowances, provider_networks, routed
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, HostNotFound, Invalid, NotFound, NotSupported
+from jetbridge.model import offers
+from jetbridge.model.network import Network, Subnet
+from jetbridge.model.routed import HostAllowance
+from jetbridge.model.security_group import MAX_PORT
+from jetbridge.network import floating
+from jetbridge.network.embedded import store_network
+
+SHOW, UPDATE = "jetbridge:network:show", "jetbridge:network:update"
+
+Port = Annotated[Positive, Field(le=MAX_PORT)]
+
+
+class NewOffer(Body):
+    """``subnet`` is the LAN's prefix. By default it is taken from the hosts' addresses."""
+
+    first: Ipv4Address
+    last: Ipv4Address
+    network: Name = "lan"
+    subnet: Prefix | None = None
+
+
+class NewAllowance(Body):
+    protocol: Literal["tcp", "udp"]
+    port_min: Port
+    port_max: Port
+    host: HostName | None = None
+    project: Line | None = None
+    description: Description = ""
+
+
+async def _require_embedded(call: ComputeCall) -> None:
+    if call.services.neutron is not None:
+        raise NotSupported(reason="the networks are managed by the Network service in [neutron]. Use `openstack`")
+
+
+EMBEDDED = Depends(_require_embedded)
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
+
+
+@router.get("/network", dependencies=[needs(SHOW)])
+def show(call: ComputeCall, names: NamesOf) -> Any:
+    """``network`` is null if there is no routed network. Members see the allowances that apply to them, without hosts."""
+    with call.services.database.read() as conn:
+        network = routed.get(conn) if call.services.neutron is None else None
+        allowances = [
+            each for each in host_allowances.listing(conn) if call.context.sees(each.project_id or call.context.project)
+        ]
+        return {
+            "network": network
+            and {"name": "default", "cidr": network.cidr, "gateway": network.gateway, "mtu": network.mtu},
+            "neutron": call.services.neutron is not None,
+            "offers": _offer_views(conn),
+            "allowances": [_allowance_view(call, names, each) for each in allowances],
+        }
+
+
+@router.post("/network/offers", status_code=201, dependencies=[needs(UPDATE), EMBEDDED])
+def offer(body: NewOffer, call: ComputeCall) -> Any:
+    """Add a subnet to an external network, which is created if it does not exist."""
+    subnet_id = call.services.new_id()
+
+    def store(conn: Connection) -> dict[str, Any]:
+        floating.require_routed(conn, "floating IPs")
+        cidr = body.subnet or offers.lan_of(body.first, host_addresses.known(conn))
+        if cidr is None:
+            raise Invalid(f"No host reports a LAN with the address {body.first}. Correct it, or give its --subnet.")
+        known = (each for each in provider_networks.listing(conn) if each.external and each.name == body.network)
+        network = next(known, None) or store_network(
+            conn, call.services.settings, Network("", body.network, call.context.project, shared=False, external=True)
+        )
+        floating.offer(conn, network, Subnet(subnet_id, cidr, dhcp=False, pools=((body.first, body.last),)))
+        return next(view for view in _offer_views(conn) if view["id"] == subnet_id)
+
+    return {"offer": write(call.services, store)}
+
+
+@router.delete("/network/offers/{subnet_id}", status_code=204, dependencies=[needs(UPDATE), EMBEDDED])
+def withdraw(subnet_id: str, call: ComputeCall) -> None:
+    """Delete a subnet, and with its last one the network. Otherwise clients would still ask it for floating IPs."""
+
+    def store(conn: Connection) -> None:
+        for network_id, subnets in floating_ips.subnets(conn).items():
+            if any(each.id == subnet_id for each in subnets):
+                floating.withdraw(conn, subnet_id)
+                if len(subnets) == 1:
+                    provider_networks.delete(conn, network_id)
+                return
+        raise NotFound(noun="Offer", key=subnet_id)
+
+    write(call.services, store)
+
+
+@router.post("/network/allowances", status_code=201, dependencies=[needs(UPDATE), EMBEDDED])
+def allow(body: NewAllowance, call: ComputeCall, names: NamesOf) -> Any:
+    if body.port_min > body.port_max:
+        raise Invalid(f"The port range {body.port_min}-{body.port_max} is empty. Give the lower port first.")
+    project = body.project and names.project_id(call, body.project)
+    new = HostAllowance(
+        call.services.new_id(),
+        body.protocol,
+        body.port_min,
+        body.port_max,
+        body.host,
+        project or None,
+        body.description,
+    )
+
+    def store(conn: Connection) -> None:
+        floating.require_routed(conn, "allowances")
+        if new.host is not None and new.host not in host_addresses.known(conn):
+            raise HostNotFound(host=new.host)
+        stored = host_allowances.listing(conn)
+        if any(replace(each, id=new.id, description=new.description) == new for each in stored):
+            raise Conflict("Guests may reach this service already. `jetbridge network show` lists it.")
+        limits.HOST_ALLOWANCES.check([*stored, new])
+        host_allowances.create(conn, new)
+
+    write(call.services, store)
+    return {"allowance": _allowance_view(call, names, new)}
+
+
+@router.delete("/network/allowances/{allowance_id}", status_code=204, dependencies=[needs(UPDATE), EMBEDDED])
+def deny(allowance_id: Line, call: ComputeCall) -> None:
+    if not write(call.services, lambda conn: host_allowances.delete(conn, allowance_id)):
+        raise NotFound(noun="Allowance", key=allowance_id)
+
+
+def _offer_views(conn: Connection) -> list[dict[str, Any]]:
+    names = {network.id: network.name for network in provider_networks.listing(conn)}
+    held = floating_ips.addresses(conn)
+    return [
+        {
+            "id": subnet.id,
+            "network": names.get(network_id),
+            "network_id": network_id,
+            "subnet": subnet.cidr,
+            "ranges": [{"first": first, "last": last} for first, last in subnet.pools],
+            "size": offers.size(subnet),
+            "free": sum(address not in held for address in offers.addresses(subnet)),
+        }
+        for network_id, subnets in floating_ips.subnets(conn).items()
+        for subnet in subnets
+    ]
+
+
+def _allowance_view(call: Call, names: Names, allowance: HostAllowance) -> dict[str, Any]:
+    project = allowance.project_id
+    return {
+        "id": allowance.id,
+        "protocol": allowance.protocol,
+        "port_min": allowance.port_min,
+        "port_max": allowance.port_max,
+        "all_hosts": allowance.host is None,
+        "host": allowance.host if call.allowed(UPDATE) else None,
+        "project_id": project,
+        "project": project and names.projects.get(project, project),
+        "description": allowance.description,
+    }
