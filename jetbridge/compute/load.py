@@ -85,8 +85,9 @@ def _store(
     for uuid, sample in samples.items():
         server, before = servers[uuid], stored.get(uuid) or load.Latest(now, now)
         idleness = idle.advanced(before.idleness, sample, server.flavor.vcpus)
-        is_late = idle.needs_warning(idleness, server.flavor, before.postponed_until, now)
-        if is_late and idle_servers.warn(conn, server, now):
+        if server.vm_state not in idle.RELEASABLE or (before.postponed_until or now) > now:
+            idleness = idleness._replace(release_at=None)
+        elif idle.needs_warning(idleness, server.flavor) and idle_servers.warn(conn, server, now):
             idleness = idle.warned(idleness, server.flavor, now)
             warned.append(server)
         valid_until = now + 2 * timedelta(seconds=sample.seconds) + _LATE_PASS if sample else now

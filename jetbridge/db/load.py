@@ -12,10 +12,11 @@ from typing import Any, NamedTuple
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db.batches import LookupQuery, batches
+from jetbridge.db.batches import LookupQuery, batches, one_of
 from jetbridge.db.holdings import PORT
 from jetbridge.db.tables import (
     NOT_DELETED,
+    builds,
     device_holdings,
     holding_load,
     instance_actions,
@@ -23,8 +24,9 @@ from jetbridge.db.tables import (
     load_history,
     server_load,
 )
-from jetbridge.model.idle import WARNING_ACTION, Idleness
+from jetbridge.model.idle import RELEASABLE, WARNING_ACTION, Idleness
 from jetbridge.model.load import HISTORY, Load, Sample, merged, step_of
+from jetbridge.model.operation import UNFINISHED
 
 
 class Latest(NamedTuple):
@@ -66,7 +68,10 @@ _ACTED_SINCE = sa.exists().where(
     _a.action != WARNING_ACTION,
     sa.func.coalesce(_a.finish_time, _a.start_time) > _l.sampled_at,
 )
-_WARNED = _CURRENT.where(_l.release_at.is_not(None), _l.sampled_at <= _NOW, _i.task_state.is_(None), ~_ACTED_SINCE)
+_IN_OPERATION = sa.exists().where(builds.c.instance_uuid == _l.instance_uuid, one_of(builds.c.state, UNFINISHED))
+_WARNED = _CURRENT.where(
+    _l.release_at.is_not(None), _l.sampled_at <= _NOW, one_of(_i.vm_state, RELEASABLE), ~_IN_OPERATION, ~_ACTED_SINCE
+)
 _SERVERS: Any = sa.bindparam("servers", expanding=True)
 _STEPS = sa.select(load_history).where(_p.instance_uuid.in_(_SERVERS), _p.start_at == _TIME)
 _HOLDINGS = (
@@ -107,7 +112,7 @@ def current(conn: Connection, now: datetime) -> list[tuple[tuple[str, str, str],
 
 
 def warned(conn: Connection, now: datetime) -> dict[str, Latest]:
-    """Return the current rows with a warning, unless an action such as a restart has made the sample obsolete."""
+    """Return the current rows with a warning, unless the server is busy, or an action such as a restart followed the sample."""
     return {row.instance_uuid: _latest(row) for row in conn.execute(_WARNED, {"now": now})}
 
 

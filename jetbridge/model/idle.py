@@ -5,8 +5,10 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
+from jetbridge.limits import POSTPONED_DAYS
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.load import BUSY_PERCENT, IDLE_KEY, Sample
+from jetbridge.model.server import VmState
 from jetbridge.model.time_limit import parse_duration
 
 WARNING_KEY = "jetbridge:idle_warning"
@@ -15,7 +17,9 @@ WHEN_NEEDED, ALWAYS = "when_needed", "always"
 WARNING_ACTION = "idle_warning"
 
 DEFAULT_WARNING = timedelta(minutes=15)
-MAX_POSTPONEMENT = timedelta(days=7)
+MAX_POSTPONEMENT = timedelta(days=POSTPONED_DAYS.maximum)
+RELEASABLE = (VmState.ACTIVE, VmState.STOPPED)
+"""In any other state, such as an unconfirmed resize, the owner is in the middle of something."""
 BUSY_VCPUS = 0.25
 """Not a share of all vCPUs, because one thread that prepares data is work, also in a large guest."""
 BUSY_BYTES_PER_SECOND = 1 << 20
@@ -59,11 +63,11 @@ def advanced(before: Idleness, sample: Sample | None, vcpus: int) -> Idleness:
     return Idleness(before.since or until, until, before.release_at)
 
 
-def needs_warning(idleness: Idleness, flavor: Flavor, postponed_until: datetime | None, now: datetime) -> bool:
+def needs_warning(idleness: Idleness, flavor: Flavor) -> bool:
     since, until, release_at = idleness
     if since is None or until is None or release_at is not None or (limit := idle_limit(flavor)) is None:
         return False
-    return until - since >= limit and (postponed_until is None or postponed_until <= now)
+    return until - since >= limit
 
 
 def warned(idleness: Idleness, flavor: Flavor, now: datetime) -> Idleness:

@@ -11,6 +11,7 @@ from datetime import datetime, timedelta
 from statistics import fmean
 from typing import NamedTuple
 
+from jetbridge.limits import LOAD_DAYS
 from jetbridge.model.flavor import Flavor
 from jetbridge.pci.parsing import lenient_bool
 
@@ -24,7 +25,7 @@ TAIL_BYTES = 2048
 BUSY_PERCENT = 5
 """A GPU is busy from this utilisation on. A desktop that nobody uses stays below it."""
 
-HISTORY = timedelta(days=7)
+HISTORY = timedelta(days=LOAD_DAYS.maximum)
 STEP = timedelta(minutes=10)
 """The resolution of the history."""
 

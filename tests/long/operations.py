@@ -173,8 +173,11 @@ OPENING = (
     Reserve(0, "cy", "vgpu-turn", in_hours=1),
     Advance(),
     UseReservation(0, "start"),
+    *[Boot("bo", "accelerator")] * 2,
+    Boot("ana", "accelerator-turn"),
+    Laze(0),
 )
-"""Every run has a preemption and uses a reservation, whatever the order of threads."""
+"""Every run has a preemption, uses a reservation and releases an idle server, whatever the order of threads."""
 
 WEIGHTS = {
     "boot": 15,

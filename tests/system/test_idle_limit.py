@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from jetbridge.cli.main import run
+from tests.servers.databases import SERVERS
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.joined import JoinedCloud
 from tests.system.loads import BUSY, IDLE, IDLE_LIMIT, UNTIL_DUE, UNTIL_WARNED, Loads
@@ -161,6 +162,15 @@ def test_a_stopped_server_that_kept_its_devices_is_idle_and_a_paused_one_is_not(
     assert (loads.idle_actions(stopped.id), loads.idle_actions(paused.id)) == (["idle_warning", "release"], [])
 
 
+def test_a_server_that_cannot_be_released_does_not_shield_another(loads):
+    resized = Guest(loads.cloud, holder(loads, 2))
+    resized.resize(gpus(2) | IDLE_LIMIT, vcpus=2)
+    other = holder(loads, 2)
+    loads.live(UNTIL_RELEASED, {resized.id: IDLE, other: IDLE})
+    loads.active(loads.request(loads.flavor(gpus(1) | WAIT), "bo"))
+    assert (loads.idle_actions(resized.id), loads.idle_actions(other)) == ([], ["idle_warning", "release"])
+
+
 def test_a_reboot_ends_the_warning_before_the_next_sample(loads):
     idle = Guest(loads.cloud, holder(loads))
     loads.live(UNTIL_RELEASED, {idle.id: IDLE})
@@ -195,6 +205,20 @@ def test_every_device_model_makes_way(tmp_path, model):
         loads.live(UNTIL_RELEASED, {idle: IDLE})
         loads.active(waiting)
         loads.audit()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("database", SERVERS, indirect=True)
+def test_the_release_and_its_postponement_work_on_database_servers(launch):
+    loads = Loads(launch(fleet(host("h1", [gpu(1)]))))
+    idle, waiting = holder(loads, 1), waiter(loads)
+    assert loads.postpone(idle, "1m").is_success
+    loads.live(UNTIL_RELEASED, {idle: IDLE})
+    loads.active(waiting)
+    assert loads.load(idle)["history"]
+    assert (
+        loads.ok("GET", "/jetbridge/v1/usage?start=2020-01-01&by=project&project=admin")["rows"][0]["busy_hours"] == 0
+    )
 
 
 @pytest.mark.slow

@@ -35,7 +35,7 @@ def test_the_invariants_hold_after_every_random_operation(request: pytest.Fixtur
     count = request.config.getoption("--operations") or OPERATIONS
     counts = run(tmp_path, seed, count, races=False)
     print(summary(counts))
-    for event in ("preemptions", "reserved starts demanded", "died", "backed up build", "restored"):
+    for event in ("preemptions", "idle releases", "reserved starts demanded", "died", "backed up build", "restored"):
         assert counts[event], summary(counts)
 
 

@@ -119,6 +119,17 @@ def test_it_exchanges_servers_with_a_current_agent_and_shelves_them(cloud):
     delete_all(cloud)
 
 
+def test_it_runs_a_server_with_an_idle_limit_whose_load_stays_unknown(cloud):
+    guest = Guest.boot(cloud, GPU | {"jetbridge:idle_limit": "1m"}, on="old")
+    log = len(cloud.log())
+    cloud.agent("old").periodic()
+    assert not re.search(" (WARNING|ERROR) ", cloud.log()[log:])
+    assert cloud.sql("SELECT 1 FROM server_load WHERE instance_uuid = :id", id=guest.id) == []
+    assert (guest.do("migrate"), guest.do("confirmResize")) == ("VERIFY_RESIZE", "ACTIVE")
+    assert guest.xml.count("org.jetbridge.load") == 1
+    delete_all(cloud)
+
+
 def test_a_start_moves_a_server_from_it_and_to_it(cloud):
     guest = Guest.boot(cloud, GPU | {"jetbridge:release_on_stop": "true"}, on="old")
     for home, target in (("old", "new"), ("new", "old")):
