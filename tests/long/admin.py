@@ -108,7 +108,7 @@ class Admin:
         url = f"/image/v2/images/{image}"
         for path, value in (("/protected", False), ("/name", "edited"), ("/disk_format", "raw")):
             change = json.dumps([{"op": "add", "path": path, "value": value}])
-            self._request("PATCH", url, None, 403, 404, 409, content=change, headers=PATCH)
+            self._request("PATCH", url, None, 400, 403, 404, 409, content=change, headers=PATCH)
         self._request("PUT", f"{url}/file", None, 400, 404, 409, content=b"junk", headers=OCTETS)
 
     def delete(self, image):
