@@ -5,10 +5,12 @@ Both directions stream. The reader validates all input, and accepts only the lay
 
 from __future__ import annotations
 
+import re
 import struct
 import tarfile
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
+from datetime import datetime
 from itertools import chain
 from typing import Annotated, BinaryIO, Literal
 
@@ -92,12 +94,33 @@ class Manifest(_StrictModel):
         return next((each for each in self.files if each.role == role), None)
 
     @property
+    def is_volume(self) -> bool:
+        """Whether the archive holds one volume instead of a server. The nightly backup writes such archives."""
+        return not self.flavor.name and [each.role for each in self.files] == ["volume"]
+
+    @property
     def boot_volume(self) -> Member | None:
         return next((each for each in self.files if each.volume and each.volume.boot), None)
 
 
 class _Versioned(BaseModel):
     format: int
+
+
+def volume_manifest(name: str | None, now: datetime) -> Manifest:
+    """Return the manifest of a volume's archive, without its file."""
+    no_flavor = ExportedFlavor(name="", vcpus=0, memory_mb=0, root_gb=0)
+    return Manifest(created_at=f"{now:%Y-%m-%dT%H:%M:%SZ}", name=name or "", flavor=no_flavor)
+
+
+def volume_stem(key: str | int) -> str:
+    """Name a volume's file after its number, or in a backup after its ID."""
+    return f"volume-{key}"
+
+
+def volume_id_of(member: Member) -> str | None:
+    named = re.fullmatch(rf"{volume_stem('([0-9a-f-]{36})')}\.\w+", member.name)
+    return named[1] if named and member.volume else None
 
 
 def size_of(manifest: Manifest) -> int:
@@ -110,6 +133,11 @@ def size_of(manifest: Manifest) -> int:
 
 def write(manifest: Manifest, files: Mapping[str, BinaryIO]) -> Iterator[bytes]:
     """Yield the archive. ``files`` has an open file for each member, by name. Raises ``OSError`` if one changes size."""
+    return write_chunks(manifest, {name: chunks_of(file) for name, file in files.items()})
+
+
+def write_chunks(manifest: Manifest, files: Mapping[str, Iterable[bytes]]) -> Iterator[bytes]:
+    """Like ``write``, from each member's data."""
     digests: list[tuple[str, xxhash.xxh3_128]] = []
 
     def member(name: str, size: int, data: Iterable[bytes]) -> Iterator[bytes]:
@@ -127,7 +155,7 @@ def write(manifest: Manifest, files: Mapping[str, BinaryIO]) -> Iterator[bytes]:
     text, base = _encoded(manifest), manifest.file("base")
     yield from member(MANIFEST, len(text), [text])
     for each in manifest.files:
-        data = chunks_of(files[each.name])
+        data = files[each.name]
         yield from member(each.name, each.size, with_backing(data, base.name) if base and each.role == "root" else data)
     sums = _checksums(digests)
     yield from member(CHECKSUMS, len(sums), [sums])
@@ -243,7 +271,8 @@ def _parsed(text: bytes) -> Manifest:
     rules = {
         "each name once": len({each.name for each in files}) == len(files),
         "one file of each role": all(count == 1 for count in roles.values()),
-        "one boot disk": roles["root"] + sum(bool(each.volume and each.volume.boot) for each in files) == 1,
+        "one boot disk": manifest.is_volume
+        or roles["root"] + sum(bool(each.volume and each.volume.boot) for each in files) == 1,
         "a qcow2 root disk over its base": not roles["base"] or (root is not None and root.disk_format == "qcow2"),
         "the size of each volume": all((each.role == "volume") == (each.volume is not None) for each in files),
     }

@@ -29,7 +29,8 @@ def backup(
 ) -> None:
     """Back up the embedded databases, configuration, users and keys.
 
-    The service can keep running. Guest disks are not included.
+    The service can keep running. Guest disks are not included:
+    `jetbridge backups` saves everything, each night.
 
     [bold]Examples[/bold]
 
@@ -41,10 +42,10 @@ def backup(
     from jetbridge.service.backup import write_backup
 
     state = state_dir_to_administer(state_dir)
-    files = operator_files.named_by(settings_of(config_file)) if config_file else operator_files.recorded(state)
-    images = next((path for path, purpose in files.items() if purpose == operator_files.IMAGES), state / "images")
-    files.pop(images, None)
-    files |= operator_files.authority_key(files)
+    named = operator_files.named_by(settings_of(config_file)) if config_file else operator_files.recorded(state)
+    files, images = operator_files.to_back_up(named, state)
+    if str(file) in ("setup", "run", "list", "restore", "disable"):
+        note(f"this writes a file named {file}. For nightly backups, the command is `jetbridge backups {file}`")
     manifest = write_backup(file, state, files, images if with_images else None, note, None if force else timeout)
     if as_json:
         print_json(manifest.model_dump(mode="json"))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
@@ -183,16 +184,17 @@ class Client:
             return self.send(method, path, parameters, body, headers, content)
         return self._parse_response(response)
 
-    def download(self, path: str) -> Iterator[bytes]:
-        """Yield the body at ``path``, after an earlier request has logged in. Raises ``CliError``."""
+    @contextmanager
+    def downloading(self, path: str) -> Iterator[tuple[int, Iterator[bytes]]]:
+        """Yield the size and data of the body at ``path``, after an earlier request has logged in. Raises ``CliError``."""
         import httpx
 
         try:
-            with self._http.stream("GET", path) as response:
+            with self._http.stream("GET", path, timeout=self.seconds) as response:
                 if response.status_code != 200:
                     response.read()
                     self._parse_response(response)
-                yield from response.iter_bytes()
+                yield int(response.headers.get("content-length", 0)), response.iter_bytes()
         except httpx.TransportError as error:
             raise CliError(f"the download from {self.base} was interrupted: {error}", FAILURE) from None
 

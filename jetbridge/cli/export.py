@@ -23,7 +23,10 @@ if TYPE_CHECKING:
 
 _POLL_SECONDS = 0.05, 1.0  # the first and the longest pause
 _HEAD_BYTES = 2 << 20  # the start of an export, long enough for the largest manifest
+_COPY_SECONDS = 3600  # the service answers only after it has stored or copied the last disk
 _TAR = {"Content-Type": "application/x-tar"}
+_WITHOUT_OPERATION = ("resized", "shelved_offloaded", "rescued", "error")
+"""A server in these states, or one that waits for its start, admits no export operation. It is read as a backup reads it."""
 
 Libvirt = Annotated[
     bool,
@@ -92,6 +95,9 @@ def import_(
     security_group: Annotated[
         list[str] | None, typer.Option(help="Name, id or none; repeatable. Default: the groups of the same names.")
     ] = None,
+    project: Annotated[
+        str | None, typer.Option(help="For admins: the name or id of the project that gets it. Default: yours.")
+    ] = None,
     key_name: Annotated[str | None, typer.Option(help="A key pair for cloud-init to add to the guest.")] = None,
     libvirt: Libvirt = False,
     as_json: Json = False,
@@ -105,7 +111,7 @@ def import_(
 ) -> None:
     """Create and start a server from an export, or from a copy of a libvirt guest.
 
-    The server belongs to your project and counts in its quotas. A damaged
+    The server belongs to your project, or to --project, and counts in its quotas. A damaged
     file is refused, and leaves nothing behind.
 
     [bold]Examples[/bold]
@@ -117,25 +123,37 @@ def import_(
       jetbridge import --libvirt old-vm --flavor gpu.tesla-t4
     """
     from jetbridge.cli.client import connect
-    from jetbridge.cli.output import cell, note, print_json, warn
 
     client = connect(url, state_dir, user, password)
     given = {"name": name, "flavor": flavor, "network": network, "key_name": key_name, "share": share}
-    given["security_group"] = security_group
+    given |= {"security_group": security_group, "project": project}
     options = {key: value for key, value in given.items() if value is not None}
 
     def check(head: bytes) -> None:
-        client.send("POST", "/jetbridge/v1/imports", {**options, "check": "true"}, headers=_TAR, content=head)
+        reply = client.send("POST", "/jetbridge/v1/imports", {**options, "check": "true"}, headers=_TAR, content=head)
+        if project is not None and "kind" not in reply["import"]:  # it would ignore the option
+            raise CliError("the service is too old for --project. Upgrade it")
 
     with _export_libvirt_guest(str(file), check) if libvirt else _open_export_file(file, check) as (size, chunks):
-        client.seconds = 3600  # the service answers only after it has stored the last disk
-        reply = client.send(
-            "POST", "/jetbridge/v1/imports", options, headers=_TAR, content=with_progress("Importing", size, chunks)
-        )
-    result = reply["import"]
-    result["status"] = _wait_for_build(client, result)
+        send_import(client, options, size, chunks, as_json=as_json)
+
+
+def send_import(
+    client: Client, options: Mapping[str, Any], size: int | None, chunks: Iterable[bytes], *, as_json: bool
+) -> None:
+    """Upload an export after an earlier request has logged in, wait for its server, and print the result."""
+    from jetbridge.cli.output import cell, note, print_json, warn
+
+    client.seconds = max(client.seconds, _COPY_SECONDS)
+    content = with_progress("Importing", size, chunks)
+    result = client.send("POST", "/jetbridge/v1/imports", options, headers=_TAR, content=content)["import"]
+    if not (is_volume := result.get("kind") == "volume"):
+        result["status"] = _wait_for_build(client, result)
     if as_json:
         print_json(result)
+        return
+    if is_volume:
+        print(f"Volume {cell(result['name'])} ({result['id']}) is {result['status']}.")
         return
     print(f"Server {result['name']} ({result['id']}) of flavor {result['flavor']} is {result['status']}.")
     if result["status"] == "BUILD":
@@ -150,6 +168,12 @@ def _download_export(client: Client, server: str, volumes: bool) -> Iterator[tup
     """Yield the size and data of a server's export. At the end, wait until the server accepts other actions."""
     from jetbridge.cli.client import segment
 
+    shown = client.get(f"/jetbridge/v1/servers/{segment(server)}")["server"]
+    if shown["vm_state"] in _WITHOUT_OPERATION or shown["task_state"] == "powering-on":
+        client.seconds = _COPY_SECONDS
+        with client.downloading(f"/jetbridge/v1/servers/{shown['id']}/archive?volumes={volumes}") as download:
+            yield download
+        return
     started = client.post(f"/jetbridge/v1/servers/{segment(server)}/exports", {"volumes": volumes})["export"]
     path = f"/jetbridge/v1/servers/{started['server_id']}/exports/{started['id']}"
 
@@ -164,7 +188,8 @@ def _download_export(client: Client, server: str, volumes: bool) -> Iterator[tup
             if (found := state())["state"] == "ready":
                 break
             advance(found["progress"])
-    yield found["size"], client.download(f"{path}/file")
+    with client.downloading(f"{path}/file") as download:
+        yield download
     next(None for _ in _polls() if not state()["busy"])  # poll until the server's task has ended
 
 

@@ -52,6 +52,7 @@ from jetbridge.cli import (
     users,
     vgpu,
 )
+from jetbridge.cli.backups.command import backups
 from jetbridge.cli.demo import command as demo
 from jetbridge.cli.failures import FAILURE, NOT_FOUND, USAGE, CliError
 from jetbridge.errors import JetbridgeError
@@ -141,6 +142,7 @@ app.command(rich_help_panel=_RUN)(login.login)
 app.add_typer(images.image, name="image", rich_help_panel=_RUN)
 app.add_typer(flavors.flavor, name="flavor", rich_help_panel=_RUN)
 app.add_typer(users.user, name="user", rich_help_panel=_RUN)
+app.add_typer(backups, name="backups", rich_help_panel=_RUN)
 app.command(rich_help_panel=_RUN)(backup.backup)
 app.command(rich_help_panel=_RUN)(backup.restore)
 app.command(rich_help_panel=_RUN)(adopt.adopt)

@@ -42,7 +42,7 @@ def status(
     """Show the service's health.
 
     Reports hosts up and down, services by version, Placement, devices and
-    servers by state, running drains, and failed device discovery.
+    servers by state, running drains, backups, and failed device discovery.
 
     [bold]Examples[/bold]
 
@@ -59,7 +59,19 @@ def status(
         return
     out = console()
     out.print(f"{client.base}: jetbridge {report['version']}", style="bold", markup=False)
-    for section in (_services, _versions, _hosts, _links, _placement, _devices, _servers, _space, _settings, _problems):
+    for section in (
+        _services,
+        _versions,
+        _hosts,
+        _links,
+        _placement,
+        _devices,
+        _servers,
+        _space,
+        _backups,
+        _settings,
+        _problems,
+    ):
         for text, style in section(report):
             out.print(text, style=style, markup=False)
 
@@ -148,6 +160,31 @@ def _space(report: Report) -> Lines:
         yield f"space    low on {counted(space['low_hosts'], 'host')}: delete unused images or servers", "red"
     for host, count in report.get("paused_on_full_disk", {}).items():
         yield f"{host}: its disk is full and has paused {counted(count, 'server')}. Free space to resume them", "red"
+
+
+def _backups(report: Report) -> Lines:
+    if not (backups := report.get("backups")):
+        return
+    if not backups["enabled"]:
+        yield "backups  not set up. See `jetbridge backups setup`", None
+        return
+    opted_out = f", {backups['opted_out']} opted out" if backups["opted_out"] else ""
+    recent = f"in the last {backups['recent_hours']} hours"
+    yield f"backups  {backups['saved']} of {backups['covered']} saved {recent}{opted_out}", None
+
+    def label(each: Report) -> str:
+        return (
+            "the control plane"
+            if each["kind"] == "control-plane"
+            else f"{each['kind']} {cell(each['name'] or each['id'])}"
+        )
+
+    if overdue := backups["overdue"]["first"]:
+        others = backups["overdue"]["count"] - len(overdue)
+        names = ", ".join(map(label, overdue)) + (f" and {others} more" if others else "")
+        yield f"backups  none {recent}: {names}. See `journalctl -u jetbridge-backup`", "red"
+    for each in backups["failed"]["first"]:
+        yield f"backups  the last one of {label(each)} failed: {cell(each['error'])}", "yellow"
 
 
 def _settings(report: Report) -> Lines:

@@ -143,7 +143,8 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
         typer.echo(f"change {installation.cpu_map_rule.path}: remove the rule for guests with huge pages")
     if removes_account := installation.can_remove_account(plan.kept):
         typer.echo(f"delete the system user {ACCOUNT}")
-    for path, reason in plan.kept.items():
+    passwords = dict.fromkeys(installation.backup_timer.passwords(), "the backups cannot be read without it")
+    for path, reason in (plan.kept | passwords).items():
         typer.echo(f"keep   {cell(path)}: {reason}")
     for vgpu in (each for guest in plan.guests for each in guest.vgpus):
         typer.echo(f"keep   vGPU {vgpu}. To remove it: mdevctl stop -u {vgpu}; mdevctl undefine -u {vgpu}")
@@ -167,7 +168,7 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
         installation.remove_units()
         _delete(installation, plan.guests, removes_account)
         typer.echo("\nDone. The program itself is still installed.")
-    deleted, kept = ([str(path) for path in paths] for paths in (plan.paths, plan.kept))
+    deleted, kept = ([str(path) for path in paths] for paths in (plan.paths, plan.kept | passwords))
     return {"guests": _views(plan.guests), "shelved": shelved, "deleted": deleted, "kept": kept}
 
 
@@ -199,7 +200,7 @@ def _delete(installation: Installation, confirmed: list[Guest], removes_account:
 
 
 def _show_units(installation: Installation) -> None:
-    for unit in installation.units:
+    for unit in (*installation.backup_timer.units(), *installation.units):
         typer.echo(f"remove {unit}, after stopping it")
 
 

@@ -16,6 +16,7 @@ from jetbridge.compute import (
     logins,
     lost_disks,
     lost_volumes,
+    missing_data,
     ownership,
     quarantine,
     queries,
@@ -25,6 +26,7 @@ from jetbridge.compute import (
     volume_copies,
     volume_records,
 )
+from jetbridge.compute.archives import Archives
 from jetbridge.compute.audit import audit_message
 from jetbridge.compute.devices.base import Background, CleansDevices, FollowUp, WaitsForConnection, drivers_with
 from jetbridge.compute.group_notes import GroupNotes
@@ -87,6 +89,7 @@ class ComputeAgent:
         self._refresh_lock = threading.Lock()
         self._run_in_background = background
         self._run_long_work = cleaning or background
+        self._archives = Archives(host, self._run_long_work)
         self._run_later = later
         self._reports = reports or ReportQueue(background)
         self._stop_waits = power.StopWaits()
@@ -237,6 +240,9 @@ class ComputeAgent:
             "list_consoles": partial(queries.list_consoles, self.host),
             "open_console": partial(queries.open_console, self.host),
             "open_export": partial(export.open_export, self.host),
+            "prepare_archive": self._archives.prepare,
+            "archive_state": self._archives.state,
+            "find_missing_data": partial(missing_data.find, self.host),
             "open_tunnel": partial(queries.open_tunnel, self.host),
             "domain_xml": self._domain_xml,
             "update_resources": self._update_resources,

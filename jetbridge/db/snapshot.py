@@ -66,6 +66,21 @@ def unfinished_operations(conn: sqlite3.Connection) -> list[tuple[str, bool]]:
     return [(f"{kind} of {uuid}", state == "waiting") for kind, uuid, state in rows]
 
 
+def installation_in(database: Path) -> tuple[str | None, bool]:
+    """Return the ID under which nightly backups know the installation, and whether it has any servers or volumes."""
+    if not database.is_file():
+        return None, False
+    with frozen(database) as conn:
+        tables = {name for (name,) in conn.execute("SELECT name FROM sqlite_master")}
+
+        def first(table: str, condition: str) -> str | None:
+            rows = conn.execute(f"SELECT id FROM {table} WHERE {condition}") if table in tables else ()
+            return next((str(key) for (key,) in rows), None)
+
+        is_in_use = first("instances", "deleted = 0") or first("volumes", "1")
+        return first("backups", "kind = 'control-plane'"), bool(is_in_use)
+
+
 def keep_revocations(copy: Path, current: Path) -> list[str] | None:
     """Revoke in ``copy`` each host's credential that ``current`` has since revoked or replaced.
 

@@ -49,6 +49,11 @@ def without_metadata(conn: Connection, host: str) -> list[LocalVolume]:
     return _without_metadata(conn, _t.host == host)
 
 
+def all_without_metadata(conn: Connection) -> list[LocalVolume]:
+    """Like ``without_metadata``, for all hosts."""
+    return _without_metadata(conn, sa.true())
+
+
 def _without_metadata(conn: Connection, condition: sa.ColumnElement[bool]) -> list[LocalVolume]:
     columns = [each for each in _t if each.name not in ("metadata", "image_metadata")]
     rows = conn.execute(sa.select(*columns).where(condition))

@@ -124,6 +124,7 @@ _LONG_CALLS = frozenset(
         *("exports.offer", "exports.wait", "exports.restore", "transfers.fetch_image", "transfers.upload_image"),
         *("volumes.create", "volumes.copy", "volumes.delete", "firmware.files", "firmware.current", "firmware.put"),
         *("volumes.fetch", "volumes.discard", "volumes.as_image", "volumes.clear_staging"),
+        *("exports.offer_beside_guest", "exports.offer_volume"),
     )
 )
 """The calls with a long timeout. Their duration grows with the guest's disks, firmware or memory."""

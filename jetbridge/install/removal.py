@@ -19,6 +19,7 @@ from jetbridge.image import notes
 from jetbridge.image.store import BUILTIN_MARKER
 from jetbridge.install import machine
 from jetbridge.install.apparmor_rules import CpuMapRule, ImageRules
+from jetbridge.install.backup_timer import BackupTimer
 from jetbridge.install.guests import Guest, find_guests
 from jetbridge.install.plan import ACCOUNT, CONFIG, HOST_UNIT, KEPT_UNITS, NETWORK_UNIT, STATE, UNITS
 from jetbridge.install.shipped import shipped_files
@@ -71,6 +72,7 @@ class Installation:
         self.volumes = self.settings.volume_dir or self.state / "volumes"
         self.image_rules = ImageRules(root)
         self.cpu_map_rule = CpuMapRule(root)
+        self.backup_timer = BackupTimer(root)
 
     @cached_property
     def units(self) -> list[Path]:
@@ -118,6 +120,7 @@ class Installation:
 
     def remove_units(self) -> None:
         """Keep the units beside the configuration: they name the state folder and the address, for a later ``init``."""
+        self.backup_timer.remove_units()
         controls_systemd = self.units and self.root == Path("/") and machine.has_systemd()
         if controls_systemd:
             machine.systemctl("disable", "--now", *(unit.name for unit in self.units))
@@ -150,7 +153,7 @@ class Installation:
                 kept[path] = "a file system is mounted there"
             else:
                 paths.append(path)
-        known = {*paths, *kept, *self._folders()}
+        known = {*paths, *kept, *self._folders(), *self.backup_timer.passwords()}
         unknown_entries = (entry for folder in self._folders() for entry in _entries(folder) if entry not in known)
         kept |= {
             entry: "nothing shows that it is Jetbridge's" for entry in unknown_entries if entry.name != "lost+found"
@@ -193,6 +196,7 @@ class Installation:
         yield from _existing(self.volumes / f"{volume}.{kind}" for volume in volumes for kind in ("raw", "json"))
         if self.settings.volume_dir is None:
             yield from _existing([self.volumes / ".folder-id"])
+        yield from _existing([self.backup_timer.cache, self.backup_timer.schedule_file])
         yield from (self.root / "etc/libvirt/hooks").glob("jetbridge-share-r[ow]")
         yield from (each for each in _entries(self.state) if _STATE_FILE.fullmatch(each.name))
         files = (

@@ -25,10 +25,10 @@ def program() -> Path:
 
 def shipped_text(name: str, state: Path = DEFAULT_STATE) -> str:
     """Return a shipped file. A unit is adapted to run this installation with this state folder."""
-    text = shipped_files()[name].read_text(encoding="utf-8").replace(_DEFAULT_PROGRAM, _unit_argument(program()))
+    text = shipped_files()[name].read_text(encoding="utf-8").replace(_DEFAULT_PROGRAM, unit_argument(program()))
     if state == DEFAULT_STATE or not name.endswith(".service"):
         return text
-    folder = _unit_argument(state)
+    folder = unit_argument(state)
     text = re.sub(r"StateDirectory.*\n", "", text).replace(f"--state-dir {DEFAULT_STATE}", f"--state-dir {folder}")
     text = text.replace("\n\n[Service]\n", f"\nRequiresMountsFor={folder}\n\n[Service]\n")
     if state.is_relative_to("/home"):
@@ -36,6 +36,6 @@ def shipped_text(name: str, state: Path = DEFAULT_STATE) -> str:
     return text.replace("ProtectHome=yes", f"ProtectHome=yes\nReadWritePaths={folder}")
 
 
-def _unit_argument(path: Path) -> str:
+def unit_argument(path: Path) -> str:
     text = str(path).replace("%", "%%")
     return f'"{text}"' if re.search(r"\s", text) else text

@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from jetbridge.errors import Invalid
+from jetbridge.model.backup import BACKUP_KEY
 from jetbridge.model.server import Server
 from jetbridge.pci.parsing import lenient_bool, nearest, strict_bool
 
@@ -49,15 +50,15 @@ def asks_to_stay(server: Server) -> bool:
 
 
 def check_stay_property(metadata: Mapping[str, str]) -> None:
-    """Raise ``Invalid`` for a server property that is meant to keep the server on its host, but would not."""
+    """Raise ``Invalid`` for a server property that is meant as one of Jetbridge's switches, but would have no effect."""
     for key, value in metadata.items():
-        if key == STAY_KEY:
+        if key in (STAY_KEY, BACKUP_KEY):
             try:
                 strict_bool(value)
             except ValueError:
-                raise Invalid(f"The property {STAY_KEY} cannot be {value!r}. Use true or false.") from None
-        elif key.lower().startswith("jetbridge:") and nearest(key, [STAY_KEY], cutoff=0.85):
-            raise Invalid(f"The property {key} has no effect. Did you mean {STAY_KEY}?")
+                raise Invalid(f"The property {key} cannot be {value!r}. Use true or false.") from None
+        elif key.lower().startswith("jetbridge:") and (meant := nearest(key, [STAY_KEY, BACKUP_KEY], cutoff=0.85)):
+            raise Invalid(f"The property {key} has no effect. Did you mean {meant}?")
 
 
 def why_stay(

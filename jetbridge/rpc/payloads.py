@@ -118,6 +118,16 @@ class OpenExport(OneServer):
     key: str
 
 
+class OneArchive(TypedDict):
+    key: str
+
+
+class PrepareArchive(OneArchive):
+    uuid: str
+    is_volume: bool
+    export: dict[str, Any]  # as in an operation's details
+
+
 class OpenTunnel(OneServer):
     port: int
 
@@ -206,6 +216,9 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "list_consoles": Method(OneServer, replies.ConsoleKinds),
         "open_console": Method(OpenConsole, replies.ConsoleEndpoint),
         "open_export": Method(OpenExport, replies.ConsoleEndpoint),
+        "prepare_archive": Method(PrepareArchive),
+        "archive_state": Method(OneArchive, replies.ArchiveState),
+        "find_missing_data": Method(Empty, replies.MissingData),
         "open_tunnel": Method(OpenTunnel, replies.ConsoleEndpoint),
         "console_output": Method(ConsoleOutput, replies.ConsoleLog),
         "domain_xml": Method(OneServer, replies.DomainXml),

@@ -110,6 +110,15 @@ class ConsoleEndpoint(TypedDict):
     secret: str
 
 
+class ArchiveState(TypedDict):
+    size: int | None  # None until the archive is ready
+
+
+class MissingData(TypedDict):
+    servers: list[str]
+    volumes: list[str]
+
+
 class DataEndpoint(ConsoleEndpoint):
     certificate: NotRequired[str | None]  # of the stream's TLS session, if it has one
 

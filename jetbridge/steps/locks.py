@@ -30,11 +30,11 @@ class ServerLocks:
             self._remove_user(server)
 
     @contextmanager
-    def try_hold(self, server: str) -> Iterator[bool]:
-        """Take the lock without waiting, and yield whether that succeeded. For callers that can retry later."""
+    def try_hold(self, server: str, seconds: float = 0) -> Iterator[bool]:
+        """Take the lock within ``seconds``, and yield whether that succeeded. For callers that can retry later."""
         lock = self._add_user(server)
         try:
-            taken = lock.acquire(blocking=False)
+            taken = lock.acquire(timeout=seconds)
             try:
                 with self._held(server) if taken else nullcontext():
                     yield taken
@@ -43,6 +43,11 @@ class ServerLocks:
                     lock.release()
         finally:
             self._remove_user(server)
+
+    def is_wanted(self, server: str) -> bool:
+        """Return whether another thread waits for a lock that the caller holds."""
+        with self._table_lock:
+            return self._locks[server][1] > 1
 
     def held_by_this_thread(self) -> list[str]:
         return [server for server, thread in self._holders.copy().items() if thread == threading.get_ident()]

@@ -51,7 +51,7 @@ def record_restore(conn: Connection) -> int:
             _keep_old_disk(conn, server)
             continue
         logger.warning("The restore cancels the %s of %s at step %s", seen.kind, seen.instance_uuid, seen.step)
-        _cancel(conn, server, operation)
+        cancel(conn, server, operation)
         cancelled += 1
     for uuid in block_devices.servers_to_reconcile(conn):
         _forget_volume_changes(conn, servers.get(conn, uuid, deleted_too=True))
@@ -66,7 +66,7 @@ def _keep_old_disk(conn: Connection, server: Server) -> None:
             claims.save(conn, replace(claim, keep_disk=True), current=current)
 
 
-def _cancel(conn: Connection, server: Server | None, operation: Operation) -> None:
+def cancel(conn: Connection, server: Server | None, operation: Operation) -> Operation:
     workflow = WORKFLOWS[operation.kind]
     details = replace(
         Details(**operation.details),
@@ -86,7 +86,7 @@ def _cancel(conn: Connection, server: Server | None, operation: Operation) -> No
     elif not server.deleted:
         _forget_server_work(conn, server, workflow, details)
     last_step = next((name for name in _ALLOCATION_STEPS if name in workflow.steps), END)
-    workflows.go_to(conn, server, operation, details, last_step)
+    return workflows.go_to(conn, server, operation, details, last_step)
 
 
 def _cancelled_move(move: dict[str, object]) -> dict[str, object]:

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import os
 import socket
+import tempfile
 import threading
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, closing, suppress
 from dataclasses import dataclass, field
-from io import BytesIO
+from functools import partial
 from pathlib import Path
 from typing import BinaryIO, Literal
 
@@ -19,11 +20,14 @@ from jetbridge.errors import Conflict, HypervisorError
 from jetbridge.model.space import GIB
 from jetbridge.virt.disks import Disks, publish
 from jetbridge.virt.firmware import Firmware
+from jetbridge.virt.ordered_qcow2 import OrderedQcow2
 from jetbridge.virt.relay import serve_once
 from jetbridge.virt.storage import EPHEMERAL_DISK, HostPath, ImageFile, Progress
 
 IDLE_SECONDS = 60.0
 """An export ends if its download does not start, or stalls, for this long."""
+BACKUP_IDLE_SECONDS = 900.0
+"""A download that blocks nothing may stall for longer, as it does while restic waits for remote storage."""
 
 
 @dataclass(frozen=True)
@@ -58,31 +62,33 @@ class Source:
 
 @dataclass(frozen=True)
 class DiskFile:
-    """A file that holds one ``Source``, or the base of one."""
+    """A file that holds one ``Source``, or the base of one. With ``ordered``, that is sent in place of the file."""
 
     source: Source
     path: Path
     disk_format: Literal["raw", "qcow2"]
     virtual_size: int
+    ordered: OrderedQcow2 | None = None
 
 
 @dataclass
 class _PreparedExport:
     """An archive that waits for its download, or is being sent. Its files are open, and may already be unlinked."""
 
-    folder: str
+    owner: str  # the guest folder or volume
     manifest: Manifest
-    files: Mapping[str, BinaryIO]
+    data: Mapping[str, Iterable[bytes]]
     opened: ExitStack
+    has_operation: bool  # which blocks the guest, and calls ``wait`` or ``withdraw``
     sent: int = 0
     taken: bool = False
     complete: bool = False
     ended: threading.Event = field(default_factory=threading.Event)
 
     def send(self, api: socket.socket) -> None:
-        api.settimeout(IDLE_SECONDS)
+        api.settimeout(IDLE_SECONDS if self.has_operation else BACKUP_IDLE_SECONDS)
         with suppress(ValueError):  # ``close`` has closed the files
-            for chunk in archive.write(self.manifest, self.files):
+            for chunk in archive.write_chunks(self.manifest, self.data):
                 api.sendall(chunk)
                 self.sent += len(chunk)
             self.complete = True
@@ -101,21 +107,45 @@ class Exports(ABC):
         self._lock = threading.Lock()
 
     def staged_bytes(self, request: ExportRequest) -> int:
-        """Return the space that ``offer`` needs beside the guest's disks. A stopped guest's own disks need none."""
-        with self._disks.folders.errors("measuring the disks"):
-            size = sum(
-                os.stat(each.path).st_blocks * 512 if each.path else each.volume.size_gb * GIB
-                for each in request.volumes
-            )
+        """Return the space that ``offer`` needs beside the guest's disks. A stopped guest needs none."""
+        size = 0
         if request.domain is not None:
+            with self._disks.folders.errors("measuring the disks"):
+                size += sum(
+                    os.stat(each.path).st_blocks * 512 if each.path else each.volume.size_gb * GIB
+                    for each in request.volumes
+                )
             size += self._disks.measure(request.folder).get(EPHEMERAL_DISK, 0)
             size += self._disks.standalone_size(request.folder) if self._disks.paths(request.folder).root_disk else 0
         return size
 
     def offer(self, key: str, request: ExportRequest, progress: Progress) -> int:
         """Prepare the archive for one download under ``key``, and return its size. It replaces an earlier export."""
-        for other in [name for name, each in list(self._offers.items()) if each.folder == request.folder]:
+        for other in [name for name, each in list(self._offers.items()) if each.owner == request.folder]:
             self.withdraw(other)
+        return self._offer_guest(key, request, progress, has_operation=True)
+
+    def offer_beside_guest(self, key: str, request: ExportRequest, progress: Progress) -> int:
+        """Like ``offer``, for a guest that may start during the download. That download then ends early.
+
+        It replaces no other export, and names each volume's file after its ID.
+        """
+        self._require_no_offer(request.folder)
+        return self._offer_guest(key, request, progress, has_operation=False)
+
+    def offer_volume(self, key: str, manifest: Manifest, volume: VolumeSource) -> int:
+        """Like ``offer_beside_guest``, for a volume that no running guest has."""
+        assert volume.path is not None
+        with self._disks.folders.errors(f"reading volume {volume.id}"), tempfile.TemporaryDirectory() as staging:
+            source = Source("volume", archive.volume_stem(volume.id), Path(volume.path), volume)
+            disks = self._files_of_stopped_guest(source, Path(staging))
+            return self._add(key, volume.id, manifest, disks, {}, has_operation=False)
+
+    def _require_no_offer(self, owner: str) -> None:
+        if any(each.owner == owner and not each.ended.is_set() for each in list(self._offers.values())):
+            raise Conflict("Another export of the server is being downloaded. Retry when that has ended")
+
+    def _offer_guest(self, key: str, request: ExportRequest, progress: Progress, *, has_operation: bool) -> int:
         firmware_state = self._firmware.current(request.folder, tpm=request.has_tpm)
 
         def require_same_firmware() -> None:
@@ -123,23 +153,34 @@ class Exports(ABC):
                 raise Conflict("The guest changed its UEFI variables or TPM just then. Export again, or stop it first")
 
         root = self._disks.root_disk(request.folder)
-        with ExitStack() as opened, self._disks.staging(root, "exporting the disks") as staging:
-            sources = self._sources(request)
+        with self._disks.staging(root, "exporting the disks") as staging:
+            sources = self._sources(request, by_id=not has_operation)
             if request.domain is None:
                 disks = [file for each in sources for file in self._files_of_stopped_guest(each, staging)]
             else:
                 disks = self._files_of_running_guest(request.domain, sources, staging, require_same_firmware, progress)
-            files: dict[Member, BinaryIO] = {
-                _member(each): opened.enter_context(each.path.open("rb")) for each in disks
+            return self._add(key, request.folder, request.manifest, disks, firmware_state, has_operation=has_operation)
+
+    def _add(
+        self,
+        key: str,
+        owner: str,
+        manifest: Manifest,
+        disks: Sequence[DiskFile],
+        firmware_state: Mapping[str, bytes],
+        *,
+        has_operation: bool,
+    ) -> int:
+        with ExitStack() as opened:
+            files: dict[Member, Iterable[bytes]] = {
+                _member(each): _unchanged_data(each, opened.enter_context(each.path.open("rb"))) for each in disks
             }
             for role, name in archive.FIRMWARE_FILES.items():
                 if name in firmware_state:
-                    files[Member(name=name, role=role, size=len(firmware_state[name]))] = opened.enter_context(
-                        BytesIO(firmware_state[name])
-                    )
-            manifest = request.manifest.model_copy(update={"files": tuple(files)})
-            files_by_name = {member.name: file for member, file in files.items()}
-            self._offers[key] = _PreparedExport(request.folder, manifest, files_by_name, opened.pop_all())
+                    files[Member(name=name, role=role, size=len(firmware_state[name]))] = [firmware_state[name]]
+            manifest = manifest.model_copy(update={"files": tuple(files)})
+            data = {member.name: chunks for member, chunks in files.items()}
+            self._offers[key] = _PreparedExport(owner, manifest, data, opened.pop_all(), has_operation)
         timer = threading.Timer(IDLE_SECONDS, self._expire, [key])
         timer.daemon = True
         timer.start()
@@ -152,7 +193,7 @@ class Exports(ABC):
             if offer is None or offer.taken or offer.ended.is_set():
                 raise Conflict("The export has expired or was downloaded already. Export the server again.")
             offer.taken = True
-        return serve_once(address, offer.send, offer.close)
+        return serve_once(address, offer.send, partial(self._end, key, offer))
 
     def wait(self, key: str, progress: Progress) -> None:
         """Wait until the archive has been sent whole."""
@@ -181,13 +222,23 @@ class Exports(ABC):
     def _expire(self, key: str) -> None:
         with self._lock:
             if (offer := self._offers.get(key)) and not offer.taken:
-                offer.close()
+                self._end(key, offer)
 
-    def _sources(self, request: ExportRequest) -> list[Source]:
+    def _end(self, key: str, offer: _PreparedExport) -> None:
+        offer.close()
+        if not offer.has_operation:
+            self._offers.pop(key, None)
+
+    def _sources(self, request: ExportRequest, *, by_id: bool) -> list[Source]:
         paths = self._disks.paths(request.folder)
         guest_disks: Mapping[Role, HostPath | None] = {"root": paths.root_disk, "ephemeral": paths.ephemeral_disk}
         return [Source(role, role, Path(path)) for role, path in guest_disks.items() if path] + [
-            Source("volume", f"volume-{number}", Path(each.path) if each.path else None, each)
+            Source(
+                "volume",
+                archive.volume_stem(each.id if by_id else number),
+                Path(each.path) if each.path else None,
+                each,
+            )
             for number, each in enumerate(request.volumes, 1)
         ]
 
@@ -206,6 +257,23 @@ class Exports(ABC):
         """Write the new content of ``disk`` to ``target``, and return that."""
 
 
+def _unchanged_data(disk: DiskFile, file: BinaryIO) -> Iterator[bytes]:
+    """Return the disk's data. Reading it raises ``OSError`` once a guest has written to the file since this call."""
+
+    def version() -> tuple[int, int] | None:
+        status = os.fstat(file.fileno())
+        return None if disk.source.role == "base" else (status.st_size, status.st_mtime_ns)  # an image never changes
+
+    def chunks() -> Iterator[bytes]:
+        for chunk in disk.ordered.chunks(file) if disk.ordered else archive.chunks_of(file):
+            if version() != first_version:
+                raise OSError(f"{disk.path} changed during the export")
+            yield chunk
+
+    first_version = version()
+    return chunks()
+
+
 def _member(file: DiskFile) -> Member:
     volume = file.source.volume.volume if file.source.volume else None
     if volume is not None:  # it may have been extended since the request, and an import needs space for the whole disk
@@ -214,7 +282,7 @@ def _member(file: DiskFile) -> Member:
         name=f"{file.source.stem}.{file.disk_format}",
         role=file.source.role,
         disk_format=file.disk_format,
-        size=file.path.stat().st_size,
+        size=file.ordered.size if file.ordered else file.path.stat().st_size,
         virtual_size=file.virtual_size,
         volume=volume,
     )

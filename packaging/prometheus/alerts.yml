@@ -22,6 +22,11 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.file }} expires in {{ $value | humanizeDuration }}. Run `jetbridge status`."}
+      - alert: JetbridgeBackupOverdue
+        expr: max by (kind) (jetbridge_backups_overdue) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "No backup for 36 hours: {{ $value }} of kind {{ $labels.kind }}. Run `jetbridge status`."}
       - alert: JetbridgeDeviceFaulty
         expr: max by (model) (jetbridge_devices{state="faulty"}) > 0
         for: 10m

@@ -174,3 +174,23 @@ def test_what_reported_success_survives_a_power_cut():
             assert cloud.sql("SELECT kind, state FROM builds") == [("build", "done"), ("snapshot", "done")]
             assert guest.do("reboot", {"type": "HARD"}) == "ACTIVE"
             cloud.booted(image)
+
+
+def test_a_nightly_backup_gives_way_to_an_operation_and_to_a_start(cloud, guest):
+    archive = f"{cloud.url}/jetbridge/v1/servers/{guest.id}/archive"
+    with ThreadPoolExecutor(1) as thread:
+        with slow_backup(guest):
+            reply = thread.submit(cloud.client.get, archive)
+        assert guest.do("pause") == "PAUSED"
+        assert "busy with an operation" in reply.result().text
+    assert guest.do("unpause") == "ACTIVE"
+    assert_succeeded(guest)
+
+    cloud.host.run(f"virsh destroy {guest.id}")
+    cloud.wait(guest.id, "SHUTOFF")
+    with cloud.client.stream("GET", archive) as response:
+        assert (response.status_code, guest.do("os-start")) == (200, "ACTIVE")
+        write = 'qemu-io -d /machine/peripheral/virtio-disk0/virtio-backend "write 1M 512"'
+        cloud.host.run(f"virsh qemu-monitor-command {guest.id} --hmp '{write}'")
+        with pytest.raises(httpx.RemoteProtocolError):
+            response.read()

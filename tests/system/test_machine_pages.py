@@ -71,6 +71,7 @@ class Machine:
         self._mapped = {
             "/etc/jetbridge": str(self._config),
             "/var/lib/jetbridge": str(self._state),
+            "/mnt/backup": str(root / "mnt/backup"),
             "--port 8774": f"--port {self._port}",
             ":8774": f":{self._port}",
         }
@@ -93,6 +94,7 @@ class Machine:
             return ""
         for shown, real in self._mapped.items():
             command = command.replace(shown, real)
+        command += " --root ." if command.startswith("jetbridge backups ") else ""
         output = self._shell.run(command.replace("jetbridge init --listen", "jetbridge init --root . --listen"))
         for shown, real in self._mapped.items():
             output = output.replace(real, shown)

@@ -32,6 +32,7 @@ from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server, VmState
 
 EXPORT = "jetbridge:servers:export"
+TAR = "application/x-tar"
 
 ExportId = Annotated[int, Path(ge=1, lt=1 << 31)]
 
@@ -47,9 +48,7 @@ router = APIRouter(prefix=f"{PREFIX}/servers/{{key}}/exports", include_in_schema
 def create(key: str, body: NewExport, call: ComputeCall) -> Any:
     server, _ = load_for_workflow(call, find_server(call.services, call.context, key).uuid, "export")
     _check_volumes(server, wanted=body.volumes)
-    volumes = (call.services.volumes.get(call.context, str(each.volume_id)) for each in server.attached_volumes)
-    attached = {each.id: {"name": each.name, "size_gb": each.size_gb} for each in volumes}
-    export = {"volumes": body.volumes, "attached": attached}
+    export = {"volumes": body.volumes, "attached": attached_volumes(call, server)}
     return _view(
         call, server, begin(call, server, "export", check=partial(_require_share, call, server), export=export)
     )
@@ -69,7 +68,13 @@ async def download(key: str, export_id: ExportId, call: ComputeCall) -> Streamin
     relay = await connect_relay(await run_in_threadpool(call_agent, call, server, "open_export", request))
     name = quote(f"{server.display_name}.tar", safe="")
     headers = {"Content-Length": str(size), "Content-Disposition": f"attachment; filename*=UTF-8''{name}"}
-    return _Download(relay, headers)
+    return Download(relay, headers)
+
+
+def attached_volumes(call: Call, server: Server) -> dict[str, dict[str, Any]]:
+    """Return what only the Block Storage service knows of the server's volumes, by ID."""
+    volumes = (call.services.volumes.get(call.context, str(each.volume_id)) for each in server.attached_volumes)
+    return {each.id: {"name": each.name, "size_gb": each.size_gb} for each in volumes}
 
 
 def check_export(call: Call, server: Server) -> None:
@@ -101,11 +106,11 @@ def _check_volumes(server: Server, *, wanted: bool) -> None:
         )
 
 
-class _Download(StreamingResponse):
+class Download(StreamingResponse):
     """Closes the relay as soon as the response ends, for any reason, because that frees the server."""
 
     def __init__(self, relay: SocketStream, headers: dict[str, str]) -> None:
-        super().__init__(_received(relay), media_type="application/x-tar", headers=headers)
+        super().__init__(_received(relay), media_type=TAR, headers=headers)
         self._relay = relay
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:

@@ -1,42 +1,36 @@
 """/jetbridge/v1/imports: creates a server from an export.
 
-Each disk is uploaded as a private image, so the image service inspects it and counts it in the quota. The server is
-created only after the whole file has been verified. The images are recorded first, so that the conductor deletes them
-if this process dies.
+The server is created only after the whole file has been verified.
 """
 
 from __future__ import annotations
 
-import logging
-import time
-from collections.abc import AsyncIterator, Iterable, Iterator
-from contextlib import suppress
+from collections.abc import Iterable
 from dataclasses import replace
 from functools import partial
 from typing import Annotated, Any
 
-import anyio
 from fastapi import APIRouter, Query, Request
-from starlette.requests import ClientDisconnect
 
 from jetbridge import archive, limits
 from jetbridge.api.agents import send_operations
 from jetbridge.api.call import Call, ComputeCall, takes_place_in
 from jetbridge.api.compute import server_create
-from jetbridge.api.image.routes import merged_chunks
-from jetbridge.api.jetbridge import import_plan
+from jetbridge.api.fields import Name
+from jetbridge.api.jetbridge import import_plan, volume_imports
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.diagnosis import try_schedule
 from jetbridge.api.jetbridge.import_plan import ImportOptions, ImportPlan
+from jetbridge.api.jetbridge.names import Names, NamesOf
+from jetbridge.api.jetbridge.uploaded_disks import UploadedDisks, in_thread
 from jetbridge.api.microversions import MAXIMUM
 from jetbridge.api.policy import needs
 from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import imported_images, servers, shelved_firmware, volume_lists
 from jetbridge.db.connection import Connection
 from jetbridge.db.volume_lists import VolumeFilter
-from jetbridge.errors import Conflict, Invalid, JetbridgeError, ServiceUnavailable
+from jetbridge.errors import Conflict, Invalid
 from jetbridge.findings import ERROR
-from jetbridge.image.snapshots import Snapshots
 from jetbridge.model.server import Server
 from jetbridge.model.waiting import wait_seconds
 from jetbridge.quota import objects
@@ -45,12 +39,7 @@ from jetbridge.quota.images import image_allowance, require_space
 from jetbridge.quota.resources import GIGABYTES, VOLUMES
 from jetbridge.volume import hosts as volume_hosts
 
-logger = logging.getLogger(__name__)
-
-IDLE_SECONDS = 120.0
-"""An upload fails if no piece of it arrives for this long."""
-_HEARTBEAT_SECONDS = 30.0
-
+OTHER_PROJECT = "jetbridge:servers:import:other_project"
 
 router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
@@ -61,48 +50,58 @@ router = APIRouter(prefix=PREFIX, include_in_schema=False)
 async def create(
     request: Request,
     call: ComputeCall,
+    names: NamesOf,
     name: str | None = None,
     flavor: str | None = None,
     network: Annotated[list[str], Query(max_length=limits.NICS.maximum)] = [],  # noqa: B006
     security_group: Annotated[list[str], Query(max_length=limits.PORT_GROUPS.maximum)] = [],  # noqa: B006
     key_name: str | None = None,
     check: bool = False,
+    project: Name | None = None,
+    user: Name | None = None,
     share: Annotated[list[str], Query(max_length=limits.SHARES.maximum)] = [],  # noqa: B006
 ) -> Any:
     """Import a server. With ``check``, only validate: the body then needs just the start of the file."""
-    threads = call.services.import_threads
-    if not threads.available_tokens:
-        raise ServiceUnavailable(reason=f"{limits.IMPORTS.maximum} imports are running. Retry when one has ended")
     options = ImportOptions(name, flavor, network, key_name, share, security_group)
-    work = partial(
-        _import, replace(call, version=MAXIMUM), _read_from_thread(merged_chunks(request.stream())), options, check
-    )
-    return {"import": await anyio.to_thread.run_sync(work, limiter=threads)}
+    call = replace(_for_project(call, names, project, user), version=MAXIMUM)
+    return {"import": await in_thread(call, request, partial(_import, call, options, check))}
 
 
-def _read_from_thread(stream: AsyncIterator[bytes]) -> Iterator[bytes]:
-    """Read a request's body from a worker thread. A lost client ends it early."""
+def _for_project(call: Call, names: Names, project: str | None, user: str | None) -> Call:
+    """Act as a member of another project, so that only its own flavors, networks, groups and shares are found."""
+    context, services = call.context, call.services
+    if project is None and user is None:
+        return call
+    if project is not None and names.projects.get(context.project) != project != context.project:
+        call.require(OTHER_PROJECT)
+    project_id = names.project_id(call, project or context.project)
+    if (project_id, user or context.user) == (context.project, context.user):
+        return call
+    call.require(OTHER_PROJECT)
+    if project_id == context.project:
+        return replace(call, context=replace(context, user=user or context.user))
+    if services.glance or services.neutron or uses_cinder(services.settings):
+        raise Invalid(
+            f"Glance, Neutron and Cinder would create the server's parts in your own project. Log in to project {project}."
+        )
+    member = replace(context, project=project_id, user=user or context.user, roles=frozenset({"member", "reader"}))
+    return replace(call, context=member)
 
-    async def receive() -> bytes:
-        with anyio.move_on_after(IDLE_SECONDS), suppress(ClientDisconnect):
-            return await anext(stream, b"")
-        return b""
 
-    while piece := anyio.from_thread.run(receive):
-        yield piece
-
-
-def _import(call: Call, body: Iterable[bytes], options: ImportOptions, only_check: bool) -> dict[str, Any]:
+def _import(call: Call, options: ImportOptions, only_check: bool, body: Iterable[bytes]) -> dict[str, Any]:
     call.require("os_compute_api:servers:create")
     if call.services.glance is None:
         call.require("add_image")
         call.require("upload_image")
     reader = archive.Reader(body)
+    if reader.manifest.is_volume:
+        return volume_imports.create(call, reader, options, only_check)
     plan = import_plan.plan(call, reader.manifest, options)
     _require_capacity(call, plan)
     warnings = _name_clashes(call, plan)
     server = None if only_check else _receive(call, plan, reader)
     return {
+        "kind": "server",
         "id": server and server.uuid,
         "name": plan.body.server.name,
         "flavor": plan.flavor.name,
@@ -157,51 +156,17 @@ def _require_capacity(call: Call, plan: ImportPlan) -> None:
 
 
 def _receive(call: Call, plan: ImportPlan, reader: archive.Reader) -> Server:
-    database, store = call.services.database, Snapshots(call.services.settings, call.services.images)
-    image_ids: list[str] = []
-    firmware: dict[str, bytes] = {}
-
-    def with_heartbeat(data: Iterable[bytes]) -> Iterator[bytes]:
-        renewed_at = time.monotonic()
-        for piece in data:
-            if time.monotonic() - renewed_at > _HEARTBEAT_SECONDS:
-                renewed_at = time.monotonic()
-                database.write(partial(imported_images.renew, image_ids=image_ids))
-            yield piece
+    upload = UploadedDisks(call)
 
     def record(conn: Connection, server: Server) -> None:
-        imported_images.renew(conn, image_ids, server.uuid)
-        shelved_firmware.save(conn, server.uuid, server.uuid, firmware)
+        imported_images.renew(conn, upload.image_ids, server.uuid)
+        shelved_firmware.save(conn, server.uuid, server.uuid, upload.firmware)
 
     try:
-        for member, data in reader.members():
-            if member.role in archive.FIRMWARE_FILES:
-                firmware[archive.FIRMWARE_FILES[member.role]] = b"".join(data)
-                continue
-            image = plan.images[member.name]
-            database.write(partial(imported_images.add, image_id=image.id))
-            image_ids.append(image.id)
-            if member.role == "root" and plan.manifest.file("base"):
-                data = archive.with_backing(data, "")
-            try:
-                store.store(call.context, image, with_heartbeat(data), member.size)
-            except archive.BadExport:
-                raise
-            except Invalid as error:
-                raise Invalid(f"The file {member.name} of the export is damaged or unsafe: {error.message}") from None
-        call.check_login()  # storing the last disk may have taken long
+        upload.receive(reader, plan.images)
         (server,), builds = server_create.create(call, plan.for_create(call), record)
     except Exception:
-        _discard(call, store, image_ids)
+        upload.discard()
         raise
     send_operations(call, builds)
     return server
-
-
-def _discard(call: Call, store: Snapshots, image_ids: Iterable[str]) -> None:
-    for image_id in image_ids:
-        try:
-            store.delete(call.context, image_id)
-            call.services.database.write(partial(imported_images.forget, image_id=image_id))
-        except JetbridgeError as error:
-            logger.warning("Could not delete image %s of a failed import; the conductor will: %s", image_id, error)

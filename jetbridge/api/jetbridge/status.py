@@ -11,7 +11,7 @@ from fastapi import APIRouter
 
 from jetbridge import __version__
 from jetbridge.api.call import ContextOf, ServicesOf
-from jetbridge.api.jetbridge import drain, joining, space
+from jetbridge.api.jetbridge import backups, drain, joining, space
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
@@ -49,6 +49,7 @@ def status(services: ServicesOf, context: ContextOf) -> Any:
         versions = _versions(*service_rows.versions(conn, cutoff))
         links = joining.summary(conn)
         disks = space.summary(services, conn)
+        nightly = backups.summary(conn)
         states = servers.counts_by_state(conn)
     has_scheduler = any(row.topic == "scheduler" and row.is_alive(now, down_time) for row in control_services)
     return {
@@ -69,6 +70,7 @@ def status(services: ServicesOf, context: ContextOf) -> Any:
         ],
         "links": links,
         "space": disks,
+        "backups": nightly,
         "drains": drains,
         "paused_on_full_disk": fleet.paused_on_full_disk,
         "report_errors": fleet.report_errors,

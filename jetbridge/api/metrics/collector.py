@@ -14,9 +14,10 @@ from jetbridge.api.console.journey_hops import operation_of, service_of
 from jetbridge.api.jetbridge import space
 from jetbridge.api.metrics.load import LoadMetrics
 from jetbridge.api.services import ApiServices
-from jetbridge.db import activity, host_audits, inventory, queue, servers, verdicts
+from jetbridge.db import activity, backups, host_audits, inventory, queue, servers, verdicts
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
+from jetbridge.model.backup import Kind
 from jetbridge.model.server import VmState
 from jetbridge.model.verdict import VerdictGroup
 from jetbridge.reasons import OTHER_DEVICES
@@ -57,6 +58,7 @@ class Metrics:
         self._certificate = Gauge(
             "certificate_expiry_timestamp_seconds", "When the API's certificate expires.", ("file",), **common
         )
+        self._unsaved = Gauge("backups_overdue", "What lacks a recent nightly backup.", ("kind",), **common)
         self._queued = Gauge("queue_length", "Requests that wait for devices.", **common)
         self._oldest = Gauge("queue_oldest_seconds", "How long the oldest request has waited.", **common)
         self._waits = Histogram(
@@ -79,6 +81,7 @@ class Metrics:
             self._report_audits(conn, [host.name for host in hosts if host.state != inventory.DOWN])
             self._report_queue(conn, now)
             self._load.report(conn, now)
+            self._report_backups(conn, now)
             self._count_boots(conn, now)
             self._time_stages(conn)
         self._devices.clear()
@@ -110,6 +113,12 @@ class Metrics:
             if key not in self._counted_waits:
                 self._waits.labels("served" if served else "left").observe(seconds)
         self._counted_waits = {key for key, _, _ in waits}
+
+    def _report_backups(self, conn: Connection, now: datetime) -> None:
+        self._unsaved.clear()
+        if (covered := backups.subjects(conn, now)) is not None:
+            for kind in Kind:
+                self._unsaved.labels(kind.value).set(sum(each.overdue for each in covered if each.kind is kind))
 
     def _count_boots(self, conn: Connection, now: datetime) -> None:
         boots = activity.boots_since(conn, max(self._started, self._scraped - OVERLAP))

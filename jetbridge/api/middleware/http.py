@@ -23,7 +23,7 @@ from jetbridge.model.events import HopKind
 logger = logging.getLogger(__name__)
 
 BODY_LIMIT = limits.BODY_BYTES.maximum
-UPLOAD = re.compile(r"/image/v2/images/[^/]+/(file|stage)|/jetbridge/v1/imports")
+UPLOAD = re.compile(r"/image/v2/images/[^/]+/(file|stage)|/jetbridge/v1/(imports|restores)")
 SERVER = re.compile(r"/(compute/v2\.1|jetbridge/v1)/servers/(?P<server>[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})(/|$)")
 COMPUTE = "/compute"
 PROJECT_IN_URL = re.compile(r"(?P<root>/compute/v2\.1|/volume/v3)/(?P<project>[0-9a-f-]{32,36})(?P<rest>/.*|)")

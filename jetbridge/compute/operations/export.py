@@ -1,46 +1,35 @@
-"""The host's step of an export, and its part of the build of an imported server."""
+"""The host's step of an export, and its part of the build of an imported server, or of a restore."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from contextlib import ExitStack, nullcontext
 from functools import partial
 from itertools import product
-from typing import Literal
+from typing import Any, Literal
 
-from jetbridge.archive import ExportedFlavor, ExportedVolume, Manifest
 from jetbridge.compute import firmware, ownership, space, volumes
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import guest, power
-from jetbridge.db import request_specs, security_groups, servers, shelved_firmware
+from jetbridge.db import request_specs, servers, shelved_firmware
 from jetbridge.errors import Conflict
-from jetbridge.extra_specs.buses import volume_bus
-from jetbridge.extra_specs.resolve import stored_settings
-from jetbridge.model.block_device import BlockDevice
+from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.eviction import CAUSES
 from jetbridge.model.footprint import restored
-from jetbridge.model.hardware_version import EXPORT_PROPERTY
 from jetbridge.model.image_use import BOOT_FILES
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.routed import NETWORK_ID, shown_name
-from jetbridge.model.security_group import DEFAULT_GROUP
 from jetbridge.model.server import Server
 from jetbridge.model.share import requested_shares
 from jetbridge.model.workflow import END
 from jetbridge.rpc import payloads, replies
+from jetbridge.steps import export_manifest
 from jetbridge.steps.admission import overdue
 from jetbridge.steps.runner import Job
 from jetbridge.virt.exports import ExportRequest, VolumeSource
 from jetbridge.virt.guest import cds
 from jetbridge.virt.storage import GuestFiles
 from jetbridge.virt.xml import parse_xml
-
-_FIRMWARE_FLAVOR_KEYS = {
-    "hw:tpm_version": "hw_tpm_version",
-    "hw:tpm_model": "hw_tpm_model",
-    "os:secure_boot": "os_secure_boot",
-}
-"""The flavor keys on which the firmware state depends. They travel as image properties, so that any flavor works."""
 
 
 def send(host: AgentHost, job: Job) -> None:
@@ -55,7 +44,7 @@ def send(host: AgentHost, job: Job) -> None:
     if job.resumed:
         raise Conflict("A restart of the host's agent interrupted the export. Export the server again")
     firmware.back_up(host, server.uuid)
-    request, record_progress = _request(host, job), guest.progress_of(host, job)
+    request, record_progress = request_for(host, job.source, job.details.export), guest.progress_of(host, job)
 
     def progress(percent: int) -> None:
         record_progress(percent)
@@ -107,57 +96,34 @@ def restore(host: AgentHost, job: Job, server: Server) -> None:
     host.connection.firmware.put(server.folder, files)
 
 
-def _request(host: AgentHost, job: Job) -> ExportRequest:
-    server, flavor, info = job.server, job.server.flavor, power.info_of(host, job.server)
+def request_for(
+    host: AgentHost, claim: Claim, options: Mapping[str, Any], *, with_cinder: bool = True
+) -> ExportRequest:
+    """``options`` has ``volumes``, which says whether to include them, and ``attached``, which describes them."""
+    server, info = claim.server, power.info_of(host, claim.server)
+    if {each.volume_id for each in server.attached_volumes} - options["attached"].keys():
+        raise Conflict("A volume was attached just then. Export the server again")
     with host.database.read() as conn:
         spec = restored(request_specs.get(conn, server.uuid))
-        groups = security_groups.common_names(
-            conn, [nic.port_id for nic in server.networks if nic.network_id == NETWORK_ID]
-        )
-    settings = stored_settings(flavor, spec.image_properties)
-    properties = {name: value for key, name in _FIRMWARE_FLAVOR_KEYS.items() if (value := settings.text(key))}
+        manifest = export_manifest.describe(conn, server, host.now())
+        described = export_manifest.describe_volumes(conn, server, options["attached"])
     xml = host.connection.domain_xml(info.name) if info else "<domain/>"
-    manifest = Manifest(
-        created_at=f"{host.now():%Y-%m-%dT%H:%M:%SZ}",
-        name=server.display_name,
-        description=server.display_description,
-        hostname=server.hostname,
-        metadata=dict(server.metadata),
-        tags=server.tags,
-        networks=tuple(shown_name(nic, has_routed=False) for nic in server.networks if nic.request_id is None),
-        security_groups=None if groups == (DEFAULT_GROUP,) else groups,
-        flavor=ExportedFlavor(
-            name=flavor.name,
-            vcpus=flavor.vcpus,
-            memory_mb=flavor.memory_mb,
-            root_gb=flavor.own_root_disk_gb,
-            ephemeral_gb=flavor.ephemeral_gb,
-            extra_specs=dict(flavor.extra_specs),
-        ),
-        properties={**spec.image_properties, **properties, EXPORT_PROPERTY: str(server.hardware_version)},
-    )
     running_domain = info.name if info and info.state != "shutoff" else None
     left_out = _left_out(
         server, spec, host.connection.disks.paths(server.folder), xml, running=running_domain is not None
     )
-    sources = tuple(_volume(host, job, each, volume_bus(settings)) for each in server.attached_volumes)
-    if not job.details.export["volumes"]:
-        left_out += tuple(f"the volume {each.volume.name or each.id} (add --volumes)" for each in sources)
-        sources = ()
+    sources = []
+    for device in server.attached_volumes:
+        key, path = str(device.volume_id), volumes.guest_volume(host, claim, device).path
+        if options["volumes"] and (path or with_cinder):
+            sources.append(VolumeSource(key, path, described[key]))
+        else:
+            why = "it is in Cinder" if options["volumes"] else "add --volumes"
+            left_out += (f"the volume {described[key].name or key} ({why})",)
     manifest = manifest.model_copy(update={"left_out": left_out})
-    return ExportRequest(server.folder, running_domain, manifest, "hw_tpm_version" in properties, sources)
-
-
-def _volume(host: AgentHost, job: Job, device: BlockDevice, default_bus: str) -> VolumeSource:
-    volume_id = str(device.volume_id)
-    bus: Literal["scsi", "sata"] = "sata" if device.on_sata else "scsi"
-    described = ExportedVolume(
-        **job.details.export["attached"][volume_id],
-        boot=device.boots,
-        delete_on_termination=device.delete_on_termination,
-        disk_bus=None if device.boots or bus == default_bus else bus,
+    return ExportRequest(
+        server.folder, running_domain, manifest, "hw_tpm_version" in manifest.properties, tuple(sources)
     )
-    return VolumeSource(volume_id, volumes.guest_volume(host, job.source, device).path, described)
 
 
 def _left_out(server: Server, spec: RequestSpec, files: GuestFiles, xml: str, *, running: bool) -> tuple[str, ...]:

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from jetbridge.compute import disks, ownership, space
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.operations import guest
+from jetbridge.compute.operations import export, guest
 from jetbridge.db import shelved_firmware
 from jetbridge.errors import Conflict
 from jetbridge.model.workflow import ImageRole
@@ -48,6 +48,7 @@ def download(host: AgentHost, job: Job) -> None:
     """Create the root disk from the shelve image, and flatten it because the image is deleted afterwards."""
     server = job.target.server
     guest.create_disks(host, job, replace(server, image_ref=job.details.image_id or server.shelved_image))
+    export.restore(host, job, server)
     if not server.flavor.volume_backed:
         disks.flatten(host, job.context, server, server.folder)
     with host.database.read() as conn:

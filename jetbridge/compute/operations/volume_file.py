@@ -8,7 +8,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from jetbridge.compute import volume_files
+from jetbridge.compute import missing_data, volume_files
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import volume_moves
 from jetbridge.db import volumes
@@ -21,10 +21,14 @@ from jetbridge.steps.runner import Interrupted, Job
 
 
 def create(host: AgentHost, job: Job) -> None:
+    """The operation names an image only in a restore, which gives an existing volume its lost data."""
+    if job.details.image_id is not None:
+        missing_data.accept_volume_folder(host)
     volume = _load(host, job.operation.instance_uuid)
     folder_id = volume_files.prepare(host, volume)
     if host.connection.volumes.size_gb(volume.id) is None:  # an incomplete file has a temporary name
-        _write(host, job, volume)
+        backup = job.details.image_id
+        _write(host, job, replace(volume, source_id=None, image_id=backup) if backup else volume)
     _finish(host, job, status=VolumeStatus.AVAILABLE, folder_id=folder_id)
 
 

@@ -13,6 +13,7 @@ from jetbridge.model.space import GIB
 from jetbridge.virt.exports import DiskFile, Exports, Source
 from jetbridge.virt.firmware import Firmware
 from jetbridge.virt.libvirt.disks import QcowDisks
+from jetbridge.virt.ordered_qcow2 import Extent, OrderedQcow2, raw_extents
 from jetbridge.virt.storage import ImageFile, Progress
 
 
@@ -22,12 +23,12 @@ class QcowExports(Exports):
         self._qcow = disks
 
     def _files_of_stopped_guest(self, source: Source, staging: Path) -> list[DiskFile]:
-        """Send a guest's own disks as they are. Convert a volume first, because it is a sparse raw file."""
+        """Send a guest's own disks as they are, and a volume without the holes of its raw file."""
         assert source.path is not None
         if source.volume is not None:
-            copy = staging / source.stem
-            self._qcow.qemu_img("convert", "-O", "qcow2", source.path, copy, disk_format="raw")
-            return [self._file(source, copy)]
+            self._qcow.qemu_img("info", "--force-share", source.path, disk_format="raw")  # regains access to the file
+            ordered = OrderedQcow2(source.path.stat().st_size, raw_extents(source.path))
+            return [DiskFile(source, source.path, "qcow2", ordered.virtual_size, ordered)]
         self._qcow.qemu_img("info", source.path)  # without --force-share, this fails while a guest has the disk open
         if (base := self._qcow.backing_of(source.path)) is None:
             return [self._file(source, source.path)]
@@ -42,7 +43,7 @@ class QcowExports(Exports):
         copies = {each: staging / uuid4().hex for each in sources}
         targets = {each.volume.id if each.volume else str(each.path): copy for each, copy in copies.items()}
         self._qcow.back_up(domain, targets, on_started, progress)
-        return [self._file(each, copy) for each, copy in copies.items()]
+        return [self._in_order(each, copy) for each, copy in copies.items()]
 
     def _write_imported_disk(self, image: ImageFile, disk: Path, target: Path, size_gb: int) -> Path:
         """Rewrite the image, so that no qcow2 metadata from outside reaches a running guest."""
@@ -58,8 +59,18 @@ class QcowExports(Exports):
         self._qcow.qemu_img("convert", "-O", "qcow2", *options, f"json:{json.dumps(source)}", target)
         return target
 
+    def _in_order(self, source: Source, copy: Path) -> DiskFile:
+        """Describe a standalone, uncompressed qcow2 file."""
+        extents = json.loads(self._qcow.qemu_img("map", "--output=json", copy), object_hook=_data_extent)
+        ordered = OrderedQcow2(self._qcow.virtual_size(copy), [each for each in extents if each])
+        return DiskFile(source, copy, "qcow2", ordered.virtual_size, ordered)
+
     def _file(self, source: Source, path: Path) -> DiskFile:
         return DiskFile(source, path, "qcow2", self._qcow.virtual_size(path))
+
+
+def _data_extent(mapped: dict[str, Any]) -> Extent | None:
+    return Extent(mapped["start"], mapped["length"], mapped["offset"]) if mapped["data"] else None
 
 
 def _block_node(disk_format: str, path: PurePath) -> dict[str, Any]:

@@ -1,18 +1,54 @@
-// Exports a server to a file, and creates a server from such a file.
+// Exports a server to a file, creates a server from such a file, and shows the state of the nightly backup.
 
 import { flavorSummary, loadCapacity } from "../components/flavors.js";
 import { byId, changeButton, checkbox, field, message, select } from "../components/forms.js";
 import { loadKeys } from "../components/keys.js";
-import { messageOf } from "../components/live.js";
-import { notice } from "../components/ui.js";
+import { live, messageOf } from "../components/live.js";
+import { hint, link, notice } from "../components/ui.js";
 import { CONSOLE, can, get, OURS, search, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { size } from "../lib/format.js";
+import { size, time } from "../lib/format.js";
 import { href } from "../lib/route.js";
 import { downloadFromApi, upload } from "../lib/transfer.js";
 
 /** The start of an export holds its description. */
 const MANIFEST_BYTES = 2 * 2 ** 20;
+
+const NAMED = 10;
+
+/** @typedef {{id: string, kind: string, name: string | null, opted_out: boolean, overdue: boolean, saved_at: string | null, error: string | null}} Backup */
+
+/** Renders what the nightly backup covers, or null if it is not set up. @param {AbortSignal} signal @param {(backups: Backup[] | null) => Child} render */
+const withBackups = (signal, render) =>
+  can("jetbridge:backups:list") &&
+  live(
+    signal,
+    () => get(`${OURS}/backups`),
+    ({ enabled, backups }) => render(enabled ? backups : null),
+    () => 300,
+  );
+
+/** @param {AbortSignal} signal */
+export const overdueNotice = (signal) =>
+  withBackups(signal, (backups) => {
+    const overdue = (backups ?? []).filter((each) => each.overdue);
+    const names = overdue.slice(0, NAMED).map(({ id, kind, name }, index) => {
+      const volume = kind === "volume" ? `volume ${name || id}` : "the control plane";
+      return [index > 0 && ", ", kind === "server" ? link(name ?? id, ["servers", id]) : volume];
+    });
+    const more = overdue.length > NAMED && ` and ${overdue.length - NAMED} more`;
+    const next = "An administrator can find the cause with jetbridge status.";
+    return overdue.length > 0 && notice("warn", "No recent backup", [names, more], next);
+  });
+
+/** @param {Server} server @param {AbortSignal} signal */
+export const lastBackup = (server, signal) =>
+  withBackups(signal, (backups) => {
+    if (!backups) return "Nightly backups are not set up";
+    const own = backups.find((each) => each.id === server.id);
+    if (own?.opted_out) return "Off, by the property jetbridge:backup";
+    return [own?.saved_at ? time(own.saved_at) : "None yet", own?.error && hint(`The last one failed. ${own.error}`)];
+  });
 
 /** @param {Server} server */
 export const exportFields = async (server) => [

@@ -24,12 +24,13 @@ import { fill, h } from "../lib/dom.js";
 import { counted, size, sum, time, words } from "../lib/format.js";
 import { href } from "../lib/route.js";
 import { actionBar, shortageNotice } from "./server-actions.js";
+import { lastBackup } from "./server-backup.js";
 import { connectCard, consoleButton } from "./server-connect.js";
 import { deadlineNotice, limitButton } from "./server-deadline.js";
 import { idleNotice, loadTab } from "./server-load.js";
+import { accessCard } from "./server-network.js";
 import { repairNotices } from "./server-repair.js";
 import { cdsCard, sharesCard, volumesCard } from "./server-storage.js";
-import { accessCard } from "./server-network.js";
 import { hostLink, isBusy, loadHoldings, loadWaiting, pollSeconds, statusBadge } from "./servers.js";
 
 const JOURNEY = "jetbridge:servers:journey";
@@ -129,6 +130,7 @@ function overview(server, signal) {
     "Key pair": server.key_name,
     "Time limit": limitButton(server),
     Created: time(server.created),
+    "Last backup": lastBackup(server, signal),
   });
   const devices = live(
     signal,

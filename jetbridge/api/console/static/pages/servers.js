@@ -9,7 +9,7 @@ import { COMPUTE, CONSOLE, can, get, session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { elapsed, time, words } from "../lib/format.js";
 import { current } from "../lib/route.js";
-import { importButton } from "./server-backup.js";
+import { importButton, overdueNotice } from "./server-backup.js";
 import { figure } from "./server-load.js";
 
 /** @type {Record<string, [string, Tone]>} */
@@ -106,6 +106,7 @@ export default function serversPage({ query, signal }) {
       text: "Virtual machines and the devices they hold.",
       actions: [importButton(), launchButton()],
     }),
+    overdueNotice(signal),
     card(query.has("host") ? `On host ${query.get("host")}` : scope, list, filters(controls, list.refresh)),
   ];
 }

@@ -1,0 +1,192 @@
+"""Streams the archive of a server in any state, or of a volume. Unlike an export, it is no operation and blocks none.
+
+The nightly backup reads these. The response begins once the host has prepared the archive.
+"""
+
+from __future__ import annotations
+
+import socket
+import time
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from functools import partial
+from typing import Any
+
+import anyio
+from fastapi import APIRouter, Request
+from fastapi.responses import StreamingResponse
+from starlette.concurrency import run_in_threadpool
+
+from jetbridge import archive
+from jetbridge.api.agents import SOURCE
+from jetbridge.api.call import STREAM, Call, ComputeCall
+from jetbridge.api.console_proxy import CONNECT_SECONDS, connect_relay
+from jetbridge.api.host_names import redact_host_in_errors
+from jetbridge.api.jetbridge.access import PREFIX, find_server
+from jetbridge.api.jetbridge.exports import EXPORT, TAR, Download, attached_volumes
+from jetbridge.api.policy import needs
+from jetbridge.db import shelved_firmware, volumes
+from jetbridge.db.clock import utcnow
+from jetbridge.errors import Conflict, NotFound
+from jetbridge.model.backup import has_data, has_local_disks
+from jetbridge.model.local_volume import LocalVolume
+from jetbridge.model.server import PowerState, Server
+from jetbridge.rpc.bus import Payload
+from jetbridge.steps import admission, export_manifest
+
+_IDLE_SECONDS = 300
+
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
+
+
+@router.get("/servers/{key}/archive", dependencies=[needs(EXPORT), STREAM])
+async def of_server(key: str, request: Request, call: ComputeCall, volumes: bool = False) -> StreamingResponse:
+    server = await run_in_threadpool(_admitted, call, key, volumes)
+    if server.host is None:
+        manifest, data = await run_in_threadpool(_shelved, call, server, volumes)
+        headers = {"Content-Length": str(archive.size_of(manifest))}
+        return StreamingResponse(archive.write_chunks(manifest, data), media_type=TAR, headers=headers)
+    export = {"volumes": volumes, "attached": await run_in_threadpool(attached_volumes, call, server)}
+    return await _download(_HostArchive(call, server.host, server.uuid, export), request)
+
+
+@router.get("/volumes/{volume_id}/archive", dependencies=[needs("jetbridge:backups:save"), STREAM])
+async def of_volume(volume_id: str, request: Request, call: ComputeCall) -> StreamingResponse:
+    volume = await run_in_threadpool(_volume, call, volume_id)
+    if not has_data(volume):
+        raise Conflict(f"{volume} holds no data.")
+    return await _download(_HostArchive(call, str(volume.host), volume.id), request)
+
+
+def _admitted(call: Call, key: str, with_volumes: bool) -> Server:
+    server = find_server(call.services, call.context, key)
+    call.require_owner(server.project_id, server.user_id)
+    if not has_local_disks(server):
+        raise Conflict(f"Server {server.uuid} has no disk on a host: it is not built, is being deleted or uses Cinder.")
+    if server.flavor.volume_backed and not with_volumes:
+        raise Conflict(f"The root disk of server {server.uuid} is a volume. Export it with --volumes.")
+    with call.services.database.read() as conn:
+        facts = admission.load(conn, server, call.services.settings.service_down_time)
+    if not facts.host_is_up:
+        raise Conflict(f"The host with the disk of server {server.uuid} is down. Retry when it is back.")
+    if facts.needs_quiesce and server.host and server.power_state in (PowerState.RUNNING, PowerState.PAUSED):
+        raise Conflict(
+            f"The image of server {server.uuid} has os_require_quiesce, and Jetbridge cannot freeze a running guest's"
+            " file systems. It can be saved only while it is stopped."
+        )
+    return server
+
+
+def _volume(call: Call, volume_id: str) -> LocalVolume:
+    with call.services.database.read() as conn:
+        volume = volumes.peek(conn, volume_id)
+    if volume is None or not call.context.sees(volume.project_id):
+        raise NotFound(noun="Volume", key=volume_id)
+    return volume
+
+
+class _HostArchive:
+    """The archive that a host prepares of a volume or, with the options of an ``export``, of a server."""
+
+    def __init__(self, call: Call, host: str, uuid: str, export: dict[str, Any] | None = None) -> None:
+        self._call, self._host, self._uuid, self._export = call, host, uuid, export
+        self._key = call.services.new_id()
+
+    def prepare(self) -> None:
+        subject = {"uuid": self._uuid, "is_volume": self._export is None, "export": self._export or {}}
+        self._ask("prepare_archive", {"key": self._key, **subject})
+
+    def size(self) -> int | None:
+        size: int | None = self._ask("archive_state", {"key": self._key})["size"]
+        return size
+
+    def relay(self) -> Payload:
+        return self._ask("open_export", {"server_uuid": self._uuid, "key": self._key})
+
+    def chunks(self) -> Iterator[bytes]:
+        """Prepare and read the archive in this thread. A failure of the connection ends it early."""
+        self.prepare()
+        for pause in _pauses():
+            if self.size() is not None:
+                break
+            time.sleep(pause)
+        relay = self.relay()
+        with suppress(OSError), socket.create_connection((relay["address"], relay["port"]), CONNECT_SECONDS) as host:
+            host.settimeout(_IDLE_SECONDS)
+            host.sendall(relay["secret"].encode())
+            yield from iter(partial(host.recv, archive.CHUNK), b"")
+
+    def _ask(self, method: str, payload: Payload) -> Payload:
+        call = self._call
+        with redact_host_in_errors(call.context, self._host):
+            return call.services.bus.call(call.context, "compute", method, payload, source=SOURCE, server=self._host)
+
+
+def _pauses() -> Iterator[float]:
+    start = time.monotonic()
+    while True:
+        yield min(0.02 + (time.monotonic() - start) / 4, 1)
+
+
+async def _download(prepared: _HostArchive, request: Request) -> StreamingResponse:
+    await run_in_threadpool(prepared.prepare)
+    pauses = _pauses()
+    while (size := await run_in_threadpool(prepared.size)) is None:
+        if await request.is_disconnected():  # the host ends a copy that nobody asks about
+            raise Conflict("The client has gone.")
+        await anyio.sleep(next(pauses))
+    return Download(await connect_relay(await run_in_threadpool(prepared.relay)), {"Content-Length": str(size)})
+
+
+def _shelved(call: Call, server: Server, with_volumes: bool) -> tuple[archive.Manifest, dict[str, Iterable[bytes]]]:
+    """Return the manifest and data of a shelved server: its image, its firmware state, and its volumes on any hosts."""
+    files: dict[archive.Member, Iterable[bytes]] = {}
+    if not server.flavor.volume_backed:
+        files.update([_shelved_disk(call, server)])
+    attached, left_out = attached_volumes(call, server), []
+    with call.services.database.read() as conn:
+        manifest = export_manifest.describe(conn, server, utcnow())
+        described = export_manifest.describe_volumes(conn, server, attached)
+        local = {key: volume for key in described if (volume := volumes.peek(conn, key)) and has_data(volume)}
+        firmware = shelved_firmware.load(conn, server.shelved_image or server.uuid)
+    for key, each in described.items():
+        if with_volumes and key in local:
+            member, data = _volume_file(call, local[key])
+            files[member.model_copy(update={"volume": each})] = data
+        else:
+            left_out.append(f"the volume {each.name or key}{' (add --volumes)' if key in local else ''}")
+    for role, name in archive.FIRMWARE_FILES.items():
+        if name in firmware:
+            files[archive.Member(name=name, role=role, size=len(firmware[name]))] = [firmware[name]]
+    manifest = manifest.model_copy(update={"files": tuple(files), "left_out": tuple(left_out)})
+    return manifest, {member.name: data for member, data in files.items()}
+
+
+def _shelved_disk(call: Call, server: Server) -> tuple[archive.Member, Iterable[bytes]]:
+    if server.shelved_image is None:
+        raise Conflict(f"Server {server.uuid} has no disk, because its recovery failed.")
+    image, glance = call.services.image_catalog.get(call.context, server.shelved_image), call.services.glance
+    path = None if glance else call.services.images.path(image.id)
+
+    def data() -> Iterator[bytes]:
+        if glance is not None:
+            yield from glance.download(call.context, image.id)
+        elif path is not None:
+            with path.open("rb") as file:
+                yield from archive.chunks_of(file)
+
+    member = {"name": f"root.{image.disk_format}", "role": "root", "disk_format": image.disk_format, "size": image.size}
+    return archive.Member.model_validate({**member, "virtual_size": image.virtual_size or 0}), data()
+
+
+def _volume_file(call: Call, volume: LocalVolume) -> tuple[archive.Member, Iterable[bytes]]:
+    """Return a volume's file. Its host prepares it twice, because a download must not wait while other files are sent."""
+
+    def opened() -> archive.Reader:
+        return archive.Reader(_HostArchive(call, str(volume.host), volume.id).chunks())
+
+    def data() -> Iterator[bytes]:
+        for _, chunks in opened().members():
+            yield from chunks
+
+    return opened().manifest.files[0], data()

@@ -1,0 +1,266 @@
+"""/jetbridge/v1/restores: gives servers and volumes whose files are gone the data of an archive.
+
+They keep their records, and so their IDs, ports, addresses and security groups. A volume is created again from its
+image. A server takes its disks by the workflow ``recovery``. Neither replaces a file that exists.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import partial
+from typing import Annotated, Any
+
+from fastapi import APIRouter, Query, Request
+
+from jetbridge import archive, limits
+from jetbridge.api.agents import SOURCE
+from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.compute.server_workflows import next_spec
+from jetbridge.api.fields import Uuid
+from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.jetbridge.uploaded_disks import UploadedDisks, in_thread
+from jetbridge.api.policy import needs
+from jetbridge.db import (
+    backups,
+    block_devices,
+    lost_disks,
+    mobility,
+    operations,
+    request_specs,
+    servers,
+    services,
+    shelved_firmware,
+    volumes,
+)
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.db.server_filter import ServerFilter
+from jetbridge.errors import Conflict, Invalid, JetbridgeError, NotFound
+from jetbridge.image.snapshots import Snapshots
+from jetbridge.model.backup import Kind, has_data, has_local_disks
+from jetbridge.model.footprint import reduced
+from jetbridge.model.image import ImageStatus
+from jetbridge.model.local_volume import LocalVolume
+from jetbridge.model.operation import UNFINISHED, Operation
+from jetbridge.model.server import Footprint, Server, VmState
+from jetbridge.model.volume import VolumeStatus
+from jetbridge.steps import admission, restores, workflows
+from jetbridge.volume import hosts
+
+router = APIRouter(
+    prefix=f"{PREFIX}/restores", include_in_schema=False, dependencies=[needs("jetbridge:backups:restore")]
+)
+
+
+@dataclass
+class _Missing:
+    """The servers and volumes without their files. ``unknown`` has the reason for each host that could not be asked."""
+
+    servers: dict[str, Server] = field(default_factory=dict)
+    volumes: dict[str, LocalVolume] = field(default_factory=dict)
+    unknown: dict[str, str] = field(default_factory=dict)
+
+
+@router.get("")
+def index(call: ComputeCall) -> Any:
+    with call.services.database.read() as conn:
+        all_servers, all_volumes = servers.find(conn, ServerFilter()), volumes.all_without_metadata(conn)
+    missing = _find_missing(call, all_servers, all_volumes)
+    attached_to = {str(device.volume_id): each.uuid for each in all_servers for device in each.attached_volumes}
+    stored = () if call.services.glance else call.services.images.list()
+    images = [each for each in stored if each.status is ImageStatus.ACTIVE and _lacks_file(call, each.id)]
+    return {
+        "missing": [
+            *({"id": each.id, "kind": "image", "name": each.name} for each in images),
+            *({"id": key, "kind": Kind.SERVER, "name": each.display_name} for key, each in missing.servers.items()),
+            *(
+                {"id": key, "kind": Kind.VOLUME, "name": each.name, "server_id": attached_to.get(key)}
+                for key, each in missing.volumes.items()
+            ),
+        ],
+        "unknown_hosts": missing.unknown,
+        "known": [*(each.uuid for each in all_servers), *(each.id for each in all_volumes)],
+    }
+
+
+@router.post("", status_code=204)
+async def create(
+    request: Request,
+    call: ComputeCall,
+    server: Uuid | None = None,
+    volume: Annotated[list[Uuid], Query(max_length=limits.EXPORT_FILES.maximum)] = [],  # noqa: B006
+) -> None:
+    """Restore the server and the volumes from the archive in the body. Respond when that has ended."""
+    await in_thread(call, request, partial(_restore, call, server, volume))
+
+
+def _find_missing(call: Call, wanted: Sequence[Server], wanted_volumes: Sequence[LocalVolume]) -> _Missing:
+    """Ask the hosts. Everything on a host that is forced down or removed counts as lost."""
+    with call.services.database.read() as conn:
+        agents, now = services.computes(conn), utcnow()
+        failed = {each.id for each in wanted_volumes if _has_failed_on_new_host(conn, each)}
+    wanted, missing = [each for each in wanted if has_local_disks(each)], _Missing()
+    wanted_volumes = [each for each in wanted_volumes if has_data(each) or each.id in failed]
+    lost = failed | {each.uuid for each in wanted if each.host is None and _lacks_shelved_disk(call, each)}
+    held: dict[str, set[str]] = {}
+    for key, host in (*((each.uuid, each.host) for each in wanted), *((each.id, each.host) for each in wanted_volumes)):
+        if host is not None:
+            held.setdefault(host, set()).add(key)
+    for host, keys in sorted(held.items()):
+        if host not in agents or agents[host].forced_down:
+            lost |= keys
+        elif not agents[host].is_alive(now, call.services.settings.service_down_time):
+            missing.unknown[host] = "It is down"
+        else:
+            try:
+                bus = call.services.bus
+                reply = bus.call(call.context, "compute", "find_missing_data", {}, source=SOURCE, server=host)
+                lost |= keys & {*reply["servers"], *reply["volumes"]}
+            except JetbridgeError as error:
+                missing.unknown[host] = error.message.rstrip(".")
+    missing.servers = {each.uuid: each for each in wanted if each.uuid in lost}
+    missing.volumes = {each.id: each for each in wanted_volumes if each.id in lost}
+    return missing
+
+
+def _has_failed_on_new_host(conn: Connection, volume: LocalVolume) -> bool:
+    """Return whether a volume that once had data has neither a file nor a folder, because its restore failed."""
+    if volume.status != VolumeStatus.ERROR or volume.folder_id is not None:
+        return False
+    record = backups.find(conn, volume.id)
+    return record is not None and record.saved_at is not None
+
+
+def _lacks_shelved_disk(call: Call, server: Server) -> bool:
+    return not server.flavor.volume_backed and (server.shelved_image is None or _lacks_file(call, server.shelved_image))
+
+
+def _lacks_file(call: Call, image_id: str) -> bool:
+    return not Snapshots(call.services.settings, call.services.images).has_data(call.context, image_id)
+
+
+def _restore(call: Call, server_id: str | None, volume_ids: Sequence[str], body: Iterable[bytes]) -> None:
+    reader = archive.Reader(body)
+    manifest, server = reader.manifest, _require_missing(call, server_id, volume_ids)
+    files = {key: each for each in manifest.files if (key := archive.volume_id_of(each)) and key in volume_ids}
+    if absent := set(volume_ids) - files.keys():
+        raise Invalid(f"The archive does not hold volume {min(absent)}. Nothing was restored.")
+    if server and (manifest.is_volume or server.flavor.volume_backed != (manifest.file("root") is None)):
+        raise Invalid(f"The archive does not hold the root disk of server {server.uuid}. Nothing was restored.")
+    own_disks = [each for each in manifest.files if server and each.role in ("base", "root", "ephemeral")]
+    upload = UploadedDisks(call)
+    images = {each.name: upload.describe(each) for each in (*own_disks, *files.values())}
+    try:
+        upload.receive(reader, images)
+        for key, member in files.items():
+            _run(call, upload, call.services.database.write(partial(_begin_volume, call, key, images[member.name].id)))
+        if server is not None:
+            _restore_server(call, server.uuid, {each.role: images[each.name].id for each in own_disks}, upload)
+    finally:
+        upload.discard()
+
+
+def _require_missing(call: Call, server_id: str | None, volume_ids: Sequence[str]) -> Server | None:
+    """Raise unless all these lack their files, and the server's other volumes have theirs. Return the server."""
+    with call.services.database.read() as conn:
+        server = servers.get(conn, server_id) if server_id else None
+        attached = [str(each.volume_id) for each in server.local_volumes] if server else []
+        found = {key: volume for key in (*volume_ids, *attached) if (volume := volumes.peek(conn, key))}
+    if unknown := set(volume_ids) - found.keys():
+        raise NotFound(noun="Volume", key=min(unknown))
+    missing = _find_missing(call, [server] if server else [], list(found.values()))
+    for host, reason in missing.unknown.items():
+        raise Conflict(f"Host {host} could not be asked what it holds. {reason}.")
+    if intact := {*volume_ids, *filter(None, [server_id])} - {*missing.servers, *missing.volumes}:
+        raise Conflict(f"{min(intact)} has its data, which a restore never replaces. Restore it as a new one.")
+    if lacking := missing.volumes.keys() - set(volume_ids):
+        raise Conflict(
+            f"Its volume {min(lacking)} has no data. Restore that first, or detach it with `openstack server remove"
+            f" volume {server_id} {min(lacking)}`."
+        )
+    with call.services.database.read() as conn:
+        for disk in lost_disks.listing(conn):
+            if (server_id and disk.server == server_id) or disk.id in volume_ids:
+                raise Conflict(
+                    f"Host {disk.host} has its disk {disk.id}, which may be newer than the backup. Run `jetbridge"
+                    " adopt`, or discard that disk with `jetbridge disks`."
+                )
+    return server
+
+
+def _begin_volume(call: Call, volume_id: str, image_id: str, conn: Connection) -> Operation:
+    """Queue the creation of a volume's file, on another host if its own is lost."""
+    if (volume := volumes.find(conn, volume_id)) is None:
+        raise NotFound(noun="Volume", key=volume_id)
+    if operations.unfinished(conn, instance_uuid=volume_id):
+        raise Conflict(f"{volume} has an unfinished operation. Retry when it has ended.")
+    volume, host = replace(volume, status=VolumeStatus.CREATING, fault=None), str(volume.host)
+    if (agent := services.computes(conn, [host]).get(host)) and not agent.forced_down:
+        volumes.save(conn, volume)
+    else:
+        host = str(hosts.choose(conn, volume.size_gb, volume.project_id, call.services.settings, blank=False))
+        if host == volume.host:
+            raise Conflict(f"The only host, {host}, is forced down. Bring it up, or add a host.")
+        with hosts.admitting(conn, host, volume.size_gb):
+            volumes.save(conn, replace(volume, host=host, folder_id=None))
+        block_devices.record_host(conn, volume_id, host)
+    return workflows.begin_on_host(conn, call.context, volume_id, "volume-create", host, image_id=image_id)
+
+
+def _restore_server(call: Call, uuid: str, images: Mapping[archive.Role, str], upload: UploadedDisks) -> None:
+    """Recover a server from images. It comes back released, unless that would cost it a passed drive."""
+    database, down_time = call.services.database, call.services.settings.service_down_time
+    if ending := database.write(partial(_end_unconfirmed_move, uuid)):
+        _run(call, upload, ending, may_fail=True)
+    with database.read() as conn:
+        server = servers.get(conn, uuid)
+        stored, agent = request_specs.get(conn, uuid), services.computes(conn).get(server.host or "")
+        stays = agent is not None and agent.is_alive(utcnow(), down_time) and not agent.disabled
+        keeps_drive = stays and mobility.has_drive(conn, server)
+    spec = next_spec(call, server, stored, host=server.host if stays else None)
+    base = images.get("base") or images.get("root")
+    firmware_key = base or uuid
+
+    def write(conn: Connection) -> Operation:
+        admission.require(conn, admission.delegate_of(call.context), servers.get(conn, uuid), "recovery", down_time)
+        shelved_firmware.save(conn, firmware_key, uuid, upload.firmware)
+        return workflows.begin(
+            conn,
+            call.context,
+            servers.get(conn, uuid),
+            "recovery",
+            spec=request_specs.to_json(spec if keeps_drive else reduced(spec, Footprint.DISKS_ONLY, ())),
+            start_guest=False,
+            image_id=base,
+            keep_image=True,
+            imported={role: image for role, image in images.items() if image != base},
+            disk_left_behind=server.host is not None,  # until its host reports that there is no such disk
+        )
+
+    try:
+        _run(call, upload, database.write(write))
+    finally:
+        if base is not None:
+            database.write(partial(shelved_firmware.delete, image_id=base))
+
+
+def _end_unconfirmed_move(uuid: str, conn: Connection) -> Operation | None:
+    """A confirmation needs the new disk, and a revert the old one. An old disk that still exists is kept."""
+    if (server := servers.get(conn, uuid)).vm_state is not VmState.RESIZED or server.task_state is not None:
+        return None
+    (move,) = (each for each in operations.unfinished(conn, instance_uuid=uuid) if each.state == "waiting")
+    return restores.cancel(conn, server, move)
+
+
+def _run(call: Call, upload: UploadedDisks, operation: Operation, *, may_fail: bool = False) -> None:
+    """Send a queued operation, and wait for its end. Raises ``Conflict`` with its error."""
+
+    def stored() -> Operation:
+        with call.services.database.read() as conn:
+            return operations.get(conn, operation.id)
+
+    workflows.announce(call.services.bus, call.context, operation, SOURCE)
+    upload.wait(lambda: stored().state not in UNFINISHED)
+    if (reason := stored().reason) and not may_fail:
+        raise Conflict(reason)

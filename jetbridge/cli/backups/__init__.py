@@ -1,0 +1,1 @@
+"""``jetbridge backups``: nightly backups to a restic repository, and restoring from them."""

@@ -1,0 +1,360 @@
+"""The commands of ``jetbridge backups``."""
+
+from __future__ import annotations
+
+import os
+import re
+import secrets
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any
+
+import typer
+
+from jetbridge import limits
+from jetbridge.cli.failures import FAILURE, USAGE, CliError
+from jetbridge.cli.options import SYSTEM, Json, Password, User
+from jetbridge.cli.output import note, print_json, print_table, warn
+
+if TYPE_CHECKING:
+    from jetbridge.cli.backups.restic import Repository, Snapshot
+    from jetbridge.cli.backups.site import Site
+    from jetbridge.install.backup_timer import Schedule
+
+backups = typer.Typer(
+    no_args_is_help=True,
+    help="""Back up everything each night to a restic repository, and restore from it.
+
+    Run these commands as root on the controller.
+
+    [bold]Examples[/bold]
+
+      jetbridge backups setup /mnt/backup/jetbridge
+
+      jetbridge backups restore train
+    """,
+)
+
+_WHERE = "Which installation"
+Root = Annotated[Path, typer.Option("--root", help="The folder that `init --root` wrote to.", rich_help_panel=_WHERE)]
+StateDir = Annotated[
+    Path | None,
+    typer.Option(
+        "--state-dir",
+        envvar="JETBRIDGE_STATE_DIR",
+        help="Folder of the service's state.",
+        show_default="that of `jetbridge init`",
+        rich_help_panel=_WHERE,
+    ),
+]
+Location = Annotated[
+    str | None, typer.Option("--repository", help="A restic repository.", show_default="the one that is set up")
+]
+PasswordFile = Annotated[
+    Path | None,
+    typer.Option(metavar="FILE", exists=True, dir_okay=False, help="The password of an existing repository."),
+]
+
+
+def _count(text: str, default: int, minimum: int = 0) -> Any:
+    return typer.Option(min=minimum, max=limits.KEPT_BACKUPS.maximum, metavar="N", help=text, show_default=str(default))
+
+
+@backups.command()
+def setup(
+    repository: Annotated[
+        str | None,
+        typer.Argument(help="A folder, or any location that restic knows, such as sftp:USER@HOST:/FOLDER."),
+    ] = None,
+    at: Annotated[str | None, typer.Option(metavar="HH:MM", help="The local time.", show_default="02:00")] = None,
+    keep_daily: Annotated[int | None, _count("Keep the last backup of this many days.", 7, minimum=1)] = None,
+    keep_weekly: Annotated[int | None, _count("Also keep the last one of this many weeks.", 4)] = None,
+    keep_monthly: Annotated[int | None, _count("Also keep the last one of this many months.", 6)] = None,
+    keep_deleted_days: Annotated[int | None, _count("Days to keep those of a deleted server or volume.", 30)] = None,
+    password_file: PasswordFile = None,
+    env: Annotated[
+        list[str] | None,
+        typer.Option(metavar="NAME", help="Store this environment variable for restic, such as a key. Repeatable."),
+    ] = None,
+    as_json: Json = False,
+    root: Root = SYSTEM,
+    state_dir: StateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Create or open the repository, and start the nightly timer.
+
+    Repeat it to change an option. The others keep their values.
+
+    [bold]Examples[/bold]
+
+      jetbridge backups setup /mnt/backup/jetbridge
+
+      jetbridge backups setup --at 23:30 --keep-daily 14
+    """
+    from jetbridge.cli.backups.night import BACKUPS
+    from jetbridge.cli.backups.restic import Repository
+    from jetbridge.cli.backups.site import absolute, opened
+    from jetbridge.install.backup_timer import Schedule, read_password
+
+    if at is not None and not re.fullmatch(r"([01]?[0-9]|2[0-3]):[0-5][0-9]", at):
+        raise CliError(f"--at {at!r} is not a time of day. Write it as HH:MM, such as 02:00", USAGE)
+    if unset := [name for name in env or () if name not in os.environ]:
+        raise CliError(f"--env {unset[0]}: that variable is not set. Export it first, and use `sudo -E`", USAGE)
+    with opened(root, state_dir, user, password) as site:
+        timer, before = site.timer, site.schedule.model_dump() if site.schedule else {}
+        if not (repository or before):
+            raise CliError("name the repository, such as: jetbridge backups setup /mnt/backup/jetbridge", USAGE)
+        given = {
+            "repository": absolute(repository) if repository else None,
+            "state_dir": site.state,
+            "at": at,
+            "keep_daily": keep_daily,
+            "keep_weekly": keep_weekly,
+            "keep_monthly": keep_monthly,
+            "keep_deleted_days": keep_deleted_days,
+            "environment": env and {name: os.environ[name] for name in env},
+        }
+        schedule = Schedule(**before | {key: value for key, value in given.items() if value not in (None, [])})
+        warnings = _check_site(site, schedule)
+        (client := site.connect()).get("/jetbridge/v1/status")  # fail before anything is written
+        file = password_file or (timer.password_file if timer.password_file.exists() else None)
+        if not (secret := read_password(file) if file else secrets.token_urlsafe(32)):
+            raise CliError(f"{file} is empty. Write the repository's password into it", USAGE)
+        target = Repository(schedule.repository, secret, timer.cache, schedule.environment)
+        is_new = target.open_or_create()
+        if earlier := timer.store_password(secret):
+            note(f"the previous password is in {earlier}")
+        timer.install(schedule)
+        client.send("PUT", BACKUPS, {}, {"enabled": True})
+    for text in warnings:
+        warn(text)
+    if as_json:
+        shown = schedule.model_dump(mode="json", exclude={"environment"})
+        print_json({**shown, "repository": str(target), "created": is_new, "password_file": str(timer.password_file)})
+        return
+    typer.echo(f"{'Created' if is_new else 'Opened'} the repository {target}.")
+    if timer.controls_systemd:
+        typer.echo(f"A backup runs every night at {schedule.at}. `jetbridge backups run` makes one now.")
+    else:
+        typer.echo(
+            "No timer was started, because systemd does not run here. Schedule `jetbridge backups run` yourself."
+        )
+    typer.echo(f"Copy {timer.password_file} to a safe place on another machine. Without it, no backup can be read.")
+
+
+def _check_site(site: Site, schedule: Schedule) -> list[str]:
+    """Raise ``CliError`` if the schedule cannot work. Return warnings."""
+    from jetbridge.cli.backups.site import local_path
+    from jetbridge.install.plan import CLOUDS
+    from jetbridge.service.statedir import DATABASE_NOTE
+    from jetbridge.space import same_file_system
+
+    site.timer.require_free_names()
+    warnings, folder, state = [], local_path(schedule.repository), site.state
+    if (state / DATABASE_NOTE).exists():
+        warnings.append("the database is not in the state folder, so the backups lack it. Dump it with its own tools")
+    elif not (state / "jetbridge.sqlite3").exists():
+        raise CliError(f"there is no database in {state}. Run this on the controller, or give its --state-dir")
+    if folder and folder.resolve().is_relative_to(state.resolve()):
+        raise CliError(f"{folder} is inside the state folder, and would be lost with it. Name another disk", USAGE)
+    if folder and same_file_system(next(each for each in (folder, *folder.parents) if each.exists()), state):
+        warnings.append(f"{folder} is on the same file system as {state}, so one broken disk would lose both")
+    if site.user or site.password:
+        clouds = site.timer.root / CLOUDS
+        warnings.append(f"the timer does not get this login. It needs an admin's password in {clouds}")
+    return warnings
+
+
+@backups.command()
+def run(
+    retry_after: Annotated[
+        float, typer.Option(min=0, max=86400, metavar="SECONDS", help="The pause before each of the two retries.")
+    ] = 120,
+    as_json: Json = False,
+    root: Root = SYSTEM,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Make one backup now, as the timer does, and remove old ones.
+
+    One server's failure does not stop the others. The exit code is then 1.
+
+    [bold]Examples[/bold]
+
+      jetbridge backups run
+    """
+    from jetbridge.cli.backups.night import Night
+    from jetbridge.cli.backups.site import opened
+
+    with opened(root, None, user, password) as site, site.exclusive():
+        schedule = site.require_schedule()
+        night = Night(site.connect(), site.repository(), site.timer, schedule, retry_after)
+        night.run()
+    results = list(night.results.values())
+    failed = sum(bool(each["error"]) for each in results)
+    if as_json:
+        print_json({"results": results})
+    else:
+        typer.echo(f"{len(results) - failed} saved, {failed} failed")
+    if failed:
+        raise typer.Exit(FAILURE)
+
+
+@backups.command("list")
+def list_(
+    server: Annotated[
+        str | None, typer.Argument(help="Name or id, also of a deleted server, or of a detached volume.")
+    ] = None,
+    repository: Location = None,
+    password_file: PasswordFile = None,
+    as_json: Json = False,
+    root: Root = SYSTEM,
+) -> None:
+    """List a server's backups, or the newest backup of everything.
+
+    [bold]Examples[/bold]
+
+      jetbridge backups list
+
+      jetbridge backups list train
+    """
+    from jetbridge.cli.backups import choice
+    from jetbridge.cli.backups.site import opened
+    from jetbridge.model.space import size_text
+
+    with opened(root, None, None, None) as site:
+        complete = [each for each in site.repository(repository, password_file).snapshots() if each.is_complete]
+    shown = choice.named(complete, server) if server else {each.subject: each for each in complete}.values()
+    if as_json:
+        print_json({"backups": [_view(each) for each in shown]})
+        return
+    rows = (
+        (
+            each.id[:8],
+            f"{each.time.astimezone():%Y-%m-%d %H:%M}",
+            *map(each.tags.get, ("kind", "name", "project_name")),
+            size_text(each.stored_size) if each.stored_size else None,
+            each.subject,
+        )
+        for each in shown
+    )
+    columns = ("SNAPSHOT", "TIME", "KIND", "NAME", "PROJECT", "SIZE", "ID")
+    print_table(columns, rows, empty="The repository has no backups yet. `jetbridge backups run` makes one.")
+
+
+def _view(snapshot: Snapshot) -> dict[str, Any]:
+    tags = {key: snapshot.tags.get(key) for key in ("kind", "name", "project_id", "project_name", "user_id")}
+    time = snapshot.time.isoformat(timespec="seconds")
+    details = {"size": snapshot.stored_size, "volumes": snapshot.volumes}
+    return {"snapshot": snapshot.id, "time": time, "id": snapshot.subject, **tags, **details}
+
+
+@backups.command()
+def restore(
+    server: Annotated[
+        str | None, typer.Argument(help="Name or id, also of a deleted server, or of a detached volume.")
+    ] = None,
+    everything: Annotated[
+        bool, typer.Option("--all", help="Restore the whole installation, or all the data that it has lost.")
+    ] = False,
+    snapshot: Annotated[
+        str | None, typer.Option(help="From `backups list`. With --all, a control plane's.", show_default="the newest")
+    ] = None,
+    name: Annotated[str | None, typer.Option(help="The new server's name. Default: the saved one.")] = None,
+    project: Annotated[str | None, typer.Option(help="Name or id. Default: the project that it was in.")] = None,
+    flavor: Annotated[str | None, typer.Option(help="Default: the flavor with the same name or description.")] = None,
+    network: Annotated[
+        list[str] | None, typer.Option(help="Name, id or none; repeatable. Default: the networks of the same names.")
+    ] = None,
+    security_group: Annotated[
+        list[str] | None, typer.Option(help="Name, id or none; repeatable. Default: the groups of the same names.")
+    ] = None,
+    share: Annotated[list[str] | None, typer.Option(help="A share to mount; repeatable. Default: none.")] = None,
+    repository: Location = None,
+    password_file: PasswordFile = None,
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="With --all, do not ask for confirmation.")] = False,
+    as_json: Json = False,
+    root: Root = SYSTEM,
+    state_dir: StateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Restore a server for its owner, as a new server. With --all, restore everything.
+
+    No existing server, disk or volume is overwritten. After `jetbridge init`
+    on a new machine, --all restores the control plane, and then each image,
+    volume and server under its own ID. The servers return stopped.
+
+    [bold]Examples[/bold]
+
+      jetbridge backups restore train --name train-monday --snapshot 1f3a9c2e
+
+      jetbridge backups restore --all --repository /mnt/backup/jetbridge
+    """
+    from jetbridge.cli.backups.site import opened
+
+    given = {"name": name, "project": project, "flavor": flavor, "network": network, "share": share}
+    options = {key: value for key, value in {**given, "security_group": security_group}.items() if value}
+    if everything == (server is not None):
+        raise CliError("name a server, or give --all", USAGE)
+    if everything and options:
+        flag = min(options).replace("_", "-")
+        raise CliError(f"--{flag} is for one server. Leave it out, or name a server instead of --all", USAGE)
+    with opened(root, state_dir, user, password) as site:
+        source = site.repository(repository, password_file)
+        if server is not None:
+            _restore_one(site, source, server, snapshot, options, as_json)
+            return
+        with site.exclusive():
+            _restore_all(site, source, snapshot, yes, as_json)
+
+
+def _restore_one(
+    site: Site, source: Repository, key: str, prefix: str | None, options: dict[str, Any], as_json: bool
+) -> None:
+    from jetbridge.cli.backups import choice
+    from jetbridge.cli.export import send_import
+    from jetbridge.model.backup import Kind
+
+    saved = choice.named([each for each in source.snapshots() if each.is_complete], key)
+    chosen = choice.with_id(saved, prefix, f"jetbridge backups list {saved[0].subject}") if prefix else saved[-1]
+    if chosen.tags["kind"] == Kind.CONTROL_PLANE:
+        raise CliError("the control plane is restored only with --all, on a new installation", USAGE)
+    owner = {} if "project" in options else {"project": chosen.tags["project_id"], "user": chosen.tags["user_id"]}
+    note(f"restoring the backup of {chosen.time.astimezone():%Y-%m-%d %H:%M}")
+    (client := site.connect()).get("/jetbridge/v1/backups")  # a Keystone login cannot repeat an upload
+    with source.reading(chosen) as chunks:
+        send_import(client, {**owner, **options}, chosen.stored_size, chunks, as_json=as_json)
+
+
+def _restore_all(site: Site, source: Repository, prefix: str | None, yes: bool, as_json: bool) -> None:
+    from jetbridge.cli.backups import everything
+
+    outcome = everything.restore(site, source, prefix, yes=yes)
+    if as_json:
+        print_json(vars(outcome))
+    else:
+        typer.echo(f"{len(outcome.restored)} restored, {len(outcome.failed)} failed")
+        if any(each["kind"] == "server" for each in outcome.restored):
+            typer.echo("The servers are stopped. Their owners can start them.")
+        if not site.timer.units():
+            typer.echo("To resume the nightly backup, run `jetbridge backups setup REPOSITORY --password-file FILE`.")
+    if outcome.failed or outcome.unknown_hosts:
+        raise typer.Exit(FAILURE)
+
+
+@backups.command()
+def disable(root: Root = SYSTEM, state_dir: StateDir = None, user: User = None, password: Password = None) -> None:
+    """Remove the timer. The repository and its password stay, and `setup` starts it again.
+
+    [bold]Examples[/bold]
+
+      jetbridge backups disable
+    """
+    from jetbridge.cli.backups.night import BACKUPS
+    from jetbridge.cli.backups.site import opened
+
+    with opened(root, state_dir, user, password) as site:
+        site.timer.remove_units()
+        site.connect().send("PUT", BACKUPS, {}, {"enabled": False})
+    typer.echo("Nightly backups are off. `jetbridge backups setup` turns them on again.")

@@ -1,0 +1,123 @@
+"""Prepares the archive of a server or volume without an operation, so that it works in every state and blocks nothing.
+
+The server's lock is held only while its files are opened or a running guest is copied, and is given up as soon as an
+operation wants it. A stopped guest may start during the download, which then fails.
+"""
+
+from __future__ import annotations
+
+import logging
+import time
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from functools import partial
+from typing import Any
+
+from jetbridge import archive
+from jetbridge.compute import firmware, ownership, space, store, volume_files
+from jetbridge.compute.devices.base import Background
+from jetbridge.compute.host import AgentHost
+from jetbridge.compute.operations import export
+from jetbridge.db import operations, volumes
+from jetbridge.errors import Conflict, JetbridgeError, error_text
+from jetbridge.model.context import RequestContext
+from jetbridge.rpc import payloads, replies
+from jetbridge.virt.exports import VolumeSource
+from jetbridge.volume.embedded import visible
+
+logger = logging.getLogger(__name__)
+
+ABANDONED_SECONDS = 15.0
+"""A copy ends if the API has not asked for its result for this long."""
+LOCK_SECONDS = 2.0
+"""How long an archive waits for its server's lock, which a periodic pass may hold for a moment."""
+BUSY = "The server is busy with an operation. Retry when that has ended"
+
+
+@dataclass
+class _Preparation:
+    size: int | None = None
+    error: str | None = None
+    asked_at: float = field(default_factory=time.monotonic)
+
+    @property
+    def is_abandoned(self) -> bool:
+        return time.monotonic() - self.asked_at > ABANDONED_SECONDS
+
+
+class Archives:
+    """The archives that one agent is preparing. ``open_export`` then serves each under its key."""
+
+    def __init__(self, host: AgentHost, background: Background) -> None:
+        self._host, self._background = host, background
+        self._preparations: dict[str, _Preparation] = {}
+
+    def prepare(self, context: RequestContext, payload: payloads.PrepareArchive) -> replies.Done:
+        for key, each in list(self._preparations.items()):
+            if each.is_abandoned:
+                self._preparations.pop(key, None)
+        preparation = _Preparation()
+        if self._preparations.setdefault(payload["key"], preparation) is preparation:
+            self._background(partial(self._run, preparation, payload))
+        return {}
+
+    def state(self, context: RequestContext, payload: payloads.OneArchive) -> replies.ArchiveState:
+        """Return the archive's size once it is ready. Raises ``Conflict`` if it has failed."""
+        if (preparation := self._preparations.get(payload["key"])) is None:
+            raise Conflict("A restart of the host's agent interrupted the copy. Retry")
+        preparation.asked_at = time.monotonic()
+        if preparation.error is not None:
+            raise Conflict(preparation.error)
+        return {"size": preparation.size}
+
+    def _run(self, preparation: _Preparation, payload: payloads.PrepareArchive) -> None:
+        host, key, uuid = self._host, payload["key"], payload["uuid"]
+
+        def check_wanted() -> None:
+            if preparation.is_abandoned or host.stopping.is_set():
+                raise Conflict("The copy was interrupted. Retry")
+
+        try:
+            if payload["is_volume"]:
+                preparation.size = _offer_volume(host, key, uuid)
+            else:
+                preparation.size = _offer_server(host, key, uuid, payload["export"], check_wanted)
+        except Exception as error:
+            if not isinstance(error, JetbridgeError):
+                logger.exception("Could not prepare the archive of %s", uuid)
+            preparation.error = error_text(error)
+
+
+def _offer_server(
+    host: AgentHost, key: str, uuid: str, options: dict[str, Any], check_wanted: Callable[[], None]
+) -> int:
+    def give_way(percent: int = 0) -> None:
+        check_wanted()
+        with host.database.read() as conn:
+            has_work = any(each.state != "waiting" for each in operations.unfinished(conn, instance_uuid=uuid))
+        if has_work or host.locks.is_wanted(uuid):
+            raise Conflict(BUSY)
+
+    with host.locks.try_hold(uuid, LOCK_SECONDS) as free:
+        if not free:
+            raise Conflict(BUSY)
+        give_way()
+        claim = store.current_claim(host, uuid)
+        ownership.require_folder(host, claim.server)
+        firmware.back_up(host, uuid)
+        request = export.request_for(host, claim, options, with_cinder=False)
+        if needed := host.connection.exports.staged_bytes(request):
+            # Unlike ``space.copying``, this makes no other copy wait.
+            space.require(host, "copying the disks for a backup", needed + sum(host.copies))
+        return host.connection.exports.offer_beside_guest(key, request, give_way)
+
+
+def _offer_volume(host: AgentHost, key: str, volume_id: str) -> int:
+    with host.database.read() as conn:
+        volume = volumes.peek(conn, volume_id) or visible(conn, None, volume_id)
+    path = volume_files.require_file(host, volume)
+    if volume_files.running_guest(host, volume_id):
+        raise Conflict(f"{volume} is in use by a running guest. It is saved with its server")
+    described = archive.ExportedVolume(name=volume.name, size_gb=volume.size_gb)
+    manifest = archive.volume_manifest(volume.name, host.now())
+    return host.connection.exports.offer_volume(key, manifest, VolumeSource(volume_id, path, described))

@@ -1,0 +1,71 @@
+"""Stores the results of the nightly backup."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from datetime import datetime
+
+import sqlalchemy as sa
+
+from jetbridge.db import servers, volumes
+from jetbridge.db.batches import batches
+from jetbridge.db.connection import Connection
+from jetbridge.db.server_filter import ServerFilter
+from jetbridge.db.tables import backups, instances
+from jetbridge.db.tables import volumes as volume_table
+from jetbridge.model import backup
+from jetbridge.model.backup import Kind, Record, Subject
+
+_t = backups.c
+
+
+def control_plane(conn: Connection) -> Record | None:
+    """Return None if the nightly backup was never set up."""
+    return next(iter(_records(conn, _t.kind == Kind.CONTROL_PLANE.value)), None)
+
+
+def find(conn: Connection, key: str) -> Record | None:
+    return next(iter(_records(conn, _t.id == key)), None)
+
+
+def save(conn: Connection, record: Record) -> None:
+    conn.execute(backups.delete().where(_t.id == record.id))
+    conn.execute(backups.insert(), {**vars(record), "kind": record.kind.value})
+
+
+def subjects(conn: Connection, now: datetime, project_id: str | None = None) -> list[Subject] | None:
+    """Return what the nightly backup covers, in one project or in all. Return None while it is not enabled."""
+    installation = control_plane(conn)
+    if installation is None or installation.ended_at is not None:
+        return None
+    found = servers.find(conn, ServerFilter(project_id=project_id))
+    records = {each.id: each for each in _records(conn, sa.true())}
+    covered = backup.subjects(installation, found, volumes.all_without_metadata(conn), records, now)
+    return [each for each in covered if project_id in (None, each.project_id)]
+
+
+def deleted_before(conn: Connection, now: datetime, cutoff: datetime) -> list[str]:
+    """Note which servers and volumes are deleted by now, and return those that were noted by ``cutoff``.
+
+    Only this database's own records count, so a new installation never takes another's servers for deleted ones.
+    """
+    exists = sa.or_(
+        sa.exists().where(instances.c.uuid == _t.id, instances.c.deleted == 0),
+        sa.exists().where(volume_table.c.id == _t.id),
+    )
+    has_subject = _t.kind != Kind.CONTROL_PLANE.value
+    conn.execute(backups.update().where(has_subject, _t.ended_at.is_not(None), exists).values(ended_at=None))
+    conn.execute(backups.update().where(has_subject, _t.ended_at.is_(None), ~exists).values(ended_at=now))
+    return list(conn.scalars(sa.select(_t.id).where(has_subject, _t.ended_at <= cutoff)))
+
+
+def forget(conn: Connection, keys: Collection[str]) -> None:
+    """Delete the records of deleted servers and volumes."""
+    for batch in batches(sorted(keys)):
+        is_deleted = sa.and_(_t.kind != Kind.CONTROL_PLANE.value, _t.ended_at.is_not(None))
+        conn.execute(backups.delete().where(_t.id.in_(batch), is_deleted))
+
+
+def _records(conn: Connection, condition: sa.ColumnElement[bool]) -> list[Record]:
+    rows = conn.execute(sa.select(backups).where(condition).order_by(_t.created_at, _t.id))
+    return [Record(row.id, Kind(row.kind), row.created_at, row.saved_at, row.error, row.ended_at) for row in rows]

@@ -1,0 +1,152 @@
+"""The nightly backup's files on the controller: its schedule, the repository's password, and its systemd units."""
+
+from __future__ import annotations
+
+import os
+import re
+from dataclasses import dataclass
+from pathlib import Path
+
+from pydantic import BaseModel, ConfigDict, ValidationError
+
+from jetbridge.errors import JetbridgeError
+from jetbridge.install import machine
+from jetbridge.install.plan import CONFIG, UNITS, PlannedFile
+from jetbridge.install.shipped import program, unit_argument
+
+SERVICE, TIMER = "jetbridge-backup.service", "jetbridge-backup.timer"
+
+_SERVICE = """\
+[Unit]
+Description=Jetbridge nightly backup
+Wants=network-online.target
+After=network-online.target remote-fs.target jetbridge.service
+
+[Service]
+Type=oneshot
+# Runs as root, because only root can read the repository's password. That also gives restic root's SSH keys.
+User=root
+ExecStart={program} backups run{options}
+Nice=10
+IOSchedulingPriority=7
+NoNewPrivileges=yes
+ProtectSystem=yes
+"""
+_TIMER = """\
+[Unit]
+Description=Jetbridge nightly backup
+
+[Timer]
+OnCalendar=*-*-* {at}
+# Catch up if the machine was off at that time.
+Persistent=yes
+
+[Install]
+WantedBy=timers.target
+"""
+
+
+class Schedule(BaseModel):
+    """``environment`` has the variables with which restic logs in to remote storage."""
+
+    model_config = ConfigDict(frozen=True, extra="forbid")
+
+    repository: str
+    state_dir: Path
+    at: str = "02:00"
+    keep_daily: int = 7
+    keep_weekly: int = 4
+    keep_monthly: int = 6
+    keep_deleted_days: int = 30
+    environment: dict[str, str] = {}
+
+
+@dataclass(frozen=True)
+class BackupTimer:
+    """``root`` is /, or the folder that `init --root` wrote to."""
+
+    root: Path
+
+    @property
+    def schedule_file(self) -> Path:
+        return self.root / CONFIG.with_name("backup.json")
+
+    @property
+    def password_file(self) -> Path:
+        return self.root / CONFIG.with_name("backup-password")
+
+    @property
+    def cache(self) -> Path:
+        return self.root / "var/cache/jetbridge-backup"
+
+    @property
+    def controls_systemd(self) -> bool:
+        return self.root == Path("/") and machine.has_systemd()
+
+    def units(self) -> list[Path]:
+        """Return the installed units, the timer first. A service of the same name that runs another program is not ours."""
+        service, timer = (self.root / UNITS / name for name in (SERVICE, TIMER))
+        text = service.read_text(errors="replace") if service.is_file() else ""
+        is_ours = re.search(r"^ExecStart=.*jetbridge\"? backups run\b", text, re.MULTILINE)
+        return [each for each in (timer, service) if is_ours and each.is_file()]
+
+    def passwords(self) -> list[Path]:
+        """Return the files with the password and with earlier ones."""
+        return sorted(self.password_file.parent.glob(f"{self.password_file.name}*"))
+
+    def schedule(self) -> Schedule | None:
+        try:
+            return Schedule.model_validate_json(self.schedule_file.read_bytes())
+        except FileNotFoundError:
+            return None
+        except ValidationError as error:
+            problem = error.errors()[0]
+            raise JetbridgeError(
+                f"{self.schedule_file} is invalid at {'.'.join(map(str, problem['loc']))!r}: {problem['msg']}. Delete it,"
+                " and run `jetbridge backups setup REPOSITORY`"
+            ) from None
+
+    def store_password(self, password: str) -> Path | None:
+        """Return the copy of a different, earlier password. An earlier repository may still need it."""
+        file = PlannedFile(self.password_file, f"{password}\n", 0o600, "the repository's password")
+        if not file.path.exists():
+            machine.write_file(file, None)
+            return None
+        file.path.chmod(0o600)
+        return None if read_password(file.path) == password else machine.replace_file(file)
+
+    def require_free_names(self) -> None:
+        if not self.units() and os.path.lexists(service := self.root / UNITS / SERVICE):
+            raise JetbridgeError(f"Nothing was set up: {service} exists and runs another program. Rename that unit")
+
+    def install(self, schedule: Schedule) -> None:
+        options = "" if self.root == Path("/") else f" --root {unit_argument(self.root)}"
+        service = _SERVICE.format(program=unit_argument(program()), options=options)
+        for file in (
+            PlannedFile(self.schedule_file, schedule.model_dump_json(indent=1) + "\n", 0o600, "the schedule"),
+            PlannedFile(self.root / UNITS / SERVICE, service, 0o644, "runs one backup"),
+            PlannedFile(self.root / UNITS / TIMER, _TIMER.format(at=schedule.at), 0o644, "starts it every night"),
+        ):
+            if file.path.exists():
+                machine.replace_file(file).unlink()
+            else:
+                machine.write_file(file, None)
+        if self.controls_systemd:
+            machine.systemctl("daemon-reload")
+            machine.systemctl("enable", "--now", TIMER)
+
+    def remove_units(self) -> None:
+        """Also end a backup that is running. The schedule, the password and the repository stay."""
+        if (units := self.units()) and self.controls_systemd:
+            if units[0].name == TIMER:
+                machine.systemctl("disable", "--now", TIMER)
+            machine.systemctl("stop", SERVICE)
+        for unit in units:
+            unit.unlink()
+        if units and self.controls_systemd:
+            machine.systemctl("daemon-reload")
+
+
+def read_password(file: Path) -> str:
+    """Read the file as restic would."""
+    return file.read_text(encoding="utf-8-sig", errors="surrogateescape").strip()

@@ -1,0 +1,96 @@
+"""Decides what the nightly backup saves, and what lacks a recent backup. Pure."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from jetbridge.model.local_volume import LocalVolume
+from jetbridge.model.server import Server, TaskState
+from jetbridge.model.volume import VolumeStatus
+from jetbridge.pci.parsing import lenient_bool
+
+BACKUP_KEY = "jetbridge:backup"
+"""The key in a server's metadata that, when false, leaves the server and its volumes out of the nightly backup."""
+
+RECENT = timedelta(hours=36)
+"""One night, and the time that a long backup takes."""
+
+
+class Kind(enum.StrEnum):
+    CONTROL_PLANE = "control-plane"
+    SERVER = "server"
+    VOLUME = "volume"
+
+
+@dataclass(frozen=True)
+class Record:
+    """A row of ``backups``. The control plane's ``id`` identifies the installation in the repository."""
+
+    id: str
+    kind: Kind
+    created_at: datetime
+    saved_at: datetime | None = None
+    error: str | None = None
+    ended_at: datetime | None = None
+
+
+@dataclass(frozen=True)
+class Subject:
+    """Something that gets its own snapshot in the repository. A server's includes its local ``volumes``."""
+
+    id: str
+    kind: Kind
+    name: str | None
+    project_id: str | None
+    user_id: str | None
+    volumes: tuple[str, ...] = ()
+    opted_out: bool = False
+    saved_at: datetime | None = None
+    error: str | None = None
+    overdue: bool = False
+
+
+def subjects(
+    control_plane: Record,
+    servers: Iterable[Server],
+    volumes: Iterable[LocalVolume],
+    records: Mapping[str, Record],
+    now: datetime,
+) -> Iterator[Subject]:
+    """Yield everything that has data, with the control plane last: it must know all that a night has saved."""
+
+    def subject(key: str, kind: Kind, name: str | None, owner: Server | LocalVolume | None, since: datetime) -> Subject:
+        record = records.get(key) or Record(key, kind, now)
+        opted_out = isinstance(owner, Server) and is_opted_out(owner)
+        overdue = not opted_out and now - (record.saved_at or max(since, control_plane.created_at)) > RECENT
+        project, user = (owner.project_id, owner.user_id) if owner else (None, None)
+        attached = owner.attached_volumes if isinstance(owner, Server) else ()
+        volume_ids = tuple(str(each.volume_id) for each in attached if each.compute_node_id is not None)
+        return Subject(key, kind, name, project, user, volume_ids, opted_out, record.saved_at, record.error, overdue)
+
+    with_server = set()
+    for server in filter(has_local_disks, servers):
+        with_server |= {each.volume_id for each in server.attached_volumes}
+        yield subject(server.uuid, Kind.SERVER, server.display_name, server, server.created_at)
+    for volume in volumes:
+        if has_data(volume) and volume.id not in with_server:
+            yield subject(volume.id, Kind.VOLUME, volume.name, volume, volume.created_at or now)
+    yield subject(control_plane.id, Kind.CONTROL_PLANE, None, None, control_plane.created_at)
+
+
+def is_opted_out(server: Server) -> bool:
+    return not lenient_bool(server.metadata.get(BACKUP_KEY, "true"))
+
+
+def has_local_disks(server: Server) -> bool:
+    """Return whether the server has been built, and boots from a disk that is not in Cinder."""
+    boots_from_cinder = any(each.boots and each.compute_node_id is None for each in server.attached_volumes)
+    return server.launched_at is not None and server.task_state is not TaskState.DELETING and not boots_from_cinder
+
+
+def has_data(volume: LocalVolume) -> bool:
+    """An empty volume gets its file only when a server first uses it."""
+    return volume.folder_id is not None and volume.status != VolumeStatus.DELETING

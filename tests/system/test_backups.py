@@ -1,0 +1,300 @@
+"""``jetbridge backups`` on simulated hosts, with real restic. Real disks are tested in tests/guest/test_backups.py."""
+
+import os
+import shutil
+import stat
+from datetime import datetime, timedelta
+
+import pytest
+
+from jetbridge import archive
+from jetbridge.cli.backups.night import verified
+from jetbridge.cli.failures import CliError
+from jetbridge.virt.simulated.disks import read_data, write_data
+from tests.system.backups import BACKUPS, Nightly
+from tests.system.cloud import fleet, gpu, host, running
+from tests.system.moves import Guest, check_audit, flavor, force_down
+from tests.system.teams import VISION, with_users
+from tests.system.test_guest_state import EPHEMERAL, TPM, boot_uefi, firmware_state
+from tests.system.volumes import GPU, Volume, boot, new
+from tests.unit.test_archive import ROOT, export_bytes
+
+pytestmark = pytest.mark.all_in_one
+slow = pytest.mark.slow  # each run of restic takes half a second to derive its key
+HOSTS = fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)]))
+
+
+@pytest.fixture
+def nightly(tmp_path, capsys):
+    with running(tmp_path, HOSTS, with_users(tmp_path)) as cloud:
+        yield Nightly(cloud, capsys)
+
+
+def subjects(nightly, user="admin"):
+    return {each["id"]: each for each in nightly.teams.ok("GET", BACKUPS, user=user)["backups"]}
+
+
+def test_an_admin_restores_a_deleted_server_into_its_owners_project(nightly):
+    guest = nightly.boot("train, 1", specs=GPU, networks="auto")
+    nightly.volume("weights", guest)
+    owner = nightly.cloud.show(guest.id)["user_id"]
+    assert "safe place on another machine" in nightly.set_up()
+    files = (nightly.timer.password_file, nightly.timer.schedule_file)
+    assert [stat.S_IMODE(each.stat().st_mode) for each in files] == [0o600, 0o600]
+    assert nightly.night() == {guest.id: None, None: None}
+    nightly.teams.delete({"id": guest.id})
+
+    copy = Guest(nightly.cloud, nightly("restore", "train, 1", "--json")["id"])
+    shown = nightly.cloud.show(copy.id)
+    assert (shown["tenant_id"], shown["user_id"], list(shown["addresses"])) == (VISION, owner, ["default"])
+    assert (copy.read(), Volume.of(copy)[0].read_in(copy)) == ("train, 1", "weights")
+
+
+def test_an_admin_imports_a_file_into_a_project_and_its_quota(nightly, tmp_path):
+    nightly.client("export", nightly.boot("vm").id, file := tmp_path / "vm.tar")
+    assert "could not be found" in nightly.client("import", file, "--project", "vison", code=3)
+    assert "Policy" in nightly.client("import", file, "--project", "vision", user="bo", code=1)
+    copy = nightly.client("import", file, "--project", "vision", "--json")
+    assert nightly.teams.ok("GET", f"/servers/{copy['id']}", user="ali")["server"]["tenant_id"] == VISION
+    nightly.teams.limit(instances=2)
+    assert "quota exceeded" in nightly.client("import", file, "--project", "vision", code=1)
+
+
+@pytest.mark.parametrize("state", ["VERIFY_RESIZE", "SHELVED_OFFLOADED"])
+def test_a_member_exports_a_resized_or_shelved_server(nightly, tmp_path, state):
+    guest = nightly.boot("vm")
+    nightly.volume("weights", guest)
+    if state == "VERIFY_RESIZE":
+        guest.do("resize", {"flavorRef": flavor(nightly.cloud, {}, disk=2)})
+    else:
+        guest.do("shelve")
+    assert "could not be found" in nightly.client("export", guest.id, tmp_path / "vm.tar", user="bo", code=3)
+    nightly.client("export", guest.id, tmp_path / "vm.tar", "--volumes", user="ana")
+    assert guest.wait_stable() == state
+    copy = Guest(nightly.cloud, nightly.client("import", tmp_path / "vm.tar", "--json")["id"])
+    assert (copy.read(), Volume.of(copy)[0].read_in(copy)) == ("vm", "weights")
+
+
+def test_a_server_starts_while_its_backup_is_read(nightly):
+    guest = nightly.boot("vm")
+    guest.write("x" * (32 << 20))  # more than the sockets hold
+    guest.do("os-stop")
+    with nightly.cloud.client.stream("GET", f"{nightly.cloud.url}/jetbridge/v1/servers/{guest.id}/archive") as response:
+        assert (response.status_code, guest.do("os-start")) == (200, "ACTIVE")
+
+
+def test_the_end_of_a_damaged_archive_is_never_passed_on():
+    whole = export_bytes(ROOT)
+    for data in (whole[:-1], whole.replace(b'"name": "', b'"name":"x', 1)):
+        passed = []
+        with pytest.raises(archive.BadExport):
+            passed.extend(verified(data[start : start + 512] for start in range(0, len(data), 512))[1])
+        assert sum(map(len, passed)) < len(data)
+    assert b"".join(verified([whole[:700], whole[700:]])[1]) == whole
+
+
+def test_status_and_metrics_name_what_has_no_recent_backup(nightly):
+    saved, forgotten = nightly.boot("saved"), nightly.boot("forgotten", "bo")
+    nightly.boot("scratch", metadata={"jetbridge:backup": "false"})
+    assert (
+        "Use true or false"
+        in nightly.teams.create(flavor(nightly.cloud, {}), metadata={"jetbridge:backup": "never"}).text
+    )
+    assert "not set up" in nightly.client("status")
+    nightly.teams.ok("PUT", BACKUPS, {"enabled": True})
+    assert "none in the last" not in nightly.client("status")
+    nightly.cloud.advance(hours=37)
+    nightly.teams.ok("POST", f"{BACKUPS}/results", {"id": saved.id, "kind": "server"})
+    nightly.teams.ok("POST", f"{BACKUPS}/results", {"id": forgotten.id, "kind": "server", "error": "Host h1 is down"})
+    status = nightly.client("status")
+    assert "1 of 3 saved in the last 36 hours, 1 opted out" in status
+    assert "none in the last 36 hours: server forgotten, the control plane" in status
+    assert "the last one of server forgotten failed: Host h1 is down" in status
+    assert (
+        'jetbridge_backups_overdue{kind="server"} 1.0' in nightly.cloud.client.get(f"{nightly.cloud.url}/metrics").text
+    )
+    (seen,) = subjects(nightly, "bo").values()
+    assert (seen["overdue"], "h1" in seen["error"]) == (True, False)
+
+
+@slow
+def test_everything_returns_on_a_new_installation_that_has_no_gpu(nightly):
+    cloud = nightly.cloud
+    waiting = nightly.boot("waiting", specs={**GPU, "jetbridge:release_on_stop": "true", "jetbridge:wait": "1d"})
+    waiting.do("os-stop")
+    uefi = boot_uefi(cloud, {**TPM, **GPU}, **EPHEMERAL)
+    uefi.write("uefi")
+    write_data(uefi.disk.with_name("ephemeral.qcow2"), "scratch")
+    running_, resized = nightly.boot("running", specs=GPU, networks="auto"), nightly.boot("resized", "bo")
+    cloud.act(waiting.id, "os-start")
+    shelved, scratch = nightly.boot("shelved"), nightly.boot("scratch", metadata={"jetbridge:backup": "no"})
+    from_volume = boot(cloud, new("image", uuid=nightly.teams.image, boot_index=0), image=False)
+    Volume.of(from_volume)[0].write("system")
+    volumes = {name: nightly.volume(name, guest) for name, guest in (("a", running_), ("b", shelved), ("c", running_))}
+    volumes["c"].detach(running_).raise_for_status()
+    volumes["c"].wait("available")
+    shelved.do("shelve")
+    assert resized.do("resize", {"flavorRef": flavor(cloud, {}, disk=2)}) == "VERIFY_RESIZE"
+    guests = {"running": running_, "resized": resized, "waiting": waiting, "uefi": uefi, "shelved": shelved}
+    before = {name: cloud.show(each.id) for name, each in guests.items()}
+    firmware, ports = firmware_state(uefi), cloud.sql("SELECT id, mac_address, device_id FROM ports")
+    assert before["waiting"]["OS-EXT-STS:task_state"] == "powering-on"
+    nightly.set_up()
+    saved = nightly.night()
+    assert saved == dict.fromkeys([*(each.id for each in (*guests.values(), from_volume, volumes["c"])), None])
+
+    source = ("--repository", nightly.location, "--password-file", nightly.lose_everything())
+    cloud.write_fleet(fleet(host("h1", []), host("h2", [])))
+    nightly.start()
+    assert "Add --yes" in nightly("restore", "--all", *source, code=2)
+    assert "is used by another jetbridge" in nightly("restore", "--all", "--yes", *source, code=1)
+    cloud.stop()
+    assert "repeat this command" in nightly("restore", "--all", "--yes", *source, code=4)
+    nightly.start()
+    outcome = nightly("restore", "--all", "--yes", "--json", *source, code=1)
+    assert [(each["id"], each["error"]) for each in outcome["failed"]] == [(scratch.id, "it has no backup. Delete it")]
+    nightly.teams.delete({"id": scratch.id})
+    assert "0 restored, 0 failed" in nightly("restore", "--all", *source)
+
+    assert cloud.sql("SELECT id, mac_address, device_id FROM ports") == ports
+    assert cloud.sql("SELECT name FROM images WHERE name LIKE '%imported%'") == []
+    assert shelved.do("unshelve") == "ACTIVE"
+    for name, guest in guests.items():
+        after = cloud.show(guest.id)
+        assert (guest.read(), after["status"]) == (name, "ACTIVE" if guest is shelved else "SHUTOFF")
+        assert after["image"]["id"] == before[name]["image"]["id"]
+        for field in ("tenant_id", "user_id", "flavor", "os-extended-volumes:volumes_attached"):
+            assert after[field] == before[name][field]
+    assert {name: read_data(each.file) for name, each in volumes.items()} == {name: name for name in volumes}
+    assert read_data(uefi.disk.with_name("ephemeral.qcow2")) == "scratch"
+    assert (from_volume.do("os-start"), Volume.of(from_volume)[0].read_in(from_volume)) == ("ACTIVE", "system")
+    cloud.reload(HOSTS)
+    assert (uefi.do("os-start"), len(uefi.devices), firmware_state(uefi)) == ("ACTIVE", 1, firmware)
+    check_audit(cloud)
+
+
+@slow
+def test_only_what_a_lost_host_had_is_restored_on_the_others(nightly):
+    cloud = nightly.cloud
+    lost, intact = (nightly.boot(name, "admin", GPU, host=name) for name in ("h1", "h2"))
+    attached, detached = nightly.volume("attached", lost, "admin"), nightly.volume("detached", lost, "admin")
+    nightly.set_up()
+    nightly.night()
+    detached.detach(lost).raise_for_status()
+    detached.wait("available")
+    intact.write("newer")
+    data = b"".join(nightly.cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{intact.id}/archive").iter_bytes())
+    assert (
+        "never replaces" in nightly.teams.send("POST", f"/jetbridge/v1/restores?server={intact.id}", content=data).text
+    )
+
+    cloud.stop()
+    shutil.rmtree(cloud.state / "sim/h1")
+    cloud.write_fleet(fleet(host("h2", [gpu(1)])))
+    nightly.start()
+    assert "host h1 was left out. It is down" in nightly("restore", "--all", code=1)
+    force_down(cloud, "h1")
+    assert "3 restored, 0 failed" in nightly("restore", "--all", "--yes")
+    assert (intact.read(), intact.wait_stable(), read_data(detached.file)) == ("newer", "ACTIVE", "detached")
+    nightly.teams.delete({"id": intact.id})
+    assert (lost.do("os-start"), lost.read(), attached.read_in(lost)) == ("ACTIVE", "h1", "attached")
+
+
+@slow
+def test_a_stream_that_was_cut_is_no_backup(nightly):
+    guest = nightly.boot("vm")
+    nightly.set_up()
+    nightly.night()
+    good = next(each for each in nightly.repository.snapshots() if each.subject == guest.id)
+    tags = [(key, value) for key, value in good.tags.items() if key not in ("jetbridge", "size")]
+
+    def interrupted():
+        yield bytes(4 << 20)
+        raise CliError("the download was interrupted")
+
+    with pytest.raises(CliError, match="interrupted"):
+        nightly.repository.save_stream(guest.id, tags, 8 << 20, interrupted())
+    nightly.repository.save_stream(guest.id, tags, 8 << 20, [bytes(4 << 20)])  # as if the writer had been killed
+    assert [each.is_complete for each in nightly.repository.snapshots() if each.subject == guest.id] == [True, False]
+    assert [each["snapshot"] for each in nightly("list", "vm", "--json")["backups"]] == [good.id]
+
+    shutil.rmtree(guest.disk.parent)
+    assert "is missing" in nightly.night(code=1)[guest.id]
+    assert [each.id for each in nightly.repository.snapshots() if each.subject == guest.id] == [good.id]
+
+
+@slow
+def test_retention_spares_failing_servers_and_the_snapshots_of_others(nightly):
+    works, fails, deleted = (nightly.boot(name) for name in ("works", "fails", "deleted"))
+    nightly.set_up("--keep-daily", "2", "--keep-weekly", "0", "--keep-monthly", "0")
+    installation = nightly.teams.ok("GET", BACKUPS)["installation"]
+
+    def plant(key, days_ago, tags=f"jetbridge,kind=server,size=1,installation={installation}"):
+        time = f"{datetime.now() - timedelta(days=days_ago):%Y-%m-%d %H:%M:%S}"
+        options = ("--stdin-filename=export.tar", f"--host={key}", f"--tag={tags}", f"--time={time}")
+        nightly.restic("backup", "--stdin", *options, stdin=b"x")
+
+    def counts():
+        listed = nightly.restic("snapshots", "--json").decode()
+        return [listed.count(f'"hostname":"{each.id}"') for each in (works, fails, deleted)]
+
+    for key, days_ago in ((works.id, 1), (works.id, 2), (fails.id, 1), (fails.id, 2), (fails.id, 3)):
+        plant(key, days_ago)
+    plant(works.id, 9, "by-hand")
+    plant(deleted.id, 9, "jetbridge,kind=server,size=1,installation=another")
+    shutil.rmtree(fails.disk.parent)
+    errors = nightly.night(code=1)
+    assert [key for key, error in errors.items() if error] == [fails.id]
+    assert counts() == [3, 3, 2]
+
+    for each in (works, fails, deleted):
+        nightly.teams.delete({"id": each.id})
+    nightly.night()
+    assert counts() == [3, 3, 2]
+    nightly.cloud.advance(days=31)
+    nightly.night()
+    assert counts() == [1, 0, 1]
+    nightly.restic("check")
+
+
+@slow
+def test_a_deleted_volume_is_restored_as_a_new_one(nightly):
+    guest = nightly.boot("vm", metadata={"jetbridge:backup": "false"})
+    volume = nightly.volume("weights", guest)
+    volume.detach(guest).raise_for_status()
+    volume.wait("available")
+    nightly.set_up()
+    assert nightly.night() == {volume.id: None, None: None}
+    nightly.cloud.client.delete(volume.url).raise_for_status()
+    assert "holds only a volume" in nightly("restore", "weights", "--network", "default", code=1)
+    copy = Volume(nightly.cloud, nightly("restore", "weights", "--json")["id"])
+    assert (nightly.teams.ok("GET", copy.url, user="ana")["volume"]["name"], read_data(copy.file)) == ("weights",) * 2
+
+
+@slow
+def test_setup_keeps_its_options_and_refuses_what_cannot_work(nightly, tmp_path, monkeypatch):
+    assert "not set up" in nightly("run", code=1)
+    assert "name the repository" in nightly("setup", code=2)
+    assert "HH:MM" in nightly("setup", nightly.location, "--at", "25:00", code=2)
+    assert "inside the state folder" in nightly("setup", nightly.cloud.state / "backups", code=2)
+    assert "is not set" in nightly("setup", nightly.location, "--env", "NO_SUCH_KEY", code=2)
+    assert "same file system" in nightly.set_up("--at", "23:30", "--keep-weekly", "0")
+    changed = nightly("setup", "--keep-daily", "3", "--json")
+    assert [changed[key] for key in ("at", "keep_weekly", "keep_daily", "created")] == ["23:30", 0, 3, False]
+    timer, service = nightly.timer.units()
+    assert ("OnCalendar=*-*-* 23:30" in timer.read_text(), "backups run" in service.read_text()) == (True, True)
+    password = nightly.timer.password_file.read_text()
+    (wrong := tmp_path / "wrong").write_text("guess")
+    assert "another password" in nightly("setup", "--password-file", wrong, code=1)
+    assert nightly.timer.password_file.read_text() == password
+
+    moved = nightly.location.rename(tmp_path / "unmounted")
+    assert "restic unlock failed" in nightly.night(code=1)[None]
+    assert "the last one of the control plane failed" in nightly.client("status")
+    moved.rename(nightly.location)
+    with monkeypatch.context() as patch:
+        patch.setenv("PATH", os.devnull)
+        assert "apt install restic" in nightly("list", code=1)
+    nightly("disable")
+    assert (nightly.timer.units(), nightly.timer.password_file.exists()) == ([], True)
+    assert "not enabled" in nightly("run", code=1)
