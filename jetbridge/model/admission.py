@@ -120,7 +120,7 @@ _STOP = ("stop", "Stop it first: openstack server stop {uuid}")
 _RELEASE = ("release", "First run: jetbridge release {uuid}")
 _NEED_THE_BOOT_DISK = (
     *(states.START, states.HARD_REBOOT, states.UNSHELVE, states.EXPORT),
-    *(states.RESIZE, states.MIGRATE, states.EVACUATE),
+    *(states.RESIZE, states.MIGRATE, states.EVACUATE, states.RESCUE),
 )
 _BY_STATE: dict[VmState, _Remedies] = {
     VmState.PAUSED: [("unpause", "Unpause it to use it again.")],

@@ -234,9 +234,9 @@ def test_a_list_that_is_too_long_is_refused_with_its_limit(shared_cloud: Cloud) 
 def test_a_hint_that_is_neither_text_nor_a_list_is_refused(shared_cloud: Cloud) -> None:
     server = {"name": "web", "imageRef": IMAGE, "flavorRef": "small", "networks": "none"}
     response = shared_cloud.request(
-        "POST", "/servers", {"server": server, "OS-SCH-HNT:scheduler_hints": {"a": 5}}, version="2.96"
+        "POST", "/servers", {"server": server, "OS-SCH-HNT:scheduler_hints": {"a": {}}}, version="2.96"
     )
-    assert "scheduler_hints.a. Value: 5. Input should be a valid string or a list." in message(response)
+    assert "scheduler_hints.a. Value: {}. Input should be a valid string or a list." in message(response)
 
 
 def test_an_unexpected_error_gives_500_and_only_the_log_has_its_text(
