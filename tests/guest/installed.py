@@ -5,6 +5,7 @@ import ctypes
 import re
 import shlex
 import shutil
+import ssl
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -93,13 +94,15 @@ class Machine:
 
     @cached_property
     def _client(self):
-        auth = yaml.safe_load(self.host.path("/etc/jetbridge/clouds.yaml").read_text())["clouds"]["jetbridge"]["auth"]
+        cloud = yaml.safe_load(self.host.path("/etc/jetbridge/clouds.yaml").read_text())["clouds"]["jetbridge"]
+        auth, authority = cloud["auth"], cloud.get("cacert")
         return httpx.Client(
             base_url=auth["auth_url"].removesuffix("/identity/v3"),
             auth=(auth["username"], auth["password"]),
             headers={"OpenStack-API-Version": "compute 2.96"},
             timeout=300,
             trust_env=False,
+            verify=ssl.create_default_context(cafile=authority and self.host.path(authority)),
         )
 
     def request(self, method, path, **options):

@@ -110,6 +110,16 @@ def test_it_boots_snapshots_and_exports_a_server_with_a_volume_across_a_cut_link
     delete_all(cloud)
 
 
+def test_it_delivers_a_new_login_and_refuses_a_rescue_before_the_guest_stops(cloud):
+    guest = Guest.boot(cloud, GPU, on="old")
+    assert (guest.attempt("rescue"), guest.read()) == ("ACTIVE", guest.id)
+    assert "agent on host old is too old" in guest.message
+    guest.do("changePassword", {"adminPass": "secret"})
+    guest.do("reboot", {"type": "SOFT"})
+    assert cloud.show(guest.id)["jetbridge:login"]["delivered"]
+    delete_all(cloud)
+
+
 def test_it_exchanges_servers_with_a_current_agent_and_shelves_them(cloud):
     guest = Guest.boot(cloud, GPU, on="old")
     for target in ("new", "old"):

@@ -9,10 +9,12 @@ import pytest
 
 from jetbridge.cli.main import run
 from jetbridge.config.settings import Settings
+from jetbridge.db import servers
 from jetbridge.db.clock import utcnow
 from jetbridge.image.store import TINY_ID
 from jetbridge.model.context import RequestContext
-from jetbridge.steps.evictions import evict_overdue, preempt
+from jetbridge.model.eviction import Eviction
+from jetbridge.steps.evictions import evict, evict_overdue
 from jetbridge.steps.workflows import announce
 from jetbridge.virt.guest import hostdevs_of
 from jetbridge.virt.simulated.disks import read_data, write_data
@@ -173,9 +175,10 @@ def test_a_time_limit_ends_the_rescue_and_keeps_the_servers_own_disk(cloud, spec
     assert (guest.do(resume), guest.read()) == ("ACTIVE", guest.id)
 
 
-def test_a_preempted_rescue_leaves_the_server_stopped(cloud):
+@pytest.mark.parametrize("cause", [Eviction.PREEMPTION, Eviction.RESERVATION])
+def test_an_evicted_rescue_leaves_the_server_stopped(cloud, cause):
     guest, root = rescued(cloud, GPU | {"jetbridge:preemptible": "true"})
-    operation = cloud.service.database.write(lambda conn: preempt(conn, guest.id, Settings()))
+    operation = cloud.service.database.write(lambda conn: evict(conn, servers.get(conn, guest.id), cause, Settings()))
     announce(cloud.service.bus, RequestContext.from_message(operation.details["context"]), operation, "scheduler")
     assert (guest.wait_stable(), cloud.owned_addresses(guest.id), read_data(root)) == ("SHUTOFF", [], guest.id)
     assert_no_rescue_is_left(cloud, root)

@@ -207,6 +207,26 @@ def test_a_restore_leaves_the_results_of_unfinished_operations_alone(launch, wor
         check_agreement(cloud)
 
 
+@pytest.mark.parametrize("specs", [GPU, GPU | RELEASE], ids=["running", "released"])
+def test_a_restore_from_before_or_during_a_rescue_leaves_it_running_and_the_server_usable(launch, specs):
+    cloud = launch(every_kind())
+    backups, guest = Backups(cloud), Guest.boot(cloud, specs)
+    if specs is not GPU:
+        guest.do("os-stop")
+    backups.take("before")
+    backups.recording = True
+    guest.do("rescue")
+    backups.recording = False
+    for archive in backups.at("plug-disks", "before")[::-1]:
+        restore(cloud, archive)
+        assert (guest.wait_stable(), guest.disk.parent.name) == ("RESCUE", "rescue"), archive.name
+    assert run(["adopt", "--yes", "--url", cloud.url]) == 0
+    if guest.wait_stable() == "RESCUE":
+        guest.do("unrescue")
+    assert (guest.wait_stable(), guest.read()) == ("ACTIVE", guest.id)
+    check_agreement(cloud)
+
+
 @pytest.fixture
 def queued(launch):
     """Return a cloud whose two GPUs are taken, the servers that have them, and a create that waits."""

@@ -12,6 +12,8 @@ test_list_extensions: It expects the extension for os-hosts.
 test_instance_usage_audit_log: There is no periodic usage audit. `jetbridge usage` reports usage.
 test_live_migration: Live migration is not supported.
 'suspend|test_resume_|test_migrate_server_invalid_state': They suspend a server, which is not supported.
+ServerStableDeviceRescueTest: The rescue image's format chooses its drive, not hw_rescue_device and hw_rescue_bus.
+test_stable_device_rescue_bfv_blank_volume: It creates a server from a disk image and a blank boot volume, which needs an ISO.
 test_create_backup: Rotated backups are not supported. Snapshots are.
 test_restore_: There is no soft delete.
 test_server_diagnostics: Guest diagnostics are not served.

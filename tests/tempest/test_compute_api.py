@@ -86,6 +86,7 @@ def configuration(cloud):
         },
         "compute-feature-enabled": {
             "resize": True,
+            "stable_rescue": True,
             "shelve_migrate": True,
             "enable_instance_password": False,
             "metadata_service": False,

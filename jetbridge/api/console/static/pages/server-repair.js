@@ -26,7 +26,7 @@ export async function keyFields(first) {
 
 /** @param {Server} server */
 export async function rescueFields(server) {
-  const images = (await loadImages()).filter((each) => each.status === "active");
+  const images = await loadImages();
   return [
     field("Image or ISO", select("rescue_image_ref", [["", "The server's own image"], ...byId(images)])),
     await keyFields([["", server.key_name ? "The server's key" : "None"]]),
