@@ -18,6 +18,7 @@ from tests.console.steps import (
     visit,
 )
 from tests.system.cloud import fleet, host
+from tests.system.drives import add_iso
 
 
 def test_a_volume_is_created_attached_extended_copied_detached_and_deleted(page, cloud):
@@ -119,3 +120,32 @@ def test_the_download_form_needs_a_token_and_reaches_only_exports(cloud):
     assert (status(export), status(export, "unknown")) == (401, 401)
     assert (status("/jetbridge/v1/users"), status(export, "a\nb"), status(export, "x" * 10_000)) == (400, 400, 400)
     assert status(export, Origin="http://localhost:1") == 403
+
+
+def test_a_member_changes_the_cds_the_shares_and_the_disk_of_a_server(page, tmp_path):
+    content = fleet(host("h1", []), share_imagenet={"path": "/data/imagenet", "projects": "vision"})
+    with cloud_with_users(tmp_path, content) as cloud:
+        cloud.flavor("small", {})
+        add_iso(cloud, name="drivers", visibility="public")
+        cloud.client.put(f"{cloud.url}/jetbridge/v1/default-quotas", json={"limits": {"root_disk_growth": 5}})
+        sign_in(page, cloud, "member", "launch")
+        page.get_by_label("Name", exact=True).fill("desktop")
+        page.get_by_role("combobox", name="Image").select_option("tiny")
+        page.get_by_label("Further CD").select_option("drivers")
+        button(page, "Launch").click()
+        expect(page.locator(".heading .badge")).to_have_text("Active")
+        confirm(page, "Eject", "Eject: drivers")
+        expect(row(page, "Drive 1")).to_contain_text("Empty")
+        confirm(page, "Insert", "Insert CD")
+        expect(row(page, "Drive 1")).to_contain_text("drivers")
+        confirm(page, "Add", "Add share")
+        expect(row(page, "imagenet")).to_contain_text("/shares/imagenet")
+        check_layout(page, "server-with-cd")
+        confirm(page, "Remove", "Remove: imagenet")
+        expect(row(page, "imagenet")).to_have_count(0)
+        button(page, "More actions").click()
+        button(page, "Grow disk").click()
+        page.get_by_label("New size in GiB").fill("4")
+        submit(page, "Grow disk")
+        expect(page.locator("dialog")).to_have_text([])
+        assert cloud.sql("SELECT root_gb FROM instances") == [(4,)]

@@ -32,8 +32,9 @@ pytestmark = pytest.mark.timeout(1800)
 # Keeps a CD mounted, which locks its tray, and reports what the guest has whenever that changes.
 REPORT = b"""
 report() {
-    label=$(dd if=/dev/sr1 bs=2048 skip=16 count=1 iflag=direct 2>/dev/null | head -c 43 | tail -c 3)
-    [ -z "$label" ] || grep -q sr1 /proc/mounts || mount -t iso9660 -o ro /dev/sr1 /mnt
+    cd=$(ls /dev/sr[1-9] 2>/dev/null | tail -n 1)
+    label=$(dd if=${cd:-/dev/null} bs=2048 skip=16 count=1 iflag=direct 2>/dev/null | head -c 43 | tail -c 3)
+    [ -z "$label" ] || grep -q $cd /proc/mounts || mount -t iso9660 -o ro $cd /mnt
     echo "gib=$(($(cat /sys/block/vda/size) / 2097152)) cd=$label end"
 }
 while :; do now=$(report); [ "$now" = "$last" ] || echo "$now"; last=$now; sleep 1; done &
@@ -56,7 +57,8 @@ def test_a_running_guest_sees_its_disk_grow_and_its_cd_change(cloud, image):
     wait_for_output(guest, "gib=3 cd= end")
     assert not insert(guest, first).json()["last_change"]["at_next_start"]
     wait_for_output(guest, "gib=3 cd=ONE end")
-    insert(guest, second, drive=1).raise_for_status()
+    changed = insert(guest, second, drive=1)
+    assert changed.is_success, changed.text
     wait_for_output(guest, "gib=3 cd=TWO end")
     grow(guest, 4).raise_for_status()
     eject(guest).raise_for_status()
@@ -65,6 +67,9 @@ def test_a_running_guest_sees_its_disk_grow_and_its_cd_change(cloud, image):
     insert(guest, first).raise_for_status()
     guest.do("reboot", {"type": "HARD"})
     wait_for_output(guest, "gib=4 cd=ONE end")
+    eject(guest).raise_for_status()  # this drive was there at the start
+    insert(guest, second).raise_for_status()
+    wait_for_output(guest, "gib=4 cd=TWO end")
     assert audit(cloud) == []
     remove(guest)
 

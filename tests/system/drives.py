@@ -54,4 +54,4 @@ def cds_in(guest):
 
 
 def cd_files(guest):
-    return list(guest.cloud.state.glob("sim/*/guests/*/*.iso"))
+    return list(guest.cloud.state.glob("sim/*/guests/instance-*/*.iso"))

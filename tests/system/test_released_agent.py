@@ -20,6 +20,7 @@ from jetbridge.service.statedir import make_state_dir
 from tests.kill.joined import cut
 from tests.system.block_storage import BlockStorage
 from tests.system.cloud import fleet, gpu, host
+from tests.system.drives import add_iso, cds_in, eject, grow, insert, sizes
 from tests.system.joined import JoinedCloud
 from tests.system.moves import Guest, check_agreement, delete_all, post
 from tests.system.volumes import Volume
@@ -137,6 +138,19 @@ def test_it_runs_a_server_with_an_idle_limit_whose_load_stays_unknown(cloud):
     assert cloud.sql("SELECT 1 FROM server_load WHERE instance_uuid = :id", id=guest.id) == []
     assert (guest.do("migrate"), guest.do("confirmResize")) == ("VERIFY_RESIZE", "ACTIVE")
     assert guest.xml.count("org.jetbridge.load") == 1
+    delete_all(cloud)
+
+
+def test_it_installs_from_an_iso_and_changes_the_drives_of_a_stopped_server(cloud):
+    installer = add_iso(cloud)
+    guest = Guest(cloud, cloud.boot(cloud.flavor("desktop", {}), imageRef=installer, host="old"))
+    assert (guest.wait_stable(), cds_in(guest)) == ("ACTIVE", [installer, None])
+    for refused in grow(guest, 3), eject(guest), insert(guest, add_iso(cloud)):
+        assert "agent on host old is too old" in refused.text
+    guest.do("os-stop")
+    eject(guest).raise_for_status()
+    guest.do("os-start")
+    assert (sizes(guest), cds_in(guest)) == ((3, 3, 3), [None, None])
     delete_all(cloud)
 
 

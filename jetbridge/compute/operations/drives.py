@@ -75,10 +75,10 @@ def _put_into_guest(host: AgentHost, job: Job, claim: Claim) -> bool:
     settings = stored_settings(job.server.flavor, claim.spec.image_properties)
     bus = cd_bus(settings, parse_domain(defined).arch, installer=claim.spec.cds.installer)
     for number, path in enumerate(paths):
-        if path is not None and number not in guest_cds.media_of(defined):
-            live = connection.domain_xml(info.name)
+        live = connection.domain_xml(info.name)
+        if path is not None and path not in guest_cds.files_in(live):
             drive = guest_cds.cd_drive(number, path, bus, ())
-            if bus != "scsi" or drive.target in guest_cds.targets_of(live):
+            if bus != "scsi" or number in guest_cds.media_of(defined) or drive.target in guest_cds.targets_of(live):
                 return False
             for element in with_controller(live, drive):
                 attach_device(host, job.context, uuid, info.name, element, what="a CD drive")

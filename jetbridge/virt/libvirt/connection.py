@@ -42,6 +42,7 @@ from jetbridge.virt.libvirt.session import DEADLINES, Session
 from jetbridge.virt.libvirt.shares import LibvirtShares
 from jetbridge.virt.libvirt.tunnels import LibvirtTunnels
 from jetbridge.virt.libvirt.volumes import RawVolumes
+from jetbridge.virt.xml import parse_xml
 
 logger = logging.getLogger(__name__)
 _NET = "/sys/class/net"
@@ -329,10 +330,18 @@ class LibvirtConnection:
         self._session.call("resize_root_disk", resize, subject=domain)
 
     def change_medium(self, domain: str, xml: str) -> None:
-        flags = self._libvirt.VIR_DOMAIN_AFFECT_LIVE | self._libvirt.VIR_DOMAIN_DEVICE_MODIFY_FORCE
-        self._session.call(
-            "change_medium", lambda virt: virt.lookupByName(domain).updateDeviceFlags(xml, flags), subject=domain
-        )
+        def change(virt: Any) -> None:
+            found, live = virt.lookupByName(domain), self._libvirt.VIR_DOMAIN_AFFECT_LIVE
+            try:
+                found.updateDeviceFlags(xml, live | self._libvirt.VIR_DOMAIN_DEVICE_MODIFY_FORCE)
+            except self._libvirt.libvirtError as error:
+                # libvirt 9.0 does not open the tray of a drive that was hot-plugged, so replace that drive.
+                if "is not open" not in str(error) or parse_xml(xml).find("target[@bus='scsi']") is None:
+                    raise
+                found.detachDeviceFlags(xml, live)
+                found.attachDeviceFlags(xml, live)
+
+        self._session.call("change_medium", change, subject=domain)
 
     # --- mediated devices ---
 

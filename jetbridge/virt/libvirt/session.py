@@ -23,7 +23,7 @@ DEADLINES: Mapping[str, float] = {
     "destroy_domain": 120.0,  # a device's reset may take long
     "attach_device": 120.0,
     "detach_device": 120.0,
-    "change_medium": 120.0,  # libvirt waits 30 s for the guest to open the tray
+    "change_medium": 120.0,
     "node_devices": 60.0,
 }
 """The timeout of each call in seconds. Unlisted calls use ``DEFAULT_DEADLINE``."""
