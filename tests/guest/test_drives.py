@@ -41,17 +41,18 @@ while :; do now=$(report); [ "$now" = "$last" ] || echo "$now"; last=$now; sleep
 """
 
 
-def labelled_cd(cloud, label):
+def labelled_iso(label):
     iso = pycdlib.PyCdlib()
     iso.new(vol_ident=label)
     iso.add_fp(io.BytesIO(bytes(1 << 20)), 1 << 20, "/DATA.;1")
     iso.write_fp(content := io.BytesIO())
-    return upload(cloud, "iso", content.getvalue())
+    return content.getvalue()
 
 
 @pytest.mark.ci
 def test_a_running_guest_sees_its_disk_grow_and_its_cd_change(cloud, image):
-    guest, first, second = boot(cloud, "linux", image, REPORT), labelled_cd(cloud, "ONE"), labelled_cd(cloud, "TWO")
+    guest = boot(cloud, "linux", image, REPORT)
+    first, second = (upload(cloud, "iso", labelled_iso(label)) for label in ("ONE", "TWO"))
     wait_for_output(guest, "gib=1 cd= end")
     grow(guest, 3).raise_for_status()
     wait_for_output(guest, "gib=3 cd= end")

@@ -63,10 +63,14 @@ def ann(machine):
 
 
 @pytest.fixture(scope="module")
-def vm(machine, ann):
+def key(ann):
+    ann.run("ssh-keygen -q -t ed25519 -N '' -f key; openstack keypair create --public-key key.pub key")
+
+
+@pytest.fixture(scope="module")
+def vm(machine, ann, key):
     uuid = ann.run(
-        f"""ssh-keygen -q -t ed25519 -N '' -f key; openstack keypair create --public-key key.pub key >/dev/null
-        echo {shlex.quote(USER_DATA)} >user-data
+        f"""echo {shlex.quote(USER_DATA)} >user-data
         openstack server create vm --flavor lab --image debian --key-name key --network default --hint share=set \
             --user-data user-data --wait -f value -c id"""
     ).strip()
@@ -106,7 +110,7 @@ def test_cloud_init_mounts_the_share_beside_the_mounts_of_the_user_data(ann, vm)
     ]
 
 
-def test_cloud_init_mounts_a_share_that_was_added_after_the_first_boot(machine, ann, vm):
+def test_cloud_init_mounts_a_share_that_was_added_after_the_first_boot(machine, ann, key):
     uuid = ann.run(
         "openstack server create later --flavor lab --image debian --key-name key --network default --wait -f value -c id"
     ).strip()

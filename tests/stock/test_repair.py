@@ -4,6 +4,7 @@ import pytest
 
 from lab.small_linux import COMMAND_LINE, small_linux
 from lab.stock_host import GPU_IDS
+from tests.guest.test_drives import REPORT, labelled_iso
 from tests.guest.test_rescue import PROMPT, REPAIR
 from tests.stock.server import CONFIG, SECONDS
 from tests.stock.test_stock_host import IGNORES_POWER_BUTTON, act, boot_log
@@ -55,4 +56,27 @@ class TestRepairUnderAppArmor:
         assert ("found: broken" in log, "image: 524288" in log) == (True, True)
         log = boot_log(act(guest, "unrescue"))
         assert ("root holds: repaired." in log, GPU_IDS in log) == (True, True)
+        guest.delete()
+
+    def test_a_confined_guest_gets_and_changes_cds_and_a_larger_disk(self, server, image):
+        cds = {}
+        for label in "ONE", "TWO":
+            (file := server.host.folder / f"{label}.iso").write_bytes(labelled_iso(label))
+            cds[label] = server.image(file, "iso")
+        guest = server.boot("drives", server.flavor("drives", server.gpu), image, REPORT.decode())
+
+        def change(method, part, body, report):
+            response = server.request(method, f"/jetbridge/v1/servers/{guest.id}/{part}", json=body)
+            assert response.is_success, response.text
+            guest.log(report)
+
+        boot_log(guest)
+        change("POST", "cds", {"image": cds["ONE"]}, "gib=1 cd=ONE end")
+        change("POST", "cds", {"image": cds["TWO"], "drive": 1}, "gib=1 cd=TWO end")
+        change("PUT", "root-disk", {"size_gb": 2}, "gib=2 cd=TWO end")
+        boot_log(act(guest, "reboot", {"type": "HARD"}))
+        guest.log("gib=2 cd=TWO end")
+        server.assert_confined(guest)
+        change("POST", "cds", {"image": cds["ONE"], "drive": 1}, "gib=2 cd=ONE end")
+        change("DELETE", "cds", None, "gib=2 cd= end")
         guest.delete()
