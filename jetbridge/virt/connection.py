@@ -183,7 +183,10 @@ class HypervisorConnection(Protocol):
         """Enlarge the root disk in a guest folder, which this running guest has open. It never shrinks."""
 
     def change_medium(self, domain: str, xml: str) -> None:
-        """Give a running guest's CD drive the source of this ``<disk>``, even if the guest has locked the tray."""
+        """Give a running guest's CD drive the source of this ``<disk>``, even if the guest has locked the tray.
+
+        A drive that was hot-plugged may be removed instead of emptied.
+        """
 
     # --- mediated devices ---
     def create_mdev(self, xml: str) -> str:

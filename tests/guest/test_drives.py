@@ -53,24 +53,23 @@ def labelled_iso(label):
 def test_a_running_guest_sees_its_disk_grow_and_its_cd_change(cloud, image):
     guest = boot(cloud, "linux", image, REPORT)
     first, second = (upload(cloud, "iso", labelled_iso(label)) for label in ("ONE", "TWO"))
+
+    def check(response, report):
+        assert response.is_success, response.text
+        wait_for_output(guest, f"{report} end")
+
     wait_for_output(guest, "gib=1 cd= end")
-    grow(guest, 3).raise_for_status()
-    wait_for_output(guest, "gib=3 cd= end")
-    assert not insert(guest, first).json()["last_change"]["at_next_start"]
-    wait_for_output(guest, "gib=3 cd=ONE end")
-    changed = insert(guest, second, drive=1)
-    assert changed.is_success, changed.text
-    wait_for_output(guest, "gib=3 cd=TWO end")
-    grow(guest, 4).raise_for_status()
-    eject(guest).raise_for_status()
-    wait_for_output(guest, "gib=4 cd= end")
+    check(grow(guest, 3), "gib=3 cd=")
+    check(insert(guest, first), "gib=3 cd=ONE")
+    check(insert(guest, second, drive=1), "gib=3 cd=TWO")
+    check(grow(guest, 4), "gib=4 cd=TWO")
+    check(eject(guest), "gib=4 cd=")
     assert (audit(cloud), list(guest.disk.parent.glob("cd-*"))) == ([], [])
-    insert(guest, first).raise_for_status()
+    check(insert(guest, first), "gib=4 cd=ONE")
     guest.do("reboot", {"type": "HARD"})
     wait_for_output(guest, "gib=4 cd=ONE end")
-    eject(guest).raise_for_status()  # this drive was there at the start
-    insert(guest, second).raise_for_status()
-    wait_for_output(guest, "gib=4 cd=TWO end")
+    check(insert(guest, second, drive=1), "gib=4 cd=TWO")  # this drive was there at the start
+    check(eject(guest), "gib=4 cd=")
     assert audit(cloud) == []
     remove(guest)
 

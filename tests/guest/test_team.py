@@ -6,7 +6,7 @@ import pytest
 
 from lab.cache import LabError
 from lab.cloud_image import cloud_image
-from tests.guest.installed import Guest, Machine
+from tests.guest.installed import Machine
 from tests.stock.server import CONFIG
 
 pytestmark = pytest.mark.timeout(2400)
@@ -111,16 +111,18 @@ def test_cloud_init_mounts_the_share_beside_the_mounts_of_the_user_data(ann, vm)
 
 
 def test_cloud_init_mounts_a_share_that_was_added_after_the_first_boot(machine, ann, key):
-    uuid = ann.run(
-        "openstack server create later --flavor lab --image debian --key-name key --network default --wait -f value -c id"
-    ).strip()
-    guest = Guest(machine, uuid)
-    guest.log("finished at")
+    def has_booted():
+        return "finished at" in machine.host.run(
+            "cat $(ls -d /var/lib/jetbridge/instances/inst* | tail -n 1)/console.log"
+        )
+
+    ann.run("openstack server create later --flavor lab --image debian --key-name key --network default --wait")
+    machine.until(has_booted, 1500)
     ann.run("jetbridge shares later --add set; jetbridge grow-disk later +1; openstack server reboot --wait later")
-    guest.log("finished at")
+    machine.until(has_booted, 1500)
     output = ssh(ann, "cat /shares/set/index.html; df --output=size -BG /", "later")
     assert output.split() == ["page", "1G-blocks", "6G"]
-    guest.delete()
+    ann.run("openstack server delete --wait later")
 
 
 def test_forward_fetches_a_page(machine, ann, vm):

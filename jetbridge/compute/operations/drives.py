@@ -78,9 +78,12 @@ def _put_into_guest(host: AgentHost, job: Job, claim: Claim) -> bool:
         live = connection.domain_xml(info.name)
         if path is not None and path not in guest_cds.files_in(live):
             drive = guest_cds.cd_drive(number, path, bus, ())
-            if bus != "scsi" or number in guest_cds.media_of(defined) or drive.target in guest_cds.targets_of(live):
+            if bus != "scsi" or drive.target in guest_cds.targets_of(live):
                 return False
-            for element in with_controller(live, drive):
+            elements = with_controller(live, drive)
+            if number in guest_cds.media_of(defined):  # an eject has removed it from the running guest
+                connection.detach_device(info.name, elements[-1], defined=True)
+            for element in elements:
                 attach_device(host, job.context, uuid, info.name, element, what="a CD drive")
     return True
 

@@ -339,7 +339,8 @@ class LibvirtConnection:
                 if "is not open" not in str(error) or parse_xml(xml).find("target[@bus='scsi']") is None:
                     raise
                 found.detachDeviceFlags(xml, live)
-                found.attachDeviceFlags(xml, live)
+                if parse_xml(xml).find("source[@file]") is not None:  # an empty one cannot be plugged in
+                    found.attachDeviceFlags(xml, live)
 
         self._session.call("change_medium", change, subject=domain)
 
