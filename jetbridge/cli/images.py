@@ -99,6 +99,20 @@ def add(
         )
 
 
+def image_id_of(client: Client, key: str) -> str:
+    """Return the ID of an image, given its name or ID. The Compute API's list also has the images of Glance."""
+    from jetbridge.model.disk import is_uuid
+
+    if is_uuid(key):
+        return key
+    found = [each["id"] for each in client.get("/compute/v2.1/images", name=key)["images"] if each["name"] == key]
+    if len(found) > 1:
+        raise CliError(f"{len(found)} images are named {key}. Give the id: {', '.join(found)}", USAGE)
+    if not found:
+        raise CliError(f"there is no image {key}. See `openstack image list`", NOT_FOUND)
+    return str(found[0])
+
+
 def _refuse_taken(client: Client, name: str) -> None:
     """Refuse a name that is in use, because `openstack server create --image NAME` fails for a duplicate."""
     try:

@@ -38,6 +38,7 @@ from jetbridge.cli import (
     repair,
     reservations,
     scan,
+    self_test,
     serial_console,
     servers,
     services,
@@ -119,6 +120,7 @@ app.command(rich_help_panel=_INSPECT)(audit.audit)
 app.command(rich_help_panel=_INSPECT)(database.sql)
 app.command(rich_help_panel=_DIAGNOSE)(lint.lint)
 app.command(rich_help_panel=_DIAGNOSE)(doctor.doctor)
+app.command(rich_help_panel=_DIAGNOSE)(self_test.self_test)
 app.add_typer(nova.nova, name="nova", rich_help_panel=_DIAGNOSE)
 app.command(rich_help_panel=_HARDWARE)(scan.scan)
 app.add_typer(vgpu.vgpu, name="vgpu", rich_help_panel=_INSPECT)

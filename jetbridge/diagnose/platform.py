@@ -37,6 +37,7 @@ def check_platform(machine: Machine, probe: Probe, folders: Folders | None) -> d
         "Guest firmware": _firmware(machine, probe),
     }
     if files.list_dir("/usr/bin"):  # a simulated host has only sysfs
+        results["System"] = _system(files)
         results["Programs"] = _programs(machine, files)
         results["Confinement"] = check_confinement(machine, probe)
     if folders:
@@ -58,6 +59,12 @@ def unchecked(machine: Machine, what: str, fix: str) -> str:
     """Report that a check was skipped, and return the result to display."""
     machine.report("host.unchecked", INFO, machine.name, f"{NOT_CHECKED}: {what}", fix)
     return NOT_CHECKED
+
+
+def _system(files: HostFiles) -> str:
+    name = re.search(r'^PRETTY_NAME="?([^"\n]+)', files.read_text("/etc/os-release") or "", re.MULTILINE)
+    kernel = (files.read_text("/proc/sys/kernel/osrelease") or "").strip()
+    return f"{name[1] if name else 'Linux'}, kernel {kernel}"
 
 
 def _shares(machine: Machine, probe: Probe) -> str:
