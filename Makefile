@@ -19,6 +19,11 @@ test: setup-test check docs
 
 test-all: test test-slow
 
+.PHONY: deb
+# The Debian package, in dist/. DEBIAN is 12 or 13; by default, this machine's release.
+deb: setup
+	@$(BIN)/python -m scripts.deb $(DEBIAN)
+
 .PHONY: test-fresh setup-fresh test-release
 # `make demo` and `make test` in a newly bootstrapped Debian root. DEBIAN is 12 or 13. Needs root.
 test-fresh: setup-fresh

@@ -50,6 +50,7 @@ nav:
       - how-to/volume-storage.md
       - how-to/full-disk.md
   - Maintenance:
+      - how-to/install.md
       - how-to/backup.md
       - how-to/recover-a-disk.md
       - how-to/lost-controller.md

@@ -29,15 +29,19 @@ _KERNEL_OPTIONS = (
 )
 
 
-def install(release: str, packages: Sequence[str], wheel: Path, commands: str, folder: Path) -> None:
-    """Write the machine's disks and kernel into ``folder``. Packages and ``commands`` run in a chroot, which is faster."""
+def install(release: str, way: str, packages: Sequence[str], commands: str, folder: Path) -> None:
+    """Write the machine's disks and kernel into ``folder``, whose subfolder ``dist`` is copied to /root.
+
+    ``commands`` run in a chroot, which is faster. Each ``way`` of installing has a root of its own, which keeps the
+    dependencies of earlier runs.
+    """
     bootstrap = LAB / "stock/bootstrap"
 
     def build(cache: Path) -> None:
         run(["unshare", "--mount", bootstrap, RELEASES[release], cache / "root", *packages])
 
-    root = built(f"stock-{release}", fingerprint([bootstrap], *packages), build) / "root"
-    run(["flock", root, "unshare", "--mount", LAB / "stock/prepare", root, wheel, commands], cwd=folder)
+    root = built(f"stock-{release}-{way}", fingerprint([bootstrap], *packages), build) / "root"
+    run(["flock", root, "unshare", "--mount", LAB / "stock/prepare", root, commands], cwd=folder)
     (folder / "vmlinux").write_bytes(uncompressed((root / "vmlinuz").read_bytes()))
     shutil.copy(root / "initrd.img", folder)
 

@@ -33,6 +33,7 @@ from jetbridge.cli import (
     login,
     network,
     nova,
+    package,
     queue,
     quota,
     repair,
@@ -152,6 +153,7 @@ app.command(rich_help_panel=_RUN)(upgrade_hardware.upgrade_hardware)
 app.command(rich_help_panel=_RUN)(export.export)
 app.command("import", rich_help_panel=_RUN)(export.import_)
 app.add_typer(disks.disks, name="disks", rich_help_panel=_RUN)
+app.add_typer(package.package, name="package", hidden=True)
 app.add_typer(database.db, name="db", rich_help_panel=_RUN)
 app.command(rich_help_panel=_INSPECT)(status.version)
 

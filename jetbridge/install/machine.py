@@ -67,10 +67,10 @@ def has_kvm() -> bool:
 def obstacles(runs_guests: bool = True) -> Iterator[str]:
     """Yield a message for each unmet prerequisite of the systemd units."""
     if runs_guests and importlib.util.find_spec("libvirt") is None:
-        yield "libvirt's Python binding is missing. Install Jetbridge with the extra [libvirt]"
+        yield "libvirt's Python binding is missing. Run `apt install python3-libvirt`, or with pip, install the extra [libvirt]"
     for path in (program(), Path(sys.executable).resolve()):
         if untraversable_parent(path) or any(path.is_relative_to(folder) for folder in _HIDDEN_FROM_UNITS):
-            yield f"the service cannot read {path}: its unit hides /home, /root and /tmp, and it is not root. Install Jetbridge into /opt/jetbridge with the system's Python"
+            yield f"the service cannot read {path}: its unit hides /home, /root and /tmp, and it is not root. Install the Debian package, or use pip in /opt/jetbridge with the system's Python"
             return
     if runs_guests and program().stat().st_uid != 0:
         yield f"the helper would run {program()} as root, but another user owns it. Install Jetbridge as root"
@@ -211,6 +211,15 @@ def is_running(unit: str) -> bool:
         return False
     state = subprocess.run(["systemctl", "is-active", unit], capture_output=True, text=True, check=False).stdout
     return state.strip() in ("active", "activating", "reloading")
+
+
+def running_units(patterns: Sequence[str]) -> list[str]:
+    """Return the units that match a pattern, and are active or being restarted."""
+    if not (patterns and has_systemd()):
+        return []
+    command = ["systemctl", "list-units", "--plain", "--no-legend", "--state=active,activating,reloading", *patterns]
+    listed = subprocess.run(command, capture_output=True, text=True, check=True).stdout
+    return [line.split()[0] for line in listed.splitlines()]
 
 
 def helper_problem(state: Path) -> str | None:

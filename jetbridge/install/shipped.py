@@ -26,7 +26,12 @@ def program() -> Path:
 def shipped_text(name: str, state: Path = DEFAULT_STATE) -> str:
     """Return a shipped file. A unit is adapted to run this installation with this state folder."""
     text = shipped_files()[name].read_text(encoding="utf-8").replace(_DEFAULT_PROGRAM, unit_argument(program()))
-    if state == DEFAULT_STATE or not name.endswith(".service"):
+    return adapted_to_state(text, state) if name.endswith(".service") else text
+
+
+def adapted_to_state(text: str, state: Path) -> str:
+    """Adapt a unit from the default state folder to ``state``."""
+    if state == DEFAULT_STATE:
         return text
     folder = unit_argument(state)
     text = re.sub(r"StateDirectory.*\n", "", text).replace(f"--state-dir {DEFAULT_STATE}", f"--state-dir {folder}")

@@ -31,11 +31,12 @@ def until(check, seconds=900, pause=1):
     return result
 
 
-def build_wheel(folder):
+def build_wheel(folder, change=lambda source: None):
     source = folder / "source"
     shutil.copytree(PROJECT / "jetbridge", source / "jetbridge", ignore=shutil.ignore_patterns("__pycache__"))
     for name in ("pyproject.toml", "README.md", "LICENSE"):
         shutil.copy(PROJECT / name, source)
+    change(source)
     run([sys.executable, "-m", "pip", "wheel", "--no-deps", "--no-index", "--no-build-isolation", "-w", folder, source])
     return next(folder.glob("*.whl"))
 
@@ -56,7 +57,7 @@ class Machine:
             /opt/jetbridge/bin/python -m pip install --no-index --no-deps --ignore-installed {wheel}
             cp {Path(sys.executable).with_name("openstack")} {Path(__file__).with_name("systemctl")} /opt/jetbridge/bin
             printf '%s\n' 'UserKnownHostsFile {host.folder}/known_hosts' 'IdentitiesOnly yes' 'BatchMode yes' > /etc/ssh/ssh_config
-            touch environment"""
+            echo 'export PATH=/opt/jetbridge/bin:$PATH' > environment"""
         )
 
     def _mount(self):

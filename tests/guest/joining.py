@@ -14,7 +14,7 @@ from tests.system.transcript import commands_of, matches
 
 GUIDE = PROJECT / "docs/how-to/add-a-host.md"
 STATE = "/var/lib/jetbridge"
-PREPARE = "export PATH=/opt/jetbridge/bin:$PATH; mkdir -p /run/systemd/system"  # commands then call systemctl
+PREPARE = "mkdir -p /run/systemd/system"  # commands then call systemctl
 EMULATED = f"sed -i 's/^virt_type.*/virt_type = qemu/; /^device_spec/d' {CONFIG}"
 # Each boot appends its random ID to a file on the disk, and serves that file.
 USER_DATA = """modprobe -a crc32c_generic ext4

@@ -42,7 +42,7 @@ def follow(machine, first, end=None):
 def machine(host):
     machine = Machine(host)
     assert re.fullmatch(r"\S+ dev virbr0 .*\n", host.run("ip route"))
-    follow(machine, "export PATH", "systemctl")
+    follow(machine, "jetbridge init", "systemctl")
     host.run("sed -i 's/^virt_type.*/virt_type = qemu/; /^device_spec/d' /etc/jetbridge/jetbridge.conf")
     follow(machine, "systemctl", "jetbridge image")
     return machine

@@ -26,7 +26,7 @@ MISBEHAVIOUR = {
 @pytest.fixture(scope="module")
 def machine(host):
     machine = Machine(host)
-    follow(machine, "export PATH", "systemctl")
+    follow(machine, "jetbridge init", "systemctl")
     host.run(
         """sed -i 's/^virt_type.*/virt_type = qemu/; /^device_spec/d' /etc/jetbridge/jetbridge.conf
         printf '[compute]\\ncpu_dedicated_set = 1\\ncpu_shared_set = 0\\n' >>/etc/jetbridge/jetbridge.conf"""

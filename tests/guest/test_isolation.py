@@ -26,7 +26,7 @@ def folder(host):
 @pytest.fixture(scope="module")
 def machine(host, folder):
     machine = Machine(host)
-    machine.shell(f"export PATH=/opt/jetbridge/bin:$PATH; jetbridge init --yes; {LAN}")
+    machine.shell(f"jetbridge init --yes; {LAN}")
     machine.shell(f"sed -i 's/^virt_type.*/virt_type = qemu/; /^device_spec/d' {CONFIG}")
     declare_shares(machine, folder)
     machine.shell("systemctl enable --now jetbridge")

@@ -12,7 +12,7 @@ from tests.stock.server import CONFIG
 def test_a_purge_leaves_no_guest_file_or_user(host):
     machine = Machine(host)
     machine.shell(
-        f"""export PATH=/opt/jetbridge/bin:$PATH; jetbridge init --yes
+        f"""jetbridge init --yes
         sed -i 's/^virt_type.*/virt_type = qemu/; /^device_spec/d' {CONFIG}; systemctl enable --now jetbridge"""
     )
     volume = {"source_type": "blank", "destination_type": "volume", "volume_size": 1, "boot_index": -1}

@@ -39,7 +39,7 @@ def machine(host):
     machine = Machine(host)
     machine.shell(
         rf"""{NETWORK}
-        export PATH=/opt/jetbridge/bin:$PATH; jetbridge init --yes --listen 10.8.0.1
+        jetbridge init --yes --listen 10.8.0.1
         sed -i 's/^virt_type.*/virt_type = qemu/; /^device_spec/d' {CONFIG}
         mkdir set; echo page >set/index.html; printf '[share_set]\npath = %s\nprojects = vision\n' $PWD/set >>{CONFIG}
         systemctl enable --now jetbridge

@@ -8,7 +8,7 @@ from tests.stock.server import Server, install_tutorial
 
 @pytest.fixture(scope="session", params=RELEASES)
 def installed(request, tmp_path_factory):
-    """A release after the tutorial's "Install", with a wheel of this checkout."""
+    """A release after the tutorial's "Install", with a package of this checkout."""
     folder = tmp_path_factory.mktemp(request.param)
     install_tutorial(request.param, folder)
     yield folder

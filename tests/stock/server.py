@@ -2,7 +2,6 @@
 
 import base64
 import re
-import shutil
 from functools import cached_property
 
 import httpx
@@ -11,6 +10,7 @@ import yaml
 from jetbridge.image import tiny
 from lab.cache import PROJECT, run
 from lab.stock_host import install
+from scripts import deb
 from tests.guest.installed import Machine, build_wheel, until
 from tests.system.transcript import commands_of, matches
 
@@ -18,8 +18,8 @@ CONFIG = "/etc/jetbridge/jetbridge.conf"
 SECONDS = 1800
 # Debian's profile for all libvirt guests denies this read. swtpm works without the file.
 SWTPM_PROBE = re.compile(r'name="/etc/ssl/openssl.cnf" pid=\d+ comm="swtpm" requested_mask="r" ')
-SHARE_PACKAGES = {"debian12": [], "debian13": ["virtiofsd"]}
-"""The packages that docs/how-to/shares.md adds."""
+EXTRA_PACKAGES = ["ufw"]
+"""Packages that some tests need, and that the tutorial does not. ufw is off until a test enables it."""
 
 
 def tutorial(*kinds):
@@ -27,17 +27,15 @@ def tutorial(*kinds):
     return sorted((each for kind in kinds for each in commands_of(page, f"console {kind}")), key=lambda each: each.line)
 
 
-def install_tutorial(release, folder, earlier_wheel=None):
-    """Run the tutorial's "Install" with a wheel of this checkout, and then replace it with any ``earlier_wheel``."""
-    wheel = build_wheel(folder)
-    lines = [command.text for command in tutorial("install")]
-    packages = [word for line in lines if line.startswith("apt ") for word in line.split()[3:]]
-    packages += [*SHARE_PACKAGES[release], "ufw"]  # it is off until a test enables it
-    commands = "\n".join(line for line in lines if not line.startswith("apt "))
-    if earlier_wheel:
-        shutil.copy(earlier_wheel, folder)
-        commands += f"\n/opt/jetbridge/bin/pip install {earlier_wheel.name}; rm {earlier_wheel.name}"
-    install(release, packages, wheel, commands.replace("'.[", f"'{wheel.name}["), folder)
+def build_package(release, folder, wheel=None):
+    (folder / "dist").mkdir(parents=True, exist_ok=True)
+    return deb.build(release.removeprefix("debian"), wheel or build_wheel(folder), folder / "dist")
+
+
+def install_tutorial(release, folder):
+    """Run the tutorial's "Install" with a package of this checkout."""
+    build_package(release, folder)
+    install(release, "apt", EXTRA_PACKAGES, "\n".join(command.text for command in tutorial("install")), folder)
 
 
 class Server(Machine):

@@ -14,7 +14,7 @@ pytestmark = pytest.mark.timeout(3 * SECONDS)
 
 class TestIdleLimit:
     def test_a_confined_guest_reports_that_it_is_idle_and_its_gpu_goes_to_the_waiting_server(self, server):
-        server.follow("export PATH", "jetbridge doctor")
+        server.follow("jetbridge init", "jetbridge doctor")
         server.shell(f"sed -i 's/^virt_type.*/virt_type = qemu/' {CONFIG}")  # the emulated AMD-V is less reliable
         server.follow("systemctl", "export OS_")
         files, disk = small_linux(), server.host.folder / "ami"

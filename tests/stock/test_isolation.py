@@ -17,7 +17,7 @@ def folder():
 
 @pytest.fixture(scope="class")
 def machine(server, folder):
-    server.follow("export PATH", "jetbridge doctor")
+    server.follow("jetbridge init", "jetbridge doctor")
     declare_shares(server, folder)
     server.follow("systemctl", "openstack flavor")
     return server

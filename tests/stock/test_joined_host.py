@@ -38,7 +38,7 @@ class JoinedServer(Server):
 
     def join(self):
         token = self.on_controller("hosts", "token", "gpu2", "--address", CONTROLLER).strip()
-        print(output := self.shell(f"export PATH=/opt/jetbridge/bin:$PATH; jetbridge join {token} --yes"))
+        print(output := self.shell(f"jetbridge join {token} --yes"))
         assert "Host gpu2 has joined" in output
 
 

@@ -26,7 +26,7 @@ class TestLifetime:
     @pytest.fixture(scope="class")
     @staticmethod
     def guest(server):
-        server.shell("export PATH=/opt/jetbridge/bin:$PATH; jetbridge init --yes")
+        server.shell("jetbridge init --yes")
         declare_shares(server, "/data/shares")
         server.shell(f"sed -i 's/^virt_type.*/virt_type = qemu/' {CONFIG}; systemctl enable --now jetbridge")
         image = server.image(server.boot_sector_image, "qcow2")

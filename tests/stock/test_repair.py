@@ -31,7 +31,7 @@ class TestRepairUnderAppArmor:
     @pytest.fixture(scope="class")
     @staticmethod
     def image(server):
-        server.follow("export PATH", "jetbridge doctor")
+        server.follow("jetbridge init", "jetbridge doctor")
         server.shell(f"sed -i 's/^virt_type.*/virt_type = qemu/' {CONFIG}  # the emulated AMD-V is less reliable")
         server.follow("systemctl", "export OS_")
         return linux_image(server)

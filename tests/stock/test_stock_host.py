@@ -1,4 +1,4 @@
-"""Jetbridge from its wheel on default Debian hosts, with AppArmor enforcing. Each class has a fresh machine."""
+"""Jetbridge from its package on default Debian hosts, with AppArmor enforcing. Each class has a fresh machine."""
 
 import base64
 import json
@@ -68,7 +68,7 @@ class TestOneBoot:
 
     def test_a_confined_guest_boots_with_the_gpu_pinned_cpus_and_huge_pages(self, server):
         server.shell("sysctl vm.nr_hugepages=32; systemctl try-restart libvirtd")
-        server.follow("export PATH", "jetbridge doctor")
+        server.follow("jetbridge init", "jetbridge doctor")
         server.shell(f"sed -i 's/^virt_type.*/virt_type = qemu/' {CONFIG}")  # the emulated AMD-V is less reliable
         server.follow("systemctl", "export OS_")
         image = server.image(server.boot_sector_image, "qcow2")
@@ -89,7 +89,7 @@ class TestHugePagesAfterAnUpgrade:
         if "cpumap" in server.host.read(GUEST_RULES):
             pytest.skip("this release's own rules allow the CPU maps")
         server.shell("sysctl vm.nr_hugepages=32; systemctl try-restart libvirtd")
-        server.follow("export PATH", "jetbridge doctor")
+        server.follow("jetbridge init", "jetbridge doctor")
         server.shell(f": >{LOCAL_GUEST_RULES}; sed -i 's/^virt_type.*/virt_type = qemu/' {CONFIG}")
         server.follow("systemctl", "export OS_")
         image = server.image(server.boot_sector_image, "qcow2")
@@ -109,7 +109,7 @@ class TestTutorial:
     @pytest.fixture(scope="class", autouse=True)
     @staticmethod
     def set_up(server):
-        server.follow("export PATH", "jetbridge image")
+        server.follow("jetbridge init", "jetbridge image")
 
     @pytest.fixture(autouse=True)
     def no_denial(self, server):
@@ -195,7 +195,7 @@ class TestOtherDisk:
     @pytest.fixture(scope="class")
     @staticmethod
     def guest(server):
-        server.shell("export PATH=/opt/jetbridge/bin:$PATH; jetbridge init --yes --state-dir '/data/gpu guests'")
+        server.shell("jetbridge init --yes --state-dir '/data/gpu guests'")
         server.shell(
             rf"""printf '[jetbridge]\nimage_dir = /data/images\n' >>{CONFIG}
             install -d -o jetbridge -m 711 /data/images"""

@@ -1,4 +1,4 @@
-"""The manual's upgrade of a host that an earlier release set up, with that release's units and a running guest."""
+"""An earlier release from pip, with its units and a running guest: the upgrade with pip, then the switch to the package."""
 
 import json
 import re
@@ -12,14 +12,16 @@ import pytest
 from jetbridge.archive import FIRMWARE_FILES
 from jetbridge.virt.apparmor import PROFILE_WRITER_FILE
 from lab.cache import PROJECT, run
-from lab.stock_host import RELEASES
-from tests.stock.server import CONFIG, SECONDS, install_tutorial
+from lab.stock_host import RELEASES, install
+from scripts.deb import recommended
+from tests.guest.installed import build_wheel
+from tests.stock.server import CONFIG, SECONDS, build_package
 from tests.system.transcript import commands_of, matches
 
 pytestmark = pytest.mark.timeout(3 * SECONDS)
 
 RELEASE = "023306c"
-GUIDE = PROJECT / "docs/how-to/upgrade.md"
+GUIDE = PROJECT / "docs/how-to/install.md"
 DROP_IN = "/run/systemd/system/jetbridge-helper.service.d"
 
 
@@ -33,7 +35,15 @@ def installed(request, tmp_path_factory):
     with tarfile.open(archive) as tar:
         tar.extractall(source)
     run([sys.executable, "-m", "pip", "wheel", "--no-deps", "--no-index", "--no-build-isolation", "-w", source, source])
-    install_tutorial(request.param, folder, next(source.glob("*.whl")))
+    build_package(request.param, folder, wheel := build_wheel(folder))
+    for each in (wheel, *source.glob("*.whl")):
+        shutil.copy(each, folder / "dist")
+    lines = [command.text.replace("'.[", f"'dist/{wheel.name}[") for command in commands_of(GUIDE, "console install")]
+    lines += ["/opt/jetbridge/bin/pip install dist/jetbridge-0.1*.whl", "rm dist/jetbridge-0.1*.whl"]
+    lines += [
+        "apt install --no-install-recommends netbase " + " ".join(recommended(request.param.removeprefix("debian")))
+    ]
+    install(request.param, "pip", [], "\n".join(lines), folder)
     yield folder
     shutil.rmtree(folder)
 
@@ -48,7 +58,7 @@ class TestUpgrade:
     def guest(server):
         """That release could start no guest under AppArmor without a rule for its images."""
         server.shell(
-            f"""export PATH=/opt/jetbridge/bin:$PATH PIP_NO_INDEX=1
+            f"""export PIP_NO_INDEX=1
             echo '/var/lib/jetbridge/images/* r,' >>/etc/apparmor.d/local/{PROFILE_WRITER_FILE}
             apparmor_parser --replace /etc/apparmor.d/{PROFILE_WRITER_FILE}
             mkdir /opt/earlier; cp -a /opt/jetbridge/lib/*/site-packages/jetbridge /opt/earlier
@@ -63,10 +73,10 @@ class TestUpgrade:
     def test_the_guide_leaves_no_old_process_and_the_guest_is_exported_with_its_tpm(self, server, guest):
         assert server.shell("jetbridge version").strip() == "jetbridge 0.1.0"
         helper, domain = process_of(server, "jetbridge-helper"), guest.virsh("domid")
-        install = re.search(r"^    (.*pip install --upgrade .*)", GUIDE.read_text(), re.MULTILINE)[1]
+        upgrade = re.search(r"^    (.*pip install --upgrade .*)", GUIDE.read_text(), re.MULTILINE)[1]
         for command in commands_of(GUIDE, "console machine"):
             if command.text.startswith("jetbridge backup"):
-                server.shell(install.replace("'.[", "$(echo jetbridge-*.whl)'["))
+                server.shell(upgrade.replace("'.[", "$(echo dist/jetbridge-*.whl)'["))
             print(output := server.shell(command.text))
             assert not command.output or matches(command.output, output), f"$ {command.text}\n{output}"
         server.shell(f"test ! -e /proc/{helper}")
@@ -93,6 +103,15 @@ class TestUpgrade:
         ]
         assert "restarted" in server.shell("jetbridge db upgrade --state-dir /var/lib/jetbridge 2>&1")
         server.until(lambda: problems() == "{}")
+
+    def test_the_package_takes_the_installation_over(self, server, guest):
+        domain = guest.virsh("domid")
+        print(output := server.shell("apt install ./dist/jetbridge_*.deb 2>&1; rm -r /opt/jetbridge; hash -r"))
+        assert "The units now run the package" in output
+        for unit in ("jetbridge", "jetbridge-helper"):
+            assert "/usr/lib/jetbridge/" in server.host.read(f"/proc/{process_of(server, unit)}/cmdline")
+        assert guest.virsh("domid") == domain
+        assert "agree" in server.shell("jetbridge audit")
 
     def test_the_current_unit_stops_the_helper_with_the_service(self, server, guest):
         server.shell(

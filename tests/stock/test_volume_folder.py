@@ -28,7 +28,7 @@ class TestVolumeFolder:
     @pytest.fixture(scope="class")
     @staticmethod
     def volume(server):
-        server.follow("export PATH", "jetbridge doctor")
+        server.follow("jetbridge init", "jetbridge doctor")
         server.shell(
             rf"""truncate -s 20G /data/disk; mkfs.ext4 -q /data/disk; mkdir /disk; mount /data/disk /disk
             install -d -o jetbridge -m 711 {FOLDER}

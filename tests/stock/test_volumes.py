@@ -52,7 +52,7 @@ class TestVolumes:
     @pytest.fixture(scope="class")
     @staticmethod
     def image(server):
-        server.follow("export PATH", "jetbridge doctor")
+        server.follow("jetbridge init", "jetbridge doctor")
         server.shell(
             rf"""sed -i 's/^virt_type.*/virt_type = qemu/' {CONFIG}  # the emulated AMD-V is less reliable
             printf '[jetbridge]\nvolume_dir = /data/volumes\n' >>{CONFIG}

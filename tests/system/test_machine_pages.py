@@ -24,7 +24,7 @@ GUIDES = Path(__file__).parents[2] / "docs/how-to"
 KIND = "console machine"
 PAGES = sorted(page.name for page in GUIDES.glob("*.md") if commands_of(page, KIND))
 IN_CI = (
-    *("backup.md", "export.md", "snapshots.md", "recover-a-disk.md", "upgrade.md"),
+    *("backup.md", "export.md", "snapshots.md", "recover-a-disk.md", "install.md"),
     *("volumes.md", "shares.md", "images.md", "authentication.md", "remote-access.md"),
 )
 """The main guides. `make test-load` runs all."""

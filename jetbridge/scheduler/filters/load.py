@@ -76,6 +76,12 @@ def installed_filters() -> dict[str, FilterFactory]:
     return found
 
 
+def unknown_filters(settings: Settings) -> list[str]:
+    """Return the enabled filters that are neither Nova's nor in an installed package."""
+    known = {*IMPLEMENTED, *NOT_IMPLEMENTED, *ALWAYS_APPLIED, *installed_filters()}
+    return [name for name in settings.enabled_filters if name not in known]
+
+
 def load_filters(settings: Settings, installed: Mapping[str, FilterFactory]) -> tuple[HostFilter, ...]:
     """Return ``ResourceFilter``, then the filters of ``[filter_scheduler]enabled_filters`` in order.
 

@@ -1,0 +1,149 @@
+"""Builds the Debian package: a virtual environment with the locked libraries. It needs neither root nor a compiler."""
+
+from __future__ import annotations
+
+import argparse
+import hashlib
+import os
+import platform
+import shutil
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator
+from pathlib import Path
+
+from jetbridge.virt.programs import needed_programs
+
+ROOT = Path(__file__).parents[1]
+ENVIRONMENT = Path("usr/lib/jetbridge")
+PLUG_INS = "/usr/local/lib/jetbridge"
+PYTHON_MINORS = {"12": 11, "13": 13}
+"""The minor version of Python 3 in each Debian release."""
+ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}
+CLIENTS = ("python-openstackclient", "osc-placement")
+COMMANDS = {"jetbridge": "jetbridge.cli.main", "openstack": "openstackclient.shell"}
+
+_CONTROL = """\
+Package: jetbridge
+Version: {version}
+Architecture: {architecture}
+Maintainer: The Jetbridge maintainers
+Installed-Size: {size_kb}
+Section: admin
+Priority: optional
+Depends: python3 (>= 3.{minor}~), python3 (<< 3.{next_minor}), libc6 (>= 2.36), libstdc++6, ca-certificates, netbase
+Recommends: {recommends}
+Description: gets a GPU, or any PCI device, into a virtual machine
+ Jetbridge runs virtual machines with passed-through devices on one machine,
+ on several, or in an OpenStack cloud. The package includes the openstack
+ client. A controller or a laptop does not need the recommended packages.
+"""
+
+
+def recommended(release: str) -> list[str]:
+    """Return the packages that a host with guests needs."""
+    packages = [program.package for program in needed_programs()]
+    packages += ["python3-libvirt", "novnc", "pci.ids", "restic"]
+    if release != "12":  # there, QEMU's package has it
+        packages.append("virtiofsd")
+    return list(dict.fromkeys(packages))
+
+
+def build_wheel(folder: Path) -> Path:
+    """Build through a source archive, because a wheel of the checkout would include stale files of its `build` folder."""
+    _uv("build", "--no-build-isolation", "--python", sys.executable, "--out-dir", folder, ROOT)
+    return next(folder.glob("*.whl"))
+
+
+def build(release: str, wheel: Path, folder: Path) -> Path:
+    """Write the package of ``wheel`` for a Debian release into ``folder``."""
+    minor, architecture = PYTHON_MINORS[release], ARCHITECTURES[platform.machine()]
+    version = f"{wheel.name.split('-')[1]}~deb{release}"
+    package = folder / f"jetbridge_{version}_{architecture}.deb"
+    with tempfile.TemporaryDirectory() as scratch:
+        tree = Path(scratch, "tree")
+        _write_environment(tree / ENVIRONMENT, wheel, minor)
+        _link(tree / "usr/bin/jetbridge", "../lib/jetbridge/bin/jetbridge")
+        _write(tree / "usr/share/doc/jetbridge/copyright", (ROOT / "LICENSE").read_text())
+        files = sorted(path for path in tree.rglob("*") if path.is_file() and not path.is_symlink())
+        shutil.copytree(ROOT / "packaging/debian", tree / "DEBIAN")
+        control = _CONTROL.format(
+            version=version,
+            architecture=architecture,
+            size_kb=sum(path.stat().st_size for path in files) // 1024,
+            minor=minor,
+            next_minor=minor + 1,
+            recommends=", ".join(recommended(release)),
+        )
+        _write(tree / "DEBIAN/control", control)
+        _write(tree / "DEBIAN/md5sums", "".join(_checksums(files, tree)))
+        _run("chmod", "-R", "u=rwX,go=rX", tree)
+        _run("dpkg-deb", "--root-owner-group", "-Zzstd", "--build", tree, package)
+    return package
+
+
+def _write_environment(environment: Path, wheel: Path, minor: int) -> None:
+    libraries = environment / f"lib/python3.{minor}/site-packages"
+    target = ("--python-version", f"3.{minor}", "--python-platform", f"{platform.machine()}-manylinux_2_36")
+    install = ("pip", "install", "--python", sys.executable, *target, "--link-mode=copy", "--target", libraries)
+    _uv(*install, "--constraints", ROOT / "requirements.lock", wheel, *CLIENTS)  # checks the lock file's hashes
+    # These name this machine's Python and folders.
+    shutil.rmtree(libraries / "bin")
+    next(libraries.glob("jetbridge-*.dist-info/direct_url.json")).unlink()
+    (libraries / ".lock").unlink(missing_ok=True)
+
+    _write(environment / "pyvenv.cfg", "home = /usr/bin\ninclude-system-site-packages = false\n")
+    _write(libraries / "plug-ins.pth", f"{PLUG_INS}\n")
+    _link(environment / "bin/python", f"/usr/bin/python3.{minor}")
+    for name, module in COMMANDS.items():
+        launcher = f"#!/{ENVIRONMENT}/bin/python\nimport sys\n\nfrom {module} import main\n\nsys.exit(main())\n"
+        _write(environment / "bin" / name, launcher).chmod(0o755)
+    # Debian's binding always matches its libvirt. The system's other Python packages stay hidden.
+    for name in ("libvirt.py", f"libvirtmod.cpython-3{minor}-{platform.machine()}-linux-gnu.so"):
+        _link(libraries / name, f"/usr/lib/python3/dist-packages/{name}")
+
+
+def _checksums(files: list[Path], tree: Path) -> Iterator[str]:
+    for path in files:
+        yield f"{hashlib.md5(path.read_bytes(), usedforsecurity=False).hexdigest()}  {path.relative_to(tree)}\n"
+
+
+def _write(path: Path, text: str) -> Path:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(text)
+    return path
+
+
+def _link(path: Path, target: str) -> None:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.symlink_to(target)
+
+
+def _uv(*arguments: str | Path) -> None:
+    _run(sys.executable, "-m", "uv", "--quiet", *arguments)
+
+
+def _run(*command: str | Path) -> None:
+    subprocess.run(command, check=True, stdout=subprocess.DEVNULL)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(prog="make deb", description=__doc__)
+    parser.add_argument("release", nargs="?", metavar="DEBIAN", help="12 or 13; by default, this machine's release")
+    release = parser.parse_args().release or platform.freedesktop_os_release().get("VERSION_ID", "")
+    if release not in PYTHON_MINORS:
+        parser.error(f"there is no package for release {release!r}. Use DEBIAN=12 or DEBIAN=13")
+    print(f"building the package for Debian {release} (about a minute)", file=sys.stderr)
+    folder = ROOT / "dist"
+    with tempfile.TemporaryDirectory() as scratch:
+        package = build(release, build_wheel(Path(scratch)), Path(scratch))
+        # `apt install ./dist/jetbridge_*.deb` must match one file. An earlier package is the way back from an upgrade.
+        (folder / "earlier").mkdir(parents=True, exist_ok=True)
+        for earlier in folder.glob("jetbridge_*.deb"):
+            earlier.replace(folder / "earlier" / earlier.name)
+        print(os.path.relpath(shutil.move(package, folder)))
+
+
+if __name__ == "__main__":
+    main()

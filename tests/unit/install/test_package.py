@@ -1,0 +1,156 @@
+"""What the Debian package's scripts do to an installation. tests/stock runs them through apt, with systemd."""
+
+import json
+import sqlite3
+import subprocess
+import sys
+import tarfile
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+
+from jetbridge.cli.main import run
+from jetbridge.db.migrations.head import HEAD
+from jetbridge.install.plan import CONFIG, STATE, UNITS
+from jetbridge.install.shipped import program, shipped_text
+from jetbridge.install.unit_merge import merge_unit
+from jetbridge.install.upgrade import BACKUPS, RECORD
+from jetbridge.service.statedir import StateDir
+
+RELEASED = Path(__file__).parents[2] / "data/third-release/jetbridge.sql"
+BEFORE = "[Unit]\nAfter=a\nAfter=b\n\n[Service]\nExecStart=/opt/jetbridge/bin/jetbridge up --port 1\nOld=1\nNice=1\n"
+NOW = "[Unit]\nAfter=a\nAfter=c\nPartOf=x\n\n[Service]\nExecStart=/usr/bin/jetbridge up --port 1\nNice=2\n\n[Install]\nA=b\n"
+
+
+def test_an_unedited_unit_becomes_the_new_one():
+    assert merge_unit(BEFORE, BEFORE, NOW).text == NOW
+
+
+def test_the_administrators_lines_survive_and_a_conflict_is_named():
+    edited = BEFORE.replace("--port 1", "\\\n  --port 2").replace("Nice=1", "# Ours\nNice=9\nLimitNOFILE=7")
+    merged = merge_unit(edited, BEFORE, NOW)
+    assert merged.text == NOW.replace("--port 1", "\\\n  --port 2").replace("Nice=2", "# Ours\nNice=9\nLimitNOFILE=7")
+    assert merged.conflicts == ("Nice",)
+
+
+def test_without_the_earlier_unit_only_the_program_changes():
+    assert merge_unit(BEFORE, None, NOW).text == BEFORE.replace("/opt/jetbridge", "/usr")
+
+
+def package(root, command):
+    return run(["package", command, "--root", str(root)])
+
+
+def query(database, statement):
+    with closing(sqlite3.connect(database)) as connection:
+        return connection.execute(statement).fetchall()
+
+
+def dump(database):
+    with closing(sqlite3.connect(database)) as connection:
+        return list(connection.iterdump())
+
+
+@pytest.fixture
+def database(tmp_path):
+    """An installation with the last release's database."""
+    assert run(["init", "--root", str(tmp_path), "--yes"]) == 0
+    (path := tmp_path / STATE / "jetbridge.sqlite3").unlink()
+    with closing(sqlite3.connect(path)) as connection:
+        connection.executescript(RELEASED.read_text())
+    return path
+
+
+def revision(database):
+    return query(database, "SELECT version_num FROM alembic_version")[0][0]
+
+
+def use_pip(root):
+    """Make the units run another installation's command."""
+    (other := root / "opt/bin/jetbridge").parent.mkdir(parents=True)
+    other.write_text(f"#!/bin/sh\ncat {root}/opt/$2\n")
+    other.chmod(0o755)
+    for unit in (root / UNITS).glob("*.service"):
+        earlier = shipped_text(unit.name).replace(str(program()), str(other)).replace("PartOf=", "# PartOf=")
+        (root / "opt" / unit.name).write_text(earlier)
+        unit.write_text(earlier.replace("--port 8774", "--port 9000"))
+    return other
+
+
+def test_an_upgrade_backs_up_the_old_schema_and_migrates(tmp_path, database):
+    assert (package(tmp_path, "stop"), package(tmp_path, "configure")) == (0, 0)
+    (backup,) = (tmp_path / BACKUPS).iterdir()
+    with tarfile.open(backup) as tar:
+        manifest = json.load(tar.extractfile("manifest.json"))
+    assert (manifest["revision"], revision(database)) == ("0040", HEAD)
+    assert str(tmp_path / CONFIG) in [each["path"] for each in manifest["files"]]
+    assert not (tmp_path / RECORD).exists()
+    assert not list((tmp_path / UNITS).glob("*.bak"))
+
+
+def test_a_failed_migration_changes_nothing_and_names_the_way_back(tmp_path, database, capsys):
+    query(database, "CREATE TABLE volume_copies (in_the_way)")
+    before = dump(database)
+    assert (package(tmp_path, "stop"), package(tmp_path, "configure")) == (0, 1)
+    error = capsys.readouterr().err
+    assert "Your data is unchanged" in error
+    assert "apt install --allow-downgrades ./jetbridge_0." in error
+    assert dump(database) == before
+    assert (tmp_path / RECORD).exists()
+    query(database, "DROP TABLE volume_copies")
+    assert (package(tmp_path, "configure"), revision(database)) == (0, HEAD)
+
+
+def test_a_database_that_a_process_outside_the_units_uses_is_not_migrated(tmp_path, database, capsys):
+    (lock := StateDir(database.parent)).take()
+    try:
+        assert (package(tmp_path, "configure"), revision(database)) == (1, "0040")
+    finally:
+        lock.release()
+    assert "used by another jetbridge" in capsys.readouterr().err
+
+
+def test_a_configured_database_is_never_migrated(tmp_path, database, capsys):
+    shared = database.rename(tmp_path / "shared.sqlite3")
+    with (tmp_path / CONFIG).open("a") as file:
+        file.write(f"[database]\nconnection = sqlite:///{shared}\n")
+    assert (package(tmp_path, "configure"), revision(shared)) == (0, "0040")
+    assert "jetbridge db upgrade --config-file" in capsys.readouterr().err
+
+
+def test_a_pip_installation_switches_with_its_port_and_the_new_directives(tmp_path, database):
+    other = use_pip(tmp_path)
+    assert (package(tmp_path, "configure"), revision(database)) == (0, HEAD)
+    service, helper = ((tmp_path / UNITS / f"{name}.service").read_text() for name in ("jetbridge", "jetbridge-helper"))
+    assert service == shipped_text("jetbridge.service").replace("--port 8774", "--port 9000")
+    assert "\nPartOf=jetbridge.service" in helper
+    assert str(other) not in helper
+
+
+def test_a_missing_plug_in_stops_the_switch_and_a_removal_leaves_the_other_installation(tmp_path, database, capsys):
+    other = use_pip(tmp_path)
+    with (tmp_path / CONFIG).open("a") as file:
+        file.write("[filter_scheduler]\nenabled_filters = ComputeFilter,OurFilter\n")
+    assert (package(tmp_path, "configure"), revision(database)) == (1, "0040")
+    assert "lacks OurFilter" in capsys.readouterr().err
+    assert package(tmp_path, "remove") == 0
+    assert str(other) in (tmp_path / UNITS / "jetbridge.service").read_text()
+
+
+def test_a_removal_uninstalls_and_keeps_the_data(tmp_path):
+    assert run(["init", "--root", str(tmp_path), "--yes", "--controller-only"]) == 0
+    assert package(tmp_path, "remove") == 0
+    assert not list((tmp_path / UNITS).iterdir())
+    assert (tmp_path / CONFIG).exists()
+    assert (tmp_path / STATE / "jetbridge.sqlite3").exists()
+
+
+def test_a_machine_without_an_installation_is_left_alone(tmp_path):
+    assert [package(tmp_path, command) for command in ("stop", "configure", "remove")] == [0, 0, 0]
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_make_deb_refuses_another_release():
+    done = subprocess.run([sys.executable, "-m", "scripts.deb", "11"], capture_output=True, text=True, check=False)
+    assert (done.returncode, "Use DEBIAN=12 or DEBIAN=13" in done.stderr) == (2, True)
