@@ -284,10 +284,16 @@ def free_ports(count: int) -> list[int]:
 
 def wait_for_socket(path: Path, process: subprocess.Popen[bytes]) -> None:
     deadline = time.monotonic() + 30
-    while not path.exists():
+    while not _is_listening(path):
         if process.poll() is not None or time.monotonic() > deadline:
             raise LabError(f"QEMU didn't start: {path.with_name('qemu.log').read_text(errors='replace').strip()}")
         time.sleep(0.05)
+
+
+def _is_listening(path: Path) -> bool:
+    """The file exists a moment before QEMU listens on it."""
+    with socket.socket(socket.AF_UNIX) as probe:
+        return probe.connect_ex(str(path)) == 0
 
 
 def _monitor_reply(stream: Any) -> dict[str, Any]:

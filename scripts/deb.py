@@ -32,16 +32,29 @@ Maintainer: The Jetbridge maintainers
 Installed-Size: {size_kb}
 Section: admin
 Priority: optional
-Depends: python3 (>= 3.{minor}~), python3 (<< 3.{next_minor}), libc6 (>= 2.36), libstdc++6, ca-certificates, netbase
-Recommends: {recommends}
+Depends: python3 (>= 3.{minor}~), python3 (<< 3.{next_minor}), libc6 (>= 2.36), libstdc++6, ca-certificates, netbase,
+ {host_dependencies}
+Recommends: novnc, openssh-client, pci.ids, restic
 Description: gets a GPU, or any PCI device, into a virtual machine
  Jetbridge runs virtual machines with passed-through devices on one machine,
  on several, or in an OpenStack cloud. The package includes the openstack
- client. A controller or a laptop does not need the recommended packages.
+ client.
+"""
+# Recommended packages could also be left out, but a host could then not leave out what they recommend: QEMU's desktop.
+WITHOUT_LIBVIRT = "jetbridge-without-libvirt"
+_WITHOUT_LIBVIRT_CONTROL = f"""\
+Package: {WITHOUT_LIBVIRT}
+Version: 1
+Architecture: all
+Maintainer: The Jetbridge maintainers
+Section: admin
+Priority: optional
+Description: lets Jetbridge be installed without libvirt and QEMU
+ This empty package is for a controller without guests, or for a laptop.
 """
 
 
-def recommended(release: str) -> list[str]:
+def host_packages(release: str) -> list[str]:
     """Return the packages that a host with guests needs."""
     packages = [program.package for program in needed_programs()]
     packages += ["python3-libvirt", "novnc", "pci.ids", "restic"]
@@ -74,13 +87,19 @@ def build(release: str, wheel: Path, folder: Path) -> Path:
             size_kb=sum(path.stat().st_size for path in files) // 1024,
             minor=minor,
             next_minor=minor + 1,
-            recommends=", ".join(recommended(release)),
+            host_dependencies=", ".join(f"{name} | {WITHOUT_LIBVIRT}" for name in host_packages(release)),
         )
         _write(tree / "DEBIAN/control", control)
         _write(tree / "DEBIAN/md5sums", "".join(_checksums(files, tree)))
-        _run("chmod", "-R", "u=rwX,go=rX", tree)
-        _run("dpkg-deb", "--root-owner-group", "-Zzstd", "--build", tree, package)
+        _pack(tree, package)
+        _write(Path(scratch, "empty/DEBIAN/control"), _WITHOUT_LIBVIRT_CONTROL)
+        _pack(Path(scratch, "empty"), folder / f"{WITHOUT_LIBVIRT}.deb")
     return package
+
+
+def _pack(tree: Path, package: Path) -> None:
+    _run("chmod", "-R", "u=rwX,go=rX", tree)
+    _run("dpkg-deb", "--root-owner-group", "-Zzstd", "--build", tree, package)
 
 
 def _write_environment(environment: Path, wheel: Path, minor: int) -> None:
@@ -137,12 +156,12 @@ def main() -> None:
     print(f"building the package for Debian {release} (about a minute)", file=sys.stderr)
     folder = ROOT / "dist"
     with tempfile.TemporaryDirectory() as scratch:
-        package = build(release, build_wheel(Path(scratch)), Path(scratch))
-        # `apt install ./dist/jetbridge_*.deb` must match one file. An earlier package is the way back from an upgrade.
         (folder / "earlier").mkdir(parents=True, exist_ok=True)
-        for earlier in folder.glob("jetbridge_*.deb"):
-            earlier.replace(folder / "earlier" / earlier.name)
-        print(os.path.relpath(shutil.move(package, folder)))
+        package = build(release, build_wheel(Path(scratch)), folder)
+    # `apt install ./dist/jetbridge_*.deb` must match one file. An earlier package is the way back from an upgrade.
+    for earlier in set(folder.glob("jetbridge_*.deb")) - {package}:
+        earlier.replace(folder / "earlier" / earlier.name)
+    print(os.path.relpath(package))
 
 
 if __name__ == "__main__":

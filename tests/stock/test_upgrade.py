@@ -13,7 +13,7 @@ from jetbridge.archive import FIRMWARE_FILES
 from jetbridge.virt.apparmor import PROFILE_WRITER_FILE
 from lab.cache import PROJECT, run
 from lab.stock_host import RELEASES, install
-from scripts.deb import recommended
+from scripts.deb import host_packages
 from tests.guest.installed import build_wheel
 from tests.stock.server import CONFIG, SECONDS, build_package
 from tests.system.transcript import commands_of, matches
@@ -41,7 +41,7 @@ def installed(request, tmp_path_factory):
     lines = [command.text.replace("'.[", f"'dist/{wheel.name}[") for command in commands_of(GUIDE, "console install")]
     lines += ["/opt/jetbridge/bin/pip install dist/jetbridge-0.1*.whl", "rm dist/jetbridge-0.1*.whl"]
     lines += [
-        "apt install --no-install-recommends netbase " + " ".join(recommended(request.param.removeprefix("debian")))
+        "apt install --no-install-recommends netbase " + " ".join(host_packages(request.param.removeprefix("debian")))
     ]
     install(request.param, "pip", [], "\n".join(lines), folder)
     yield folder
