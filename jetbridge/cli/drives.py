@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from jetbridge.cli.failures import NOT_FOUND, USAGE, CliError
+from jetbridge.cli.failures import USAGE, CliError
+from jetbridge.cli.images import image_id_of
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 from jetbridge.cli.servers import Server
 
@@ -106,7 +107,7 @@ def insert(
     from jetbridge.cli.output import cell, note
 
     client = connect(url, state_dir, user, password)
-    body = {"image": _image_id(client, image), "drive": drive}
+    body = {"image": image_id_of(client, image), "drive": drive}
     with progress_bar(f"copying {cell(image)} to the server's host"):
         result = _finished(client, server, client.post(_path(server), body))
     _print(result, as_json)
@@ -145,17 +146,6 @@ def _path(server: str) -> str:
     from jetbridge.cli.client import segment
 
     return f"/jetbridge/v1/servers/{segment(server)}/cds"
-
-
-def _image_id(client: Client, key: str) -> str:
-    listed = [
-        each for each in client.get("/jetbridge/v1/console/images")["images"] if key in (each["id"], each["name"])
-    ]
-    if len(listed) > 1:
-        raise CliError(f"{len(listed)} images are named {key!r}. Give an id from `openstack image list`", USAGE)
-    if not listed:
-        raise CliError(f"there is no active image {key!r}. See `openstack image list`", NOT_FOUND)
-    return str(listed[0]["id"])
 
 
 def _finished(client: Client, server: str, result: Any) -> Any:

@@ -9,7 +9,8 @@ from urllib.parse import quote
 
 import typer
 
-from jetbridge.cli.failures import NOT_FOUND, USAGE, CliError
+from jetbridge.cli.failures import USAGE, CliError
+from jetbridge.cli.images import image_id_of
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 from jetbridge.cli.servers import Server
 from jetbridge.cli.turns import NoWait, run_action
@@ -55,7 +56,7 @@ def rescue(
     body = _login(key_name, key_file, set_password)
     client = connect(url, state_dir, user, password)
     if image is not None:
-        body["rescue_image_ref"] = _image_id(client, image)
+        body["rescue_image_ref"] = image_id_of(client, image)
     result = "runs a rescue system, which has its disks. `jetbridge unrescue` boots the server again"
     patience = "The guest shuts down, and the rescue system boots. Ctrl-C does not cancel that."
     run_action(client, server, {"rescue": body}, result, wait=not no_wait, as_json=as_json, patience=patience)
@@ -181,16 +182,3 @@ def _public_key(file: Path) -> str:
     if not text.lstrip().startswith(("ssh-", "ecdsa-", "sk-")):  # it may be a private key
         raise CliError(f"{file} is not an SSH public key, so it was not sent. Use the file that ends in .pub", USAGE)
     return text
-
-
-def _image_id(client: Client, key: str) -> str:
-    from jetbridge.model.disk import is_uuid
-
-    if is_uuid(key):
-        return key
-    found = [each["id"] for each in client.get("/compute/v2.1/images", name=key)["images"] if each["name"] == key]
-    if len(found) > 1:
-        raise CliError(f"{len(found)} images are named {key}. Give the id: {', '.join(found)}", USAGE)
-    if not found:
-        raise CliError(f"there is no image {key}. See `openstack image list`", NOT_FOUND)
-    return str(found[0])
