@@ -16,6 +16,7 @@ from jetbridge.compute import (
     logins,
     lost_disks,
     manual_edits,
+    node_preference,
     ownership,
     quarantine,
     root_disk,
@@ -48,6 +49,7 @@ from jetbridge.model.hardware_version import TUNED
 from jetbridge.model.load import reports_load
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.share import requested_shares
+from jetbridge.numa.preference import NodePreference
 from jetbridge.virt import boot_hook, load_reporter, login_script
 from jetbridge.virt.capabilities import parse_cpu_set
 from jetbridge.virt.config_drive import config_drive_files
@@ -332,10 +334,11 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int, x
         if reports_load(server.flavor):
             with suppress(NotSupported):  # an older agent cannot read the reports either
                 host.connection.load.reset_reports(server.folder)
+    near = node_preference.of_claim(host, claim)
     for attempt in count(1):
         try:
             with host.hypervisor_span(context, "start_domain", server.uuid, domain=server.domain_name):
-                host.connection.start_domain(ownership.own_domain(host, server), xml)
+                _start_near(host, ownership.own_domain(host, server), xml, near)
         except HypervisorError as error:
             drivers = drivers_with(HasPowerHooks, host.drivers_of(claim))
             explanations = [text for driver in drivers for text in driver.explain(context, claim, error.message)]
@@ -357,6 +360,13 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int, x
             time.sleep(BUSY_GROUP_SECONDS)
         else:
             return
+
+
+def _start_near(host: AgentHost, name: str, xml: str | None, near: NodePreference | None) -> None:
+    try:
+        host.connection.start_domain(name, xml, near)
+    except NotSupported:  # an older agent, which starts its guests without tuning
+        host.connection.start_domain(name, xml)
 
 
 def _options(host: AgentHost, node: ComputeNode) -> GuestOptions:

@@ -46,7 +46,12 @@ def filesystems(host: AgentHost, claim: Claim) -> tuple[Filesystem, ...]:
 def _as_offered(host: AgentHost, project_id: str, names: Sequence[str]) -> tuple[Filesystem, ...]:
     allowed = usable(offered(host.settings), project_id) if names else {}
     return tuple(
-        Filesystem(launcher=LAUNCHERS[allowed[name].writable], folder=host.settings.shares[name].path, tag=name)
+        Filesystem(
+            launcher=LAUNCHERS[allowed[name].writable],
+            cache="always" if host.settings.shares[name].cache == "always" else None,
+            folder=host.settings.shares[name].path,
+            tag=name,
+        )
         for name in names
         if name in allowed
     )

@@ -9,7 +9,7 @@ from pathlib import PurePosixPath
 
 from oslo_config import types
 
-from jetbridge.config.setting import flag, listed, text
+from jetbridge.config.setting import choice, flag, listed, text
 
 NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]{0,35}")
 """The name is also the virtiofs tag, which has at most 36 bytes."""
@@ -40,6 +40,12 @@ class ShareOptions:
         "Shown to members in `jetbridge shares`.",
         "at most 255 characters",
         type=types.String(max_length=255),
+    )
+    cache: str = choice(
+        "[share_NAME]cache",
+        "auto",
+        "With always, a guest keeps the files that it has read in its memory, and misses changes that others make.",
+        ("auto", "always"),
     )
 
 

@@ -8,6 +8,7 @@ from oslo_utils.versionutils import convert_version_to_str as dotted
 
 from jetbridge.compute.devices.pci.discovery import check_live_migratable
 from jetbridge.compute.full_disk import RESUME_BYTES
+from jetbridge.diagnose.guest_speed import check_guest_speed
 from jetbridge.diagnose.machine import Machine
 from jetbridge.diagnose.probe import Probe
 from jetbridge.errors import HypervisorError
@@ -40,6 +41,7 @@ def check_platform(machine: Machine, probe: Probe, folders: Folders | None) -> d
         results["System"] = _system(files)
         results["Programs"] = _programs(machine, files)
         results["Confinement"] = check_confinement(machine, probe)
+        check_guest_speed(machine, files)
     if folders:
         results["Guest folder"] = _guest_folder(machine, folders)
         results["Free space"] = check_space(machine, folders)

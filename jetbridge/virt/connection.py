@@ -12,6 +12,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Literal, Protocol
 
+from jetbridge.numa.preference import NodePreference
 from jetbridge.virt.apparmor import Denial
 from jetbridge.virt.consoles import Consoles
 from jetbridge.virt.dhcp import Dhcp
@@ -135,8 +136,11 @@ class HypervisorConnection(Protocol):
     # --- domains ---
     def define_domain(self, xml: str) -> None: ...
 
-    def start_domain(self, name: str, instead: str | None = None) -> None:
-        """With ``instead``, the guest runs with that XML until it stops. The definition stays as it is."""
+    def start_domain(self, name: str, instead: str | None = None, near: NodePreference | None = None) -> None:
+        """Start the guest with the defaults of ``virt/guest/tuning.py``, preferably on the NUMA node ``near``.
+
+        With ``instead``, the guest runs with exactly that XML until it stops. The definition stays as it is.
+        """
 
     def shutdown_domain(self, name: str) -> None:
         """Ask the guest to power off, without waiting for it."""

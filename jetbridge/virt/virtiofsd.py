@@ -21,7 +21,8 @@ _CAPABILITIES = "modcaps=-mknod:-setfcap:-fsetid"
 # The Rust daemon can keep file handles instead. QEMU's older one can only make the guest forget each file that it
 # closes; cache=none would do that too, but breaks mmap.
 _RUST_OPTIONS = (f"--{_CAPABILITIES}", "--inode-file-handles=prefer")
-_QEMU_OPTIONS = ("-o", _CAPABILITIES, "-o", "timeout=0,no_readdirplus")
+_QEMU_OPTIONS = ("-o", _CAPABILITIES)
+_FORGET_CLOSED_FILES = ("-o", "timeout=0,no_readdirplus")
 _MODE_ARGUMENT = {"chmod": 1, "fchmod": 1, "fchmodat": 2, "mknod": 1, "mknodat": 2, "creat": 1, "open": 2, "openat": 3}
 
 _CLONE_NEWNS = 0x20000
@@ -81,6 +82,13 @@ def _forbid_setuid() -> None:
         raise OSError(-failure, f"Cannot load the seccomp filter: {os.strerror(-failure)}")
 
 
+def _added_options(arguments: list[str]) -> tuple[str, ...]:
+    if "--shared-dir" in arguments:
+        return _RUST_OPTIONS
+    keeps_files = any("cache=always" in each.split(",") for each in arguments)  # a forgotten file loses its cache
+    return _QEMU_OPTIONS if keeps_files else (*_QEMU_OPTIONS, *_FORGET_CLOSED_FILES)
+
+
 def main(program: str, *given: str) -> None:
     daemon, arguments = find_daemon(), list(given)
     if daemon is None:
@@ -88,7 +96,7 @@ def main(program: str, *given: str) -> None:
     if arguments != ["--print-capabilities"]:
         _remount(_shared_folder(arguments), read_only=os.path.basename(program) != WRITABLE)
         _forbid_setuid()
-        arguments += _RUST_OPTIONS if "--shared-dir" in arguments else _QEMU_OPTIONS
+        arguments += _added_options(arguments)
     os.execv(daemon, [daemon, *arguments])
 
 

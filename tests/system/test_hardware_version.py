@@ -15,8 +15,8 @@ from jetbridge.virt.guest.pcie_ports import SPARE_PORTS, free_ports
 from jetbridge.virt.guest.spec import CpuTopology
 from jetbridge.virt.simulated.guest import with_ports
 from jetbridge.virt.xml import parse_xml
-from tests.system.cloud import Cloud, fleet, gpu, host, running
-from tests.system.moves import Guest, check_agreement, delete_all
+from tests.system.cloud import T4, Cloud, fleet, gpu, host, running
+from tests.system.moves import KINDS, Guest, check_agreement, delete_all, prepare
 from tests.system.test_lost_disks import back_up, recover, unused_disks
 from tests.unit.test_archive import ROOT, export_bytes
 
@@ -115,6 +115,40 @@ def test_a_recovered_server_has_the_version_of_its_disk(launch, version):
     restore()
     [disk] = cloud.until(lambda: unused_disks(cloud), "the disk is listed")
     assert shape(recover(cloud, disk)) == SHAPES[version]
+
+
+@pytest.mark.parametrize("kind", ["pci", "vgpu", "accelerator"])
+def test_each_start_puts_the_guest_on_the_node_of_its_present_device(launch, kind):
+    def card(node):
+        vgpus = {"driver": "nvidia", "mdev_types": {"nvidia-222": {"available": 1}}} if kind == "vgpu" else {}
+        return gpu(node + 1, node, **vgpus)
+
+    numa = {"cells": 2, "cpus_per_cell": 8, "memory_mb_per_cell": 8192}
+    config = {
+        "pci": {"device_spec": [T4] if kind == "pci" else []},
+        "devices": {"enabled_mdev_types": ["nvidia-222"] if kind == "vgpu" else []},
+        "accelerator": {"device_spec": [{**T4, "type": "GPU"}] if kind == "accelerator" else []},
+        "compute": {"cpu_shared_set": "0-3,8-11", "cpu_dedicated_set": "4-7,12-15"},
+    }
+    cloud = launch(fleet({"name": "h1", "numa": numa, "devices": [card(0), card(1)]}, **config))
+    prepare(cloud)
+    specs = {**KINDS[kind], "jetbridge:release_on_stop": "true"}
+
+    def place(guest):
+        return tuple(parse_xml(guest.xml).xpath("vcpu/@cpuset|numatune/memory[@mode='preferred']/@nodeset"))
+
+    first, second = Guest.boot(cloud, specs, vcpus=4), Guest.boot(cloud, specs, vcpus=4)
+    assert {place(first), place(second)} == {("0-3", "0"), ("8-11", "1")}
+    other = place(second)
+    for each in (first, second):
+        each.do("os-stop")
+    if place(Guest.boot(cloud, specs, vcpus=4)) == other:
+        first, other = second, *({("0-3", "0"), ("8-11", "1")} - {other})
+    first.do("os-start")
+    assert place(first) == other
+    first.do("os-stop")
+    assert place(Guest.boot(cloud, specs, vcpus=5)) == ("0-3,8-11",)
+    check_agreement(cloud)
 
 
 BOOT_WITH_THE_RELEASE = """

@@ -71,7 +71,8 @@ def mixed_cloud(release, tmp_path_factory, settings=None):
     with ExitStack() as undo:
         undo.callback(cloud.stop)
         cloud.start()
-        cloud.write_fleet(fleet(host("new", [gpu(1)]), host("old", [gpu(1)])))
+        two_nodes = {"cells": 2, "cpus_per_cell": 32, "memory_mb_per_cell": 131072}  # a start then names the GPU's node
+        cloud.write_fleet(fleet(host("new", [gpu(1)]), {"name": "old", "devices": [gpu(1, 1)], "numa": two_nodes}))
         cloud.join(cloud.token("old"))
         (state / "sim").symlink_to(cloud.state / "sim")
         undo.enter_context(released_agent(release, cloud, state))
@@ -138,6 +139,11 @@ def test_it_runs_a_server_with_an_idle_limit_whose_load_stays_unknown(cloud):
     assert cloud.sql("SELECT 1 FROM server_load WHERE instance_uuid = :id", id=guest.id) == []
     assert (guest.do("migrate"), guest.do("confirmResize")) == ("VERIFY_RESIZE", "ACTIVE")
     assert guest.xml.count("org.jetbridge.load") == 1
+
+
+def test_it_starts_a_guest_with_one_socket_but_without_the_hosts_tuning(cloud):
+    guests = [Guest.boot(cloud, GPU, on=name, vcpus=4) for name in ("old", "new")]
+    assert [('sockets="1"' in each.xml, 'cache="none"' in each.xml) for each in guests] == [(True, False), (True, True)]
     delete_all(cloud)
 
 

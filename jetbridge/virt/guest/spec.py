@@ -183,6 +183,7 @@ class Filesystem:
     access: str = value("@accessmode", default="passthrough")
     driver: str | None = value("driver/@type", default="virtiofs")
     launcher: str | None = value("binary/@path", default=None)
+    cache: str | None = value("binary/cache/@mode", default=None)
     folder: str | None = value("source/@dir", default=None)
     tag: str = value("target/@dir", default="")
 

@@ -4,14 +4,17 @@ from __future__ import annotations
 
 import contextlib
 import logging
+import re
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from pathlib import Path, PosixPath
 from typing import Any
 
 from jetbridge.errors import DomainNotFound, HypervisorError, HypervisorUnavailable, ProbeFailed
+from jetbridge.numa.preference import NodePreference
 from jetbridge.virt import files as guest_files
-from jetbridge.virt.apparmor import NO_CPUS_ERROR, read_denials
+from jetbridge.virt import page_cache
+from jetbridge.virt.apparmor import NO_CPUS_ERROR, lacks_cpu_map_rule, read_denials
 from jetbridge.virt.connection import (
     DiskRequest,
     DomainInfo,
@@ -24,6 +27,8 @@ from jetbridge.virt.connection import (
 from jetbridge.virt.device_state import DeadFunctions
 from jetbridge.virt.firmware import Firmware, LibvirtFirmware
 from jetbridge.virt.folders import CONSOLE_LOG, GuestFolders, untraversable_parent
+from jetbridge.virt.guest.definition import memory_of
+from jetbridge.virt.guest.tuning import tuned, tuned_device
 from jetbridge.virt.guest.volumes import target_of
 from jetbridge.virt.helper import Helper, regain_access
 from jetbridge.virt.libvirt import guest_support
@@ -46,6 +51,7 @@ from jetbridge.virt.xml import parse_xml
 
 logger = logging.getLogger(__name__)
 _NET = "/sys/class/net"
+_DEVICE_ERROR = re.compile("vfio|VFIO|PCI device|mediated device")
 _ROTATED_LOGS = (".2", ".1", ".0", "")  # virtlogd's names, oldest first
 
 
@@ -87,6 +93,7 @@ class LibvirtConnection:
         self.dhcp = LibvirtDhcp(self._session)
         self.routing = LibvirtRouting(self._session, helper)
         private = {"the state folder": self._state_dir, "the volume folder": volume_dir, "the image folder": image_dir}
+        self._bulk_folders = (image_dir or self._state_dir / "images", self.folders.root, self.volumes.root)
         self.shares = LibvirtShares(private, helper)
         self.tunnels = LibvirtTunnels(self._session, helper)
         self.consoles = LibvirtConsoles(self._session)
@@ -181,7 +188,7 @@ class LibvirtConnection:
             lambda virt: virt.defineXMLFlags(xml, self._libvirt.VIR_DOMAIN_DEFINE_VALIDATE),
         )
 
-    def start_domain(self, name: str, instead: str | None = None) -> None:
+    def start_domain(self, name: str, instead: str | None = None, near: NodePreference | None = None) -> None:
         def start(virt: Any) -> None:
             domain = virt.lookupByName(name)
             flags = self._libvirt.VIR_DOMAIN_XML_INACTIVE | self._libvirt.VIR_DOMAIN_XML_SECURE
@@ -192,10 +199,11 @@ class LibvirtConnection:
                     provide_filter(virt, defined)
                 if instead is not None:
                     virt.createXML(live or instead)
-                elif live is None or domain.isActive() or domain.hasManagedSaveImage():
+                elif domain.isActive() or domain.hasManagedSaveImage():
                     domain.create()
-                else:  # the domain stays persistent, and keeps its definition
-                    virt.createXML(live)
+                elif not self._start_tuned(virt, name, live or defined, near):
+                    # With createXML, the domain stays persistent and keeps its definition.
+                    domain.create() if live is None else virt.createXML(live)
             except self._libvirt.libvirtError as error:
                 may_be_denial = any(text in str(error) for text in ("Permission denied", NO_CPUS_ERROR))
                 denials = read_denials(self._helper) if may_be_denial else None
@@ -205,6 +213,27 @@ class LibvirtConnection:
                 raise HypervisorError(operation=f"start_domain {name}", host=self._host, reason=reason) from error
 
         self._session.call("start_domain", start, subject=name)
+
+    def _start_tuned(self, virt: Any, name: str, xml: str, near: NodePreference | None) -> bool:
+        """Return False if the guest is to start without tuning: a default must never keep it from starting."""
+        live = tuned(xml, near, self._suits_direct_io, may_read_cpu_maps=not lacks_cpu_map_rule(self._files.read_text))
+        if live == xml:
+            return False
+        if near is not None:
+            page_cache.make_room(self._files, near.node, memory_of(xml).size_mb, self._bulk_folders)
+        try:
+            virt.createXML(live)
+        except self._libvirt.libvirtError as error:
+            if _DEVICE_ERROR.search(str(error)):
+                raise
+            logger.warning("Guest %s did not start, and is tried again without tuning: %s", name, error)
+            return False
+        return True
+
+    def _suits_direct_io(self, path: str) -> bool:
+        with contextlib.suppress(HypervisorError, OSError):
+            regain_access(self._helper, Path(path))
+        return page_cache.suits_direct_io(Path(path))
 
     def shutdown_domain(self, name: str) -> None:
         self._session.call("shutdown_domain", lambda virt: virt.lookupByName(name).shutdown(), subject=name)
@@ -295,7 +324,8 @@ class LibvirtConnection:
             flags: int = self._libvirt.VIR_DOMAIN_AFFECT_CONFIG if found.isPersistent() else 0
             with self._session.optional():
                 provide_filter(virt, xml)
-            found.attachDeviceFlags(xml, flags | (self._libvirt.VIR_DOMAIN_AFFECT_LIVE if found.isActive() else 0))
+            device = tuned_device(xml, found.XMLDesc(), self._suits_direct_io) if found.isActive() else xml
+            found.attachDeviceFlags(device, flags | (self._libvirt.VIR_DOMAIN_AFFECT_LIVE if found.isActive() else 0))
 
         self._session.call("attach_device", attach, subject=domain)
 

@@ -11,12 +11,14 @@ from pathlib import Path, PosixPath
 
 from jetbridge.errors import DomainNotFound, HypervisorError
 from jetbridge.model.fleet import FleetHost
+from jetbridge.numa.preference import NodePreference
 from jetbridge.pci.iommu import is_vfio
 from jetbridge.virt.capabilities import host_resources
 from jetbridge.virt.connection import DiskRequest, DomainInfo, HypervisorEvent, HypervisorVersion, NetworkInfo
 from jetbridge.virt.device_state import DeadFunctions
 from jetbridge.virt.firmware import Firmware, LibvirtFirmware
 from jetbridge.virt.folders import CONSOLE_LOG, GuestFolders
+from jetbridge.virt.guest.tuning import tuned
 from jetbridge.virt.guest.volumes import volumes_of
 from jetbridge.virt.simulated import mdevs
 from jetbridge.virt.simulated.consoles import SimulatedConsoles
@@ -160,7 +162,7 @@ class SimulatedConnection:
             else:
                 state.domains[document.name] = Domain(document.name, document.uuid, xml)
 
-    def start_domain(self, name: str, instead: str | None = None) -> None:
+    def start_domain(self, name: str, instead: str | None = None, near: NodePreference | None = None) -> None:
         with self._call("start_domain", domain=name), self._machine.changing() as state:
             domain = self._domain(state, name)
             if domain.running:
@@ -179,6 +181,7 @@ class SimulatedConnection:
             domain.mdevs = list(document.mdevs)
             state.last_id += 1
             domain.id = state.last_id
+            xml = instead or tuned(xml, near, lambda path: True, may_read_cpu_maps=True)
             live = live_domain(with_ports(xml), domain.id)
             domain.live_xml = as_text(live)
             domain.state = "running"
