@@ -106,6 +106,8 @@ def _spec(selector: DeviceSpec) -> AcceleratorSpec:
             raise invalid_tag(
                 "traits", f"{trait} is not a trait: write standard ones or CUSTOM_ ones, separated by commas"
             )
+    if mdev_type is not None and selector.rom_file is not None:
+        raise invalid_tag("mdev_type", "a mediated device has no ROM: remove this key or rom_file")
     physical_network = tags.get("physical_network") or None
     if mdev_type is not None and physical_network is not None:
         raise invalid_tag("physical_network", "a mediated device is not a NIC: remove this key or mdev_type")

@@ -19,6 +19,7 @@ from jetbridge.compute import (
     node_preference,
     ownership,
     quarantine,
+    rom_files,
     root_disk,
     shares,
     space,
@@ -169,7 +170,9 @@ def guest_devices(
     host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]
 ) -> GuestDevices:
     devices = sum((driver.guest_devices(context, claim) for driver in drivers), GuestDevices())
-    return devices + GuestDevices(filesystems=shares.filesystems(host, claim))
+    return devices + GuestDevices(
+        filesystems=shares.filesystems(host, claim), roms=rom_files.of_claim(host, context, claim)
+    )
 
 
 def verify_devices(context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]) -> None:
@@ -299,7 +302,7 @@ def wait_ready(host: AgentHost, claim: Claim, check_cancelled: Callable[[], None
 def _redefine_if_outdated(
     host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]
 ) -> None:
-    """Redefine a domain whose devices, shares, CDs, volume folder or hardware version changed.
+    """Redefine a domain whose devices, ROM files, shares, CDs, volume folder or hardware version changed.
 
     Its old PCI addresses may be another server's.
     """
@@ -313,6 +316,7 @@ def _redefine_if_outdated(
         and hardware_version_of(previous) == claim.server.hardware_version
         and not shares.differ(host, claim, previous)
         and not cds.differ(host, claim, previous)
+        and not rom_files.is_outdated(host, context, claim, previous)
         and not volumes.paths_are_outdated(host, claim, info.name)
     ):
         return
@@ -342,7 +346,7 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int, x
         except HypervisorError as error:
             drivers = drivers_with(HasPowerHooks, host.drivers_of(claim))
             explanations = [text for driver in drivers for text in driver.explain(context, claim, error.message)]
-            if explanations:
+            if explanations := rom_files.explain(error.message) or explanations:
                 # Put the actionable explanation first, because a fault's message is truncated.
                 reason = f"{'; '.join(explanations)}. {error.facts.get('reason', error.message)}"
                 raise HypervisorError(operation="start_domain", host=host.name, reason=reason) from error

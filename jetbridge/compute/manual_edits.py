@@ -16,8 +16,10 @@ from jetbridge.errors import Conflict, DomainNotFound
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
+from jetbridge.virt.guest import hostdevs_of, mdevs_of
 from jetbridge.virt.guest.manual import manual_edits
 from jetbridge.virt.guest.rescue import rescue_image_of
+from jetbridge.virt.guest.vacate import vacated
 
 logger = logging.getLogger(__name__)
 
@@ -35,7 +37,7 @@ class Scope(enum.IntEnum):
 
 _LIFETIME_TEXTS = {
     Scope.RUN: "It is dropped when the guest stops",
-    Scope.DEFINITION: "The next hard reboot, resize, move, shelve or rebuild drops it",
+    Scope.DEFINITION: "The next hard reboot, release, resize, move, shelve or rebuild drops it",
     Scope.FOLDER: "The next resize, move, shelve or rebuild drops it",
     Scope.HOST: "It is kept until the server is shelved or leaves this host",
 }
@@ -61,12 +63,17 @@ def record_definition(host: AgentHost, claim: Claim) -> None:
 def _changes(host: AgentHost, claim: Claim) -> list[_Change]:
     connection, changes = host.connection, []
     info = connection.domain_by_uuid(claim.server.uuid)
-    if info is None or claim.server.stale_definition:
+    if info is None:
         return []
     assigned = {*host.functions_of(claim), *(nic.mac.lower() for nic in claim.server.networks if nic.mac)}
     with suppress(DomainNotFound):
         generated = connection.folders.definition(claim.server.folder)
         persistent = connection.domain_xml(info.name, defined=True)
+        if claim.server.stale_definition:
+            if not generated or f"/{claim.server.folder}/" not in persistent:
+                return []  # it is the definition of another claim
+            kept = (*hostdevs_of(persistent), *mdevs_of(persistent))
+            generated, persistent = vacated(generated, kept), vacated(persistent, kept)
         changes = [
             _Change(edit.text, Scope.HOST if edit.kept else Scope.DEFINITION, edit.blocks)
             for edit in manual_edits(persistent, generated, assigned)

@@ -17,11 +17,13 @@ from jetbridge.pci.health import ids_of
 from jetbridge.pci.iommu import Reports, companions_of
 from jetbridge.reasons import counted, some
 from jetbridge.rpc import replies
+from jetbridge.virt.apparmor import ROM_FIX, hides_from_guests
 from jetbridge.virt.children import PCI_DEVICES
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.storage import Folders
 from jetbridge.virt.vgpus import MDEV_BUS, host_vgpus
 
+_ROM_SIGNATURE = b"\x55\xaa"
 _NON_HOST_CODES = ("config.not-read", "config.unsupported", "filter.", "alias.unsatisfiable")
 
 
@@ -36,6 +38,8 @@ def examine(configured: Machine, probe: Probe, folders: Folders | None = None) -
     if any(each.unchecked for each in machine.assessment.facts.usage.values()) or not files.list_dir("/proc"):
         unchecked(machine, "whether other users' processes hold a device", "run `sudo jetbridge doctor` on the host")
     _check_vfs(machine, reports, files)
+    if files.list_dir("/usr/bin"):  # a simulated host has only sysfs
+        _check_rom_files(machine, files, is_confined=checks.get("Confinement") == "AppArmor")
     if types := {offer.type for each in host_vgpus(hardware.documents, files).parents for offer in each.offers}:
         checks["vGPU types"] = f"{some(types)}; enabled: {some(machine.vgpu_config.types) or 'none'}"
     findings = [each for each in lint([machine]) if each.severity is ERROR or not each.code.startswith(_NON_HOST_CODES)]
@@ -77,6 +81,21 @@ def _assume_gpus(machine: Machine, reports: Reports) -> None:
         machine.report(
             "host.no-devices", INFO if gpus else WARNING, machine.name, f"no device is configured; {result}", fix
         )
+
+
+def _check_rom_files(machine: Machine, files: HostFiles, *, is_confined: bool) -> None:
+    lines = [(line.spec, line.location) for line in machine.lines]
+    lines += [(each.selector, machine.locate("accelerator", "device_spec")) for each in machine.accelerator_specs]
+    for path, location in ((spec.rom_file, location) for spec, location in lines if spec.rom_file):
+        if not (start := files.read_bytes(path, len(_ROM_SIGNATURE))):
+            machine.report(
+                "device.rom", ERROR, location, f"the ROM file {path} is missing, empty or unreadable", ROM_FIX
+            )
+        elif is_confined and hides_from_guests(path, files.read_text):
+            machine.report("device.rom", WARNING, location, f"no AppArmor rule lets guests read {path}", ROM_FIX)
+        elif start != _ROM_SIGNATURE:
+            cause = f"{path} does not start with the bytes 55 AA, so a guest's firmware ignores it"
+            machine.report("device.rom", WARNING, location, cause, "cut off the header that a flash tool has added")
 
 
 def _check_vfs(machine: Machine, reports: Reports, files: HostFiles) -> None:

@@ -25,6 +25,10 @@ EXAMPLE = '{"vendor_id": "10de", "product_id": "1eb8"}'
 SELECTORS = ("vendor_id", "product_id", "address", "devname")
 """Keys of a line that select devices; all others are tags."""
 
+ROM_FILE = "rom_file"
+"""Not a tag, so that no pool and no API response has the path."""
+_MAX_PATH = 1024
+
 BOOLEAN_TAGS = ("managed", "live_migratable", "one_time_use")
 PROVIDER_TAGS = ("resource_class", "traits", "rp_uuid", "rp_uuids")
 """Tags that describe a device to Placement. They do not separate pools."""
@@ -72,6 +76,7 @@ class DeviceSpec:
     ignored_keys: tuple[str, ...]
     position: int
     text: str
+    rom_file: str | None = None
 
     @property
     def remote_managed(self) -> bool:
@@ -195,6 +200,7 @@ def _parse_line(line: dict[str, Any], position: int, facts: HostFacts, report_in
         ignored_keys=_ignored_address_keys(address),
         position=position,
         text=text,
+        rom_file=_parse_rom_file(line.get(ROM_FILE)),
     )
     if spec.remote_managed:
         _check_remote_managed(spec, pf_address, facts)
@@ -210,10 +216,19 @@ def _parse_id(name: str, value: object) -> str:
     return ANY if stripped == ANY else f"{parse_hex(name, stripped, MAX_ID):04x}"
 
 
+def _parse_rom_file(path: object) -> str | None:
+    if path is None or (isinstance(path, str) and path[:1] == "/" and path.isprintable() and len(path) <= _MAX_PATH):
+        return path
+    raise PciConfigInvalidSpec(
+        reason=f"property {ROM_FILE} ({json.dumps(path)[:80]}) is not an absolute path of at most {_MAX_PATH} characters:"
+        f' write "{ROM_FILE}": "/usr/share/vgabios/card.rom"'
+    )
+
+
 def _parse_tags(line: Mapping[str, Any], report_in_placement: bool) -> dict[str, str | None]:
     tags: dict[str, str | None] = {}
     for name, value in line.items():
-        if name in SELECTORS:
+        if name in (*SELECTORS, ROM_FILE):
             continue
         tags[name] = _boolean_tag(name, value) if name in BOOLEAN_TAGS else _tag_text(value)
     if tags.get("one_time_use") == "true" and not report_in_placement:

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from jetbridge.pci.address import ANY, FIELDS, GlobPattern
-from jetbridge.pci.device_spec import KNOWN_TAGS, SELECTORS, DeviceSpec, Report, first_match
+from jetbridge.pci.device_spec import KNOWN_TAGS, ROM_FILE, SELECTORS, DeviceSpec, Report, first_match
 from jetbridge.pci.parsing import nearest
 from jetbridge.reasons import some
 
@@ -70,7 +70,7 @@ def suspicious_keys(specs: Sequence[DeviceSpec]) -> list[SuspiciousKey]:
             if key in ALIAS_FIELDS:
                 text = f"{ALIAS_FIELDS[key]} belongs in [pci]alias, in [pci]device_spec {key} selects nothing"
                 found.append(_suspicious(spec, key, None, text))
-            elif key not in KNOWN_TAGS and (near := nearest(key, (*SELECTORS, *KNOWN_TAGS), cutoff=0.8)):
+            elif key not in KNOWN_TAGS and (near := nearest(key, (*SELECTORS, *KNOWN_TAGS, ROM_FILE), cutoff=0.8)):
                 found.append(_suspicious(spec, key, near, f"{key} is not a known key, {near} is"))
         for key in spec.ignored_keys:
             near = nearest(key, FIELDS)

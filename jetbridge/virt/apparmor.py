@@ -29,6 +29,9 @@ CPU_MAP_RULE = "/sys/devices/system/node/*/cpumap r,"
 CPU_MAP_FIX = f"add `{CPU_MAP_RULE}` to {LOCAL_GUEST_RULES}"
 NO_CPUS_ERROR = "The nodes select no CPUs"
 """QEMU's error if it cannot read a CPU map. It names no file."""
+ROM_FOLDER = "/usr/share/vgabios"
+"""Every guest's profile may read this folder. libvirt does not add a card's ROM file to the profile."""
+ROM_FIX = f"put it in {ROM_FOLDER}, which AppArmor lets guests read, with `install -D -m 644`, and name that path"
 _CPU_MAP = re.compile(r"/sys/devices/system/node/[^/]+/cpumap")
 
 
@@ -74,6 +77,15 @@ def lacks_cpu_map_rule(read_text: Callable[[str], str | None]) -> bool:
         return False
     lines = f"{packaged}\n{read_text(LOCAL_GUEST_RULES) or ''}".splitlines()
     return not any(_CPU_MAP.match(line.strip().lstrip('"')) for line in lines)
+
+
+def hides_from_guests(path: str, read_text: Callable[[str], str | None]) -> bool:
+    """Return whether the host has AppArmor rules for guests, and none names this file or a whole folder above it."""
+    if (packaged := read_text(GUEST_RULES)) is None:
+        return False
+    lines = f"{packaged}\n{read_text(LOCAL_GUEST_RULES) or ''}".splitlines()
+    allowed = {line.strip().rpartition(" r")[0].strip('" ') for line in lines}
+    return allowed.isdisjoint({path, f"{Path(path).parent}/*", *(f"{each}/**" for each in Path(path).parents)})
 
 
 def quoted(path: str) -> str:

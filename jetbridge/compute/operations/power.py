@@ -214,6 +214,7 @@ def define_from_claim(
     if host.connection.disks.paths(server.folder).config_drive is None:
         domain.make_config_drive(host, context, server)
     previous = host.connection.domain_xml(server.domain_name, defined=True) if info_of(host, server) else ""
+    manual_edits.report_losses(host, context, claim)
     domain.define_domain(host, context, claim, drivers, previous=previous)
 
     def mark(conn: Connection) -> None:

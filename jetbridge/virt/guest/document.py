@@ -22,13 +22,22 @@ def hostdevs_of(xml: str) -> tuple[str, ...]:
 
     Both ``<hostdev>`` and ``<interface type='hostdev'>`` count.
     """
+    return tuple(str(each.source) for each in _functions_of(xml))
+
+
+def roms_of(xml: str) -> dict[str, str]:
+    """Return the ROM files of the PCI functions, by host address."""
+    return {str(each.source): each.rom_file for each in _functions_of(xml) if each.rom_file}
+
+
+def _functions_of(xml: str) -> list[PciHostdev]:
     devices = mapping.read(xml).find("devices")
     found = []
     for element in devices if devices is not None else ():
         kind = (element.tag, element.get("mode"), element.get("type"))
         if kind == ("hostdev", "subsystem", "pci") or kind == ("interface", None, "hostdev"):
-            found.append(str(mapping.parse(PciHostdev, element).source))
-    return tuple(found)
+            found.append(mapping.parse(PciHostdev, element))
+    return found
 
 
 def mdevs_of(xml: str) -> tuple[str, ...]:

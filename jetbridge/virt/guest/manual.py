@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from copy import deepcopy
 from dataclasses import dataclass
@@ -23,7 +24,12 @@ _NEVER_GENERATED = ("sound", "redirdev", "smartcard", "shmem", "vsock", "paralle
 _OUR_CHANNELS = ("org.qemu.guest_agent.0", PORT)
 # libvirt fills these in by itself, some only at the first start or after an upgrade.
 _ADDED_BY_LIBVIRT = ("address", "alias", "backingStore", "loader", "nvram", "firmware", "profile", "active_pcr_banks")
-_DEVICES_ADDED_BY_LIBVIRT = ("controller", "audio", "emulator", "console")
+_SINGLE_DEVICES = ("controller", "audio", "emulator")
+_DEVICES_ADDED_BY_LIBVIRT = (*_SINGLE_DEVICES, "console")
+# A port that is attached again can have another binding.
+_SET_BY_BINDING = ("mac", "source", "target", "virtualport", "vlan", "mtu", "filterref")
+# By a detach or a release.
+_REMOVED_BY_JETBRIDGE = ("interface", "hostdev", "disk", "cputune", "memoryBacking", "numatune")
 
 
 @dataclass(frozen=True)
@@ -50,6 +56,7 @@ def manual_edits(xml: str, generated: str | None, assigned: Collection[str]) -> 
     root, folder = mapping.read(xml), folder_of(xml)
     our_device_ids = {*assigned, *hostdevs_of(generated), *mdevs_of(generated)} if generated else set(assigned)
     generated_elements = {_canonical(each) for each in _elements(mapping.read(generated))} if generated else None
+    originals = {_identity(each): each for each in mapping.read(generated or "<domain/>").findall("devices/*")}
     disks = root.findall("devices/disk[@device='disk']")
     has_root = any(_source(disk) == f"{folder}/{name}" for disk in disks for name in _ROOT_DISKS)
     edits = []
@@ -63,9 +70,50 @@ def manual_edits(xml: str, generated: str | None, assigned: Collection[str]) -> 
         elif (key := _assigned_device_id(element)) is not None:
             if key not in our_device_ids:
                 edits.append(Edit(f"{element.tag} {key}", element))
+            else:
+                tags = _changed_parts(element, originals.get(_identity(element)))
+                edits += [Edit(f"the changed element <{tag}> of {element.tag} {key}", element) for tag in tags]
         elif generated_elements is not None and _canonical(element) not in generated_elements:
-            edits.append(Edit(f"the changed element <{element.tag.rpartition('}')[2]}>", element))
+            edits.append(Edit(f"the changed element <{_tag(element)}>", element))
+    # Such devices also appear later, so only those that the generated definition has can be compared.
+    for device in (each for each in root.findall("devices/*") if volume_of(each) or each.tag in _SINGLE_DEVICES):
+        original = originals.get(_identity(device))
+        if original is not None and device.get("type") != "pci" and _settings(device) != _settings(original):
+            edits.append(Edit(f"the changed element <{device.tag}> {volume_of(device) or ''}".strip(), device))
+    if generated:
+        removed = Counter(map(_tag, _elements(mapping.read(generated)))) - Counter(map(_tag, _elements(root)))
+        edits += [Edit(f"an edit that removes <{tag}>", root) for tag in removed if tag not in _REMOVED_BY_JETBRIDGE]
     return edits
+
+
+def _tag(element: Element) -> str:
+    return element.tag.rpartition("}")[2]
+
+
+def _identity(device: Element) -> tuple[object, ...]:
+    """Return what identifies a device in two definitions of one guest."""
+    if device.tag == "controller":
+        return device.tag, device.get("type"), device.get("index")
+    targets = [each.get("dev") for each in device.findall("target") if device.tag == "disk"]
+    return device.tag, _assigned_device_id(device), volume_of(device), *targets
+
+
+def _settings(device: Element) -> tuple[object, ...]:
+    """Return the canonical form, without the direct I/O that a volume gets if it is plugged in again."""
+    for driver in (device := deepcopy(device)).findall("driver[@cache='none'][@io='native']"):
+        del driver.attrib["cache"], driver.attrib["io"]
+    return _canonical(device)
+
+
+def _changed_parts(device: Element, original: Element | None) -> list[str]:
+    """Name the edited children of a NIC or a passed device. Of one that was attached later, only a ROM stands out."""
+    if original is None:
+        return ["rom"] if device.find("rom") is not None else []
+    now, before = (
+        {_canonical(each) for each in element.findall("*") if each.tag not in (*_ADDED_BY_LIBVIRT, *_SET_BY_BINDING)}
+        for element in (device, original)
+    )
+    return sorted({str(tag) for tag, *_ in now ^ before})
 
 
 def keep_devices(regenerated: str, previous: str) -> str:

@@ -265,6 +265,7 @@ class Interface:
     guest_address: GuestAddress | None = child("address[@type='pci']", GuestAddress)
     filter: str | None = value("filterref/@filter", default=None)
     filter_address: str | None = value("filterref/parameter[@name='IP']/@value", default=None)
+    rom_file: str | None = value("rom/@file", default=None)
 
 
 @dataclass(frozen=True)
@@ -291,6 +292,7 @@ class PciHostdev:
 
     managed: bool = value("@managed", YES_NO, default=False)  # libvirt reads a missing attribute as no
     source: HostAddress = child("source/address", HostAddress, default=REQUIRED)
+    rom_file: str | None = value("rom/@file", default=None)
     guest_address: GuestAddress | None = child("address[@type='pci']", GuestAddress)
 
 

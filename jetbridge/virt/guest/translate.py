@@ -54,6 +54,7 @@ class GuestDevices:
     facts: Facts = field(default_factory=dict)
     warnings: tuple[str, ...] = ()
     filesystems: tuple[Filesystem, ...] = ()
+    roms: Mapping[str, str] = field(default_factory=dict)  # by host address
 
     def __add__(self, other: GuestDevices) -> GuestDevices:
         return GuestDevices(
@@ -63,6 +64,7 @@ class GuestDevices:
             {**other.facts, **self.facts},
             self.warnings + other.warnings,
             filesystems=self.filesystems + other.filesystems,
+            roms={**self.roms, **other.roms},
         )
 
 
@@ -140,7 +142,7 @@ def guest_spec(
         mdevs=_with_one_ramfb(devices.mdevs),
         filesystems=devices.filesystems,
     )
-    guest = with_firmware(guest, settings, options, _text(files.nvram))
+    guest = with_firmware(_with_roms(guest, devices.roms), settings, options, _text(files.nvram))
     guest = with_features(guest, settings, options)
     guest = with_cpu_tuning(guest, settings)
     guest = with_peripherals(guest, settings, options, files.console_log)
@@ -148,6 +150,14 @@ def guest_spec(
     guest = with_pci_layout(with_vcpu_support(guest, options), devices.facts)
     guest, size_warnings = with_address_space(guest, devices.facts, options)
     return Translation(guest, (*devices.warnings, *size_warnings, *settings.warnings))
+
+
+def _with_roms(guest: GuestSpec, roms: Mapping[str, str]) -> GuestSpec:
+    return replace(
+        guest,
+        hostdevs=tuple(replace(each, rom_file=roms.get(str(each.source))) for each in guest.hostdevs),
+        interfaces=tuple(replace(each, rom_file=roms.get(str(each.address))) for each in guest.interfaces),
+    )
 
 
 def _with_one_ramfb(mdevs: Sequence[MdevHostdev]) -> tuple[MdevHostdev, ...]:
