@@ -11,6 +11,11 @@ from jetbridge.extra_specs.key import BOOLEAN
 from jetbridge.extra_specs.table import VIDEO_WITH_RAM, image_key
 from jetbridge.model.flavor import Flavor
 
+BOOT_PROPERTIES = frozenset(
+    ("hw_machine_type", "hw_firmware_type", "os_secure_boot", "hw_disk_bus", "hw_tpm_version", "hw_tpm_model")
+)
+"""An installed system may not boot without these."""
+
 _VMWARE_NAMES = {
     "hw_scsi_model": {"lsilogicsas": "lsisas1068", "paravirtual": "vmpvscsi"},
     "hw_vif_model": {

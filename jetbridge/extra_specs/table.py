@@ -74,6 +74,7 @@ KEYS: tuple[Key, ...] = (
     _guest("hw:hide_hypervisor_id hide_hypervisor_id", "img_hide_hypervisor_id", BOOLEAN,
            "Hide the hypervisor's signature from GPU drivers.", Conflict.EITHER),
     _guest(*_hw("viommu_model"), one_of("intel smmuv3 virtio auto"), "Virtual IOMMU. `auto` is virtio."),
+    _guest("", "hw_time_offset", one_of("utc localtime"), "The guest's hardware clock. Default: utc, or localtime for Windows."),
     _guest("", "hw_time_hpet", BOOLEAN, "HPET timer on x86."),
     _guest("", "os_shutdown_timeout", integer(0, 3600), "Seconds that a stop waits for the guest. Default: 60."),
     _guest("", "os_require_quiesce", BOOLEAN, "Snapshots must be consistent, so the server must be stopped for one."),

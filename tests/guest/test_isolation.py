@@ -149,3 +149,29 @@ class TestBridge:
         (port,) = network_request(machine, "GET", f"/ports?device_id={bridged.id}")["ports"]
         machine.shell(f"bridge fdb replace {port['mac_address']} dev uplink master static sticky")
         assert "Another machine uses the MAC address" in tunnel_error(machine, bridged)
+
+
+REREAD = """modprobe virtiofs
+for name in auto always; do mkdir /$name; mount -t virtiofs $name /$name; cat /$name/data >/dev/null; done
+echo first-pass; while [ ! -e /auto/go ]; do sleep 1; done
+cat /auto/data /always/data >/dev/null; echo second-pass"""
+
+
+def test_a_share_with_cache_always_is_not_read_from_the_host_again(host, machine, image, folder):
+    size = 8 << 20
+    for name in ("auto", "always"):
+        machine.shell(f"mkdir -p {folder}/{name}; head -c {size} /dev/urandom >{folder}/{name}/data")
+        machine.shell(f"printf '[share_{name}]\\npath = {folder}/{name}\\nprojects = *\\ncache = {name}\\n' >>{CONFIG}")
+    machine.shell("systemctl stop jetbridge; systemctl start jetbridge")
+    guest = machine.boot("reader", "tiny", image, REREAD, hints={"share": ["auto", "always"]})
+
+    def bytes_read():
+        counts = host.run(f"for pid in $(pgrep -f 'virtiofsd.*{folder}/alway[s]'); do grep rchar /proc/$pid/io; done")
+        return sum(map(int, counts.split()[1::2]))
+
+    guest.log("first-pass")
+    first = bytes_read()
+    machine.shell(f"touch {folder}/auto/go")
+    guest.log("second-pass")
+    assert (first >= size, bytes_read() - first < size / 2) == (True, True)
+    guest.delete()

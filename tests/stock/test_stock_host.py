@@ -82,6 +82,23 @@ class TestOneBoot:
         assert server.denials() == []
 
 
+class TestGeneratedFlavor:
+    def test_it_boots_confined_with_one_socket_and_direct_io(self, server):
+        server.follow("export PATH", "jetbridge doctor")
+        server.shell(f"sed -i 's/^virt_type.*/virt_type = qemu/' {CONFIG}")
+        server.follow("systemctl", "export OS_")
+        (flavor,) = (each for each in server.compute("/flavors/detail")["flavors"] if each["name"].startswith("gpu."))
+        guest = server.boot("vm", flavor["id"], server.image(server.boot_sector_image, "qcow2"))
+        guest.log(BOOTED)
+        server.assert_confined(guest)
+        xml = guest.virsh("dumpxml")
+        assert all(
+            text in xml for text in ("<hostdev ", 'hardware version="2"', "sockets='1'", "cache='none' io='native'")
+        )
+        assert "without tuning" not in server.host.read("/var/lib/jetbridge/jetbridge.log")
+        assert server.denials() == []
+
+
 class TestHugePagesAfterAnUpgrade:
     """An earlier `init` added no AppArmor rule."""
 

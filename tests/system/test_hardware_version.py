@@ -16,7 +16,7 @@ from jetbridge.virt.guest.spec import CpuTopology
 from jetbridge.virt.simulated.guest import with_ports
 from jetbridge.virt.xml import parse_xml
 from tests.system.cloud import T4, Cloud, fleet, gpu, host, running
-from tests.system.moves import KINDS, Guest, check_agreement, delete_all, prepare
+from tests.system.moves import KINDS, Guest, check_agreement, delete_all, flavor, prepare
 from tests.system.test_lost_disks import back_up, recover, unused_disks
 from tests.unit.test_archive import ROOT, export_bytes
 
@@ -102,6 +102,16 @@ def test_an_export_of_a_later_version_is_refused(cloud):
     content = export_bytes(ROOT, properties={"jetbridge_hardware_version": "99"})
     response = cloud.client.post(f"{cloud.url}/jetbridge/v1/imports", content=content)
     assert (response.status_code, "hardware version '99'" in response.text) == (400, True), response.text
+
+
+def test_an_import_keeps_a_hidden_hypervisor_and_names_what_gives_way_to_the_flavor(cloud):
+    properties = {"img_hide_hypervisor_id": "true", "hw_pmu": "on", "hw_cpu_sockets": "4"}
+    wanted = flavor(cloud, {"hw:pmu": "false", "hw:cpu_max_sockets": "2"}, vcpus=8)
+    url, content = f"{cloud.url}/jetbridge/v1/imports?flavor={wanted}", export_bytes(ROOT, properties=properties)
+    result = cloud.client.post(url, content=content).raise_for_status().json()["import"]
+    assert [each.split()[5] for each in result["warnings"]] == ["hw_pmu=on.", "hw_cpu_sockets=4."]
+    (guest := Guest(cloud, result["id"])).wait_stable()
+    assert (parse_domain(guest.xml).kvm_hidden, parse_domain(guest.xml).pmu, shape(guest).sockets) == (True, False, 2)
 
 
 @pytest.mark.slow

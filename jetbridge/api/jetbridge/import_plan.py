@@ -20,9 +20,11 @@ from jetbridge.api.jetbridge.diagnosis import find_flavor
 from jetbridge.api.validation import describe_validation, shorten
 from jetbridge.archive import FIRMWARE_FILES, ExportedFlavor, Manifest, Member
 from jetbridge.db import flavors
-from jetbridge.errors import Invalid, NotFound
-from jetbridge.extra_specs.image_properties import effective_properties
+from jetbridge.errors import Invalid, NotFound, NotSupported
+from jetbridge.extra_specs.cpus import cpu_topology
+from jetbridge.extra_specs.image_properties import BOOT_PROPERTIES, effective_properties
 from jetbridge.extra_specs.resolve import guest_settings
+from jetbridge.extra_specs.table import CPU_PARTS, flavor_key, image_key
 from jetbridge.image import fields
 from jetbridge.model import hardware_version
 from jetbridge.model.flavor import Flavor
@@ -38,7 +40,7 @@ from jetbridge.quota import disk_growth
 from jetbridge.reasons import some
 
 _VOLUME_NAMES = TypeAdapter(list[Description | None])
-_GUEST_PROPERTY = re.compile(r"(hw_|os_(?!glance|hash_|hidden$)|trait:).+|architecture")
+_GUEST_PROPERTY = re.compile(r"(hw_|os_(?!glance|hash_|hidden$)|trait:).+|architecture|img_hide_hypervisor_id")
 """The image properties that an import keeps. The others describe the original image's data, or name other images."""
 
 
@@ -63,6 +65,7 @@ class ImportPlan:
     images: dict[str, Image]
     hardware_version: int
     security_groups: tuple[str, ...] | None  # ids; None: the default
+    warnings: tuple[str, ...]
 
     @property
     def copied(self) -> dict[str, str]:
@@ -92,8 +95,7 @@ def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
     _require_disk_fits(manifest, flavor)
     version = hardware_version.of_export(manifest.properties)
     name, base_disk = options.name or manifest.name, manifest.file("base") or manifest.file("root")
-    properties = {key: value for key, value in manifest.properties.items() if _GUEST_PROPERTY.fullmatch(key)}
-    guest_settings(flavor, effective_properties(flavor, properties))
+    properties, warnings = _guest_properties(manifest, flavor)
     disks = [each for each in manifest.files if each.role not in FIRMWARE_FILES]
     boot = base_disk or manifest.boot_volume
     images = {each.name: _image(call, name, each, properties if each is boot else {}) for each in disks}
@@ -142,7 +144,33 @@ def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
         images,
         version,
         _groups(call, manifest, options, networks),
+        warnings,
     )
+
+
+def _guest_properties(manifest: Manifest, flavor: Flavor) -> tuple[dict[str, str], tuple[str, ...]]:
+    """Return the properties that go with the flavor, and name the others. Raises if the guest needs one to boot."""
+    properties = {key: value for key, value in manifest.properties.items() if _GUEST_PROPERTY.fullmatch(key)}
+    warnings: list[str] = []
+    while True:
+        try:
+            settings = guest_settings(flavor, effective_properties(flavor, properties))
+            break
+        except NotSupported as error:
+            # A conflict names the flavor's key, and the property that gives way to it has another spelling.
+            key = flavor_key(error.facts["key"]) or image_key(error.facts["key"])
+            name = next((each for each in (key.image if key else ()) if each in properties), None)
+            if name is None or name in BOOT_PROPERTIES:
+                raise
+            warnings.append(f"The server does not get {name}={shorten(properties.pop(name))}. {error.message}")
+    before = [properties.get(f"hw_cpu_{part}", "") for part in CPU_PARTS]
+    if all(before) and flavor.vcpus != manifest.flavor.vcpus:
+        now = " x ".join(map(str, cpu_topology(settings, flavor.vcpus, few_sockets=True)))
+        warnings.append(
+            f"The guest had {' x '.join(before)} sockets, cores and threads. With the {flavor.vcpus} vCPUs of flavor"
+            f" {flavor.name}, it has {now}."
+        )
+    return properties, tuple(warnings)
 
 
 def _same_flavor(call: Call, exported: ExportedFlavor) -> Flavor:

@@ -98,7 +98,7 @@ def _import(call: Call, options: ImportOptions, only_check: bool, body: Iterable
         return volume_imports.create(call, reader, options, only_check)
     plan = import_plan.plan(call, reader.manifest, options)
     _require_capacity(call, plan)
-    warnings = _name_clashes(call, plan)
+    warnings = [*plan.warnings, *_name_clashes(call, plan)]
     server = None if only_check else _receive(call, plan, reader)
     return {
         "kind": "server",

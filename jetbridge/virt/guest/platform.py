@@ -27,7 +27,8 @@ def with_firmware(guest: GuestSpec, settings: GuestSettings, options: GuestOptio
 
 
 def with_features(guest: GuestSpec, settings: GuestSettings, options: GuestOptions) -> GuestSpec:
-    guest = replace(guest, pmu=settings.flag("hw:pmu"), clock="localtime" if settings.windows else "utc")
+    clock = settings.text("hw_time_offset", "localtime" if settings.windows else "utc")
+    guest = replace(guest, pmu=settings.flag("hw:pmu"), clock=clock)
     guest = with_iommu(guest, settings.text("hw:viommu_model"), options)
     if not options.x86:
         return guest

@@ -16,15 +16,14 @@ from typing import Any, BinaryIO
 
 from jetbridge.archive import FIRMWARE_FILES, ExportedFlavor, ExportedVolume, Manifest, Member, Role
 from jetbridge.errors import Conflict, Invalid
+from jetbridge.model.hardware_version import EXPORT_PROPERTY, LATEST
 from jetbridge.model.space import GIB
 from jetbridge.space import measure
 from jetbridge.virt.firmware import LibvirtFirmware
 from jetbridge.virt.guest.definition import has_tpm, nvram_of
+from jetbridge.virt.libvirt.foreign_definition import ENCRYPTED_TPM, IS_UEFI, QCOW2_NVRAM, account_for, text_of
 from jetbridge.virt.storage import EMPTY_TPM_STATE
 from jetbridge.virt.xml import Element, parse_xml
-
-_IS_UEFI = "os[@firmware='efi' or loader/@type='pflash']"
-_HAS_SECURE_BOOT = "os/loader[@secure='yes']|os/firmware/feature[@name='secure-boot' and @enabled='yes']"
 
 
 @dataclass(frozen=True)
@@ -55,15 +54,16 @@ class ForeignGuest:
         _require_stopped(name)
         xml = _virsh("dumpxml", "--inactive", "--domain", name)
         domain = parse_xml(xml)
-        drives = [each for each in domain.iterfind("devices/disk") if each.get("device", "disk") == "disk"]
-        drives.sort(key=lambda each: int(_text(each, "boot/@order") or 1 << 31))
-        if not drives:
-            raise Invalid(f"The guest {name} has no disk to copy.")
-        disks = tuple(map(_disk, drives))
+        account = account_for(domain)
+        disks = tuple(map(_disk, (account.root, *(each.element for each in account.data_disks))))
         sizes = [int(each.info()["virtual-size"]) for each in disks]
         files = [Member(name="root.qcow2", role="root", disk_format="qcow2", virtual_size=sizes[0])]
-        for number, (drive, size) in enumerate(zip(drives[1:], sizes[1:], strict=True), 1):
-            volume = ExportedVolume(name=f"{name}-{_text(drive, 'target/@dev')}", size_gb=-(-size // GIB))
+        for number, (data, size) in enumerate(zip(account.data_disks, sizes[1:], strict=True), 1):
+            volume = ExportedVolume(
+                name=f"{name}-{text_of(data.element, 'target/@dev')}",
+                size_gb=-(-size // GIB),
+                disk_bus="sata" if data.bus == "sata" else None,
+            )
             files.append(
                 Member(
                     name=f"volume-{number}.qcow2", role="volume", disk_format="qcow2", virtual_size=size, volume=volume
@@ -71,18 +71,19 @@ class ForeignGuest:
             )
         manifest = Manifest(
             created_at=f"{datetime.now(UTC):%Y-%m-%dT%H:%M:%SZ}",
-            name=_text(domain, "name"),
+            name=text_of(domain, "name"),
             networks=tuple(
-                _text(each, "source/@network|source/@bridge") for each in domain.iterfind("devices/interface")
+                text_of(each, "source/@network|source/@bridge") for each in domain.iterfind("devices/interface")
             ),
             flavor=ExportedFlavor(
                 name=name,
-                vcpus=int(_text(domain, "vcpu") or 1),
-                memory_mb=int(_text(domain, "memory")) // 1024,
+                vcpus=int(text_of(domain, "vcpu") or 1),
+                memory_mb=int(text_of(domain, "memory")) // 1024,
                 root_gb=-(-sizes[0] // GIB),
             ),
-            properties=_properties(domain, drives[0]),
-            left_out=_left_out(name, xml),
+            description=account.description,
+            properties={**account.properties, EXPORT_PROPERTY: str(LATEST)},
+            left_out=(*account.dropped, *_state_left_out(name, xml)),
             files=tuple(files),
         )
         return cls(name, xml, manifest, disks)
@@ -119,7 +120,8 @@ class ForeignGuest:
                 state["nvram"] = nvram.read_bytes()
             if (
                 has_tpm(self.xml)
-                and (tpm := _libvirt_firmware().read_tpm(_text(parse_xml(self.xml), "uuid"))) != EMPTY_TPM_STATE
+                and not parse_xml(self.xml).xpath(ENCRYPTED_TPM)
+                and (tpm := _libvirt_firmware().read_tpm(text_of(parse_xml(self.xml), "uuid"))) != EMPTY_TPM_STATE
             ):
                 state["tpm"] = tpm
         except (OSError, ValueError) as error:
@@ -134,9 +136,9 @@ def _libvirt_firmware() -> LibvirtFirmware:
 def _nvram(xml: str) -> Path | None:
     """Return the file of the UEFI variables, once the guest has run. libvirt before 9.2 does not store its default name."""
     domain = parse_xml(xml)
-    path = Path(nvram_of(xml) or _libvirt_firmware().nvram / f"{_text(domain, 'name')}_VARS.fd")
+    path = Path(nvram_of(xml) or _libvirt_firmware().nvram / f"{text_of(domain, 'name')}_VARS.fd")
     try:
-        return path if domain.xpath(_IS_UEFI) and path.exists() else None
+        return path if domain.xpath(IS_UEFI) and not domain.xpath(QCOW2_NVRAM) and path.exists() else None
     except OSError as error:
         raise Invalid(f"Cannot read {path}: {error.strerror}. Run the command as root.") from None
 
@@ -156,12 +158,12 @@ def _require_stopped(name: str) -> None:
 
 def _disk(drive: Element) -> _Disk:
     """Return a disk whose every file has a declared format. QEMU would otherwise guess from data that the guest wrote."""
-    path, device = _text(drive, "source/@file|source/@dev"), _text(drive, "target/@dev")
-    if pool := _text(drive, "source/@pool"):
-        path = _virsh("vol-path", "--pool", pool, "--vol", _text(drive, "source/@volume")).strip()
-    if not os.path.isabs(path) or drive.find(".//encryption") is not None:
-        raise Invalid(f"The disk {device} is on the network or encrypted by libvirt. Convert it to a plain file first.")
-    layer = disk = _Disk(path, _text(drive, "driver/@type") or "raw")
+    path, device = text_of(drive, "source/@file|source/@dev"), text_of(drive, "target/@dev")
+    if pool := text_of(drive, "source/@pool"):
+        path = _virsh("vol-path", "--pool", pool, "--vol", text_of(drive, "source/@volume")).strip()
+    if not os.path.isabs(path):
+        raise Invalid(f"The disk {device} is in a pool on the network. Convert it to a plain file first.")
+    layer = disk = _Disk(path, text_of(drive, "driver/@type") or "raw")
     seen = set()
     while layer not in seen and (base := (info := layer.info()).get("full-backing-filename")):
         if "backing-filename-format" not in info:
@@ -173,37 +175,8 @@ def _disk(drive: Element) -> _Disk:
     return disk
 
 
-def _properties(domain: Element, root: Element) -> dict[str, str]:
-    """Return the image properties that give the guest the hardware for which it has drivers."""
-    if (
-        _text(domain, "os/nvram/@format") not in ("", "raw")
-        or domain.find("devices/tpm/backend/encryption") is not None
-    ):
-        raise Invalid("The guest has UEFI variables in qcow2 or an encrypted TPM, which cannot be imported.")
-    machine, tpm = _text(domain, "os/type/@machine"), "devices/tpm[backend/@type='emulator']"
-    found = {
-        "hw_machine_type": "q35" if "q35" in machine else "pc" if machine.startswith("pc") else "",
-        "hw_firmware_type": "uefi" if domain.xpath(_IS_UEFI) else "",
-        "os_secure_boot": "required" if domain.xpath(_HAS_SECURE_BOOT) else "",
-        "hw_disk_bus": _text(root, "target/@bus"),
-        "hw_vif_model": _text(domain, "devices/interface/model/@type"),
-        "hw_tpm_version": _text(domain, f"{tpm}/backend/@version"),
-        "hw_tpm_model": _text(domain, f"{tpm}/@model"),
-        "os_type": "windows" if domain.find("features/hyperv") is not None else "",
-    }
-    return {name: value for name, value in found.items() if value}
-
-
-def _left_out(name: str, xml: str) -> tuple[str, ...]:
-    domain = parse_xml(xml)
-    parts = {
-        "passed-through devices, and any data on them": "devices/hostdev|devices/disk[@device='lun']",
-        "the MAC and IP addresses": "devices/interface",
-        "the media in its CD-ROM and floppy drives": "devices/disk[@device='cdrom' or @device='floppy']/source",
-        "shared folders": "devices/filesystem",
-        "the kernel and ramdisk files": "os/kernel",
-    }
-    found = [text for text, path in parts.items() if domain.xpath(path)]
+def _state_left_out(name: str, xml: str) -> tuple[str, ...]:
+    found = []
     if _virsh("snapshot-list", "--name", "--domain", name).strip():
         found.append("libvirt's snapshots")
     if (nvram := _nvram(xml)) and _is_outdated_nvram(nvram):
@@ -211,10 +184,6 @@ def _left_out(name: str, xml: str) -> tuple[str, ...]:
             "the UEFI variables, which are from an older firmware. Add the boot entry again in the VNC console"
         )
     return tuple(found)
-
-
-def _text(element: Element, path: str) -> str:
-    return str(element.xpath(f"string({path})"))
 
 
 def _uri() -> str:
