@@ -80,3 +80,16 @@ class TestRepairUnderAppArmor:
         change("POST", "cds", {"image": cds["ONE"], "drive": 1}, "gib=2 cd=ONE end")
         change("DELETE", "cds", None, "gib=2 cd= end")
         guest.delete()
+
+    def test_a_card_gets_the_rom_file_that_the_configuration_names(self, server, image):
+        rom = "/usr/share/vgabios/card.rom"
+        server.shell(f"printf '\\125\\252' >card.rom; truncate -s 2K card.rom; install -D -m 644 card.rom {rom}")
+        server.shell(f"""sed -i '/^device_spec/s|{{|{{"rom_file": "{rom}", |' {CONFIG}""")
+        server.shell("systemctl stop jetbridge; systemctl start jetbridge")
+        assert "device.rom" not in server.shell("jetbridge doctor || true")
+        # QEMU does not start if it cannot read the file.
+        guest = server.boot("with-rom", server.flavor("with-rom", server.gpu), image, USER_DATA)
+        assert GPU_IDS in boot_log(guest)
+        server.assert_confined(guest)
+        assert f"<rom file='{rom}'/>" in guest.virsh("dumpxml")
+        guest.delete()
