@@ -139,6 +139,7 @@ def test_it_runs_a_server_with_an_idle_limit_whose_load_stays_unknown(cloud):
     assert cloud.sql("SELECT 1 FROM server_load WHERE instance_uuid = :id", id=guest.id) == []
     assert (guest.do("migrate"), guest.do("confirmResize")) == ("VERIFY_RESIZE", "ACTIVE")
     assert guest.xml.count("org.jetbridge.load") == 1
+    delete_all(cloud)
 
 
 def test_it_starts_a_guest_with_one_socket_but_without_the_hosts_tuning(cloud):
