@@ -109,7 +109,7 @@ def test_an_import_keeps_a_hidden_hypervisor_and_names_what_gives_way_to_the_fla
     wanted = flavor(cloud, {"hw:pmu": "false", "hw:cpu_max_sockets": "2"}, vcpus=8)
     url, content = f"{cloud.url}/jetbridge/v1/imports?flavor={wanted}", export_bytes(ROOT, properties=properties)
     result = cloud.client.post(url, content=content).raise_for_status().json()["import"]
-    assert [each.split()[5] for each in result["warnings"]] == ["hw_pmu=on.", "hw_cpu_sockets=4."]
+    assert [each.split()[5] for each in result["warnings"]] == ["hw_pmu='on'.", "hw_cpu_sockets='4'."]
     (guest := Guest(cloud, result["id"])).wait_stable()
     assert (parse_domain(guest.xml).kvm_hidden, parse_domain(guest.xml).pmu, shape(guest).sockets) == (True, False, 2)
 
