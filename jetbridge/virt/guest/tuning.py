@@ -64,7 +64,7 @@ def _files(disk: Element) -> list[str]:
 def _use_direct_io(disk: Element, suits_direct_io: DirectIoProbe) -> None:
     for driver in disk.findall("driver"):
         if not any(map(driver.get, _DIRECT)) and (files := _files(disk)) and all(map(suits_direct_io, files)):
-            driver.attrib.update(_DIRECT)
+            driver.attrib.update(list(_DIRECT.items()))
 
 
 def _forget_direct_io(disk: Element) -> None:

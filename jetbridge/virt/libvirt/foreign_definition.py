@@ -125,7 +125,7 @@ def _root_disk(domain: Element) -> Element:
     drives = _nodes(domain, "devices/disk[not(@device='cdrom' or @device='floppy')][boot]|devices/hostdev[boot]")
     # A USB device that comes before a disk is an installer.
     drives.sort(key=lambda each: (each.get("type") == "usb", int(text_of(each, "boot/@order"))))
-    root = next(iter((*drives, *disks)), None)
+    root: Element | None = next(iter((*drives, *disks)), None)
     if root is None:
         raise Invalid(f"The guest {guest} has no disk to copy.")
     if root not in disks:
