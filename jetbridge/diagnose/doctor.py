@@ -15,9 +15,10 @@ from jetbridge.findings import ERROR, INFO, WARNING
 from jetbridge.pci.assessment import is_for_compute
 from jetbridge.pci.health import ids_of
 from jetbridge.pci.iommu import Reports, companions_of
+from jetbridge.pci.rom import ROM_FIX
 from jetbridge.reasons import counted, some
 from jetbridge.rpc import replies
-from jetbridge.virt.apparmor import ROM_FIX, hides_from_guests
+from jetbridge.virt.apparmor import hides_from_guests
 from jetbridge.virt.children import PCI_DEVICES
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.storage import Folders

@@ -7,6 +7,9 @@ from collections.abc import Mapping, Sequence
 from jetbridge.pci.device_spec import DeviceSpec, Report
 from jetbridge.pci.iommu import slot_of
 
+ROM_FIX = "put it in /usr/share/vgabios, which AppArmor lets guests read, with `install -D -m 644`, and name that path"
+"""libvirt does not add a card's ROM file to the guest's profile."""
+
 
 def rom_files(specs: Sequence[DeviceSpec], reports: Mapping[str, Report]) -> dict[str, str]:
     """Return the files by address. If a line selects a whole graphics card, its audio and USB functions get none."""

@@ -29,9 +29,6 @@ CPU_MAP_RULE = "/sys/devices/system/node/*/cpumap r,"
 CPU_MAP_FIX = f"add `{CPU_MAP_RULE}` to {LOCAL_GUEST_RULES}"
 NO_CPUS_ERROR = "The nodes select no CPUs"
 """QEMU's error if it cannot read a CPU map. It names no file."""
-ROM_FOLDER = "/usr/share/vgabios"
-"""Every guest's profile may read this folder. libvirt does not add a card's ROM file to the profile."""
-ROM_FIX = f"put it in {ROM_FOLDER}, which AppArmor lets guests read, with `install -D -m 644`, and name that path"
 _CPU_MAP = re.compile(r"/sys/devices/system/node/[^/]+/cpumap")
 
 
