@@ -121,6 +121,11 @@ def set_automatic_ips(conn: Connection, nic_id: int, addresses: Sequence[str]) -
     conn.execute(query.values(fixed_ips=canonical(list(addresses)), automatic_ips=bool(addresses)))
 
 
+def request_ips(conn: Connection, nic_id: int, addresses: Sequence[str]) -> None:
+    query = virtual_interfaces.update().where(_t.id == nic_id)
+    conn.execute(query.values(fixed_ips=canonical(list(addresses)), automatic_ips=False))
+
+
 def set_groups(conn: Connection, nic_id: int, group_ids: Sequence[str]) -> None:
     conn.execute(virtual_interfaces.update().where(_t.id == nic_id).values(security_groups=canonical(list(group_ids))))
 

@@ -9,7 +9,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
-from jetbridge.db import floating_ips, network_tags, routed, security_groups
+from jetbridge.db import floating_ips, freed_addresses, network_tags, routed, security_groups
 from jetbridge.db.batches import LookupQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, to_row
@@ -106,8 +106,10 @@ def routed_addresses(conn: Connection) -> frozenset[str]:
 
 def delete(conn: Connection, port_id: str) -> bool:
     """Delete a port and return whether it existed. Its project keeps its floating IP."""
-    if conn.execute(sa.select(_t.routed_address).where(_t.id == port_id)).scalar() is not None:
+    row = conn.execute(sa.select(_t.routed_address, _t.project_id).where(_t.id == port_id)).first()
+    if row is not None and row.routed_address is not None:
         routed.touch(conn, "port", port_id)
+        freed_addresses.record(conn, row.routed_address, row.project_id)
         floating_ips.disassociate(conn, port_id)
     security_groups.forget_port(conn, port_id)
     network_tags.replace(conn, port_id, ())

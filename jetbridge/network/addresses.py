@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from ipaddress import IPv4Address, ip_address
 from itertools import chain, islice
 
-from jetbridge.db import lost_disks, needed, ports
+from jetbridge.db import freed_addresses, lost_disks, needed, ports
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid
 from jetbridge.model.routed import NETWORK_ID, RoutedNetwork
@@ -16,26 +16,29 @@ _LOOKUPS = 16
 """How many candidates are looked up one by one, before all addresses in use are read."""
 
 
-def allocate(conn: Connection, network: RoutedNetwork, mac: str, requested: Sequence[str] = ()) -> str:
+def allocate(conn: Connection, network: RoutedNetwork, project: str, mac: str, requested: Sequence[str] = ()) -> str:
     """Return the address for a new port. Hold ``routed.lock`` until the port is stored. Raises ``Invalid``, ``Conflict``.
 
     Addresses are scattered by MAC address, so a freed one is rarely used again while rules or known_hosts still name it.
     """
     if requested:
-        return require_free(conn, network, requested, mac)
+        return require_free(conn, network, project, requested, mac)
     held = _held_by_lost_guests(conn, mac) | needed.fixed_ips(conn, NETWORK_ID)
     candidates = (address for address in _candidates(network, mac) if address not in held)
     for address in islice(candidates, _LOOKUPS):
-        if not ports.has_routed_address(conn, address):
+        if not (ports.has_routed_address(conn, address) or freed_addresses.is_withheld(conn, address, project)):
             return address
-    taken = ports.routed_addresses(conn)
-    for address in candidates:
+    taken, withheld = ports.routed_addresses(conn) | held, dict.fromkeys(freed_addresses.withheld(conn, project))
+    # In a small subnet, one project's short jobs must not use up the addresses of all others.
+    for address in chain((each for each in candidates if each not in withheld), withheld):
         if address not in taken:
             return address
     raise Conflict(f"Network default has no free address in {network.cidr}. Delete unused ports or servers.")
 
 
-def require_free(conn: Connection, network: RoutedNetwork, requested: Sequence[str], mac: str = "") -> str:
+def require_free(
+    conn: Connection, network: RoutedNetwork, project: str, requested: Sequence[str], mac: str = ""
+) -> str:
     """Return the one requested address. Raises ``Invalid``, and ``Conflict`` if a port has it."""
     address, *others = requested
     if others:
@@ -46,6 +49,8 @@ def require_free(conn: Connection, network: RoutedNetwork, requested: Sequence[s
         raise Invalid(f"Fixed IP {address} is not on network default. Choose one from {first} to {last}.")
     if ports.has_routed_address(conn, address) or address in _held_by_lost_guests(conn, mac):
         raise Conflict(f"Fixed IP {address} is already in use on network default. Choose another.")
+    if freed_addresses.is_withheld(conn, address, project):
+        raise Conflict(f"Another project has used the fixed IP {address} in the last 24 hours. Choose another.")
     return address
 
 

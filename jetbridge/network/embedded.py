@@ -14,6 +14,7 @@ from typing import Any
 from jetbridge.config.settings import Settings
 from jetbridge.db import (
     floating_ips,
+    freed_addresses,
     interfaces,
     needed,
     network_tags,
@@ -185,6 +186,8 @@ class EmbeddedPorts:
                 _refuse_promised(conn, changed)
                 changed = _with_address(conn, changed)
             rows.save(conn, changed)
+            if is_readdressed:
+                freed_addresses.record(conn, port.fixed_ips[0], port.project_id)
             if group_ids is not None:
                 groups.set_for_port(conn, changed, group_ids)
             return rows.get(conn, port_id)
@@ -330,7 +333,7 @@ def _with_address(conn: Connection, port: Port) -> Port:
     network = routed.get(conn) if port.network_id == NETWORK_ID else None
     if network is None:
         return port
-    return replace(port, fixed_ips=(addresses.allocate(conn, network, port.mac, port.fixed_ips),))
+    return replace(port, fixed_ips=(addresses.allocate(conn, network, port.project_id, port.mac, port.fixed_ips),))
 
 
 def _refuse_promised(conn: Connection, port: Port) -> None:

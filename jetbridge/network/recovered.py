@@ -1,4 +1,4 @@
-"""Gives a server that only its disk's note describes its address and its security groups again.
+"""Gives a server whose ports the database lacks its address and its security groups again, from its disk's note.
 
 The server must not become more open than the note says. Where that is in doubt, it goes without the group.
 """
@@ -10,10 +10,12 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 
-from jetbridge.db import routed, security_groups
+from jetbridge.db import interfaces, ports, routed, security_groups
 from jetbridge.db.connection import Connection, is_writer
+from jetbridge.db.paging import EVERYTHING
 from jetbridge.errors import Conflict, Invalid
 from jetbridge.model.disk import GroupNote, NicNote, ServerNote
+from jetbridge.model.network import Port
 from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.security_group import NO_GROUP, SecurityGroup, effect
 from jetbridge.model.server import NetworkRequest
@@ -28,18 +30,21 @@ def restore(
     In a write transaction, create the groups that the database lacks.
     """
     noted = {nic.mac: nic for nic in note.nics if nic.network_id == NETWORK_ID}
-    if not noted:
-        return tuple(nics), []
-    if routed.get(conn) is None:
+    if noted and routed.get(conn) is None:
         raise Conflict(
             f"Server {note.name} was on the routed network. Create that first with `jetbridge network adopt`."
         )
+    lost = [nic for nic in nics if nic.network_id == NETWORK_ID and nic.port_id is None and nic.mac in noted]
+    if not lost:
+        return tuple(nics), []
     if is_writer(conn):
         routed.lock(conn)
     warnings: list[str] = []
     usable = _restore_groups(conn, note)
 
     def restored(nic: NetworkRequest) -> NetworkRequest:
+        if port := _own_port(conn, note.project_id, nic.mac):
+            return replace(nic, port_id=port.id, made=False, fixed_ips=port.fixed_ips)
         before = noted[nic.mac]
         kept = [each for each in before.groups or () if each in usable]
         if before.groups is None or len(kept) < len(before.groups):
@@ -47,18 +52,33 @@ def restore(
                 f"server {note.name} does not get all its security groups back: their earlier rules are unknown, or"
                 f" they now allow more. Check them, and run `openstack server add security group {note.uuid} GROUP`"
             )
-        address = _free_address(conn, before)
+        address = _free_address(conn, note.project_id, before)
         if before.address and not address:
             warnings.append(f"server {note.name} gets a new address, because {before.address} is not available")
         return replace(nic, fixed_ips=address, security_groups=tuple(kept) or (NO_GROUP,))
 
-    return tuple(restored(nic) if nic.network_id == NETWORK_ID else nic for nic in nics), list(dict.fromkeys(warnings))
+    return tuple(restored(nic) if nic in lost else nic for nic in nics), list(dict.fromkeys(warnings))
 
 
-def _free_address(conn: Connection, nic: NicNote) -> tuple[str, ...]:
+def update_pending(conn: Connection, note: ServerNote) -> None:
+    """Like ``restore``, for a stored server that was not built yet at the backup, and so has no ports."""
+    nics = interfaces.of_server(conn, note.uuid)
+    for before, after in zip(nics, restore(conn, note, nics)[0], strict=True):
+        if after != before:
+            interfaces.set_groups(conn, after.id, after.security_groups)
+            interfaces.request_ips(conn, after.id, after.fixed_ips)
+
+
+def _own_port(conn: Connection, project: str, mac: str) -> Port | None:
+    """Return the port that the project had created for the server before the backup."""
+    found = ports.matching(conn, EVERYTHING, network_id=NETWORK_ID, mac_address=mac, project_id=project, device_id="")
+    return next((port for port in found if interfaces.holder(conn, port.id) is None), None)
+
+
+def _free_address(conn: Connection, project: str, nic: NicNote) -> tuple[str, ...]:
     with suppress(Conflict, Invalid):
         if nic.address and (network := routed.get(conn)):
-            return (addresses.require_free(conn, network, [nic.address], nic.mac),)
+            return (addresses.require_free(conn, network, project, [nic.address], nic.mac),)
     return ()
 
 

@@ -18,6 +18,7 @@ from tests.long.facts import RESERVATIONS, Facts
 from tests.long.fleet import ADMIN, HOSTS, MEMBERS
 from tests.long.idleness import laze
 from tests.long.members import Members
+from tests.long.networks import NetworkUser
 from tests.long.properties import Properties
 from tests.long.report import write_report
 from tests.long.reservations import Reservations
@@ -52,6 +53,7 @@ class Driver:
         self._admin = Admin(cloud, self.counts, in_placement)
         self._properties = Properties(cloud, self._admin, self.counts)
         self._volumes = VolumeUser(cloud, self.counts)
+        self._network = NetworkUser(cloud, self.counts)
         self._members = Members(cloud, self._admin, self._properties, self._markers, self._volumes, self.counts)
         self._members.races = races
         self._reservations = Reservations(cloud, self._admin, self._members, self._properties, self.counts)
@@ -62,6 +64,7 @@ class Driver:
     def start(self) -> None:
         self._admin.start_cloud()
         self._admin.set_up()
+        self._network.set_up()
 
     def close(self) -> None:
         self._admin.speed_up_cleaners()
@@ -117,6 +120,8 @@ class Driver:
                 self._reservations.use(operation)
             case op.UseVolume(die, what):
                 self._volumes.do(what, die)
+            case op.UseNetwork(die, what):
+                self._network.do(what, die)
             case op.Image(_, "upload"):
                 self._admin.upload()
             case op.Image(die, what):
@@ -202,6 +207,7 @@ class Driver:
         self.cloud.wait_quiet()
         check_at_rest(self.cloud, queue=True)
         check_attachments(self.cloud)
+        self._network.check()
 
     def _running(self) -> list[tuple[str, str]]:
         domains = ((host, each) for host in HOSTS for each in self.cloud.domains(host).values())
@@ -255,6 +261,7 @@ class Driver:
     def _restore(self) -> None:
         self._disarm()
         self._settle()
+        self._network.restoring()
         self._stop()
         running = self._running()
         self._admin.restore()

@@ -129,7 +129,8 @@ class Members:
     def create(self, user: str, flavor: str, volume: str | None = None, group: str | None = None) -> str | None:
         """Return the new server's ID, or None if the quota refuses it."""
         image = self._admin.boot_image()
-        server = {"name": f"s{next(self._numbers)}", "flavorRef": flavor, "imageRef": image, "networks": "none"}
+        server = {"name": f"s{next(self._numbers)}", "flavorRef": flavor, "imageRef": image}
+        server["networks"] = "none" if group else "auto"
         server |= {"config_drive": True, **self._volumes.mappings(volume, image)}
         body = {"server": server, "os:scheduler_hints": {"group": group} if group else {}}
         response = self._cloud.send(user, "POST", "/servers", body)

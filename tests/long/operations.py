@@ -68,6 +68,14 @@ class UseVolume:
 
 
 @dataclass(frozen=True)
+class UseNetwork:
+    """``what`` is one of ``NETWORK_USES``."""
+
+    die: int
+    what: str
+
+
+@dataclass(frozen=True)
 class Image:
     """``what`` is upload, edit or delete. ``die`` picks any image, even a shelved disk or an unfinished snapshot."""
 
@@ -186,6 +194,7 @@ WEIGHTS = {
     "reservation": 7,
     "volume": 10,
     "image": 3,
+    "network": 8,
     "advance": 5,
     "laze": 0.7,
     "quota": 0.7,
@@ -201,6 +210,10 @@ WEIGHTS = {
     "backup": 0.15,
 }
 VOLUME_USES = (*["attach"] * 5, *["detach"] * 3, "create", "create", "extend", "snapshot", "upload", "delete", "delete")
+NETWORK_USES = (
+    *("create group", "delete group", "add rule", "delete rule", *["join group", "leave group"] * 2),
+    *("get floating IP", "move floating IP", "delete floating IP"),
+)
 TROUBLES = ("broken cleaner", "slow cleaner", "disabled card", "drain", "drain", "drain", "forced down", "dead")
 
 
@@ -274,6 +287,8 @@ class _Generator:
                 yield from (UseReservation(die, what) for what in ("start", "spoil", "start"))
             case "volume":
                 yield UseVolume(die, rng.choice(VOLUME_USES))
+            case "network":
+                yield UseNetwork(die, rng.choice(NETWORK_USES))
             case "image":
                 yield Image(die, rng.choice(("upload", "edit", "delete", "delete", "delete")))
             case "advance":

@@ -19,7 +19,8 @@ LOGIN = {"identity": {"methods": ["password"], "password": {"user": {"name": "an
 @pytest.fixture(scope="module")
 def teams(tmp_path_factory):
     folder = tmp_path_factory.mktemp("object-limits")
-    settings = replace(with_users(folder), **dict.fromkeys(OPTIONS, 3) | {"queued_images_per_project": 2})
+    others = {"queued_images_per_project": 2, "security_group_rules_per_project": 10}
+    settings = replace(with_users(folder), **dict.fromkeys(OPTIONS, 3) | others)
     with running(folder, fleet(host("h1", [gpu(1)])), settings) as cloud:
         teams = Teams(cloud)
         cloud.flavor("small", {}, id="small")
@@ -27,6 +28,7 @@ def teams(tmp_path_factory):
         teams.ok("POST", "/accelerator/v2/device_profiles", [{"name": "p", "groups": PROFILE}])
         teams.ok("POST", "/os-aggregates", {"aggregate": {"name": "first"}})
         teams.network = teams.ok("POST", "/network/v2.0/networks", {"network": {"name": "n", "shared": True}})
+        teams.group = teams.ok("GET", "/network/v2.0/security-groups", user="bo")["security_groups"][0]["id"]
         teams.server = teams.boot("small")["id"]
         yield teams
 
@@ -34,7 +36,16 @@ def teams(tmp_path_factory):
 def requests(teams, name):
     """Return the user, the number of objects that still fit, the path and the body, by option."""
     server = {"name": name, "flavorRef": "small", "imageRef": teams.image, "networks": "none"}
+    rule = {"security_group_id": teams.group, "direction": "ingress", "protocol": "tcp"}
+    rule |= dict.fromkeys(("port_range_min", "port_range_max"), name.replace("n", "1"))
     return {
+        "security_groups_per_project": ("ana", 2, "/network/v2.0/security-groups", {"security_group": {}}),
+        "security_group_rules_per_project": (
+            "bo",
+            6,
+            "/network/v2.0/security-group-rules",
+            {"security_group_rule": rule},
+        ),
         "servers_per_project": ("ana", 2, "/servers", {"server": server}),
         "server_groups_per_project": (
             "ana",

@@ -13,6 +13,7 @@ from jetbridge.virt.folders import NOTE_FILE
 from tests.system import routed
 from tests.system.joined import JoinedCloud
 from tests.system.moves import Guest
+from tests.system.queues import WAIT, gpus
 from tests.system.routed import API, OWN_API, Members, enforced
 from tests.system.test_lost_controller import lose_controller, recover
 
@@ -78,6 +79,26 @@ def test_a_restore_reopens_nothing_and_a_newer_server_is_adopted_with_its_addres
     assert "in use" in team.refusal(409, "POST", f"{API}/ports", taken)
     assert run(["adopt", "--yes", "--url", cloud.url]) == 0
     assert access(cloud, new) == before[1]
+
+
+def test_servers_that_waited_or_had_only_a_port_at_the_backup_return_as_they_were_last(launch):
+    cloud = launch(routed.two_hosts())
+    team = team_of(cloud)
+    queued = cloud.flavor("gpu", gpus(1) | WAIT)
+    holders = [team.boot(queued) for _ in range(2)]
+    waited = team.create(queued, networks="auto").json()["server"]["id"]
+    port = team.add("port", network_id=NETWORK_ID, security_groups=[team.group("web", 80)])["id"]
+    back_up(cloud)
+    team.delete(holders[0])
+    cloud.wait(waited, "ACTIVE")
+    team.change_group("remove", waited, "default")
+    with_port = boot(team, networks=[{"port": port}])
+    routed.sync(cloud)
+    before = [access(cloud, each) for each in (waited, with_port)]
+    restore(cloud)
+    team.delete(holders[0])
+    assert run(["adopt", "--yes", "--url", cloud.url]) == 0
+    assert ([access(cloud, each) for each in (waited, with_port)], enforced(cloud, with_port).id) == (before, port)
 
 
 def test_a_restore_keeps_the_routed_network_that_was_adopted_since(launch):

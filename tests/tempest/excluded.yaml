@@ -4,8 +4,8 @@
 'test_volume_swap|test_update_attached_volume_with_nonexistent_volume_in_body': Swapping an attached volume is refused.
 test_assisted_volume_snapshots: Only Cinder's NFS drivers use assisted snapshots, and NFS volumes are refused.
 test_rebuild_volume_backed_server: The rebuild of a volume-backed server is refused.
-'(?i:floating)': The deprecated proxy for floating IPs is not served.
-'(?i:security_?group|secgroup)': The embedded networks have no security groups, and the deprecated proxy is not served.
+'(?i:floating)': The deprecated proxy for floating IPs is read-only.
+'(?i:security_?group|secgroup)': The deprecated proxy for security groups is read-only.
 'admin\.test_hosts': The deprecated os-hosts API is not served.
 test_list_extensions: It expects the extension for os-hosts.
 '\.test_(tenant_)?networks\.': The deprecated network proxies are not served.

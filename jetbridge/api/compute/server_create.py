@@ -333,15 +333,15 @@ def _resolve_nics(call: Call, requested: Requested) -> tuple[ResolvedNic, ...]:
     for nic in (nic for nic in nics if nic.fixed_ips and call.services.neutron is None):
         with call.services.database.read() as conn:
             if nic.network.id == NETWORK_ID:
-                _require_free_address(conn, nic.fixed_ips)
+                _require_free_address(conn, call.context.project, nic.fixed_ips)
             elif taken := port_rows.addresses(conn, nic.network.id).intersection(nic.fixed_ips):
                 raise Invalid(f"Fixed IP {min(taken)} is already in use on network {nic.network.name}. Choose another.")
     return nics
 
 
-def _require_free_address(conn: Connection, requested: Sequence[str]) -> None:
+def _require_free_address(conn: Connection, project: str, requested: Sequence[str]) -> None:
     try:
-        require_free(conn, require_routed(conn, "fixed IPs"), requested)
+        require_free(conn, require_routed(conn, "fixed IPs"), project, requested)
     except Conflict as error:  # the Compute API answers 400
         raise Invalid(error.message) from None
 

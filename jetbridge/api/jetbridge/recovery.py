@@ -75,7 +75,9 @@ def recover(call: Call, disk: UnusedDisk, choices: Choices) -> Outcome:
     server, is_new = _server_for(call, disk, choices.server)
     spec = _spec_for(call, disk, server, choices, is_new)
     with call.services.database.read() as conn:
-        warnings = recovered.restore(conn, disk.note, server.networks)[1] if is_new and disk.note else []
+        warnings = (
+            recovered.restore(conn, disk.note, server.networks)[1] if disk.note and _describes(disk, server) else []
+        )
     volumes = recovered_volumes.plan(call, disk, server, spec, lost)
     named = None if is_new or choices.server else server
     review = review_folder(disk, named, lost, _unverified_images(call, disk, spec, None if is_new else server))
@@ -154,6 +156,8 @@ def _start(
             new = replace(server, networks=recovered.restore(conn, disk.note, server.networks)[0])
             servers.create(conn, new, pci_requests=spec.pci_requests, numa_topology=spec.numa_topology)
             request_specs.create(conn, spec)
+        elif disk.note and _describes(disk, server):
+            recovered.update_pending(conn, disk.note)
         if disk.note is not None:  # the system on the disk knows this hardware
             servers.update(conn, server.uuid, hardware_version=disk.note.hardware_version)
         if restores.with_cancelled_build(conn, [server.uuid]):  # the disk shows that the build has ended since
@@ -181,6 +185,10 @@ def _start(
         return operation
 
     workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)
+
+
+def _describes(disk: UnusedDisk, server: Server) -> bool:
+    return disk.note is not None and (disk.note.uuid, disk.note.project_id) == (server.uuid, server.project_id)
 
 
 def require_idle(conn: Connection, disk: UnusedDisk) -> None:

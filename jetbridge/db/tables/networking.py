@@ -89,6 +89,14 @@ routed_changes = Table(
     Column("subject", short_text(36), nullable=False),
 )
 
+freed_addresses = Table(
+    "freed_addresses",
+    metadata,
+    Column("address", short_text(64), primary_key=True),
+    Column("project_id", short_text(255), nullable=False),
+    Column("freed_at", moment(), nullable=False, index=True),
+)
+
 security_groups = Table(
     "security_groups",
     metadata,

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from datetime import timedelta
 from functools import partial
 
 import pytest
@@ -13,6 +15,7 @@ from jetbridge.model.network import Binding, NewPort, Port
 from jetbridge.model.routed import NETWORK_ID, FloatingIp, HostAddress, HostAllowance
 from jetbridge.model.security_group import Rule, default_group_id
 from jetbridge.network.embedded import EmbeddedPorts, mac_address
+from tests.system import clock
 
 
 def make(database, number, project="red"):
@@ -34,6 +37,27 @@ def test_concurrent_ports_get_every_address_once(database):
         make(database, 29)
     with pytest.raises(Conflict, match="already in use"):
         EmbeddedPorts(database).create_port(Port("p", NETWORK_ID, "red", "", fixed_ips=("10.77.0.9",)))
+
+
+def test_another_project_gets_a_freed_address_only_a_day_later_or_as_the_last_one(database):
+    database.write(partial(routed.create, cidr="10.77.0.0/29"))
+    embedded = EmbeddedPorts(database)
+
+    def free(port):
+        embedded.release(port.id, port.device_id, delete=True)
+        return Port(port.id, NETWORK_ID, "blue", "", fixed_ips=port.fixed_ips)
+
+    wanted = free(make(database, 0))
+    own = make(database, 0)
+    assert own.fixed_ips == wanted.fixed_ips
+    free(own)
+    with pytest.raises(Conflict, match="last 24 hours"):
+        embedded.create_port(wanted)
+    others = [make(database, number, "blue") for number in range(5)]
+    assert [each.fixed_ips == wanted.fixed_ips for each in others] == [False] * 4 + [True]
+    wanted = replace(free(others[0]), project_id="red")
+    clock.advance(timedelta(hours=25))
+    assert embedded.create_port(wanted).fixed_ips == wanted.fixed_ips
 
 
 def test_a_state_that_is_updated_equals_one_that_is_read_afresh(database):
