@@ -112,6 +112,9 @@ def test_an_import_keeps_a_hidden_hypervisor_and_names_what_gives_way_to_the_fla
     assert [each.split()[5] for each in result["warnings"]] == ["hw_pmu='on'.", "hw_cpu_sockets='4'."]
     (guest := Guest(cloud, result["id"])).wait_stable()
     assert (parse_domain(guest.xml).kvm_hidden, parse_domain(guest.xml).pmu, shape(guest).sockets) == (True, False, 2)
+    content = export_bytes(ROOT, properties={"hw_cpu_sockets": "1", "hw_cpu_cores": "1", "hw_cpu_threads": "2"})
+    result = cloud.client.post(f"{url}&check=true&name=other", content=content).json()["import"]
+    assert "it has 1 x 4 x 2" in result["warnings"][0]
 
 
 @pytest.mark.slow
