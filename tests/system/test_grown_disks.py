@@ -8,7 +8,7 @@ from jetbridge.cli.main import run
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.drives import grow, sizes
 from tests.system.moves import Guest, check_agreement, delete_all, flavor, force_down, post
-from tests.system.queues import RELEASE, gpus
+from tests.system.queues import RELEASE, WAIT, gpus
 from tests.system.teams import Teams
 from tests.system.test_reservations import reservation_settings
 from tests.system.volumes import boot, new
@@ -150,6 +150,26 @@ def test_space_that_a_reservation_needs_is_not_taken(cloud):
     guest.do("os-stop")
     Guest.boot(cloud, gpus(1), on="h2")
     wanted = {"flavor": flavor(cloud, gpus(1), disk=80), "duration": "1h"}
-    post(cloud, "/jetbridge/v1/reservations", {"reservation": wanted})
+    booked = post(cloud, "/jetbridge/v1/reservations", {"reservation": wanted})["reservation"]["id"]
     assert "promised to a reservation" in grow(guest, 30).text
     assert grow(guest, 20).status_code == 200
+    cloud.client.delete(f"{cloud.url}/jetbridge/v1/reservations/{booked}").raise_for_status()
+
+
+def test_a_grown_server_waits_in_the_queue_and_starts_in_its_own_reservation(cloud):
+    guest = Guest.boot(cloud, gpus(1) | RELEASE | WAIT)
+    guest.do("os-stop")
+    grow(guest, 90).raise_for_status()
+    others = [Guest.boot(cloud, gpus(1), on=name) for name in ("h1", "h2")]
+    cloud.act(guest.id, "os-start")
+    cloud.until(lambda: cloud.sql("SELECT id FROM builds WHERE state = 'waiting'"), "the start waits")
+    assert grow(guest, 91).status_code == 409
+    cloud.delete(others[0].id)
+    assert (guest.wait_stable(), sizes(guest)) == ("ACTIVE", (90, 90, 90))
+    guest.do("os-stop")
+    booked = post(cloud, "/jetbridge/v1/reservations", {"reservation": {"server": guest.id, "duration": "1h"}})
+    path = f"{cloud.url}/jetbridge/v1/reservations/{booked['reservation']['id']}"
+    grow(guest, 95).raise_for_status()
+    assert (guest.do("os-start"), sizes(guest)) == ("ACTIVE", (95, 95, 95))
+    assert [each["id"] for each in cloud.client.get(path).json()["reservation"]["servers"]] == [guest.id]
+    cloud.client.delete(path).raise_for_status()
