@@ -14,12 +14,13 @@ import threading
 from collections.abc import Callable, Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
+from dataclasses import replace
 from ipaddress import IPv4Network
 from typing import TypeVar
 
 from jetbridge.jsonform import from_json, to_json
 from jetbridge.model import host_network_plan as plan
-from jetbridge.model.host_network import BRIDGE, WIREGUARD, NetworkUpdate, Peer, tap_name
+from jetbridge.model.host_network import BRIDGE, WIREGUARD, LocalNetwork, NetworkUpdate, Peer, tap_name
 from jetbridge.model.routed import HostAddress, RoutedNetwork, RoutedState
 from jetbridge.virt.libvirt.routing import GATEWAY_MAC
 from jetbridge.virt.routed.keeper import Keeper
@@ -68,6 +69,7 @@ class Host(Namespace):
     def __init__(self, name: str, address: str) -> None:
         super().__init__()
         self.name, self.address, self.keeper = name, address, Keeper()
+        self.local: LocalNetwork | None = None
         self.accepted: tuple[int, str] | None = None
 
     def create_bridge(self) -> None:
@@ -138,7 +140,8 @@ class Site:
         self.planner.follow(state, self.peers if peers is None else peers)
         for host in self.hosts:
             update = self.planner.update(host.name, WIREGUARD_PORT, host.accepted)
-            if not host.apply(update):
+            local, host.local = host.local, update.local
+            if not host.apply(replace(update, local=None) if local == update.local else update):
                 raise LabError(f"{host.name} refused an update of the state that it had accepted")
             host.accepted = self.planner.serial, update.version
 

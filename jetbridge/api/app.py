@@ -40,6 +40,7 @@ from jetbridge.api.jetbridge import (
     imports,
     joining,
     load,
+    network_adoption,
     queue,
     quotas,
     reservations,
@@ -102,6 +103,7 @@ _OWN_MODULES = (
     cds,
     root_disks,
     routed_network,
+    network_adoption,
     tunnels,
     metrics,
 )

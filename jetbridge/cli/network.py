@@ -9,6 +9,7 @@ from typing import Annotated, Any
 import typer
 
 from jetbridge.cli.failures import NOT_FOUND, USAGE, CliError
+from jetbridge.cli.network_adoption import adopt
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 
 network = typer.Typer(no_args_is_help=True, help="Manage the routed network: floating IPs and access to hosts.")
@@ -21,6 +22,8 @@ Host = Annotated[str | None, typer.Option(help="Only this host. Default: every h
 Project = Annotated[str | None, typer.Option(help="Only this project's guests, by name or id. Default: all.")]
 
 _PATH = "/jetbridge/v1/network"
+
+network.command()(adopt)
 
 
 @network.command()

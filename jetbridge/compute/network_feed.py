@@ -59,7 +59,7 @@ class NetworkFeed:
     def is_urgent(self, host: str, accepted: Planned) -> bool:
         """Return whether the host lacks a change that matters. The directory does not matter to a host without guests."""
         planner = self._planner
-        has_guests = planner.has_ports(host) or bool(accepted.update.local.ports)
+        has_guests = planner.has_ports(host) or bool(accepted.update.local and accepted.update.local.ports)
         return accepted.serial < (planner.serial if has_guests else planner.machines_serial)
 
     def plan(self, host: str, wireguard_port: int, accepted: Planned | None, *, whole: bool = False) -> Planned:

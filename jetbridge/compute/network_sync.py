@@ -14,7 +14,7 @@ from jetbridge.db import host_addresses, host_credentials, routed, wireguard_pee
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HypervisorError, JetbridgeError, NotSupported
 from jetbridge.model import host_network_plan as plan
-from jetbridge.model.host_network import KEY_PATTERN, HostFacts, Peer
+from jetbridge.model.host_network import KEY_PATTERN, HostFacts, LocalNetwork, Peer
 from jetbridge.model.routed import RoutedState
 
 if TYPE_CHECKING:
@@ -36,6 +36,7 @@ class NetworkSync:
         self._host, self._feed = host, host.network_feed
         self._lock = threading.Lock()
         self._accepted: Planned | None = None
+        self._local: LocalNetwork | None = None  # what the host is known to have
         self._background: Callable[[Callable[[], None]], None] | None = None
         self._is_queued, self._retry_at = False, 0.0
         self.problem: str | None = None
@@ -97,25 +98,28 @@ class NetworkSync:
         self.is_offered = True
         if self._background is not None:
             self._feed.listen(host.name, self._on_poll)
-        self._record(state, facts)
-        self._send(even_if_unchanged=True)
-        if facts.key is None:  # the first update has created it
-            self._record(state, host.connection.routing.facts())
+        try:
+            self._send(even_if_unchanged=True)
+            if facts.key is None:  # the first update has created it
+                facts = host.connection.routing.facts()
+        finally:  # other hosts' guests must not reach a host that is not on the network either
+            self._record(state, facts)
 
     def _send(self, *, even_if_unchanged: bool = False) -> None:
         host, port = self._host, self._host.settings.wireguard_port
         with self._lock:
             if self._feed.refresh(host.database) is None:
                 return
-            before = self._accepted
-            planned = self._feed.plan(host.name, port, before)
-            new = planned.update
-            is_unchanged = before and (before.update.version, before.update.local) == (new.version, new.local)
-            if (even_if_unchanged or not is_unchanged) and not host.connection.routing.apply(new):
+            planned = self._feed.plan(host.name, port, self._accepted)
+            update, local, self._local = planned.update, self._local, None  # unknown, if the call fails
+            if update.local == local and not even_if_unchanged:
+                update = replace(update, local=None)
+            if (update.local or update.base != update.version) and not host.connection.routing.apply(update):
                 planned = self._feed.plan(host.name, port, None, whole=True)
                 if not host.connection.routing.apply(planned.update):
                     raise HypervisorError(operation="routing", host=host.name, reason="it refused a complete update")
             self._accepted = Planned(planned.serial, replace(planned.update, directory={}))
+            self._local = planned.update.local
 
     def _record(self, state: RoutedState, facts: HostFacts) -> None:
         """Write only what has changed, because every host must follow."""

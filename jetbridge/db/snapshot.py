@@ -103,6 +103,8 @@ def keep_revocations(copy: Path, current: Path) -> list[str] | None:
             "UPDATE host_credentials SET joined_at = ?, credential = NULL WHERE host = ?",
             [(joined_at, host) for host, joined_at in changed.items()],
         )
+        if conn.execute("SELECT 1 FROM sqlite_master WHERE name = 'wireguard_peers'").fetchone():
+            conn.executemany("DELETE FROM wireguard_peers WHERE host = ?", [(host,) for host in changed])
     return sorted(changed)
 
 

@@ -1,6 +1,6 @@
 """The desired state of the routed network on one host, and the updates in which it reaches the host.
 
-The host's own ports are few, and every update repeats them. The directory of all hosts' guests can be large, so an
+The host's own ports are few, and an update replaces them all. The directory of all hosts' guests can be large, so an
 update has only its changes.
 """
 
@@ -105,13 +105,13 @@ class Member:
 class NetworkUpdate:
     """Changes the state whose version is ``base``, or with None replaces any state.
 
-    A version is a digest of the machines and the directory, so it survives restarts of both sides. ``machines`` is None
-    if they are unchanged, and an entry of ``directory`` is None if the address is gone.
+    A version is a digest of the machines and the directory, so it survives restarts of both sides. ``local`` and
+    ``machines`` are None if they are unchanged, and an entry of ``directory`` is None if the address is gone.
     """
 
     base: str | None
     version: str
-    local: LocalNetwork
+    local: LocalNetwork | None
     machines: Machines | None = None
     directory: Mapping[str, Member | None] = field(default_factory=dict)
 
@@ -134,7 +134,7 @@ class NetworkState:
 
 def updated(state: NetworkState | None, update: NetworkUpdate) -> NetworkState | None:
     """Return the state after the update, or None if the update is based on another state."""
-    if update.base is None:
+    if update.base is None and update.local is not None:
         state = NetworkState("", update.local)
     elif state is None or state.version != update.base:
         return None
@@ -145,7 +145,9 @@ def updated(state: NetworkState | None, update: NetworkUpdate) -> NetworkState |
         else:
             directory[address] = member
     machines = state.machines if update.machines is None else update.machines
-    return NetworkState(update.version, update.local, machines, directory if update.directory else state.directory)
+    return NetworkState(
+        update.version, update.local or state.local, machines, directory if update.directory else state.directory
+    )
 
 
 @dataclass(frozen=True)

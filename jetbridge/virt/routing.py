@@ -15,7 +15,7 @@ class Routing(Protocol):
         """Describe the host's own networks. Change nothing."""
 
     def apply(self, update: NetworkUpdate) -> bool:
-        """Store the update and enforce it, then start the libvirt network. The host keeps enforcing it on its own.
+        """Store the update and enforce it, also after a reboot. With ``local``, then start the libvirt network.
 
         Return False, and change nothing, if the update is based on a state that the host does not have.
         """

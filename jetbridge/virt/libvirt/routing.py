@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Sequence
+from contextlib import suppress
 from functools import cache, partial
 from ipaddress import IPv4Network
 from typing import Any
@@ -51,15 +52,20 @@ class LibvirtRouting:
         self._session, self._helper = session, helper
 
     def facts(self) -> HostFacts:
-        if self._helper is not None:
-            return Lan.read().facts(self._helper.call("network_key"))
-        return Lan.read().facts(None if os.geteuid() else _own_keeper().public_key())
+        key = None
+        with suppress(HypervisorError):  # the addresses matter without it, and ``apply`` raises the same error
+            if self._helper is not None:
+                key = self._helper.call("network_key")
+            elif os.geteuid() == 0:
+                key = _own_keeper().public_key()
+        return Lan.read().facts(key)
 
     def apply(self, update: NetworkUpdate) -> bool:
         if not self._enforce(update):
             return False
-        if self._session.call("starting network", partial(self._start, update.local), subject=HOST_NETWORK):
-            self._enforce(NetworkUpdate(update.version, update.version, update.local))  # configures the new bridge
+        local = update.local
+        if local and self._session.call("starting network", partial(self._start, local), subject=HOST_NETWORK):
+            self._enforce(NetworkUpdate(update.version, update.version, None))  # configures the new bridge
         return True
 
     def problems(self) -> Sequence[NetworkProblem]:

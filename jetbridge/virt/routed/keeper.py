@@ -5,8 +5,10 @@ from __future__ import annotations
 import errno
 import hashlib
 import logging
+import os
 import re
 import select
+import signal
 import socket
 import subprocess
 import threading
@@ -19,6 +21,8 @@ from pathlib import Path
 
 from jetbridge.errors import HypervisorError
 from jetbridge.model.host_network import (
+    BRIDGE,
+    TAP_PREFIX,
     WIREGUARD,
     FilterRule,
     LocalNetwork,
@@ -78,17 +82,18 @@ class Keeper:
 
     def apply(self, update: NetworkUpdate) -> bool:
         """See ``Routing.apply``. Also raises the errors of ``validate``."""
-        validate(update)
         with self._locked() as before:
-            lan, cidr = Lan.read(), update.local.cidr
-            previous = before if before and before.local.cidr == cidr else None
-            if (state := updated(previous, update)) is None:
+            if (state := updated(before, update)) is None:
                 return False
-            if previous is None:
+            lan, cidr = Lan.read(), state.local.cidr
+            validate(update, cidr)
+            if before is not None and before.local.cidr == cidr:
+                if (local := _with_forgotten_ports(state, before.local, lan)) != state.local:
+                    state, update = replace(state, local=local), replace(update, local=local)
+            elif update.base is None:
                 require_free(cidr, lan.subnets)
             else:
-                local = _with_forgotten_ports(state, previous.local, lan)
-                state, update = replace(state, local=local), replace(update, local=local)
+                return False  # the stored directory belongs to the previous subnet
             try:
                 if before is None or (before.version, before.local) != (state.version, state.local):
                     counts = len(state.local.ports), len(state.directory), len(state.peers)
@@ -125,6 +130,8 @@ class Keeper:
             self._load(ruleset.render(state, surroundings, marker), marker, found)
             if is_repair:
                 logger.warning("Loaded the routed network's rules, which were missing or outdated")
+            if found is None and lan.has(BRIDGE):
+                _reload_libvirt()
         bridge.configure(state.local, floating, lan)
         # Guests also run on a host that cannot connect to the others. `doctor` reports it.
         self._warn_once(
@@ -189,6 +196,15 @@ class Keeper:
             return [] if state is None else list(_problems(state, Lan.read()))
 
 
+def _reload_libvirt() -> None:
+    """Have libvirt restore its own rules, which the same flush has removed. Until then, it can reserve no address."""
+    for daemon in ("libvirtd", "virtnetworkd", "virtnwfilterd"):
+        with suppress(OSError, ValueError):
+            pid = int(Path(f"/run/{daemon}.pid").read_text())
+            if Path(f"/proc/{pid}/comm").read_text().strip() == daemon:
+                os.kill(pid, signal.SIGHUP)
+
+
 def _drain(events: socket.socket) -> None:
     while True:
         try:
@@ -200,7 +216,8 @@ def _drain(events: socket.socket) -> None:
 
 def _with_forgotten_ports(state: NetworkState, before: LocalNetwork, lan: Lan) -> LocalNetwork:
     """Let a running guest that a restored database has forgotten keep its way out, until its address is taken."""
-    ports, rules = list(state.local.ports), dict(state.local.rules)
+    ports = [port for port in state.local.ports if port.groups != (tap_name(port.mac),)]
+    rules = {group: each for group, each in state.local.rules.items() if not group.startswith(TAP_PREFIX)}
     taken = {*(port.mac for port in ports), *(port.address for port in ports)}
     for port in before.ports:
         tap = tap_name(port.mac)
@@ -222,7 +239,7 @@ def _floating_devices(local: LocalNetwork, lan: Lan) -> dict[str, Device]:
 
 
 def _surroundings(floating: dict[str, Device], lan: Lan) -> Surroundings:
-    return Surroundings({address: device.index for address, device in floating.items()}, lan.private_indexes)
+    return Surroundings({address: device.name for address, device in floating.items()}, lan.private_bridges)
 
 
 def _marker(state: NetworkState, surroundings: Surroundings) -> str:

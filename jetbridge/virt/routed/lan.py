@@ -13,6 +13,7 @@ from jetbridge.model.host_network import BRIDGE, WIREGUARD, HostFacts
 from jetbridge.virt.routed.commands import ip_json
 
 _PRIVATE_BRIDGE = re.compile(r"(virbr|docker|podman|cni-podman|cni|lxcbr|lxdbr|incusbr)\d+|br-[0-9a-f]{12}")
+_PLAIN_NAME = re.compile(r"[\w.@+-]+", re.ASCII)  # can be written in the input of nft and ip
 _OWN_DEVICES = (BRIDGE, WIREGUARD)
 
 
@@ -27,7 +28,6 @@ def private_bridges(interfaces: Sequence[Any]) -> set[str]:
 @dataclass(frozen=True)
 class Device:
     name: str
-    index: int
     mac: str
 
 
@@ -63,10 +63,9 @@ class Lan:
         return private_bridges(self.interfaces) - {each.get("dev") for each in self._default_routes}
 
     @property
-    def private_indexes(self) -> tuple[int, ...]:
+    def private_bridges(self) -> tuple[str, ...]:
         """The bridges behind which this machine's containers and other guests are."""
-        names = self._private.difference(_OWN_DEVICES)
-        return tuple(sorted(each["ifindex"] for each in self.interfaces if each.get("ifname") in names))
+        return tuple(sorted(filter(_PLAIN_NAME.fullmatch, self._private.difference(_OWN_DEVICES))))
 
     @cached_property
     def _addresses(self) -> list[tuple[IPv4Interface, Any]]:
@@ -92,8 +91,12 @@ class Lan:
         if floating_ip in self.gateways or any(address.ip == wanted for address, _ in self._addresses):
             return None
         for address, interface in self._addresses:
-            if wanted in address.network and interface.get("link_type") == "ether":
-                return Device(interface["ifname"], interface["ifindex"], interface["address"])
+            if (
+                wanted in address.network
+                and interface.get("link_type") == "ether"
+                and _PLAIN_NAME.fullmatch(interface["ifname"])
+            ):
+                return Device(interface["ifname"], interface["address"])
         return None
 
     @property

@@ -4,7 +4,7 @@ The table ``bridge jetbridge`` ties each tap device to its port's MAC and IP add
 is routed through ``inet jetbridge``, which has the security groups and NAT.
 
 The rules match a packet's connection, not the packet, and no rule accepts a connection because it is established. So a
-removed rule also ends open connections, in both directions. Two sets cache the verdicts, and every update empties them.
+removed rule also ends open connections, in both directions. Sets cache the flows that have passed, and every update empties them.
 """
 
 from __future__ import annotations
@@ -31,9 +31,10 @@ REMOVE = "".join(f"table {table}\ndelete table {table}\n" for table in TABLES)
 _INET, _BRIDGE_TABLE = TABLES
 _OURS = f'{{ "{BRIDGE}", "{WIREGUARD}" }}'
 _CLIENT, _SERVER = "ct original ip saddr", "ct reply ip saddr"  # before source NAT, and after destination NAT
-_CONNECTION = f"{_CLIENT} . {_SERVER} . meta l4proto . ct reply proto-src"
-_CACHES = ("allowed_egress", "allowed_ingress")
-_CACHE_TYPE = "type ipv4_addr . ipv4_addr . inet_proto . inet_service; size 65535; flags dynamic,timeout; timeout 1m;"
+_FLOW = "iifname . ip saddr . ip daddr . th sport . th dport"  # nft lists a key of more fields wrongly
+_CACHES = {"tcp": "passed_tcp", "udp": "passed_udp"}
+_CACHE_TYPE = "type ifname . ipv4_addr . ipv4_addr . inet_service . inet_service; size 131072; flags dynamic,timeout; timeout 10s;"
+_ALLOW = {"egress": "accept", "ingress": "goto pass"}
 _ICMP = 1
 _TRACKED_PORTS = (6, 17, 132)  # TCP, UDP and SCTP. Not every kernel tracks the ports of other protocols
 # A connection that began while the tables were gone must not be picked up in the middle, in the wrong direction.
@@ -44,10 +45,10 @@ Chains = Mapping[str, Sequence[str]]
 
 @dataclass(frozen=True)
 class Surroundings:
-    """Interface indexes: of each floating IP's LAN, and of the bridges of containers and other guests."""
+    """Device names: of each floating IP's LAN, and of the bridges of containers and other guests."""
 
-    floating: Mapping[str, int]
-    private: tuple[int, ...] = ()
+    floating: Mapping[str, str]
+    private: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -85,12 +86,12 @@ def script(ruleset: Ruleset, loaded: Ruleset | None = None) -> str:
         lines = [
             f"delete table {_BRIDGE_TABLE}",
             f"flush table {_INET}",
-            *(f"flush set {_INET} {name}" for name in _CACHES),
+            *(f"flush set {_INET} {name}" for name in _CACHES.values()),
             *(f"delete chain {_INET} {name}" for name in loaded.chains if name not in ruleset.chains),
             *(f"delete set {_INET} {name}" for name in before if name not in ruleset.sets),
         ]
     declared = [f"set {name} {{ type ipv4_addr; }}" for name in ruleset.sets]
-    declared += [f"set {name} {{ {_CACHE_TYPE} }}" for name in _CACHES]
+    declared += [f"set {name} {{ {_CACHE_TYPE} }}" for name in _CACHES.values()]
     lines += [*_table(_INET, declared, ruleset.chains), *_table(_BRIDGE_TABLE, (), ruleset.bridge_chains)]
     for name, elements in ruleset.sets.items():
         old = before.get(name, frozenset())
@@ -118,17 +119,17 @@ def _dispatch(key: str, verdicts: Mapping[str, str]) -> list[str]:
     return [f"{key} vmap {_set(f'{value} : {verdict}' for value, verdict in verdicts.items())}"] if verdicts else []
 
 
-def _forwarding(cidr: str, floating: Sequence[LocalPort], private: Collection[int]) -> Chains:
+def _forwarding(cidr: str, floating: Sequence[LocalPort], private: Collection[str]) -> Chains:
     """A packet passes two base chains, so that one group cannot accept it for both the client and the server."""
 
     def base(priority: int, target: str) -> list[str]:
         jumps = [f"{key} {_OURS} goto {target}" for key in ("iifname", "oifname")]
-        return [f"type filter hook forward priority {priority};", *jumps]
+        cached = [f"meta l4proto {each} ct state established {_FLOW} @{name} accept" for each, name in _CACHES.items()]
+        return [f"type filter hook forward priority {priority};", *cached, *jumps]
 
     def verdict(side: str, direction: str) -> list[str]:
         return [
-            f"{side} != @ports accept",
-            *(f"meta l4proto {each} {_CONNECTION} @allowed_{direction} accept" for each in ("tcp", "udp")),
+            f"{side} != @ports {_ALLOW[direction]}",
             f"meta l4proto != {_set(_TRACKED_PORTS)} ct direction reply accept",
             f"goto {direction}_groups",
         ]
@@ -154,7 +155,11 @@ def _forwarding(cidr: str, floating: Sequence[LocalPort], private: Collection[in
             f"{_SERVER} 169.254.0.0/16 drop",  # the metadata service of a host that is itself a cloud's guest
             "ct original ip daddr @machines goto host_services",
             f"ct status dnat {_SERVER} != {cidr} goto host_services",  # a port that Docker has published
-            *([f"ct direction original oif {_set(private)} goto host_services"] if private else []),
+            *(f'ct direction original oifname "{name}" goto host_services' for name in private),
+        ],
+        "pass": [
+            *(f"meta l4proto {each} ct state established add @{name} {{ {_FLOW} }}" for each, name in _CACHES.items()),
+            "accept",
         ],
         "receiver": [
             "ct state related meta l4proto icmp accept",
@@ -217,11 +222,9 @@ def _host(gateway: str, openings: Sequence[Opening]) -> Chains:
 def _groups(ports: Sequence[LocalPort], rules: Mapping[str, Sequence[FilterRule]]) -> Chains:
     chains: dict[str, Sequence[str]] = {}
     for direction, own, remote in (("egress", _CLIENT, _SERVER), ("ingress", _SERVER, _CLIENT)):
-        remember = f"ct state established add @allowed_{direction} {{ {_CONNECTION} }}"
-        chains[f"allow_{direction}"] = [*(f"meta l4proto {each} {remember}" for each in ("tcp", "udp")), "accept"]
         for group, listed in rules.items():
             chains[f"{direction}_{_name(group)}"] = [
-                " ".join((*_matches(rule, remote), f"goto allow_{direction}"))
+                " ".join((*_matches(rule, remote), _ALLOW[direction]))
                 for rule in listed
                 if rule.egress == (direction == "egress")
             ]
@@ -268,12 +271,12 @@ def _members(state: NetworkState, rules: Mapping[str, Sequence[FilterRule]]) -> 
     return {f"members_{_name(group)}": frozenset(addresses) for group, addresses in members.items()}
 
 
-def _nat(floating: Sequence[LocalPort], lans: Mapping[str, int]) -> Chains:
+def _nat(floating: Sequence[LocalPort], lans: Mapping[str, str]) -> Chains:
     inbound = [f"ip daddr {port.floating_ip} dnat ip to {port.address}" for port in floating]
     outbound = [
         f"ip saddr {port.address} {target} snat ip to {port.floating_ip}"
         for port in floating
-        for target in (f"oif {lans[str(port.floating_ip)]}", f"ip daddr {port.address}")
+        for target in (f'oifname "{lans[str(port.floating_ip)]}"', f"ip daddr {port.address}")
     ]
     return {
         "nat_prerouting": ["type nat hook prerouting priority -101;", *inbound],
@@ -311,6 +314,7 @@ def _anti_spoofing(ports: Sequence[LocalPort]) -> Chains:
         sources = f"{{ {port.address}, 0.0.0.0 }}"
         chains[f"from_{tap_name(port.mac)}"] = [
             f"ether saddr != {port.mac} drop",
+            f"ip saddr {port.address} ip protocol tcp accept",  # most packets
             f"udp dport 67 @th,288,48 != 0x{port.mac.replace(':', '')} drop",  # the client of a DHCP message
             f"ip saddr {sources} accept",
             f"arp saddr ether {port.mac} arp saddr ip {sources} accept",

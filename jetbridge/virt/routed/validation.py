@@ -15,17 +15,12 @@ _GROUP = re.compile(r"[0-9A-Za-z-]{1,36}")
 _MAC = re.compile(r"[0-9a-f]{2}(:[0-9a-f]{2}){5}")
 
 
-def validate(update: NetworkUpdate) -> None:
-    """Raises ``Forbidden`` or ``Invalid``."""
-    local = update.local
-    subnet = parse_subnet(local.cidr)
-    _require("subnet", [local.cidr], lambda text: text == str(subnet))
-    _require("MTU", [local.mtu], lambda mtu: 576 <= mtu <= 9000)
-    _require("WireGuard port", [local.wireguard_port], lambda port: 1024 <= port <= 65535)
-    first, last = subnet[2], subnet[-2]
-    guests = (*(port.address for port in local.ports), *(each for opening in local.openings for each in opening.guests))
-    _require("guest address", (*guests, *update.directory), lambda text: first <= IPv4Address(text) <= last)
-    _validate_local(local, subnet)
+def validate(update: NetworkUpdate, cidr: str) -> None:
+    """``cidr`` is the subnet after the update. Raises ``Forbidden`` or ``Invalid``."""
+    subnet = parse_subnet(cidr)
+    _require_guests(update.directory, subnet)
+    if update.local is not None:
+        _validate_local(update.local, subnet)
     if update.machines is not None:
         _validate_machines(update.machines)
 
@@ -38,7 +33,17 @@ def require_free(cidr: str, used: Iterable[str]) -> None:
         )
 
 
+def _require_guests(addresses: Iterable[str], subnet: IPv4Network) -> None:
+    first, last = subnet[2], subnet[-2]
+    _require("guest address", addresses, lambda text: first <= IPv4Address(text) <= last)
+
+
 def _validate_local(local: LocalNetwork, subnet: IPv4Network) -> None:
+    _require("subnet", [local.cidr], lambda text: text == str(subnet))
+    _require("MTU", [local.mtu], lambda mtu: 576 <= mtu <= 9000)
+    _require("WireGuard port", [local.wireguard_port], lambda port: 1024 <= port <= 65535)
+    _require_guests((port.address for port in local.ports), subnet)
+    _require_guests((each for opening in local.openings for each in opening.guests), subnet)
     floating = [port.floating_ip for port in local.ports if port.floating_ip is not None]
     for values in (floating, [port.address for port in local.ports], [port.mac for port in local.ports]):
         if len(set(values)) != len(values):

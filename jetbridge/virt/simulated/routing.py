@@ -27,11 +27,11 @@ class SimulatedRouting:
         return HostFacts((f"{address}/{LAN.prefixlen}",), (str(LAN[1]),), (str(LAN),), key)
 
     def apply(self, update: NetworkUpdate) -> bool:
-        machine, cidr = self._machine, update.local.cidr
-        validate(update)
+        machine = self._machine
         with machine.call("apply_network"), machine.lock:
             if (state := updated(machine.routed, update)) is None:
                 return False
+            validate(update, cidr := state.local.cidr)
             if is_new := machine.state.routed_subnet != cidr:
                 require_free(cidr, [str(LAN)])
                 with machine.changing() as stored:

@@ -111,9 +111,9 @@ def test_the_stored_state_stays_small_and_survives_a_torn_write(tmp_path):
     ids=repr,
 )
 def test_root_refuses_what_is_not_plain_data_of_the_network(changes):
-    validate(NetworkUpdate(None, "1", LOCAL))
+    validate(NetworkUpdate(None, "1", LOCAL), LOCAL.cidr)
     with pytest.raises((Forbidden, Invalid)):
-        validate(NetworkUpdate(None, "1", replace(LOCAL, **changes)))
+        validate(NetworkUpdate(None, "1", local := replace(LOCAL, **changes)), local.cidr)
 
 
 @pytest.mark.parametrize(
@@ -128,7 +128,7 @@ def test_root_refuses_what_is_not_plain_data_of_the_network(changes):
 )
 def test_root_refuses_invalid_facts_about_other_hosts(changes):
     with pytest.raises(Forbidden):
-        validate(NetworkUpdate(None, "1", LOCAL, **changes))
+        validate(NetworkUpdate(None, "1", LOCAL, **changes), LOCAL.cidr)
 
 
 def test_only_usable_addresses_of_a_hosts_report_are_kept():

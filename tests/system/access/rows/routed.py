@@ -109,6 +109,7 @@ ROWS = [
     Row(f"GET {J}/network?of=<allowance>", ANY_USER),
     Row(f"DELETE {J}/network/allowances/<allowance>", ADMIN),
     Row(f"POST {J}/network/allowances", ADMIN, NEW_ALLOWANCE),
+    Row(f"POST {J}/network/adopt", ADMIN, {}),
     Row(f"POST {J}/network/offers", ADMIN, NEW_OFFER),
     Row(f"DELETE {J}/network/offers/<offer>", ADMIN),
 ]

@@ -1,0 +1,89 @@
+"""POST /jetbridge/v1/network/adopt: creates the routed network, which becomes ``default``."""
+
+from __future__ import annotations
+
+import logging
+from concurrent.futures import ThreadPoolExecutor
+from contextvars import copy_context
+from typing import Any
+
+from fastapi import APIRouter
+
+from jetbridge.api.agents import SOURCE
+from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.fields import Body, Line
+from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.jetbridge.network import EMBEDDED, UPDATE
+from jetbridge.api.policy import needs
+from jetbridge.db import ports, routed, services
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, JetbridgeError
+from jetbridge.model.network import network_id
+from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.subnet_choice import free_subnet, overlap, parse_subnet, valid_subnets
+
+logger = logging.getLogger(__name__)
+
+HOSTS_AT_ONCE, HOST_SECONDS = 8, 60.0
+
+
+class Adoption(Body):
+    subnet: Line | None = None
+
+
+router = APIRouter(prefix=PREFIX, include_in_schema=False)
+
+
+@router.post("/network/adopt", dependencies=[needs(UPDATE), EMBEDDED])
+def adopt(body: Adoption, call: ComputeCall) -> Any:
+    """It can be repeated. Another subnet replaces that of a network without ports."""
+    wanted = None if body.subnet is None else str(parse_subnet(body.subnet))
+    with call.services.database.read() as conn:
+        before = routed.get(conn)
+    cidr, hosts = before and before.cidr, _ask_hosts(call)
+    if is_new := cidr is None or wanted not in (None, cidr):
+        used = {host: valid_subnets(reply["subnets"]) for host, reply in hosts.items()}
+        cidr = wanted or free_subnet(each for subnets in used.values() for each in subnets)
+        for host, subnets in used.items():
+            if found := overlap(cidr, subnets):
+                raise Conflict(f"The subnet {cidr} overlaps the route of host {host} to {found}. Choose another.")
+        call.services.database.write(lambda conn: _store(conn, str(cidr)))
+        logger.info("[%s] User %s set up the routed network %s", call.context.request_id, call.context.user, cidr)
+        hosts = _ask_hosts(call)
+    with call.services.database.read() as conn:
+        left = ports.of_network(conn, network_id("default"))
+    views = [{"host": host, "problem": reply["problem"]} for host, reply in sorted(hosts.items())]
+    return {"cidr": cidr, "changed": is_new, "hosts": views, "unfiltered_ports": left}
+
+
+def _store(conn: Connection, cidr: str) -> None:
+    routed.lock(conn)
+    if (network := routed.get(conn)) is None:
+        routed.create(conn, cidr)
+    elif count := ports.of_network(conn, NETWORK_ID):
+        raise Conflict(f"The network default has {count} ports in {network.cidr}, so its subnet cannot change.")
+    else:
+        routed.renumber(conn, cidr)
+
+
+def _ask_hosts(call: Call) -> dict[str, Any]:
+    """Have each host set up the routed network if there is one, and return its other subnets and its problem."""
+    down_time = call.services.settings.service_down_time
+    with call.services.database.read() as conn:
+        agents = services.computes(conn, services.hosts_of(conn, services.COMPUTE))
+
+    def ask(host: str) -> Any:
+        if not agents[host].is_alive(utcnow(), down_time):
+            return {"subnets": [], "problem": "It is down, and sets up the network when it returns"}
+        try:
+            bus = call.services.bus
+            return bus.call(
+                call.context, "compute", "join_network", {}, source=SOURCE, server=host, timeout=HOST_SECONDS
+            )
+        except JetbridgeError as error:
+            return {"subnets": [], "problem": error.message}
+
+    with ThreadPoolExecutor(HOSTS_AT_ONCE, thread_name_prefix="adopt") as threads:
+        replies = {host: threads.submit(copy_context().run, ask, host) for host in agents}
+    return {host: reply.result() for host, reply in replies.items()}
