@@ -197,6 +197,22 @@ $(VENV)/.console: $(VENV)/.run scripts/setup tests/console/package-lock.json
 	@scripts/setup console
 	@touch $@
 
+.PHONY: test-clients test-clients-short setup-terraform setup-clients
+
+# Real OpenTofu, Packer, Libcloud, fog and promtool against a service with TLS. Their real guest needs root.
+test-clients: setup-terraform setup-clients setup-lab
+	$(PYTEST) --all tests/clients --ignore tests/clients/test_real_guest.py
+	$(BIN)/pytest --all tests/clients/test_real_guest.py
+
+test-clients-short: setup-terraform
+	$(PYTEST) --all -m ci tests/clients/test_terraform.py
+
+setup-terraform: setup-test
+	@scripts/setup terraform
+
+setup-clients: setup-test
+	@scripts/setup clients
+
 .PHONY: test-openstack test-tempest lock-openstack
 
 # The released Keystone, Glance, Neutron, Placement, Cyborg and Horizon, and real guests on Open vSwitch. Needs root.

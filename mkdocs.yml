@@ -34,6 +34,11 @@ nav:
       - how-to/queue.md
       - how-to/reservations.md
       - how-to/idle-gpus.md
+  - Automation:
+      - how-to/application-credentials.md
+      - how-to/terraform.md
+      - how-to/packer.md
+      - how-to/monitor-guests.md
   - Devices:
       - how-to/vgpus.md
       - how-to/accelerators.md
@@ -93,6 +98,7 @@ nav:
       - reference/operations.md
       - reference/restore.md
       - reference/api.md
+      - reference/clients.md
       - reference/export-format.md
       - reference/fleet-file.md
       - reference/limits.md

@@ -25,14 +25,14 @@ Phase = Sequence[Lane]
 
 CI: Sequence[Phase] = (
     # Packages are installed before any lab starts, because the lab reads this machine's files.
-    (("test-fresh DEBIAN=13",), ("check-locks", "setup-servers setup-lab setup-console")),
+    (("test-fresh DEBIAN=13",), ("check-locks", "setup-servers setup-lab setup-console setup-terraform")),
     (("test-slow",),),
     # Each of these keeps about one core busy.
-    (("lab-short", "test-guest-short"), ("test-stock-short", "test-console", "test-kill-short")),
+    (("lab-short", "test-guest-short", "test-clients-short"), ("test-stock-short", "test-console", "test-kill-short")),
 )
 
 _RELEASE_SUITES = (
-    *("check-locks", "test-fresh DEBIAN=12", "test-fresh DEBIAN=13", "test-slow", "test-console"),
+    *("check-locks", "test-fresh DEBIAN=12", "test-fresh DEBIAN=13", "test-slow", "test-console", "test-clients"),
     *("test-kill", "test-guest", "test-stock", "lab"),
     *("test-joined", "test-services", "test-placement", "test-load", "test-failover"),
     "test-long SEED=1 OPERATIONS=5000",

@@ -2,8 +2,6 @@
 
 import io
 import json
-import shlex
-import socket
 import ssl
 import subprocess
 import sys
@@ -21,11 +19,11 @@ from jetbridge.install.plan import CLOUDS, CONFIG, STATE, TLS
 from tests.servers.certificates import Certificates
 from tests.system.clients import openstack_client
 from tests.system.cloud import Cloud, fleet, gpu, host
+from tests.system.installation import ADDRESS, installed
 from tests.system.teams import with_users
 
 pytestmark = [pytest.mark.slow, pytest.mark.all_in_one]
 
-ADDRESS = "127.0.0.2"
 EXISTING_CLOUDS_YAML = (
     "# my clouds\nclouds:\n    work:  # do not touch\n        auth: {auth_url: 'https://work.example/v3'}\n"
 )
@@ -35,23 +33,8 @@ EXISTING_CLOUDS_YAML = (
 def machine(tmp_path_factory):
     """An existing installation that was opened to other computers, and runs its unit's command."""
     root = tmp_path_factory.mktemp("machine")
-    with socket.create_server((ADDRESS, 0)) as probe:
-        port = probe.getsockname()[1]
-    assert run(["init", "--root", str(root), "--yes", "--port", str(port)]) == 0
-    assert run(["init", "--root", str(root), "--yes", "--listen", ADDRESS]) == 0
-    unit = (root / "etc/systemd/system/jetbridge.service").read_text()
-    words = shlex.split(next(line for line in unit.splitlines() if line.startswith("ExecStart=")))[1:]
-    words = [f"{root}{word}" if word.startswith("/") else word for word in words]
-    cloud = Cloud(root)
-    cloud.write_fleet(fleet(host("gpu1", [gpu(0x10)])))
-    command = [sys.executable, "-m", "jetbridge.cli.main", *words, "--fleet", cloud.fleet_file, "--placement-port=0"]
-    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as service:
-        try:
-            url = next(line for line in service.stdout if line.startswith("ready ")).split()[1]
-            cloud.state = root / STATE
-            yield SimpleNamespace(root=root, url=url, cloud=cloud)
-        finally:
-            service.terminate()
+    with installed(root, fleet(host("gpu1", [gpu(0x10)]))) as cloud:
+        yield SimpleNamespace(root=root, url=cloud.url, cloud=cloud)
 
 
 @pytest.fixture
