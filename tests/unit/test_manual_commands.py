@@ -30,6 +30,7 @@ OPENSTACK = {
 
 def commands_in(text: str, program: str) -> Iterator[list[str]]:
     """Yield the arguments of the program's commands: in transcripts, in indented blocks and between backticks."""
+    text = text.replace("\\\n", " ")
     lines = re.findall(r"^(?:\$ | {4,})(\S.*)$", text, re.MULTILINE) + re.findall(r"`([^`\n]+)`", text)
     for line in lines:
         for arguments in re.findall(rf"(?:^|sudo |until |do |[|;&(] ?){program} ([a-z-][^|;&)>#]*)", line):
