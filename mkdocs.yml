@@ -19,6 +19,8 @@ nav:
   - Servers:
       - how-to/images.md
       - how-to/reach-a-guest.md
+      - how-to/floating-ips.md
+      - how-to/security-groups.md
       - how-to/web-console.md
       - how-to/serial-and-vnc.md
       - how-to/resize-and-move.md
