@@ -57,6 +57,7 @@ SOCKET = f"{PREFIX}socket"
 NOVNC = f"{PREFIX}novnc"
 NOVNC_PAGE = "vnc_lite.html"
 CONNECT_SECONDS = 10
+UNREACHABLE = "The API cannot reach the server's host. Set [vnc]server_proxyclient_address on that host."
 CHUNK = 256 * 1024
 OPENING_SESSIONS = 4
 """How many of a project's consoles and tunnels wait for their agents at once. A burst must not hold up others."""
@@ -190,8 +191,7 @@ async def connect_relay(relay: Payload) -> SocketStream:
         with anyio.fail_after(CONNECT_SECONDS):
             guest = await anyio.connect_tcp(relay["address"], relay["port"])
     except OSError:
-        reason = "The API cannot reach the server's host. Set [vnc]server_proxyclient_address on that host."
-        raise ServiceUnavailable(reason=reason) from None
+        raise ServiceUnavailable(reason=UNREACHABLE) from None
     await guest.send(relay["secret"].encode())
     return guest
 

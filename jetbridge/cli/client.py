@@ -189,12 +189,13 @@ class Client:
         """Yield the size and data of the body at ``path``, after an earlier request has logged in. Raises ``CliError``."""
         import httpx
 
+        from jetbridge.cli.download import fetch
+
         try:
-            with self._http.stream("GET", path, timeout=self.seconds) as response:
+            with fetch(self._http, path, self.seconds, self.websocket_tls()) as (response, chunks):
                 if response.status_code != 200:
-                    response.read()
                     self._parse_response(response)
-                yield int(response.headers.get("content-length", 0)), response.iter_bytes()
+                yield int(response.headers.get("content-length", 0)), chunks
         except httpx.TransportError as error:
             raise CliError(f"the download from {self.base} was interrupted: {error}", FAILURE) from None
 

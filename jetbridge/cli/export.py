@@ -8,6 +8,7 @@ import tempfile
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
+from functools import partial
 from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, BinaryIO
@@ -24,6 +25,7 @@ if TYPE_CHECKING:
 _POLL_SECONDS = 0.05, 1.0  # the first and the longest pause
 _HEAD_BYTES = 2 << 20  # the start of an export, long enough for the largest manifest
 _COPY_SECONDS = 3600  # the service answers only after it has stored or copied the last disk
+_WRITE_BEHIND_BYTES = 32 << 20
 _TAR = {"Content-Type": "application/x-tar"}
 _WITHOUT_OPERATION = ("resized", "shelved_offloaded", "rescued", "error")
 """A server in these states, or one that waits for its start, admits no export operation. It is read as a backup reads it."""
@@ -129,19 +131,22 @@ def import_(
     given |= {"security_group": security_group, "project": project}
     options = {key: value for key, value in given.items() if value is not None}
 
-    def check(head: bytes) -> None:
-        reply = client.send("POST", "/jetbridge/v1/imports", {**options, "check": "true"}, headers=_TAR, content=head)
-        if project is not None and "kind" not in reply["import"]:  # it would ignore the option
-            raise CliError("the service is too old for --project. Upgrade it")
-
+    check = partial(check_import, client, options)
     with _export_libvirt_guest(str(file), check) if libvirt else _open_export_file(file, check) as (size, chunks):
         send_import(client, options, size, chunks, as_json=as_json)
+
+
+def check_import(client: Client, options: Mapping[str, Any], head: bytes) -> None:
+    """Raise ``CliError`` if the export that begins with ``head`` would be refused. This also logs in."""
+    reply = client.send("POST", "/jetbridge/v1/imports", {**options, "check": "true"}, headers=_TAR, content=head)
+    if "project" in options and "kind" not in reply["import"]:  # it would ignore the option
+        raise CliError("the service is too old for --project. Upgrade it")
 
 
 def send_import(
     client: Client, options: Mapping[str, Any], size: int | None, chunks: Iterable[bytes], *, as_json: bool
 ) -> None:
-    """Upload an export after an earlier request has logged in, wait for its server, and print the result."""
+    """Upload an export after ``check_import``, wait for its server, and print the result."""
     from jetbridge.cli.output import cell, note, print_json, warn
 
     client.seconds = max(client.seconds, _COPY_SECONDS)
@@ -237,16 +242,16 @@ def _atomic_output(file: Path, *, replace: bool) -> Iterator[BinaryIO]:
         fix = "Choose another name, or add --force" if file.is_file() else "Name a new file"
         raise CliError(f"{file} exists. {fix}", USAGE)
     try:
-        descriptor, partial = tempfile.mkstemp(".partial", f".{file.name[:100]}.", file.parent)
+        descriptor, unfinished = tempfile.mkstemp(".partial", f".{file.name[:100]}.", file.parent)
         try:
             with open(descriptor, "wb") as target:
                 yield target
                 target.flush()
                 os.fsync(descriptor)
-            os.replace(partial, file)
+            os.replace(unfinished, file)
         finally:
             with suppress(FileNotFoundError):
-                os.unlink(partial)
+                os.unlink(unfinished)
     except OSError as error:
         raise CliError(f"cannot write {file}: {error.strerror or error}", FAILURE) from None
 
@@ -282,8 +287,14 @@ def _export_libvirt_guest(
 
 
 def _tee(chunks: Iterable[bytes], target: BinaryIO) -> Iterator[bytes]:
+    unsynced = 0
     for chunk in chunks:
-        target.write(chunk)
+        unsynced += target.write(chunk)
+        if unsynced >= _WRITE_BEHIND_BYTES:
+            unsynced = 0
+            # This makes Linux begin to write, so that the disk works during the download and not only in the last sync.
+            with suppress(OSError, AttributeError):  # a pipe, or macOS
+                os.posix_fadvise(target.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
         yield chunk
 
 

@@ -86,9 +86,9 @@ def is_opted_out(server: Server) -> bool:
 
 
 def has_local_disks(server: Server) -> bool:
-    """Return whether the server has been built, and boots from a disk that is not in Cinder."""
-    boots_from_cinder = any(each.boots and each.compute_node_id is None for each in server.attached_volumes)
-    return server.launched_at is not None and server.task_state is not TaskState.DELETING and not boots_from_cinder
+    """Return whether the server has been built, and has a root disk that is not in Cinder. A boot volume can be detached."""
+    has_root = not server.flavor.volume_backed or any(each.boots for each in server.local_volumes)
+    return server.launched_at is not None and server.task_state is not TaskState.DELETING and has_root
 
 
 def has_data(volume: LocalVolume) -> bool:

@@ -111,6 +111,21 @@ def test_a_server_is_exported_and_imported_and_a_truncated_file_is_refused(page,
     expect(page.locator("td[data-label=Name]")).to_have_text(["restored", "original"])
 
 
+def test_the_pages_show_what_has_no_recent_backup(page, cloud):
+    server, backups = boot_as(cloud, "member", "unsaved"), f"{cloud.url}/jetbridge/v1/backups"
+    cloud.client.put(backups, json={"enabled": True}).raise_for_status()
+    cloud.client.post(f"{backups}/results", json={"id": server, "kind": "server"}).raise_for_status()
+    cloud.execute_sql("UPDATE backups SET saved_at = '2020-01-01 00:00:00' WHERE id = :id", id=server)
+    try:
+        sign_in(page, cloud, "member", "servers")
+        expect(page.get_by_text("No recent backup")).to_be_visible()
+        check_layout(page, "no recent backup")
+        visit(page, cloud, f"servers/{server}")
+        expect(page.locator("dt:has-text('Last backup') + dd")).to_contain_text("2020")
+    finally:
+        cloud.client.put(backups, json={"enabled": False})
+
+
 def test_the_download_form_needs_a_token_and_reaches_only_exports(cloud):
     export = f"/jetbridge/v1/servers/{boot_as(cloud, 'member', 'private')}/exports/1/file"
 

@@ -7,6 +7,7 @@ import httpx
 import pycdlib
 import pytest
 
+from jetbridge import archive
 from jetbridge.config.settings import Settings
 from jetbridge.image import tiny
 from jetbridge.service.allinone import AllInOne
@@ -77,6 +78,9 @@ def test_the_rescue_system_gets_the_disk_after_it_has_booted_and_repairs_it(host
     type_in(host, guest, REPAIR)
     assert "found: broken" in shows(guest, "\ndone")
     check_audit(cloud)
+    backup = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{guest.id}/archive").raise_for_status().content
+    disks = [(member.role, b"".join(data)) for member, data in archive.Reader([backup]).members()]
+    assert [(role, b"repaired" in data) for role, data in disks] == [("root", True)]
     assert guest.do("unrescue") == "ACTIVE"
     assert "root holds: repaired." in shows(guest, READY)
     assert host.run(f"virsh dumpxml --inactive {guest.id}") == defined

@@ -254,6 +254,8 @@ class Members:
             self._markers.written[server.uuid] = marker
         if name == "export" and response.is_success:
             self._download(user, server, response.json()["export"]["id"])
+        elif name == "export":  # a nightly backup reads a server in any state, and must change nothing
+            self._cloud.send(user, "GET", f"/jetbridge/v1/servers/{server.uuid}/archive?volumes=true")
         self._count(name, response)
         return response
 

@@ -13,7 +13,9 @@ from jetbridge.cli.failures import CliError
 from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.system.backups import BACKUPS, Nightly
 from tests.system.cloud import fleet, gpu, host, running
+from tests.system.joined import JoinedCloud
 from tests.system.moves import Guest, check_audit, flavor, force_down
+from tests.system.routed import adopt
 from tests.system.teams import VISION, with_users
 from tests.system.test_guest_state import EPHEMERAL, TPM, boot_uefi, firmware_state
 from tests.system.volumes import GPU, Volume, boot, new
@@ -60,16 +62,19 @@ def test_an_admin_imports_a_file_into_a_project_and_its_quota(nightly, tmp_path)
     assert "quota exceeded" in nightly.client("import", file, "--project", "vision", code=1)
 
 
-@pytest.mark.parametrize("state", ["VERIFY_RESIZE", "SHELVED_OFFLOADED"])
-def test_a_member_exports_a_resized_or_shelved_server(nightly, tmp_path, state):
+@pytest.mark.parametrize("state", ["VERIFY_RESIZE", "SHELVED_OFFLOADED", "RESCUE"])
+def test_a_member_exports_a_server_that_admits_no_operation(nightly, tmp_path, state):
     guest = nightly.boot("vm")
     nightly.volume("weights", guest)
     if state == "VERIFY_RESIZE":
         guest.do("resize", {"flavorRef": flavor(nightly.cloud, {}, disk=2)})
+    elif state == "RESCUE":
+        guest.do("rescue")
+        guest.write("rescue system")
     else:
         guest.do("shelve")
     assert "could not be found" in nightly.client("export", guest.id, tmp_path / "vm.tar", user="bo", code=3)
-    nightly.client("export", guest.id, tmp_path / "vm.tar", "--volumes", user="ana")
+    assert "by hand" not in nightly.client("export", guest.id, tmp_path / "vm.tar", "--volumes", user="ana")
     assert guest.wait_stable() == state
     copy = Guest(nightly.cloud, nightly.client("import", tmp_path / "vm.tar", "--json")["id"])
     assert (copy.read(), Volume.of(copy)[0].read_in(copy)) == ("vm", "weights")
@@ -198,6 +203,45 @@ def test_only_what_a_lost_host_had_is_restored_on_the_others(nightly):
     assert (intact.read(), intact.wait_stable(), read_data(detached.file)) == ("newer", "ACTIVE", "detached")
     nightly.teams.delete({"id": intact.id})
     assert (lost.do("os-start"), lost.read(), attached.read_in(lost)) == ("ACTIVE", "h1", "attached")
+
+
+@slow
+def test_a_joined_host_that_lost_its_disks_gets_them_back(tmp_path, capsys):
+    cloud = JoinedCloud(tmp_path, with_users(tmp_path))
+    cloud.write_fleet(fleet(host("h1", [gpu(1)])))
+    cloud.start()
+    try:
+        nightly = Nightly(cloud, capsys)
+        guest = nightly.boot("vm", specs=GPU)
+        attached, detached = nightly.volume("attached", guest), nightly.volume("detached", guest)
+        detached.detach(guest).raise_for_status()
+        detached.wait("available")
+        nightly.set_up()
+        assert nightly.night() == dict.fromkeys([guest.id, detached.id, None])
+        guest.do("os-stop")
+        for folder in (guest.disk.parent, attached.file.parent):
+            shutil.rmtree(folder)
+        assert "3 restored, 0 failed" in nightly("restore", "--all", "--yes")
+        assert (guest.do("os-start"), guest.read(), attached.read_in(guest)) == ("ACTIVE", "vm", "attached")
+        assert read_data(detached.file) == "detached"
+        check_audit(cloud)
+    finally:
+        cloud.stop()
+
+
+@slow
+def test_a_restored_server_keeps_its_security_groups(nightly):
+    adopt(nightly.cloud)
+    groups = f"{nightly.cloud.url}/network/v2.0/security-groups"
+    group = nightly.teams.ok("POST", groups, {"security_group": {"name": "closed"}}, "ana")["security_group"]["id"]
+    nightly.teams.ok("POST", groups, {"security_group": {"name": "closed"}})  # the admin's own must not be taken
+    guest = nightly.boot("vm", networks="auto", security_groups=[{"name": "closed"}])
+    guest.do("shelve")
+    nightly.set_up()
+    nightly.night()
+    copy = nightly("restore", guest.id, "--json")["id"]
+    (port,) = nightly.teams.ok("GET", f"/network/v2.0/ports?device_id={copy}")["ports"]
+    assert port["security_groups"] == [group]
 
 
 @slow

@@ -101,6 +101,7 @@ def test_it_boots_snapshots_and_exports_a_server_with_a_volume_across_a_cut_link
     assert [guest.do("reboot", {"type": kind}) for kind in ("SOFT", "HARD")] == ["ACTIVE"] * 2
     assert post(cloud, f"/compute/v2.1/servers/{guest.id}/action", {"os-getConsoleOutput": {}})["output"]
     assert run(["export", guest.id, str(tmp_path / "vm.tar"), "--volumes", "--url", cloud.url]) == 0
+    assert "Upgrade Jetbridge on old" in cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{guest.id}/archive").text
     assert (guest.wait_stable(), guest.read(), volume.read_in(guest)) == ("ACTIVE", guest.id, volume.id)
     check_agreement(cloud)
 

@@ -20,10 +20,9 @@ from starlette.concurrency import run_in_threadpool
 from jetbridge import archive
 from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import STREAM, Call, ComputeCall
-from jetbridge.api.console_proxy import CONNECT_SECONDS, connect_relay
 from jetbridge.api.host_names import redact_host_in_errors
 from jetbridge.api.jetbridge.access import PREFIX, find_server
-from jetbridge.api.jetbridge.exports import EXPORT, TAR, Download, attached_volumes
+from jetbridge.api.jetbridge.exports import EXPORT, TAR, Download, attached_volumes, connect
 from jetbridge.api.policy import needs
 from jetbridge.db import shelved_firmware, volumes
 from jetbridge.db.clock import utcnow
@@ -62,7 +61,7 @@ def _admitted(call: Call, key: str, with_volumes: bool) -> Server:
     server = find_server(call.services, call.context, key)
     call.require_owner(server.project_id, server.user_id)
     if not has_local_disks(server):
-        raise Conflict(f"Server {server.uuid} has no disk on a host: it is not built, is being deleted or uses Cinder.")
+        raise Conflict(f"Server {server.uuid} is not built, is being deleted, or has no root disk outside Cinder.")
     if server.flavor.volume_backed and not with_volumes:
         raise Conflict(f"The root disk of server {server.uuid} is a volume. Export it with --volumes.")
     with call.services.database.read() as conn:
@@ -100,8 +99,8 @@ class _HostArchive:
         size: int | None = self._ask("archive_state", {"key": self._key})["size"]
         return size
 
-    def relay(self) -> Payload:
-        return self._ask("open_export", {"server_uuid": self._uuid, "key": self._key})
+    def connect(self) -> socket.socket:
+        return connect(self._ask("open_export", {"server_uuid": self._uuid, "key": self._key}))
 
     def chunks(self) -> Iterator[bytes]:
         """Prepare and read the archive in this thread. A failure of the connection ends it early."""
@@ -110,10 +109,8 @@ class _HostArchive:
             if self.size() is not None:
                 break
             time.sleep(pause)
-        relay = self.relay()
-        with suppress(OSError), socket.create_connection((relay["address"], relay["port"]), CONNECT_SECONDS) as host:
+        with suppress(OSError), self.connect() as host:
             host.settimeout(_IDLE_SECONDS)
-            host.sendall(relay["secret"].encode())
             yield from iter(partial(host.recv, archive.CHUNK), b"")
 
     def _ask(self, method: str, payload: Payload) -> Payload:
@@ -135,7 +132,7 @@ async def _download(prepared: _HostArchive, request: Request) -> StreamingRespon
         if await request.is_disconnected():  # the host ends a copy that nobody asks about
             raise Conflict("The client has gone.")
         await anyio.sleep(next(pauses))
-    return Download(await connect_relay(await run_in_threadpool(prepared.relay)), {"Content-Length": str(size)})
+    return Download(await run_in_threadpool(prepared.connect), {"Content-Length": str(size)})
 
 
 def _shelved(call: Call, server: Server, with_volumes: bool) -> tuple[archive.Manifest, dict[str, Iterable[bytes]]]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import socket
 from collections.abc import AsyncIterator
 from contextlib import suppress
 from functools import partial
@@ -9,7 +10,6 @@ from typing import Annotated, Any
 from urllib.parse import quote
 
 import anyio
-from anyio.abc import SocketStream
 from fastapi import APIRouter, Path
 from fastapi.responses import StreamingResponse
 from starlette.concurrency import run_in_threadpool
@@ -18,7 +18,7 @@ from starlette.types import Receive, Scope, Send
 from jetbridge.api.agents import call_agent
 from jetbridge.api.call import STREAM, Call, ComputeCall
 from jetbridge.api.compute.server_workflows import begin, load_for_workflow
-from jetbridge.api.console_proxy import connect_relay
+from jetbridge.api.console_proxy import CONNECT_SECONDS, UNREACHABLE
 from jetbridge.api.fields import Body
 from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.api.jetbridge.access import PREFIX, find_server
@@ -27,9 +27,10 @@ from jetbridge.archive import CHUNK
 from jetbridge.db import operations, quotas, servers
 from jetbridge.db.connection import Connection, is_writer
 from jetbridge.db.server_filter import ServerFilter
-from jetbridge.errors import Conflict, NotFound, ProjectShareUsed
+from jetbridge.errors import Conflict, NotFound, ProjectShareUsed, ServiceUnavailable
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server, VmState
+from jetbridge.rpc.bus import Payload
 
 EXPORT = "jetbridge:servers:export"
 TAR = "application/x-tar"
@@ -65,7 +66,7 @@ async def download(key: str, export_id: ExportId, call: ComputeCall) -> Streamin
     if (size := operation.details["export"].get("size")) is None or operation.reason:
         raise Conflict(f"Export {export_id} is not ready. Wait until its state is ready.")
     request = {"server_uuid": server.uuid, "key": operation.details["uuid"]}
-    relay = await connect_relay(await run_in_threadpool(call_agent, call, server, "open_export", request))
+    relay = await run_in_threadpool(lambda: connect(call_agent(call, server, "open_export", request)))
     name = quote(f"{server.display_name}.tar", safe="")
     headers = {"Content-Length": str(size), "Content-Disposition": f"attachment; filename*=UTF-8''{name}"}
     return Download(relay, headers)
@@ -106,22 +107,38 @@ def _check_volumes(server: Server, *, wanted: bool) -> None:
         )
 
 
+def connect(relay: Payload) -> socket.socket:
+    """Connect to the one-time port on which a host serves an archive."""
+    try:
+        host = socket.create_connection((relay["address"], relay["port"]), CONNECT_SECONDS)
+        host.sendall(relay["secret"].encode())
+    except OSError:
+        raise ServiceUnavailable(reason=UNREACHABLE) from None
+    return host
+
+
 class Download(StreamingResponse):
     """Closes the relay as soon as the response ends, for any reason, because that frees the server."""
 
-    def __init__(self, relay: SocketStream, headers: dict[str, str]) -> None:
+    def __init__(self, relay: socket.socket, headers: dict[str, str]) -> None:
         super().__init__(_received(relay), media_type=TAR, headers=headers)
         self._relay = relay
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        async with self._relay:
+        with self._relay:
             await super().__call__(scope, receive, send)
 
 
-async def _received(relay: SocketStream) -> AsyncIterator[bytes]:
-    with suppress(anyio.EndOfStream, anyio.BrokenResourceError):
+async def _received(relay: socket.socket) -> AsyncIterator[bytes]:
+    """Read the socket itself, because a stream of anyio returns smaller pieces, and the cost is per piece."""
+    relay.setblocking(False)
+    with suppress(ConnectionError):
         while True:
-            yield await relay.receive(CHUNK)
+            await anyio.wait_readable(relay)
+            with suppress(BlockingIOError):
+                if not (chunk := relay.recv(CHUNK)):
+                    return
+                yield chunk
 
 
 def _find(call: Call, key: str, export_id: int) -> tuple[Server, Operation]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 import secrets
+from itertools import chain, islice
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
@@ -313,7 +314,7 @@ def _restore_one(
     site: Site, source: Repository, key: str, prefix: str | None, options: dict[str, Any], as_json: bool
 ) -> None:
     from jetbridge.cli.backups import choice
-    from jetbridge.cli.export import send_import
+    from jetbridge.cli.export import check_import, send_import
     from jetbridge.model.backup import Kind
 
     saved = choice.named([each for each in source.snapshots() if each.is_complete], key)
@@ -322,9 +323,10 @@ def _restore_one(
         raise CliError("the control plane is restored only with --all, on a new installation", USAGE)
     owner = {} if "project" in options else {"project": chosen.tags["project_id"], "user": chosen.tags["user_id"]}
     note(f"restoring the backup of {chosen.time.astimezone():%Y-%m-%d %H:%M}")
-    (client := site.connect()).get("/jetbridge/v1/backups")  # a Keystone login cannot repeat an upload
+    client, options = site.connect(), {**owner, **options}
     with source.reading(chosen) as chunks:
-        send_import(client, {**owner, **options}, chosen.stored_size, chunks, as_json=as_json)
+        check_import(client, options, head := b"".join(islice(chunks, 2)))  # long enough for any manifest
+        send_import(client, options, chosen.stored_size, chain([head], chunks), as_json=as_json)
 
 
 def _restore_all(site: Site, source: Repository, prefix: str | None, yes: bool, as_json: bool) -> None:

@@ -19,7 +19,7 @@ from jetbridge.model.eviction import CAUSES
 from jetbridge.model.footprint import restored
 from jetbridge.model.image_use import BOOT_FILES
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.server import Server
+from jetbridge.model.server import Server, VmState
 from jetbridge.model.share import requested_shares
 from jetbridge.model.workflow import END
 from jetbridge.rpc import payloads, replies
@@ -107,7 +107,8 @@ def request_for(
         spec = restored(request_specs.get(conn, server.uuid))
         manifest = export_manifest.describe(conn, server, host.now())
         described = export_manifest.describe_volumes(conn, server, options["attached"])
-    xml = host.connection.domain_xml(info.name) if info else "<domain/>"
+    is_rescued = server.vm_state is VmState.RESCUED  # the live domain is then the rescue system
+    xml = host.connection.domain_xml(info.name, defined=is_rescued) if info else "<domain/>"
     running_domain = info.name if info and info.state != "shutoff" else None
     left_out = _left_out(
         server, spec, host.connection.disks.paths(server.folder), xml, running=running_domain is not None
