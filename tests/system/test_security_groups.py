@@ -230,4 +230,5 @@ def test_the_openstack_client_and_sdk_manage_groups_and_floating_ips(launch):
         assert "floating_ips" in do("quota show --network --usage")
     config = openstack.config.OpenStackConfig(config_files=[str(cloud.state / "clouds.yaml")])
     with openstack.connection.Connection(config=config.get_one("jetbridge", private=False)) as sdk:
-        assert sdk.add_auto_ip(sdk.get_server(server), wait=True) == "172.27.255.200"
+        sdk.add_auto_ip(sdk.get_server(server), wait=True)
+        assert sdk.get_server(server).interface_ip == "172.27.255.200"
