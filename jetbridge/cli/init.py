@@ -41,6 +41,7 @@ class _Setup:
     new_files: Sequence[PlannedFile]
     changed_files: Sequence[PlannedFile]
     flavors: Sequence[Flavor]
+    subnet: str | None
     needs_account: bool
     needs_rule: bool
     needs_restart: bool
@@ -89,8 +90,14 @@ def init(
     controller_only: Annotated[
         bool, typer.Option("--controller-only", help="Run no guests here, so that no libvirt is needed. Hosts join.")
     ] = False,
+    subnet: Annotated[
+        str | None,
+        typer.Option(
+            "--subnet", metavar="PREFIX", help="The guests' subnet, /16 to /28.", show_default="one that is not in use"
+        ),
+    ] = None,
 ) -> None:
-    """Set up this machine: configuration, admin user, clouds.yaml, systemd units and flavors.
+    """Set up this machine: configuration, admin user, clouds.yaml, systemd units, flavors and network.
 
     It offers the GPUs to guests, and never a disk, a NIC or a BMC display.
     It shows its plan first, names missing programs, keeps every file that exists, and starts nothing.
@@ -120,7 +127,7 @@ def init(
     if port and request is None:
         _refuse_new_port(root, port)
     try:
-        setup = _show_plan(root, state_dir, port or DEFAULT_PORT, request, _runs_guests(root, controller_only))
+        setup = _show_plan(root, state_dir, port or DEFAULT_PORT, request, _runs_guests(root, controller_only), subnet)
         if root == SYSTEM and setup.runs_guests:
             check_programs(dry_run, "For a machine that only controls other hosts, add --controller-only")
         if not (setup.new_files or setup.changed_files or setup.needs_account or setup.needs_rule):
@@ -150,7 +157,9 @@ def _refuse_new_port(root: Path, port: int) -> None:
         )
 
 
-def _show_plan(root: Path, state_dir: Path | None, port: int, request: Request | None, runs_guests: bool) -> _Setup:
+def _show_plan(
+    root: Path, state_dir: Path | None, port: int, request: Request | None, runs_guests: bool, subnet: str | None
+) -> _Setup:
     from jetbridge.install import machine, plan
     from jetbridge.install.apparmor_rules import CpuMapRule
     from jetbridge.install.gpus import propose_flavors
@@ -175,10 +184,21 @@ def _show_plan(root: Path, state_dir: Path | None, port: int, request: Request |
     aliased_gpus = gpus if any(file.path == root / plan.CONFIG for file in files) else ()
     creates_files = bool(_missing(planned, root))
     flavors = _show_flavors(propose_flavors(aliased_gpus, machine.host_size(state)), state) if creates_files else ()
+    subnet = _show_subnet(subnet, is_new=bool(flavors))
     if needs_account := root == SYSTEM and machine.find_account() is None:
         typer.echo(f"create the system user {plan.ACCOUNT}{', in the group libvirt' if runs_guests else ''}")
     return _Setup(
-        root, state, runs_guests, remote, files, changed_files, flavors, needs_account, needs_rule, needs_restart
+        root,
+        state,
+        runs_guests,
+        remote,
+        files,
+        changed_files,
+        flavors,
+        subnet,
+        needs_account,
+        needs_rule,
+        needs_restart,
     )
 
 
@@ -200,7 +220,7 @@ def _apply(setup: _Setup) -> None:
     if setup.root == SYSTEM:
         account = machine.find_account() or machine.create_account(setup.state, setup.runs_guests)
     if setup.flavors:
-        machine.create_state(setup.state, setup.flavors, account)
+        machine.create_state(setup.state, setup.flavors, account, setup.subnet)
     for file in setup.new_files:
         machine.write_file(file, account)
     if setup.root == SYSTEM and any(file.path.name == plan.NETWORK_UNIT for file in setup.new_files):
@@ -342,6 +362,19 @@ def _show_flavors(flavors: Sequence[Flavor], state: Path) -> Sequence[Flavor]:
         sizes = f"--vcpus {flavor.vcpus} --ram {flavor.memory_mb} --disk {flavor.root_gb}"
         typer.echo(f"       {flavor.name} {sizes}{properties}")
     return flavors
+
+
+def _show_subnet(wanted: str | None, *, is_new: bool) -> str | None:
+    """Return the subnet of the routed network, which only a new installation gets."""
+    from jetbridge.install.machine import choose_subnet
+
+    if not is_new:
+        if wanted:
+            raise CliError("--subnet is for a new installation. Use `jetbridge network adopt --subnet` instead", USAGE)
+        return None
+    subnet = choose_subnet(wanted)
+    typer.echo(f"create the network default, {subnet}, which keeps projects apart")
+    return subnet
 
 
 def check_programs(dry_run: bool, alternative: str = "") -> None:

@@ -19,16 +19,20 @@ from pathlib import Path
 
 from jetbridge.config.load import read_settings
 from jetbridge.db import flavors as flavor_rows
+from jetbridge.db import routed
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
 from jetbridge.install.gpus import HostSize
 from jetbridge.install.plan import ACCOUNT, CONFIG, HOST_UNIT, KEPT_UNITS, NETWORK_UNIT, UNITS, PlannedFile
 from jetbridge.install.shipped import DEFAULT_STATE, program
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.subnet_choice import free_subnet, overlap, parse_subnet
 from jetbridge.service.host_process import own_credential
 from jetbridge.service.statedir import StateDir, make_state_dir
 from jetbridge.virt.folders import untraversable_parent
 from jetbridge.virt.helper import DEFAULT_SOCKET, Helper
+from jetbridge.virt.routed.commands import find
+from jetbridge.virt.routed.lan import Lan
 
 NO_LOGIN = "/usr/sbin/nologin"
 _GIB = 1024**3
@@ -232,8 +236,21 @@ def is_unused(state: Path) -> bool:
     return not state.exists() or all(entry.name == "lost+found" for entry in state.iterdir())
 
 
-def create_state(state: Path, flavors: Sequence[Flavor] | None, account: pwd.struct_passwd | None) -> None:
-    """Create the database with the flavors, in a state folder that is missing or empty.
+def choose_subnet(wanted: str | None) -> str:
+    """Return a subnet for the routed network that this machine does not use otherwise. Raises ``JetbridgeError``."""
+    lan = Lan.read() if find("ip") else Lan((), ())
+    if wanted is None:  # guests of an earlier installation may still be on the bridge
+        return lan.routed_subnet or free_subnet(lan.subnets)
+    subnet = str(parse_subnet(wanted))
+    if used := overlap(subnet, lan.subnets):
+        raise JetbridgeError(f"Nothing was written: --subnet {subnet} overlaps this machine's route to {used}")
+    return subnet
+
+
+def create_state(
+    state: Path, flavors: Sequence[Flavor] | None, account: pwd.struct_passwd | None, subnet: str | None = None
+) -> None:
+    """Create the database with the flavors and the routed network, in a state folder that is missing or empty.
 
     ``flavors`` is None for a joined host, which has no database.
     """
@@ -246,6 +263,8 @@ def create_state(state: Path, flavors: Sequence[Flavor] | None, account: pwd.str
         with closing(Database(StateDir(state).database_url)) as database:
             database.upgrade()
             database.write(lambda conn: [flavor_rows.create(conn, flavor) for flavor in flavors])
+            if subnet is not None:
+                database.write(lambda conn: routed.create(conn, subnet))
     if account is not None:
         for path in (*(entry for entry in state.iterdir() if entry.name != "lost+found"), state):
             os.chown(path, account.pw_uid, account.pw_gid, follow_symlinks=False)

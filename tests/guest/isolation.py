@@ -5,6 +5,8 @@ import re
 from tests.stock.server import CONFIG
 
 NEIGHBOUR = "192.168.122.77"
+LIBVIRT_NETWORK = [{"uuid": "libvirt-default"}]
+"""The network with libvirt's anti-spoofing filter, which installations of earlier releases use."""
 MANY_FILES = 200
 
 USER_DATA = f"""modprobe virtiofs

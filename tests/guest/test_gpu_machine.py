@@ -24,7 +24,7 @@ COUNT_BOOTS = "modprobe -a crc32c_generic ext4; mount /dev/vdb /mnt; echo >>/mnt
 CANVAS_IS_NOT_BLANK = (
     "c => c.getContext('2d').getImageData(0, 0, c.width, c.height).data.some((v, at) => at % 4 < 3 && v)"
 )
-FIXED_IP_NETWORKS = [{"uuid": "default", "fixed_ip": "192.168.122.50"}]
+FIXED_IP_NETWORKS = [{"uuid": "default", "fixed_ip": "10.213.0.50"}]
 
 
 def follow(machine, first, end=None):
@@ -146,10 +146,10 @@ def test_a_second_init_changes_nothing(machine):
 def test_a_fixed_ip_reaches_the_guest_and_is_free_after_a_delete(machine, ami):
     for name in ("first", "second"):
         guest = machine.boot(name, "small", ami, "ip -4 a", networks=FIXED_IP_NETWORKS)
-        assert guest.address == "192.168.122.50"
-        assert "inet 192.168.122.50/24" in guest.log(READY)
+        assert guest.address == "10.213.0.50"
+        assert "inet 10.213.0.50/16" in guest.log(READY)
         guest.delete()
-    assert ".122.50" not in machine.host.run("virsh net-dumpxml default")
+    assert "10.213.0.50" not in machine.host.run("virsh net-dumpxml jetbridge-routed")
 
 
 def test_the_serial_console_runs_a_command(machine, guest):

@@ -1,13 +1,14 @@
 """Shares, the anti-spoofing filter, tunnels and bridged guests on a real libvirtd, as the service user."""
 
 import json
+import re
 
 import pytest
 
 from lab.cache import LabError
 from lab.small_linux import COMMAND_LINE, READY, small_linux
 from tests.guest.installed import Guest, Machine
-from tests.guest.isolation import NEIGHBOUR, USER_DATA, Isolation, attempts, declare_shares
+from tests.guest.isolation import LIBVIRT_NETWORK, NEIGHBOUR, USER_DATA, Isolation, attempts, declare_shares
 from tests.stock.server import CONFIG
 
 pytestmark = pytest.mark.timeout(2400)
@@ -55,7 +56,7 @@ def image(machine, host):
 
 @pytest.fixture(scope="module")
 def guest(machine, image):
-    return machine.boot("vm", "tiny", image, USER_DATA, hints={"share": ["set", "results"]})
+    return machine.boot("vm", "tiny", image, USER_DATA, hints={"share": ["set", "results"]}, networks=LIBVIRT_NETWORK)
 
 
 @pytest.fixture(scope="module")
@@ -86,12 +87,16 @@ class TestIsolation(Isolation):
         finally:
             machine.shell(f"ip neigh del {guest.address} dev virbr0")
 
+    def test_libvirts_filter_returns_after_a_flush(self, machine, guest, tried):
+        machine.shell("nft flush ruleset")
+        machine.until(lambda: guest.address in machine.shell("ebtables -t nat -L"), 60)
+
     def test_a_port_cannot_have_the_mac_of_another_systems_guest(self, machine, image):
         nic = "<interface type='network'><mac address='52:54:00:00:00:42'/><source network='default'/></interface>"
         xml = f"<domain type='qemu'><name>other</name><memory>65536</memory><os><type>hvm</type></os><devices>{nic}</devices></domain>"
         machine.shell(f'echo "{xml}" >other.xml; virsh define other.xml')
         port = network_request(
-            machine, "POST", "/ports", {"port": {"network_id": "default", "mac_address": "52:54:00:00:00:42"}}
+            machine, "POST", "/ports", {"port": {"network_id": "libvirt-default", "mac_address": "52:54:00:00:00:42"}}
         )
         body = {"name": "copy", "flavorRef": "tiny", "imageRef": image, "networks": [{"port": port["port"]["id"]}]}
         failed = Guest(machine, machine.compute("/servers", {"server": body})["server"]["id"]).wait("ERROR")
@@ -119,6 +124,15 @@ class TestIsolation(Isolation):
         assert attempts(guest.wait("ACTIVE").log(READY))["other-address"]
         assert port["mac_address"] in machine.shell(f"ip neigh show {NEIGHBOUR}")
         assert guest.virsh("dumpxml").count("<filesystem") == 2
+
+    def test_the_commands_that_adopt_prints_move_the_server_to_the_routed_network(self, machine, guest):
+        find_mac, *commands = re.findall(r"(?m)^  (openstack .*)", machine.shell("jetbridge network adopt"))
+        mac = machine.shell(f"{find_mac.replace('SERVER', 'vm')} -f value").strip()
+        for command in commands:
+            machine.shell(command.replace("SERVER", "vm").replace("MAC", mac))
+        assert guest.wait("ACTIVE").address.startswith("10.213.")
+        assert mac in guest.virsh("domiflist")
+        assert machine.until(lambda: machine.shell(f"busybox wget -qO- http://{guest.address}/ || true")) == "page\n"
         guest.delete()
 
 

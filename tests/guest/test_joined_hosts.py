@@ -97,6 +97,7 @@ def test_a_host_holds_its_own_credential_and_its_guests_images_and_nothing_else(
         files = host.shell(f"find {STATE} -maxdepth 1 -type f -size +0 ! -name '*lock' -printf '%f\n' | sort")
         assert re.fullmatch(rf"compute.log\ncredential-{name}.json\nhost-name.\w+\nlink-{name}.txt\n", files)
         assert host.shell(f"stat -c '%U %a' {STATE}/credential-*") == "jetbridge 600\n"
+        assert host.shell("stat -c '%U %a' /var/lib/jetbridge-network/wireguard.key") == "root 600\n"
         for secret in (*secrets.values(), clouds["clouds"]["jetbridge"]["auth"]["password"], "PRIVATE KEY"):
             own = [f"{STATE}/credential-{name}.json"] if secret == secrets[name] else []
             assert host.shell(search.format(secret)).split() == own
@@ -111,10 +112,10 @@ def test_the_guest_moves_with_its_data_and_back(controller, hosts, guest):
     before = guest.boots
     assert host_of(next_boot(act(guest, "migrate", status="VERIFY_RESIZE"))) == "gpu2"
     assert_reachable(controller, guest)
-    assert f"{guest.address}/24" in hosts["gpu2"].shell(f"virsh domifaddr --source lease {guest.id}").split()
+    assert f"{guest.address}/16" in hosts["gpu2"].shell(f"virsh domifaddr --source lease {guest.id}").split()
     act(guest, "confirmResize")
     assert hosts["gpu1"].shell(f"virsh -q list --all; find {STATE} -name '*.qcow2'") == ""
-    assert "<host " not in hosts["gpu1"].shell("virsh net-dumpxml default")
+    assert guest.address not in hosts["gpu1"].shell("virsh net-dumpxml jetbridge-routed")
 
     act(guest, "shelve", status="SHELVED_OFFLOADED")
     assert host_of(next_boot(act(guest, "unshelve", {"host": "gpu1"}))) == "gpu1"
@@ -215,7 +216,9 @@ def test_the_guest_runs_on_while_the_controller_is_down(controller, hosts, guest
 def test_uninstall_keeps_the_guest_and_a_new_token_brings_the_host_back(controller, hosts, guest):
     host = hosts[name := host_of(guest)]
     assert "keep   guest vm" in host.shell("jetbridge uninstall")
-    assert host.shell("pgrep -u jetbridge || true; find /etc/systemd/system -name 'jetbridge*'") == ""
+    assert host.shell("pgrep -u jetbridge || true; find /etc/systemd/system -name 'jetbridge*' -printf %f") == (
+        "jetbridge-network.service"
+    )
     with pytest.raises(LabError, match="has joined a controller"):
         host.shell("jetbridge init --yes")
     join(controller, host, name)
@@ -225,5 +228,5 @@ def test_uninstall_keeps_the_guest_and_a_new_token_brings_the_host_back(controll
 def test_a_purge_leaves_nothing_on_the_hosts_or_the_controller(controller, hosts, guest):
     for machine in (*hosts.values(), controller):
         print(machine.shell("jetbridge uninstall --purge --yes"))
-        assert machine.shell("find /etc /var/lib -maxdepth 1 -name jetbridge; getent passwd jetbridge || true") == ""
+        assert machine.shell("find /etc /var/lib -maxdepth 1 -name 'jetbridge*'; getent passwd jetbridge || true") == ""
     assert [host.shell("virsh -q list --all") for host in hosts.values()] == ["", ""]

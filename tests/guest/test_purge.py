@@ -18,11 +18,13 @@ def test_a_purge_leaves_no_guest_file_or_user(host):
     volume = {"source_type": "blank", "destination_type": "volume", "volume_size": 1, "boot_index": -1}
     guest = machine.boot("vm", machine.flavor("tiny", {}, ram=64), TINY_ID, block_device_mapping_v2=[volume])
     guest.log(tiny.MESSAGE.decode().strip())
-    assert "<host " in host.run("virsh net-dumpxml default")
-    machine.shell("systemctl stop jetbridge jetbridge-helper; jetbridge uninstall")  # the host has no systemd
+    assert guest.address in host.run("virsh net-dumpxml jetbridge-routed")
+    machine.shell(
+        "systemctl stop jetbridge jetbridge-helper jetbridge-network; jetbridge uninstall"
+    )  # the host has no systemd
     assert "delete the system user jetbridge" in (output := machine.shell("jetbridge uninstall --purge --yes")), output
     left = host.run(
-        "virsh list --all --name; find /etc/jetbridge /var/lib/jetbridge 2>/dev/null || true; getent passwd jetbridge || true"
+        "virsh list --all --name; find /etc/jetbridge /var/lib/jetbridge* 2>/dev/null || true; getent passwd jetbridge || true"
     )
     assert left.strip() == "", left
-    assert "<host " not in host.run("virsh net-dumpxml default")
+    assert "jetbridge" not in host.run("virsh net-list --all; nft list tables")

@@ -84,7 +84,7 @@ def ssh(laptop, command, server="vm"):
 
 def test_the_laptop_has_no_route_to_the_guest(ann, vm):
     with pytest.raises(LabError, match="Network is unreachable"):
-        ann.run("exec 3<>/dev/tcp/192.168.122.1/22")
+        ann.run("exec 3<>/dev/tcp/10.213.0.1/22")
 
 
 def test_ssh_logs_in_as_the_images_user_and_returns_the_exit_code(ann, vm):

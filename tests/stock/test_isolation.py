@@ -3,7 +3,7 @@
 import pytest
 
 from lab.small_linux import COMMAND_LINE, small_linux
-from tests.guest.isolation import USER_DATA, Isolation, attempts, declare_shares
+from tests.guest.isolation import LIBVIRT_NETWORK, USER_DATA, Isolation, attempts, declare_shares
 from tests.stock.server import SECONDS
 from tests.stock.test_stock_host import IGNORES_POWER_BUTTON, boot_log
 
@@ -29,7 +29,14 @@ def guest(machine):
     disk.write_bytes(bytes(1 << 20))
     parts = {"kernel_id": machine.image(files.kernel, "aki"), "ramdisk_id": machine.image(files.initrd, "ari")}
     image = machine.image(disk, "ami", os_command_line=f"{COMMAND_LINE} noxsave", **parts, **IGNORES_POWER_BUTTON)
-    return machine.boot("vm", machine.flavor("gpu", machine.gpu), image, USER_DATA, hints={"share": ["set", "results"]})
+    return machine.boot(
+        "vm",
+        machine.flavor("gpu", machine.gpu),
+        image,
+        USER_DATA,
+        hints={"share": ["set", "results"]},
+        networks=LIBVIRT_NETWORK,
+    )
 
 
 @pytest.fixture(scope="class")

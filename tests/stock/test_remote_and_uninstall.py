@@ -53,13 +53,14 @@ class TestLifetime:
     def test_the_guest_starts_with_its_gpu_after_an_uninstall(self, server, guest):
         matches_guide = [follow(server, UNINSTALL)]
         assert server.shell("find /proc -maxdepth 1 -user jetbridge 2>/dev/null || true") == ""
-        assert "jetbridge" not in server.shell("systemctl list-unit-files; ls -R /etc/systemd/system")
+        units = server.shell("systemctl list-unit-files; ls -R /etc/systemd/system")
+        assert set(re.findall(r"jetbridge\S*", units)) == {"jetbridge-network.service"}
         guest.virsh("destroy")
         matches_guide += [follow(server, START), follow(server, AUTOSTART)]
         server.assert_confined(guest)
         assert server.host.driver("0000:00:02.0") == "vfio-pci"
         running = guest.virsh("dumpxml")
-        assert [part for part in ("/volumes/", "virtiofs", "<filterref") if part not in running] == []
+        assert [part for part in ("/volumes/", "virtiofs", "jetbridge-routed") if part not in running] == []
         assert server.denials() == []
         assert all(matches_guide)
 
@@ -71,6 +72,6 @@ class TestLifetime:
         )
         assert left.strip() == "", left
         assert server.shell("cat /data/shares/set/file").strip() == "sample"
-        assert "<host " not in server.shell("virsh net-dumpxml default")
+        assert "jetbridge" not in server.shell("virsh net-list --all; nft list tables; systemctl list-unit-files")
         assert server.host.driver("0000:00:02.0") != "vfio-pci"
         assert matches_guide
