@@ -467,6 +467,8 @@ def test_a_host_refuses_a_subnet_that_it_uses_and_reports_what_is_missing(lab, t
     update = lab.planner.update(first.name, 8773, None)
     with pytest.raises(HypervisorError, match=r"10\.99\.0\.0/16 overlaps this host's route to 10\.99\.0\.0/24"):
         first.apply(replace(update, local=replace(update.local, cidr="10.99.0.0/16", ports=()), directory={}))
+    with pytest.raises(HypervisorError, match=r"running guests are in the subnet 10\.213\.0\.0/16"):
+        first.apply(replace(update, local=replace(update.local, cidr="10.98.0.0/16", ports=()), directory={}))
     silent = replace(lab.peers[second.name], key="A" * 43 + "=", address="192.0.2.77")
     lab.enforce(with_floating_ip(lab.state, lab.a1, "198.51.100.5"), {**lab.peers, "host3": silent})
     found = {each.code: each.cause for each in first.call(first.keeper.problems)}

@@ -92,6 +92,7 @@ class Keeper:
                     state, update = replace(state, local=local), replace(update, local=local)
             elif update.base is None:
                 require_free(cidr, lan.subnets)
+                _require_no_guests(before, cidr, lan)
             else:
                 return False  # the stored directory belongs to the previous subnet
             try:
@@ -212,6 +213,15 @@ def _drain(events: socket.socket) -> None:
         except OSError as error:
             if error.errno != errno.ENOBUFS:  # events were lost, but the check that follows does not need them
                 return
+
+
+def _require_no_guests(before: NetworkState | None, cidr: str, lan: Lan) -> None:
+    """A controller that was set up anew may have chosen another subnet."""
+    if before is not None and any(lan.has(tap_name(port.mac)) for port in before.local.ports):
+        raise HypervisorError(
+            f"This host's running guests are in the subnet {before.local.cidr}, not in {cidr}. Run `jetbridge network"
+            f" adopt --subnet {before.local.cidr}`, or stop them"
+        )
 
 
 def _with_forgotten_ports(state: NetworkState, before: LocalNetwork, lan: Lan) -> LocalNetwork:
