@@ -52,12 +52,17 @@ def configure(root: Root = SYSTEM) -> None:
 def remove(root: Root = SYSTEM) -> None:
     """Do what `jetbridge uninstall` does, and stop separate services, whose program is about to go."""
     from jetbridge.install import machine
+    from jetbridge.install.plan import NETWORK_UNIT
+    from jetbridge.install.removal import Installation
     from jetbridge.install.upgrade import RECORD, Upgrade
 
     upgrade = Upgrade(root.resolve(), note)
     if not upgrade.units or upgrade.other_programs:
         return
     uninstall(root=root)
+    if (installation := Installation(root.resolve())).units:  # the network's unit, which uninstall keeps for the guests
+        installation.remove_units()
+        note(f"removed {NETWORK_UNIT} with the program. The guests' rules last until the next boot or flush")
     if running := Upgrade(root.resolve(), note).running_units():
         machine.systemctl("disable", "--now", *running)
         note(f"stopped and disabled {', '.join(running)}")
