@@ -153,7 +153,8 @@ def test_the_rules_return_after_a_flush_while_everything_else_is_stopped(hosts, 
         host.shell("timeout 10 sh -c 'until nft list table inet jetbridge; do sleep 0.1; done' >/dev/null 2>&1")
     assert_isolated(guests)
     for host in hosts.values():
-        assert "LIBVIRT_FWO" in host.shell("iptables -S FORWARD")  # without its chains, libvirt fails every new boot
+        # Without its chains, libvirt fails every new boot.
+        until(lambda host=host: "LIBVIRT_FWO" in host.shell("iptables -S FORWARD"), 60)
         host.shell("systemctl start jetbridge-compute")
 
 

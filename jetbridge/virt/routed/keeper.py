@@ -5,10 +5,8 @@ from __future__ import annotations
 import errno
 import hashlib
 import logging
-import os
 import re
 import select
-import signal
 import socket
 import subprocess
 import threading
@@ -132,7 +130,7 @@ class Keeper:
             if is_repair:
                 logger.warning("Loaded the routed network's rules, which were missing or outdated")
             if found is None and lan.has(BRIDGE):
-                _reload_libvirt()
+                _restart_libvirt()
         bridge.configure(state.local, floating, lan)
         # Guests also run on a host that cannot connect to the others. `doctor` reports it.
         self._warn_once(
@@ -197,13 +195,16 @@ class Keeper:
             return [] if state is None else list(_problems(state, Lan.read()))
 
 
-def _reload_libvirt() -> None:
-    """Have libvirt restore its own rules, which the same flush has removed. Until then, it can reserve no address."""
-    for daemon in ("libvirtd", "virtnetworkd", "virtnwfilterd"):
-        with suppress(OSError, ValueError):
-            pid = int(Path(f"/run/{daemon}.pid").read_text())
-            if Path(f"/proc/{pid}/comm").read_text().strip() == daemon:
-                os.kill(pid, signal.SIGHUP)
+def _restart_libvirt() -> None:
+    """Have libvirt restore its own rules, which the same flush has removed. Until then, it can reserve no address.
+
+    A reload does not create its iptables chains again. Guests keep running during a restart.
+    """
+    running = [each for each in ("libvirtd", "virtnetworkd", "virtnwfilterd") if Path(f"/run/{each}.pid").exists()]
+    if running and (systemctl := find("systemctl")):
+        logger.warning("Restarting %s, whose firewall rules were flushed too", " and ".join(running))
+        quiet = subprocess.DEVNULL
+        subprocess.run([systemctl, "try-restart", "--no-block", *running], stdout=quiet, stderr=quiet, check=False)
 
 
 def _drain(events: socket.socket) -> None:
