@@ -45,7 +45,7 @@ def test_a_broken_boot_is_repaired_from_the_same_image(ann, vm):  # noqa: F811
     facts = ssh(ann, "rescuer", f"findmnt -no SOURCE /; sudo blkid -s UUID -o value /dev/vda2 {disk}; ls /var")
     root, own_uuid, servers_uuid, *files = facts.split()
     assert (root, own_uuid, "first-boot" in files) == ("/dev/vda2", servers_uuid, False)
-    assert ssh(ann, "rescuer", "echo secret | su root -c whoami 2>/dev/null") == "root\n"
+    assert ssh(ann, "rescuer", "echo secret | su debian -c whoami 2>/dev/null") == "debian\n"
     ssh(ann, "rescuer", f"sudo mount {disk} /mnt && sudo sed -i s/root=broken/root=LABEL=root/ /mnt/{GRUB}")
     ann.run("openstack server unrescue vm")
     vm.wait("ACTIVE").log(FINISHED)
@@ -56,7 +56,7 @@ def test_a_lost_key_and_the_password_are_replaced(ann, vm):  # noqa: F811
     ann.run("openstack server set --password other vm")
     assert "has applied" in ann.run("jetbridge rekey vm --key-file second.pub --replace --reboot")
     vm.log(FINISHED)
-    assert ssh(ann, "second", "cat /var/first-boot; echo other | su root -c whoami 2>/dev/null") == "ran\nroot\n"
+    assert ssh(ann, "second", "cat /var/first-boot; echo other | su debian -c whoami 2>/dev/null") == "ran\ndebian\n"
     with pytest.raises(LabError, match="Permission denied"):
         ssh(ann, "first", "true")
 
