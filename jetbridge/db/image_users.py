@@ -49,6 +49,10 @@ def disk_owners(conn: Connection, image_id: str) -> list[ImageUser]:
 
 def _base_image_users(conn: Connection, image_id: str) -> Iterator[ImageUser]:
     """Yield the servers whose disk, boot file or CD the image is."""
+    with_specs = _EXISTING_SERVERS.outerjoin(request_specs, _s.instance_uuid == _i.uuid).add_columns(_s.spec)
+    for row in conn.execute(with_specs.where(_i.image_ref == image_id)):
+        if not (row.spec and (decoded(row.spec).get("cds") or {}).get("installer")):
+            yield _user(row, Use.BASE)
     claim_has_disk = sa.or_(_c.role != Role.RELEASED.value, _c.keep_disk)
     for query, spec in (
         (_EXISTING_SERVERS.join(request_specs, _s.instance_uuid == _i.uuid), _s.spec),
