@@ -11,8 +11,6 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey
-
 from jetbridge import durable
 from jetbridge.jsonform import from_json, to_json
 from jetbridge.model.host_network import NetworkState, NetworkUpdate, updated
@@ -68,10 +66,16 @@ class Store:
     def private_key(self) -> str:
         """Return the key in Base64, after creating it if there is none. Hold the lock."""
         if not self._key_file.exists():
+            from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey
+
             self._replace(self._key_file, base64.b64encode(X25519PrivateKey.generate().private_bytes_raw()).decode())
         return self._key_file.read_text()
 
     def public_key(self) -> str:
+        from cryptography.hazmat.primitives.asymmetric.x25519 import (
+            X25519PrivateKey,  # loading it costs an agent memory
+        )
+
         private = X25519PrivateKey.from_private_bytes(base64.b64decode(self.private_key()))
         return base64.b64encode(private.public_key().public_bytes_raw()).decode()
 
