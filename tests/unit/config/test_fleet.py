@@ -142,7 +142,8 @@ def test_every_call_that_can_be_simulated_is_a_connection_method() -> None:
     parts |= {"load", "rescues", "routing"}
     lookups = {"domain_by_name", "domain_by_uuid", "domain_snapshots", "guest_cpu_features"}
     assert calls - set(HYPERVISOR_CALLS) == {"close", "subscribe", *parts, *lookups}
-    assert set(HYPERVISOR_CALLS) - calls == {"fetch_disk", "fetch_volume", "flatten_disk", "grow_disk", "snapshot_disk"}
+    calls_of_parts = {"domain_stats", "fetch_disk", "fetch_volume", "flatten_disk", "grow_disk", "snapshot_disk"}
+    assert set(HYPERVISOR_CALLS) - calls == calls_of_parts
 
 
 @pytest.mark.parametrize(
