@@ -33,7 +33,6 @@ nav:
       - how-to/export.md
   - Taking turns:
       - how-to/take-turns.md
-      - how-to/queue.md
       - how-to/reservations.md
       - how-to/idle-gpus.md
   - Automation:
