@@ -222,7 +222,7 @@ class PlacementPciException(Invalid):
 
 
 class PlacementPciDependentDeviceException(PlacementPciException):
-    template = "Failed to report PCI devices to Placement: [pci]device_spec offers {device} beside {current}: a physical function and its virtual functions exclude each other, so select either the PF or its VFs (docs/concepts/alias-passthrough.md: by product_id, or by function)"
+    template = "Failed to report PCI devices to Placement: [pci]device_spec offers {device} beside {current}: a physical function and its virtual functions exclude each other, so select either the PF or its VFs (docs/concepts/devices.md: by product_id, or by function)"
 
 
 class PlacementPciMixedResourceClassException(PlacementPciException):

@@ -1,7 +1,7 @@
 """A host's PCI devices as resource providers. Pure.
 
 One provider per device, named after the host and the address; virtual functions are inventory of their physical function's provider,
-and no provider lies below another one (docs/concepts/pci-in-placement.md).
+and no provider lies below another one (docs/concepts/placement.md#pci-devices).
 """
 
 from __future__ import annotations

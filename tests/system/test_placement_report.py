@@ -1,6 +1,6 @@
 """The agents' reports to Placement, read through osc-placement.
 
-Covers the cases of docs/concepts/pci-in-placement.md.
+Covers the cases of docs/concepts/placement.md.
 """
 
 from __future__ import annotations
