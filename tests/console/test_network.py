@@ -17,6 +17,7 @@ def test_a_member_opens_a_port_to_the_lan_on_addresses_that_an_admin_offers(page
         confirm(page, "Allow", "Allow service", **{"Description (optional)": "<b>NFS</b>"})
         expect(row(page, "172.27.255.200")).to_contain_text("10 of 10")
         button(page, "Sign out").click()
+        expect(button(page, "Sign in")).to_be_visible()
 
         sign_in(page, cloud, "member", "network")
         expect(row(page, "TCP 2049")).to_contain_text("<b>NFS</b>")

@@ -52,12 +52,17 @@ def get(path):
     return lambda cloud: cloud.client.get(cloud.url + path).raise_for_status()
 
 
+def periodic_pass(cloud):
+    cloud.advance(seconds=10)  # a pass that closely follows another samples no load
+    cloud.agent("h00").periodic()
+
+
 @pytest.mark.parametrize(
     "work",
     [
         pytest.param(get("/jetbridge/v1/status"), id="status"),
         pytest.param(get("/metrics"), id="metrics"),
-        pytest.param(lambda cloud: cloud.agent("h00").periodic(), id="periodic pass"),
+        pytest.param(periodic_pass, id="periodic pass"),
         pytest.param(lambda cloud: record_audit(cloud.agent("h00").host), id="periodic audit"),
     ],
 )

@@ -102,7 +102,8 @@ def test_refusals_raise_the_sdks_usual_exceptions(sdk: Connection, cloud: Cloud,
         sdk.compute.create_flavor(name="gpu.small", ram=512, vcpus=1, disk=1)
     with pytest.raises(exceptions.NotFoundException):
         sdk.compute.get_server("00000000-0000-0000-0000-000000000000")
-    body = {"name": "s", "imageRef": cloud.image(), "flavorRef": flavor.id, "networks": "none", "personality": []}
+    body = {"name": "s", "imageRef": cloud.image(), "flavorRef": flavor.id, "networks": "none"}
+    body["personality"] = [{"path": "/etc/motd", "contents": "aGVsbG8="}]
     response = sdk.compute.post("/servers", json={"server": body}, microversion="2.37")
     with pytest.raises(exceptions.BadRequestException, match="personality"):
         exceptions.raise_from_response(response)
