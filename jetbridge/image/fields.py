@@ -33,8 +33,6 @@ READ_ONLY = frozenset(
         "direct_url",
         "locations",
         "stores",
-        "first",
-        "last",
     ]
 )
 # The standard attributes that a client may set. Any other name is a custom property.
@@ -63,7 +61,7 @@ def new_image(context: RequestContext, body: Mapping[str, Any], image_id: str) -
     fields = dict(body)
     new_id = fields.pop("id", image_id)
     if not _is_uuid(new_id):
-        raise Invalid(reason=f"id={new_id!r} is not a UUID")
+        raise Invalid(reason=f"id={new_id!r} is not a UUID: write 8-4-4-4-12 hexadecimal digits in lower case")
     image = Image(id=new_id, owner=context.project, status=ImageStatus.QUEUED, created_at=datetime.min)
     for name, value in fields.items():
         image = with_field(context, image, name, value)

@@ -21,10 +21,11 @@ _TEXT_FILTERS = (
     *("id", "name", "owner", "status", "container_format", "disk_format"),
     *("checksum", "os_hash_algo", "os_hash_value"),
 )
-_LIST_FILTERS = ("id", "name", "status", "container_format", "disk_format")  # these accept in:a,b,c
-_NUMBER_FILTERS = ("min_disk", "min_ram", "size", "virtual_size")
-_SIZE_FILTERS = ("size_min", "size_max")
-_IGNORED_FILTERS = ("member_status",)
+_LIST_FILTERS = ("id", "name", "status", "container_format", "disk_format")  # these accept eq:a and in:a,b,c
+_NUMBERS = ("min_disk", "min_ram", "size", "virtual_size")
+_BOUNDS = {"": operator.eq, "_min": operator.ge, "_max": operator.le}
+_NUMBER_FILTERS = {name + suffix: (name, compare) for name in _NUMBERS for suffix, compare in _BOUNDS.items()}
+_IGNORED_FILTERS = ("member_status", "deleted")
 _COMPARISONS = {
     "eq": operator.eq,
     "neq": operator.ne,
@@ -63,7 +64,7 @@ def select(conn: Connection, context: RequestContext, query: ImageQuery) -> List
     """Return the requested page of the images that the caller may see. Raises ``Invalid``."""
     filters = query.filters if "os_hidden" in dict(query.filters) else (*query.filters, ("os_hidden", "false"))
     parsed = [_parse_filter(name, value) for name, value in filters if name not in _IGNORED_FILTERS]
-    equal = {name: value for name, value in query.filters if name in _TEXT_FILTERS and value and value[:3] != "in:"}
+    equal = {name: value for name, value in filters if name in _TEXT_FILTERS and value and ":" not in value}
     order = tuple((key, _DIRECTIONS[ascending]) for key, ascending in query.sort)
     usable = rows.usable(conn, context.project_scope, Page(query.limit + 1, query.marker, order), **equal)
     listed = (image for image in usable if _is_listed(context, image, query.filters))
@@ -95,12 +96,10 @@ def _parse_filter(name: str, value: str) -> _Filter:
     if name == "tag":
         return _Filter(lambda image: value in image.tags)
     if name in _NUMBER_FILTERS:
-        number = _number(name, value)
-        return _Filter(lambda image: bool(getattr(image, name) == number))
-    if name in _SIZE_FILTERS:
-        number = _number(name, value)
-        at_least = name == "size_min"
-        return _Filter(lambda image: (image.size or 0) >= number if at_least else (image.size or 0) <= number)
+        (key, compare), number = _NUMBER_FILTERS[name], _number(name, value)
+        return _Filter(lambda image: getattr(image, key) is not None and compare(getattr(image, key), number))
+    if name == "changes-since":
+        raise Invalid(reason=f"changes-since={value!r} is a filter of version 1: use updated_at=gte:TIME")
     if name in ("created_at", "updated_at"):
         return _time_filter(name, value)
     return _Filter(lambda image: image.properties.get(name) == value)
@@ -122,7 +121,7 @@ def _time_filter(name: str, value: str) -> _Filter:
 def _values(name: str, value: str) -> frozenset[str]:
     if name in _LIST_FILTERS and value.startswith("in:"):
         return frozenset(next(csv.reader([value.removeprefix("in:")]), ()))
-    return frozenset([value])
+    return frozenset([value.removeprefix("eq:") if name in _LIST_FILTERS else value])
 
 
 def _number(name: str, value: str) -> int:

@@ -213,7 +213,7 @@ def test_every_volume_quota_of_cinder_reads_back_and_holds(teams, storage):
 
 def test_images_can_be_hidden_have_long_properties_and_are_filtered_by_time(teams):
     notes = "x" * 4000
-    image = teams.ok("POST", "/image/v2/images", {"name": "old", "os_hidden": True, "notes": notes})
+    image = teams.ok("POST", "/image/v2/images", {"name": "old", "os_hidden": True, "notes": notes, "last": "1"})
     assert (image["os_hidden"], image["notes"]) == (True, notes)
 
     def listed(query):
@@ -227,6 +227,9 @@ def test_images_can_be_hidden_have_long_properties_and_are_filtered_by_time(team
     teams.ok("PATCH", path, [{"replace": "/os_hidden", "value": False}], headers=old_format)
     assert listed(f"name=old&created_at=gte:{image['created_at']}") == ["old"]
     assert listed(f"created_at=gt:{image['created_at']}") == listed("updated_at=lt:2001-01-01T00:00:00Z") == []
+    assert listed("name=eq:old&deleted=false&min_ram_max=0") == ["old"]
+    assert listed("size_max=99999999") == listed("virtual_size_min=1&sort=name:asc, size") == ["tiny"]
+    assert teams.send("GET", "/image/v2/images?changes-since=2001-01-01T00:00:00Z").status_code == 400
     too_long = teams.send("PATCH", path, [{"add": "/more", "value": "x" * 62000}], headers=old_format)
     assert (too_long.status_code, "at most 65535" in too_long.text) == (400, True)
     teams.ok("DELETE", path)

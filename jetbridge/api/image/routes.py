@@ -67,8 +67,8 @@ async def image_query(request: Request) -> ImageQuery:
                 query = replace(query, limit=min(int(value), LIMIT))
             case "sort":
                 parts = [part.partition(":") for part in value.split(",")]
-                keys += [key for key, _, _ in parts]
-                directions += [direction or "desc" for _, _, direction in parts]
+                keys += [key.strip() for key, _, _ in parts]
+                directions += [direction.strip() or "desc" for _, _, direction in parts]
             case "sort_key":
                 keys.append(value)
             case "sort_dir":
