@@ -187,17 +187,17 @@ def test_a_sata_volume_changes_only_while_its_server_is_stopped_and_survives_an_
     assert drives(windows)[-1] == ("disk", "sata", None)
 
 
-def test_local_mappings_size_the_flavors_disks_as_in_nova(cloud):
+def test_local_mappings_size_the_flavors_disks(cloud):
     local = {"source_type": "blank", "destination_type": "local", "boot_index": -1}
     root = {"source_type": "image", "destination_type": "local", "uuid": cloud.image(), "boot_index": 0}
     mappings = (
-        root | {"volume_size": 5},
+        root | {"volume_size": 1},
         local | {"volume_size": 1},
         local | {"volume_size": 64, "guest_format": "swap"},
     )
     guest = from_iso(cloud, cloud.image(), *mappings, disk=2, swap=128, **{"OS-FLV-EXT-DATA:ephemeral": 3})
     files = (guest.disk.with_name(name) for name in ("disk", "ephemeral.qcow2", "swap.qcow2"))
-    assert [json.loads(file.read_text())["size_gb"] for file in files] == [2, 1, 64 / 1024]
+    assert [json.loads(file.read_text())["size_gb"] for file in files] == [1, 1, 64 / 1024]
 
 
 def test_invalid_drives_are_refused(cloud):

@@ -6,7 +6,7 @@ import pytest
 
 from jetbridge.cli.main import run
 from tests.system.cloud import fleet, gpu, host, running
-from tests.system.drives import grow, sizes
+from tests.system.drives import add_iso, grow, sizes
 from tests.system.moves import Guest, check_agreement, delete_all, flavor, force_down, post
 from tests.system.queues import RELEASE, WAIT, gpus
 from tests.system.teams import Teams
@@ -68,6 +68,24 @@ def test_a_size_that_is_smaller_or_does_not_fit_is_refused(cloud):
     assert sizes(guest) == (5, 5, 5)
     on_volume = boot(cloud, new("image", uuid=cloud.image(), boot_index=0, delete_on_termination=True), image=False)
     assert "openstack volume set --size" in grow(on_volume, 5).text
+
+
+def test_a_create_honours_the_volume_size_of_a_local_root_disk(teams, cloud):
+    def create(size_gb, disk=5, image=teams.image):
+        root = {"source_type": "image", "uuid": image, "boot_index": 0, "volume_size": size_gb}
+        server = {"name": "s", "flavorRef": flavor(cloud, {}, disk=disk), "networks": "none"}
+        return teams.send("POST", "/servers", {"server": {**server, "block_device_mapping_v2": [root]}}, user="ana")
+
+    assert "no quota root_disk_growth" in create(8).text
+    teams.limit(root_disk_growth=10)
+    assert (
+        "volume_size=2 for the root disk must be from 3 GiB"
+        in create(2, image=add_iso(cloud, min_disk=3, visibility="public")).text
+    )
+    for size_gb, disk in (2, 5), (8, 5), (3, 0):
+        guest = Guest(cloud, create(size_gb, disk).json()["server"]["id"])
+        assert (guest.wait_stable(), sizes(guest)) == ("ACTIVE", (size_gb,) * 3)
+    assert teams.used()["root_disk_growth"] == 3 + 2
 
 
 def test_members_need_a_quota_which_counts_what_exceeds_the_flavors(teams, cloud, capsys):

@@ -72,6 +72,9 @@ def resolve(call: Call, new: NewServer, flavor: Flavor) -> RequestedDisks:
         installs |= any((each.boot_index or 0) > 0 for each in layout.cds)
         image = volume_image(call, root.image_metadata or (cds[0].properties if installs and cds else {}), flavor)
     flavor = disk_layout.with_scratch_disks(layout, sized_for(flavor, image))
+    if layout.root_gb is not None:
+        image_gb = max(image.min_disk, sized_for(replace(flavor, root_gb=0), image).image_gb)
+        flavor = disk_layout.with_root_size(layout.root_gb, flavor, image_gb)
     flavor = replace(flavor, volume_backed=layout.image_id is None)
     ids = limits.CD_DRIVES.check(tuple(dict.fromkeys(each.id for each in cds)))
     for mapping in (each for each in layout.cds if each.disk_bus):

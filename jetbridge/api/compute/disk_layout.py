@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
+from jetbridge import limits
 from jetbridge.api.compute.server_requests import BlockDevice, NewServer
 from jetbridge.errors import Invalid
 from jetbridge.model.flavor import Flavor
@@ -15,7 +16,6 @@ _ON_HOST: _Allowed = {
     "delete_on_termination": (True, None),
     **dict.fromkeys(("volume_type", "disk_bus", "tag"), (None,)),
 }
-# As in Nova, the flavor gives the root disk its size, whatever volume_size says.
 _ROOT: _Allowed = {**_ON_HOST, "source_type": ("image",), "boot_index": (0, None), "guest_format": (None,)}
 _SCRATCH: _Allowed = {**_ON_HOST, "uuid": (None,), "guest_format": (None, "ext4", "swap")}
 _CD: _Allowed = {"source_type": ("image",), "tag": (None,), "guest_format": (None,)}
@@ -29,6 +29,7 @@ class Layout:
     volumes: Sequence[BlockDevice]
     cds: Sequence[BlockDevice]
     scratch: Sequence[BlockDevice]
+    root_gb: int | None = None
 
 
 def of_request(new: NewServer) -> Layout:
@@ -51,7 +52,19 @@ def of_request(new: NewServer) -> Layout:
         cds.insert(0, BlockDevice(source_type="image", uuid=new.imageRef, device_type="cdrom"))
     elif new.imageRef and roots[0].uuid != new.imageRef:
         raise _invalid(f"uuid={roots[0].uuid!r} differs from imageRef={new.imageRef!r}: name one boot disk")
-    return Layout(roots[0].uuid if roots[0].destination == "local" else None, volumes, cds, scratch)
+    if roots[0].destination == "local":
+        return Layout(roots[0].uuid, volumes, cds, scratch, roots[0].volume_size)
+    return Layout(None, volumes, cds, scratch)
+
+
+def with_root_size(size_gb: int, flavor: Flavor, image_gb: int) -> Flavor:
+    """Return the server's copy of the flavor. A root disk above the flavor's counts as grown. Raises ``Invalid``."""
+    if not image_gb <= size_gb <= limits.ROOT_DISK_GB.maximum:
+        raise _invalid(
+            f"volume_size={size_gb} for the root disk must be from {image_gb} GiB, which the image needs, to"
+            f" {limits.ROOT_DISK_GB.maximum}. Leave it out to get the flavor's size"
+        )
+    return replace(flavor, root_gb=size_gb) if size_gb < flavor.root_gb else flavor.grown_to(size_gb)
 
 
 def with_scratch_disks(layout: Layout, flavor: Flavor) -> Flavor:

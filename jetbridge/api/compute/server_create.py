@@ -123,9 +123,9 @@ def plan(call: Call, body: CreateServer, grown: Flavor | None = None) -> Plan:
         if destination.zone is not None:
             require_zone(conn, destination.zone, destination.host)
     disks = block_devices.resolve(call, new, flavor)
-    flavor, image = disks.flavor, disks.image
-    if flavor.root_gb == 0 and not flavor.volume_backed:
+    if flavor.root_gb == 0 and not disks.flavor.volume_backed:
         call.require("os_compute_api:servers:create:zero_disk_flavor")
+    flavor, image = disks.flavor, disks.image
     nics = with_groups(call, _nics(call, new), [group.name for group in new.security_groups])
     if nics:
         call.require("os_compute_api:servers:create:attach_network")
