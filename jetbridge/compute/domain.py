@@ -302,7 +302,7 @@ def wait_ready(host: AgentHost, claim: Claim, check_cancelled: Callable[[], None
 def _redefine_if_outdated(
     host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]
 ) -> None:
-    """Redefine a domain whose devices, ROM files, shares, CDs, volume folder or hardware version changed.
+    """Redefine a domain whose devices, ROM files, shares, CDs, volumes or hardware version changed.
 
     Its old PCI addresses may be another server's.
     """
@@ -317,7 +317,7 @@ def _redefine_if_outdated(
         and not shares.differ(host, claim, previous)
         and not cds.differ(host, claim, previous)
         and not rom_files.is_outdated(host, context, claim, previous)
-        and not volumes.paths_are_outdated(host, claim, info.name)
+        and not volumes.differ(host, claim, info.name)
     ):
         return
     ownership.require_folder(host, claim.server)

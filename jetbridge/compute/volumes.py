@@ -28,12 +28,15 @@ def guest_volume(host: AgentHost, claim: Claim, device: BlockDevice) -> GuestVol
     return GuestVolume(connection, device.slot, path)
 
 
-def paths_are_outdated(host: AgentHost, claim: Claim, domain: str) -> bool:
-    """Return whether the definition names a volume's file in an earlier volume folder, where a stale copy may be."""
+def differ(host: AgentHost, claim: Claim, domain: str) -> bool:
+    """Return whether the definition lacks the boot volume, or names a file in an earlier volume folder.
+
+    A stale copy may be in that folder.
+    """
     if not claim.server.attached_volumes:
         return False
     disks = volumes_of(host.connection.domain_xml(domain, defined=True))
-    return any(
+    return any(each.boots and each.volume_id not in disks for each in claim.server.attached_volumes) or any(
         source.get("file") != str(host.connection.volumes.path(volume_id))
         for volume_id, disk in disks.items()
         for source in parse_xml(disk).iterfind("source[@file]")

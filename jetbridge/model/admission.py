@@ -160,10 +160,7 @@ def _objections(action: Action, facts: Facts, caller: Caller) -> Iterator[tuple[
     if needs.root_disk is not None and server.flavor.volume_backed:
         yield Invalid(f"{instance} boots from a volume, which {needs.root_disk}."), ()
     if action.transition in _NEED_THE_BOOT_DISK and _has_lost_boot_volume(facts):
-        yield (
-            Conflict(f"{instance} no longer has its boot volume. Delete it, and create a server from that volume."),
-            (),
-        )
+        yield Conflict(f"{instance} no longer has its boot volume. Attach it with `openstack server add volume`."), ()
     yield from _eviction_objections(needs.overdue, facts, caller)
     for condition in needs.conditions:
         if unmet := condition(server):

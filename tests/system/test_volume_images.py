@@ -6,6 +6,7 @@ import pytest
 
 from jetbridge.cli.main import run
 from jetbridge.steps.observer import Moment
+from jetbridge.virt.guest.volumes import slots_of
 from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.system.block_storage import BlockStorage
 from tests.system.clients import openstack_client
@@ -62,7 +63,7 @@ def test_a_refused_or_failed_upload_leaves_no_image(storage, tmp_path):
 
 
 @pytest.mark.parametrize("specs", [GPU, {**GPU, "jetbridge:release_on_stop": "true"}], ids=["stopped", "released"])
-def test_os_detach_frees_the_boot_volume_of_a_stopped_server_which_can_then_only_be_deleted(storage, specs):
+def test_os_detach_frees_the_boot_volume_of_a_stopped_server_which_starts_again_once_it_is_attached(storage, specs):
     cloud = storage.cloud
     root = new("image", uuid=cloud.image(), boot_index=0, delete_on_termination=True)
     guest = boot(cloud, root, image=False, specs=specs)
@@ -76,6 +77,14 @@ def test_os_detach_frees_the_boot_volume_of_a_stopped_server_which_can_then_only
         response = cloud.client.post(f"/servers/{guest.id}/action", json=action)
         assert (response.status_code, "no longer has its boot volume" in response.text) == (409, True)
     check_audit(cloud)
+    data = Volume.create(cloud)
+    for each in data, volume:
+        each.attach(guest).raise_for_status()
+    guest.do("os-start")
+    assert slots_of(guest.xml) == {volume.id: None, data.id: 0}
+    check_audit(cloud)
+    guest.do("os-stop")
+    storage.ok(*detach)
     cloud.delete(guest.id)
     cloud.wait_gone(guest.id)
     assert (volume.status, cloud.owned_addresses(guest.id)) == ("available", [])

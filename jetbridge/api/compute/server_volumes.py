@@ -12,7 +12,7 @@ from jetbridge import limits
 from jetbridge.api import fields
 from jetbridge.api.agents import SOURCE, run_and_wait
 from jetbridge.api.call import Call, ComputeCall
-from jetbridge.api.compute.block_devices import attachable, node_of
+from jetbridge.api.compute.block_devices import attachable, boot_device, node_of
 from jetbridge.api.compute.servers import admit, find
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
@@ -92,7 +92,10 @@ def show(server_id: str, volume_id: str, call: ComputeCall) -> dict[str, Any]:
 
 @router.post(_PATH, dependencies=[needs(f"{_RULE}:create")])
 def attach(server_id: str, body: AttachVolume, call: ComputeCall) -> dict[str, Any]:
-    """Attach a volume to a running, paused, stopped or shelved server. The response waits until the guest has it."""
+    """Attach a volume to a running, paused, stopped or shelved server. The response waits until the guest has it.
+
+    A server that has lost its boot volume to ``os-detach`` boots from the next bootable volume that it gets.
+    """
     attachment = body.volumeAttachment
     check_request("volume-attachment", attachment.model_fields_set, call.version)
     find(call, server_id)  # an unknown server is reported before an unknown volume
@@ -103,8 +106,9 @@ def attach(server_id: str, body: AttachVolume, call: ComputeCall) -> dict[str, A
         server, *_ = admit(call, conn, server_id, "attach-volume")
         limits.SERVER_VOLUMES.check((*server.volumes, attachment))
         settings = stored_settings(server.flavor, request_specs.get(conn, server.uuid).image_properties)
+        boots = volume.bootable and _awaits_boot_volume(server)
         device = replace(
-            data_device(uuid, server.flavor, settings, server.volumes),
+            boot_device(uuid, settings) if boots else data_device(uuid, server.flavor, settings, server.volumes),
             volume_id=volume.id,
             state=BlockDeviceState.ATTACHING,
             delete_on_termination=attachment.delete_on_termination,
@@ -198,6 +202,11 @@ def on_volume_extended(call: Call, server: Server, volume_id: str | None) -> boo
 
     workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)
     return True
+
+
+def _awaits_boot_volume(server: Server) -> bool:
+    runs = server.vm_state in (VmState.ACTIVE, VmState.PAUSED)
+    return server.flavor.volume_backed and not runs and not any(each.boots for each in server.listed_volumes)
 
 
 def _require_stopped_for_sata(server: Server, device: BlockDevice, verb: str) -> None:

@@ -22,13 +22,16 @@ from jetbridge.virt.guest.volumes import hot_plug_xml, volumes_of
 
 
 def plug(host: AgentHost, job: Job) -> None:
-    """Add the volume to the guest and its definition. A missing domain gets it when it is defined again."""
+    """Add the volume to the guest and its definition. A missing domain gets it when it is defined again.
+
+    So does a stopped guest get its boot volume, at the next start.
+    """
     device, claim, info = _device(job), job.current, power.info_of(host, job.server)
     assert device is not None
     assert claim is not None
     volumes.require_exclusive(host, job.server.uuid, [device])
     volume = volumes.guest_volume(host, claim, device)
-    if info is not None and device.volume_id not in volumes_of(xml := host.connection.domain_xml(info.name)):
+    if info and not device.boots and device.volume_id not in volumes_of(xml := host.connection.domain_xml(info.name)):
         _detach(host, job, info.name, device, defined=True)  # a detach may have stopped halfway
         for element in hot_plug_xml(xml, volume):
             attach_device(host, job.context, job.server.uuid, info.name, element, what="its first volume")
