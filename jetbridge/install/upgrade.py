@@ -155,9 +155,8 @@ class Upgrade:
         (self._root / BACKUPS).parent.mkdir(parents=True, exist_ok=True)
         (self._root / BACKUPS).mkdir(mode=0o700, exist_ok=True)
         target = self._root / BACKUPS / f"before-upgrade-{datetime.now(UTC):%Y%m%d-%H%M%S-%f}.tar.gz"
-        files = operator_files.named_by(settings)
-        files = {path: purpose for path, purpose in files.items() if purpose != operator_files.IMAGES}
-        write_backup(target, self._state, files | operator_files.authority_key(files), None, lambda _: None, None)
+        files, _ = operator_files.to_back_up(operator_files.named_by(settings), self._state)
+        write_backup(target, self._state, files, None, lambda text: None, None)
         self._say(f"backed up the database to {target}")
         return target
 

@@ -37,10 +37,10 @@ def to_back_up(named: Mapping[Path, str], state: Path) -> tuple[dict[Path, str],
     """Return the files that a backup holds, and the image folder."""
     images = next((path for path, purpose in named.items() if purpose == IMAGES), state / "images")
     files = {path: purpose for path, purpose in named.items() if path != images}
-    return files | authority_key(files), images
+    return files | _authority_key(files), images
 
 
-def authority_key(files: Mapping[Path, str]) -> dict[Path, str]:
+def _authority_key(files: Mapping[Path, str]) -> dict[Path, str]:
     """Return the key of the certificate authority that `init --listen` created. No option names it, and only root can read it."""
     keys = (
         path.with_name("ca.key") for path, purpose in files.items() if purpose == AUTHORITY and path.match("tls/ca.pem")
