@@ -31,6 +31,8 @@ class Call:
     """The policy rule of the route or action."""
     check_login: Callable[[], None] = lambda: None
     """Raises ``Unauthorized`` if the caller's access has ended since the request began."""
+    caller: RequestContext | None = None
+    """The admin's own context, while ``context`` is that of the project for which the admin acts."""
 
     def at_least(self, minor: int) -> bool:
         return self.version.minor >= minor

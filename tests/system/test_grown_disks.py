@@ -147,10 +147,12 @@ def test_an_import_gets_the_grown_disk_under_the_quota(teams, cloud, tmp_path, c
     grow(guest, 4).raise_for_status()
     assert (jetbridge(cloud, "export", guest.id, file), jetbridge(cloud, "import", file)) == (0, 1)
     assert "no quota root_disk_growth" in capsys.readouterr().err
-    teams.limit(root_disk_growth=6)
+    assert jetbridge(cloud, "import", file, "--project", "vision", user="admin") == 0
+    capsys.readouterr()
+    teams.limit(root_disk_growth=9)
     assert jetbridge(cloud, "import", file, "--json") == 0
     assert sizes(Guest(cloud, json.loads(capsys.readouterr().out)["id"])) == (4, 4, 4)
-    assert teams.used()["root_disk_growth"] == 6
+    assert teams.used()["root_disk_growth"] == 9
 
 
 def test_a_disk_that_could_not_grow_does_so_at_the_next_start(cloud):

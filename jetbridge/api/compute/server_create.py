@@ -178,7 +178,7 @@ def create(
         minimum, maximum = counts(planned.new)
         maximum = min(maximum, objects.SERVERS.admit(conn, call.services.settings, sample.project_id, minimum))
         count = quotas.admit(conn, sample, call.context.user, minimum, maximum)
-        disk_growth.admit(conn, call.context, sample.project_id, count * planned.flavor.grown_gb)
+        disk_growth.admit(conn, call.caller or call.context, sample.project_id, count * planned.flavor.grown_gb)
         if planned.new.metadata:
             check_stay_property(planned.new.metadata)
             quotas.check(conn, call.context, METADATA_ITEMS, len(planned.new.metadata))

@@ -103,7 +103,7 @@ def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
     hints = {SHARE_HINT: list(options.shares)} if options.shares else {}
     with call.services.database.read() as conn:
         check_shares(conn, call.context.project, hints)
-        disk_growth.admit(conn, call.context, call.context.project, flavor.grown_gb)
+        disk_growth.admit(conn, call.caller or call.context, call.context.project, flavor.grown_gb)
     server: dict[str, Any] = {
         "name": name,
         "flavorRef": flavor.flavorid,

@@ -85,7 +85,7 @@ def _for_project(call: Call, names: Names, project: str | None, user: str | None
             f"Glance, Neutron and Cinder would create the server's parts in your own project. Log in to project {project}."
         )
     member = replace(context, project=project_id, user=user or context.user, roles=frozenset({"member", "reader"}))
-    return replace(call, context=member)
+    return replace(call, context=member, caller=context)
 
 
 def _import(call: Call, options: ImportOptions, only_check: bool, body: Iterable[bytes]) -> dict[str, Any]:
