@@ -60,6 +60,10 @@ class Schedule(BaseModel):
     keep_deleted_days: int = 30
     environment: dict[str, str] = {}
 
+    def keeping_as_much_as(self, other: Schedule) -> Schedule:
+        counts = {key: max(value, getattr(other, key)) for key, value in self if key.startswith("keep_")}
+        return self.model_copy(update=counts)
+
 
 @dataclass(frozen=True)
 class BackupTimer:
@@ -115,6 +119,9 @@ class BackupTimer:
         file.path.chmod(0o600)
         return None if read_password(file.path) == password else machine.replace_file(file)
 
+    def store_schedule(self, schedule: Schedule) -> None:
+        _write(PlannedFile(self.schedule_file, schedule.model_dump_json(indent=1) + "\n", 0o600, "the schedule"))
+
     def require_free_names(self) -> None:
         if not self.units() and os.path.lexists(service := self.root / UNITS / SERVICE):
             raise JetbridgeError(f"Nothing was set up: {service} exists and runs another program. Rename that unit")
@@ -122,15 +129,9 @@ class BackupTimer:
     def install(self, schedule: Schedule) -> None:
         options = "" if self.root == Path("/") else f" --root {unit_argument(self.root)}"
         service = _SERVICE.format(program=unit_argument(program()), options=options)
-        for file in (
-            PlannedFile(self.schedule_file, schedule.model_dump_json(indent=1) + "\n", 0o600, "the schedule"),
-            PlannedFile(self.root / UNITS / SERVICE, service, 0o644, "runs one backup"),
-            PlannedFile(self.root / UNITS / TIMER, _TIMER.format(at=schedule.at), 0o644, "starts it every night"),
-        ):
-            if file.path.exists():
-                machine.replace_file(file).unlink()
-            else:
-                machine.write_file(file, None)
+        self.store_schedule(schedule)
+        _write(PlannedFile(self.root / UNITS / SERVICE, service, 0o644, "runs one backup"))
+        _write(PlannedFile(self.root / UNITS / TIMER, _TIMER.format(at=schedule.at), 0o644, "starts it every night"))
         if self.controls_systemd:
             machine.systemctl("daemon-reload")
             machine.systemctl("enable", "--now", TIMER)
@@ -145,6 +146,13 @@ class BackupTimer:
             unit.unlink()
         if units and self.controls_systemd:
             machine.systemctl("daemon-reload")
+
+
+def _write(file: PlannedFile) -> None:
+    if file.path.exists():
+        machine.replace_file(file).unlink()
+    else:
+        machine.write_file(file, None)
 
 
 def read_password(file: Path) -> str:

@@ -144,7 +144,7 @@ def test_everything_returns_on_a_new_installation_that_has_no_gpu(nightly):
     before = {name: cloud.show(each.id) for name, each in guests.items()}
     firmware, ports = firmware_state(uefi), cloud.sql("SELECT id, mac_address, device_id FROM ports")
     assert before["waiting"]["OS-EXT-STS:task_state"] == "powering-on"
-    nightly.set_up()
+    nightly.set_up("--keep-monthly", "24")
     saved = nightly.night()
     assert saved == dict.fromkeys([*(each.id for each in (*guests.values(), from_volume, volumes["c"])), None])
 
@@ -159,7 +159,9 @@ def test_everything_returns_on_a_new_installation_that_has_no_gpu(nightly):
     outcome = nightly("restore", "--all", "--yes", "--json", *source, code=1)
     assert [(each["id"], each["error"]) for each in outcome["failed"]] == [(scratch.id, "it has no backup. Delete it")]
     nightly.teams.delete({"id": scratch.id})
-    assert "0 restored, 0 failed" in nightly("restore", "--all", *source)
+    assert "0 restored, 0 failed" in nightly("restore", "--all")
+    assert nightly.timer.units() == []
+    assert nightly("setup", "--json")["keep_monthly"] == 24
 
     assert cloud.sql("SELECT id, mac_address, device_id FROM ports") == ports
     assert cloud.sql("SELECT name FROM images WHERE name LIKE '%imported%'") == []
@@ -261,6 +263,7 @@ def test_a_stream_that_was_cut_is_no_backup(nightly):
     nightly.repository.save_stream(guest.id, tags, 8 << 20, [bytes(4 << 20)])  # as if the writer had been killed
     assert [each.is_complete for each in nightly.repository.snapshots() if each.subject == guest.id] == [True, False]
     assert [each["snapshot"] for each in nightly("list", "vm", "--json")["backups"]] == [good.id]
+    assert f"restore {guest.id} --snapshot {good.id[:8]}" in nightly("restore", good.id[:8], code=3)
 
     shutil.rmtree(guest.disk.parent)
     assert "is missing" in nightly.night(code=1)[guest.id]
@@ -335,7 +338,15 @@ def test_setup_keeps_its_options_and_refuses_what_cannot_work(nightly, tmp_path,
     moved = nightly.location.rename(tmp_path / "unmounted")
     assert "restic unlock failed" in nightly.night(code=1)[None]
     assert "the last one of the control plane failed" in nightly.client("status")
+    assert ("Mount or connect it" in nightly("setup", "--at", "03:00", code=1), nightly.location.exists()) == (
+        True,
+        False,
+    )
     moved.rename(nightly.location)
+    monkeypatch.setenv("B2_ACCOUNT_ID", "id")
+    monkeypatch.delenv("B2_ACCOUNT_KEY", raising=False)  # without it, restic connects to nothing
+    assert "($B2_ACCOUNT_ID) is empty. As at night" in nightly("setup", "b2:bucket", code=1)
+    assert "($B2_ACCOUNT_KEY) is empty" in nightly("setup", "b2:bucket", "--env", "B2_ACCOUNT_ID", code=1)
     with monkeypatch.context() as patch:
         patch.setenv("PATH", os.devnull)
         assert "apt install restic" in nightly("list", code=1)

@@ -30,10 +30,20 @@ def named(snapshots: Sequence[Snapshot], key: str) -> list[Snapshot]:
     if len(subjects) > 1:
         raise CliError(f"several have the name {key!r}: use one of the IDs {', '.join(sorted(subjects))}", USAGE)
     if not subjects:
-        holders = sorted({each.subject for each in snapshots if key in each.volumes})
-        fix = f"It is in the backups of server {holders[0]}" if holders else "`jetbridge backups list` shows what has"
-        raise CliError(f"{cell(key)} has no backup of its own. {fix}", NOT_FOUND)
+        raise CliError(_why_none(snapshots, key), NOT_FOUND)
     return [each for each in snapshots if each.subject in subjects]
+
+
+def _why_none(snapshots: Sequence[Snapshot], key: str) -> str:
+    for each in reversed(snapshots):
+        if key in each.volumes:
+            return f"{key} has no backup of its own. It is in the backups of server {each.subject}"
+        if key in (each.id, each.id[:8]):
+            return f"{key} is a snapshot. Name what it holds: jetbridge backups restore {each.subject} --snapshot {key}"
+    return (
+        f"{cell(key)} has no backup. `jetbridge backups list` shows the names and IDs. An attached volume is in the"
+        " backups of its server"
+    )
 
 
 def with_id(snapshots: Sequence[Snapshot], prefix: str, list_command: str) -> Snapshot:

@@ -121,8 +121,8 @@ def setup(
         file = password_file or (timer.password_file if timer.password_file.exists() else None)
         if not (secret := read_password(file) if file else secrets.token_urlsafe(32)):
             raise CliError(f"{file} is empty. Write the repository's password into it", USAGE)
-        target = Repository(schedule.repository, secret, timer.cache, schedule.environment)
-        is_new = target.open_or_create()
+        target = Repository(schedule.repository, secret, timer.cache, schedule.environment, as_timer=True)
+        is_new = target.open(may_create=bool(repository))  # not in the mount point of a disk that is missing
         if earlier := timer.store_password(secret):
             note(f"the previous password is in {earlier}")
         timer.install(schedule)
@@ -340,7 +340,7 @@ def _restore_all(site: Site, source: Repository, prefix: str | None, yes: bool, 
         if any(each["kind"] == "server" for each in outcome.restored):
             typer.echo("The servers are stopped. Their owners can start them.")
         if not site.timer.units():
-            typer.echo("To resume the nightly backup, run `jetbridge backups setup REPOSITORY --password-file FILE`.")
+            typer.echo("To resume the nightly backup, run `jetbridge backups setup`.")
     if outcome.failed or outcome.unknown_hosts:
         raise typer.Exit(FAILURE)
 

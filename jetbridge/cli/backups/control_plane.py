@@ -22,7 +22,7 @@ from jetbridge.image import notes
 from jetbridge.image.permissions import restrict
 from jetbridge.install import machine
 from jetbridge.install.addresses import WILDCARDS, url_of
-from jetbridge.install.backup_timer import BackupTimer
+from jetbridge.install.backup_timer import BackupTimer, Schedule
 from jetbridge.install.plan import PlannedFile
 from jetbridge.service import operator_files
 from jetbridge.service.backup import DATABASE, Manifest, checksum
@@ -59,10 +59,25 @@ class SavedControlPlane:
                 store_host_name(self.state, host)
             if saved_clouds and saved_unit and clouds.exists() and unit.exists():
                 yield from _restore_access(clouds, saved_clouds.decode(), unit, saved_unit.decode())
+            self._restore_schedule()
             yield from self._replace_files(file, manifest)
         if has_unit:
             machine.systemctl("daemon-reload")
             machine.systemctl("enable", "--now", "jetbridge")
+
+    def _restore_schedule(self) -> None:
+        """Bring back the retention, or the next night would prune by the defaults. Start no timer: this may be a drill."""
+        source, text = self.repository, self._read(self.timer.schedule_file.name)
+        if text is None:
+            return
+        saved = Schedule.model_validate_json(text)
+        if present := self.timer.schedule():
+            self.timer.store_schedule(present.keeping_as_much_as(saved))
+            return
+        environment = {name: os.environ.get(name, value) for name, value in saved.environment.items()}
+        here = {"repository": source.location, "state_dir": self.state, "environment": environment}
+        self.timer.store_password(source.password)
+        self.timer.store_schedule(saved.model_copy(update=here))
 
     def restore_image(self, image_id: str) -> None:
         """Put back an image's file and its note. Raises ``CliError`` and ``OSError``."""

@@ -144,7 +144,8 @@ class Night:
         file.unlink(missing_ok=True)
         try:
             write_backup(file, state, files, None, lambda text: None, _IDLE_WAIT_SECONDS)
-            paths = [each for each in (images, *(self.timer.root / name for name in MACHINE_FILES)) if each.exists()]
+            others = (images, self.timer.schedule_file, *(self.timer.root / name for name in MACHINE_FILES))
+            paths = [each for each in others if each.exists()]
             tags = (*self._tags(subject), ("host", stored_host_name(state)))
             resolved = list(map(Path.resolve, (file, *paths)))  # restic would store only a symbolic link
             return {"summary": self.repository.save_files(subject["id"], tags, resolved, "*.uploading")}

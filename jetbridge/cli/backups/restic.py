@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import pwd
 import re
 import shutil
 import signal
@@ -48,26 +49,38 @@ class Snapshot:
 
 @dataclass(frozen=True)
 class Repository:
-    """Methods raise ``CliError`` with restic's own words."""
+    """Methods raise ``CliError`` with restic's own words. With ``as_timer``, restic gets none of the shell's variables."""
 
     location: str
     password: str = field(repr=False)
     cache: Path
     environment: Mapping[str, str] = field(default_factory=dict, repr=False)
+    as_timer: bool = False
 
     def __str__(self) -> str:
         return re.sub(r"(//[^/:@]*):[^/@]*@", r"\1:***@", self.location)
 
-    def open_or_create(self) -> bool:
+    def open(self, *, may_create: bool) -> bool:
         """Return whether the repository is new."""
         try:
             self._run("cat", "config", "--no-lock")
         except CliError as error:
             if "wrong password" in error.message:
                 raise CliError(f"{self} is a repository with another password. Give it with --password-file") from None
-            self._run("init")
+            if not may_create:
+                raise CliError(f"{error.message}. Mount or connect it, or name a repository to create") from None
+            self._create()
             return True
         return False
+
+    def _create(self) -> None:
+        try:
+            self._run("init")
+        except CliError as error:
+            if self.location.startswith("/") or not shutil.which("restic"):
+                raise
+            advice = "As at night, restic had no SSH agent, and only the variables that --env names"
+            raise CliError(f"{error.message}. {advice}") from None
 
     def remove_stale_locks(self) -> None:
         """Remove the locks of restic processes that have died."""
@@ -147,6 +160,8 @@ class Repository:
         if (program := shutil.which("restic")) is None:
             raise CliError("restic is not installed. On Debian, run: apt install restic")
         inherited = {name: value for name, value in os.environ.items() if name not in _OVERRIDDEN}
+        if self.as_timer:
+            inherited = {"PATH": os.getenv("PATH", os.defpath), "HOME": pwd.getpwuid(os.geteuid()).pw_dir}
         cache = str(self.cache / "restic")  # restic backs up nothing that is in this folder
         own = {"RESTIC_REPOSITORY": self.location, "RESTIC_PASSWORD": self.password, "RESTIC_CACHE_DIR": cache}
         environment = {**inherited, **self.environment, **own}
