@@ -220,6 +220,7 @@ ROUTES: Mapping[str, VersionRange] = {
     "images": until(35),
     "image-metadata": until(38),
     "network-lists": until(35),
+    "floating-ip-actions": until(43),
     "flavor-update": since(55),
     "hypervisor-uptime": until(87),
     "hypervisor-statistics": until(87),

@@ -74,6 +74,7 @@ COMPUTE: Mapping[str, str] = {
     **_nova("os-instance-actions", ADMIN, "events", "events:details"),
     **_nova("os-security-groups", READER, "list", "get", "show"),
     **_nova("os-floating-ips", READER, "list", "show"),
+    **_nova("os-floating-ips", MEMBER, "add", "remove"),
     "os_compute_api:os-floating-ip-pools": ANYONE,
     **_nova("os-security-groups", MEMBER, "add", "remove"),
     **_nova("os-volumes-attachments", READER, "index", "show"),

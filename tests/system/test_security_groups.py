@@ -164,6 +164,23 @@ def test_older_clients_can_read_the_compute_apis_lists(team):
     team.refusal(405, "POST", "/os-floating-ips", {}, "bo", headers=OLD)
 
 
+def test_older_clients_move_a_floating_ip_with_server_actions(team):
+    server, other = team.boot(team.small, networks=ROUTED * 2), team.boot(team.small, "bo", networks=ROUTED)["id"]
+    floating = team.add("floatingip", floating_network_id=team.lan)
+    address, second = {"address": floating["floating_ip_address"]}, server["addresses"]["default"][1]["addr"]
+
+    def act(name, argument, on=server["id"], user="ana", headers=OLD):
+        status = team.send("POST", f"/servers/{on}/action", {name: argument}, user, headers=headers).status_code
+        return status, team.ok("GET", f"{API}/floatingips/{floating['id']}")["floatingip"]["fixed_ip_address"]
+
+    assert act("addFloatingIp", address, headers={}) == act("addFloatingIp", address, other, "bo") == (404, None)
+    assert act("addFloatingIp", address | {"fixed_address": "10.0.9.9"}) == (400, None)
+    assert act("removeFloatingIp", address) == (409, None)
+    assert act("addFloatingIp", address | {"fixed_address": second}) == (202, second)
+    assert act("removeFloatingIp", address) == (202, None)
+    assert act("addFloatingIp", address) == (202, server["addresses"]["default"][0]["addr"])
+
+
 def test_an_admin_offers_addresses_and_allows_host_services(team, capsys):
     def command(*words, user="admin", code=0):
         result = run(["network", *words, "--url", team.cloud.url, "--user", user, "--password", "secret"])

@@ -20,6 +20,7 @@ from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute import (
     remote_consoles,
     server_flavors,
+    server_floating_ips,
     server_logins,
     server_moves,
     server_rebuild,
@@ -174,6 +175,8 @@ ACTIONS: Mapping[str, tuple[str, Callable[[Call, str, Any], Response]]] = {
     # action: policy rule, handler
     "addSecurityGroup": ("os_compute_api:os-security-groups:add", partial(_security_group, member=True)),
     "removeSecurityGroup": ("os_compute_api:os-security-groups:remove", partial(_security_group, member=False)),
+    "addFloatingIp": ("os_compute_api:os-floating-ips:add", server_floating_ips.add),
+    "removeFloatingIp": ("os_compute_api:os-floating-ips:remove", server_floating_ips.remove),
     "os-start": (_rule("start"), partial(_without_argument, "os-start")),
     "os-stop": (_rule("stop"), partial(_without_argument, "os-stop")),
     "jetbridge:release": (_rule("release"), server_turns.release),

@@ -89,6 +89,7 @@ ROWS = [
         {"events": [{"name": "network-changed", "server_uuid": "<server>"}]},
     ),
     *(action(name, WRITE, {"name": "web"}, ok=400) for name in ("addSecurityGroup", "removeSecurityGroup")),
+    *(action(name, WRITE, {}, ok=400, version="2.43") for name in ("addFloatingIp", "removeFloatingIp")),
     Row(f"GET {C}/<project>/servers/<server>", (401, OK, 400, OK, 400)),
     Row(f"POST {S}/remote-consoles", WRITE, {"remote_console": {"protocol": "serial", "type": "serial"}}),
 ]
