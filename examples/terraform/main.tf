@@ -114,9 +114,15 @@ resource "openstack_compute_instance_v2" "server" {
     port = openstack_networking_port_v2.port.id
   }
 
-  # A create may wait in the queue for a GPU.
+  # A create or a start may wait in the queue for a GPU.
   timeouts {
     create = "8h"
+    update = "8h"
+  }
+
+  # Otherwise a renamed image or a new login key would replace the server. Use -replace to boot another image.
+  lifecycle {
+    ignore_changes = [image_name, key_pair]
   }
 }
 

@@ -50,7 +50,7 @@ def test_the_workspace_is_applied_changed_replaced_and_destroyed(cloud, member):
     storage = BlockStorage(cloud)
     write_data(storage.file(volume), "results")
 
-    tofu.apply(power_state="shutoff", data_gb=2, ssh_from="198.51.100.0/24")
+    tofu.apply(power_state="shutoff", data_gb=2, ssh_from="198.51.100.0/24", image="renamed")
     assert (tofu[SERVER]["id"], cloud.owned_addresses(first["id"])) == (first["id"], [])
     assert storage.show(volume)["size"] == 2
 
@@ -58,7 +58,7 @@ def test_the_workspace_is_applied_changed_replaced_and_destroyed(cloud, member):
     [service] = cloud.client.get(f"/os-services?host={host}&binary=nova-compute").json()["services"]
     cloud.client.put(f"/os-services/{service['id']}", json={"status": "disabled"}).raise_for_status()
     try:
-        tofu.apply(f"-replace={SERVER}", power_state="active")
+        tofu.apply(f"-replace={SERVER}", power_state="active", image="tiny")
     finally:
         cloud.client.put(f"/os-services/{service['id']}", json={"status": "enabled"}).raise_for_status()
     second = cloud.show(tofu[SERVER]["id"])
@@ -115,6 +115,13 @@ resource "openstack_compute_instance_v2" "server" {
     boot_index            = 0
     delete_on_termination = true
   }
+}
+resource "openstack_networking_floatingip_v2" "address" {
+  pool = "lan"
+}
+resource "openstack_compute_floatingip_associate_v2" "address" {
+  floating_ip = openstack_networking_floatingip_v2.address.address
+  instance_id = openstack_compute_instance_v2.server.id
 }
 """
 
