@@ -67,3 +67,4 @@ def remove(root: Root = SYSTEM) -> None:
         machine.systemctl("disable", "--now", *running)
         note(f"stopped and disabled {', '.join(running)}")
     (root / RECORD).unlink(missing_ok=True)
+    note("apt now removes the program. To run a `jetbridge` command, install the package again")

@@ -93,8 +93,8 @@ def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[s
         typer.echo(f"keep   shelved server {cell(name)}: it has no libvirt domain, and only Jetbridge can start it")
     if owned.released:
         warn(
-            f"`virsh` would start these servers without the GPUs that they gave back: {cell(some(owned.released, 5))}."
-            " To keep the GPUs, start them with `openstack server start` while the service runs, and uninstall then"
+            f"these servers are released: {cell(some(owned.released, 5))}. If one has a flavor with GPUs, `virsh` would"
+            " start it without them. To keep them, run `openstack server start` while the service runs, and uninstall then"
         )
     purposes = {
         installation.state: f"the {'credential' if installation.is_joined else 'database'} and the guests' disks",
@@ -112,6 +112,7 @@ def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[s
     if not (installation.units or kept):
         typer.echo("Nothing to do.")
     elif not dry_run:
+        had_backups = bool(installation.backup_timer.units())
         installation.remove_units()
         if not needs_network:
             installation.remove_routed_network()
@@ -120,6 +121,8 @@ def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[s
         typer.echo("\nDone. `virsh start DOMAIN` starts a guest, and `virsh autostart DOMAIN` does so at every boot.")
         reinstall_command = "`jetbridge join` with a new token" if installation.is_joined else "`jetbridge init`"
         typer.echo(f"{reinstall_command} brings the service back. `jetbridge uninstall --purge` deletes what was kept.")
+        if had_backups:
+            typer.echo("The nightly backup resumes only when you also run `jetbridge backups setup`.")
     return {"guests": _views(guests), "shelved": owned.shelved, "deleted": [], "kept": [str(path) for path in kept]}
 
 

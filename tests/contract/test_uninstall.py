@@ -201,7 +201,7 @@ def test_it_names_the_servers_that_would_start_without_their_gpus(machine, capsy
         rows = [("old", None), ("holds", "full"), ("gave", "disks_only")]
         database.executemany("INSERT INTO instances VALUES (?, 'stopped', NULL, 'node', 0, ?)", rows)
     assert run(["uninstall", "--dry-run", "--root", str(machine.root)]) == 0
-    assert "that they gave back: gave." in capsys.readouterr().err
+    assert "are released: gave." in capsys.readouterr().err
 
 
 def test_a_purge_names_the_servers_on_joined_hosts_before_it_asks(machine):

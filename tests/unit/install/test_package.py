@@ -12,6 +12,7 @@ import pytest
 
 from jetbridge.cli.main import run
 from jetbridge.db.migrations.head import HEAD
+from jetbridge.install.backup_timer import BackupTimer, Schedule
 from jetbridge.install.plan import CONFIG, STATE, UNITS
 from jetbridge.install.shipped import program, shipped_text
 from jetbridge.install.unit_merge import merge_unit
@@ -102,6 +103,12 @@ def test_a_failed_migration_changes_nothing_and_names_the_way_back(tmp_path, dat
     assert (package(tmp_path, "configure"), revision(database)) == (0, HEAD)
 
 
+def test_a_service_that_simulates_a_fleet_is_upgraded(tmp_path, database):
+    (fleet := tmp_path / "fleet.yaml").write_text("hosts: []\n")
+    database.with_name("files.json").write_text(json.dumps({str(fleet): "configuration"}))
+    assert (package(tmp_path, "configure"), revision(database)) == (0, HEAD)
+
+
 def test_a_database_that_a_process_outside_the_units_uses_is_not_migrated(tmp_path, database, capsys):
     (lock := StateDir(database.parent)).take()
     try:
@@ -138,9 +145,11 @@ def test_a_missing_plug_in_stops_the_switch_and_a_removal_leaves_the_other_insta
     assert str(other) in (tmp_path / UNITS / "jetbridge.service").read_text()
 
 
-def test_a_removal_uninstalls_and_keeps_the_data(tmp_path):
+def test_a_removal_uninstalls_and_keeps_the_data(tmp_path, capsys):
     assert run(["init", "--root", str(tmp_path), "--yes", "--controller-only"]) == 0
+    BackupTimer(tmp_path).install(Schedule(repository="/mnt/backup", state_dir=tmp_path / STATE))
     assert package(tmp_path, "remove") == 0
+    assert "run `jetbridge backups setup`" in capsys.readouterr().out
     assert not list((tmp_path / UNITS).iterdir())
     assert (tmp_path / CONFIG).exists()
     assert (tmp_path / STATE / "jetbridge.sqlite3").exists()
