@@ -50,9 +50,7 @@ class TestRoutedNetwork:
     @staticmethod
     def nics(server):
         """The MAC and address of two servers in the default group, and of one in another."""
-        server.shell(
-            f"ufw allow {PORT}/tcp; ufw --force enable; export PATH=/opt/jetbridge/bin:$PATH; jetbridge init --yes"
-        )
+        server.shell(f"ufw allow {PORT}/tcp; ufw --force enable; jetbridge init --yes")
         server.shell(f"sed -i 's/^virt_type.*/virt_type = qemu/' {CONFIG}; systemctl enable --now jetbridge")
         image = server.image(server.boot_sector_image, "qcow2", **IGNORES_POWER_BUTTON)
         flavor, nics = server.flavor("tiny", {}, ram=64), {}
@@ -73,7 +71,9 @@ class TestRoutedNetwork:
             plug(server, name, *nic)
         plug(server, "remote", REMOTE_MAC, REMOTE, "other")
         server.copy_in(Path(__file__).with_name("other_host.py"), "other_host.py")
-        server.shell(f"ip netns exec other /opt/jetbridge/bin/python other_host.py {LAN} {REMOTE} {REMOTE_MAC} {HOST}")
+        server.shell(
+            f"ip netns exec other /usr/lib/jetbridge/bin/python other_host.py {LAN} {REMOTE} {REMOTE_MAC} {HOST}"
+        )
         server.until(lambda: reached_by(server, "remote", [nics["a1"][1]]), 300)
 
     def assert_isolated(self, server, nics):

@@ -84,7 +84,7 @@ class TestOneBoot:
 
 class TestGeneratedFlavor:
     def test_it_boots_confined_with_one_socket_and_direct_io(self, server):
-        server.follow("export PATH", "jetbridge doctor")
+        server.follow("jetbridge init", "jetbridge doctor")
         server.shell(f"sed -i 's/^virt_type.*/virt_type = qemu/' {CONFIG}")
         server.follow("systemctl", "export OS_")
         (flavor,) = (each for each in server.compute("/flavors/detail")["flavors"] if each["name"].startswith("gpu."))
