@@ -52,14 +52,15 @@ from jetbridge.model.server import Footprint, Server
 from jetbridge.model.share import requested_shares
 from jetbridge.numa.preference import NodePreference
 from jetbridge.virt import boot_hook, load_reporter, login_script
-from jetbridge.virt.capabilities import parse_cpu_set
+from jetbridge.virt.capabilities import machine_types, parse_cpu_set
 from jetbridge.virt.config_drive import config_drive_files
 from jetbridge.virt.connection import DiskRequest
 from jetbridge.virt.guest import GuestDevices, GuestOptions, build_domain, guest_spec
 from jetbridge.virt.guest.definition import hardware_version_of
+from jetbridge.virt.guest.layout import layout_of
 from jetbridge.virt.guest.manual import keep_devices
 from jetbridge.virt.guest.pcie_ports import with_spare_ports
-from jetbridge.virt.guest.regenerate import keep_layout, keeps_buses
+from jetbridge.virt.guest.regenerate import keep_layout, keep_moved_layout, keeps_buses, with_released_devices
 from jetbridge.virt.guest.vacate import vacated
 from jetbridge.virt.storage import IMAGE_CACHE, GuestFiles, HostPath, ImageFile
 from jetbridge.virt.vfio import is_group_busy
@@ -188,11 +189,12 @@ def define_domain(
     drivers: Sequence[DeviceDriver],
     *,
     previous: str | None = None,
+    layout: str = "",
 ) -> None:
     """Verify the claim's devices, and define its domain with them and with the files in its folder.
 
     ``previous`` is the domain's earlier definition. Devices added to it by hand are kept, and so are the guest's device
-    addresses if it used the same folder.
+    addresses if it used the same folder. Otherwise those come from ``layout``.
     """
     lost_disks.write_server_note(host, claim)
     _provide_scratch_disks(host, claim)
@@ -204,8 +206,12 @@ def define_domain(
     has_new_buses = True
     if previous:
         xml = keep_devices(xml, previous)
-        if f"/{claim.server.folder}/" in previous:
-            has_new_buses, xml = not keeps_buses(xml, previous), keep_layout(xml, previous)
+    if previous and f"/{claim.server.folder}/" in previous:
+        before = with_released_devices(xml, previous, host.connection.folders.definition(claim.server.folder))
+        has_new_buses, xml = not keeps_buses(xml, before), keep_layout(xml, before)
+    elif layout:
+        machines = machine_types(host.connection.capabilities(), _options(host, store.node(host)).arch)
+        xml = keep_moved_layout(xml, layout, machines)
     is_upgrade = bool(previous and hardware_version_of(previous) < TUNED)
     if claim.server.hardware_version >= TUNED and (has_new_buses or is_upgrade) and not host.settings.num_pcie_ports:
         xml = with_spare_ports(xml)
@@ -215,6 +221,13 @@ def define_domain(
     ):
         host.connection.define_domain(xml)
     manual_edits.record_definition(host, claim)
+
+
+def layout(host: AgentHost, server: Server) -> str:
+    """Return the guest's machine version and PCI addresses, for its definition in another folder."""
+    info, generated = host.connection.domain_by_uuid(server.uuid), host.connection.folders.definition(server.folder)
+    defined = host.connection.domain_xml(info.name, defined=True) if info else generated
+    return layout_of(defined, generated) if defined else ""
 
 
 def vacate(host: AgentHost, context: RequestContext | None, server_uuid: str, kept: Collection[str]) -> None:

@@ -179,6 +179,7 @@ class Details:
         default_factory=dict
     )  # the server's fields that a rebuild exchanges, or an upload's format
     swapped: bool = False  # a rebuild has exchanged the disks
+    layout: str = ""  # the guest's machine version and PCI addresses before it left its folder
     needs_shared_storage: bool = False
     disk_left_behind: bool = False
     error: str | None = None

@@ -109,6 +109,12 @@ def max_vcpus(domain_capabilities: str | None) -> int | None:
     return None if limit is None else _number(limit, "max")
 
 
+def machine_types(capabilities_xml: str, arch: str) -> dict[str, int]:
+    """Return the machine types that the host's QEMU offers, each with its maximum of vCPUs."""
+    offered = (each for each in parse_xml(capabilities_xml).findall("guest/arch") if each.get("name") == arch)
+    return {each.text or "": _number(each, "maxCpus") for one in offered for each in one.findall("machine[@maxCpus]")}
+
+
 def nearest_cpu_nodes(capabilities_xml: str) -> Mapping[int, int | None]:
     """Map each NUMA node without CPUs to the nearest node with CPUs, or to None if the distances are unknown."""
     return _parse_capabilities(_UUID.sub("", capabilities_xml, count=1)).cpu_nodes

@@ -10,11 +10,13 @@ from lxml import etree
 from jetbridge.errors import HypervisorError, NotSupported
 from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.extra_specs.traits import SECURE_BOOT, required_traits
-from jetbridge.virt.capabilities import host_resources
+from jetbridge.virt.capabilities import host_resources, machine_types
 from jetbridge.virt.guest import GuestOptions, MdevHostdev, build_domain
+from jetbridge.virt.guest.layout import layout_of
 from jetbridge.virt.guest.pcie_ports import SPARE_PORTS, free_ports, is_pcie, with_spare_ports
-from jetbridge.virt.guest.regenerate import keep_layout
+from jetbridge.virt.guest.regenerate import keep_layout, keep_moved_layout, with_released_devices
 from jetbridge.virt.guest.spec import CpuTopology, Iommu, Tpm
+from jetbridge.virt.guest.vacate import vacated
 from jetbridge.virt.host_traits import host_traits
 from jetbridge.virt.libvirt.connection import LibvirtConnection
 from tests.unit.extra_specs.samples import ALL_FILES, flavor_and_image_properties, guest_of, random_keys
@@ -86,6 +88,9 @@ def test_every_accepted_combination_is_defined_and_regenerated_in_place(libvirt,
             before = pci_addresses(libvirt, guest.name)
             libvirt.define_domain(keep_layout(build_domain(newer), libvirt.domain_xml(guest.name)))
             assert before <= pci_addresses(libvirt, guest.name), written
+            layout = layout_of(libvirt.domain_xml(guest.name), None)
+            libvirt.define_domain(with_spare_ports(keep_moved_layout(build_domain(newer), layout, {})))
+            assert before <= pci_addresses(libvirt, guest.name), written
             libvirt.define_domain(with_spare_ports(build_domain(guest)))
             laid_out = libvirt.domain_xml(guest.name)
             assert not is_pcie(root := etree.fromstring(laid_out)) or free_ports(root) >= SPARE_PORTS, written
@@ -93,6 +98,38 @@ def test_every_accepted_combination_is_defined_and_regenerated_in_place(libvirt,
         except HypervisorError as error:
             refusals[error.message] = written
     assert refusals == {}
+
+
+def machine_and_addresses(xml):
+    root = etree.fromstring(xml)
+    placed = [each for each in root.xpath("devices/*[address/@type='pci']") if each.get("model") != "pcie-root-port"]
+    names = [(each.tag, *each.xpath("@type|mac/@address|target/@dev|source/address/@*")) for each in placed]
+    return root.find("os/type").get("machine"), {
+        (name, *each.xpath("address/@bus|address/@slot|address/@function"))
+        for name, each in zip(names, placed, strict=True)
+    }
+
+
+@pytest.mark.parametrize(("alias", "version"), [("q35", "pc-q35-6.2"), ("pc", "pc-i440fx-6.2")])
+def test_a_guest_whose_nics_changed_keeps_its_addresses_through_a_release_and_a_move(libvirt, alias, version):
+    def generated(machine, nics):
+        gpus = tuple(device(f"0000:8{index}:00.0", "r") for index in range(2))
+        parts = {"requests": (request("r", 2),), "devices": gpus, "nics": nics, "options": EMULATED}
+        return build_domain(guest_of({"hw:machine_type": machine}, **parts))
+
+    def define(xml):
+        libvirt.define_domain(xml)
+        return libvirt.domain_xml(PLAIN.name, defined=True)
+
+    first = define(with_spare_ports(generated(version, NICS[:2])))
+    before, new = define(keep_layout(generated(version, NICS[1:2]), first)), generated(alias, NICS[1:2])
+    expected, released = machine_and_addresses(before), define(vacated(before, ()))
+    assert all(a != b for a, b in zip(machine_and_addresses(define(new)), expected, strict=True))
+    assert machine_and_addresses(define(keep_layout(new, released))) != expected
+    assert machine_and_addresses(define(keep_layout(new, with_released_devices(new, released, before)))) == expected
+    for source in (before, released):
+        moved = keep_moved_layout(new, layout_of(source, before), machine_types(libvirt.capabilities(), "x86_64"))
+        assert machine_and_addresses(define(with_spare_ports(moved))) == expected
 
 
 @pytest.mark.parametrize("files", [FILES, ALL_FILES, MANY_FILES], ids=["disk", "kernel", "iso"])

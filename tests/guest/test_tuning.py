@@ -12,6 +12,7 @@ from jetbridge.numa.preference import NodePreference
 from jetbridge.virt.guest import GuestOptions, build_domain, parse_domain
 from jetbridge.virt.guest.tuning import tuned
 from jetbridge.virt.libvirt.connection import LibvirtConnection
+from tests.guest.test_definitions import machine_and_addresses
 from tests.guest.test_exports import JETBRIDGE, jetbridge
 from tests.guest.test_foreign_guests import RealCloud
 from tests.guest.test_moves import upload
@@ -68,6 +69,21 @@ def test_disks_images_and_volumes_bypass_the_page_cache_in_version_2_only(host, 
         assert (direct_files(host, guest), audit_text(cloud)) == (files, "")
     volume.detach(guest)
     assert (direct_files(host, guest), audit_text(cloud)) == (expected - {f"{volume.id}.raw"}, "")
+
+
+def test_the_machine_version_and_the_addresses_outlast_a_resize_and_a_shelve(host, cloud, guest):
+    guest.do("os-stop")
+    older = "s/pc-q35-[0-9.]*/pc-q35-6.2/; s/bus='0x01'/bus='0x07'/"
+    host.run(f'virsh dumpxml {guest.id} | sed "{older}" >older.xml; virsh define older.xml')
+    guest.do("os-start")
+    expected = machine_and_addresses(guest.xml)
+    assert expected[0] == "pc-q35-6.2"
+    for actions in (["revertResize"], ["confirmResize", "shelve", "unshelve"]):
+        guest.resize({}, ram=128)
+        assert machine_and_addresses(guest.xml) == expected
+        for action in actions:
+            guest.do(action)
+        assert (machine_and_addresses(guest.xml), audit_text(cloud)) == (expected, "")
 
 
 def test_a_guest_that_fails_with_its_tuning_starts_without_it(host, cloud, guest):

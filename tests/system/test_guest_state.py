@@ -78,7 +78,11 @@ def test_firmware_state_survives_moves_and_shelving_and_is_in_no_image(cloud):
 def test_deleting_a_shelved_server_erases_its_firmware_state(cloud):
     guest = boot_uefi(cloud)
     guest.do("shelve")
-    assert cloud.sql("SELECT name FROM shelved_firmware ORDER BY name") == [("nvram.fd",), ("tpm.saved",)]
+    assert cloud.sql("SELECT name FROM shelved_firmware ORDER BY name") == [
+        ("layout.xml",),
+        ("nvram.fd",),
+        ("tpm.saved",),
+    ]
     cloud.delete(guest.id)
     cloud.until(lambda: not cloud.sql("SELECT name FROM shelved_firmware"), "the state is erased")
 

@@ -98,6 +98,16 @@ def test_the_version_outlasts_moves_a_shelve_a_rebuild_and_an_export(cloud, tmp_
     assert shape(Guest(cloud, json.loads(capsys.readouterr().out)["id"])) == SHAPES[version]
 
 
+def test_a_start_on_another_host_keeps_the_machine_version(cloud):
+    guest = Guest.boot(cloud, TURNS)
+    guest.do("os-stop")
+    name = parse_domain(guest.xml).name
+    cloud.hypervisor("h1").define_domain(guest.xml.replace('machine="q35"', 'machine="pc-q35-8.2"'))  # as libvirt does
+    Guest.boot(cloud, TURNS, on="h1")
+    assert (guest.do("os-start"), guest.host) == ("ACTIVE", "h2")
+    assert parse_domain(cloud.hypervisor("h2").domain_xml(name)).machine == "pc-q35-8.2"
+
+
 def test_an_export_of_a_later_version_is_refused(cloud):
     content = export_bytes(ROOT, properties={"jetbridge_hardware_version": "99"})
     response = cloud.client.post(f"{cloud.url}/jetbridge/v1/imports", content=content)

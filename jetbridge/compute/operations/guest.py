@@ -74,6 +74,8 @@ def shut_down(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     ending = manual_edits.Scope.FOLDER if job.details.target_host == host.name else manual_edits.Scope.HOST
     manual_edits.report_losses(host, job.context, job.source, ending)
     power_off(host, job, waits)
+    if not job.workflow.abandons_disk:
+        job.commit(layout=domain.layout(host, job.server))
     _unbind(host, job, job.source)
 
 
@@ -112,7 +114,9 @@ def spawn(host: AgentHost, job: Job) -> None:
     assert job.current is not None
     info = power.info_of(host, job.server)
     if info is None or info.state not in RUNNING:
-        power.define_from_claim(host, job.context, job.current, partial(progress_of(host, job), 100))
+        power.define_from_claim(
+            host, job.context, job.current, partial(progress_of(host, job), 100), job.details.layout
+        )
         if job.details.start_guest and not job.server.is_released:
             job.commit()  # raises if the step was abandoned while this host was unreachable
             domain.start_domain(host, job.context, job.current, tries=power.START_TRIES)

@@ -52,7 +52,8 @@ def claim_devices(host: AgentHost, job: Job) -> None:
 def start_guest(host: AgentHost, job: Job) -> None:
     """Define and start the guest. Unless that certainly failed, ``may_run`` keeps the server from returning."""
     if not _is_running(host, job):
-        power.define_from_claim(host, job.context, job.target, partial(guest.progress_of(host, job), 100))
+        check_cancelled = partial(guest.progress_of(host, job), 100)
+        power.define_from_claim(host, job.context, job.target, check_cancelled, job.details.layout)
         may_have_run = job.details.may_run
         job.commit(may_run=True)
         try:

@@ -203,7 +203,11 @@ def _recording_domain_state(host: AgentHost, job: Job) -> Iterator[Claim]:
 
 
 def define_from_claim(
-    host: AgentHost, context: RequestContext, claim: Claim, check_cancelled: Callable[[], None] = lambda: None
+    host: AgentHost,
+    context: RequestContext,
+    claim: Claim,
+    check_cancelled: Callable[[], None] = lambda: None,
+    layout: str = "",
 ) -> None:
     """Prepare the claim's devices and define its stopped or missing domain with them."""
     server = ownership.with_usable_name(host, claim.server)
@@ -215,7 +219,7 @@ def define_from_claim(
         domain.make_config_drive(host, context, server)
     previous = host.connection.domain_xml(server.domain_name, defined=True) if info_of(host, server) else ""
     manual_edits.report_losses(host, context, claim)
-    domain.define_domain(host, context, claim, drivers, previous=previous)
+    domain.define_domain(host, context, claim, drivers, previous=previous, layout=layout)
 
     def mark(conn: Connection) -> None:
         servers.update(conn, server.uuid, stale_definition=False)

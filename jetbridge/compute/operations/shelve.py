@@ -12,6 +12,8 @@ from jetbridge.errors import Conflict
 from jetbridge.model.workflow import ImageRole
 from jetbridge.steps.runner import Job
 
+_LAYOUT = "layout.xml"
+
 
 def check_space(host: AgentHost, job: Job) -> None:
     """Check for space before the guest is stopped, so that a shelve that cannot succeed leaves it running."""
@@ -40,7 +42,7 @@ def upload(host: AgentHost, job: Job) -> None:
 
 
 def _save_firmware(host: AgentHost, job: Job, key: str) -> None:
-    files = host.connection.firmware.files(job.server.folder)
+    files = host.connection.firmware.files(job.server.folder) | {_LAYOUT: job.details.layout.encode()}
     job.commit(lambda conn: shelved_firmware.save(conn, key, job.server.uuid, files))
 
 
@@ -53,4 +55,5 @@ def download(host: AgentHost, job: Job) -> None:
         disks.flatten(host, job.context, server, server.folder)
     with host.database.read() as conn:
         files = shelved_firmware.load(conn, job.details.image_id or server.shelved_image or server.uuid)
+    job.commit(layout=files.pop(_LAYOUT, b"").decode())
     host.connection.firmware.put(server.folder, files)

@@ -1,13 +1,16 @@
 """Carries the guest-visible layout of a domain's previous definition over to regenerated XML.
 
-Guests name their NICs and bind driver settings and licences by PCI address, so a hard reboot must not move a device.
+Guests name their NICs and bind driver settings and licences by PCI address, so no reboot, release or move may
+change a device's address.
 """
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from copy import deepcopy
 
 from jetbridge.virt.guest import mapping
+from jetbridge.virt.guest.layout import released_hostdevs, slot_of
 from jetbridge.virt.guest.volumes import volume_of
 from jetbridge.virt.xml import Element
 
@@ -16,6 +19,8 @@ _ROOT_BUS = f"{_PCI_CONTROLLERS}[@index='0']"
 _WINDOW = f"{_ROOT_BUS}/pcihole64"
 _ROOT_PORTS = "controller[@model='pcie-root-port']"
 _PCI_ADDRESS = "address[@type='pci']"
+_PLAIN_BUSES = ("pcie-root", "pci-root", "pcie-root-port", "pcie-to-pci-bridge", "pci-bridge")
+_VERSIONS_OF = {"q35": "pc-q35-", "pc": "pc-i440fx-", "virt": "virt-"}
 
 
 def keep_layout(regenerated: str, previous: str) -> str:
@@ -42,13 +47,81 @@ def keeps_buses(regenerated: str, previous: str) -> bool:
     return _fits_old_buses(mapping.read(regenerated), mapping.read(previous))
 
 
+def with_released_devices(regenerated: str, previous: str, generated: str | None) -> str:
+    """Put the devices that a release took out back into ``previous``, if the new ones can have their addresses."""
+    old = mapping.read(previous)
+    if not (released := released_hostdevs(old, generated)):
+        return previous
+    old.findall("devices")[0].extend(released)
+    return previous if _on_old_buses(mapping.read(regenerated), old) is None else mapping.to_text(old)
+
+
+def keep_moved_layout(regenerated: str, layout: str, machines: Mapping[str, int]) -> str:
+    """Give a guest in a new folder the ``layout_of`` its old one, as far as its flavor, its devices and the host allow.
+
+    ``machines`` has the host's machine types, each with its maximum of vCPUs.
+    """
+    new, old = mapping.read(regenerated), mapping.read(layout)
+    kind, before = new.findall("os/type")[0], "".join(each.get("machine", "") for each in old.findall("os/type"))
+    if _family(before) != _family(wanted := kind.get("machine", "")):
+        return regenerated
+    if wanted in _VERSIONS_OF and machines.get(before, 0) >= int(new.findtext("vcpu") or 1):
+        kind.set("machine", before)
+    moved = _on_old_buses(new, old)
+    return mapping.to_text(new if moved is None else moved)
+
+
+def _family(machine: str) -> str:
+    return next((alias for alias, prefix in _VERSIONS_OF.items() if machine.startswith(prefix)), machine)
+
+
+def _on_old_buses(new: Element, old: Element) -> Element | None:
+    """Return ``new`` with the old buses and addresses, or None if that would misstate where its passed devices are."""
+    moved = deepcopy(new)
+    devices, old_devices = moved.findall("devices")[0], old.findall("devices")[0]
+    _keep_addresses(devices, old_devices)
+    _keep_controllers(devices, old_devices)
+    if window := new.findall(f"devices/{_WINDOW}"):
+        for root in devices.findall(_ROOT_BUS):
+            _replace(root, "pcihole64", window)
+    has_tree = any(each.get("model") not in _PLAIN_BUSES for each in old_devices.findall(_PCI_CONTROLLERS))
+    if has_tree and not all(map(slot_of, _passed_devices(moved))):
+        return None  # libvirt could put a further device below another one's expander bus or switch
+    return moved if _has_old_nodes(new, old) and _topology(moved) == _topology(new) else None
+
+
+def _passed_devices(domain: Element) -> list[Element]:
+    kinds = ("hostdev[@type='pci']", "hostdev[@type='mdev']", "interface[@type='hostdev']")
+    return [each for kind in kinds for each in domain.findall(f"devices/{kind}")]
+
+
+def _topology(domain: Element) -> list[object]:
+    """Describe which passed devices share a slot, a switch or an expander bus, whatever the numbers of these are."""
+    buses = {each.get("index"): each for each in domain.findall(f"devices/{_PCI_CONTROLLERS}[@index]")}
+    numbers: dict[object, int] = {}
+    described: list[object] = []
+    for device in _passed_devices(domain):
+        slot, unseen = slot_of(device), dict(buses)
+        function = next((each.get("function", "0x0") for each in device.findall(_PCI_ADDRESS)), "0x0")
+        described.append((numbers.setdefault(slot or device, len(numbers)), function))
+        while slot and (bus := unseen.pop(str(slot[0]), None)) is not None:
+            if bus.get("model") not in _PLAIN_BUSES:
+                number = numbers.setdefault(bus, len(numbers))
+                described.append((number, bus.get("model"), bus.findtext("target/node")))
+            slot = slot_of(bus)
+    return described
+
+
+def _has_old_nodes(new: Element, old: Element) -> bool:
+    """Another flavor may have taken away the NUMA node of an expander bus."""
+    nodes = {cell.get("id") for cell in new.findall("cpu/numa/cell")}
+    return all(node.text in nodes for node in old.findall(f"devices/{_PCI_CONTROLLERS}/target/node"))
+
+
 def _fits_old_buses(new: Element, old: Element) -> bool:
     devices, old_devices = new.findall("devices")[0], old.findall("devices")[0]
-    nodes = {cell.get("id") for cell in new.findall("cpu/numa/cell")}
-    if any(node.text not in nodes for node in old_devices.findall(f"{_PCI_CONTROLLERS}/target/node")):
-        return False  # another flavor has taken away the NUMA node of an expander bus
     restored = _restored_hostdevs(devices, old_devices)
-    return not restored or _has_free_slots(devices, old_devices, list(restored.values()))
+    return _has_old_nodes(new, old) and (not restored or _has_free_slots(devices, old_devices, list(restored.values())))
 
 
 def _address_width(domain: Element) -> list[object]:
