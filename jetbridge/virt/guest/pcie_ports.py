@@ -12,8 +12,9 @@ NO_PORT_ERROR = "No more available PCI slots"
 _PORT_MODELS = ("pcie-root-port", "pcie-switch-downstream-port")
 _PCI_ADDRESS = "address[@type='pci']"
 _CONVENTIONAL_MODELS = frozenset(
-    ("e1000", "rtl8139", "ne2k_pci", "pcnet", "vmxnet3", "lsilogic", "lsisas1068", "lsisas1078", "vmpvscsi", "i6300esb")
+    ("e1000", "rtl8139", "vmxnet3", "lsilogic", "lsisas1068", "lsisas1078", "vmpvscsi", "i6300esb")
 )
+"""libvirt gives a PCIe port to the NIC models that it does not know, such as pcnet and ne2k_pci."""
 
 
 def with_spare_ports(xml: str) -> str:
