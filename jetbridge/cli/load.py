@@ -109,7 +109,12 @@ def _row(name: str, found: Mapping[str, Any]) -> Sequence[str | None]:
 
 def _why_no_gpu_load(found: Mapping[str, Any]) -> str | None:
     if not found["reporter"]:
-        return "the server's flavor lacks jetbridge:report_load=true, so its GPU load is unknown"
-    if found["load"] and found["load"]["gpu"] is None:
+        return (
+            "the server did not get jetbridge:report_load=true from its flavor, so its GPU load is unknown."
+            " See docs/how-to/idle-gpus.md"
+        )
+    if not found["load"]:
+        return "there are no current figures: the server is not running, has just started, or its host does not report"
+    if found["load"]["gpu"] is None:
         return "the guest reports no GPU load. In the guest, check `nvidia-smi` and `systemctl status jetbridge-load-reporter`"
     return None

@@ -73,7 +73,7 @@ def test_only_the_flavor_key_gives_a_guest_the_port_and_the_reporter(loads, jetb
     assert (shown["reporter"], shown["load"]["gpu"], shown["load"]["cpu"]) == (False, None, 0)
 
 
-def test_the_port_follows_a_server_through_a_release_and_a_move(loads):
+def test_the_port_follows_a_server_through_a_release_and_a_move(loads, jetbridge, capsys):
     guest = Guest.boot(loads.cloud, gpus(1) | REPORTS | RELEASE)
     for action in ("os-stop", "os-start", "migrate", "confirmResize"):
         guest.do(action)
@@ -83,6 +83,7 @@ def test_the_port_follows_a_server_through_a_release_and_a_move(loads):
     assert loads.load(guest.id)["load"]["gpu"] == 80
     guest.do("os-stop")
     assert loads.load(guest.id)["load"] is None
+    assert (run(["load", guest.id]), "not running" in capsys.readouterr().err) == (0, True)
 
 
 def test_usage_gives_busy_hours_beside_held_hours(loads, jetbridge):
