@@ -77,6 +77,8 @@ def join(
             typer.echo(rule.plan)
         credential = new_credential(join_token)
         typer.echo(f"join   as host {join_token.host}, and store its credential in {state}")
+        if join_token.subnet and not credential_only:
+            _warn_of_overlap(str(join_token.subnet))
         if installs_service:
             typer.echo(f"start  {plan.HOST_UNIT}, as the system user {plan.ACCOUNT}. Guests keep running")
             check_programs(dry_run)
@@ -135,6 +137,19 @@ def _check_identity(name: str, root: Path, state: Path) -> None:
             f" this machine is a clone of {known}. On a clone, unmount any shared storage, delete the copied guests"
             " with `jetbridge uninstall --purge`, and repeat the command"
         )
+
+
+def _warn_of_overlap(subnet: str) -> None:
+    """Warn if this machine will refuse the routed network's subnet. It can still run guests on other networks."""
+    from jetbridge.errors import HypervisorError
+    from jetbridge.virt.routed.lan import Lan
+    from jetbridge.virt.routed.validation import require_free
+
+    try:
+        if (lan := Lan.read()).routed_subnet != subnet:
+            require_free(subnet, lan.subnets)
+    except HypervisorError as error:
+        warn(error.message)
 
 
 def _record_host_name(state: Path, name: str) -> None:

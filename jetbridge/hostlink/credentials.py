@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from contextlib import closing, suppress
 from datetime import UTC, datetime
 from email.utils import parsedate_to_datetime
+from ipaddress import IPv4Network
 from typing import Annotated
 from urllib.parse import urlsplit
 
@@ -54,6 +55,7 @@ class JoinToken(BaseModel):
     addresses: Addresses
     fingerprint: str
     secret: str
+    subnet: IPv4Network | None = None  # of the routed network
 
     def encode(self) -> str:
         return _PREFIX + base64.urlsafe_b64encode(zlib.compress(self.model_dump_json().encode())).decode().rstrip("=")

@@ -176,6 +176,18 @@ def test_join_keeps_an_agents_files_and_lists_its_old_credentials(launch, tmp_pa
 
 
 @pytest.mark.all_in_one
+def test_join_warns_before_it_writes_if_a_route_overlaps_the_routed_network(launch, tmp_path, capsys, monkeypatch):
+    cloud, ip = launch(fleet(host("h1", [])), ON_LOOPBACK), tmp_path / "ip"
+    ip.write_text("""#!/bin/sh\ncase "$*" in *route*) echo '[{"dst": "10.50.3.0/24", "dev": "vpn0"}]';; esac\n""")
+    ip.chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=os.pathsep)
+    for subnet, overlaps in (("10.50.0.0/20", True), ("10.60.0.0/20", False)):
+        post(cloud, "/jetbridge/v1/network/adopt", {"subnet": subnet})
+        assert run(["join", token(cloud, "gpu2"), "--dry-run", "--root", str(tmp_path / "root")]) == 0
+        assert (f"{subnet} overlaps this host's route to 10.50.3.0/24" in capsys.readouterr().err) == overlaps
+
+
+@pytest.mark.all_in_one
 def test_a_host_tries_all_addresses_of_its_token_before_it_pauses(tmp_path):
     cloud = JoinedCloud(tmp_path)
     cloud.write_fleet(fleet(host("h1", [])))

@@ -7,6 +7,7 @@ import secrets
 from collections import defaultdict
 from datetime import timedelta
 from functools import partial
+from ipaddress import IPv4Network
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Path
@@ -19,7 +20,7 @@ from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
-from jetbridge.db import host_credentials
+from jetbridge.db import host_credentials, routed
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -49,11 +50,14 @@ def token(services: ServicesOf, host: Name, body: NewToken, context: ContextOf) 
     if seconds is None or seconds > MAX_TOKEN_SECONDS:
         raise Invalid(f"Invalid expires_in {body.expires_in!r}: write a duration such as 30m or 8h, of at most 7d.")
     listener = services.bus.call(context, "conductor", "accept_hosts", {"host": host}, source=SOURCE)
+    with services.database.read() as conn:
+        network = routed.get(conn) if services.neutron is None else None
     issued = JoinToken(
         host=host,
         addresses=body.addresses or listener["addresses"],
         fingerprint=fingerprint(listener["certificate"]),
         secret=secrets.token_urlsafe(24),
+        subnet=IPv4Network(network.cidr) if network else None,
     )
     expires_at = utcnow() + timedelta(seconds=seconds)
 

@@ -28,8 +28,9 @@ def validate(update: NetworkUpdate, cidr: str) -> None:
 def require_free(cidr: str, used: Iterable[str]) -> None:
     if found := overlap(cidr, used):
         raise HypervisorError(
-            f"The routed network's subnet {cidr} overlaps this host's route to {found}. Remove that route, or give"
-            " this host's servers another network"
+            f"The routed network's subnet {cidr} overlaps this host's route to {found}, so the host takes no server"
+            " on the network default. Renumber that route's network, or, while default has no ports, choose another"
+            " subnet with `jetbridge network adopt --subnet`"
         )
 
 
