@@ -10,13 +10,15 @@ from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 
 _MOVE = """
 {count} on libvirt's network, which is now called libvirt-default. Nothing filters them.
-To move a server, run these commands in its project. It gets a new IP address. It keeps its MAC address, by which the guest knows its NIC:
+To move a server, a member of its project runs these commands. It gets a new IP address. It keeps its MAC address, by which the guest knows its NIC:
 
-  openstack port list --server SERVER --network libvirt-default -c "MAC Address"
-  openstack server remove network SERVER libvirt-default
+  openstack port list --server SERVER -c ID -c "MAC Address"
+  openstack server remove port SERVER ID
   openstack port create --network default --mac-address MAC SERVER-port
   openstack server add port SERVER SERVER-port
-  openstack server reboot SERVER"""
+  openstack server reboot SERVER
+
+Unshelve a shelved server first. A stopped one needs no reboot."""
 
 
 def adopt(
