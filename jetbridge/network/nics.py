@@ -11,7 +11,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.network import Network, Port
 from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import NetworkRequest
-from jetbridge.network.ports import Ports, visible_network, visible_networks, visible_port
+from jetbridge.network.ports import Ports, may_see, visible_network, visible_networks, visible_port
 from jetbridge.pci.port import VnicType, request_of_port
 from jetbridge.pci.request import NumaPolicy, PciRequest
 
@@ -116,7 +116,13 @@ def _resolve(ports: Ports, context: RequestContext, requested: NicRequest) -> Re
         raise PortInUse(port=port.id, server=port.device_id)
     if port.qos:
         raise NotSupported(reason=f"port {port.id} asks for bandwidth by a QoS policy: remove the policy from the port")
-    return ResolvedNic(visible_network(ports, context, port.network_id), port, requested.tag)
+    network = ports.network(port.network_id, context)
+    if not may_see(context, network):
+        raise Invalid(
+            f"Port {port.id} is on network {network.name}, which is not shared with this project. Create a port on"
+            " another network, or ask an admin to share this one."
+        )
+    return ResolvedNic(network, port, requested.tag)
 
 
 def refuse_external(network: Network) -> None:
@@ -150,5 +156,8 @@ def _auto_network(known: Sequence[Network]) -> Network:
 def choices(known: Sequence[Network]) -> str:
     """Return advice on the available networks, for an error message."""
     if not known:
-        return "no host reports a network. Ask for none (--nic none), or start libvirt's: virsh net-start default"
+        return (
+            "this project has no network. Ask for none (--nic none), or ask an admin to share one, or to start"
+            " libvirt's (virsh net-start default) if no host reports one"
+        )
     return f"use one of {', '.join(network.name for network in known)}, or none"

@@ -27,6 +27,7 @@ def shared(tmp_path_factory):
         team.small, team.gpu = cloud.flavor("small", {}), cloud.flavor("gpu", gpus(1) | WAIT | RELEASE)
         team.old = team.boot(team.small, networks="auto", security_groups=[{"name": "default"}])["id"]
         team.before_adoption = team.create(team.small, networks="auto", security_groups=[{"name": team.group("early")}])
+        team.spare_port = team.add("port", network_id=LIBVIRT_DEFAULT_ID)["id"]
         routed.adopt(cloud)
         team.lan = team.offer("172.27.255.200", "172.27.255.209")["network_id"]
         yield team
@@ -52,6 +53,8 @@ def test_a_server_from_before_the_routed_network_keeps_its_unfiltered_port(team)
     team.refusal(404, "PUT", f"{API}/floatingips/{floating}", {"floatingip": {"port_id": port["id"]}}, "ana")
     assert [each["name"] for each in team.listed("networks")] == ["default", "lan"]
     assert team.create(team.small, networks=[{"uuid": LIBVIRT_DEFAULT_ID}]).status_code == 400
+    assert "libvirt-default, which is not shared" in team.create(team.small, networks=[{"port": team.spare_port}]).text
+    team.ok("DELETE", f"{API}/ports/{team.spare_port}")
     team.cloud.act(team.old, "reboot", {"type": "HARD"})
     assert team.cloud.wait(team.old, "ACTIVE")["addresses"] == shown["addresses"]
 
@@ -130,7 +133,9 @@ def test_a_port_keeps_its_address_groups_and_floating_ip_between_servers(team):
     port = team.add("port", network_id=NETWORK_ID, fixed_ips=[{"subnet_id": SUBNET_ID}], security_groups=[group])
     floating = team.add("floatingip", floating_network_id=team.lan, port_id=port["id"])["floating_ip_address"]
     expected = {"fixed": port["fixed_ips"][0]["ip_address"], "floating": floating}
-    first = team.boot(team.small, networks=[{"port": port["id"]}], security_groups=[{"name": "default"}])
+    nics = [{"port": port["id"]}]
+    assert "would have no effect" in team.create(team.small, networks=nics, security_groups=[{"name": "early"}]).text
+    first = team.boot(team.small, networks=nics, security_groups=[{"name": "default"}, {"name": "kept"}])
     assert (team.addresses(first["id"]), team.groups_of(first["id"])) == (expected, ["kept"])
     readdressed = {"port": {"fixed_ips": [{"ip_address": "10.0.9.9"}]}}
     team.refusal(409, "PUT", f"{API}/ports/{port['id']}", readdressed, "ana")

@@ -19,6 +19,7 @@ from jetbridge.model.security_group import DEFAULT_GROUP, SecurityGroup, default
 from jetbridge.model.server import Server
 from jetbridge.network import groups
 from jetbridge.network.nics import ResolvedNic
+from jetbridge.reasons import some
 
 
 def with_groups(call: Call, nics: tuple[ResolvedNic, ...], keys: Sequence[str]) -> tuple[ResolvedNic, ...]:
@@ -43,11 +44,22 @@ def _with_embedded_groups(call: Call, nics: tuple[ResolvedNic, ...], keys: Seque
         with call.services.database.read() as conn:
             for nic in nics:
                 groups.require_enforced(conn, f"Network {nic.network.name}", nic.network.id, project, ids)
+            if nics and all(nic.port for nic in nics):
+                _require_on_ports(conn, [nic.port.id for nic in nics if nic.port], {*ids} - {default_group_id(project)})
 
     def of(nic: ResolvedNic) -> tuple[str, ...]:
         return ids or ((default_group_id(project),) if nic.network.id == NETWORK_ID else ())
 
     return tuple(nic if nic.port else replace(nic, security_groups=of(nic)) for nic in nics)
+
+
+def _require_on_ports(conn: Connection, port_ids: Sequence[str], group_ids: set[str]) -> None:
+    """Refuse groups that would apply to no port."""
+    if missing := group_ids.difference(*security_groups.of_ports(conn, port_ids).values()):
+        raise Invalid(
+            f"An existing port keeps its own groups, so security_groups {some(missing)} would have no effect. Omit it,"
+            f" and run `openstack port set --security-group GROUP {port_ids[0]}`."
+        )
 
 
 def change_group(call: Call, server: Server, key: str, *, member: bool) -> None:
