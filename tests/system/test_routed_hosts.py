@@ -157,7 +157,7 @@ def test_adoption_keeps_existing_servers_and_leaves_out_an_older_agent(cloud, ca
     assert (address(cloud, old), cloud.domains("h1")) == before
     assert adopt(cloud, subnet="10.50.0.0/20")["changed"]
     refused = cloud.boot(cloud.small, networks=[{"uuid": "default"}], host="h2")
-    assert cloud.wait(refused, "ACTIVE", "ERROR")["status"] == "ERROR"
+    assert "is not on the routed network" in cloud.wait(refused, "ACTIVE", "ERROR")["fault"]["message"]
     assert address(cloud, boot(cloud, "h1")).startswith("10.50.")
     assert address(cloud, boot(cloud, "h2", "libvirt-default")).startswith("192.168.122.")
     assert "so its subnet cannot change" in command(cloud, capsys, "network", "adopt", "--subnet=10.9.0.0/16", status=1)

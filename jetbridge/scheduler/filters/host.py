@@ -8,6 +8,7 @@ from __future__ import annotations
 from jetbridge.model.capacity import capacity_refusals
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.routed import HOST_NETWORK
 from jetbridge.model.share import usable
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.filters.base import merged
@@ -42,14 +43,12 @@ class ResourceFilter:
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
         reasons = [*capacity_refusals(state, spec.flavor, spec.numa_topology, pins_memory=spec.pins_memory)]
         missing = sorted(set(spec.networks) - state.networks)
-        if missing:
-            reasons.append(
-                Reason(
-                    "network",
-                    f"the host has no network {', '.join(missing)}",
-                    hint="define the network or bridge on the host, or use one that it has",
-                )
-            )
+        if HOST_NETWORK in missing:
+            hint = "an admin finds the cause with `jetbridge doctor --host HOST`"
+            reasons.append(Reason("network", "the host is not on the routed network default", hint=hint))
+        elif missing:
+            hint = "define the network or bridge on the host, or use one that it has"
+            reasons.append(Reason("network", f"the host has no network {', '.join(missing)}", hint=hint))
         if spec.hints and (missing := sorted(spec.required_shares - usable(state.shares, spec.project_id).keys())):
             text = f"the host does not offer the share {', '.join(missing)} to the project"
             reasons.append(Reason("share", text, hint="an admin declares each share in the configuration of each host"))
