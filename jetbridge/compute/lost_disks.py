@@ -26,7 +26,9 @@ from jetbridge.limits import LOST_DISKS, SERVER_VOLUMES
 from jetbridge.model.claim import Claim
 from jetbridge.model.disk import DiskKind, ServerNote, UnusedDisk, fit_columns, is_uuid
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.footprint import with_root_disk
 from jetbridge.model.image_use import images_of
+from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import WORKFLOWS
@@ -41,12 +43,12 @@ _FOLDER_NAME = re.compile(r"\w[\w.+-]{0,254}")  # it appears in the commands tha
 
 def write_server_note(host: AgentHost, claim: Claim) -> None:
     """Describe the server in its folder, so that it can be recovered without the database."""
-    note = server_notes.describe(claim.server, claim.spec)
-    if any(nic.network_id == NETWORK_ID for nic in note.nics):
-        with host.database.read() as conn:
-            nics, groups = server_notes.network_of(conn, note.uuid)
-        note = replace(note, nics=nics, groups=groups)
     try:
+        note = server_notes.describe(claim.server, _with_noted_growth(host, claim))
+        if any(nic.network_id == NETWORK_ID for nic in note.nics):
+            with host.database.read() as conn:
+                nics, groups = server_notes.network_of(conn, note.uuid)
+            note = replace(note, nics=nics, groups=groups)
         store_note(host, claim.server, note)
     except HypervisorError as error:  # the guest can run without it
         logger.warning(
@@ -55,6 +57,14 @@ def write_server_note(host: AgentHost, claim: Claim) -> None:
             error,
             extra=log_fields(None, claim.server.uuid),
         )
+
+
+def _with_noted_growth(host: AgentHost, claim: Claim) -> RequestSpec:
+    """Return the claim's request. After a restore, only the note may know that the root disk has grown."""
+    with host.database.read() as conn:
+        was_restored = used_devices.was_ever_restored(conn)
+    noted = noted_flavor(host, claim.server) if was_restored else None
+    return with_root_disk(claim.spec, noted.root_gb) if noted and noted.grown_gb else claim.spec
 
 
 def store_note(host: AgentHost, server: Server, note: ServerNote) -> None:

@@ -205,14 +205,17 @@ def test_a_change_of_flavor_is_adopted_although_the_database_lacks_the_flavor(la
 
 def test_a_disk_that_grew_since_the_backup_is_counted_again_without_a_restart(launch, adopt):
     cloud = launch(hosts(2))
-    guest = Guest.boot(cloud, GPU)
+    guest, redefined = Guest.boot(cloud, GPU), Guest.boot(cloud, {})
     with forgotten(cloud):
         grow(guest, 5).raise_for_status()
+        grow(redefined, 6).raise_for_status()
         created = Guest.boot(cloud, {})
         grow(created, 7).raise_for_status()
         insert(created, cd := add_iso(cloud)).raise_for_status()
     running = guest.xml
-    assert adopt(cloud, "--yes") >= {(guest.id, "grown"), (created.id, "created")}
+    redefined.do("reboot", {"type": "HARD"})
+    assert adopt(cloud, "--yes") >= {(guest.id, "grown"), (redefined.id, "grown"), (created.id, "created")}
+    assert sizes(redefined) == (6, 6, 6)
     assert (sizes(guest), guest.xml, sizes(created), cds_in(created)) == ((5, 5, 5), running, (7, 7, 7), [cd])
     check_adopted(cloud, adopt)
 

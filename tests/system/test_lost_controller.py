@@ -13,6 +13,7 @@ from jetbridge.virt.folders import NOTE_FILE
 from tests.schema import migrated
 from tests.system import volumes
 from tests.system.cloud import fleet, gpu, host
+from tests.system.drives import grow, sizes
 from tests.system.joined import JoinedCloud
 from tests.system.moves import Guest, check_agreement, flavor, post
 from tests.system.test_lost_disks import audit, image_url, unused_disks, upload
@@ -69,6 +70,8 @@ def test_one_command_brings_back_every_server_with_its_volumes_and_project(cloud
     running = Guest(cloud, cloud.boot(flavor(cloud, GPU), host="h2", imageRef=upload(cloud, kernel_id=kernel)))
     running.wait_stable()
     running.write(running.id)
+    for each in (released, running):
+        grow(each, 4).raise_for_status()
     detached, data = Volume.attached_with_marker(running), Volume.attached_with_marker(running)
     detached.detach(running)
     snapshot = post(cloud, "/volume/v3/snapshots", {"snapshot": {"volume_id": detached.wait("available").id}})
@@ -87,6 +90,7 @@ def test_one_command_brings_back_every_server_with_its_volumes_and_project(cloud
     assert ([described(each) for each in guests], sorted(cloud.sql(rows))) == before
     assert (running.read(), data.read_in(running), root.read_in(booted)) == (running.id, data.id, "root")
     assert (running.running_on, len(running.devices), unused_disks(cloud)) == (["h2"], 1, [])
+    assert (sizes(released), sizes(running)) == ((4, 4, 4), (4, 4, 4))
     assert running.do("reboot", {"type": "HARD"}) == "ACTIVE"
     volumes.check_attachments(cloud)
     check_agreement(cloud)
