@@ -55,7 +55,10 @@ def grow_disk(
         print_json(result["root_disk"] | {"finished": result["finished"]})
     elif result["finished"]:
         typer.echo(f"The root disk of server {cell(server)} has {size_gb} GiB.")
-        note("cloud-init grows the file system at the next boot. To do it now, run growpart and resize2fs in the guest")
+        note(
+            "cloud-init grows the file system at the next boot. To do it now, run growpart and resize2fs in the guest."
+            " In Windows, extend the volume in Disk Management"
+        )
     else:
         typer.echo(f"The root disk of server {cell(server)} is still growing. See `openstack server event list`.")
 

@@ -86,7 +86,8 @@ def add(
             client.send("DELETE", path, {})
         raise
     added = client.get(path)
-    if boot_firmware is None:
+    is_data_cd = boot_firmware is None and image_format == "iso"
+    if boot_firmware is None and not is_data_cd:
         warn(
             "could not detect the firmware, so BIOS is used. For UEFI: openstack image set --property"
             f" {PROPERTY}=uefi {added['id']}"
@@ -94,9 +95,8 @@ def add(
     if as_json:
         print_json(added)
     else:
-        typer.echo(
-            f"added image {name}: {image_format}, boots with {(boot_firmware or 'bios').upper()}, id {added['id']}"
-        )
+        boot = "not bootable" if is_data_cd else f"boots with {(boot_firmware or 'bios').upper()}"
+        typer.echo(f"added image {name}: {image_format}, {boot}, id {added['id']}")
 
 
 def image_id_of(client: Client, key: str) -> str:

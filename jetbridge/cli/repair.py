@@ -115,6 +115,7 @@ def rekey(
     """
     from jetbridge.cli.client import connect
     from jetbridge.cli.output import cell, note, print_json
+    from jetbridge.model.login_offer import CONFIRM_WITHIN
 
     if replace and key_name is None and key_file is None:
         raise CliError("--replace needs the new key: add --key-file or --key-name", USAGE)
@@ -124,9 +125,12 @@ def rekey(
     if body:
         client.post(f"/compute/v2.1/servers/{found['id']}/action", {"jetbridge:rekey": {**body, "replace": replace}})
         found = _show(client, found["id"])
-    if reboot and found["login"] and found["login"]["state"] != "applied":
+    if reboot and found["login"] is None:
+        raise CliError("--reboot needs a new login: add --key-file, --key-name or --set-password", USAGE)
+    if reboot and found["login"]["state"] != "applied":
         found = _restart(client, found)
-        note("waiting for the guest to boot and confirm. Ctrl-C does not withdraw the offer")
+        minutes = CONFIRM_WITHIN.seconds // 60
+        note(f"waiting up to {minutes} minutes for the guest to boot and confirm. Ctrl-C does not withdraw the offer")
         while found["login"]["state"] == "offered" and found["login"]["delivered"]:
             time.sleep(POLL_SECONDS)
             found = _show(client, found["id"])

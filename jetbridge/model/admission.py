@@ -125,6 +125,7 @@ _NEED_THE_BOOT_DISK = (
 _BY_STATE: dict[VmState, _Remedies] = {
     VmState.PAUSED: [("unpause", "Unpause it to use it again.")],
     VmState.SHELVED_OFFLOADED: [("unshelve", "Unshelve it to use it again.")],
+    VmState.RESCUED: [("unrescue", "To end the rescue, run: openstack server unrescue {uuid}")],
     VmState.ERROR: [("hard-reboot", "To run it again, try a hard reboot.")],
 }
 _BY_CONDITION: dict[Condition, _Remedies] = {

@@ -16,6 +16,7 @@ import pytest
 from jetbridge.cli.main import run
 from jetbridge.qcow2 import is_truncated
 from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
+from tests.unit.image.files import iso
 from tests.unit.image.test_firmware import ESP, as_qcow2, gpt_disk
 
 pytestmark = pytest.mark.all_in_one
@@ -79,6 +80,11 @@ def test_the_format_comes_from_the_content_and_the_firmware_can_be_given(jetbrid
     (tmp_path / "disk").write_bytes(gpt_disk(ESP))
     file = as_qcow2(tmp_path / "disk").rename(tmp_path / "ubuntu.img")
     assert "added image ubuntu: qcow2, boots with BIOS" in jetbridge("image", "add", file, "--firmware", "bios")
+
+
+def test_a_driver_cd_is_not_said_to_boot(jetbridge, tmp_path):
+    (tmp_path / "drivers.iso").write_bytes(iso())
+    assert "added image drivers: iso, not bootable" in jetbridge("image", "add", tmp_path / "drivers.iso")
 
 
 def test_a_failure_leaves_no_image_and_no_download(cloud, jetbridge, mirror, tmp_path, monkeypatch):

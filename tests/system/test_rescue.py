@@ -110,12 +110,13 @@ def test_the_rescue_system_gets_the_chosen_key_and_password_but_not_the_user_dat
 
 
 def test_an_iso_boots_first_with_the_servers_firmware_and_buses_but_without_its_state(cloud):
-    image = upload(cloud, hw_firmware_type="uefi", hw_tpm_version="2.0", hw_disk_bus="sata")
+    image = upload(cloud, hw_firmware_type="uefi", os_secure_boot="required", hw_tpm_version="2.0", hw_disk_bus="sata")
     guest = Guest(cloud, cloud.boot(flavor(cloud, {}), imageRef=image))
     guest.wait_stable()
-    root, iso = guest.disk, upload(cloud, "iso")
+    root, iso = guest.disk, upload(cloud, "iso", os_secure_boot="disabled")
     guest.do("rescue", {"rescue_image_ref": iso})
     domain = parse_xml(guest.xml)
+    assert domain.xpath("os/firmware/feature[@name='secure-boot']/@enabled") == ["no"]
     assert domain.xpath("devices/disk[boot]/@device") == ["cdrom"]
     assert domain.xpath("devices/disk[@device='disk']/target/@bus") == ["sata"]
     assert len(set(targets := domain.xpath("devices/disk/target/@dev"))) == len(targets) == 3
@@ -157,7 +158,8 @@ def test_other_actions_are_refused_until_the_rescue_ends(cloud):
     guest, root = rescued(cloud)
     offered = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{guest.id}/allowed-actions").json()["actions"]
     assert set(offered) == {"unrescue", "stop", "rekey", "change-password", "reset-state", "delete", "force-delete"}
-    assert refusal(guest, "createImage", {"name": "s"})[0] == 409
+    status, message = refusal(guest, "createImage", {"name": "s"})
+    assert (status, f"openstack server unrescue {guest.id}" in message) == (409, True)
     assert guest.do("os-stop") == "SHUTOFF"
     assert_no_rescue_is_left(cloud, root)
     assert refusal(guest, "unrescue")[0] == 409
