@@ -94,7 +94,7 @@ def boot_linux(cloud, script, **fields):
     linux = small_linux()
     kernel, ramdisk = upload(cloud, "aki", linux.kernel.read_bytes()), upload(cloud, "ari", linux.initrd.read_bytes())
     image = upload(cloud, "raw", bytes(1024**2), kernel_id=kernel, ramdisk_id=ramdisk, os_command_line=COMMAND_LINE)
-    flavor, user_data = cloud.flavor("small", {}, ram=256), base64.b64encode(script).decode()
+    flavor, user_data = cloud.flavor(f"for-{image}", {}, ram=256), base64.b64encode(script).decode()
     return Guest(cloud, cloud.boot(flavor, imageRef=image, user_data=user_data, host="h1", **fields)), image
 
 
@@ -117,6 +117,8 @@ def test_a_volume_follows_its_server_and_a_revert_keeps_what_the_guest_wrote_to_
     assert (guest.do("revertResize"), files()) == ("ACTIVE", {"h1": [".json", ".raw"], "h2": []})
     next_boot(guest, boots)
     assert (hosts["h1"].folder / f"state/volumes/{volume.id}.raw").stat().st_blocks * 512 < 16 * 1024**2
+    cloud.delete(guest.id)
+    cloud.wait_gone(guest.id)
 
 
 @pytest.mark.timeout(1800)
