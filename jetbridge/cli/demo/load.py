@@ -25,11 +25,12 @@ _DAY = ((2, _DOWNLOAD), (9, _TRAINING), (7, _IDLE), (1, _DOWNLOAD), (5, _TRAININ
 def store_example_day(server_uuid: str, conn: Connection) -> None:
     """Give a new server the history of a day that never took place."""
     rng, steps = random.Random(1), [each for hours, each in _DAY for _ in range(timedelta(hours=hours) // STEP)]
-    for age, figures in enumerate(reversed(steps), 1):
+    now = utcnow()
+    for age, figures in enumerate(reversed(steps)):  # with the present step, which may end before the first sample
         varied = Load(*((value or 0) * rng.uniform(0.88, 1.12) for value in figures))._replace(
             gpu_peak=figures.gpu_peak
         )
-        load.add_to_history(conn, {server_uuid: Sample(STEP.total_seconds(), varied)}, utcnow() - age * STEP)
+        load.add_to_history(conn, {server_uuid: Sample(STEP.total_seconds(), varied)}, now - age * STEP)
 
 
 @contextmanager
