@@ -179,7 +179,6 @@ class Details:
         default_factory=dict
     )  # the server's fields that a rebuild exchanges, or an upload's format
     swapped: bool = False  # a rebuild has exchanged the disks
-    layout: str = ""  # the guest's machine version and PCI addresses before it left its folder
     needs_shared_storage: bool = False
     disk_left_behind: bool = False
     error: str | None = None
@@ -213,6 +212,7 @@ class Details:
     imported: dict[str, str] | None = None  # the images that a build copies into the guest's disks, by role
     without_gpus: bool = False  # the server starts without its GPUs, or ran so until this release
     rescue: dict[str, Any] = field(default_factory=dict)  # a ``RescueRequest``
+    layout: str = ""  # the guest's machine version and PCI addresses before it left its folder
 
     def host_of(self, site: Site) -> str | None:
         return {
