@@ -50,6 +50,7 @@ def test_a_member_opens_a_port_to_the_lan_on_addresses_that_an_admin_offers(page
         assert (len(port.groups), port.floating_ip) == (1, "172.27.255.200")
 
         link(page, "Network").click()
+        expect(button(page, "Create security group")).to_be_visible()  # the server's page has the address too
         expect(row(page, "172.27.255.200")).to_contain_text("notebook")
         check_layout(page, "network")
         confirm(page, "Disconnect", "Disconnect: 172.27.255.200")
