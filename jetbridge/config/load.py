@@ -84,7 +84,7 @@ def read_settings(paths: Sequence[Path]) -> LoadedSettings:
         for setting, entry in _recognise(file, findings):
             findings += _swallowed(setting, entry)
             assigned.setdefault(setting.label.lower(), (setting, []))[1].append(_expand(entry, references, findings))
-    settings = Settings()
+    settings = Settings(config_files=tuple(paths))
     for setting, entries in assigned.values():
         try:
             settings = _apply(settings, setting, entries)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from pathlib import Path
 
 from jetbridge.config.auth_options import AuthOptions
 from jetbridge.config.compute_options import ComputeOptions
@@ -51,6 +52,7 @@ class Settings(
         default_factory=dict
     )  # the file of each (group, option), for messages
     shares: Mapping[str, ShareOptions] = field(default_factory=dict)  # the [share_NAME] sections
+    config_files: tuple[Path, ...] = field(default=(), compare=False)  # in ascending precedence
 
 
 @contextmanager

@@ -116,9 +116,7 @@ class Upgrade:
         new.replace(path)
 
     def _settings(self) -> Settings:
-        recorded = operator_files.recorded(self._state)
-        files = [path for path, purpose in recorded.items() if purpose == operator_files.CONFIGURATION]
-        files = [path for path in files if path.suffix not in (".yaml", ".yml")]  # a fleet file also sets options
+        files = operator_files.config_files(operator_files.recorded(self._state))
         return load_settings([path for path in files or [self._root / CONFIG] if path.exists()]).settings
 
     def _check_plug_ins(self) -> None:

@@ -14,6 +14,7 @@ from jetbridge.service.statedir import owner_only, writing
 
 NOTE = "files.json"
 CONFIGURATION = "configuration"
+FLEET = "fleet file"
 USERS = "password file"
 IMAGES = "image folder"
 AUTHORITY = "TLS authority"
@@ -21,8 +22,10 @@ AUTHORITY = "TLS authority"
 
 def named_by(settings: Settings) -> dict[Path, str]:
     """Return the files that the settings name, each with its purpose."""
+    sources = dict.fromkeys(map(str, settings.config_files), CONFIGURATION)
+    sources |= {origin: FLEET for origin in settings.origins.values() if origin not in sources}
     named = [
-        *((origin, CONFIGURATION) for origin in settings.origins.values() if Path(origin).is_file()),
+        *((path, purpose) for path, purpose in sources.items() if os.path.isfile(path)),
         (settings.http_basic_auth_user_file, USERS),
         (settings.policy_file, "policy file"),
         (settings.image_dir, IMAGES),
@@ -48,9 +51,16 @@ def _authority_key(files: Mapping[Path, str]) -> dict[Path, str]:
     return {key: "TLS authority's key" for key in keys if os.access(key, os.R_OK)}
 
 
+def config_files(files: Mapping[Path, str]) -> list[Path]:
+    """Return the arguments of the service's ``--config-file``, in their order."""
+    found = (path for path, purpose in files.items() if purpose == CONFIGURATION)
+    # Earlier releases recorded a fleet file as configuration.
+    return [path for path in found if path.suffix not in (".yaml", ".yml")]
+
+
 def settings_in(files: Mapping[Path, str]) -> Settings:
     """Read the configuration files among ``files``. An option that is now invalid keeps its default."""
-    return read_settings([path for path, purpose in files.items() if purpose == CONFIGURATION]).settings
+    return read_settings(config_files(files)).settings
 
 
 def record(state: Path, settings: Settings) -> None:

@@ -15,7 +15,7 @@ from jetbridge.identity.overrides import Account
 from jetbridge.identity.users import read_password_file
 from jetbridge.model.user import UserRecords
 from jetbridge.service.backup import MAIN_DATABASE, Entry, Manifest
-from jetbridge.service.operator_files import CONFIGURATION, NOTE, USERS
+from jetbridge.service.operator_files import NOTE, USERS, config_files
 
 UNKNOWN = "users may have the access that they had at the backup: repeat any later removal or change of a password"
 CREDENTIALS_UNKNOWN = (
@@ -107,6 +107,6 @@ def _brought_back(before: Accounts, in_backup: Accounts, after: Accounts) -> Ite
 
 def _command_to_add_admin(manifest: Manifest, state: Path) -> str:
     """A state folder that no service has used does not know its configuration files."""
-    files = [] if (state / NOTE).exists() else [each.path for each in manifest.files if each.purpose == CONFIGURATION]
+    files = [] if (state / NOTE).exists() else config_files({each.path: each.purpose for each in manifest.files})
     options = ["--role=admin", f"--state-dir={state}", *(f"--config-file={state / each}" for each in files)]
     return shlex.join(["jetbridge", "user", "add", "NAME", *options])

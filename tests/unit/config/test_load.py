@@ -37,7 +37,7 @@ def non_default_settings(settings: Settings) -> dict[str, Any]:
         if field.name in {family.field for family in FAMILIES}:
             if value:
                 shown[field.name] = {name: dict(_changed_fields(options)) for name, options in value.items()}
-        elif field.name != "origins" and value != field.default:
+        elif field.name not in ("origins", "config_files") and value != field.default:
             shown[field.name] = (
                 list(value) if isinstance(value, tuple) else str(value) if isinstance(value, Path) else value
             )
@@ -151,6 +151,7 @@ def test_a_missing_or_binary_file_is_refused(tmp_path: Path) -> None:
 def test_every_setting_has_an_option_and_a_help_that_explains() -> None:
     fields = {field.name for field in dataclasses.fields(Settings)} - {
         "origins",
+        "config_files",
         *(family.field for family in FAMILIES),
     }
     assert {setting.field for setting in SETTINGS} == fields
