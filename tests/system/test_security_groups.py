@@ -128,6 +128,12 @@ def test_address_groups_and_floating_ip_follow_a_server_everywhere(team):
     team.ok("DELETE", f"{API}/security-groups/{group}", user="ana")
 
 
+def test_a_server_without_a_network_takes_only_the_default_group(team):
+    refused = team.create(team.small, networks="none", security_groups=[{"name": "early"}])
+    assert (refused.status_code, "early would have no effect" in refused.text) == (400, True)
+    assert team.boot(team.small, networks="none", security_groups=[{"name": "default"}])["addresses"] == {}
+
+
 def test_a_port_keeps_its_address_groups_and_floating_ip_between_servers(team):
     group = team.group("kept")
     port = team.add("port", network_id=NETWORK_ID, fixed_ips=[{"subnet_id": SUBNET_ID}], security_groups=[group])

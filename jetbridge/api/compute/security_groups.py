@@ -40,12 +40,18 @@ def with_groups(call: Call, nics: tuple[ResolvedNic, ...], keys: Sequence[str]) 
 def _with_embedded_groups(call: Call, nics: tuple[ResolvedNic, ...], keys: Sequence[str]) -> tuple[ResolvedNic, ...]:
     project = call.context.project
     ids = _resolve(call, project, limits.PORT_GROUPS.check(keys)) if keys else ()
+    named = {*ids} - {default_group_id(project)}
+    if named and not nics:
+        raise Invalid(
+            f"The server has no network, so security_groups {some(keys)} would have no effect. Give it a network, or"
+            " omit the groups."
+        )
     if ids:
         with call.services.database.read() as conn:
             for nic in nics:
                 groups.require_enforced(conn, f"Network {nic.network.name}", nic.network.id, project, ids)
             if nics and all(nic.port for nic in nics):
-                _require_on_ports(conn, [nic.port.id for nic in nics if nic.port], {*ids} - {default_group_id(project)})
+                _require_on_ports(conn, [nic.port.id for nic in nics if nic.port], named)
 
     def of(nic: ResolvedNic) -> tuple[str, ...]:
         return ids or ((default_group_id(project),) if nic.network.id == NETWORK_ID else ())
