@@ -31,6 +31,7 @@ PUBLIC_CHECKS = ("System", "IOMMU", "VFIO", "KVM", "Hypervisor", "Guest firmware
 
 _SEEN = re.compile(r"self-test: device 0x([0-9a-f]{4}) 0x([0-9a-f]{4}) driver=([\w-]{0,40});")
 _DONE = re.compile(r"self-test: done on ([\w.+~-]{1,80});")
+_HOLDERS = re.compile(r" Server .+ such resources.*", re.DOTALL)
 _PRIVATE = re.compile(
     r"\w+://\S+|\b\d{1,3}(\.\d{1,3}){3}\b|\b([0-9a-f]{2}:){5}[0-9a-f]{2}\b|\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b"
 )
@@ -74,7 +75,8 @@ def read_report(console_log: str) -> GuestReport | None:
 
 
 def public_text(message: str, host_names: Iterable[str]) -> str:
-    """Remove host names, URLs, network addresses and UUIDs from an error message."""
+    """Remove host names, URLs, network addresses, UUIDs and the advice that names other servers from an error message."""
+    message = _HOLDERS.sub(" Other servers hold such resources.", message)
     for name in sorted(host_names, key=len, reverse=True):
         message = re.sub(rf"(?<![\w-]){re.escape(name)}(?![\w-])", "HOST", message)
     return _PRIVATE.sub("...", message)

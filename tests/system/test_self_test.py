@@ -68,7 +68,9 @@ def test_it_takes_no_device_from_a_preemptible_server(cloud, capsys):
     cloud.wait(server, "ACTIVE")
     status, _, errors = self_test(cloud, capsys)
     assert (status, "no device is free" in errors) == (1, True)
-    assert self_test(cloud, capsys, "--alias", "GPU")[0] == 1
+    status, report, _ = self_test(cloud, capsys, "--alias", "GPU")
+    assert (status, "Other servers hold such resources" in report) == (1, True)
+    assert f"Server {cloud.show(server)['name']}" not in report
     assert cloud.show(server)["status"] == "ACTIVE"
 
 
