@@ -101,6 +101,7 @@ nav:
       - reference/errors.md
       - reference/finding-codes.md
       - reference/database.md
+      - reference/database-columns.md
       - reference/performance.md
       - reference/glossary.md
   - Development:

@@ -15,6 +15,7 @@ from jetbridge.config.named_sections import FAMILIES
 from jetbridge.config.options import SETTINGS, groups
 from jetbridge.config.setting import Setting, default_of
 from jetbridge.config.sides import side_of
+from jetbridge.db.tables import metadata
 from jetbridge.extra_specs.key import Effect, Key
 from jetbridge.extra_specs.table import KEYS
 from jetbridge.policy.rules import RULES
@@ -125,6 +126,13 @@ def policy_rules() -> Iterator[str]:
     yield table(("Rule", "Default"), ((f"`{name}`", f"`{check}`") for name, check in RULES.items()))
 
 
+def database_columns() -> Iterator[str]:
+    yield "# Database columns"
+    yield "[Database tables](database.md) explains the rows, and how to query them."
+    rows = ((f"`{name}`", spellings(each.c.keys())) for name, each in sorted(metadata.tables.items()))
+    yield table(("Table", "Columns"), rows)
+
+
 PAGES: dict[str, Callable[[], Iterator[str]]] = {
     "limits.md": input_limits,
     "policy.md": policy_rules,
@@ -132,6 +140,7 @@ PAGES: dict[str, Callable[[], Iterator[str]]] = {
     "flavor-keys.md": flavor_keys,
     "errors.md": error_codes,
     "commands.md": commands,
+    "database-columns.md": database_columns,
 }
 
 

@@ -1,4 +1,4 @@
-"""docs/reference/database.md names every table, and only columns that exist."""
+"""docs/reference/database.md names only tables and columns that exist. The complete list is generated."""
 
 from __future__ import annotations
 
@@ -12,9 +12,8 @@ from jetbridge.pci.device import Condition, DeviceType, Status
 REFERENCE = Path(__file__).parents[3] / "docs" / "reference/database.md"
 
 
-def test_every_table_is_documented_with_columns_that_exist() -> None:
+def test_the_documented_tables_and_columns_exist() -> None:
     page = REFERENCE.read_text()
-    assert [name for name in metadata.tables if f"`{name}`" not in page] == []
     for name, row in re.findall(r"^\| `(\w+)` (\|.*)$", page, re.MULTILINE):
         unknown = set(re.findall(r"`(\w+)`", row)) - set(metadata.tables[name].c.keys())
         assert not unknown, f"docs/reference/database.md: {name} has no {sorted(unknown)}"
