@@ -54,7 +54,7 @@ def act_as_guests(files: list[Path], seconds: float) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--base", required=True, help="The commit to compare with.")
+    parser.add_argument("--base", default="f5db0ed8", help="The commit to compare with. The default collects no load.")
     parser.add_argument("--hosts", type=int, default=1000)
     parser.add_argument("--servers", type=int, default=0, help="So many hosts get one server each.")
     parser.add_argument("--passes", type=int, default=2, help="Measured passes over each host.")
