@@ -145,3 +145,7 @@ def test_a_guide_can_be_followed_on_the_tutorials_machine(page: str, machine: Ma
             f"docs/how-to/{page}:{command.line}\n$ {command.text}\n{output}\n--- but the page says ---\n"
             + "\n".join(command.output)
         )
+
+
+def test_each_main_guide_has_a_transcript():
+    assert set(IN_CI) <= set(PAGES)

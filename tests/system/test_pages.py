@@ -84,3 +84,7 @@ def test_every_command_of_a_page_shows_what_the_page_says(page: str, environment
             )
     finally:
         shell.close()
+
+
+def test_each_main_page_has_a_transcript():
+    assert set(DEFAULT_PAGES) <= set(PAGES)

@@ -1,0 +1,35 @@
+"""A reader can find each page of the manual, and has a short path to begin with."""
+
+import re
+from pathlib import Path
+
+ROOT = Path(__file__).parents[2].resolve()
+DOCS = ROOT / "docs"
+PAGES = sorted(DOCS.rglob("*.md"))
+
+
+def linked(text, folder):
+    return {(folder / target).resolve() for target in re.findall(r"\]\(([^)#:]+\.md)", text)}
+
+
+def test_each_page_begins_with_a_title_of_its_own():
+    titles = {page: page.read_text().partition("\n")[0] for page in PAGES}
+    assert [page for page, title in titles.items() if not title.startswith("# ")] == []
+    assert len(set(titles.values())) == len(PAGES)
+
+
+def test_each_guide_has_an_example():
+    guides = (DOCS / "how-to").glob("*.md")
+    assert [page for page in guides if not re.search(r"^(```|    )", page.read_text(), re.MULTILINE)] == []
+
+
+def test_each_page_is_at_most_two_links_from_the_readme():
+    first = linked((ROOT / "README.md").read_text(), ROOT)
+    assert set(PAGES).difference(first, *(linked(page.read_text(), page.parent) for page in first)) == set()
+
+
+def test_each_of_the_three_readers_has_a_path_of_at_most_5000_words():
+    paths = re.findall(r"(?:^\d\. .*\n)+", (DOCS / "index.md").read_text(), re.MULTILINE)
+    words = [sum(len(page.read_text().split()) for page in linked(path, DOCS)) for path in paths]
+    assert len(words) == 3
+    assert max(words) <= 5000, words
