@@ -78,6 +78,12 @@ def test_a_time_without_a_date_is_the_next_one_where_that_makes_sense():
         read_time("2027", now)
 
 
+def test_only_our_own_routes_take_a_date_with_slashes():
+    assert parse_time("start", "2027/03/01", slashes=True) == datetime(2027, 3, 1)
+    with pytest.raises(Invalid, match="hyphens"):
+        parse_time("changes-since", "2027/03/01")
+
+
 def test_a_plus_sign_that_a_query_turned_into_a_space_is_restored():
     assert parse_time("start", "2027-03-01T09:00:00 01:00") == datetime(2027, 3, 1, 8)
 
