@@ -68,4 +68,5 @@ def test_a_rebuild_from_a_snapshot_has_its_new_key(machine, ann, vm):  # noqa: F
     )
     vm.log(FINISHED)
     assert ssh(ann, "third", "cat /var/first-boot") == "ran\n"
-    machine.until(lambda: vm.show()["jetbridge:login"]["state"] == "applied", 60)
+    path = f"/jetbridge/v1/servers/{vm.id}"
+    machine.until(lambda: machine.request("GET", path).json()["server"]["login"]["state"] == "applied", 60)

@@ -64,9 +64,14 @@ def confirm(guest):
     guest_prints(guest, f"jetbridge-login: {re.search('^id=(.*)', script_of(guest), re.M)[1]} applied")
 
 
+def offer_of(guest):
+    return guest.cloud.client.get(f"{guest.cloud.url}/jetbridge/v1/servers/{guest.id}").json()["server"]["login"]
+
+
 def state_of(guest):
     server = guest.cloud.show(guest.id)
-    return server["jetbridge:login"]["state"], server["key_name"]
+    assert not [name for name in server if "login" in name], "strict clients refuse a new field after a rebuild"
+    return offer_of(guest)["state"], server["key_name"]
 
 
 def send(guest, action, argument):
@@ -108,7 +113,7 @@ def test_a_guest_that_boots_without_confirming_is_referred_to_rescue_which_has_t
     guest.do("os-start")
     guest_prints(guest, FINISHED)
     assert state_of(guest) == ("not_taken", None)
-    assert f"jetbridge rescue {guest.id}" in cloud.show(guest.id)["jetbridge:login"]["message"]
+    assert f"jetbridge rescue {guest.id}" in offer_of(guest)["message"]
     assert run(["rekey", guest.id, "--url", cloud.url]) == 1
     guest.do("rescue")
     assert key["public_key"] in script_of(guest)
@@ -173,4 +178,4 @@ def test_bad_requests_offer_nothing(cloud):
     ):
         response = send(guest, "jetbridge:rekey", argument)
         assert (response.status_code, complaint in response.text) == (400, True), response.text
-    assert "jetbridge:login" not in cloud.show(guest.id)
+    assert offer_of(guest) is None

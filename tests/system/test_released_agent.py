@@ -119,7 +119,7 @@ def test_it_delivers_a_new_login_and_refuses_a_rescue_before_the_guest_stops(clo
     assert "agent on host old is too old" in guest.message
     guest.do("changePassword", {"adminPass": "secret"})
     guest.do("reboot", {"type": "SOFT"})
-    assert cloud.show(guest.id)["jetbridge:login"]["delivered"]
+    assert cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{guest.id}").json()["server"]["login"]["delivered"]
     delete_all(cloud)
 
 

@@ -20,7 +20,6 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.faults import Fault
 from jetbridge.db.services import Service
 from jetbridge.model.aggregate import DEFAULT_ZONE
-from jetbridge.model.login_offer import view_of
 from jetbridge.model.server import Footprint, Server, TaskState, VmState
 
 ATTRIBUTES = "os_compute_api:os-extended-server-attributes"
@@ -208,8 +207,6 @@ def _all_fields(call: Call, server: Server, related: RelatedData) -> dict[str, A
         full["security_groups"] = groups
     if server.footprint is not Footprint.FULL:  # strict clients of other servers see no new field
         full["jetbridge:footprint"] = server.footprint
-    if server.login_offer is not None:
-        full["jetbridge:login"] = view_of(server.login_offer, server.uuid)
     if server.time_limit_seconds is not None:
         full["jetbridge:time_limit_seconds"] = server.time_limit_seconds
     if server_status in _WITH_PROGRESS or (server.is_released and server.task_state):  # a start may copy its disks

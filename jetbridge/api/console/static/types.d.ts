@@ -108,7 +108,6 @@ type Server = Named & {
   image: { id?: string };
   "os-extended-volumes:volumes_attached": { id: string }[];
   "jetbridge:footprint"?: "without_gpus" | "disks_only";
-  "jetbridge:login"?: { state: "offered" | "applied" | "not_taken"; message: string };
   "jetbridge:time_limit_seconds"?: number;
   fault?: { message: string; details?: string };
   flavor: { original_name: string; vcpus: number; ram: number; disk: number; extra_specs?: Record<string, string> };
@@ -118,7 +117,10 @@ type Server = Named & {
   "OS-EXT-SRV-ATTR:host"?: string | null;
 };
 type AllowedActions = { actions: string[]; withheld: Record<string, string>; lacking_resources: string[] };
-type Copy = Named & { copy: "waiting" | "running"; progress: number };
+type Copy = Named & { copy: "waiting" | "running" | "volumes" | null; progress: number };
+type LoginOffer = { state: "offered" | "applied" | "not_taken"; message: string };
+/** What `/jetbridge/v1` adds to the Compute API's view of a server. */
+type ServerExtras = Copy & { login: LoginOffer | null };
 type Waiting = {
   server_id: string;
   server_name: string;

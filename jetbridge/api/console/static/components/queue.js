@@ -26,11 +26,10 @@ export function cancelButton({ server_id, server_name, action, state, cancellabl
   );
 }
 
-/** Returns the state of the copy with which a start moves this server, if any. @param {Server} server @returns {Promise<Copy | undefined>} */
-export async function loadCopy(server) {
+/** Returns whether a start is copying this server to another host. @param {Server} server @param {Copy} extras */
+export function isMoving(server, { copy }) {
   const isStarting = server["jetbridge:footprint"] && server["OS-EXT-STS:task_state"] === "powering-on";
-  const found = isStarting && can("jetbridge:servers:show") && (await get(url(OURS, "servers", server.id))).server;
-  return found?.copy === "waiting" || found?.copy === "running" ? found : undefined;
+  return Boolean(isStarting) && (copy === "waiting" || copy === "running");
 }
 
 /** @param {Copy} copy @param {boolean} mayCancel */

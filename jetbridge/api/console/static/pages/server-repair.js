@@ -38,9 +38,8 @@ export async function rescueFields(server) {
   ];
 }
 
-/** @param {Server} server @param {ServerEvent} [latest] the action whose message the page shows already */
-export function repairNotices(server, latest) {
-  const login = server["jetbridge:login"];
+/** @param {Server} server @param {LoginOffer | null} [login] @param {ServerEvent} [latest] the action whose message the page shows already */
+export function repairNotices(server, login, latest) {
   return [
     server.status === "RESCUE" &&
       notice("warn", "This server runs a rescue system", [

@@ -3,7 +3,7 @@
 import { kindName } from "../components/devices.js";
 import { loadImages } from "../components/images.js";
 import { live, refreshAll } from "../components/live.js";
-import { copyNotice, loadCopy, waitingNotice } from "../components/queue.js";
+import { copyNotice, isMoving, waitingNotice } from "../components/queue.js";
 import {
   badge,
   button,
@@ -50,18 +50,19 @@ export default function serverPage({ params: [id], query, signal }) {
   const allowed = Object.entries(TABS).filter(([, tab]) => can(tab.rule));
   const [selected] = allowed.find(([name]) => name === query.get("tab")) ?? [""];
   let tab = new AbortController();
-  /** @returns {Promise<[Server, AllowedActions, ServerEvent | undefined, Waiting[], Copy | undefined]>} */
+  /** @returns {Promise<[Server, AllowedActions, ServerEvent | undefined, Waiting[], ServerExtras | undefined]>} */
   async function load() {
     const { server } = await get(url(COMPUTE, "servers", id));
     const offers = await get(url(OURS, "servers", id, "allowed-actions"));
-    const [waiting, copy] = [await loadWaiting([server]), await loadCopy(server)];
-    if (!can(TABS.events.rule)) return [server, offers, undefined, waiting, copy];
+    const waiting = await loadWaiting([server]);
+    const extras = await loadExtras(id);
+    if (!can(TABS.events.rule)) return [server, offers, undefined, waiting, extras];
     const [latest] = (await get(url(COMPUTE, "servers", id, "os-instance-actions"), { limit: 1 })).instanceActions;
     const failed = latest?.message && latest.action !== "create"; // a boot may have succeeded on a second host
-    return [server, offers, failed ? latest : undefined, waiting, copy];
+    return [server, offers, failed ? latest : undefined, waiting, extras];
   }
   /** @param {Awaited<ReturnType<typeof load>>} data */
-  function render([server, offers, latest, waiting, copy]) {
+  function render([server, offers, latest, waiting, extras]) {
     tab.abort();
     tab = new AbortController();
     const shown = AbortSignal.any([signal, tab.signal]);
@@ -75,11 +76,11 @@ export default function serverPage({ params: [id], query, signal }) {
         actions: [consoleButton(server), journey, actionBar(server, offers.actions)],
       }),
       waiting.map((entry) => waitingNotice(entry, mayCancel)),
-      copy && copyNotice(copy, mayCancel),
+      extras && isMoving(server, extras) && copyNotice(extras, mayCancel),
       shortageNotice(offers),
       faultNotice(server),
       !server.fault && !isBusy(server) && failedAction(server, latest),
-      repairNotices(server, latest),
+      repairNotices(server, extras?.login, latest),
       deadlineNotice(server, shown),
       idleNotice(server, shown),
       tabs("tab", Object.fromEntries(allowed.map(([name, { label }]) => [name, label])), selected),
@@ -87,6 +88,13 @@ export default function serverPage({ params: [id], query, signal }) {
     ];
   }
   return live(signal, load, render, ([server, , , waiting]) => pollSeconds([server], waiting));
+}
+
+/** Keeps only the fields that the page shows, because any change redraws it. @param {string} id @returns {Promise<ServerExtras | undefined>} */
+async function loadExtras(id) {
+  if (!can("jetbridge:servers:show")) return undefined;
+  const { name, copy, progress, login } = (await get(url(OURS, "servers", id))).server;
+  return { id, name, copy, progress, login };
 }
 
 /** @param {Server} server */
