@@ -8,7 +8,8 @@ from jetbridge.api import policy
 from jetbridge.model.context import RequestContext
 
 _COMMAND = (
-    r"(?:jetbridge (?:devices|hosts|scan|vgpu)|openstack (?:resource provider|allocation candidate|compute service))"
+    r"(?:jetbridge (?:devices|hosts|journey|scan|vgpu)"
+    r"|openstack (?:resource provider|allocation candidate|compute service))"
 )
 _IN_PARENTHESES = re.compile(rf" \([^()]*{_COMMAND}[^()]*\)")
 _CLAUSE = re.compile(r"(?<=[.;]) ")

@@ -79,7 +79,9 @@ def authorize(authenticator: Authenticator, ticket: Ticket, server: Server) -> N
 
 def require_running(server: Server) -> None:
     if server.host is None or server.power_state is not PowerState.RUNNING:
-        raise Conflict(f"Server {server.display_name} is {server.vm_state}. A tunnel needs a running server.")
+        raise Conflict(
+            f"Server {server.display_name} is in the state {server.vm_state}. A tunnel needs a running server."
+        )
 
 
 class OpenSessions:

@@ -160,6 +160,8 @@ class Client:
                     " firewall. If the address has changed, run `jetbridge login https://HOST:PORT`",
                     UNREACHABLE,
                 ) from None
+            if advice := installed_service_advice(self.base):
+                raise CliError(f"nothing listens at {self.base}: {advice}", UNREACHABLE) from None
             default_note = more_advice = ""
             if self.missing_clouds_file:
                 default_note = f" (the default: {self.missing_clouds_file} does not exist)"
@@ -256,6 +258,21 @@ def _message(body: Any) -> str | None:
     for value in (body, *body.values()):
         if isinstance(value, Mapping) and isinstance(value.get("message"), str):
             return str(value["message"])
+    return None
+
+
+def installed_service_advice(url: str, root: Path = Path("/")) -> str | None:
+    """Say how to reach the API if this machine has units. There, `jetbridge up` would start a second installation."""
+    from jetbridge.install.plan import HOST_UNIT, UNITS
+
+    address = urlsplit(url)
+    if address.hostname not in _LOCAL or address.port != urlsplit(DEFAULT_URL).port:
+        return None
+    for unit in ("jetbridge", "jetbridge-api"):
+        if (root / UNITS / f"{unit}.service").exists():
+            return f"see `systemctl status {unit}`. If that runs on another address, give --url"
+    if (root / UNITS / HOST_UNIT).exists():
+        return "this machine is a host without an API. Run the command on the controller, or `jetbridge login` first"
     return None
 
 

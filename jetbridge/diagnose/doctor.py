@@ -78,7 +78,7 @@ def _assume_gpus(machine: Machine, reports: Reports) -> None:
         )
         machine.settings = replace(settings, pci_device_spec=device_specs)
         result = f"checked the host's {counted(len(gpus), 'GPU')} instead" if gpus else "the host has no GPU"
-        fix = "pass --config-file; `jetbridge scan` prints the lines for it"
+        fix = "add the lines that `jetbridge scan` prints to the configuration, or name it with --config-file"
         machine.report(
             "host.no-devices", INFO if gpus else WARNING, machine.name, f"no device is configured; {result}", fix
         )

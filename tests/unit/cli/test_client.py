@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from jetbridge.cli import completion
-from jetbridge.cli.client import DEFAULT_URL, Client, connect, segment
+from jetbridge.cli.client import DEFAULT_URL, Client, connect, installed_service_advice, segment
 from jetbridge.cli.failures import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, CliError
 from jetbridge.cli.main import run
 from jetbridge.pci.device import Condition, Status
@@ -244,3 +244,19 @@ def test_an_invalid_clouds_file_is_named_in_the_error(tmp_path: Path, text: str)
     (tmp_path / "clouds.yaml").write_text(text)
     with pytest.raises(CliError, match=r"clouds\.yaml"):
         connect(None, tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("unit", "words"),
+    [
+        ("jetbridge", "`systemctl status jetbridge`"),
+        ("jetbridge-api", "`systemctl status jetbridge-api`"),
+        ("jetbridge-compute", "on the controller"),
+    ],
+)
+def test_an_installed_machine_is_not_told_to_start_a_second_service(tmp_path, unit, words):
+    assert installed_service_advice(DEFAULT_URL, tmp_path) is None
+    (units := tmp_path / "etc/systemd/system").mkdir(parents=True)
+    (units / f"{unit}.service").touch()
+    assert words in installed_service_advice(DEFAULT_URL, tmp_path)
+    assert installed_service_advice("http://127.0.0.1:9000", tmp_path) is None
