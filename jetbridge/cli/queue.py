@@ -46,7 +46,8 @@ def queue(
         else:
             print(f"Server {cancel} no longer waits for devices.")
         return
-    found = client.get("/jetbridge/v1/queue")["queue"]
+    reply = client.get("/jetbridge/v1/queue")
+    found = reply["queue"]
     if as_json:
         print_json(found)
         return
@@ -65,4 +66,5 @@ def queue(
         )
         for one in found
     ]
-    print_table(COLUMNS, rows, empty="no request waits for devices")
+    scope = " in your project; other projects' requests are not listed" if reply.get("project_id") else ""
+    print_table(COLUMNS, rows, empty=f"no request waits for devices{scope}")

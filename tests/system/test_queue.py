@@ -108,6 +108,12 @@ def test_the_command_shows_position_reason_and_expected_start_and_hides_other_pr
     assert theirs in queue.listed()
 
 
+def test_a_members_empty_list_does_not_claim_that_nobody_waits(queue, capsys):
+    queue.run("two", "bo")
+    queue.join("wait-one", "ana")
+    assert "other projects' requests are not listed" in command(queue, capsys, user="bo")[1]
+
+
 def test_a_cancelled_create_fails_and_a_deleted_one_leaves_nothing(queue, capsys):
     holder = queue.run("two")
     cancelled, deleted = queue.join("wait-one", name="mine"), queue.join("wait-one")

@@ -39,7 +39,7 @@ def index(call: ComputeCall, names: NamesOf) -> Any:
         | arrivals.get(each.spec.instance_uuid, {})
         for each in listed
     ]
-    return {"queue": sorted(views, key=lambda view: view["position"] or 0)}
+    return {"queue": sorted(views, key=lambda view: view["position"] or 0), "project_id": call.context.project_scope}
 
 
 @router.delete("/{key}", status_code=204, dependencies=[needs("jetbridge:queue:cancel")])

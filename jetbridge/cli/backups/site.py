@@ -74,7 +74,10 @@ def opened(root: Path, state_dir: Path | None, user: str | None, password: str |
     """Yield the site, and report a failure to read or write one of its files."""
     timer = BackupTimer(root.resolve())
     if timer.root == SYSTEM and os.geteuid():
-        raise CliError("this needs root, because only root can read the repository's password. Use sudo")
+        raise CliError(
+            "this needs root on the controller, because only root can read the repository's password. Use sudo there,"
+            " or ask an admin"
+        )
     try:
         if machine.joined_state(timer.root):
             raise CliError("this machine has joined a controller. Run the command there: it covers all hosts")

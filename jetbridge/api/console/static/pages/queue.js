@@ -27,7 +27,7 @@ function queueTable(queue) {
     return empty("No request is waiting", [
       "A server waits for busy GPUs if its flavor has ",
       mono("jetbridge:wait"),
-      ".",
+      ". Members see only their own project's requests.",
     ]);
   const rows = queue.map((entry) => [
     entry.position ?? badge("Starting", "good"),
