@@ -13,6 +13,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from jetbridge.limits import OFFERED_KEYS
+from jetbridge.reasons import counted
 
 REPORT = "jetbridge-login:"
 CONFIRM_WITHIN = timedelta(minutes=15)
@@ -37,6 +38,7 @@ class LoginOffer:
     ``add`` has lines for ``authorized_keys``. ``remove`` and ``earlier`` have only the Base64 part of a key: ``earlier``
     lists those that Jetbridge has given to the guest and that stay. ``key`` becomes the server's key pair when the guest
     confirms. ``delivered_at`` is when the guest was started with the offer, until it reports or stops.
+    ``unknown_keys`` is the number of further keys that the guest found in its accounts.
     """
 
     id: str
@@ -47,6 +49,7 @@ class LoginOffer:
     earlier: tuple[str, ...] = ()
     password_hash: str | None = field(default=None, repr=False)
     delivered_at: datetime | None = None
+    unknown_keys: int = 0
 
     @property
     def is_pending(self) -> bool:
@@ -105,7 +108,9 @@ def after_reading(offer: LoginOffer, console: bytes, *, is_running: bool, now: d
     """Return a delivered offer as it stands after the console output of that boot."""
     assert offer.delivered_at is not None
     if f"{REPORT} {offer.id} applied".encode() in console:
-        return replace(offer, state=LoginState.APPLIED, password_hash=None, delivered_at=None)
+        kept = re.search(rf"{REPORT} {re.escape(offer.id)} keeps (\d{{1,9}}) unknown".encode(), console)
+        unknown = int(kept[1]) if kept else 0
+        return replace(offer, state=LoginState.APPLIED, password_hash=None, delivered_at=None, unknown_keys=unknown)
     has_failed = f"{REPORT} {offer.id} failed".encode() in console or CLOUD_INIT_FINISHED.search(console)
     if has_failed or (is_running and now - offer.delivered_at > CONFIRM_WITHIN):
         return replace(offer, state=LoginState.NOT_TAKEN, delivered_at=None)
@@ -118,6 +123,12 @@ def rescue_advice(server_uuid: str) -> str:
 
 def describe(offer: LoginOffer, server_uuid: str) -> str:
     """Return the offer's state in words, with the owner's next step."""
+    if offer.unknown_keys:
+        return (
+            f"The guest has applied the new login, but it still has {counted(offer.unknown_keys, 'other key')} that"
+            " Jetbridge has no record of, such as one from before an import or a restore. To shut out a lost key,"
+            " delete it from ~/.ssh/authorized_keys of each account."
+        )
     if offer.state is LoginState.APPLIED:
         return "The guest has applied the new login."
     if offer.state is LoginState.NOT_TAKEN:
@@ -137,5 +148,6 @@ def view_of(offer: LoginOffer, server_uuid: str) -> dict[str, Any]:
         "state": offer.state.value,
         "delivered": offer.delivered_at is not None or offer.state is not LoginState.OFFERED,
         "key_name": offer.key["name"] if offer.key else None,
+        "unknown_keys": offer.unknown_keys,
         "message": describe(offer, server_uuid),
     }

@@ -81,11 +81,20 @@ apply() {
     mkdir -p "${applied%/*}" && touch "$applied" && sync
 }
 
+# An imported or restored disk, or a snapshot, has keys of which the database has no record.
+count_unknown_keys() {
+    while IFS=: read -r _ _ _ _ _ home _; do
+        [ ! -f "$root$home/.ssh/authorized_keys" ] || grep -av '^[[:space:]]*#' "$root$home/.ssh/authorized_keys"
+    done <"$root/etc/passwd" | grep -aoE 'AAAA[A-Za-z0-9+/]{16,}=*' | sort -u | grep -cvxF "$expected"
+}
+
 if [ -e "$applied" ] || apply; then result=applied; else result=failed; fi
+lines="$report $id $result"
+[ -z "$changed" ] || lines=$(printf '%s\n' "$report $id keeps $(count_unknown_keys) unknown keys" "$lines")
 for port in "$root/dev/ttyS0" "$root/dev/ttyAMA0"; do
-    [ ! -e "$port" ] || printf '\n%s\n' "$report $id $result" >>"$port"
+    [ ! -e "$port" ] || printf '\n%s\n' "$lines" >>"$port"
 done
-echo "$report $id $result"
+echo "$lines"
 """
 
 
@@ -105,6 +114,7 @@ def login_script(offer: LoginOffer, admin_user: str, root: str = "") -> bytes:
         "remove": "\n".join(offer.remove),
         "changed": "\n".join((*offer.remove, *key_data(*offer.add))),
         "known": "\n".join((*offer.remove, *offer.earlier)),
+        "expected": "\n".join((*offer.earlier, *key_data(*offer.add))),
     }
     lines = ["#!/bin/sh", *(f"{name}={shlex.quote(value)}" for name, value in variables.items()), _APPLY]
     return "\n".join(lines).encode()

@@ -93,6 +93,15 @@ def test_a_key_is_offered_until_the_guest_confirms_it(cloud):
     assert state_of(guest) == ("applied", new["name"])
 
 
+def test_the_owner_learns_of_keys_that_a_replacement_has_left(cloud):
+    guest = boot(cloud)
+    guest.do("jetbridge:rekey", {"public_key": generate()[1], "replace": True})
+    guest.do("reboot", {"type": "HARD"})
+    guest_prints(guest, f"jetbridge-login: {re.search('^id=(.*)', script_of(guest), re.M)[1]} keeps 2 unknown keys")
+    confirm(guest)
+    assert (offer_of(guest)["unknown_keys"], "still has 2 other keys" in offer_of(guest)["message"]) == (2, True)
+
+
 def test_a_password_is_stored_as_a_hash_until_it_is_applied_and_a_later_key_keeps_it(cloud):
     guest = boot(cloud)  # it has no config drive yet
     guest.do("changePassword", {"adminPass": "it's $ecret"})

@@ -2,11 +2,13 @@
 
 import os
 import subprocess
+from dataclasses import replace
+from datetime import datetime
 
 import pytest
 
 from jetbridge.api.compute.keypairs import generate
-from jetbridge.model.login_offer import next_offer
+from jetbridge.model.login_offer import after_reading, describe, next_offer
 from jetbridge.virt.login_script import login_script
 
 OLD, NEW, OTHER = ({"name": "k", "public_key": f"{generate()[1]} it's $(odd)"} for _ in range(3))
@@ -91,3 +93,13 @@ def test_a_link_in_place_of_the_keys_is_not_followed(guest):
     (guest.root / "home/debian/.ssh").symlink_to(guest.root / "etc")
     assert guest.boot(next_offer("req-1", None, None, key=NEW)) == "failed"
     assert (list(guest.root.glob("etc/authorized*")), guest.keys) == ([], {})
+
+
+@pytest.mark.parametrize(("recorded", "replace_keys", "unknown"), [(OLD, True, 0), (OLD, False, 0), (None, True, 1)])
+def test_a_key_without_a_record_as_after_a_restore_is_reported_to_remain(guest, recorded, replace_keys, unknown):
+    guest.give(root=DISABLED, debian=f"# {other}{old}")
+    now = datetime(2027, 1, 1)
+    offer = replace(next_offer("req-1", None, recorded, key=NEW, replace_keys=replace_keys), delivered_at=now)
+    assert guest.boot(offer) == "applied"
+    result = after_reading(offer, (guest.root / "dev/ttyS0").read_bytes(), is_running=True, now=now)
+    assert (result.unknown_keys, "still has 1 other key" in describe(result, "id")) == (unknown, bool(unknown))

@@ -118,7 +118,7 @@ type Server = Named & {
 };
 type AllowedActions = { actions: string[]; withheld: Record<string, string>; lacking_resources: string[] };
 type Copy = Named & { copy: "waiting" | "running" | "volumes" | null; progress: number };
-type LoginOffer = { state: "offered" | "applied" | "not_taken"; message: string };
+type LoginOffer = { state: "offered" | "applied" | "not_taken"; unknown_keys: number; message: string };
 /** What `/jetbridge/v1` adds to the Compute API's view of a server. */
 type ServerExtras = Copy & { login: LoginOffer | null };
 type Waiting = {

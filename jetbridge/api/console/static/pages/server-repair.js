@@ -47,6 +47,9 @@ export function repairNotices(server, login, latest) {
         mono("lsblk -o NAME,SERIAL,SIZE"),
         ". Stopping or rebooting the rescue system ends the rescue.",
       ]),
+    login?.unknown_keys && login.message !== latest?.message
+      ? notice("info", "The guest had other keys at its last change of login", login.message)
+      : null,
     login &&
       login.state !== "applied" &&
       login.message !== latest?.message &&
