@@ -199,6 +199,17 @@ def test_a_mistyped_wish_to_stay_is_refused(cloud, metadata):
     assert [(each.status_code, STAY_KEY in each.text) for each in (changed, created)] == [(400, True)] * 2
 
 
+def test_a_flavors_key_is_refused_as_a_servers_property(cloud):
+    guest, wait = Guest.boot(cloud, {}), {"metadata": {"jetbridge:wait": "1h"}}
+    body = {"name": "s", "flavorRef": flavor(cloud, {}), "imageRef": cloud.image(), "networks": "none"}
+    responses = (
+        cloud.client.post(f"/servers/{guest.id}/metadata", json=wait),
+        cloud.client.post(f"/servers/{guest.id}/action", json={"rebuild": {"imageRef": cloud.image(), **wait}}),
+        cloud.client.post("/servers", json={"server": body | wait}),
+    )
+    assert [(each.status_code, "sets it on the flavor" in each.text) for each in responses] == [(400, True)] * 3
+
+
 def test_a_flavor_can_keep_its_servers_on_their_host(cloud):
     guest = crowded_out(cloud, KINDS["pci"] | {"jetbridge:stay_on_host": "true"})
     guest.attempt("os-start")

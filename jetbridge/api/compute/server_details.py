@@ -18,6 +18,7 @@ from jetbridge.api.policy import needs
 from jetbridge.db import server_labels as labels
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid, NotFound
+from jetbridge.extra_specs.server_properties import refuse_flavor_keys
 from jetbridge.model.mobility import check_stay_property
 from jetbridge.model.server import Server
 from jetbridge.quota.resources import METADATA_ITEMS
@@ -46,6 +47,7 @@ def _change_metadata(call: Call, server_id: str, values: dict[str, str], *, repl
     def write(conn: Connection) -> dict[str, str]:
         server, *_ = admit(call, conn, server_id, "edit")
         check_stay_property(values)
+        refuse_flavor_keys(values.keys() - server.metadata.keys())
         if not replace and values.keys() - server.metadata.keys():
             limits.METADATA.check({*server.metadata, *values})
         call.services.quotas.check(

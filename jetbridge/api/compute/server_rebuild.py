@@ -23,6 +23,7 @@ from jetbridge.api.compute.servers import SOURCE
 from jetbridge.api.microversions import check_request
 from jetbridge.db import compute_nodes, request_specs
 from jetbridge.errors import Invalid, JetbridgeError
+from jetbridge.extra_specs.server_properties import refuse_flavor_keys
 from jetbridge.image.fields import BASE, READ_ONLY
 from jetbridge.image.snapshots import Snapshots, describe
 from jetbridge.model import states
@@ -89,6 +90,7 @@ def rebuild(call: Call, server_id: str, argument: Any) -> Response:
     check_request("rebuild", fields_set, call.version)
     server, old_spec = load_for_workflow(call, server_id, "rebuild")
     check_stay_property(body.metadata or {})
+    refuse_flavor_keys((body.metadata or {}).keys() - server.metadata.keys())
     image = boot_image(call, body.imageRef, server.flavor)
     spec = _with_image(call, server, old_spec, image)
     with call.services.database.read() as conn:

@@ -24,6 +24,7 @@ from jetbridge.db import actions
 from jetbridge.db import servers as db
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid
+from jetbridge.extra_specs.server_properties import refuse_flavor_keys
 from jetbridge.model.admission import Facts, under_way
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server
@@ -68,6 +69,7 @@ def admit(
 )
 def create(body: CreateServer, call: ComputeCall) -> Response:
     planned = server_create.plan(call, body)
+    refuse_flavor_keys(planned.new.metadata)
     created, builds = server_create.create(call, planned)
     for server in created:
         logger.info(
