@@ -79,7 +79,7 @@ class TestDebian:
         assert "cloud" in machine.ssh(vm.address, "uname -r")
 
     def test_the_api_shows_the_leased_address(self, host, vm):
-        assert f"{vm.address}/24" in vm.virsh("domifaddr --source lease").split()
+        assert f"{vm.address}/16" in vm.virsh("domifaddr --source lease").split()
 
     def test_ephemeral_and_swap_disks_are_in_use(self, machine, vm):
         disks = machine.ssh(vm.address, "lsblk -dnro SIZE,LABEL,MOUNTPOINT /dev/vdb /dev/vdc")
@@ -196,7 +196,7 @@ def test_a_hard_reboot_regenerates_the_xml_and_keeps_addresses(host, guest):
     host.run("virsh define older.xml")
     before = addresses()
     guest.act("reboot", {"type": "HARD"})
-    assert f"inet {guest.address}/24" in guest.wait("ACTIVE").log(READY)
+    assert f"inet {guest.address}/16" in guest.wait("ACTIVE").log(READY)
     assert before < addresses()
     assert "<graphics" in guest.virsh("dumpxml")
 
@@ -212,7 +212,7 @@ def test_a_start_without_libvirtd_fails_promptly_and_the_address_is_stable(machi
     request = machine.compute(f"{guest.path}/os-instance-actions")["instanceActions"][0]["request_id"]
     assert "libvirt" in str(machine.compute(f"{guest.path}/os-instance-actions/{request}"))
     guest.act("os-start")
-    assert f"inet {address}/24" in guest.wait("ACTIVE").log(READY)
+    assert f"inet {address}/16" in guest.wait("ACTIVE").log(READY)
 
 
 def test_an_iso_image_boots_on_a_network_that_was_just_started(machine, host):
@@ -237,4 +237,4 @@ def test_a_guest_runs_again_after_a_power_cut_with_its_data_and_address(machine,
     machine.power_cycle()
     log = guest.wait("ACTIVE").log(READY)
     assert f"boots: {boots + 1}" in log
-    assert f"inet {address}/24" in log
+    assert f"inet {address}/16" in log
