@@ -213,7 +213,8 @@ def _error_note(workflow: Workflow, details: Details) -> str | None:
     error_class = getattr(errors, details.error_code or Conflict.__name__, HypervisorError)
     if workflow.shows_errors == "ours" and issubclass(error_class, HypervisorError):
         return (
-            f"Error: The hypervisor could not {details.action} the guest. An administrator can read why in the event."
+            f"Error: The hypervisor could not {details.action} the guest. An administrator can read why with"
+            " `openstack server event show`."
         )
     return f"Error: {details.error}"
 

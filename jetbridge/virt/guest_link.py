@@ -62,8 +62,8 @@ def connect(link: GuestLink, address: str, port: int) -> socket.socket:
             return guest
     except ConnectionRefusedError:
         raise Conflict(
-            f"Nothing listens on port {port} at {address}. The program must listen on that address, not only on"
-            " localhost."
+            f"Nothing listens on port {port} at {address}. The guest may still be booting. Its program must listen on"
+            " that address, not only on localhost."
         ) from None
     except OSError as error:
         raise Conflict(f"Cannot connect to port {port} at {address}: {error}. Check the guest's firewall.") from None

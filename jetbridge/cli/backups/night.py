@@ -62,7 +62,9 @@ class Night:
         try:
             self.repository.remove_stale_locks()
         except CliError as error:
-            self._record(control_plane, error=error.message)
+            self._record(
+                control_plane, error=f"Nothing was saved, because the repository cannot be used: {error.message}"
+            )
             return
         for attempt in range(_ATTEMPTS):
             if attempt and self._failed():
