@@ -15,7 +15,7 @@ from tests.openstack.services import PASSWORD, VENV, write_ini
 from tests.system.cloud import fleet, gpu, host, running
 
 HERE = Path(__file__).parent
-MIN_PASSES = 380
+MIN_PASSES = 392
 MAX_CLASSES = 250
 ACCOUNTS = (
     ("other", "member"),
