@@ -2,12 +2,12 @@
 
 import pytest
 
-from lab.small_linux import COMMAND_LINE, small_linux
+from lab.small_linux import COMMAND_LINE, READY, small_linux
 from lab.stock_host import GPU_IDS
 from tests.guest.installed import Guest
 from tests.guest.reporting import idle_actions, small_linux_reporting
 from tests.stock.server import CONFIG, SECONDS
-from tests.stock.test_stock_host import BOOTED, boot_log
+from tests.stock.test_stock_host import BOOTED
 
 pytestmark = pytest.mark.timeout(3 * SECONDS)
 
@@ -24,7 +24,7 @@ class TestIdleLimit:
         limits = {"jetbridge:idle_limit": "1m", "jetbridge:idle_warning": "1m", "jetbridge:wait": "2h"}
         flavor = server.flavor("limited", server.gpu | limits)
         holder = server.boot("holder", flavor, linux, "/usr/bin/lspci -n\n" + small_linux_reporting(0))
-        assert GPU_IDS in boot_log(holder)
+        assert GPU_IDS in holder.log(READY)
         server.assert_confined(holder)
         image = server.image(server.boot_sector_image, "qcow2")
         body = {"name": "next", "flavorRef": flavor, "imageRef": image, "networks": "none"}
