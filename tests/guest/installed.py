@@ -145,7 +145,8 @@ class Guest:
 
     @property
     def address(self):
-        return self.show()["addresses"]["default"][0]["addr"]
+        networks = self.show()["addresses"]
+        return (networks.get("default") or networks["libvirt-default"])[0]["addr"]
 
     def act(self, action, argument=None):
         return self.machine.compute(f"{self.path}/action", {action: argument})

@@ -126,10 +126,10 @@ class TestIsolation(Isolation):
         assert guest.virsh("dumpxml").count("<filesystem") == 2
 
     def test_the_commands_that_adopt_prints_move_the_server_to_the_routed_network(self, machine, guest):
-        find_mac, *commands = re.findall(r"(?m)^  (openstack .*)", machine.shell("jetbridge network adopt"))
-        mac = machine.shell(f"{find_mac.replace('SERVER', 'vm')} -f value").strip()
+        find_port, *commands = re.findall(r"(?m)^  (openstack .*)", machine.shell("jetbridge network adopt"))
+        port, mac = machine.shell(f"{find_port.replace('SERVER', 'vm')} -f value").split()
         for command in commands:
-            machine.shell(command.replace("SERVER", "vm").replace("MAC", mac))
+            machine.shell(command.replace("SERVER", "vm").replace("ID", port).replace("MAC", mac))
         assert guest.wait("ACTIVE").address.startswith("10.213.")
         assert mac in guest.virsh("domiflist")
         assert machine.until(lambda: machine.shell(f"busybox wget -qO- http://{guest.address}/ || true")) == "page\n"
