@@ -1,6 +1,7 @@
 """Routine work costs the same number of queries and requests on any fleet."""
 
 import json
+import threading
 from contextlib import ExitStack
 
 import pytest
@@ -40,8 +41,13 @@ def clouds(tmp_path_factory):
 def cost(cloud, work):
     """Return the number of queries of ``work``, and the targets of its calls to other services."""
     statements = []
+
+    def record(statement):
+        if threading.current_thread().name != "ticker":  # the heartbeat's ticker still runs, and makes queries
+            statements.append(statement)
+
     before = len(cloud.events)
-    with cloud.service.database.statement_hook(statements.append):
+    with cloud.service.database.statement_hook(record):
         work(cloud)
         cloud.wait_for_reports(cloud.deadline)
     calls = sorted(event.target for event in cloud.events[before:])
