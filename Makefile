@@ -37,6 +37,13 @@ test-release: setup
 test-slow: setup-servers
 	$(PYTEST) -n 3 --dist worksteal --slow
 
+# The files of tests/system whose slow tests run in CI.
+SLOW_IN_CI := upgrade released_agent backups restore pages machine_pages randomised journey separate joined_hosts \
+	openstacksdk promises preemption queue_models reservations routed_hosts volume_moves fleet_size
+.PHONY: test-slow-short
+test-slow-short: setup-servers
+	$(PYTEST) -n 3 --dist worksteal --slow $(SLOW_IN_CI:%=tests/system/test_%.py) tests/unit tests/contract
+
 # The system tests once more, with every service in a process of its own.
 test-services: setup-servers
 	JETBRIDGE_TEST_DEPLOYMENT=separate $(PYTEST) --all tests/system

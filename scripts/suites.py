@@ -25,10 +25,14 @@ Phase = Sequence[Lane]
 
 CI: Sequence[Phase] = (
     # Packages are installed before any lab starts, because the lab reads this machine's files.
-    (("test-fresh DEBIAN=13",), ("check-locks", "setup-servers setup-lab setup-console setup-terraform")),
-    (("test-slow",),),
+    # The fresh root leaves one core free until its tests start.
+    (
+        ("test-fresh DEBIAN=13",),
+        ("check-locks", "setup-servers setup-lab setup-console setup-terraform", "test-kill-short"),
+    ),
+    (("test-slow-short",),),
     # Each of these keeps about one core busy.
-    (("lab-short", "test-guest-short", "test-clients-short"), ("test-stock-short", "test-console", "test-kill-short")),
+    (("lab-short", "test-guest-short"), ("test-stock-short", "test-console", "test-clients-short")),
 )
 
 _RELEASE_SUITES = (
