@@ -307,6 +307,9 @@ def test_random_groups_and_rules_pass_exactly_the_packets_that_they_allow(traffi
             expected = {flow for flow in flows if is_allowed(state, names, flow)}
             assert traffic.try_all(flows, expected) == expected, state
             connections = traffic.connections
+            # A disabled port leaves ARP requests open. Their packets and their failure must not reach the next round.
+            for each in (*lab.hosts, *guests):
+                each.sh("ip neighbour flush nud incomplete")
             lab.hosts[0].sh("(echo flush ruleset; nft list ruleset) | nft --check -f -")  # operators save and load it
             between_guests = [
                 flow for flow in flows if flow.source in guests and flow.address in state_addresses(state)
