@@ -52,7 +52,10 @@ STORED = ("connection.capabilities", "connection.node_devices", "connection.netw
 
 Each is the only lie of its first round, because another lie can end the pass before the controller makes this call.
 """
-IN_BACKGROUND = ("services", "host_credentials", "host_audits", "provider_reports", "queue_entries")
+IN_BACKGROUND = (
+    *("services", "host_credentials", "host_audits", "provider_reports", "queue_entries"),
+    *("server_load", "load_history"),
+)
 """The tables that h1's own agent and the scheduler write meanwhile."""
 
 
