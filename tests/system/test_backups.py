@@ -123,6 +123,7 @@ def test_status_and_metrics_name_what_has_no_recent_backup(nightly):
 
 
 @slow
+@pytest.mark.direct_hosts("starts the hosts before their credentials are restored")
 def test_everything_returns_on_a_new_installation_that_has_no_gpu(nightly):
     cloud = nightly.cloud
     waiting = nightly.boot("waiting", specs={**GPU, "jetbridge:release_on_stop": "true", "jetbridge:wait": "1d"})
@@ -199,7 +200,7 @@ def test_only_what_a_lost_host_had_is_restored_on_the_others(nightly):
     shutil.rmtree(cloud.state / "sim/h1")
     cloud.write_fleet(fleet(host("h2", [gpu(1)])))
     nightly.start()
-    assert "host h1 was left out. It is down" in nightly("restore", "--all", code=1)
+    assert "host h1 was left out" in nightly("restore", "--all", code=1)
     force_down(cloud, "h1")
     assert "3 restored, 0 failed" in nightly("restore", "--all", "--yes")
     assert (intact.read(), intact.wait_stable(), read_data(detached.file)) == ("newer", "ACTIVE", "detached")

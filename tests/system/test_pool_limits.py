@@ -222,6 +222,7 @@ def test_a_large_copy_records_its_rate_for_both_hosts(cloud):
     assert (first, copy_seconds(guest, "h1")) == (second, pytest.approx(MIN_MEASURED_BYTES / first, rel=0.05))
 
 
+@pytest.mark.direct_hosts("a linked disk needs its image at the same path on both hosts")
 def test_nothing_is_copied_on_shared_storage(launch):
     cloud = launch(two_hosts())
     guest = boot(cloud)

@@ -385,7 +385,7 @@ def test_an_accelerator_that_is_withheld_only_during_one_report_is_offered_after
     create_profile(cloud)
     boot(cloud, {})  # so that the next report has something to compare
     cloud.events.withholds = True
-    cloud.service.agents["h1"].providers.run()
+    cloud.agent("h1").providers.run()
     offer(True)
     cloud.update_resources("h1")
     assert boot(cloud, PROFILE)["status"] == "ACTIVE"
