@@ -8,10 +8,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from jetbridge.mdev.capacity import capacities, inventories
+from jetbridge.mdev.capacity import MIXED_SIZE, NO_INSTANCES, capacities, inventories, shortage
 from jetbridge.mdev.config import TypeOptions, read_config
 from jetbridge.mdev.values import HostVgpus, Kind, Offer, Parent, Vgpu
-from tests.unit.mdev.build import Facts, capacities_of, recorded_vgpus_of
+from tests.unit.mdev.build import Facts, capacities_of, host_of, recorded_vgpus_of
 from tests.unit.pci.build import cases
 
 
@@ -68,3 +68,21 @@ def test_max_instances_caps_new_vgpus_and_keeps_used_ones(cards: list[tuple[int,
     short = [capacity.creatable < free_slots for capacity, (free_slots, _) in zip(found, cards, strict=True)]
     for number, capacity in enumerate(found):
         assert not (capacity.creatable and any(short[:number]))
+
+
+@pytest.mark.parametrize(
+    ("offers", "carried", "code"),
+    [
+        pytest.param("t=1", [], None, id="available"),
+        pytest.param("t=0", ["t"], None, id="filled by the type"),
+        pytest.param("other=1", ["other"], None, id="unknown to an mdev card"),
+        pytest.param("t=0 other=1", ["other"], MIXED_SIZE, id="beside another type"),
+        pytest.param("vfio other=1", ["other"], MIXED_SIZE, id="no longer listed by a VFIO card"),
+        pytest.param("t=0", [], NO_INSTANCES, id="idle without instances"),
+    ],
+)
+def test_a_shortage_names_why_a_card_cannot_create_a_type(offers, carried, code):
+    card = "pci_0000_3b_00_0"
+    host = host_of({"parents": [f"{card} {offers}"], "foreign": [f"{card} {each}" for each in carried]})
+    problem = shortage(host, card, "t")
+    assert (problem and problem.code) == code

@@ -69,3 +69,9 @@ def test_invalid_cpu_list_is_refused(text: str) -> None:
 @pytest.mark.parametrize(("cpus", "text"), [(set(), ""), ({3}, "3"), ({0, 1, 2, 5, 7, 8}, "0-2,5,7-8")])
 def test_cpu_list_is_formatted_with_ranges(cpus: set[int], text: str) -> None:
     assert format_cpu_list(frozenset(cpus)) == text
+
+
+def test_pcpu_and_vcpu_resources_share_the_first_vcpus_of_each_node():
+    topology = guest_topology(8, 2048, {"resources:PCPU": "5", "resources:VCPU": "3", "hw:numa_nodes": "2"}, {})
+    assert topology.cpu_policy == "mixed"
+    assert [cell.pinned_cpus for cell in topology.cells] == [{2, 3}, {5, 6, 7}]

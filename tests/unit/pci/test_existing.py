@@ -131,3 +131,8 @@ def test_a_resource_class_limits_the_count_to_its_devices() -> None:
     assert summary(resource_class="b", dev_type="type-PF") == "4 devices of GPU in all, 4 of them free"
     assert summary(resource_class="b", product_id="1eb8") == "1 device of GPU in all, 1 of them free"
     assert summary(resource_class="b", product_id="1eb9") is None
+
+
+def test_equal_hosts_multiply_every_count():
+    one = Existing("10de", "1eb8", DeviceType.PCI, 8, 3, cleaning=2, reserved=1, notes=("hot",))
+    assert one.times(2) == Existing("10de", "1eb8", DeviceType.PCI, 16, 6, cleaning=4, reserved=2, notes=("hot", "hot"))
