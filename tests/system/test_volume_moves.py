@@ -271,6 +271,7 @@ def test_the_old_copy_is_used_only_if_an_administrator_agrees(cloud, guest, volu
 
 
 @pytest.mark.slow
+@pytest.mark.all_in_one  # a reload cannot remove the host of a separate agent
 @on_every_database
 def test_a_drain_moves_every_volume_and_snapshot_so_that_the_host_can_be_removed(launch, capsys):
     cloud = launch(hosts())
