@@ -28,6 +28,7 @@ CASES = {
 }
 
 
+@pytest.mark.ci
 def test_every_step_is_killed():
     """``reschedule`` and ``requeue`` are one transaction each."""
     killed = {name for _, steps, _ in CASES.values() for name in steps}

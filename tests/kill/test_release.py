@@ -22,6 +22,7 @@ CASES = {
 }
 
 
+@pytest.mark.ci
 def test_every_step_is_killed():
     steps = {*WORKFLOWS[STOP_AND_RELEASE].steps, *WORKFLOWS[CLAIM_AND_START].steps} - {
         WAIT,

@@ -182,6 +182,7 @@ def test_a_delete_ends_after_a_service_is_killed(
 POINTS = [(flow, point) for flow, found in points.discovered().items() for point in found]
 
 
+@pytest.mark.ci
 def test_every_service_is_killed() -> None:
     assert {point.role for _, point in POINTS} == {"api", "conductor", "scheduler", "compute"}
 

@@ -23,6 +23,7 @@ CASES = {
 }
 
 
+@pytest.mark.ci
 def test_every_step_has_a_case():
     steps = {name for kind in ("create", "extend", "upload", "delete") for name in WORKFLOWS[f"volume-{kind}"].steps}
     assert steps == set(CASES.values())

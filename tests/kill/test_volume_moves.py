@@ -101,6 +101,7 @@ def drain(cloud, guest, volume, killed):
     assert (volume.host, read_data(volume.file)) == ("h2", volume.id)
 
 
+@pytest.mark.ci
 def test_every_step_is_killed():
     killed = {each for _, kill_points in CASES.values() for each in kill_points}
     assert killed >= {*VOLUME_STEPS, *WORKFLOWS["volume-move"].steps}

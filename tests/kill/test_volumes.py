@@ -64,6 +64,7 @@ def killed_and_restarted(cloud, kill_point):
     check_attachments(cloud)
 
 
+@pytest.mark.ci
 def test_every_step_is_listed():
     assert {kind: tuple(workflow.steps) for kind, workflow in VOLUME_CHANGES.items()} == STEPS
 
@@ -117,13 +118,25 @@ def test_a_killed_build_gets_each_volume_once(cloud, free_volume, kill_point):
 @for_each_kill_point("roll-back", "settle-volumes")
 def test_a_killed_rollback_of_a_build_leaves_only_the_volume_that_existed(cloud, free_volume, kill_point):
     cloud.reload(hosts(fail={"start_domain": FAILING}))
+    mappings = free_volume.mapping(delete_on_termination=True), new("blank", delete_on_termination=True)
     with killed_and_restarted(cloud, kill_point):
-        create(cloud, free_volume.mapping(delete_on_termination=True), new("blank", delete_on_termination=True))
+        create(cloud, *mappings, host="h1")
     assert (free_volume.status, read_data(free_volume.file), volume_files(cloud).keys()) == (
         "available",
         free_volume.id,
         {free_volume.id},
     )
+
+
+@for_each_kill_point("roll-back")
+def test_a_build_that_is_killed_in_its_rollback_takes_its_volume_to_the_next_host(cloud, free_volume, kill_point):
+    cloud.reload(hosts(fail={"start_domain": FAILING}))
+    with killed_and_restarted(cloud, kill_point):
+        create(cloud, free_volume.mapping(delete_on_termination=True), new("blank", delete_on_termination=True))
+    [(uuid,)] = cloud.sql("SELECT instance_uuid FROM block_devices WHERE volume_id = :id", id=free_volume.id)
+    built = Guest(cloud, uuid)
+    assert (built.wait_stable(), built.host, free_volume.read_in(built)) == ("ACTIVE", "h2", free_volume.id)
+    assert [each.host for each in Volume.of(built)] == ["h2", "h2"]
 
 
 @for_each_kill_point("remove-guest", "free-volumes", "stop")
