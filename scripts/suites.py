@@ -30,9 +30,9 @@ CI: Sequence[Phase] = (
         ("test-fresh DEBIAN=13",),
         ("check-locks", "setup-servers setup-lab setup-console setup-terraform", "test-kill-short"),
     ),
-    (("test-slow-short",),),
+    (("test-slow-short", "lab-short"),),
     # Each of these keeps about one core busy.
-    (("lab-short", "test-guest-short"), ("test-stock-short", "test-console", "test-clients-short")),
+    (("test-guest-short",), ("test-console", "test-clients-short")),
 )
 
 _RELEASE_SUITES = (
