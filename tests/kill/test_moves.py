@@ -49,7 +49,6 @@ def step_names(case):
         name = WORKFLOWS[kind].steps[name].then
 
 
-@pytest.mark.ci
 def test_the_cases_cover_every_step_of_every_long_workflow():
     """A step's ``site`` is where it runs. The same step name can run at several sites."""
     killed = {(name, WORKFLOWS[CASES[case][0]].steps[name].site) for case in CASES for name in step_names(case)}
