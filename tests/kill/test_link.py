@@ -59,6 +59,7 @@ def lossy_cloud(tmp_path, monkeypatch):
     monkeypatch.setattr(Link, "call", call_and_lose_reply)
     reconnect_at_once(monkeypatch.setattr)
     cloud = JoinedCloud(tmp_path)
+    cloud.deadline = 600  # one operation waits for dozens of new sessions
     cloud.write_fleet(every_kind())
     cloud.start()
     prepare(cloud)
