@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
-
-import httpx
 import pytest
 
 from jetbridge.model.workflow import CONNECT, COPY_VOLUMES, MOVE_AND_START, RECALL_VOLUMES, SETTLE, WAIT, WORKFLOWS
 from jetbridge.steps.observer import Moment
+from tests.kill.restarts import killed_at_each
 from tests.kill.results import check_results
 from tests.kill.test_moves import cloud as cloud
 from tests.system.child import KillPoint
@@ -53,18 +51,15 @@ def test_a_start_elsewhere_that_is_killed_in_each_step_completes(cloud, case, mo
     failing, steps, result = CASES[case]
     guest, journals = crowded_out(cloud, failing), Journals(cloud)
     [volume] = Volume.of(guest)
-    first, *rest = [KillPoint(name, moment) for name in steps]
-    cloud.arm(first)
-    with suppress(httpx.TransportError):
-        cloud.act(guest.id, "os-start")
-    for kill_point in (*rest, None):
-        cloud.wait_killed()
+
+    def check():
         journals.killed()
         check_always(cloud)
         assert len(guest.running_on) <= 1
         volume_files(cloud)  # asserts that no volume is writable on two hosts
-        with suppress(EOFError):  # it may reach the step before it has finished starting
-            cloud.start(kill_point=kill_point)
+
+    with killed_at_each(cloud, [KillPoint(name, moment) for name in steps], check):
+        cloud.act(guest.id, "os-start")
     assert (guest.wait_stable(), guest.host, guest.read()) == (*result, guest.id), guest.message
     assert (volume.host, volume.read_in(guest)) == (guest.host, volume.id)
     check_agreement(cloud)

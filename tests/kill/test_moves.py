@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
-
-import httpx
 import pytest
 
 from jetbridge.model.workflow import CONNECT, MOVE_AND_START, SETTLE, WORKFLOWS
 from jetbridge.steps.observer import Moment
+from tests.kill.restarts import killed_at_each
 from tests.kill.results import check_results
 from tests.kill.test_volume_moves import VOLUME_STEPS
 from tests.system.child import KillPoint
@@ -103,22 +101,20 @@ def test_a_workflow_that_is_killed_in_each_step_completes(cloud, case):
     if failing:
         cloud.reload(every_kind(fail={failing: "start_domain"}))
         cloud.write_fleet(every_kind())
-    cloud.arm(first)
-    with suppress(httpx.TransportError):
+
+    def check():
+        journals.killed()
+        check_always(cloud)
+        check_exclusive(cloud)
+        assert len(guest.running_on) <= 1
+
+    with killed_at_each(cloud, [first, KillPoint(rest[0].step, Moment.BEFORE_RECORD), *rest], check):
         if action == "recover":
             cloud.client.post(f"{cloud.url}/jetbridge/v1/disks/{old_folder}/recover", json={"to_host": "h2"})
         elif action == "export":
             cloud.client.post(f"{cloud.url}/jetbridge/v1/servers/{guest.id}/exports", json={})
         else:
             cloud.act(guest.id, action, action_body(cloud, action, volumes))
-    for kill_point in (KillPoint(rest[0].step, Moment.BEFORE_RECORD), *rest, None):
-        cloud.wait_killed()
-        journals.killed()
-        check_always(cloud)
-        check_exclusive(cloud)
-        assert len(guest.running_on) <= 1
-        with suppress(EOFError):  # it may reach the step before it has finished starting
-            cloud.start(kill_point=kill_point)
     assert (guest.wait_stable(), guest.host) == result, guest.message
     force_down(cloud, "h1", False)
     check_agreement(cloud)

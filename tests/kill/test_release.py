@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
-
-import httpx
 import pytest
 
 from jetbridge.model.workflow import CLAIM_AND_START, FETCH_VOLUMES, RENEW, STOP_AND_RELEASE, WAIT, WORKFLOWS
 from jetbridge.steps.observer import Moment
+from tests.kill.restarts import killed_at_each
 from tests.kill.test_moves import cloud as cloud
 from tests.system.child import KillPoint
 from tests.system.invariants import Journals, check_always
@@ -45,16 +43,13 @@ def test_a_release_or_start_that_is_killed_in_each_step_completes(cloud, case, m
     if case == "failed-start":
         cloud.reload(every_kind(fail={"h1": "start_domain"}))
         cloud.write_fleet(every_kind())
-    first, *rest = [KillPoint(name, moment) for name in steps]
-    cloud.arm(first)
-    with suppress(httpx.TransportError):
-        cloud.act(guest.id, action)
-    for kill_point in (*rest, None):
-        cloud.wait_killed()
+
+    def check():
         journals.killed()
         check_always(cloud)
-        with suppress(EOFError):  # it may reach the step before it has finished starting
-            cloud.start(kill_point=kill_point)
+
+    with killed_at_each(cloud, [KillPoint(name, moment) for name in steps], check):
+        cloud.act(guest.id, action)
     assert (guest.wait_stable(), len(guest.devices)) == result, guest.message
     check_agreement(cloud)
     if result[0] == "SHUTOFF":

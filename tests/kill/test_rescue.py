@@ -1,12 +1,10 @@
 """SIGKILL in every step of a rescue and of its rollback, for a running and for a released server."""
 
-from contextlib import suppress
-
-import httpx
 import pytest
 
-from jetbridge.model.workflow import RENEW, WORKFLOWS
+from jetbridge.model.workflow import RENEW, WAIT, WORKFLOWS
 from jetbridge.steps.observer import Moment
+from tests.kill.restarts import killed_at_each
 from tests.kill.test_results import RELEASES, assert_rescued_and_back
 from tests.kill.test_volume_moves import VOLUME_STEPS
 from tests.system.child import KillPoint
@@ -37,21 +35,14 @@ def guest(killable, kind):
 
 def rescue_with_kills(guest, steps):
     cloud = guest.cloud
-    first, *rest = [KillPoint(step, Moment.CHANGED) for step in steps]
-    cloud.arm(first)
-    with suppress(httpx.TransportError):
+    with killed_at_each(cloud, [KillPoint(step, Moment.CHANGED) for step in steps], lambda: check_always(cloud)):
         cloud.act(guest.id, "rescue")
-    for kill_point in (*rest, None):
-        cloud.wait_killed()
-        check_always(cloud)
-        with suppress(EOFError):  # it may reach the step before it has finished starting
-            cloud.start(kill_point=kill_point)
     check_agreement(cloud)
 
 
 @pytest.mark.ci
 def test_every_step_of_a_server_without_volumes_is_killed(kind):
-    assert {*STEPS[kind], *ROLLBACK_STEPS[kind]} == WORKFLOWS[kind].steps.keys() - {"wait", RENEW, *VOLUME_STEPS}
+    assert {*STEPS[kind], *ROLLBACK_STEPS[kind]} == WORKFLOWS[kind].steps.keys() - {WAIT, RENEW, *VOLUME_STEPS}
 
 
 def test_a_rescue_that_is_killed_in_each_step_completes(guest, kind):

@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
-
-import httpx
 import pytest
 
 from jetbridge.model.workflow import COPY_VOLUMES, FETCH_VOLUMES, RECALL_VOLUMES, RETURN_VOLUMES, WORKFLOWS
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data
+from tests.kill.restarts import killed_at_each
 from tests.kill.results import check_results
 from tests.system.child import SENT, KillPoint
 from tests.system.cloud import fleet, gpu, host
@@ -114,17 +112,11 @@ def test_a_move_that_is_killed_in_each_step_keeps_the_volume(killable, name, mom
     """The service is killed before each step's work, or after it. A kill at a call always comes inside its step."""
     cloud, (scenario, listed) = killable, CASES[name]
     steps = [each for each in listed if moment is Moment.CHANGED or isinstance(each, str)]
-    first, *rest = [KillPoint(each, moment) if isinstance(each, str) else each for each in steps]
+    kill_points = [KillPoint(each, moment) if isinstance(each, str) else each for each in steps]
 
     def killed(request):
-        cloud.arm(first)
-        with suppress(httpx.TransportError):
+        with killed_at_each(cloud, kill_points, lambda: volume_files(cloud)):  # no volume may be active on two hosts
             request()
-        for kill_point in (*rest, None):
-            cloud.wait_killed()
-            volume_files(cloud)  # asserts that no volume is active on two hosts
-            with suppress(EOFError):  # it may reach the step before it has finished starting
-                cloud.start(kill_point=kill_point)
         check_agreement(cloud)
 
     cloud.write_fleet(hosts())
