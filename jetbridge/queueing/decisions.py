@@ -12,6 +12,7 @@ class Cause(enum.StrEnum):
     """Why a request cannot start now."""
 
     BUSY = "busy"  # servers hold the resources
+    CROWDED = "crowded"  # the devices are free, but servers hold the memory or CPUs of their host
     QUEUED = "queued"  # free resources are promised to waiting requests
     RESERVED = "reserved"  # a reservation needs the free resources before the request would end
     PREEMPTING = "preempting"  # preemptible servers must shut down first

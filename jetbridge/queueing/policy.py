@@ -90,6 +90,8 @@ def _forecast(state: State) -> dict[str, Wait]:
         if (kind := (request.shape, request.host, request.preemptible, request.seconds, unplaced)) not in causes:
             cause = _wait_cause(state, request, planner.obstacles(request))
             reason = _refusal(planner, request) if unplaced and cause is Cause.BUSY else None
+            if cause is Cause.BUSY and _is_crowded_out(planner, request):
+                cause = Cause.CROWDED
             causes[kind] = Cause.UNFIT if reason else cause, reason
         cause, reason = causes[kind]
         if request.server in planner.staying or (promise and promise.victims):
@@ -98,6 +100,15 @@ def _forecast(state: State) -> dict[str, Wait]:
             position, cause, _expected_start(planner, request), promise and promise.host, reason
         )
     return waits
+
+
+def _is_crowded_out(planner: Planner, request: Request) -> bool:
+    """Return whether a host has the request's devices free, but too little memory or too few CPUs."""
+    for host in planner.hosts(request):
+        calendar, demand = planner.calendar(request, host), request.shape.demands[host]
+        if calendar.has_room(Demand(demand.needs)) and not calendar.has_room(demand):
+            return True
+    return False
 
 
 def _refusal(planner: Planner, request: Request) -> str | None:

@@ -91,6 +91,15 @@ def test_a_waiting_create_shows_in_the_metrics_its_events_and_its_journey(queue)
     assert [step for step in ("serve_queue", "select_destinations", "claim") if step not in journey] == []
 
 
+def test_a_wait_for_memory_does_not_blame_the_devices(queue):
+    queue.cloud.flavor("large", gpus(1) | WAIT | limit("8h"), id="large", ram=200_000)
+    holder = queue.run("large")
+    server = queue.join("large")
+    assert queue.listed()[server]["reason"] == "the memory or CPUs are in use"
+    queue.remove(holder)
+    queue.active(server)
+
+
 def test_the_command_shows_position_reason_and_expected_start_and_hides_other_projects(queue, capsys):
     queue.run("one-8h", "bo")
     queue.run("one-8h", "bo")

@@ -9,6 +9,7 @@ from jetbridge.scheduler.queue.view import QueueView
 
 REASONS = {
     Cause.BUSY: "the devices are in use",
+    Cause.CROWDED: "the memory or CPUs are in use",
     Cause.QUEUED: "other requests come first",
     Cause.RESERVED: "the devices are reserved",
     Cause.PREEMPTING: "preemptible servers are shutting down",
