@@ -173,6 +173,11 @@ def test_image_data_that_does_not_match_its_checksum_is_refused(cloud, openstack
     assert "checksum" in cloud.wait(boot(imageRef=damaged), "ERROR")["fault"]["message"]
 
 
+def test_a_security_group_without_a_network_is_refused(openstack, boot):
+    group = openstack.create("alice", "neutron", "security_group", name=unique("web"))["name"]
+    assert "would have no effect" in boot(refused=400, networks="none", security_groups=[{"name": group}])
+
+
 def test_a_server_shows_the_address_port_state_mtu_and_security_groups_from_neutron(cloud, openstack, boot):
     group = openstack.create("alice", "neutron", "security_group", name=unique("web"))
     server = boot(networks=[{"uuid": network(openstack, "alice")}], security_groups=[{"name": group["name"]}])

@@ -29,6 +29,7 @@ def with_groups(call: Call, nics: tuple[ResolvedNic, ...], keys: Sequence[str]) 
     if set(keys) <= {DEFAULT_GROUP}:  # clients send it by default; Neutron applies it by itself where it can
         return nics
     ids = _resolve(call, call.context.project, keys)
+    _require_network(nics, keys)
     for nic in nics:
         if nic.port is None and not nic.network.port_security:
             raise Invalid(
@@ -41,11 +42,8 @@ def _with_embedded_groups(call: Call, nics: tuple[ResolvedNic, ...], keys: Seque
     project = call.context.project
     ids = _resolve(call, project, limits.PORT_GROUPS.check(keys)) if keys else ()
     named = {*ids} - {default_group_id(project)}
-    if named and not nics:
-        raise Invalid(
-            f"The server has no network, so security_groups {some(keys)} would have no effect. Give it a network, or"
-            " omit the groups."
-        )
+    if named:
+        _require_network(nics, keys)
     if ids:
         with call.services.database.read() as conn:
             for nic in nics:
@@ -57,6 +55,14 @@ def _with_embedded_groups(call: Call, nics: tuple[ResolvedNic, ...], keys: Seque
         return ids or ((default_group_id(project),) if nic.network.id == NETWORK_ID else ())
 
     return tuple(nic if nic.port else replace(nic, security_groups=of(nic)) for nic in nics)
+
+
+def _require_network(nics: Sequence[ResolvedNic], keys: Sequence[str]) -> None:
+    if not nics:
+        raise Invalid(
+            f"The server has no network, so security_groups {some(keys)} would have no effect. Give it a network, or"
+            " omit the groups."
+        )
 
 
 def _require_on_ports(conn: Connection, port_ids: Sequence[str], group_ids: set[str]) -> None:
