@@ -10,6 +10,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.errors import PciInvalidAlias
 from tests.system.cloud import T4, Cloud, fleet, gpu, host
 from tests.system.conftest import Launch
+from tests.system.moves import Guest
 
 pytestmark = [pytest.mark.slow, pytest.mark.all_in_one]
 
@@ -116,6 +117,16 @@ def test_another_card_at_the_address_stops_the_start_and_names_both(launch: Laun
     cloud.reload(fleet(host("h1", [first])))
     cloud.act(server_id, "reboot", {"type": "HARD"})
     cloud.wait(server_id, "ACTIVE")
+
+
+@pytest.mark.parametrize("kind", ["SOFT", "HARD"])
+def test_a_reboot_that_finds_another_card_fails_and_leaves_the_running_server_active(launch, kind):
+    cloud = launch(fleet(host("h1", [gpu(1, vpd={"card_serial_number": "SN-A"})])))
+    guest = Guest(cloud, boot(cloud))
+    cloud.reload(fleet(host("h1", [gpu(1, vpd={"card_serial_number": "SN-B"})])))
+    cloud.act(guest.id, "reboot", {"type": kind})
+    assert guest.wait_stable() == "ACTIVE"
+    assert "SN-B" in guest.message
 
 
 def test_a_device_that_vanishes_in_use_stays_assigned_until_its_server_is_deleted(launch: Launch) -> None:

@@ -197,8 +197,8 @@ def _recording_domain_state(host: AgentHost, job: Job) -> Iterator[Claim]:
             if job.server.paused_on_full_disk != (full_disk := info is not None and info.io_error):
                 host.database.write(lambda conn: servers.update(conn, job.server.uuid, paused_on_full_disk=full_disk))
         # The server must not run with a different device at its address. ERROR shows the owner the fault, and allows
-        # only a delete or a hard reboot.
-        if mismatch:
+        # only a delete or a hard reboot. A guest that still runs stays ACTIVE, as reconciliation would record it.
+        if mismatch and not (job.result and job.result.vm_state is VmState.ACTIVE):
             job.result = states.to_state(VmState.ERROR, job.result.power_state if job.result else None)
 
 
