@@ -234,6 +234,15 @@ class Admin:
             with suppress(KeyError):
                 self.slow_cleaners.pop(host).close()
 
+    def hosts_left_slow(self):
+        """Speed up the cleaners that a start waits for, as after a restore. Return the hosts that are still slow."""
+        query = """
+            SELECT b.host FROM builds b JOIN used_devices u USING (instance_uuid)
+            WHERE b.state = 'running' AND u.clearance = 'before_start'
+        """
+        self.speed_up_cleaners([host for (host,) in self.cloud.sql(query)])
+        return self.slow_cleaners
+
     def repair(self, hosts):
         """End every trouble and fault of these hosts, also those that a restored database remembers."""
         self.speed_up_cleaners(hosts)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import sqlite3
 import sys
 import time
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
@@ -132,11 +132,11 @@ class TeamCloud(KillableCloud):
         """Start the agents' and the conductor's periodic passes now."""
         self.ask(_hasten_passes)
 
-    def wait_quiet(self, slow_cleaners: Collection[str] = ()) -> None:
+    def wait_quiet(self, slow_hosts: Callable[[], Collection[str]] = tuple) -> None:
         """Wait until no step, cleaner or report runs on a live host, and a pass of the queue finds nothing to do."""
 
         def busy():
-            return [row for row in self.sql(_BUSY) if row[0] != "cleaning" or row[1] not in slow_cleaners]
+            return [row for row in self.sql(_BUSY) if row[0] != "cleaning" or row[1] not in slow_hosts()]
 
         def is_quiet():
             if busy():

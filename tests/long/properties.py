@@ -53,7 +53,7 @@ class Properties:
 
     def quiet(self) -> Facts:
         if not self.hurried:
-            self._cloud.wait_quiet(self._admin.slow_cleaners)
+            self._cloud.wait_quiet(self._admin.hosts_left_slow)
         return Facts(self._cloud)
 
     def oracle(self, facts: Facts) -> Oracle:
@@ -93,7 +93,7 @@ class Properties:
     def _insist(self, problems: Callable[[], list[str]], patience: Sequence[int], *, wait: bool = True) -> None:
         """Fail unless the problems end with the cleanings, or within ``patience``."""
         if wait:
-            self._cloud.wait_quiet(self._admin.slow_cleaners)
+            self._cloud.wait_quiet(self._admin.hosts_left_slow)
         for seconds in (0, *patience):
             if not problems():
                 return
