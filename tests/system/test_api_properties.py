@@ -36,6 +36,8 @@ FLAVORS = {"one": "GPU:1", "two": "GPU:2", "vf": "VF:1", "pf": "PF:1", "mixed": 
 DEVICES_PER_FLAVOR = {
     name: sum(int(term.partition(":")[2]) for term in terms.split(",") if term) for name, terms in FLAVORS.items()
 }
+INDEXES = st.integers(0, 119)
+"""Concurrent boots can end differently in a replay, so no draw or precondition may depend on which ones failed."""
 
 
 class Api(RuleBasedStateMachine):
@@ -90,9 +92,10 @@ class Api(RuleBasedStateMachine):
         return False
 
     @precondition(lambda self: self.servers or self.failed)
-    @rule(data=st.data())
-    def delete(self, data: st.DataObject) -> None:
-        server_id = data.draw(st.sampled_from([*self.servers, *self.failed]))
+    @rule(index=INDEXES)
+    def delete(self, index: int) -> None:
+        ids = [*self.servers, *self.failed]
+        server_id = ids[index % len(ids)]
         others = {place: held for place, held in self.cloud.devices().items() if held[1] not in (None, server_id)}
         self.cloud.delete(server_id)
         self.cloud.wait_gone(server_id)
@@ -105,10 +108,12 @@ class Api(RuleBasedStateMachine):
         if server_id in self.failed:
             self.failed.remove(server_id)
 
-    @precondition(lambda self: self.servers)
-    @rule(data=st.data(), action=st.sampled_from(["os-stop", "os-start", "reboot"]))
-    def power(self, data: st.DataObject, action: str) -> None:
-        server_id = data.draw(st.sampled_from(list(self.servers)))
+    @precondition(lambda self: self.servers or self.failed)
+    @rule(index=INDEXES, action=st.sampled_from(["os-stop", "os-start", "reboot"]))
+    def power(self, index: int, action: str) -> None:
+        if not self.servers:
+            return
+        server_id = list(self.servers)[index % len(self.servers)]
         owned = self.cloud.owned_addresses(server_id)
         argument = {"type": "HARD"} if action == "reboot" else None
         response = self.cloud.client.post(f"/servers/{server_id}/action", json={action: argument})
