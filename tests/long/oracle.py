@@ -167,6 +167,8 @@ class Oracle:
         server = self._facts.servers.get(uuid)
         if server is None or server.flavor.preemptible or uuid in self._facts.waiting:
             return False
+        if any(each.owner == uuid and not each.usable for each in host.parts):
+            return False  # the reservation keeps a working device for it too
         return (server.host, server.flavorid, server.footprint) == (host.name, reservation["flavor"]["id"], None)
 
     def _could_ever_start(self, request: Request, host: Host) -> bool:
