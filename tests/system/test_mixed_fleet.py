@@ -58,7 +58,8 @@ def test_a_boot_makes_one_request_and_a_refusal_none(
     for _ in range(2):
         servers.append(cloud.boot(flavor))
         hosts.add(cloud.wait(servers[-1], "ACTIVE")["OS-EXT-SRV-ATTR:host"])
-        assert scheduler_requests(cloud, servers[-1]) == ["PUT"]
+        stored = cloud.until(lambda: scheduler_requests(cloud, servers[-1]), "the scheduler has stored its spans")
+        assert stored == ["PUT"]
     assert len(hosts) == 1
     refused = cloud.boot(cloud.flavor(f"{kind}3", three))
     message = cloud.wait(refused, "ERROR")["fault"]["message"]
