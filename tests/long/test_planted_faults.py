@@ -1,4 +1,4 @@
-"""The simulated team fails on a copy of Jetbridge with a planted fault. `--seed` tries only that seed."""
+"""The simulated team fails on a copy of Jetbridge with a planted fault. `--seed` is tried first."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def test_the_team_finds_the_fault(name: str, request: pytest.FixtureRequest, tmp
     shutil.copy(ROOT / "pyproject.toml", copy)
     (copy / fault.file).write_text(fault.planted())
     chosen = request.config.getoption("--seed")
-    for seed in SEEDS if chosen is None else [chosen]:
+    for seed in SEEDS if chosen is None else dict.fromkeys([chosen, *SEEDS]):
         command = [sys.executable, "-m", "pytest", "--all", "tests/long/test_random_operations.py", "--tb=short"]
         command += [f"--seed={seed}", f"--operations={OPERATIONS}", f"--basetemp={tmp_path / 'run'}"]
         environment = {**os.environ, "PYTHONPATH": str(copy)}
