@@ -14,7 +14,7 @@ from lab.cloud_image import cloud_image
 from lab.small_linux import COMMAND_LINE, READY, small_linux
 from tests.console.steps import submit_password
 from tests.guest.installed import Guest, Machine, until
-from tests.system.transcript import commands_of, matches
+from tests.system.transcript import check_command, commands_of
 
 pytestmark = pytest.mark.timeout(2400)
 
@@ -34,8 +34,7 @@ def follow(machine, first, end=None):
         return text and next(index for index, command in enumerate(TUTORIAL) if command.text.startswith(text))
 
     for command in TUTORIAL[position(first) : position(end)]:
-        output = machine.shell(command.text)
-        assert matches(command.output, output), f"$ {command.text}\n{output}"
+        check_command(command, machine.shell)
 
 
 @pytest.fixture(scope="module")

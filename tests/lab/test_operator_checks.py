@@ -9,7 +9,7 @@ from lab.cache import PROJECT
 from lab.hardware import EDU
 from tests.lab.cloud import BIN, Cloud
 from tests.lab.conftest import Scenario
-from tests.system.transcript import Shell, commands_of, matches
+from tests.system.transcript import Shell, check_command, commands_of
 
 PAGE = PROJECT / "docs" / "how-to/trace-a-request.md"
 _EXPORT = re.compile(r"export (\w+)=")
@@ -52,11 +52,7 @@ def test_operator_checks(cloud: Cloud, scenario: Scenario) -> None:
     assert len(commands) > 20
     try:
         for command in commands:
-            output = machines.run(command.text)
-            assert matches(command.output, output), (
-                f"docs/how-to/trace-a-request.md:{command.line}\n$ {command.text}\n{output}\n--- but the page says ---\n"
-                + "\n".join(command.output)
-            )
+            check_command(command, machines.run, seconds=600)
     finally:
         machines.close()
     scenario.evidence.append(f"{len(commands)} commands answered as the page says; the guest listed {EDU.ids}")

@@ -30,7 +30,7 @@ from tests.system.cloud import SEPARATE, T4, Cloud, fleet, gpu, host
 from tests.system.forked_commands import folder_with_commands
 from tests.system.joined import JoinedCloud
 from tests.system.moves import EVERYTHING, Guest, check_agreement, every_kind, post, prepare
-from tests.system.transcript import Shell, commands_of, matches
+from tests.system.transcript import Shell, check_command, commands_of, matches
 
 ROOT = Path(__file__).parents[2]
 GUIDE = ROOT / "docs/how-to/add-a-host.md"
@@ -275,6 +275,6 @@ def test_the_guides_commands_for_simulated_hosts(tmp_path):
                     running_process([program, *command.text.split()[1:]], cwd=tmp_path, env=variables)
                 )
                 Cloud(tmp_path).until(lambda: "gpu2" in shell.run("openstack resource provider list"), "gpu2 reports")
+                assert matches(command.output, output), f"$ {command.text}\n{output}"
             else:
-                output = shell.run(command.text)
-            assert matches(command.output, output), f"$ {command.text}\n{output}"
+                check_command(command, shell.run)

@@ -16,7 +16,7 @@ import pytest
 from tests.servers.ports import free_port
 from tests.system.forked_commands import folder_with_commands
 from tests.system.forked_services import ForkedService
-from tests.system.transcript import Shell, commands_of, matches
+from tests.system.transcript import Shell, check_command, commands_of
 
 pytestmark = pytest.mark.slow
 
@@ -94,7 +94,9 @@ class Machine:
             return ""
         for shown, real in self._mapped.items():
             command = command.replace(shown, real)
-        command += " --root ." if command.startswith("jetbridge backups ") else ""
+        if command.startswith("jetbridge backups "):
+            backups, separator, rest = command.partition(" || ")
+            command = f"{backups} --root .{separator}{rest}"
         output = self._shell.run(command.replace("jetbridge init --listen", "jetbridge init --root . --listen"))
         for shown, real in self._mapped.items():
             output = output.replace(real, shown)
@@ -134,11 +136,7 @@ def machine(tmp_path: Path, page: str) -> Iterator[Machine]:
 )
 def test_a_guide_can_be_followed_on_the_tutorials_machine(page: str, machine: Machine) -> None:
     for command in commands_of(GUIDES / page, KIND):
-        output = machine.run(command.text)
-        assert matches(command.output, output), (
-            f"docs/how-to/{page}:{command.line}\n$ {command.text}\n{output}\n--- but the page says ---\n"
-            + "\n".join(command.output)
-        )
+        check_command(command, machine.run)
 
 
 def test_each_main_guide_has_a_transcript():

@@ -13,7 +13,7 @@ import pytest
 
 from tests.system.forked_commands import folder_with_commands
 from tests.system.forked_services import ForkedService
-from tests.system.transcript import Shell, commands_of, matches
+from tests.system.transcript import Shell, check_command, commands_of
 
 pytestmark = pytest.mark.slow
 
@@ -70,11 +70,7 @@ def test_every_command_of_a_page_shows_what_the_page_says(page: str, environment
     shell = Shell(ROOT, environment)
     try:
         for command in commands_of(ROOT / "docs" / page):
-            output = shell.run(command.text)
-            assert matches(command.output, output), (
-                f"docs/{page}:{command.line}\n$ {command.text}\n{output}\n--- but the page says ---\n"
-                + "\n".join(command.output)
-            )
+            check_command(command, shell.run)
     finally:
         shell.close()
 

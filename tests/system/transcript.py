@@ -1,18 +1,22 @@
 """Runs a documentation page verbatim: the `$ command` lines in ```console blocks, with the output below them.
 
 Blocks marked ```console host are for the lab. ``...`` matches anything within a line, and a line of only ``...``
-matches any number of lines. Runs of blanks count as one.
+matches any number of lines. Runs of blanks count as one. A command whose whole output is left out must succeed.
+A command that ends in ``# after a moment`` is repeated until its output matches.
 """
 
 from __future__ import annotations
 
 import re
 import subprocess
-from collections.abc import Mapping
+import time
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
 END = "~~end-of-command~~"
+FAILED = "~~the-command-failed~~"
+LATER = "  # after a moment"
 
 
 @dataclass(frozen=True)
@@ -47,6 +51,21 @@ def matches(expected: tuple[str, ...], actual: str) -> bool:
             pattern += r"\s*" + ".*".join(re.escape(part) for part in words.split("...")) + r"\s*?\n"
     text = "".join(re.sub(r"[ \t]+", " ", line).strip() + "\n" for line in actual.splitlines() if line.strip())
     return re.fullmatch(pattern.replace(r"\ ", " "), text) is not None
+
+
+def check_command(command: Command, run: Callable[[str], str], seconds: float = 60) -> str:
+    """Run a page's command with ``run``, compare its output with the page's, and return it."""
+    text = command.text.removesuffix(LATER)
+    if command.output == ("...",):
+        text += f" || echo '{FAILED}'"
+    output, deadline = run(text), time.monotonic() + seconds
+    while command.text.endswith(LATER) and not matches(command.output, output) and time.monotonic() < deadline:
+        time.sleep(0.5)
+        output = run(text)
+    shown = f"line {command.line}\n$ {command.text}\n{output}"
+    assert FAILED not in output, shown
+    assert matches(command.output, output), f"{shown}\n--- but the page says ---\n" + "\n".join(command.output)
+    return output
 
 
 class Shell:
