@@ -249,6 +249,21 @@ def test_a_released_server_starts_into_a_reservation_on_its_own_host(teams):
     assert teams.cloud.sql("SELECT * FROM reservation_servers WHERE instance_uuid = :id", id=server) == []
 
 
+def test_a_later_reservation_does_not_follow_its_server_into_the_way_of_its_start(teams):
+    server = teams.run(teams.flavor(gpus(1) | RELEASE))
+    home = host_of(teams.cloud.show(server))
+    teams.act(server, "os-stop")
+    teams.wait_released(server)
+    spot = teams.flavor(gpus(1) | PREEMPTIBLE)
+    for _ in range(2):
+        teams.run(spot, "bo")
+    reservation = teams.reserve(None, server=server, start=in_hours(2))
+    teams.act(server, "os-start")
+    teams.active(server)
+    assert host_of(teams.cloud.show(server)) != home
+    assert teams.shown(reservation, "admin")["hosts"] == [home]
+
+
 def test_only_the_reserved_number_of_servers_enter_and_a_hint_keeps_one_out(teams):
     flavor = teams.flavor(gpus(1))
     reservation = teams.reserve(flavor)

@@ -22,7 +22,7 @@ from jetbridge.model.claim import Role
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import Reservation as StoredReservation
 from jetbridge.model.server import Footprint, Server
-from jetbridge.model.workflow import kinds_with
+from jetbridge.model.workflow import MOVE_AND_START, kinds_with
 from jetbridge.queueing.state import Request, Reservation, Rules, State
 from jetbridge.scheduler.coordinator import with_constraints
 from jetbridge.scheduler.fleet import Fleet
@@ -122,6 +122,7 @@ class StateReader:
             stored |= {key: (spec, excluded) for key, spec in zip(asked, specs, strict=True)}
             kinds = {key: self._kind(conn, key, *each, granted) for key, each in stored.items()}
             booked = reservations.current(conn, now)
+            starting = {*entries, *holders.in_operation(conn, [MOVE_AND_START])} if booked else set()
             kinds |= {each.id: self._reserved_kind(conn, each, on_hosts) for each in booked}
             self._stored = stored | {each.id: (each.spec, ()) for each in booked}
             requests = {uuid: kinds[each.shape] for uuid, each in entries.items()}
@@ -144,6 +145,8 @@ class StateReader:
             (servers.promised_holder(kinds[entries[each].shape], entries[each], granted[each]) for each in granted),
         )
         promises = [to_policy(each, kinds[each.id]) for each in booked]
+        # A place that followed its server during a move would take the devices that the move was meant to reach.
+        promises = [each._replace(home=None) if each.server in starting else each for each in promises]
         state = State(now, [model.host for model in models.values()], held, waiting, promises, usage, self._rules, idle)
         return QueueView(state, tuple(kinds[key] for key in asked), fleet, models, entries, kinds, servers)
 
