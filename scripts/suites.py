@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import contextlib
 import json
 import os
 import shutil
@@ -15,6 +16,8 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import asdict, dataclass
 from pathlib import Path
+
+import psutil
 
 from tests import outcomes
 
@@ -112,6 +115,7 @@ class Run:
         self._project, self._folder, self._record = project, folder, folder / "results.json"
         self._lock = threading.Lock()
         self._running: set[subprocess.Popen[bytes]] = set()
+        self._descendants: dict[int, list[psutil.Process]] = {}
         self.stopped_by: int | None = None
         folder.mkdir(parents=True, exist_ok=True)
         stored = json.loads(self._record.read_text()) if self._record.exists() else {}
@@ -143,7 +147,13 @@ class Run:
         self.stopped_by = number
         if number != signal.SIGINT:  # the terminal sends Ctrl-C to the suites too, and pytest then cleans up
             for make in self._running.copy():
-                make.terminate()
+                self._terminate(make)
+
+    def _terminate(self, make: subprocess.Popen[bytes]) -> None:
+        """Terminate make, and note its descendants. It passes the signal to a recipe's shell, which passes it to none."""
+        with contextlib.suppress(psutil.NoSuchProcess):
+            self._descendants[make.pid] = psutil.Process(make.pid).children(recursive=True)
+        make.terminate()
 
     def _save(self) -> None:
         draft = self._record.with_suffix(".new")
@@ -185,8 +195,11 @@ class Run:
             )
         self._running.add(make)
         if self.stopped_by:  # the signal came while make was starting
-            make.terminate()
+            self._terminate(make)
         passed = make.wait() == 0
+        for process in self._descendants.pop(make.pid, ()):  # only now, so that a recipe can clean up first
+            with contextlib.suppress(psutil.Error):
+                process.terminate()
         cpu_seconds = sum(entry.cpu_seconds for entry in outcomes.latest(folder))
         result = Result(passed, time.monotonic() - start, commit, cpu_seconds)
         self._running.remove(make)

@@ -7,7 +7,9 @@ import signal
 import subprocess
 import sys
 import time
+from contextlib import suppress
 
+import psutil
 import pytest
 
 from scripts.suites import CI, RELEASE, ROOT, Run, suites_of, table
@@ -16,6 +18,7 @@ from tests import outcomes
 MAKEFILE = "first second third:\n\techo $@ $(WORD) >>ran\n\ttest ! -e break-$@\n"
 PLAN = ((("first", "second WORD=two"),), (("third",),))
 SUITES = suites_of(PLAN)
+RUN_LAB = [sys.executable, "-m", "scripts.suites", "release", "lab"]
 
 
 @pytest.fixture
@@ -59,11 +62,45 @@ def test_a_run_needs_no_git(run, tmp_path, monkeypatch):
     assert run()[1].count("passed") == 3
 
 
+def copy_runner(project):
+    for name in ("scripts/suites.py", "tests/__init__.py", "tests/outcomes.py"):
+        (project / name).parent.mkdir(exist_ok=True)
+        shutil.copy(ROOT / name, project / name)
+
+
+@pytest.fixture
+def busy(tmp_path):
+    """Yield a runner and its suite's program, which is the child of a shell as in `make test-joined`."""
+    copy_runner(tmp_path)
+    (tmp_path / "Makefile").write_text("lab:\n\ttest -e pid || sh -c 'echo $$$$ >new; mv new pid; exec sleep 600'; :\n")
+    runner = subprocess.Popen(RUN_LAB, cwd=tmp_path, stdout=subprocess.DEVNULL, process_group=0)
+    while not (tmp_path / "pid").exists():
+        assert runner.poll() is None
+        time.sleep(0.05)
+    yield runner, psutil.Process(int((tmp_path / "pid").read_text()))
+    with suppress(ProcessLookupError):
+        os.killpg(runner.pid, signal.SIGKILL)
+    runner.wait()
+
+
+def wait_ended(process):
+    """Wait until the process has ended. A container's init may never reap it."""
+    end = time.monotonic() + 30
+    with suppress(psutil.NoSuchProcess):
+        while process.status() != psutil.STATUS_ZOMBIE:
+            assert time.monotonic() < end, f"{process} still runs"
+            time.sleep(0.05)
+
+
+def test_sigterm_ends_a_program_that_a_recipes_shell_has_started(busy):
+    runner, program = busy
+    runner.terminate()
+    wait_ended(program)
+
+
 @pytest.mark.parametrize(("send", "number"), [(os.killpg, signal.SIGINT), (os.kill, signal.SIGTERM)])
 def test_a_signal_ends_every_lane_and_prints_the_table(tmp_path, send, number):
-    for name in ("scripts/suites.py", "tests/__init__.py", "tests/outcomes.py"):
-        (tmp_path / name).parent.mkdir(exist_ok=True)
-        shutil.copy(ROOT / name, tmp_path / name)
+    copy_runner(tmp_path)
     (tmp_path / "Makefile").write_text(".DEFAULT:\n\techo $$$$ >$@.new; mv $@.new $@.pid; exec sleep 60\n")
     command = [sys.executable, "-m", "scripts.suites", "ci"]
     runner = subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, text=True, process_group=0)
