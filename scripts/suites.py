@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import contextlib
+import fcntl
 import json
 import os
 import shutil
@@ -108,10 +109,19 @@ def commit_of(project: Path) -> str:
     return subprocess.run(describe, cwd=project, capture_output=True, text=True).stdout.strip()
 
 
+def lock_folder(folder: Path) -> int:
+    """Return a descriptor that locks the folder for as long as any process has it. Raise BlockingIOError if one does."""
+    folder.mkdir(parents=True, exist_ok=True)
+    descriptor = os.open(folder / "lock", os.O_CREAT | os.O_RDWR, 0o666)
+    fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    return descriptor
+
+
 class Run:
     """Runs suites in ``project``. ``folder`` keeps the results, and a folder for each suite with its log and its tests."""
 
-    def __init__(self, project: Path, folder: Path) -> None:
+    def __init__(self, project: Path, folder: Path, inherited: Sequence[int] = ()) -> None:
+        self._inherited = inherited
         self._project, self._folder, self._record = project, folder, folder / "results.json"
         self._lock = threading.Lock()
         self._running: set[subprocess.Popen[bytes]] = set()
@@ -192,6 +202,7 @@ class Run:
                 stdin=subprocess.DEVNULL,
                 stdout=output,
                 stderr=output,
+                pass_fds=self._inherited,
             )
         self._running.add(make)
         if self.stopped_by:  # the signal came while make was starting
@@ -233,7 +244,15 @@ def main() -> int:
     wanted = [suite for suite in suites if suite.split()[0] in (arguments.targets or targets)]
     if os.geteuid() != 0:
         print("Warning: the fresh root and the suites with real guests fail without root.", file=sys.stderr)
-    run = Run(ROOT, ROOT / ".suites" / arguments.plan)
+    folder = ROOT / ".suites" / arguments.plan
+    try:
+        lock = lock_folder(folder)
+    except BlockingIOError:
+        sys.exit(
+            f"Another run, or a suite of a killed run, still uses {folder}. Wait for it or stop it."
+            f" `fuser -v {folder / 'lock'}` lists its processes."
+        )
+    run = Run(ROOT, folder, inherited=[lock])  # a suite keeps the lock if only this process is killed
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, run.stop)
     start = time.monotonic()

@@ -98,6 +98,21 @@ def test_sigterm_ends_a_program_that_a_recipes_shell_has_started(busy):
     wait_ended(program)
 
 
+def test_no_run_starts_while_a_suite_of_a_killed_run_goes_on(busy, tmp_path):
+    runner, program = busy
+    suite = psutil.Process(runner.pid).children(recursive=True)
+    runner.kill()
+    runner.wait()
+    refused = subprocess.run(RUN_LAB, cwd=tmp_path, capture_output=True, text=True)
+    assert (refused.returncode, refused.stdout) == (1, "")
+    assert "still uses" in refused.stderr
+
+    program.kill()
+    for process in suite:
+        wait_ended(process)
+    assert subprocess.run([*RUN_LAB, "--resume"], cwd=tmp_path, capture_output=True).returncode == 0
+
+
 @pytest.mark.parametrize(("send", "number"), [(os.killpg, signal.SIGINT), (os.kill, signal.SIGTERM)])
 def test_a_signal_ends_every_lane_and_prints_the_table(tmp_path, send, number):
     copy_runner(tmp_path)
