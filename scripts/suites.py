@@ -13,7 +13,7 @@ import subprocess
 import sys
 import threading
 import time
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import asdict, dataclass
 from pathlib import Path
@@ -68,12 +68,15 @@ RELEASE: Sequence[Phase] = (
 
 PLANS = {"ci": CI, "release": RELEASE}
 SLOWEST_TESTS = 10
+SAVE_TIME_EVERY = 5
+"""Seconds. SIGKILL loses at most this much of a suite's measured time."""
 
 
 @dataclass(frozen=True)
 class Result:
     passed: bool
     seconds: float
+    """The time of this run and of those that it resumes."""
     commit: str
     """The commits on which the suite's tests ran. A resumed suite can have several."""
     cpu_seconds: float = 0.0
@@ -84,7 +87,7 @@ def suites_of(plan: Sequence[Phase]) -> list[str]:
     return [suite for phase in plan for lane in phase for suite in lane]
 
 
-def table(suites: Sequence[str], results: dict[str, Result]) -> str:
+def table(suites: Sequence[str], results: dict[str, Result], started: Collection[str] = ()) -> str:
     width = max(map(len, suites))
     lines = [f"{'Suite':<{width}}  Result   Minutes  CPU minutes  Commit"]
     for suite in suites:
@@ -93,7 +96,7 @@ def table(suites: Sequence[str], results: dict[str, Result]) -> str:
             times = f"{result.seconds / 60:7.1f}  {result.cpu_seconds / 60:11.1f}"
             lines.append(f"{suite:<{width}}  {outcome:<7}  {times}  {result.commit}")
         else:
-            lines.append(f"{suite:<{width}}  not run")
+            lines.append(f"{suite:<{width}}  {'interrupted' if suite in started else 'not run'}")
     return "\n".join(lines)
 
 
@@ -165,6 +168,9 @@ class Run:
             self._descendants[make.pid] = psutil.Process(make.pid).children(recursive=True)
         make.terminate()
 
+    def started(self, suites: Sequence[str]) -> list[str]:
+        return [suite for suite in suites if self._folder_of(suite).exists()]
+
     def _save(self) -> None:
         draft = self._record.with_suffix(".new")
         draft.write_text(json.dumps({suite: asdict(result) for suite, result in self.results.items()}, indent=2))
@@ -181,6 +187,22 @@ class Run:
         file.write_text(commits)
         return commits
 
+    def _wait(self, make: subprocess.Popen[bytes], folder: Path) -> float:
+        """Wait for make, and return the suite's time with that of the runs that this one resumes."""
+        file, draft = folder / "seconds", folder / "seconds.new"
+        start = time.monotonic()
+        with contextlib.suppress(FileNotFoundError, ValueError):  # a power cut can leave the file empty
+            start -= float(file.read_text())
+        while True:
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                make.wait(SAVE_TIME_EVERY)
+            seconds = time.monotonic() - start
+            with contextlib.suppress(OSError):  # a full disk must not end the wait
+                draft.write_text(str(seconds))
+                draft.replace(file)
+            if make.returncode is not None:
+                return seconds
+
     def _run_suite(self, suite: str) -> None:
         folder = self._folder_of(suite)
         folder.mkdir(exist_ok=True)
@@ -193,7 +215,6 @@ class Run:
         }
         with self._lock:
             print(f"== make {suite}: started, writing to {log}", flush=True)
-        start = time.monotonic()
         with log.open("w") as output:
             make = subprocess.Popen(
                 ["make", *suite.split()],
@@ -207,12 +228,12 @@ class Run:
         self._running.add(make)
         if self.stopped_by:  # the signal came while make was starting
             self._terminate(make)
-        passed = make.wait() == 0
+        seconds = self._wait(make, folder)
         for process in self._descendants.pop(make.pid, ()):  # only now, so that a recipe can clean up first
             with contextlib.suppress(psutil.Error):
                 process.terminate()
         cpu_seconds = sum(entry.cpu_seconds for entry in outcomes.latest(folder))
-        result = Result(passed, time.monotonic() - start, commit, cpu_seconds)
+        result = Result(make.returncode == 0, seconds, commit, cpu_seconds)
         self._running.remove(make)
         with self._lock:
             if self.stopped_by and not result.passed:
@@ -259,7 +280,8 @@ def main() -> int:
     try:
         run.run(plan, wanted, resume=arguments.resume)
     finally:
-        print(f"{table(suites, run.results)}\nThis run took {(time.monotonic() - start) / 60:.1f} minutes.")
+        print(table(suites, run.results, run.started(suites)))
+        print(f"This run took {(time.monotonic() - start) / 60:.1f} minutes.")
     if run.stopped_by:
         return 128 + run.stopped_by
     return 0 if all(run.results[suite].passed for suite in wanted) else 1

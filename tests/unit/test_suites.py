@@ -48,6 +48,15 @@ def test_a_run_goes_on_after_a_failure_and_resumes_with_the_failed_suite(run, tm
     assert run()[0] == ["first", "second two", "third"]
 
 
+def test_a_resumed_suite_adds_to_the_time_of_its_earlier_runs(run, tmp_path):
+    (tmp_path / "break-third").touch()
+    run(["third"])
+    (tmp_path / "results/third/seconds").write_text("6000000")
+    assert re.search(r"third +FAILED +1000\d\d\.", run(["third"], resume=True)[1])
+    assert re.search(r"third +FAILED +1000\d\d\.", run(["third"], resume=True)[1])
+    assert re.search(r"third +FAILED +\d\.", run(["third"])[1])
+
+
 def test_a_partial_run_keeps_the_other_results(run):
     run()
     ran, results = run(["third"])
@@ -126,7 +135,8 @@ def test_a_signal_ends_every_lane_and_prints_the_table(tmp_path, send, number):
     output = runner.communicate(timeout=50)[0]
     assert runner.returncode == 128 + number
     assert output.count(": started") == output.count(": interrupted") == len(started)
-    assert output.count("not run") == len(suites_of(CI))
+    assert output.count("  interrupted") == len(started)
+    assert output.count("not run") == len(suites_of(CI)) - len(started)
     assert not any(os.path.exists(f"/proc/{int(file.read_text())}") for file in started)
 
 
