@@ -18,10 +18,11 @@ from scripts.released import HEADER, LIST, PROJECT, split_parameters
 FIRST_LINE, *ENTRIES = LIST.read_text().splitlines()
 NAMES = [entry.split()[1:] for entry in ENTRIES if entry.startswith("name ")]
 SETTINGS = "config.settings:Settings"
+KEEP = "A release offered these, so they must go on working. Do not edit tests/data/released.txt."
 
 
 def test_the_list_is_that_of_all_releases():
-    assert FIRST_LINE == HEADER
+    assert FIRST_LINE == HEADER, "run `.venv/bin/python -m scripts.released`"
 
 
 @pytest.mark.parametrize(
@@ -36,7 +37,8 @@ def test_the_list_is_that_of_all_releases():
 def test_released_entries_are_still_offered(kinds, offered):
     released = {entry for entry in ENTRIES if entry.split()[0] in kinds}
     assert {entry.split()[0] for entry in released} == set(kinds)
-    assert sorted(released - set(offered())) == []
+    missing = sorted(released - set(offered()))
+    assert missing == [], f"{KEEP} Restore each, or keep the old spelling beside the new one."
 
 
 def is_instance_attribute(cls, name):
@@ -75,7 +77,7 @@ def test_every_released_name_exists_and_takes_its_released_keywords():
         elif keywords or not (inspect.isclass(owner) and is_instance_attribute(owner, name)):
             missing.append(entry)
     assert len(NAMES) > 1900
-    assert missing == []
+    assert missing == [], f"{KEEP} Restore each, or add its new name to RENAMED in jetbridge/moved.py."
 
 
 def test_released_parameters_keep_their_positions():
@@ -84,7 +86,11 @@ def test_released_parameters_keep_their_positions():
         path, _, dotted = entry.partition(":")
         released, _ = split_parameters(parameters)
         if released and entry != SETTINGS:
-            today = inspect.signature(attrgetter(dotted)(import_module(f"jetbridge.{path}"))).parameters
+            try:
+                function = attrgetter(dotted)(import_module(f"jetbridge.{path}"))
+            except AttributeError:
+                continue  # the test above reports a missing name
+            today = inspect.signature(function).parameters
             order = [name for name, each in today.items() if each.kind is each.POSITIONAL_OR_KEYWORD]
             order = [name for name in order if name not in ("self", "cls") and not name.startswith("_")]
             # A renamed parameter may have any name at its position.
