@@ -68,13 +68,15 @@ def main() -> int:
     if os.environ.get("PYTHONHASHSEED") != "0":  # it decides the order of sets
         os.execve(sys.executable, sys.orig_argv, {**os.environ, "PYTHONHASHSEED": "0"})
     arguments = parse_arguments()
-    sys.argv[1:] = flags_to_repeat(arguments)  # a failed run prints them
     simulation.install(arguments.seed)
     if arguments.plant:
         FAULTS[arguments.plant].plant()
     from tests.long.run import run
 
-    return run(arguments.folder, arguments.seed, arguments.operations, arguments.situation)
+    code = run(arguments.folder, arguments.seed, arguments.operations, arguments.situation)
+    if code == 1:
+        print("repeat: .venv/bin/python -m tests.long", *flags_to_repeat(arguments))
+    return code
 
 
 if __name__ == "__main__":

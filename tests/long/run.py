@@ -41,7 +41,7 @@ def run(folder: Path, seed: int, count: int, situation: str | None = None) -> in
     driver.cloud.arm(None)
     report = write_report(driver.cloud, folder / "report.txt")
     if failure:
-        print(f"{report}\n{failure}\nrepeat: python -m tests.long {' '.join(sys.argv[1:]).partition(' --folder')[0]}")
+        print(f"{report}\n{failure}")
     else:
         print(_summary(driver.counts))
     print(f"trace {result['trace'][:16]}: {len(scheduler.trace)} events in {folder / 'trace.txt'}")
