@@ -18,9 +18,11 @@ def listing(conn: Connection, **equal: str | int) -> list[VolumeCopy]:
     return _load(conn, sa.select(volume_copies).filter_by(**equal))
 
 
-def arriving(conn: Connection, volume_id: str) -> VolumeCopy | None:
-    """Return the destination of the volume's move, if one is in progress."""
+def arriving(conn: Connection, volume_id: str, *, unless_with: str | None = None) -> VolumeCopy | None:
+    """Return the destination of the volume's move, if one is in progress, unless it is part of that server's move."""
     is_running = sa.exists().where(_b.id == _t.operation_id, _b.state.in_(IN_PROGRESS))
+    if unless_with is not None:
+        is_running = is_running.where(_b.instance_uuid != unless_with)
     query = sa.select(volume_copies).where(_t.volume_id == volume_id, _t.role == CopyRole.INCOMING.value, is_running)
     return next(iter(_load(conn, query)), None)
 

@@ -219,7 +219,7 @@ class EmbeddedVolumes:
             if others := holders - {server_uuid}:
                 raise Invalid(f"{volume} is attached to server {min(others)}. Detach it there first.")
             if not holders:
-                _require_idle(conn, volume)
+                _require_idle(conn, volume, server_uuid)  # a recovery books the volume's move before it attaches it
             rows.save_attachment(conn, attachment)
 
         self.database.write(write)
@@ -309,14 +309,14 @@ def _require_not_being_copied(conn: Connection, volume: LocalVolume) -> None:
         raise Invalid(f"{volume} is being copied. Wait until {str(copies[0]).lower()} is available.")
 
 
-def _require_not_moving(conn: Connection, volume: LocalVolume) -> None:
-    if arriving := volume_copies.arriving(conn, volume.id):
+def _require_not_moving(conn: Connection, volume: LocalVolume, unless_with: str | None = None) -> None:
+    if arriving := volume_copies.arriving(conn, volume.id, unless_with=unless_with):
         raise Invalid(f"{volume} is being moved to another host ({arriving.progress}%). Wait until that has ended.")
 
 
-def _require_idle(conn: Connection, volume: LocalVolume) -> None:
+def _require_idle(conn: Connection, volume: LocalVolume, for_server: str | None = None) -> None:
     _require_available(volume)
-    _require_not_moving(conn, volume)
+    _require_not_moving(conn, volume, for_server)
     _require_not_being_copied(conn, volume)
 
 

@@ -217,6 +217,18 @@ def test_servers_from_after_the_backup_come_back_with_their_volumes(cloud):
     check_agreement(cloud)
 
 
+def test_a_server_from_after_the_backup_takes_its_volume_to_another_host(cloud):
+    restore = back_up(cloud)
+    guest = Guest.boot(cloud, {}, on="h1")
+    data = volumes.Volume.attached_with_marker(guest)
+    restore()
+    [disk] = (each for each in unused_disks(cloud) if each["id"] != data.id)
+    recover(cloud, disk, to_host="h2")
+    assert guest.host == "h2", guest.message
+    assert data.read_in(guest) == data.id
+    volumes.check_attachments(cloud)
+
+
 def test_a_failed_recovery_keeps_the_disk_and_can_be_repeated(cloud):
     restore = back_up(cloud)
     guest = boot_from(cloud, cloud.image(), host="h1")
