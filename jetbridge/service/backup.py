@@ -18,12 +18,13 @@ from pydantic import BaseModel
 from jetbridge import __version__
 from jetbridge.db.snapshot import frozen, snapshot, unfinished_operations
 from jetbridge.errors import Conflict, JetbridgeError, NotFound
+from jetbridge.image import notes
 from jetbridge.service.operator_files import settings_in
 from jetbridge.service.statedir import DATABASE_NOTE
 from jetbridge.space import measure, same_file_system
 
 MANIFEST = "manifest.json"
-DATABASE, IMAGE = "database", "image"
+DATABASE, IMAGE, IMAGE_NOTE = "database", "image", "image note"
 MAIN_DATABASE = "jetbridge.sqlite3"
 RETRY_SECONDS = 2.0
 DATABASES = {MAIN_DATABASE: "Jetbridge's database", "placement.sqlite3": "Placement's database"}
@@ -160,6 +161,8 @@ def _collect(
     for path in sorted(images.glob("????????-????-????-????-????????????")) if images else ():
         progress(f"reading image {path.name}")
         add(path, IMAGE, path)
+        if (note := notes.path_of(path)).exists():
+            add(note, IMAGE_NOTE, note)
     return manifest, sources
 
 

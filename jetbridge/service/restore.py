@@ -18,7 +18,7 @@ from jetbridge.db.migrations.head import HEAD
 from jetbridge.db.snapshot import keep_revocations
 from jetbridge.errors import Conflict, Invalid, JetbridgeError
 from jetbridge.image.permissions import restrict
-from jetbridge.service.backup import DATABASE, DATABASES, IMAGE, MAIN_DATABASE, Entry, Manifest, checksum
+from jetbridge.service.backup import DATABASE, DATABASES, IMAGE, IMAGE_NOTE, MAIN_DATABASE, Entry, Manifest, checksum
 from jetbridge.service.operator_files import recorded, settings_in
 from jetbridge.service.restored_users import keep_access_ended
 from jetbridge.service.statedir import StateDir
@@ -179,8 +179,9 @@ def _install(entry: Entry, source: Path, state: Path, replaced_dir: Path) -> str
     target.touch(0o600)
     shutil.move(source, target)
     os.chown(target, owner.st_uid, owner.st_gid)
-    if entry.purpose == IMAGE:
+    if entry.purpose in (IMAGE, IMAGE_NOTE):
         _chown_to_service(target, state)
+    if entry.purpose == IMAGE:
         restrict(target)
     return restored
 

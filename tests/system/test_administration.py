@@ -10,6 +10,7 @@ import pytest
 
 from jetbridge.cli.client import connect
 from jetbridge.cli.main import run
+from jetbridge.image import notes
 from tests.servers.certificates import Certificates
 from tests.system.clients import openstack_client
 from tests.system.cloud import Cloud, fleet, gpu, host, running
@@ -108,6 +109,22 @@ def test_a_backup_of_a_running_service_restores_servers_users_and_images(cloud, 
     assert [server["id"] for server in cloud.client.get("/servers").json()["servers"]] == [old]
     assert cloud.client.get(f"{cloud.url}/placement/allocations/{old}").json()["allocations"]
     assert (len(cloud.domains("gpu1")), image.exists()) == (2, True)
+
+
+def test_a_restored_image_has_its_private_note_again(cloud, jetbridge, tmp_path):
+    cloud.client.auth = ("root", "pw")
+    images, formats = f"{cloud.url}/image/v2/images", {"disk_format": "raw", "container_format": "bare"}
+    image = cloud.client.post(images, json={"name": "mine", **formats}).json()["id"]
+    octets = {"Content-Type": "application/octet-stream"}
+    cloud.client.put(f"{images}/{image}/file", content=bytes(512), headers=octets).raise_for_status()
+    note = notes.path_of(cloud.state / "images" / image)
+    content = note.read_bytes()
+    jetbridge("backup", tmp_path / "backup.tar.gz", "--with-images")
+    cloud.stop()
+    note.unlink()
+    jetbridge("restore", tmp_path / "backup.tar.gz", "--yes")
+    assert note.read_bytes() == content
+    assert note.stat().st_mode & 0o077 == 0
 
 
 def test_the_built_in_image_returns_after_a_restore_without_images(cloud):
