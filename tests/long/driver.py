@@ -266,6 +266,8 @@ class Driver:
     def _restore(self) -> None:
         self._disarm()
         self._settle()
+        for host in HOSTS:  # a disk's note has its server's groups as of the last periodic pass
+            self.cloud.update_resources(host)
         self._network.restoring()
         self._stop()
         running = self._running()
