@@ -14,6 +14,7 @@ from jetbridge.image import notes
 from tests.servers.certificates import Certificates
 from tests.system.clients import openstack_client
 from tests.system.cloud import Cloud, fleet, gpu, host, running
+from tests.system.firmware import add_image
 from tests.unit.api.app import PasswordFile
 
 pytestmark = pytest.mark.slow
@@ -113,11 +114,7 @@ def test_a_backup_of_a_running_service_restores_servers_users_and_images(cloud, 
 
 def test_a_restored_image_has_its_private_note_again(cloud, jetbridge, tmp_path):
     cloud.client.auth = ("root", "pw")
-    images, formats = f"{cloud.url}/image/v2/images", {"disk_format": "raw", "container_format": "bare"}
-    image = cloud.client.post(images, json={"name": "mine", **formats}).json()["id"]
-    octets = {"Content-Type": "application/octet-stream"}
-    cloud.client.put(f"{images}/{image}/file", content=bytes(512), headers=octets).raise_for_status()
-    note = notes.path_of(cloud.state / "images" / image)
+    note = notes.path_of(cloud.state / "images" / add_image(cloud))
     content = note.read_bytes()
     jetbridge("backup", tmp_path / "backup.tar.gz", "--with-images")
     cloud.stop()
