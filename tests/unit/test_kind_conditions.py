@@ -106,7 +106,7 @@ def test_fewer_than_ten_conditions_outside_the_table_test_an_operations_kind():
     found = []
     for path in PACKAGE.rglob("*.py"):
         name, source = path.relative_to(PACKAGE).as_posix(), path.read_text()
-        if name != "model/workflow.py" and not name.startswith("db/migrations/") and re.search(r"\bkind\b", source):
+        if not name.startswith(("model/workflow/", "db/migrations/")) and re.search(r"\bkind\b", source):
             module = f"jetbridge.{name.removesuffix('.py').removesuffix('/__init__').replace('/', '.')}"
             found += [f"{name}:{line}" for line in conditions(source, module)]
     assert len(found) < 10, found

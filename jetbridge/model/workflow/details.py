@@ -1,0 +1,108 @@
+"""The stored state of an operation, and the sites at which its steps run."""
+
+from __future__ import annotations
+
+import enum
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any, Literal
+
+Allocation = Mapping[str, Mapping[str, int]]
+"""Amounts by resource provider and resource class."""
+
+BuildFailure = Literal["claim_lost", "host_failed", "aborted"]
+"""``claim_lost`` schedules again, ``host_failed`` also excludes the host, and ``aborted`` ends the build."""
+
+
+class Site(enum.Enum):
+    """Where a step runs. A step is skipped if the operation has no such host."""
+
+    CONDUCTOR = enum.auto()
+    SOURCE = enum.auto()  # the server's host when the operation began
+    TARGET = enum.auto()
+    RELEASED = enum.auto()  # the host of the claim that was released
+    DISK = enum.auto()  # the host of the folder that is being recovered
+    USER = enum.auto()  # nothing runs until the user decides
+    LEADER = enum.auto()  # nothing runs until the first build of the same request has been scheduled
+    QUEUE = enum.auto()  # nothing runs until the scheduler has devices for it
+
+
+@dataclass
+class Details:
+    """The stored state of one workflow. ``source`` and ``target`` are claim UUIDs; ``spec`` is the target's request spec."""
+
+    uuid: str
+    context: dict[str, Any]
+    action: str
+    start_guest: bool
+    project_id: str
+    old_flavor_id: int | None  # None without a server. Earlier releases stored 0.
+    source: str | None = None
+    source_host: str | None = None
+    target: str | None = None
+    target_host: str | None = None
+    released_host: str | None = None
+    spec: dict[str, Any] = field(default_factory=dict)
+    selection: dict[str, Any] = field(default_factory=dict)
+    allocations: dict[str, Allocation] = field(default_factory=dict)  # the full allocation of each claim
+    shared: dict[str, str | None] = field(default_factory=dict)  # devices that both claims use
+    attempts: int = 0
+    failed_hosts: list[str] = field(default_factory=list)
+    image_id: str | None = None
+    changes: dict[str, Any] = field(
+        default_factory=dict
+    )  # the server's fields that a rebuild exchanges, an upload's format, or new hardware
+    swapped: bool = False  # a rebuild has exchanged the disks
+    needs_shared_storage: bool = False
+    disk_left_behind: bool = False
+    error: str | None = None
+    error_code: str | None = None  # the class of the first error
+    fault_code: int = 500
+    has_token: bool = False  # the user's Keystone token travels in the messages, and is never stored
+    upload_started: bool = False  # data that the image had before is not this server's disk
+    keep_image: bool = False  # a recovery reads an image that is not a shelved disk
+    disk_host: str | None = None
+    disk_folder: str | None = None  # the guest folder that a recovery takes
+    disk_owner: str | None = None  # the server that this folder names as its owner
+    preserve_ephemeral: bool = False
+    followers: list[int] = field(default_factory=list)  # the builds that are scheduled together with this one
+    binds_arqs: bool = False
+    may_run: bool = False  # the guest may have run on the target host
+    failure: BuildFailure | None = None
+    suspects: list[str] = field(default_factory=list)  # unused; earlier releases stored it
+    nic: dict[str, Any] = field(default_factory=dict)  # the NIC that is being attached or detached
+    moves: list[dict[str, Any]] = field(default_factory=list)  # of a drain
+    cancelled: bool = False
+    parent: int | None = None  # the operation to wake when this one ends or waits for the user
+    waited: bool = False  # it has been in the queue
+    preempted: bool = False  # its server gave up its devices for another request
+    grace_seconds: float | None = None  # replaces the guest's shutdown timeout
+    volume: str | None = None  # the UUID of the block device that is being attached, detached or extended
+    volume_gb: int = 0
+    root_gb: int = 0  # the size to which the root disk grows
+    cds: dict[str, Any] = field(default_factory=dict)  # what the CD drives are to hold
+    at_next_start: bool = False  # the running guest could not take the change
+    export: dict[str, Any] = field(default_factory=dict)  # an export's options, and then its size
+    imported: dict[str, str] | None = None  # the images that a build copies into the guest's disks, by role
+    without_gpus: bool = False  # the server starts without its GPUs, or ran so until this release
+    rescue: dict[str, Any] = field(default_factory=dict)  # a ``RescueRequest``
+    layout: str = ""  # the guest's machine version and PCI addresses before it left its folder
+    failed_starts: list[dict[str, Any]] = field(default_factory=list)  # each a ``FailedStart``
+    allocation_before: Allocation | None = None  # in Placement, before an exchange of cards that has not ended
+
+    def host_of(self, site: Site) -> str | None:
+        return {
+            Site.SOURCE: self.source_host,
+            Site.TARGET: self.target_host,
+            Site.RELEASED: self.released_host,
+            Site.DISK: self.disk_host,
+        }.get(site)
+
+
+def surplus(allocation: Allocation, held: Allocation) -> Allocation:
+    """Return the part of ``allocation`` that exceeds ``held``."""
+    extra = {
+        provider: dict(Counter(amounts) - Counter(held.get(provider, {}))) for provider, amounts in allocation.items()
+    }
+    return {provider: amounts for provider, amounts in extra.items() if amounts}
