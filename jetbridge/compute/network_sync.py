@@ -14,7 +14,7 @@ from jetbridge.db import host_addresses, host_credentials, routed, wireguard_pee
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HypervisorError, JetbridgeError, NotSupported
 from jetbridge.model import host_network_plan as plan
-from jetbridge.model.host_network import KEY_PATTERN, HostFacts, LocalNetwork, Peer
+from jetbridge.model.host_network import KEY_PATTERN, HostFacts, LocalNetwork, NetworkUpdate, Peer, for_level
 from jetbridge.model.routed import RoutedState
 
 if TYPE_CHECKING:
@@ -29,7 +29,8 @@ MAX_PROBLEM_CHARACTERS = 500
 class NetworkSync:
     """``problem`` says why the last attempt failed.
 
-    ``is_offered`` is False without a routed network, and for an agent of an earlier release.
+    ``is_offered`` is False without a routed network, and for an agent of a release without it.
+    ``level`` is the agent's ``HostFacts.level``, once it is known.
     """
 
     def __init__(self, host: AgentHost) -> None:
@@ -41,6 +42,7 @@ class NetworkSync:
         self._is_queued, self._retry_at = False, 0.0
         self.problem: str | None = None
         self.is_offered = False
+        self.level: int | None = None
 
     def start(self, background: Callable[[Callable[[], None]], None]) -> None:
         self._background = background
@@ -95,7 +97,7 @@ class NetworkSync:
         except NotSupported:
             self._record(state, HostFacts())
             raise
-        self.is_offered = True
+        self.is_offered, self.level = True, facts.level
         if self._background is not None:
             self._feed.listen(host.name, self._on_poll)
         try:
@@ -114,12 +116,18 @@ class NetworkSync:
             update, local, self._local = planned.update, self._local, None  # unknown, if the call fails
             if update.local == local and not even_if_unchanged:
                 update = replace(update, local=None)
-            if (update.local or update.base != update.version) and not host.connection.routing.apply(update):
+            if (update.local or update.base != update.version) and not self._apply(update):
                 planned = self._feed.plan(host.name, port, None, whole=True)
-                if not host.connection.routing.apply(planned.update):
+                if not self._apply(planned.update):
                     raise HypervisorError(operation="routing", host=host.name, reason="it refused a complete update")
             self._accepted = Planned(planned.serial, replace(planned.update, directory={}))
             self._local = planned.update.local
+
+    def _apply(self, update: NetworkUpdate) -> bool:
+        routing = self._host.connection.routing
+        if self.level is None:
+            self.level = routing.facts().level
+        return routing.apply(for_level(update, self.level))
 
     def _record(self, state: RoutedState, facts: HostFacts) -> None:
         """Write only what has changed, because every host must follow."""

@@ -7,7 +7,7 @@ import hashlib
 from collections.abc import Sequence
 from ipaddress import IPv4Network
 
-from jetbridge.model.host_network import HostFacts, NetworkProblem, NetworkUpdate, updated
+from jetbridge.model.host_network import LEVEL, HostFacts, NetworkProblem, NetworkUpdate, updated
 from jetbridge.model.routed import HOST_NETWORK
 from jetbridge.virt.connection import HypervisorEvent
 from jetbridge.virt.routed.validation import require_free, validate
@@ -24,7 +24,7 @@ class SimulatedRouting:
         digest = hashlib.sha256(self._machine.host.encode()).digest()
         address = LAN[2 + int.from_bytes(digest) % (LAN.num_addresses - 3)]
         key = base64.b64encode(digest).decode() if self._machine.state.routed_subnet else None
-        return HostFacts((f"{address}/{LAN.prefixlen}",), (str(LAN[1]),), (str(LAN),), key)
+        return HostFacts((f"{address}/{LAN.prefixlen}",), (str(LAN[1]),), (str(LAN),), key, LEVEL)
 
     def apply(self, update: NetworkUpdate) -> bool:
         machine = self._machine
