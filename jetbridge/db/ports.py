@@ -116,6 +116,13 @@ def delete(conn: Connection, port_id: str) -> bool:
     return conn.execute(ports.delete().where(_t.id == port_id)).rowcount == 1
 
 
+def announce_server(conn: Connection, server_uuid: str) -> None:
+    """Have hosts read a server's ports of the routed network again, which carry its names."""
+    query = sa.select(_t.id).where(_t.device_id == server_uuid, _t.routed_address.is_not(None))
+    for port_id in conn.scalars(query).all():
+        routed.touch(conn, "port", port_id)
+
+
 def _announce(conn: Connection, port: Port) -> None:
     if port.network_id == NETWORK_ID:
         routed.touch(conn, "port", port.id)

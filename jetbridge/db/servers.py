@@ -13,7 +13,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 from sqlalchemy.sql import Select
 
-from jetbridge.db import actions, block_devices, interfaces, server_labels
+from jetbridge.db import actions, block_devices, interfaces, ports, server_labels
 from jetbridge.db.batches import LookupQuery, batches, one_of
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import (
@@ -233,7 +233,7 @@ def counts_by_state(conn: Connection) -> dict[VmState, int]:
 
 def update(conn: Connection, uuid: str, *, now: datetime | None = None, **changes: Unpack[Changes]) -> bool:
     """Update a server's fields other than its states. Return False if it is deleted or missing."""
-    return conn.execute(_UPDATE, {"of": uuid, "updated_at": now or utcnow(), **changes}).rowcount == 1
+    return _change(conn, _UPDATE, {"of": uuid, "updated_at": now or utcnow(), **changes})
 
 
 def transition(
@@ -250,7 +250,14 @@ def transition(
         values["rescue_image"] = None
     if event.power_state is not None:
         values["power_state"] = event.power_state
-    return conn.execute(_update_in_states(tuple(event.vm_states), tuple(event.task_states)), values).rowcount == 1
+    return _change(conn, _update_in_states(tuple(event.vm_states), tuple(event.task_states)), values)
+
+
+def _change(conn: Connection, query: sa.Update, values: Mapping[str, Any]) -> bool:
+    is_changed = conn.execute(query, values).rowcount == 1
+    if is_changed and ("display_name" in values or "hostname" in values):
+        ports.announce_server(conn, values["of"])
+    return is_changed
 
 
 def place(

@@ -5,7 +5,6 @@ Device requests are built once, so the request spec, the instance and the device
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -40,6 +39,7 @@ from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.extra_specs.traits import required_traits
 from jetbridge.model.cds import NO_CDS, Cds
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.guest_names import label_of
 from jetbridge.model.hardware_version import LATEST
 from jetbridge.model.image import Image
 from jetbridge.model.load import reports_load
@@ -305,8 +305,7 @@ def _numbered(name: str, number: int) -> str:
 
 def hostname_of(name: str, uuid: str) -> str:
     """Derive a valid hostname from a server's name."""
-    text = re.sub(r"[^a-z0-9.-]", "", re.sub(r"[ _.]", "-", name.lower()))
-    return text.strip("-.")[:63].strip("-.") or f"server-{uuid}"
+    return label_of(name) or f"server-{uuid}"
 
 
 def requested_flavor(call: Call, conn: Connection, flavorid: str) -> Flavor:
