@@ -17,6 +17,7 @@ class Host(enum.Enum):
     UP = enum.auto()  # the server's host is up, if it has one
     OTHER_UP = enum.auto()  # the host of the other disk is up: the source of a move, or the host of a lost disk
     FORCED_DOWN = enum.auto()
+    UP_OR_FORCED_DOWN = enum.auto()  # if it is forced down, only the database changes
     TRIED = enum.auto()  # it is sent even to a host that counts as down, but is not offered then
     ANY = enum.auto()
 

@@ -1,0 +1,71 @@
+"""Stores what the hosts and the image store have found out about the servers of a restored database."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+
+import sqlalchemy as sa
+
+from jetbridge.db import lost_disks, services
+from jetbridge.db.connection import Connection
+from jetbridge.db.tables import compute_nodes, instances, restored_servers, unreported_hosts
+from jetbridge.model.restore_hold import Evidence, GuestReport, Hold, hold_of
+from jetbridge.model.server import Server
+
+_t, _i, _n = restored_servers.c, instances.c, compute_nodes.c
+_OF_SERVER = sa.select(restored_servers).where(_t.instance_uuid == sa.bindparam("uuid"))
+_UNREPORTED = (
+    sa.select(_n.host)
+    .join_from(unreported_hosts, compute_nodes, _n.id == unreported_hosts.c.compute_node_id)
+    .where(_n.deleted == 0)
+)
+
+
+def begin(conn: Connection) -> None:
+    """Put every server on hold until its host has reported."""
+    conn.execute(unreported_hosts.delete())
+    conn.execute(unreported_hosts.insert().from_select(["compute_node_id"], sa.select(_n.id).where(_n.deleted == 0)))
+    conn.execute(restored_servers.delete())
+    rows = sa.select(_i.uuid, sa.literal(GuestReport.UNCHANGED.value), sa.false()).where(_i.deleted == 0)
+    conn.execute(restored_servers.insert().from_select(["instance_uuid", "guest", "has_shelved_image"], rows))
+
+
+def of_server(conn: Connection, server: Server) -> Hold | None:
+    if (row := conn.execute(_OF_SERVER, {"uuid": server.uuid}).first()) is None:
+        return None
+    disks, unreported = lost_disks.of_server(conn, server.uuid), set(conn.execute(_UNREPORTED).scalars())
+    hosts = unreported.union(filter(None, (server.host, *(disk.host for disk in disks))))
+    forced_down = {host for host, agent in services.computes(conn, hosts).items() if agent.forced_down}
+    evidence = Evidence(GuestReport(row.guest), row.has_shelved_image, disks, unreported - forced_down, forced_down)
+    return hold_of(server, evidence)
+
+
+def is_unreported(conn: Connection, host: str) -> bool:
+    return conn.execute(_UNREPORTED.where(_n.host == host)).first() is not None
+
+
+def reports_of_host(conn: Connection, host: str) -> dict[str, GuestReport]:
+    query = (
+        sa.select(_t.instance_uuid, _t.guest)
+        .join_from(restored_servers, instances, _i.uuid == _t.instance_uuid)
+        .where(_i.host == host, _i.deleted == 0)
+    )
+    return {row.instance_uuid: GuestReport(row.guest) for row in conn.execute(query)}
+
+
+def store_reports(conn: Connection, node_id: int, reports: Mapping[str, GuestReport]) -> None:
+    for uuid, report in reports.items():
+        conn.execute(restored_servers.update().where(_t.instance_uuid == uuid).values(guest=report.value))
+    conn.execute(unreported_hosts.delete().where(unreported_hosts.c.compute_node_id == node_id))
+
+
+def store_shelved_images(conn: Connection, server_uuids: Collection[str]) -> None:
+    """Record that exactly these servers have a shelved disk that their record does not name."""
+    conn.execute(restored_servers.update().where(_t.has_shelved_image).values(has_shelved_image=False))
+    for uuid in server_uuids:
+        conn.execute(restored_servers.update().where(_t.instance_uuid == uuid).values(has_shelved_image=True))
+
+
+def end(conn: Connection, server_uuid: str) -> None:
+    """Record that an administrator has decided which data the server has. Its other disks no longer hold it."""
+    conn.execute(restored_servers.delete().where(_t.instance_uuid == server_uuid))

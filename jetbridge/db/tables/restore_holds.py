@@ -1,0 +1,20 @@
+"""The tables from which admission learns that a restored record may be older than its server's data."""
+
+from sqlalchemy import Boolean, Column, Integer, Table
+
+from jetbridge.db.tables.base import metadata
+from jetbridge.db.types import short_text
+
+# The hosts that have not compared their guests with the database since its last restore.
+unreported_hosts = Table(
+    "unreported_hosts", metadata, Column("compute_node_id", Integer, primary_key=True, autoincrement=False)
+)
+
+# The servers of the last restored backup. A recovery deletes its server's row.
+restored_servers = Table(
+    "restored_servers",
+    metadata,
+    Column("instance_uuid", short_text(36), primary_key=True),
+    Column("guest", short_text(16), nullable=False),  # a GuestReport
+    Column("has_shelved_image", Boolean, nullable=False),  # one that its record does not name
+)
