@@ -7,7 +7,7 @@ from collections.abc import Sequence
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db import network_tags, routed
+from jetbridge.db import freed_addresses, network_tags, routed
 from jetbridge.db.batches import LookupQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, from_row, to_row
@@ -61,6 +61,7 @@ def disassociate(conn: Connection, port_id: str) -> None:
 
 def delete(conn: Connection, floating: FloatingIp) -> None:
     conn.execute(floating_ips.delete().where(_t.id == floating.id))
+    freed_addresses.record(conn, floating.address, floating.project_id)
     network_tags.replace(conn, floating.id, ())
     _announce(conn, floating.port_id)
 

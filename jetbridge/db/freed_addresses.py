@@ -1,6 +1,7 @@
-"""Holds a freed address of the routed network for its project for a while.
+"""Holds a freed fixed or floating IP of the routed network for its project for a while.
 
 A host that has lost its link still counts the address among its old security groups, so another project must not get it.
+The clients of a floating IP still connect to it.
 """
 
 from __future__ import annotations
@@ -28,9 +29,10 @@ def is_withheld(conn: Connection, address: str, project_id: str) -> bool:
     return conn.execute(_withheld(project_id).where(_t.address == address)).first() is not None
 
 
-def withheld(conn: Connection, project_id: str) -> list[str]:
-    """Return the addresses that are held for other projects, the one that was freed first at the start."""
-    return list(conn.scalars(_withheld(project_id).order_by(_t.freed_at)))
+def withheld(conn: Connection, project_id: str) -> dict[str, timedelta]:
+    """Return the addresses that are held for other projects, each with the time since it was freed, longest first."""
+    now, query = utcnow(), _withheld(project_id).add_columns(_t.freed_at).order_by(_t.freed_at)
+    return {address: now - freed_at for address, freed_at in conn.execute(query)}
 
 
 def _withheld(project_id: str) -> sa.Select[str]:

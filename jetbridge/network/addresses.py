@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterator, Sequence
-from ipaddress import IPv4Address, ip_address
+from ipaddress import IPv4Address, IPv4Network, ip_address
 from itertools import chain, islice
 
 from jetbridge.db import freed_addresses, lost_disks, needed, ports
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid
+from jetbridge.model.host_network import GATEWAY_MAC
 from jetbridge.model.routed import NETWORK_ID, RoutedNetwork
 
 _LOOKUPS = 16
@@ -21,6 +22,7 @@ def allocate(conn: Connection, network: RoutedNetwork, project: str, mac: str, r
 
     Addresses are scattered by MAC address, so a freed one is rarely used again while rules or known_hosts still name it.
     """
+    check_mac(mac)
     if requested:
         return require_free(conn, network, project, requested, mac)
     held = _held_by_lost_guests(conn, mac) | needed.fixed_ips(conn, NETWORK_ID)
@@ -28,12 +30,20 @@ def allocate(conn: Connection, network: RoutedNetwork, project: str, mac: str, r
     for address in islice(candidates, _LOOKUPS):
         if not (ports.has_routed_address(conn, address) or freed_addresses.is_withheld(conn, address, project)):
             return address
-    taken, withheld = ports.routed_addresses(conn) | held, dict.fromkeys(freed_addresses.withheld(conn, project))
+    taken, withheld = ports.routed_addresses(conn) | held, freed_addresses.withheld(conn, project)
+    subnet = IPv4Network(network.cidr)
+    last_resort = (each for each in withheld if IPv4Address(each) in subnet)
     # In a small subnet, one project's short jobs must not use up the addresses of all others.
-    for address in chain((each for each in candidates if each not in withheld), withheld):
+    for address in chain((each for each in candidates if each not in withheld), last_resort):
         if address not in taken:
             return address
     raise Conflict(f"Network default has no free address in {network.cidr}. Delete unused ports or servers.")
+
+
+def check_mac(mac: str) -> None:
+    """Raises ``Conflict``."""
+    if mac.lower() == GATEWAY_MAC:
+        raise Conflict(f"The MAC address {mac} is the gateway's on network default. Choose another, or leave it out.")
 
 
 def require_free(

@@ -182,6 +182,8 @@ class EmbeddedPorts:
                     raise Conflict(
                         f"Port {port_id} is in use by server {holder}: its {name} can't be changed meanwhile."
                     )
+            if port.network_id == NETWORK_ID and changed.mac != port.mac:
+                addresses.check_mac(changed.mac)
             if is_readdressed:
                 _refuse_promised(conn, changed)
                 changed = _with_address(conn, changed)

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
+from datetime import timedelta
+from math import ceil
 
 from jetbridge import limits
 from jetbridge.db import floating_ips as rows
-from jetbridge.db import host_addresses, ports, routed
+from jetbridge.db import freed_addresses, host_addresses, ports, routed
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, NotFound, NotSupported
 from jetbridge.model import offers
@@ -15,7 +18,10 @@ from jetbridge.model.network import Network, Subnet
 from jetbridge.model.routed import NETWORK_ID, FloatingIp, RoutedNetwork
 from jetbridge.quota import networks as quota
 from jetbridge.quota.resources import FLOATING_IP, SUBNET
-from jetbridge.reasons import some
+from jetbridge.reasons import counted, some
+
+MIN_HOLD = timedelta(minutes=15)
+"""No other project gets a deleted floating IP sooner. Offers are small, so the full hold applies only while others are free."""
 
 
 def require_routed(conn: Connection, what: str) -> RoutedNetwork:
@@ -71,18 +77,37 @@ def allocate(conn: Connection, network: Network, wanted: FloatingIp) -> Floating
     quota.require_room(conn, wanted.project_id, {FLOATING_IP: 1})
     # A host may have got an offered address since.
     taken = rows.addresses(conn).union(offers.owners(host_addresses.known(conn)))
-    for subnet in subnets:
-        for address in offers.addresses(subnet):
-            if address not in taken and wanted.address in ("", address):
-                floating = replace(wanted, network_id=network.id, subnet_id=subnet.id, address=address, port_id=None)
-                rows.create(conn, floating)
-                return floating
+    withheld = freed_addresses.withheld(conn, wanted.project_id)
+    offered = ((address, subnet) for subnet in subnets for address in offers.addresses(subnet))
+    if found := _choose(
+        (each for each in offered if each[0] not in taken and wanted.address in ("", each[0])), withheld
+    ):
+        address, subnet = found
+        if (unused_for := withheld.get(address, MIN_HOLD)) < MIN_HOLD:
+            minutes = counted(ceil((MIN_HOLD - unused_for) / timedelta(minutes=1)), "minute")
+            raise Conflict(
+                f"Another project has just deleted the floating IP {address}, and its clients may still connect to it."
+                f" Try again in {minutes}, or ask an admin to offer more addresses."
+            )
+        floating = replace(wanted, network_id=network.id, subnet_id=subnet.id, address=address, port_id=None)
+        rows.create(conn, floating)
+        return floating
     if wanted.address:
         raise Conflict(f"{wanted.address} is already in use. Choose another, or leave floating_ip_address out.")
     raise Conflict(
         f"No more IP addresses available on network {network.name}. Delete an unused floating IP, or ask an admin to"
         " offer more."
     )
+
+
+def _choose(free: Iterable[tuple[str, Subnet]], withheld: Mapping[str, timedelta]) -> tuple[str, Subnet] | None:
+    """Return the first address that is not held for another project, or else the one that was freed first."""
+    held = []
+    for address, subnet in free:
+        if address not in withheld:
+            return address, subnet
+        held.append((address, subnet))
+    return max(held, key=lambda each: withheld[each[0]], default=None)
 
 
 def associate(conn: Connection, floating: FloatingIp, port_id: str | None, fixed_ip: str | None = None) -> FloatingIp:
