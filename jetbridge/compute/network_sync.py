@@ -134,7 +134,7 @@ class NetworkSync:
         host, settings = self._host, self._host.settings
         with host.database.read() as conn:
             credential = host_credentials.find(conn, host.name) if host.joined else None
-            stored_peer = wireguard_peers.find(conn, host.name)
+            stored = wireguard_peers.find(conn, host.name), wireguard_peers.level(conn, host.name)
         seen_as = plan.ipv4(credential.address if credential else None)
         # All that is known of an older agent's host is where it connects from.
         known = facts if facts.addresses or seen_as is None else HostFacts((seen_as,))
@@ -142,14 +142,15 @@ class NetworkSync:
         if facts.key is not None and KEY_PATTERN.fullmatch(facts.key):
             address = plan.endpoint_address(settings.wireguard_address, addresses, seen_as)
             peer = Peer(facts.key, address, settings.wireguard_port)
+        is_new = peer is not None and (peer, facts.level) != stored
 
         def write(conn: Connection) -> None:
             routed.touch(conn)  # also waits for a revocation in progress
             if host.joined and not host_credentials.has_joined(conn, host.name):
                 return
             host_addresses.replace(conn, host.name, addresses)
-            if peer is not None and peer != stored_peer:
-                wireguard_peers.save(conn, host.name, peer)
+            if peer is not None and is_new:
+                wireguard_peers.save(conn, host.name, peer, facts.level)
 
-        if peer not in (None, stored_peer) or set(addresses) != set(state.host_addresses.get(host.name, ())):
+        if is_new or set(addresses) != set(state.host_addresses.get(host.name, ())):
             host.database.write(write)

@@ -6,6 +6,11 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
+from sqlalchemy.dialects import sqlite
+from sqlalchemy.schema import CreateTable
+
+from jetbridge.db.tables import destinations
+
 _COPIED = {
     "security_groups": "id, project_id, name, description, created_at, updated_at",
     "security_group_rules": "id, group_id, project_id, direction, ethertype, protocol, port_min, port_max,"
@@ -26,6 +31,14 @@ _STATEMENTS = (
     "DELETE FROM host_allowances WHERE id NOT IN (SELECT id FROM present.host_allowances)",
 )
 
+_DESTINATION = "id, target, project_id, privileged_ports, description"
+_WAY_OUT = (
+    # Without the table, the migration of an earlier release's backup would allow everything.
+    str(CreateTable(destinations, if_not_exists=True).compile(dialect=sqlite.dialect())),
+    "DELETE FROM main.destinations",
+    f"INSERT INTO main.destinations ({_DESTINATION}) SELECT {_DESTINATION} FROM present.destinations",
+)
+
 _ADOPT = (
     "INSERT INTO routed_network (id, cidr, mtu, revision) SELECT id, cidr, mtu, 0 FROM present.routed_network",
     "UPDATE networks SET shared = 0 WHERE name = 'default'",
@@ -42,15 +55,17 @@ def has_routed_network(database: Path) -> bool:
 
 
 def carry_over(copy: Path, present: Path) -> bool:
-    """Change ``copy`` to have the routed network, groups and rules of ``present``, and no access that it lacks.
+    """Change ``copy`` to have the routed network, groups, rules and way out of ``present``, and no other access.
 
     Return False and change nothing if ``present`` is damaged, or ``copy`` is of a release without the routed network.
     """
-    statements = _STATEMENTS if has_routed_network(copy) else (*_ADOPT, *_STATEMENTS)
+    statements: tuple[str, ...] = _STATEMENTS if has_routed_network(copy) else (*_ADOPT, *_STATEMENTS)
     try:
         with closing(sqlite3.connect(_uri(copy, "rw"), uri=True)) as conn:
             conn.execute("ATTACH ? AS present", (_uri(present, "ro"),))
             conn.execute("SELECT 1 FROM main.routed_network")  # without it, the names below would mean present's tables
+            if conn.execute("SELECT 1 FROM present.sqlite_master WHERE name = 'destinations'").fetchone():
+                statements = (*statements, *_WAY_OUT)
             with conn:
                 for statement in statements:
                     conn.execute(statement)

@@ -8,7 +8,8 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db import locks
-from jetbridge.db.tables import networks, routed_changes, routed_network
+from jetbridge.db.codec import to_row
+from jetbridge.db.tables import destinations, networks, routed_changes, routed_network
 from jetbridge.errors import Conflict
 from jetbridge.model.routed import (
     DEFAULT_MTU,
@@ -18,6 +19,7 @@ from jetbridge.model.routed import (
     NETWORK_ID,
     RoutedNetwork,
 )
+from jetbridge.model.way_out import DEFAULT_DESTINATIONS
 
 Kind = Literal["port", "group", "hosts"]
 
@@ -50,6 +52,7 @@ def create(conn: Connection, cidr: str, *, mtu: int = DEFAULT_MTU) -> RoutedNetw
     conn.execute(networks.delete().where(networks.c.name == HOST_NETWORK))
     conn.execute(networks.update().where(networks.c.id == LIBVIRT_DEFAULT_ID).values(shared=False))
     conn.execute(routed_network.insert().values(id=NETWORK_ID, cidr=cidr, mtu=mtu, revision=0))
+    conn.execute(destinations.insert(), [to_row(destinations, each) for each in DEFAULT_DESTINATIONS])
     return RoutedNetwork(cidr, mtu)
 
 

@@ -4,14 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
+from datetime import UTC
 from typing import Any, TypeVar
 
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db import host_addresses, host_allowances, routed, security_groups
+from jetbridge.db import destinations, host_addresses, host_allowances, routed, security_groups
 from jetbridge.db.batches import LookupQuery
-from jetbridge.db.tables import floating_ips, port_security_groups, ports
+from jetbridge.db.tables import floating_ips, instances, port_security_groups, ports
+from jetbridge.model.guest_names import Naming, label_of
 from jetbridge.model.routed import RoutedPort, RoutedState
 from jetbridge.model.security_group import Rule, normalised
 
@@ -22,9 +24,11 @@ _ALL_PORTS = (
     sa.select(
         *(_p.id, _p.routed_address, _p.mac_address, _p.project_id, _p.host, _p.device_id),
         *(_g.group_id, _f.address, _p.admin_state_up),
+        *(_p.created_at, instances.c.hostname, instances.c.display_name),
     )
     .outerjoin_from(ports, port_security_groups, _g.port_id == _p.id)
     .outerjoin(floating_ips, _f.port_id == _p.id)
+    .outerjoin(instances, instances.c.uuid == _p.device_id)
     .where(_p.routed_address.is_not(None))
 )
 _SOME_PORTS = LookupQuery(_ALL_PORTS, _p.id)
@@ -44,17 +48,22 @@ def read(conn: Connection, since: RoutedState | None = None) -> RoutedState | No
     network = routed.get(conn)
     assert network is not None
     if since is None or changes is None:
-        rules = _rules(conn)
-        allowances, addresses = host_allowances.listing(conn), host_addresses.by_host(conn)
-        return RoutedState(revision, network, _ports(conn), rules, allowances, addresses)
+        return _with_hosts(conn, RoutedState(revision, network, _ports(conn), _rules(conn)))
     state = replace(since, revision=revision, network=network, changed_ports=frozenset(changes["port"]))
     if changed := changes["port"]:
         state = replace(state, ports=_updated(state.ports, changed, _ports(conn, changed)))
     if changed := changes["group"]:
         state = replace(state, rules=_updated(state.rules, changed, _rules(conn, changed)))
-    if changes["hosts"]:
-        state = replace(state, allowances=host_allowances.listing(conn), host_addresses=host_addresses.by_host(conn))
-    return state
+    return _with_hosts(conn, state) if changes["hosts"] else state
+
+
+def _with_hosts(conn: Connection, state: RoutedState) -> RoutedState:
+    return replace(
+        state,
+        allowances=host_allowances.listing(conn),
+        host_addresses=host_addresses.by_host(conn),
+        destinations=destinations.listing(conn),
+    )
 
 
 def _rules(conn: Connection, ids: Collection[str] | None = None) -> dict[str, tuple[Rule, ...]]:
@@ -64,11 +73,13 @@ def _rules(conn: Connection, ids: Collection[str] | None = None) -> dict[str, tu
 def _ports(conn: Connection, ids: Collection[str] | None = None) -> dict[str, RoutedPort]:
     found: dict[str, RoutedPort] = {}
     rows: Iterable[Any] = conn.execute(_ALL_PORTS) if ids is None else _SOME_PORTS.among(conn, list(ids))
-    for port_id, address, mac, project, host, server, group, floating, enabled in rows:  # one row for each group
+    for port_id, address, mac, project, host, server, group, floating, enabled, created_at, hostname, name in rows:
         groups = () if group is None else (group,)
-        if port_id in found:
+        if port_id in found:  # one row for each group
             groups = tuple(sorted((*found[port_id].groups, group)))
-        found[port_id] = RoutedPort(port_id, address, mac, project, host, server, groups, floating, enabled)
+        since = created_at.replace(tzinfo=UTC).timestamp() if created_at else 0.0
+        naming = Naming(project, (hostname or "").lower(), label_of(name or ""), since)
+        found[port_id] = RoutedPort(port_id, address, mac, project, host, server, groups, floating, enabled, naming)
     return found
 
 

@@ -8,7 +8,7 @@ from sqlalchemy.engine import Connection
 from jetbridge.db import routed
 from jetbridge.db.tables import wireguard_peers
 from jetbridge.errors import Conflict
-from jetbridge.model.host_network import Peer
+from jetbridge.model.host_network import LEVEL, Peer
 
 _t = wireguard_peers.c
 _ALL = sa.select(_t.host, _t.public_key, _t.address, _t.port)
@@ -23,7 +23,18 @@ def find(conn: Connection, host: str) -> Peer | None:
     return None if row is None else Peer(row.public_key, row.address, row.port)
 
 
-def save(conn: Connection, host: str, peer: Peer) -> None:
+def level(conn: Connection, host: str) -> int | None:
+    """Return the ``LEVEL`` of the host's agent, if it has reported one."""
+    found: int | None = conn.scalar(sa.select(_t.level).where(_t.host == host))
+    return found
+
+
+def outdated(conn: Connection) -> list[str]:
+    """Return the hosts whose agents know only a part of an update."""
+    return list(conn.scalars(sa.select(_t.host).where(_t.level < LEVEL).order_by(_t.host)))
+
+
+def save(conn: Connection, host: str, peer: Peer, level: int = LEVEL) -> None:
     """Raises ``Conflict`` if another host has the key. WireGuard would give both hosts' addresses to its holder."""
     routed.touch(conn)
     if other := conn.scalar(sa.select(_t.host).where(_t.public_key == peer.key, _t.host != host)):
@@ -32,7 +43,8 @@ def save(conn: Connection, host: str, peer: Peer) -> None:
             " /var/lib/jetbridge-network/wireguard.key"
         )
     conn.execute(wireguard_peers.delete().where(_t.host == host))
-    conn.execute(wireguard_peers.insert().values(host=host, public_key=peer.key, address=peer.address, port=peer.port))
+    row = {"host": host, "public_key": peer.key, "address": peer.address, "port": peer.port, "level": level}
+    conn.execute(wireguard_peers.insert().values(row))
 
 
 def forget(conn: Connection, host: str) -> None:

@@ -11,6 +11,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from ipaddress import IPv4Network
 
+from jetbridge.model.guest_names import Naming
+
 BRIDGE = "jetbridge0"
 WIREGUARD = "jetbridge-wg"
 TAP_PREFIX = "jbt"
@@ -61,11 +63,24 @@ class Opening:
     guests: tuple[str, ...]
     here: bool = True
     addresses: tuple[str, ...] | None = None
+    privileged_ports: bool = False
+
+
+@dataclass(frozen=True)
+class Passage:
+    """Lets ``guests`` of this host, or with None all of them, reach the target of a ``way_out.Destination``."""
+
+    target: str
+    guests: tuple[str, ...] | None = None
+    privileged_ports: bool = False
 
 
 @dataclass(frozen=True)
 class LocalNetwork:
-    """What only this host needs. ``rules`` has the groups of its ports."""
+    """What only this host needs. ``rules`` has the groups of its ports.
+
+    ``way_out`` None means everything, with privileged ports. A state that an earlier release has stored keeps that.
+    """
 
     host: str
     cidr: str
@@ -74,6 +89,7 @@ class LocalNetwork:
     ports: tuple[LocalPort, ...] = ()
     rules: Mapping[str, tuple[FilterRule, ...]] = field(default_factory=dict)
     openings: tuple[Opening, ...] = ()
+    way_out: tuple[Passage, ...] | None = None
 
     @property
     def gateway(self) -> str:
@@ -103,6 +119,8 @@ class Member:
 
     host: str
     groups: tuple[str, ...] = ()
+    floating_ip: str | None = None
+    naming: Naming | None = None
 
 
 @dataclass(frozen=True)

@@ -16,6 +16,7 @@ from jetbridge.model.host_network import (
     Member,
     NetworkUpdate,
     Opening,
+    Passage,
     Peer,
 )
 from jetbridge.model.routed import HostAddress, RoutedPort, RoutedState
@@ -51,7 +52,16 @@ def _openings(state: RoutedState, host: str, ports: Sequence[RoutedPort]) -> Ite
     for each in state.allowances:
         if guests := tuple(port.address for port in ports if each.project_id in (None, port.project_id)):
             addresses = None if each.host is None else tuple(_own(state.host_addresses.get(each.host, ())))
-            yield Opening(each.protocol, each.port_min, each.port_max, guests, each.host in (None, host), addresses)
+            here = each.host in (None, host)
+            yield Opening(each.protocol, each.port_min, each.port_max, guests, here, addresses, each.privileged_ports)
+
+
+def _passages(state: RoutedState, ports: Sequence[RoutedPort]) -> Iterator[Passage]:
+    for each in state.destinations:
+        if each.project_id is None:
+            yield Passage(each.target, None, each.privileged_ports)
+        elif guests := tuple(port.address for port in ports if port.project_id == each.project_id):
+            yield Passage(each.target, guests, each.privileged_ports)
 
 
 def _own(addresses: Iterable[HostAddress]) -> Iterator[str]:
@@ -138,7 +148,8 @@ class Planner:
         for _, new in pairs:
             if new and new.host:
                 self._ports.setdefault(new.host, {})[new.id] = new
-                self._record(new, new.host, self._directory.setdefault(new.address, Member(new.host, new.groups)))
+                member = Member(new.host, new.groups, new.floating_ip, new.naming)
+                self._record(new, new.host, self._directory.setdefault(new.address, member))
         if peers is not None and (found := machines(state, peers)) != self._machines:
             self._machines, self.machines_serial = found, self.serial
             self._machines_digest = _digest(sorted(found.peers.items()), found.addresses)
@@ -147,7 +158,7 @@ class Planner:
 
     def _record(self, port: RoutedPort, host: str, member: Member) -> None:
         """Note that an entry was added to the directory or removed from it."""
-        self._directory_digest ^= _digest(port.address, member.host, member.groups)
+        self._directory_digest ^= _digest(port.address, member)
         self._changed_at.pop(port.address, None)
         self._changed_at[port.address] = self.serial
         self._local.pop(host, None)

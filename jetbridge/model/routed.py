@@ -7,9 +7,11 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from ipaddress import IPv4Network
 
+from jetbridge.model.guest_names import Naming
 from jetbridge.model.network import Subnet, network_id
 from jetbridge.model.security_group import Rule
 from jetbridge.model.server import NetworkRequest
+from jetbridge.model.way_out import DEFAULT_DESTINATIONS, Destination
 
 HOST_NETWORK = "jetbridge-routed"
 """Its libvirt network on every host. The Network API shows it as ``default``."""
@@ -67,6 +69,7 @@ class RoutedPort:
     groups: tuple[str, ...] = ()
     floating_ip: str | None = None
     enabled: bool = True
+    naming: Naming | None = None
 
 
 @dataclass(frozen=True)
@@ -74,6 +77,7 @@ class HostAllowance:
     """Lets guests reach a TCP or UDP service of a host or controller.
 
     ``host`` None means every host and controller, and ``project_id`` None every project.
+    With ``privileged_ports``, NAT keeps a source port below 1024.
     """
 
     id: str
@@ -83,6 +87,7 @@ class HostAllowance:
     host: str | None = None
     project_id: str | None = None
     description: str = ""
+    privileged_ports: bool = False
 
 
 @dataclass(frozen=True)
@@ -125,3 +130,4 @@ class RoutedState:
     allowances: tuple[HostAllowance, ...] = ()
     host_addresses: Mapping[str, tuple[HostAddress, ...]] = field(default_factory=dict)
     changed_ports: frozenset[str] | None = field(default=None, compare=False)
+    destinations: tuple[Destination, ...] = DEFAULT_DESTINATIONS

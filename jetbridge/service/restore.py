@@ -135,9 +135,15 @@ def _keep_guests_closed(staged: Sequence[tuple[Entry, Path]], state: Path) -> li
         return []
     is_routed = backup_networks.has_routed_network(present) and backup_users.have_common_history(copy, present)
     if is_routed and backup_networks.carry_over(copy, present):
-        return ["security groups stay as they are now, and no removed floating IP or host service is connected again"]
+        return [
+            "security groups stay as they are now, as does the guests' way out, and no removed floating IP or host"
+            " service is connected again"
+        ]
     if backup_networks.has_routed_network(copy):
-        return ["security groups, floating IPs and host services are those of the backup: repeat any later removal"]
+        return [
+            "security groups, floating IPs, host services and the guests' way out are those of the backup: repeat any"
+            " later removal"
+        ]
     return (
         ["the backup has no routed network. Run `jetbridge network adopt` before `jetbridge adopt`"]
         if is_routed

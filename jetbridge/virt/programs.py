@@ -37,6 +37,7 @@ def needed_programs(arch: str = platform.machine()) -> Sequence[Program]:
         Program(("iptables",), "iptables", "the default network"),
         Program(("nft",), "nftables", "the default network"),
         Program(("ip",), "iproute2", "the default network"),
+        Program(("conntrack",), "conntrack", "ending the connections of a moved address"),
         Program(("wg",), "wireguard-tools", "guests' traffic between hosts"),
         Program(("swtpm",), "swtpm", "TPMs"),
         Program(("swtpm_setup",), "swtpm-tools", "TPMs"),

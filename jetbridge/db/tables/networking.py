@@ -1,6 +1,6 @@
 """Tables for networks, ports, security groups, floating IPs and the interfaces of servers."""
 
-from sqlalchemy import BigInteger, Boolean, Column, Index, Integer, Table, UniqueConstraint
+from sqlalchemy import BigInteger, Boolean, Column, Index, Integer, Table, UniqueConstraint, false
 
 from jetbridge.db.tables.base import metadata, timestamps
 from jetbridge.db.types import long_text, moment, short_text
@@ -169,6 +169,17 @@ host_allowances = Table(
     Column("host", short_text(255)),
     Column("project_id", short_text(255)),
     Column("description", short_text(255), nullable=False),
+    Column("privileged_ports", Boolean, nullable=False, server_default=false()),
+)
+
+destinations = Table(
+    "destinations",
+    metadata,
+    Column("id", short_text(36), primary_key=True),
+    Column("target", short_text(64), nullable=False),
+    Column("project_id", short_text(255)),
+    Column("privileged_ports", Boolean, nullable=False),
+    Column("description", short_text(255), nullable=False),
 )
 
 host_addresses = Table(
@@ -187,6 +198,7 @@ wireguard_peers = Table(
     Column("public_key", short_text(64), nullable=False),
     Column("address", short_text(64)),
     Column("port", Integer, nullable=False),
+    Column("level", Integer),  # of the host's agent
 )
 
 network_tags = Table(

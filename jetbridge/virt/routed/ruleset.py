@@ -9,9 +9,11 @@ removed rule also ends open connections, in both directions. Sets cache the flow
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
+from jetbridge.limits import PORT_CONNECTIONS
+from jetbridge.model.guest_names import QUERIES_PER_SECOND, QUERY_BURST
 from jetbridge.model.host_network import (
     BRIDGE,
     TAP_PREFIX,
@@ -22,6 +24,8 @@ from jetbridge.model.host_network import (
     Opening,
     tap_name,
 )
+from jetbridge.virt.routed import nat_rules, way_out_rules
+from jetbridge.virt.routed.syntax import CLIENT, OURS, SERVER, Chains, port_range, set_of
 
 TABLES = ("inet jetbridge", "bridge jetbridge")
 MARKER_CHAIN = "applied"
@@ -29,8 +33,6 @@ MARKER_CHAIN = "applied"
 REMOVE = "".join(f"table {table}\ndelete table {table}\n" for table in TABLES)
 
 _INET, _BRIDGE_TABLE = TABLES
-_OURS = f'{{ "{BRIDGE}", "{WIREGUARD}" }}'
-_CLIENT, _SERVER = "ct original ip saddr", "ct reply ip saddr"  # before source NAT, and after destination NAT
 _FLOW = "iifname . ip saddr . ip daddr . th sport . th dport"  # nft lists a key of more fields wrongly
 _CACHES = {"tcp": "passed_tcp", "udp": "passed_udp"}
 _CACHE_TYPE = "type ifname . ipv4_addr . ipv4_addr . inet_service . inet_service; size 131072; flags dynamic,timeout; timeout 10s;"
@@ -39,21 +41,31 @@ _ICMP = 1
 _TRACKED_PORTS = (6, 17, 132)  # TCP, UDP and SCTP. Not every kernel tracks the ports of other protocols
 # A connection that began while the tables were gone must not be picked up in the middle, in the wrong direction.
 _NO_PICKUP = "ct state new tcp flags & (syn | ack) != syn drop"
-
-Chains = Mapping[str, Sequence[str]]
+_CONNECTIONS = "set connections { type ipv4_addr; size 65535; flags dynamic; }"  # keeps its counts in an update
+_LIMIT = (
+    f'iifname "{BRIDGE}" ct status ! confirmed'
+    f" add @connections {{ ip saddr ct count over {PORT_CONNECTIONS.maximum} }} drop"
+)
+_TOO_MANY_QUERIES = f"limit rate over {QUERIES_PER_SECOND}/second burst {QUERY_BURST} packets"
+_DHCP_CLIENT = "@th,288,48"  # the MAC address in a DHCP message
 
 
 @dataclass(frozen=True)
 class Surroundings:
-    """Device names: of each floating IP's LAN, and of the bridges of containers and other guests."""
+    """Device names: of each floating IP's LAN, of the bridges of containers and other guests, and of the uplinks.
+
+    An uplink is a physical NIC, or a device over one. ``lans`` are the uplinks' subnets.
+    """
 
     floating: Mapping[str, str]
     private: tuple[str, ...] = ()
+    uplinks: tuple[str, ...] = ()
+    lans: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
 class Ruleset:
-    """``sets`` has IPv4 addresses. ``chains`` belong to the ``inet`` table."""
+    """``sets`` has IPv4 addresses, or for a map pairs of them. ``chains`` belong to the ``inet`` table."""
 
     sets: Mapping[str, frozenset[str]]
     chains: Chains
@@ -68,13 +80,18 @@ def render(state: NetworkState, surroundings: Surroundings, marker: str) -> Rule
     marked = {MARKER_CHAIN: [f'return comment "{marker}"']}
     chains = {
         **marked,
-        **_forwarding(local.cidr, floating, surroundings.private),
+        **_forwarding(local.cidr, floating),
+        **way_out_rules.chains(local, surroundings.private, surroundings.uplinks, surroundings.lans),
         **_host(local.gateway, local.openings),
         **_groups(ports, rules),
-        **_nat(floating, surroundings.floating),
+        **nat_rules.chains(floating, surroundings.floating, way_out_rules.privileged(local, surroundings.lans)),
     }
-    sets = {"ports": frozenset(port.address for port in ports), "machines": frozenset(state.machines.addresses)}
-    return Ruleset(sets | _members(state, rules), chains, {**marked, **_anti_spoofing(ports)})
+    sets = {
+        "ports": frozenset(port.address for port in ports),
+        "machines": frozenset(state.machines.addresses),
+        nat_rules.REMOTE_FLOATING: nat_rules.remote_floating(state),
+    }
+    return Ruleset(sets | _members(state, rules), chains, {**marked, **_anti_spoofing(ports, local.gateway)})
 
 
 def script(ruleset: Ruleset, loaded: Ruleset | None = None) -> str:
@@ -90,15 +107,21 @@ def script(ruleset: Ruleset, loaded: Ruleset | None = None) -> str:
             *(f"delete chain {_INET} {name}" for name in loaded.chains if name not in ruleset.chains),
             *(f"delete set {_INET} {name}" for name in before if name not in ruleset.sets),
         ]
-    declared = [f"set {name} {{ type ipv4_addr; }}" for name in ruleset.sets]
+    declared = [_CONNECTIONS, *map(_declaration, ruleset.sets)]
     declared += [f"set {name} {{ {_CACHE_TYPE} }}" for name in _CACHES.values()]
     lines += [*_table(_INET, declared, ruleset.chains), *_table(_BRIDGE_TABLE, (), ruleset.bridge_chains)]
     for name, elements in ruleset.sets.items():
         old = before.get(name, frozenset())
         for verb, changed in (("delete", old - elements), ("add", elements - old)):
             if changed:
-                lines.append(f"{verb} element {_INET} {name} {_set(sorted(changed))}")
+                lines.append(f"{verb} element {_INET} {name} {set_of(sorted(changed))}")
     return "\n".join(lines) + "\n"
+
+
+def _declaration(name: str) -> str:
+    if name == nat_rules.REMOTE_FLOATING:
+        return f"map {name} {{ type ipv4_addr : ipv4_addr; }}"
+    return f"set {name} {{ type ipv4_addr; }}"
 
 
 def _table(name: str, declarations: Iterable[str], chains: Chains) -> Iterator[str]:
@@ -111,26 +134,22 @@ def _table(name: str, declarations: Iterable[str], chains: Chains) -> Iterator[s
     yield "}"
 
 
-def _set(elements: Iterable[object]) -> str:
-    return "{ " + ", ".join(map(str, elements)) + " }"
-
-
 def _dispatch(key: str, verdicts: Mapping[str, str]) -> list[str]:
-    return [f"{key} vmap {_set(f'{value} : {verdict}' for value, verdict in verdicts.items())}"] if verdicts else []
+    return [f"{key} vmap {set_of(f'{value} : {verdict}' for value, verdict in verdicts.items())}"] if verdicts else []
 
 
-def _forwarding(cidr: str, floating: Sequence[LocalPort], private: Collection[str]) -> Chains:
+def _forwarding(cidr: str, floating: Sequence[LocalPort]) -> Chains:
     """A packet passes two base chains, so that one group cannot accept it for both the client and the server."""
 
     def base(priority: int, target: str) -> list[str]:
-        jumps = [f"{key} {_OURS} goto {target}" for key in ("iifname", "oifname")]
+        jumps = [f"{key} {OURS} goto {target}" for key in ("iifname", "oifname")]
         cached = [f"meta l4proto {each} ct state established {_FLOW} @{name} accept" for each, name in _CACHES.items()]
         return [f"type filter hook forward priority {priority};", *cached, *jumps]
 
     def verdict(side: str, direction: str) -> list[str]:
         return [
             f"{side} != @ports {_ALLOW[direction]}",
-            f"meta l4proto != {_set(_TRACKED_PORTS)} ct direction reply accept",
+            f"meta l4proto != {set_of(_TRACKED_PORTS)} ct direction reply accept",
             f"goto {direction}_groups",
         ]
 
@@ -141,21 +160,16 @@ def _forwarding(cidr: str, floating: Sequence[LocalPort], private: Collection[st
             "meta nfproto != ipv4 drop",
             f'iifname "{BRIDGE}" ip saddr != @ports drop',
             f'oifname "{BRIDGE}" ip daddr != @ports drop',
-            f"iifname != {_OURS} ip saddr {cidr} drop",
+            f"iifname != {OURS} ip saddr {cidr} drop",
             f'iifname "{WIREGUARD}" oifname != "{BRIDGE}" drop',
             f'oifname "{WIREGUARD}" iifname != "{BRIDGE}" drop',
             "ct state { invalid, untracked } drop",
             "ct state related meta l4proto icmp accept",
             _NO_PICKUP,
+            _LIMIT,
             "tcp flags & syn == syn tcp option maxseg size set rt mtu",
-            f"{_CLIENT} @ports jump leaving",
-            *verdict(_CLIENT, "egress"),
-        ],
-        "leaving": [
-            f"{_SERVER} 169.254.0.0/16 drop",  # the metadata service of a host that is itself a cloud's guest
-            "ct original ip daddr @machines goto host_services",
-            f"ct status dnat {_SERVER} != {cidr} goto host_services",  # a port that Docker has published
-            *(f'ct direction original oifname "{name}" goto host_services' for name in private),
+            f"{CLIENT} @ports jump leaving",
+            *verdict(CLIENT, "egress"),
         ],
         "pass": [
             *(f"meta l4proto {each} ct state established add @{name} {{ {_FLOW} }}" for each, name in _CACHES.items()),
@@ -164,18 +178,13 @@ def _forwarding(cidr: str, floating: Sequence[LocalPort], private: Collection[st
         "receiver": [
             "ct state related meta l4proto icmp accept",
             # A connection keeps its NAT when the floating IP goes to another port.
-            *(f"ct original ip daddr {port.floating_ip} {_SERVER} != {port.address} drop" for port in floating),
-            *verdict(_SERVER, "ingress"),
+            *(f"ct original ip daddr {port.floating_ip} {SERVER} != {port.address} drop" for port in floating),
+            *verdict(SERVER, "ingress"),
         ],
     }
 
 
 def _host(gateway: str, openings: Sequence[Opening]) -> Chains:
-    def matching(opening: Opening) -> str:
-        ports = _range(opening.first, opening.last)
-        return f"{_CLIENT} {_set(opening.guests)} meta l4proto {opening.protocol} ct original proto-dst {ports}"
-
-    usable = [each for each in openings if each.guests]
     return {
         "input": [
             "type filter hook input priority -10;",
@@ -188,6 +197,7 @@ def _host(gateway: str, openings: Sequence[Opening]) -> Chains:
             "ip saddr != @ports drop",
             "ct state established ct direction reply accept",
             "ct state related meta l4proto icmp accept",
+            _LIMIT,
             f"ip daddr {gateway} icmp type echo-request accept",
             "goto own_services",
         ],
@@ -197,16 +207,7 @@ def _host(gateway: str, openings: Sequence[Opening]) -> Chains:
                 f"ct original ip daddr {gateway} meta l4proto {protocol} ct original proto-dst {port} accept"
                 for protocol, port in (("tcp", 53), ("udp", 53), ("udp", 67))
             ),
-            *(f"{matching(each)} goto egress_groups" for each in usable if each.here),
-            "drop",
-        ],
-        "host_services": [
-            *(f"{matching(each)} return" for each in usable if each.addresses is None),
-            *(
-                f"ct original ip daddr {_set(each.addresses)} {matching(each)} return"
-                for each in usable
-                if each.addresses
-            ),
+            *(f"{way_out_rules.service(each)} goto egress_groups" for each in openings if each.here and each.guests),
             "drop",
         ],
         "output": [
@@ -221,7 +222,7 @@ def _host(gateway: str, openings: Sequence[Opening]) -> Chains:
 
 def _groups(ports: Sequence[LocalPort], rules: Mapping[str, Sequence[FilterRule]]) -> Chains:
     chains: dict[str, Sequence[str]] = {}
-    for direction, own, remote in (("egress", _CLIENT, _SERVER), ("ingress", _SERVER, _CLIENT)):
+    for direction, own, remote in (("egress", CLIENT, SERVER), ("ingress", SERVER, CLIENT)):
         for group, listed in rules.items():
             chains[f"{direction}_{_name(group)}"] = [
                 " ".join((*_matches(rule, remote), _ALLOW[direction]))
@@ -244,15 +245,11 @@ def _matches(rule: FilterRule, remote: str) -> Iterator[str]:
         yield from (f"icmp {name} {value}" for name, value in fields if value is not None)
     elif rule.first is not None:
         field = "ct reply proto-src" if rule.protocol in _TRACKED_PORTS else "th dport"
-        yield f"{field} {_range(rule.first, rule.first if rule.last is None else rule.last)}"
+        yield f"{field} {port_range(rule.first, rule.first if rule.last is None else rule.last)}"
     if rule.remote_prefix not in (None, "0.0.0.0/0"):
         yield f"{remote} {rule.remote_prefix}"
     if rule.remote_group is not None:
         yield f"{remote} @members_{_name(rule.remote_group)}"
-
-
-def _range(first: int, last: int) -> str:
-    return str(first) if first == last else f"{first}-{last}"
 
 
 def _name(group: str) -> str:
@@ -271,25 +268,7 @@ def _members(state: NetworkState, rules: Mapping[str, Sequence[FilterRule]]) -> 
     return {f"members_{_name(group)}": frozenset(addresses) for group, addresses in members.items()}
 
 
-def _nat(floating: Sequence[LocalPort], lans: Mapping[str, str]) -> Chains:
-    inbound = [f"ip daddr {port.floating_ip} dnat ip to {port.address}" for port in floating]
-    outbound = [
-        f"ip saddr {port.address} {target} snat ip to {port.floating_ip}"
-        for port in floating
-        for target in (f'oifname "{lans[str(port.floating_ip)]}"', f"ip daddr {port.address}")
-    ]
-    return {
-        "nat_prerouting": ["type nat hook prerouting priority -101;", *inbound],
-        "nat_output": ["type nat hook output priority -101;", *inbound],
-        "nat_postrouting": [
-            "type nat hook postrouting priority 99;",
-            *outbound,
-            f"ip saddr @ports oifname != {_OURS} masquerade",
-        ],
-    }
-
-
-def _anti_spoofing(ports: Sequence[LocalPort]) -> Chains:
+def _anti_spoofing(ports: Sequence[LocalPort], gateway: str) -> Chains:
     taps = {f'"{tap_name(port.mac)}"': port for port in ports}
     chains = {
         "prerouting": ["type filter hook prerouting priority -300;", f'iifname "{TAP_PREFIX}*" goto from_guest'],
@@ -306,7 +285,12 @@ def _anti_spoofing(ports: Sequence[LocalPort]) -> Chains:
         # A bridge floods frames for a MAC address that it has not learned, such as a stopped guest's.
         "to_guest": [
             *_dispatch("oifname . ether daddr", {f"{tap} . {port.mac}": "accept" for tap, port in taps.items()}),
-            "ether daddr ff:ff:ff:ff:ff:ff accept",
+            "ether daddr != ff:ff:ff:ff:ff:ff drop",
+            "udp sport 67 goto dhcp_broadcast",
+            "accept",
+        ],
+        "dhcp_broadcast": [
+            *(f"oifname {tap} {_DHCP_CLIENT} {_number(port.mac)} accept" for tap, port in taps.items()),
             "drop",
         ],
     }
@@ -314,10 +298,16 @@ def _anti_spoofing(ports: Sequence[LocalPort]) -> Chains:
         sources = f"{{ {port.address}, 0.0.0.0 }}"
         chains[f"from_{tap_name(port.mac)}"] = [
             f"ether saddr != {port.mac} drop",
+            f"ip daddr {gateway} udp dport 53 {_TOO_MANY_QUERIES} drop",
+            f"ip daddr {gateway} tcp dport 53 tcp flags & (syn | ack) == syn {_TOO_MANY_QUERIES} drop",
             f"ip saddr {port.address} ip protocol tcp accept",  # most packets
-            f"udp dport 67 @th,288,48 != 0x{port.mac.replace(':', '')} drop",  # the client of a DHCP message
+            f"udp dport 67 {_DHCP_CLIENT} != {_number(port.mac)} drop",
             f"ip saddr {sources} accept",
             f"arp saddr ether {port.mac} arp saddr ip {sources} accept",
             "drop",
         ]
     return chains
+
+
+def _number(mac: str) -> str:
+    return f"0x{mac.replace(':', '')}"

@@ -7,9 +7,10 @@ from collections.abc import Callable, Iterable
 from ipaddress import IPv4Address, IPv4Network, ip_address
 from typing import Any
 
-from jetbridge.errors import Forbidden, HypervisorError
+from jetbridge.errors import Forbidden, HypervisorError, Invalid
 from jetbridge.model.host_network import KEY_PATTERN, FilterRule, LocalNetwork, Machines, NetworkUpdate
 from jetbridge.model.subnet_choice import overlap, parse_subnet
+from jetbridge.model.way_out import parse_target
 
 _GROUP = re.compile(r"[0-9A-Za-z-]{1,36}")
 _MAC = re.compile(r"[0-9a-f]{2}(:[0-9a-f]{2}){5}")
@@ -19,6 +20,7 @@ def validate(update: NetworkUpdate, cidr: str) -> None:
     """``cidr`` is the subnet after the update. Raises ``Forbidden`` or ``Invalid``."""
     subnet = parse_subnet(cidr)
     _require_guests(update.directory, subnet)
+    _require_floating((member.floating_ip for member in update.directory.values() if member), subnet)
     if update.local is not None:
         _validate_local(update.local, subnet)
     if update.machines is not None:
@@ -39,6 +41,10 @@ def _require_guests(addresses: Iterable[str], subnet: IPv4Network) -> None:
     _require("guest address", addresses, lambda text: first <= IPv4Address(text) <= last)
 
 
+def _require_floating(addresses: Iterable[str | None], subnet: IPv4Network) -> None:
+    _require("floating IP", addresses, lambda text: text is None or IPv4Address(text) not in subnet)
+
+
 def _validate_local(local: LocalNetwork, subnet: IPv4Network) -> None:
     _require("subnet", [local.cidr], lambda text: text == str(subnet))
     _require("MTU", [local.mtu], lambda mtu: 576 <= mtu <= 9000)
@@ -49,7 +55,7 @@ def _validate_local(local: LocalNetwork, subnet: IPv4Network) -> None:
     for values in (floating, [port.address for port in local.ports], [port.mac for port in local.ports]):
         if len(set(values)) != len(values):
             raise Forbidden("two ports have the same address")
-    _require("floating IP", floating, lambda text: IPv4Address(text) not in subnet)
+    _require_floating(floating, subnet)
     _require("MAC address", (port.mac for port in local.ports), _MAC.fullmatch)
     _require("group", (*local.rules, *(group for port in local.ports for group in port.groups)), _GROUP.fullmatch)
     _require("rule", (rule for rules in local.rules.values() for rule in rules), _is_valid_rule)
@@ -57,6 +63,9 @@ def _validate_local(local: LocalNetwork, subnet: IPv4Network) -> None:
         _require("protocol", [opening.protocol], ("tcp", "udp").__contains__)
         _require("port range", [(opening.first, opening.last)], lambda pair: 0 <= pair[0] <= pair[1] <= 65535)
         _require("address", opening.addresses or (), IPv4Address)
+    for passage in local.way_out or ():
+        _require("destination", [passage.target], lambda text: parse_target(text) == text)
+        _require_guests(passage.guests or (), subnet)
 
 
 def _is_valid_rule(rule: FilterRule) -> bool:
@@ -85,6 +94,6 @@ def _require(noun: str, values: Iterable[Any], is_valid: Callable[[Any], object]
         try:
             if is_valid(value):
                 continue
-        except ValueError:
+        except (ValueError, Invalid):
             pass
         raise Forbidden(f"{ascii(value)[:200]} is not a valid {noun}")
