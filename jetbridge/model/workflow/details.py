@@ -85,12 +85,12 @@ class Details:
     at_next_start: bool = False  # the running guest could not take the change
     export: dict[str, Any] = field(default_factory=dict)  # an export's options, and then its size
     imported: dict[str, str] | None = None  # the images that a build copies into the guest's disks, by role
-    upload: dict[str, str] | None = None  # the ``key`` and ``host`` of restored disks that replace an image
     without_gpus: bool = False  # the server starts without its GPUs, or ran so until this release
     rescue: dict[str, Any] = field(default_factory=dict)  # a ``RescueRequest``
     layout: str = ""  # the guest's machine version and PCI addresses before it left its folder
     failed_starts: list[dict[str, Any]] = field(default_factory=list)  # each a ``FailedStart``
     allocation_before: Allocation | None = None  # in Placement, before an exchange of cards that has not ended
+    upload: dict[str, str] | None = None  # the ``key`` and ``host`` of restored disks that replace an image
 
     def host_of(self, site: Site) -> str | None:
         return {
