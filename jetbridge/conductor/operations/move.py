@@ -10,7 +10,7 @@ from jetbridge.conductor.operations.build import MAX_LOST_CLAIMS
 from jetbridge.conductor.operations.move_and_start import hosts_to_avoid, wake_copies
 from jetbridge.conductor.orphans import SOURCE, delete_image
 from jetbridge.config.settings import Settings
-from jetbridge.db import claims, compute_nodes, consumers, servers, shelved_firmware
+from jetbridge.db import claims, compute_nodes, consumers, restore_holds, servers, shelved_firmware
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict
 from jetbridge.image.snapshots import Snapshots, describe
@@ -187,6 +187,8 @@ class MoveSteps:
     def _finish_recovery(self, job: Job) -> None:
         """Delete the shelve image that was recovered. An older one stays, and is listed as an unused disk."""
         details, server = job.details, job.server
+        if details.error is None:
+            job.commit(lambda conn: restore_holds.end(conn, server.uuid))
         if server.shelved_image is not None and server.host is not None:
             self._delete_if_empty(job, server.shelved_image)
         if details.image_id is not None and details.error is None and not details.keep_image:

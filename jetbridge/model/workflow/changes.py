@@ -65,7 +65,9 @@ NIC_CHANGES: Mapping[str, Workflow] = {
 }
 VOLUME_CHANGES: Mapping[str, Workflow] = {
     "attach-volume": _device_change(states.ATTACH_VOLUME, _ATTACH_VOLUME, SETTLE, f"{_VOLUMES_RULE}:create", Host.UP),
-    "detach-volume": _device_change(states.DETACH_VOLUME, _DETACH_VOLUME, SETTLE, f"{_VOLUMES_RULE}:delete", Host.UP),
+    "detach-volume": _device_change(
+        states.DETACH_VOLUME, _DETACH_VOLUME, SETTLE, f"{_VOLUMES_RULE}:delete", Host.UP_OR_FORCED_DOWN
+    ),
     EXTEND_VOLUME: Workflow(
         states.EXTEND_VOLUME,
         {"grow-volume": Step(SOURCE, on_error=END, if_down=END)},
