@@ -10,7 +10,7 @@ from dataclasses import dataclass
 
 from jetbridge.errors import Conflict, Forbidden, Invalid, JetbridgeError, ServerInvalidState
 from jetbridge.model import needs as conditions
-from jetbridge.model import states
+from jetbridge.model import restore_hold, states
 from jetbridge.model.eviction import CAUSES, Eviction
 from jetbridge.model.needs import Condition, Host, Overdue, Overlap
 from jetbridge.model.operation import Operation
@@ -43,6 +43,7 @@ class Facts:
     eviction: Eviction | None = None
     locked_by_admin: bool = False
     needs_quiesce: bool = False
+    hold: restore_hold.Hold | None = None
 
 
 def resolve(name: str, server: Server) -> Action:
@@ -157,6 +158,8 @@ def _objections(action: Action, facts: Facts, caller: Caller) -> Iterator[tuple[
         if _waits_for_devices(facts):
             text = "waits only until preempted servers have stopped. That cannot be cancelled."
         yield Conflict(f"Server {server.display_name} {text}"), ()
+    if facts.hold and (action.transition in restore_hold.REFUSED or caller is SERVICE):
+        yield Conflict(facts.hold.reason(server.uuid, is_admin=caller.is_admin)), ()
     yield from _state_objections(action, facts)
     if needs.root_disk is not None and server.flavor.volume_backed:
         yield Invalid(f"{instance} boots from a volume, which {needs.root_disk}."), ()
@@ -234,6 +237,8 @@ def _eviction_objections(overdue: Overdue, facts: Facts, caller: Caller) -> Iter
 
 def _host_objections(need: Host, facts: Facts) -> Iterator[tuple[JetbridgeError, _Remedies]]:
     host = facts.server.host
+    if need is Host.UP_OR_FORCED_DOWN:
+        need = Host.ANY if facts.host_is_forced_down else Host.UP
     if (need is Host.UP and not facts.host_is_up) or (need is Host.OTHER_UP and not facts.other_host_is_up):
         yield Conflict(_host_is_down(facts.server)), ()
     elif need is Host.FORCED_DOWN and host is not None and not facts.host_is_forced_down:
