@@ -20,9 +20,9 @@ from typing import TypeVar
 
 from jetbridge.jsonform import from_json, to_json
 from jetbridge.model import host_network_plan as plan
-from jetbridge.model.host_network import BRIDGE, WIREGUARD, LocalNetwork, NetworkUpdate, Peer, tap_name
+from jetbridge.model.host_network import BRIDGE, GATEWAY_MAC, WIREGUARD, LocalNetwork, NetworkUpdate, Peer, tap_name
 from jetbridge.model.routed import HostAddress, RoutedNetwork, RoutedState
-from jetbridge.virt.libvirt.routing import GATEWAY_MAC
+from jetbridge.virt.routed.bridge import LIBVIRT_STATUS
 from jetbridge.virt.routed.keeper import Keeper
 from jetbridge.virt.routed.lan import Lan
 from lab.cache import LabError
@@ -77,7 +77,8 @@ class Host(Namespace):
         prefix = IPv4Network(NETWORK.cidr).prefixlen
         self.sh(
             f"""ip link add {BRIDGE} address {GATEWAY_MAC} type bridge; ip address add {NETWORK.gateway}/{prefix} dev {BRIDGE}
-            ip link set {BRIDGE} up; echo 1 >/proc/sys/net/ipv4/ip_forward"""
+            ip link set {BRIDGE} up; echo 1 >/proc/sys/net/ipv4/ip_forward
+            mkdir -p {LIBVIRT_STATUS.parent}; touch {LIBVIRT_STATUS}"""
         )
 
     def apply(self, update: NetworkUpdate) -> bool:

@@ -7,15 +7,21 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 
 from jetbridge.errors import DomainNotFound, HypervisorError, NotSupported
-from jetbridge.findings import ERROR, WARNING, Finding
-from jetbridge.model.host_network import NetworkProblem
+from jetbridge.findings import ERROR, INFO, WARNING, Finding
+from jetbridge.model.host_network import BRIDGE, NetworkProblem
+from jetbridge.model.network_problems import CUTTING_OFF, ProbeStep
 from jetbridge.model.routed import HOST_NETWORK
 from jetbridge.reasons import some
 from jetbridge.virt.connection import HypervisorConnection
 from jetbridge.virt.xml import parse_xml
 
-_ERRORS = ("network.rules",)
+_SEVERITIES = {"network.default-route": INFO, "network.endpoint": INFO} | dict.fromkeys(CUTTING_OFF, ERROR)
 _NEUTRON_TAP_PREFIX = "tap"
+_INPUT_FIX = f"look for a rule that drops input from {BRIDGE}, in `iptables -S INPUT` and `nft list ruleset`"
+_PROBE_FIXES = {
+    "forwarding": "look for a rule that drops it, in `iptables -S FORWARD` and `nft list ruleset`",
+    "other hosts": "check the firewalls and the MTU of the links between the hosts, and [wireguard]address",
+}
 
 
 def network_problems(connection: HypervisorConnection) -> tuple[NetworkProblem, ...]:
@@ -50,7 +56,14 @@ def _shared_networks(connection: HypervisorConnection) -> Iterator[NetworkProble
 
 def network_findings(host: str, problems: Iterable[NetworkProblem]) -> Iterator[Finding]:
     for each in problems:
-        yield Finding(each.code, ERROR if each.code in _ERRORS else WARNING, host, each.cause, each.fix)
+        yield Finding(each.code, _SEVERITIES.get(each.code, WARNING), host, each.cause, each.fix)
+
+
+def probe_findings(host: str, steps: Iterable[ProbeStep]) -> Iterator[Finding]:
+    for step in steps:
+        if not step.passed:
+            cause = f"the step {step.name} fails: {step.result}"
+            yield Finding("network.probe", ERROR, host, cause, _PROBE_FIXES.get(step.name, _INPUT_FIX))
 
 
 def sync_findings(host: str, problem: str | None) -> Iterator[Finding]:

@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 import json
+import logging
 import os
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from functools import cache, partial
 from ipaddress import IPv4Network
 from typing import Any
+from xml.sax.saxutils import quoteattr
 
 from jetbridge.errors import HypervisorError
 from jetbridge.jsonform import from_json, to_json
-from jetbridge.model.host_network import BRIDGE, HostFacts, LocalNetwork, NetworkProblem, NetworkUpdate
+from jetbridge.model.guest_names import SEARCH_DOMAIN
+from jetbridge.model.host_network import BRIDGE, GATEWAY_MAC, HostFacts, LocalNetwork, NetworkProblem, NetworkUpdate
+from jetbridge.model.network_problems import ProbeStep
 from jetbridge.model.routed import HOST_NETWORK
 from jetbridge.virt.helper import Helper
 from jetbridge.virt.libvirt.session import Session
@@ -20,13 +24,12 @@ from jetbridge.virt.routed.keeper import Keeper
 from jetbridge.virt.routed.lan import Lan
 from jetbridge.virt.xml import parse_xml
 
-GATEWAY_MAC = "52:54:00:4a:42:01"
-"""The same on all hosts, like the gateway's address."""
+logger = logging.getLogger(__name__)
+
 _UUID = "5b1e0c3a-7d52-4f0e-9c41-8a6d2e9f3b17"
 
 # With mode='route', libvirt lets the bridge's traffic through the FORWARD policy of Docker and ufw.
 # DHCP serves only reservations. The gateway's own keeps dnsmasq listening while there is no other.
-# Guests' names stay out of DNS, where another project could read or take them.
 _XML = """\
 <network xmlns:dnsmasq='http://libvirt.org/schemas/network/dnsmasq/1.0'>
   <name>{name}</name><uuid>{uuid}</uuid>
@@ -35,9 +38,14 @@ _XML = """\
   <mtu size='{mtu}'/>
   <mac address='{mac}'/>
   <port isolated='yes'/>
-  <ip address='{gateway}' prefix='{prefix}'><dhcp><host mac='{mac}' ip='{gateway}'/></dhcp></ip>
-  <dnsmasq:options><dnsmasq:option value='dhcp-ignore-names'/></dnsmasq:options>
+  <ip address='{gateway}' prefix='{prefix}'><dhcp>{reservations}</dhcp></ip>
+  <dnsmasq:options>{options}</dnsmasq:options>
 </network>"""
+_DNSMASQ_OPTIONS = (
+    "dhcp-ignore-names",  # dnsmasq would tell them to every project. The responder has the names
+    f"dhcp-option=option:domain-name,{SEARCH_DOMAIN}",
+    "dns-forward-max=2000",  # the responder lets each port have 100
+)
 
 
 @cache
@@ -73,6 +81,13 @@ class LibvirtRouting:
             return [from_json(NetworkProblem, each) for each in self._helper.call("network_problems")]
         return () if os.geteuid() else _own_keeper().problems()
 
+    def probe(self) -> Sequence[ProbeStep]:
+        if self._helper is not None:
+            return [from_json(ProbeStep, each) for each in self._helper.call("probe_network")]
+        if os.geteuid():
+            raise HypervisorError("The probe needs root. Run the unit jetbridge-helper, and name its socket")
+        return _own_keeper().probe()
+
     def remove(self) -> None:
         """Remove the network from this machine. Needs root, and that no guest uses it."""
 
@@ -98,24 +113,50 @@ class LibvirtRouting:
 
     def _start(self, local: LocalNetwork, virt: Any) -> bool:
         """Return whether the network had to be started."""
-        prefix, network = IPv4Network(local.cidr).prefixlen, self._find(virt)
-        if network is not None:
-            root = parse_xml(network.XMLDesc(0))
-            if root.find(f"ip[@address='{local.gateway}'][@prefix='{prefix}']") is None:
-                if root.get("connections", "0") != "0":
-                    raise HypervisorError(
-                        f"Guests of an earlier installation use the libvirt network {HOST_NETWORK}, whose subnet is not"
-                        f" {local.cidr}. Stop them"
-                    )
-                if network.isActive():
-                    network.destroy()
-                network = None
+        network = self._find(virt)
         if network is None:
-            names = {"name": HOST_NETWORK, "uuid": _UUID, "bridge": BRIDGE, "mac": GATEWAY_MAC}
-            network = virt.networkDefineXML(_XML.format(**names, gateway=local.gateway, prefix=prefix, mtu=local.mtu))
+            network = virt.networkDefineXML(_definition(local, {}))
+        elif (wanted := _new_definition(local, parse_xml(network.XMLDesc(0)))) is not None:
+            # libvirt cannot change a running network. The keeper puts running guests on the new bridge.
+            network = virt.networkDefineXML(wanted)
+            if network.isActive():
+                logger.warning("Restarting the libvirt network %s, whose definition has changed", HOST_NETWORK)
+                network.destroy()
         if not network.autostart():
             network.setAutostart(1)
         if network.isActive():
             return False
         network.create()
         return True
+
+
+def _new_definition(local: LocalNetwork, present: Any) -> str | None:
+    """Return None if the present definition is current."""
+    ip = present.find(f"ip[@address='{local.gateway}'][@prefix='{IPv4Network(local.cidr).prefixlen}']")
+    if ip is None:
+        if present.get("connections", "0") != "0":
+            raise HypervisorError(
+                f"Guests of an earlier installation use the libvirt network {HOST_NETWORK}, whose subnet is not"
+                f" {local.cidr}. Stop them"
+            )
+        return _definition(local, {})
+    options = {each.get("value") for each in present.findall("{*}options/{*}option")}
+    if options.issuperset(_DNSMASQ_OPTIONS) and present.find(f"mtu[@size='{local.mtu}']") is not None:
+        return None
+    return _definition(local, {each.get("mac"): each.get("ip") for each in ip.findall("dhcp/host[@mac][@ip]")})
+
+
+def _definition(local: LocalNetwork, reservations: Mapping[str, str]) -> str:
+    """``reservations`` has the address of each MAC address."""
+    hosts = {GATEWAY_MAC: local.gateway, **reservations}
+    return _XML.format(
+        name=HOST_NETWORK,
+        uuid=_UUID,
+        bridge=BRIDGE,
+        mac=GATEWAY_MAC,
+        mtu=local.mtu,
+        gateway=local.gateway,
+        prefix=IPv4Network(local.cidr).prefixlen,
+        reservations="".join(f"<host mac={quoteattr(mac)} ip={quoteattr(ip)}/>" for mac, ip in hosts.items()),
+        options="".join(f"<dnsmasq:option value={quoteattr(each)}/>" for each in _DNSMASQ_OPTIONS),
+    )

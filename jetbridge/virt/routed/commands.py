@@ -11,7 +11,7 @@ from typing import Any
 from jetbridge.errors import HypervisorError
 
 TIMEOUT_SECONDS = 60
-_PACKAGES = {"ip": "iproute2", "nft": "nftables", "wg": "wireguard-tools"}
+_PACKAGES = {"conntrack": "conntrack", "ip": "iproute2", "nft": "nftables", "wg": "wireguard-tools"}
 
 
 def find(program: str) -> str | None:

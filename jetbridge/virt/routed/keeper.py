@@ -1,4 +1,4 @@
-"""Applies updates to this machine, and restores its state after a boot, a flush or a change of its devices."""
+"""Applies updates to this machine, and restores its state after a boot, a flush or a change of its devices or sysctls."""
 
 from __future__ import annotations
 
@@ -11,17 +11,16 @@ import socket
 import subprocess
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
-from jetbridge.errors import HypervisorError
+from jetbridge.errors import HypervisorError, error_text
 from jetbridge.model.host_network import (
     BRIDGE,
     TAP_PREFIX,
-    WIREGUARD,
     FilterRule,
     LocalNetwork,
     NetworkProblem,
@@ -30,23 +29,25 @@ from jetbridge.model.host_network import (
     tap_name,
     updated,
 )
-from jetbridge.model.subnet_choice import overlap
-from jetbridge.reasons import some
-from jetbridge.virt.routed import bridge, ruleset, wireguard
+from jetbridge.model.network_problems import ProbeStep
+from jetbridge.virt.routed import bridge, flows, probe, ruleset, uplinks, way_out_problems, wireguard
 from jetbridge.virt.routed.commands import find, run
 from jetbridge.virt.routed.lan import Device, Lan
+from jetbridge.virt.routed.path_mtu import PathMtus
+from jetbridge.virt.routed.problems import JOURNAL, find_problems
 from jetbridge.virt.routed.ruleset import Ruleset, Surroundings
 from jetbridge.virt.routed.store import Store
 from jetbridge.virt.routed.validation import require_free, validate
 
 logger = logging.getLogger(__name__)
 
-UNIT = "jetbridge-network.service"
 CHECK_SECONDS, RETRY_SECONDS, PAUSE_SECONDS = 60.0, 3.0, 0.5
 """The time between checks without an event, after a failure, and at least."""
+LOOSE_SECONDS = 2.0
+"""A tap device that is off the bridge for this long is not one that libvirt is setting up."""
 _NETLINK_GROUPS = {
     12: 1 << 6,  # NETLINK_NETFILTER: changes of nftables
-    socket.NETLINK_ROUTE: 0x1 | 0x10 | 0x40,  # links, IPv4 addresses and IPv4 routes
+    socket.NETLINK_ROUTE: 0x1 | 0x10 | 0x40 | 1 << 23,  # links, and the addresses, routes and sysctls of IPv4
 }
 
 
@@ -58,6 +59,8 @@ class Keeper:
         self._loaded: tuple[str, Ruleset] | None = None
         self._warnings: dict[str, str] = {}
         self._watching = threading.Lock()
+        self._loose_since: dict[int, float] = {}  # by the index of the tap device
+        self._paths, self._is_fit_due = PathMtus(), threading.Event()
 
     @contextmanager
     def _locked(self) -> Iterator[NetworkState | None]:
@@ -99,7 +102,8 @@ class Keeper:
                     logger.info("The routed network has changed: %d ports here, %d in all, %d other hosts", *counts)
                     self._store.save(state, update)
             finally:  # a full disk must not keep a removed rule in force
-                self._enforce(state, lan)
+                self._enforce(state, lan, moved=wireguard.moved_peers(before, state))
+                flows.end_outdated(before, state, update)
         return True
 
     def restore(self) -> None:
@@ -108,6 +112,17 @@ class Keeper:
             with self._locked() as state:
                 if state is not None:
                     self._enforce(state, Lan.read(), is_repair=True)
+
+    def fit_tunnel(self) -> None:
+        """Fit the tunnel's MTU to the paths. That can take seconds, so it holds no lock."""
+        if (state := self._stored()) is not None:
+            self._paths.fit(state)
+
+    def _stored(self) -> NetworkState | None:
+        if not self.is_in_use:
+            return None
+        with self._locked() as state:
+            return state
 
     def remove(self) -> None:
         """Remove the tables, routes, WireGuard device and state. No guest may be on the network."""
@@ -120,7 +135,7 @@ class Keeper:
                 run("nft", "-f", "-", stdin=ruleset.REMOVE)
             self._store.remove()
 
-    def _enforce(self, state: NetworkState, lan: Lan, *, is_repair: bool = False) -> None:
+    def _enforce(self, state: NetworkState, lan: Lan, *, is_repair: bool = False, moved: Collection[str] = ()) -> None:
         floating = _floating_devices(state.local, lan)
         surroundings = _surroundings(floating, lan)
         marker, found = _marker(state, surroundings), _loaded_marker()
@@ -131,11 +146,23 @@ class Keeper:
                 logger.warning("Loaded the routed network's rules, which were missing or outdated")
             if found is None and lan.has(BRIDGE):
                 _restart_libvirt()
+        if bridge.mend(state.local, lan):
+            logger.warning("Restored the bridge %s, which was missing, down or without its address", BRIDGE)
+            lan = Lan.read()
         bridge.configure(state.local, floating, lan)
+        if is_repair:
+            self._plug_loose_taps(state.local, lan)
         # Guests also run on a host that cannot connect to the others. `doctor` reports it.
-        self._warn_once(
-            "connect to the other hosts", partial(wireguard.configure, state, self._store.private_key(), lan)
-        )
+        connect = partial(wireguard.configure, state, self._store.private_key(), lan, moved)
+        self._warn_once("connect to the other hosts", connect)
+
+    def _plug_loose_taps(self, local: LocalNetwork, lan: Lan) -> None:
+        loose = bridge.loose_taps(local, lan) if lan.is_up(BRIDGE) else {}
+        now = time.monotonic()
+        self._loose_since = {index: self._loose_since.get(index, now) for index in loose.values()}
+        if due := [tap for tap, index in loose.items() if now - self._loose_since[index] >= LOOSE_SECONDS]:
+            logger.warning("Putting the guests' devices %s back on the bridge", ", ".join(due))
+            bridge.plug(due, local.mtu)
 
     def _load(self, rendered: Ruleset, marker: str, found: str | None) -> None:
         loaded, self._loaded = self._loaded, None
@@ -151,10 +178,10 @@ class Keeper:
         """Return whether the work succeeded. Log its error unless it is the same as last time."""
         try:
             work()
-        except HypervisorError as error:
-            if self._warnings.get(what) != error.message:
-                logger.error("Could not %s; will retry: %s", what, error.message)
-            self._warnings[what] = error.message
+        except (HypervisorError, OSError) as error:
+            if self._warnings.get(what) != (text := error_text(error)):
+                logger.error("Could not %s; will retry: %s", what, text)
+            self._warnings[what] = text
             return False
         self._warnings.pop(what, None)
         return True
@@ -170,6 +197,7 @@ class Keeper:
             while not self.is_in_use:
                 time.sleep(RETRY_SECONDS)
             stack.enter_context(self._store.locked("watcher"))  # one process watches, and another takes over
+            threading.Thread(target=self._keep_tunnel_fit, name="network-mtu", daemon=True).start()
             events = []
             for protocol, groups in _NETLINK_GROUPS.items():
                 events.append(stack.enter_context(socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, protocol)))
@@ -185,14 +213,45 @@ class Keeper:
                 except Exception:
                     logger.exception("Could not restore the routed network; will retry")
                     is_restored = False
+                self._is_fit_due.set()
                 time.sleep(PAUSE_SECONDS)
-                waiting.poll(1000 * (CHECK_SECONDS if is_restored else RETRY_SECONDS))
+                is_settled = is_restored and not self._loose_since
+                waiting.poll(1000 * (CHECK_SECONDS if is_settled else RETRY_SECONDS))
+
+    def _keep_tunnel_fit(self) -> None:
+        while self._is_fit_due.wait():
+            self._is_fit_due.clear()
+            self._warn_once("fit the tunnel's MTU", self.fit_tunnel)
+            time.sleep(RETRY_SECONDS)
 
     def problems(self) -> list[NetworkProblem]:
         if not self.is_in_use:
             return []
         with self._locked() as state:
-            return [] if state is None else list(_problems(state, Lan.read()))
+            if state is None:
+                return []
+            lan, found = Lan.read(), []
+            floating = _floating_devices(state.local, lan)
+            if _loaded_marker() != _marker(state, _surroundings(floating, lan)):
+                cause = "the routed network's nftables tables are missing or outdated"
+                found.append(NetworkProblem("network.rules", cause, JOURNAL))
+            return [*found, *find_problems(state, lan), *way_out_problems.problems(state.local, floating, lan)]
+
+    def probe(self) -> list[ProbeStep]:
+        """Updates wait while the scratch ports exist. These are never stored, so the watcher removes them after a kill."""
+        if self._stored() is None:
+            raise HypervisorError("This host is not on the routed network")
+        with self._locked() as state:
+            assert state is not None
+            if not (lan := Lan.read()).is_up(BRIDGE):
+                return [ProbeStep("gateway", False, f"the bridge {BRIDGE} is missing or down")]
+            extended, ports = probe.with_scratch_ports(state)
+            try:
+                self._enforce(extended, lan)
+                steps = probe.guest_steps(extended, ports)
+            finally:
+                self._enforce(state, Lan.read())
+        return [*steps, *probe.host_steps(state)]
 
 
 def _restart_libvirt() -> None:
@@ -250,7 +309,8 @@ def _floating_devices(local: LocalNetwork, lan: Lan) -> dict[str, Device]:
 
 
 def _surroundings(floating: dict[str, Device], lan: Lan) -> Surroundings:
-    return Surroundings({address: device.name for address, device in floating.items()}, lan.private_bridges)
+    devices, physical = {address: device.name for address, device in floating.items()}, uplinks.devices(lan)
+    return Surroundings(devices, lan.private_bridges, physical, uplinks.subnets(lan, physical))
 
 
 def _marker(state: NetworkState, surroundings: Surroundings) -> str:
@@ -264,48 +324,3 @@ def _loaded_marker() -> str | None:
         first, second = (re.findall(r'comment "(\w+)"', text) for text in listed)
         return str(first[0]) if first and first == second else None
     return None
-
-
-def _problems(state: NetworkState, lan: Lan) -> Iterator[NetworkProblem]:
-    local, journal = state.local, "see `journalctl -u jetbridge-network -u jetbridge-helper`"
-    floating = _floating_devices(local, lan)
-    if _loaded_marker() != _marker(state, _surroundings(floating, lan)):
-        yield NetworkProblem("network.rules", "the routed network's nftables tables are missing or outdated", journal)
-    if used := overlap(local.cidr, lan.subnets):
-        cause = f"the route to {used} overlaps the routed network {local.cidr}, whose addresses lead only to guests"
-        yield NetworkProblem("network.subnet", cause, "renumber that network, if this host must reach all of it")
-    for port in local.ports:
-        if port.floating_ip and port.enabled and port.floating_ip not in floating:
-            cause = f"the floating IP {port.floating_ip} is on no LAN of this host, or is its own address or gateway"
-            yield NetworkProblem("network.floating-ip", cause, "move the server, or give it another floating IP")
-    if _is_unit_stopped():
-        cause = f"{UNIT} is not running, so nothing restores the rules while Jetbridge is stopped"
-        fix = f"run `jetbridge files {UNIT} > /etc/systemd/system/{UNIT}` and `systemctl enable --now {UNIT}`"
-        yield NetworkProblem("network.unit", cause, fix)
-    if state.peers:
-        yield from _peer_problems(state, lan, journal)
-
-
-def _is_unit_stopped() -> bool:
-    if not (Path("/run/systemd/system").is_dir() and (systemctl := find("systemctl"))):
-        return False
-    return subprocess.run([systemctl, "is-active", UNIT], capture_output=True, check=False).returncode != 0
-
-
-def _peer_problems(state: NetworkState, lan: Lan, journal: str) -> Iterator[NetworkProblem]:
-    cut_off, port = "so guests cannot reach those of other hosts", state.local.wireguard_port
-    if find("wg") is None:
-        yield NetworkProblem("network.wireguard", f"wg is missing, {cut_off}", "run `apt install wireguard-tools`")
-    elif not lan.has(WIREGUARD):
-        fix = f"run `modprobe wireguard` or `apt install wireguard-go`, and {journal}"
-        yield NetworkProblem("network.wireguard", f"the device {WIREGUARD} is missing, {cut_off}", fix)
-    elif (live := wireguard.read()).port != port or not lan.is_up(WIREGUARD):
-        fix = f"if another program has the port, set [wireguard]port; {journal}"
-        yield NetworkProblem("network.wireguard", f"WireGuard does not listen on UDP port {port}, {cut_off}", fix)
-    elif silent := [
-        f"{host} ({wireguard.endpoint_of(peer) or 'no address'})"
-        for host, peer in sorted(state.peers.items())
-        if peer.key not in live.peers or not live.peers[peer.key].is_connected
-    ]:
-        fix = f"if they are up, open UDP port {port} here or their port there, or correct [wireguard]address"
-        yield NetworkProblem("network.peer", f"no WireGuard session with {some(silent)}, {cut_off}", fix)

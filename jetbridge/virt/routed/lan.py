@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from ipaddress import IPv4Address, IPv4Interface, IPv4Network
 from typing import Any
 
-from jetbridge.model.host_network import BRIDGE, WIREGUARD, HostFacts
+from jetbridge.model.host_network import BRIDGE, LEVEL, WIREGUARD, HostFacts
 from jetbridge.virt.routed.commands import ip_json
 
 _PRIVATE_BRIDGE = re.compile(r"(virbr|docker|podman|cni-podman|cni|lxcbr|lxdbr|incusbr)\d+|br-[0-9a-f]{12}")
 _PLAIN_NAME = re.compile(r"[\w.@+-]+", re.ASCII)  # can be written in the input of nft and ip
 _OWN_DEVICES = (BRIDGE, WIREGUARD)
+ROUTE_PROTOCOL = "174"
+"""Marks our routes. No routing daemon uses this number."""
 
 
 def private_bridges(interfaces: Sequence[Any]) -> set[str]:
@@ -47,12 +49,28 @@ class Lan:
         return any(each.get("ifname") == name for each in self.interfaces)
 
     def is_up(self, name: str) -> bool:
-        return any(each.get("ifname") == name and "UP" in each["flags"] for each in self.interfaces)
+        return "UP" in self.interface(name).get("flags", ())
+
+    def interface(self, name: str) -> Mapping[str, Any]:
+        """Return an empty mapping if there is no such device."""
+        return next((each for each in self.interfaces if each.get("ifname") == name), {})
+
+    def mtu(self, name: str) -> int | None:
+        return self.interface(name).get("mtu")
+
+    def has_address(self, name: str, address: str) -> bool:
+        return any(each.get("local") == address for each in self.interface(name).get("addr_info", ()))
 
     def destinations(self, device: str) -> set[IPv4Network]:
-        """Return the destinations of the routes that were added to a device."""
-        added = (each for each in self.routes if each.get("dev") == device and each.get("protocol") == "static")
-        return {IPv4Network(each["dst"]) for each in added if each["dst"] != "default"}
+        """Return the destinations of our own routes to a device."""
+        in_main_table = (each for each in self.routes if each.get("dev") == device and "table" not in each)
+        return {IPv4Network(each["dst"]) for each in in_main_table if each.get("protocol") == ROUTE_PROTOCOL}
+
+    @property
+    def uplinks(self) -> tuple[str, ...]:
+        """The devices of the default routes, those of the main table first."""
+        ordered = sorted(self._default_routes, key=lambda hop: "table" in hop)
+        return tuple(dict.fromkeys(hop["dev"] for hop in ordered if "dev" in hop))
 
     @cached_property
     def _default_routes(self) -> list[Any]:
@@ -119,4 +137,5 @@ class Lan:
         return None if own is None else str(IPv4Interface(f"{own['local']}/{own['prefixlen']}").network)
 
     def facts(self, key: str | None = None) -> HostFacts:
-        return HostFacts(tuple(str(address) for address, _ in self._addresses), self.gateways, self.subnets, key)
+        addresses = tuple(str(address) for address, _ in self._addresses)
+        return HostFacts(addresses, self.gateways, self.subnets, key, LEVEL)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import subprocess
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from ipaddress import IPv4Network, ip_address
@@ -12,10 +12,12 @@ from itertools import chain
 
 from jetbridge.errors import HypervisorError
 from jetbridge.model.host_network import WIREGUARD, NetworkState, Peer
+from jetbridge.virt.routed.bridge import set_sysctl
 from jetbridge.virt.routed.commands import TIMEOUT_SECONDS, find, run
-from jetbridge.virt.routed.lan import Lan
+from jetbridge.virt.routed.lan import ROUTE_PROTOCOL, Lan
 
-MTU = 1420
+OVERHEAD = 80
+"""The bytes that WireGuard adds to a packet, over IPv6. A new device has room for them on Ethernet."""
 KEEPALIVE_SECONDS = 25
 """Both ends keep sending, which opens stateful firewalls and NAT, and shows whether the other end answers."""
 SESSION_SECONDS = 180
@@ -28,6 +30,10 @@ class LivePeer:
     endpoint: str
     addresses: frozenset[str]
     is_connected: bool
+
+    @property
+    def address(self) -> str:
+        return self.endpoint.rpartition(":")[0].strip("[]")
 
 
 @dataclass(frozen=True)
@@ -49,13 +55,24 @@ def read() -> LiveDevice:
     return LiveDevice(private_key, int(port), peers)
 
 
-def configure(state: NetworkState, private_key: str, lan: Lan) -> None:
-    """Raises ``HypervisorError``. A host without peers has no device, and so opens no port."""
+def moved_peers(before: NetworkState | None, state: NetworkState) -> set[str]:
+    """Return the keys of the peers that have a new address."""
+    if before is None or before.machines is state.machines:
+        return set()
+    earlier = {peer.key: peer.address for peer in before.peers.values()}
+    return {peer.key for peer in state.peers.values() if earlier.get(peer.key, peer.address) != peer.address}
+
+
+def configure(state: NetworkState, private_key: str, lan: Lan, moved: Collection[str] = ()) -> None:
+    """Raises ``HypervisorError`` or ``OSError``. A host without peers has no device, and so opens no port."""
     if not state.peers:
         remove(lan)
         return
     if not lan.has(WIREGUARD):
         _create()
+    for key in moved:  # the next packet of a living session would bring the old address back
+        run("wg", "set", WIREGUARD, "peer", key, "remove")
+    set_sysctl(f"conf/{WIREGUARD}/forwarding", "1")
     live = read()
     commands = list(_peer_changes(state, live))
     for start in range(0, len(commands), _PEERS_PER_COMMAND):
@@ -65,9 +82,9 @@ def configure(state: NetworkState, private_key: str, lan: Lan) -> None:
     # The two halves win over the bridge's route to the whole subnet. Each local port has a route of its own.
     halves, present = set(IPv4Network(state.local.cidr).subnets()), lan.destinations(WIREGUARD)
     if halves != present:
-        lines = [f"link set {WIREGUARD} mtu {MTU} up"]
-        lines += (f"route delete {each} dev {WIREGUARD}" for each in present - halves)
-        lines += (f"route replace {each} dev {WIREGUARD} proto static" for each in halves)
+        lines = [f"link set {WIREGUARD} up"]
+        lines += (f"route delete {each} dev {WIREGUARD} proto {ROUTE_PROTOCOL}" for each in present - halves)
+        lines += (f"route replace {each} dev {WIREGUARD} proto {ROUTE_PROTOCOL}" for each in halves)
         run("ip", "-batch", "-", stdin="\n".join(lines) + "\n")
 
 
