@@ -203,6 +203,8 @@ def _problems(report: Report) -> Lines:
         yield certificate["warning"], "red"
     for host, problem in report.get("helper_problems", {}).items():
         yield f"{host}: {problem}", "red"
+    for host, problem in report.get("network_problems", {}).items():
+        yield f"{host}: its guests are cut off: {cell(problem)}. See `jetbridge doctor --host {host}`", "red"
     for host, error in report["probe_errors"].items():
         yield f"{host}: discovery fails, its devices are unknown: {error}", "red"
     for host, error in report["report_errors"].items():

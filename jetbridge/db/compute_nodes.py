@@ -6,7 +6,7 @@ import json
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import Any
+from typing import Any, NamedTuple
 
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
@@ -216,6 +216,21 @@ def set_reported(conn: Connection, compute_node_id: int, reported: bool = True) 
     """Record whether the host's providers are in Placement. Raises ``HostNotFound``."""
     lock(conn, compute_node_id)  # the new generation makes schedulers reload the host
     conn.execute(compute_nodes.update().where(_t.id == compute_node_id).values(reported=reported))
+
+
+class HostProblems(NamedTuple):
+    helper_problem: str | None = None
+    network_problem: str | None = None
+
+
+def problems(conn: Connection, host: str) -> HostProblems:
+    query = sa.select(_t.helper_problem, _t.network_problem).where(_t.host == host, _t.deleted == 0)
+    return HostProblems(*(conn.execute(query).first() or ()))
+
+
+def set_problems(conn: Connection, host: str, found: HostProblems) -> None:
+    """Only the host's agent writes these columns, and no scheduler reads them, so no lock is needed."""
+    conn.execute(compute_nodes.update().where(_t.host == host, _t.deleted == 0).values(found._asdict()))
 
 
 def helper_problem(conn: Connection, host: str) -> str | None:

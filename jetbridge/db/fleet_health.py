@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 
 import sqlalchemy as sa
 
@@ -32,6 +32,7 @@ class FleetHealth:
     report_errors: dict[str, str]
     probe_errors: dict[str, str]
     helper_problems: dict[str, str]
+    network_problems: dict[str, str]
     down_hosts: list[str]
 
 
@@ -53,6 +54,7 @@ def read(conn: Connection, heartbeat_cutoff: datetime) -> FleetHealth:
     report_errors = sa.select(_n.host, _r.error).where(exists, _r.compute_node_id == _n.id, _r.error.is_not(None))
     probe_errors = sa.select(_n.host, _n.probe_error).where(exists, _n.probe_error.is_not(None))
     helper_problems = sa.select(_n.host, _n.helper_problem).where(exists, is_up, _n.helper_problem.is_not(None))
+    network_problems = sa.select(_n.host, _n.network_problem).where(exists, is_up, _n.network_problem.is_not(None))
     down_hosts = sa.select(_n.host).where(exists, ~is_up).order_by(_n.host).limit(NAMED_HOSTS)
     return FleetHealth(
         hosts=hosts,
@@ -64,8 +66,14 @@ def read(conn: Connection, heartbeat_cutoff: datetime) -> FleetHealth:
         report_errors=dict(conn.execute(report_errors.order_by(_n.id)).all()),
         probe_errors=dict(conn.execute(probe_errors.order_by(_n.id)).all()),
         helper_problems=dict(conn.execute(helper_problems.order_by(_n.id)).all()),
+        network_problems=dict(conn.execute(network_problems.order_by(_n.id)).all()),
         down_hosts=list(conn.scalars(down_hosts)) if up < hosts else [],
     )
+
+
+def all_up(conn: Connection, now: datetime, down_seconds: float) -> bool:
+    agents = sa.select(_s.host).where(_s.binary == COMPUTE, alive_since(now - timedelta(seconds=down_seconds)))
+    return conn.scalar(sa.select(_n.id).where(_n.deleted == 0, _n.host.not_in(agents)).limit(1)) is None
 
 
 def host_names(conn: Connection) -> list[str]:

@@ -79,6 +79,7 @@ def status(services: ServicesOf, context: ContextOf) -> Any:
         "report_errors": fleet.report_errors,
         "probe_errors": fleet.probe_errors,
         "helper_problems": fleet.helper_problems,
+        "network_problems": fleet.network_problems,
         "certificate": _certificate(services),
         "devices": dict(sorted(fleet.devices.items())),
         "other_devices": other_devices,

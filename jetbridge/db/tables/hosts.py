@@ -27,6 +27,7 @@ compute_nodes = Table(
     Column("cpu_info", long_text()),
     Column("probe_error", long_text()),  # why the last discovery failed: devices are unknown
     Column("helper_problem", long_text()),  # the privileged helper has another version, or does not respond
+    Column("network_problem", long_text()),  # what cuts its guests off
     Column("host_ip", short_text(64)),
     Column("shares", long_text()),  # JSON: the dataset shares that it offers
     Column("storage_id", short_text(64)),  # equal on hosts that share their guest folders

@@ -1,6 +1,11 @@
-"""Store network problem."""
+"""Record what cuts a host's guests off."""
 
 from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+from jetbridge.db.types import long_text
 
 revision = "0060"
 down_revision = "0059"
@@ -9,4 +14,4 @@ depends_on = None
 
 
 def upgrade() -> None:
-    pass
+    op.add_column("compute_nodes", sa.Column("network_problem", long_text()))
