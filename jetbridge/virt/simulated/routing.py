@@ -7,7 +7,9 @@ import hashlib
 from collections.abc import Sequence
 from ipaddress import IPv4Network
 
+from jetbridge.errors import NotSupported
 from jetbridge.model.host_network import LEVEL, HostFacts, NetworkProblem, NetworkUpdate, updated
+from jetbridge.model.network_problems import ProbeStep
 from jetbridge.model.routed import HOST_NETWORK
 from jetbridge.virt.connection import HypervisorEvent
 from jetbridge.virt.routed.validation import require_free, validate
@@ -43,3 +45,6 @@ class SimulatedRouting:
 
     def problems(self) -> Sequence[NetworkProblem]:
         return ()
+
+    def probe(self) -> Sequence[ProbeStep]:
+        raise NotSupported(reason=f"{self._machine.host} is a simulated host, which carries no packets")
