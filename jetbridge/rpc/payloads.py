@@ -179,6 +179,23 @@ class CheckMove(OneServer):
     may_wait: bool  # the workflow can join the queue
 
 
+class PromisedDisk(TypedDict):
+    host: str
+    server_uuid: str | None  # the server that is to get the space
+    before_queue: bool  # only reservations count
+
+
+class CheckDevices(OneServer):
+    host: str
+    addresses: list[str]  # of PCI devices
+    allocation: dict[str, dict[str, int]]  # of vGPUs and accelerators
+    is_repair: bool
+
+
+class CheckRequest(OneServer):
+    spec: dict[str, Any]
+
+
 class ReloadFleet(TypedDict):
     check_only: NotRequired[bool]
 
@@ -210,6 +227,9 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "change_reservation": Method(ChangeReservation, replies.Change),
         "review_reservations": Method(Empty),
         "check_promises": Method(RequestSpecs, replies.MoveCheck),
+        "promised_disk": Method(PromisedDisk, replies.PromisedDisk),
+        "check_devices": Method(CheckDevices, replies.BrokenPromise),
+        "check_request": Method(CheckRequest, replies.BrokenPromise),
         "audit_promises": Method(Empty, replies.Audit),
         "extend_time_limit": Method(ExtendTimeLimit),
         "describe_filters": Method(Empty, replies.Filters),

@@ -81,6 +81,14 @@ class MoveCheck(TypedDict):
     rules: list[str]  # the rule name of each reason for the refusal
 
 
+class BrokenPromise(TypedDict):
+    promise: str | None  # a description for the caller, or None if no promise is in the way
+
+
+class PromisedDisk(BrokenPromise):
+    gb: int  # what must stay free
+
+
 class ImageRefusals(TypedDict):
     refusals: list[str]
 
