@@ -184,6 +184,10 @@ class Examination(TypedDict):
     findings: list[dict[str, str]]  # from Finding.to_message
 
 
+class NetworkProbe(TypedDict):
+    steps: list[dict[str, Any]]  # the fields of ProbeStep
+
+
 class Hardware(TypedDict):
     machine: dict[str, str]
     functions: dict[str, dict[str, Any]]  # by PCI address or mdev UUID

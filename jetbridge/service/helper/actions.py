@@ -227,6 +227,11 @@ def network_problems(machine: Machine, caller: Caller) -> object:
     return [asdict(problem) for problem in machine.network.problems()]
 
 
+def probe_network(machine: Machine, caller: Caller) -> object:
+    """Send packets to the gateway and to the other hosts. The caller chooses no address."""
+    return [asdict(step) for step in machine.network.probe()]
+
+
 def version(machine: Machine, caller: Caller) -> str:
     return __version__
 
@@ -236,6 +241,7 @@ ACTIONS: Mapping[str, Callable[..., object]] = {
     "apply_network": apply_network,
     "network_key": network_key,
     "network_problems": network_problems,
+    "probe_network": probe_network,
     "change_port": change_port,
     "device_users": device_users,
     "kernel_messages": kernel_messages,

@@ -32,6 +32,7 @@ _PERIODIC_REQUEST_PREFIXES = tuple(
         b"find_guest_address",
         b"version",
         b"network_key",
+        b"network_problems",
         b"apply_network",
     )
 )
