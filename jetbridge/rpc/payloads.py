@@ -66,6 +66,10 @@ class ExportDisks(OneServer):
     storage: str
 
 
+class MeasureDisks(ExportDisks):
+    virtual_sizes: NotRequired[bool]  # the guest must be stopped
+
+
 class OpenDisk(ExportDisks):
     name: str
     with_base: bool
@@ -249,7 +253,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "external_event": Method(ExternalEvent),
         "export_disks": Method(ExportDisks, replies.ExportedDisks),
         "open_disk": Method(OpenDisk, replies.DataEndpoint, (1, 1)),
-        "measure_disks": Method(ExportDisks, replies.DiskUsage),
+        "measure_disks": Method(MeasureDisks, replies.DiskUsage),
         "export_volume": Method(OneVolume, replies.ExportedVolume),
         "open_volume": Method(OneVolume, replies.DataEndpoint),
         "deactivate_volume": Method(DeactivateVolume),

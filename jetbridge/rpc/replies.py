@@ -166,6 +166,7 @@ class DiskUsage(TypedDict):
     bytes: int
     images: dict[str, int]  # the image file under the root disk, if any: its name and size
     volume_bytes: NotRequired[int]  # of the server's local volumes on this host
+    virtual_sizes: NotRequired[dict[str, int]]  # of the root and the ephemeral disk, in bytes
 
 
 class Scan(TypedDict):

@@ -141,6 +141,13 @@ class Disks(ABC):
                 if _moves_with_guest(file)
             }
 
+    def virtual_sizes(self, folder: str) -> dict[str, int]:
+        """Return the bytes that a stopped guest sees of its ``root`` and ``ephemeral`` disks, if it has them."""
+        path = self.folders.path(folder)
+        files = {"root": path / self.disk_name, "ephemeral": path / EPHEMERAL_DISK}
+        with self.folders.errors(f"reading {path}"):
+            return {role: self.virtual_size(file) for role, file in files.items() if file.exists()}
+
     def measure_base(self, folder: str) -> dict[str, int]:
         """Return the name and size of the image file under the root disk, if any. The guest may be running."""
         with suppress(HypervisorError, OSError):  # a running guest of an earlier release has no record of its image
