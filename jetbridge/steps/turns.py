@@ -81,6 +81,7 @@ def begin_start(
     stay: bool = False,
     transition: states.Transition | None = None,
     preempted: bool = False,
+    wait_seconds: int | None = None,
 ) -> Operation:
     """Queue the start of a server that does not hold its whole flavor. Raises ``OverQuota``."""
     (transition or states.START).check(server)
@@ -95,5 +96,6 @@ def begin_start(
         "start_guest": True,
         "without_gpus": without_gpus,
         "preempted": preempted,
+        "wait_seconds": wait_seconds,
     }
     return workflows.begin(conn, context, server, CLAIM_AND_START, transition=transition, **details)

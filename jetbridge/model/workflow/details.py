@@ -90,6 +90,7 @@ class Details:
     layout: str = ""  # the guest's machine version and PCI addresses before it left its folder
     failed_starts: list[dict[str, Any]] = field(default_factory=list)  # each a ``FailedStart``
     allocation_before: Allocation | None = None  # in Placement, before an exchange of cards that has not ended
+    wait_seconds: int | None = None  # of a start or unshelve, in the queue. None: as its flavor's copy says
     upload: dict[str, str] | None = None  # the ``key`` and ``host`` of restored disks that replace an image
 
     def host_of(self, site: Site) -> str | None:
