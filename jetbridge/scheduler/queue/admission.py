@@ -114,7 +114,7 @@ class Admissions:
             key, may_preempt = shape_key(conn, spec, excluded), _may_preempt(conn)
         turnover = timedelta(seconds=self.settings.queue_grace_seconds + self.settings.queue_cleaning_seconds)
         entry = Entry(spec.instance_uuid, operation.id, spec.project_id, key, operation.created_at)
-        if earlier is not None and earlier.since is not None and self._has_moved(earlier, spec):
+        if earlier is not None and earlier.since is not None and self._has_just_moved(earlier, spec, operation):
             # It has had its turn, and comes first on the host that now has its disks.
             expires = earlier.expires_at and max(earlier.expires_at, now + turnover + HAND_OVER_MARGIN)
             entry = entry._replace(expires_at=expires, protected_at=FIRST)
@@ -133,8 +133,10 @@ class Admissions:
         self.database.write(lambda conn: queue.save(conn, entry, spec, excluded))
         return True
 
-    def _has_moved(self, entry: Entry, spec: RequestSpec) -> bool:
-        """Return whether the server's disks have moved since its entry was made."""
+    def _has_just_moved(self, entry: Entry, spec: RequestSpec, operation: Operation) -> bool:
+        """Return whether the server's turn has taken its disks to another host. A drain's move is no turn."""
+        if not WORKFLOWS[operation.kind].copies_disks:
+            return False
         with self.database.read() as conn:
             home = queue.request(conn, entry.instance_uuid)[0].home
         return spec.home is not None and home != spec.home
