@@ -30,8 +30,8 @@ from jetbridge.compute.archives import Archives
 from jetbridge.compute.audit import audit_message
 from jetbridge.compute.devices.base import Background, CleansDevices, FollowUp, WaitsForConnection, drivers_with
 from jetbridge.compute.group_notes import GroupNotes
-from jetbridge.compute.helper_check import HelperCheck
 from jetbridge.compute.host import AgentHost, log_fields
+from jetbridge.compute.host_checks import HostChecks
 from jetbridge.compute.inventory import take_inventory
 from jetbridge.compute.load import LoadSampler
 from jetbridge.compute.operations import export, power, recovery, resume
@@ -82,7 +82,7 @@ class ComputeAgent:
         self.host = host
         self._process_handlers = process_handlers or {}
         self.providers = ProviderReport(host)
-        self._helper_check = HelperCheck(host)
+        self._checks = HostChecks(host)
         self._load = LoadSampler(host)
         self._group_notes = GroupNotes(host)
         self._inventory_lock = threading.Lock()  # an older scan must not be stored after a newer one
@@ -142,7 +142,7 @@ class ComputeAgent:
             self._run_later(f"new logins on {self.host.name}", logins.CHECK_SECONDS, self._check_logins)
 
     def _run_start_checks(self) -> None:
-        self._helper_check.run()
+        self._checks.run()
         self._check_paused_guests()
         for driver in drivers_with(WaitsForConnection, self.host.drivers):
             driver.check_connections()
@@ -177,9 +177,9 @@ class ComputeAgent:
         try:
             self._check_paused_guests()
             self._report_storage()
-            self._helper_check.run()
             self.inventory()
             self.host.routed_network.reconcile()
+            self._checks.run()
             dead = dead_owners()
             self.resume_workflows(dead)
             self._resume_cleaning(dead, starting=False)
@@ -302,6 +302,7 @@ class ComputeAgent:
         self._check_paused_guests()
         self.inventory()
         self.host.routed_network.reconcile()
+        self._checks.run()
         reconcile(self.host)
         self._report_storage()
         self._start_cleaning()
