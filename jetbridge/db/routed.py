@@ -62,6 +62,11 @@ def renumber(conn: Connection, cidr: str) -> None:
     touch(conn)
 
 
+def set_mtu(conn: Connection, mtu: int) -> None:
+    conn.execute(routed_network.update().values(mtu=mtu))
+    touch(conn)
+
+
 def get(conn: Connection) -> RoutedNetwork | None:
     row = conn.execute(_GET).first()
     return None if row is None else RoutedNetwork(row.cidr, row.mtu)
