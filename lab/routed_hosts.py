@@ -72,6 +72,10 @@ class Host(Namespace):
         self.local: LocalNetwork | None = None
         self.accepted: tuple[int, str] | None = None
 
+    def close(self) -> None:
+        self.call(self.keeper.names.remove)
+        super().close()
+
     def create_bridge(self) -> None:
         """Do what libvirt does for the routed network."""
         prefix = IPv4Network(NETWORK.cidr).prefixlen

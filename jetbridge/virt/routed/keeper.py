@@ -33,6 +33,7 @@ from jetbridge.model.network_problems import ProbeStep
 from jetbridge.virt.routed import bridge, flows, probe, ruleset, uplinks, way_out_problems, wireguard
 from jetbridge.virt.routed.commands import find, run
 from jetbridge.virt.routed.lan import Device, Lan
+from jetbridge.virt.routed.names import Names
 from jetbridge.virt.routed.path_mtu import PathMtus
 from jetbridge.virt.routed.problems import JOURNAL, find_problems
 from jetbridge.virt.routed.ruleset import Ruleset, Surroundings
@@ -58,6 +59,7 @@ class Keeper:
         self._store = store or Store()
         self._loaded: tuple[str, Ruleset] | None = None
         self._warnings: dict[str, str] = {}
+        self.names = Names(self._store.folder)
         self._watching = threading.Lock()
         self._loose_since: dict[int, float] = {}  # by the index of the tap device
         self._paths, self._is_fit_due = PathMtus(), threading.Event()
@@ -133,6 +135,7 @@ class Keeper:
             wireguard.remove(lan)
             if find("nft"):
                 run("nft", "-f", "-", stdin=ruleset.REMOVE)
+            self.names.remove()
             self._store.remove()
 
     def _enforce(self, state: NetworkState, lan: Lan, *, is_repair: bool = False, moved: Collection[str] = ()) -> None:
@@ -155,6 +158,7 @@ class Keeper:
         # Guests also run on a host that cannot connect to the others. `doctor` reports it.
         connect = partial(wireguard.configure, state, self._store.private_key(), lan, moved)
         self._warn_once("connect to the other hosts", connect)
+        self._warn_once("serve guests' names", partial(self.names.ensure, state, lan))
 
     def _plug_loose_taps(self, local: LocalNetwork, lan: Lan) -> None:
         loose = bridge.loose_taps(local, lan) if lan.is_up(BRIDGE) else {}
@@ -216,7 +220,11 @@ class Keeper:
                 self._is_fit_due.set()
                 time.sleep(PAUSE_SECONDS)
                 is_settled = is_restored and not self._loose_since
-                waiting.poll(1000 * (CHECK_SECONDS if is_settled else RETRY_SECONDS))
+                deadline = time.monotonic() + (CHECK_SECONDS if is_settled else 0)
+                # The end of a process is no event.
+                while not waiting.poll(1000 * RETRY_SECONDS):
+                    if time.monotonic() >= deadline or self.names.is_down():
+                        break
 
     def _keep_tunnel_fit(self) -> None:
         while self._is_fit_due.wait():
@@ -235,6 +243,7 @@ class Keeper:
             if _loaded_marker() != _marker(state, _surroundings(floating, lan)):
                 cause = "the routed network's nftables tables are missing or outdated"
                 found.append(NetworkProblem("network.rules", cause, JOURNAL))
+            found += self.names.problems(state, lan)
             return [*found, *find_problems(state, lan), *way_out_problems.problems(state.local, floating, lan)]
 
     def probe(self) -> list[ProbeStep]:
