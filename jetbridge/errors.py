@@ -90,6 +90,10 @@ class Conflict(JetbridgeError):
     http_status = 409
 
 
+class Promised(Conflict):
+    """The resources are free, but a reservation or a waiting request will need them."""
+
+
 class TooLarge(JetbridgeError):
     template = "{noun} is larger than the {limit} bytes allowed"
     http_status = 413

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
@@ -14,6 +14,7 @@ from jetbridge.db import request_specs, reservation_members
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.tables import compute_nodes, reservation_servers, reservations
+from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import Reservation
 
 _t, _m, _n = reservations.c, reservation_servers.c, compute_nodes.c
@@ -70,6 +71,10 @@ def checksum(conn: Connection) -> tuple[Any, ...]:
 def place(conn: Connection, uuid: str, hosts: Sequence[str], missing: int, risk: str | None, now: datetime) -> None:
     """Store the reservation's hosts, and the number of its servers for which no host has capacity."""
     _update(conn, uuid, now, nodes=_node_ids_json(conn, hosts), missing=missing, risk=risk)
+
+
+def set_request(conn: Connection, uuid: str, spec: RequestSpec, amounts: Mapping[str, int], now: datetime) -> None:
+    _update(conn, uuid, now, spec=canonical(request_specs.to_json(spec)), amounts=canonical(dict(amounts)))
 
 
 def set_end(conn: Connection, uuid: str, end: datetime, early: int, now: datetime) -> None:

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from jetbridge.errors import Invalid
+from jetbridge.model.footprint import restored
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.waiting import is_preemptible
 
 RESERVATION_HINT = "jetbridge:reservation"
 """With the value "none", a new server stays out of its project's reservations."""
@@ -62,6 +64,15 @@ class Reservation:
     def stop(self) -> datetime:
         return self.end - timedelta(seconds=self.early)
 
+    def following(self, request: RequestSpec | None) -> Reservation:
+        """Return the reservation with its server's present request, unless that cannot be reserved."""
+        if request is None or is_preemptible(request.full_flavor):
+            return self
+        return replace(self, spec=replace(restored(request), force_host=None, home=None))
+
+    def needs_the_same_as(self, other: Reservation) -> bool:
+        return _resources(self.spec) == _resources(other.spec)
+
     def has_ended(self, now: datetime) -> bool:
         return self.closed or self.end <= now
 
@@ -69,6 +80,12 @@ class Reservation:
         if self.has_ended(now):
             return "cancelled" if self.cancelled else "ended"
         return "active" if self.start <= now else "scheduled"
+
+
+def _resources(spec: RequestSpec) -> tuple[object, ...]:
+    devices = {each.request_id: each for each in spec.pci_requests}
+    groups = {each.requester_id: replace(each, providers=()) for each in spec.groups}
+    return spec.flavor, spec.numa_topology, devices, groups
 
 
 def whole_length(reservation: Reservation, others: Iterable[Reservation], gap: timedelta) -> timedelta:

@@ -10,13 +10,14 @@ from __future__ import annotations
 from bisect import bisect_left, bisect_right
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
+from dataclasses import replace
 from math import inf
 
 from jetbridge.queueing.decisions import Cause
 from jetbridge.queueing.entries import UNDATED, Booking, Hold
 from jetbridge.queueing.replay import Replay
 from jetbridge.queueing.resources import Resource, cards_of, required
-from jetbridge.queueing.state import Demand, Holder, Host, Need
+from jetbridge.queueing.state import Demand, Growth, Holder, Host, Need
 
 
 class _StepFunction:
@@ -87,6 +88,15 @@ class Calendar:
         holds = (Hold(holder, max(until, time) if holder.server == server else until) for holder, until in self.holds)
         return Calendar(self.host, holds, self.bookings, self.yielding)
 
+    def without_bookings(self, bookings: Collection[Booking]) -> Calendar:
+        return Calendar(self.host, self.holds, (each for each in self.bookings if each not in bookings), self.yielding)
+
+    def with_growth(self, growth: Growth) -> Calendar:
+        """Return a copy in which the scheduler sees the growth. The counts do not."""
+        occupancy = self.host.occupancy
+        host = self.host if occupancy is None else replace(self.host, occupancy=occupancy.with_growth(growth))
+        return Calendar(host, self.holds, self.bookings, self.yielding)
+
     def has_room(self, demand: Demand) -> bool:
         """Return whether the running servers leave enough for the demand now. Bookings are ignored."""
         return all(self.unheld(resource) >= amount for resource, amount in required(demand).items())
@@ -142,6 +152,10 @@ class Calendar:
     def refusal(self, new: Booking) -> str | None:
         """Return the scheduler's reason for refusing the booking."""
         return next((reason for each, reason in self._refused(new) if each is new), None)
+
+    def unkept(self) -> Counter[Booking]:
+        """Return the promises that the scheduler would not keep, including those to servers that have yet to claim."""
+        return Counter(replay.unkept(self.bookings) if (replay := self._replay()) else ())
 
     def lacks_devices(self, new: Booking) -> bool:
         """Return whether an undated booking would find its devices taken, or in places where it cannot use them."""

@@ -43,6 +43,10 @@ class Planner:
         self.preemptions: list[Preemption] = []
         self.staying: set[str] = set()
         self._slots = [slot for slots in self.table.slots.values() for slot in slots]  # that no request has taken
+        self._reserved_for: dict[str, list[Slot]] = {}  # by server
+        for slot in self._slots:
+            if slot.reservation.server is not None:
+                self._reserved_for.setdefault(slot.reservation.server, []).append(slot)
         self._group_hosts: dict[str | None, str] = {}
         self._held = {(each.server, each.host) for each in state.holders}
         self._copying: dict[str, set[str]] = {}  # the preemptible servers that are moving to each host
@@ -99,12 +103,32 @@ class Planner:
     def calendar(self, request: Request, host: str) -> Calendar:
         """Return the calendar that the request must fit. What its server holds counts as free, as in a resize."""
         calendar = self._own_class(request, host)
+        if request.server in self._reserved_for:
+            calendar = calendar.without_bookings(self._own_later_places(request))
+        if request.preemptible and request.home is not None:
+            calendar = self._with_copies(calendar, host)
         if (request.server, host) not in self._held:
             return calendar
         held = [holder.demand for holder, _ in calendar.holds if holder.server == request.server]
         calendar = calendar.with_leaving({request.server}, 0)
         if not remainder(request.shape.demands[host], held).needs:  # keeping its devices delays no undated promise
             calendar.bookings = [each for each in calendar.bookings if each.start < UNDATED]
+        return calendar
+
+    def _own_later_places(self, request: Request) -> list[Booking]:
+        """Return the places that are reserved for this very server. It may start in one early, and then fills it."""
+        return [
+            booking
+            for slot in self._reserved_for[request.server]
+            if slot.start > 0 and slot.holder is None and slot.reservation.flavor == request.flavor
+            for _, booking in slot.bookings
+        ]
+
+    def _with_copies(self, calendar: Calendar, host: str) -> Calendar:
+        """Add the regular servers whose disks are on their way. A server that restarted there would be preempted again."""
+        for hold in self.table.firm(host).holds:
+            if hold.holder.copying:
+                calendar = calendar.with_hold(hold)
         return calendar
 
     def _own_class(self, request: Request, host: str) -> Calendar:

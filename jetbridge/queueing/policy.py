@@ -284,7 +284,7 @@ def latest_end(state: State, server: str) -> datetime | None:
     """Return how far a server's time limit can be extended without breaking a promise or a reservation, or None for no bound."""
     table, bounds = with_promises(state).table, []
     for slot in (slot for slots in table.slots.values() for slot in slots):
-        if server in (slot.heir, slot.holder and slot.holder.server):
+        if server in (slot.heir, slot.early_user, slot.holder and slot.holder.server):
             table.unbook(slot)
     for holder in state.holders:
         if holder.server != server or holder.preemptible or holder.ends is None or holder.host not in table.hosts:

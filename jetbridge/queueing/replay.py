@@ -36,7 +36,7 @@ class Replay:
         }
         self._end(0)
         self._unclaimed = [
-            Booking(holder.demand, 0, until, Cause.QUEUED, holder.arrival)
+            Booking(holder.demand, 0, until, Cause.RESERVED if holder.reservation else Cause.QUEUED, holder.arrival)
             for holder, until in present
             if holder.arrival is not None and until
         ]
@@ -59,6 +59,12 @@ class Replay:
             if reason := self._arrive(booking) if booking.start < UNDATED else self._try_undated(booking):
                 found.append((booking, reason))
         return found
+
+    def unkept(self, bookings: Iterable[Booking]) -> list[Booking]:
+        """Return the servers that have yet to claim, and the bookings, that the scheduler would refuse."""
+        unclaimed, self._unclaimed = self._unclaimed, []
+        refused = [each for each in unclaimed if self._claim(each)]
+        return refused + [booking for booking, _ in self.refused(bookings)]
 
     def has_devices(self, bookings: Iterable[Booking], arrival: Arrival) -> bool:
         """Return whether the arrival's devices are free after everything that has a date."""

@@ -134,12 +134,8 @@ def latest_stop(state: State, reservation: Reservation, wanted: datetime) -> dat
 
     def breaks_a_promise(end: datetime) -> bool:
         after = with_promises(with_end(state, reservation.id, end))
-        turns = _turns(after)
-        return bool(
-            _missing(after.table) - _missing(before.table)
-            or _heirs(before.table, reservation) - _heirs(after.table, reservation)
-            or any(turns.get(server, inf) > time for server, time in _turns(before).items() if time < UNDATED)
-        )
+        lost_heirs = _heirs(before.table, reservation) - _heirs(after.table, reservation)
+        return bool(newly_at_risk(before, after) or lost_heirs or delays_a_request(before, after))
 
     if not breaks_a_promise(wanted):
         return wanted
@@ -148,6 +144,16 @@ def latest_stop(state: State, reservation: Reservation, wanted: datetime) -> dat
     stops = (start - timedelta(seconds=state.rules.turnover) for start in starts)
     ends = [reservation.end, *sorted(stop for stop in stops if reservation.end < stop < wanted)]
     return ends[bisect_left(ends, True, lo=1, key=breaks_a_promise) - 1]
+
+
+def newly_at_risk(before: Planner, after: Planner) -> list[str]:
+    """Return the reservations that have lost a place."""
+    return list(_missing(after.table) - _missing(before.table))
+
+
+def delays_a_request(before: Planner, after: Planner) -> bool:
+    turns = _turns(after)
+    return any(turns.get(server, inf) > time for server, time in _turns(before).items() if time < UNDATED)
 
 
 def _turns(planner: Planner) -> dict[str, float]:

@@ -34,6 +34,18 @@ class Arrival(NamedTuple):
     keeps_disk: bool = False
 
 
+class Growth(NamedTuple):
+    """More of one host, for a ``server`` that is on it or for a volume. ``devices`` has the pool of each device.
+
+    The devices of a repair replace failed ones, and are freed with the server's others. Any other growth is for ever.
+    """
+
+    server: str | None = None
+    disk_gb: int = 0
+    devices: tuple[str, ...] = ()
+    is_repair: bool = False
+
+
 class Occupancy(Protocol):
     """One host with some servers on it, judged by the real scheduler. Immutable, and its methods are pure."""
 
@@ -45,6 +57,9 @@ class Occupancy(Protocol):
 
     def has_devices(self, arrival: Arrival) -> bool:
         """Return whether the server would fit if only the devices of the others were in its way."""
+
+    def with_growth(self, growth: Growth) -> Occupancy:
+        """Return the host after the growth."""
 
 
 @dataclass(frozen=True)

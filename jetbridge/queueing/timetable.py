@@ -22,7 +22,8 @@ class Slot:
     """The place of one server in a reservation. It is unused from ``start`` on, and ``missing`` if no host has room.
 
     ``holder`` runs in it until then. If that server's host cannot keep the whole place, it is booked ``apart`` from the
-    server. ``heir`` carries on into it from an earlier reservation.
+    server. ``heir`` carries on into it from an earlier reservation. An ``early_user`` is the server that the
+    reservation was made for, if that holds the place outside any reservation.
     """
 
     reservation: Reservation
@@ -33,6 +34,7 @@ class Slot:
     apart: bool = False
     missing: bool = False
     heir: str | None = None
+    early_user: str | None = None
     bookings: list[tuple[str, Booking]] = field(default_factory=list)
 
 
@@ -170,8 +172,21 @@ class Timetable:
             slots.append(Slot(reservation, holder.host, self.free_at(holder), end, holder))
             if holder.host in unused:
                 unused.remove(holder.host)
-        slots += [Slot(reservation, host, start, end) for host in unused]
+        for host in unused:
+            if (user := self._early_user(reservation, host)) is None:
+                slots.append(Slot(reservation, host, start, end))
+            else:
+                slots.append(Slot(reservation, host, max(start, self.free_at(user)), end, early_user=user.server))
         return slots[: len(reservation.hosts)]
+
+    def _early_user(self, reservation: Reservation, host: str) -> Holder | None:
+        """Return the server that the reservation was made for, if it holds a whole place on the host by itself."""
+        if reservation.server is None or host not in self.hosts or host not in reservation.shape.demands:
+            return None
+        for holder, _ in self._holds.get(host, ()):
+            if holder.name == reservation.server and holder.reservation is None and not holder.preemptible:
+                return holder if remainder(reservation.shape.demands[host], [holder.demand]) == Demand() else None
+        return None
 
     def _enter_reservations(self) -> None:
         """Keep each slot on its host if possible, older reservations first. Only then move the others."""

@@ -7,10 +7,13 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from jetbridge.db import reservation_members, servers, time_limits
+from jetbridge.db import quota_usage, reservation_members, reservations, servers, time_limits
 from jetbridge.db.connection import Connection
+from jetbridge.model.footprint import restored
+from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import Reservation
-from jetbridge.quota.checks import Headroom
+from jetbridge.quota import demand
+from jetbridge.quota.checks import Headroom, Quotas
 from jetbridge.quota.resources import INSTANCES, Allowance, refusal
 from jetbridge.reasons import some
 
@@ -36,6 +39,18 @@ def allowances_at(
         replace(each, used=0 if each.resource == INSTANCES else each.used - freed[each.owner][each.resource])
         for each in headroom.allowances
     ]
+
+
+def require_following(
+    conn: Connection, quotas: Quotas, reservation: Reservation, spec: RequestSpec, now: datetime
+) -> None:
+    """Check what a reservation for a server would count in addition, with the server's new request. Raises ``OverQuota``."""
+    amounts = demand.of_server(restored(spec), quota_usage.device_kinds(conn))
+    grown = {name: amount for name, amount in amounts.items() if amount > reservation.amounts.get(name, 0)}
+    project, user, start = reservation.project, reservation.user, max(reservation.start, now)
+    allowances = allowances_at(conn, quotas.headroom(conn, project, user), project, user, start, reservation.server)
+    others = [each for each in reservations.current(conn, now, project) if each.id != reservation.id]
+    require_within(allowances, replace(reservation, amounts=grown, start=start), 1, others)
 
 
 def require_within(

@@ -2,10 +2,24 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
+from jetbridge.config.settings import Settings
+from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import quotas, volumes
 from jetbridge.db.connection import Connection, is_writer
+from jetbridge.quota import objects
 from jetbridge.quota.checks import Quotas
-from jetbridge.quota.resources import PER_VOLUME_GIGABYTES, UNLIMITED, VOLUME_RESOURCES, Allowance, Amounts, require
+from jetbridge.quota.resources import (
+    GIGABYTES,
+    PER_VOLUME_GIGABYTES,
+    UNLIMITED,
+    VOLUME_RESOURCES,
+    VOLUMES,
+    Allowance,
+    Amounts,
+    require,
+)
 
 
 def allowances(conn: Connection, project_id: str) -> list[Allowance]:
@@ -14,6 +28,13 @@ def allowances(conn: Connection, project_id: str) -> list[Allowance]:
         quotas.lock(conn, project_id)
     limits, used = Quotas().limits_for(conn, project_id), volumes.usage(conn, project_id)
     return [Allowance(name, limits.get(name, UNLIMITED), n) for name, n in zip(VOLUME_RESOURCES, used, strict=True)]
+
+
+def admit_new(conn: Connection, settings: Settings, project_id: str, sizes_gb: Sequence[int]) -> None:
+    """Check the volumes that new servers will create. Raises ``OverQuota`` or ``LimitReached``."""
+    if sizes_gb and not uses_cinder(settings):
+        admit(conn, project_id, {VOLUMES: len(sizes_gb), GIGABYTES: sum(sizes_gb)}, max(sizes_gb))
+        objects.VOLUMES.require_room(conn, settings, project_id, len(sizes_gb))
 
 
 def admit(conn: Connection, project_id: str, added: Amounts, volume_gb: int = 0) -> None:

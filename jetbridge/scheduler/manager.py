@@ -46,6 +46,7 @@ from jetbridge.scheduler.provider_view import ProviderView
 from jetbridge.scheduler.queue import audit
 from jetbridge.scheduler.queue.admission import NEVER_FITS, Admissions, NeverFits
 from jetbridge.scheduler.queue.forecast import queue_positions
+from jetbridge.scheduler.queue.growth import GrowthChecks
 from jetbridge.scheduler.queue.reader import StateReader
 from jetbridge.scheduler.queue.reservations import Reservations
 from jetbridge.scheduler.queue.service import QueueService
@@ -106,6 +107,7 @@ class SchedulerManager:
         self.queue = QueueService(database, settings, self._reader)
         self._reservations = Reservations(database, settings, self._reader)
         self.queue.on_pass.append(self._reservations.review)
+        self._growth = GrowthChecks(database, self._reader)
         self._explainer = Explainer(database, self._snapshot.hosts)
         self._dry_runner = DryRunner(self._options, placement, self._explainer.explain)
         self._capacity = CapacityCounter(self._options, self._view)
@@ -126,6 +128,9 @@ class SchedulerManager:
             "change_reservation": self._reservations.handle_change,
             "review_reservations": self._reservations.handle_review,
             "check_promises": self.handle_check_promises,
+            "promised_disk": self._growth.handle_promised_disk,
+            "check_devices": self._growth.handle_check_devices,
+            "check_request": self._growth.handle_check_request,
             "audit_promises": self.handle_audit_promises,
             "extend_time_limit": self._reservations.handle_extend,
             "count_capacity": self.handle_count_capacity,

@@ -254,9 +254,8 @@ def test_a_later_reservation_does_not_follow_its_server_into_the_way_of_its_star
     home = host_of(teams.cloud.show(server))
     teams.act(server, "os-stop")
     teams.wait_released(server)
-    spot = teams.flavor(gpus(1) | PREEMPTIBLE)
-    for _ in range(2):
-        teams.run(spot, "bo")
+    teams.run(teams.flavor(gpus(1) | limit("1h")), "admin", availability_zone=f"nova:{home}")
+    teams.run(teams.flavor(gpus(1) | PREEMPTIBLE), "bo")
     reservation = teams.reserve(None, server=server, start=in_hours(2))
     teams.act(server, "os-start")
     teams.active(server)

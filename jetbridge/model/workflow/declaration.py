@@ -35,6 +35,13 @@ class ImageRole(enum.Enum):
     RECOVERED_DISK = enum.auto()  # it is read
 
 
+class Takes(enum.Enum):
+    """What a workflow takes more of on a host that the scheduler has not chosen. ``steps/gate.py`` admits it."""
+
+    DISK = enum.auto()
+    DEVICE = enum.auto()
+
+
 @dataclass(frozen=True)
 class WorkflowStep:
     """``then`` follows success, and ``on_error`` a failure. Without ``then`` the operation ends, and without ``on_error``
@@ -69,6 +76,8 @@ class Workflow:
     orphans while it runs.
 
     ``needs`` says when it may start. Only a server has states, so another ``subject`` has no transition or needs.
+
+    Only a workflow that ``schedules``, or that declares what it ``takes``, may increase a host's usage.
     """
 
     transition: states.Transition | None
@@ -90,10 +99,16 @@ class Workflow:
     copies_disks: bool = False  # from the source's guest folder to the target's
     abandons_disk: bool = False  # it does not need the source's guest folder
     frees_devices: bool = False  # its server holds no GPUs afterwards
+    takes: Takes | None = None
     image: ImageRole | None = None
     # What its owner reads in the list of actions after a failure. With "ours", the hypervisor's own words are left out.
     shows_errors: Literal["all", "ours"] | None = None
     after_restore: str = "Repeat it, unless `jetbridge disks` shows an administrator a newer disk of this server."
+
+    @property
+    def schedules(self) -> bool:
+        """Whether it asks the scheduler for a host, which keeps it from what is promised to others."""
+        return WAIT in self.steps
 
     @property
     def may_wait(self) -> bool:

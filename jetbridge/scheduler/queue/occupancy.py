@@ -17,7 +17,7 @@ from jetbridge.numa.topology import GuestTopology
 from jetbridge.numa.usage import with_usage
 from jetbridge.pci.pool import Pool as PciPool
 from jetbridge.pci.pool import pool_key
-from jetbridge.queueing.state import Arrival, Pool, spare_name
+from jetbridge.queueing.state import Arrival, Growth, Pool, spare_name
 from jetbridge.scheduler.consume import consumed, predict_fit
 from jetbridge.scheduler.select import SelectionOptions
 
@@ -109,6 +109,28 @@ class HostOccupancy:
         return (
             _refusal(replace(self._hardware.empty, pools=state.pools, inventories=state.inventories), candidate) is None
         )
+
+    def with_growth(self, growth: Growth) -> HostOccupancy:
+        devices, tenants = Counter(growth.devices), dict(self._tenants)
+        if growth.is_repair and (tenant := tenants.get(str(growth.server))) is not None:
+            tenants[str(growth.server)] = tenant._replace(devices=tenant.devices + devices)
+        else:
+            tenants["growth"] = Tenant.of(devices)
+        state = replace(self.state, disk_gb_used=self.state.disk_gb_used + growth.disk_gb)
+        return self._variant(self._with_devices(state, set(devices), tenants), tenants)
+
+    def with_flavor(self, spec: RequestSpec) -> HostOccupancy:
+        """Return the host after a released server has got the flavor of ``spec``, with its disks."""
+        tenant = self._tenants.get(spec.instance_uuid)
+        if tenant is None or not tenant.is_released:
+            return self
+        changed = tenant._replace(flavor=_flavor_of(spec), disk_gb=disk_gb(spec.flavor))
+        state = replace(self.state, disk_gb_used=self.state.disk_gb_used + changed.disk_gb - tenant.disk_gb)
+        return self._variant(state, {**self._tenants, spec.instance_uuid: changed})
+
+    def _variant(self, state: HostState, tenants: Mapping[str, Tenant]) -> HostOccupancy:
+        """Return a state for one question. Its answers must not displace the cached ones."""
+        return HostOccupancy(replace(self._hardware, answers={}), state, tenants, self._placed)
 
     def _read(self, arrival: Arrival) -> tuple[Candidate, str | None]:
         """Return the arrival's request, and the tenant that it replaces."""

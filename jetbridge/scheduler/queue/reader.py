@@ -13,7 +13,7 @@ from datetime import datetime, timedelta
 from typing import TypeVar
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import holders, mobility, queue, reservation_members, reservations
+from jetbridge.db import holders, mobility, queue, request_specs, reservation_members, reservations
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -73,6 +73,11 @@ class StateReader:
             self._shapes.forget(self._stored, traits=fresh)
             return self._read(specs, excluded)
 
+    def read_as_if(self, changed: RequestSpec) -> QueueView:
+        """Read a snapshot in which the reservations for a server follow ``changed``, instead of its stored request."""
+        with self._lock:
+            return self._read((), (), changed)
+
     def locked(
         self,
         work: Callable[[Connection, QueueView], T],
@@ -102,7 +107,9 @@ class StateReader:
         with self._lock:
             return self._reserved_kind(conn, reservation, _current_servers(self._models.values()))
 
-    def _read(self, specs: Sequence[RequestSpec], excluded: Collection[str]) -> QueueView:
+    def _read(
+        self, specs: Sequence[RequestSpec], excluded: Collection[str], changed: RequestSpec | None = None
+    ) -> QueueView:
         with self._database.read() as conn:
             fleet, now = self._snapshot.hosts_in(conn), utcnow()
             self._update_hosts(conn, fleet)
@@ -121,10 +128,10 @@ class StateReader:
             asked = [shape_key(conn, spec, excluded) for spec in specs]
             stored |= {key: (spec, excluded) for key, spec in zip(asked, specs, strict=True)}
             kinds = {key: self._kind(conn, key, *each, granted) for key, each in stored.items()}
-            booked = reservations.current(conn, now)
+            booked = _following_servers(conn, reservations.current(conn, now), changed)
             starting = {*entries, *holders.in_operation(conn, [MOVE_AND_START])} if booked else set()
             kinds |= {each.id: self._reserved_kind(conn, each, on_hosts) for each in booked}
-            self._stored = stored | {each.id: (each.spec, ()) for each in booked}
+            self._stored = stored | {_reserved_key(conn, each): (each.spec, ()) for each in booked}
             requests = {uuid: kinds[each.shape] for uuid, each in entries.items()}
             requests |= {spec.instance_uuid: kinds[key] for key, spec in zip(asked, specs, strict=True)}
             movable = [on_hosts[uuid] for uuid, kind in requests.items() if _may_move(kind) and uuid in on_hosts]
@@ -148,7 +155,7 @@ class StateReader:
         # A place that followed its server during a move would take the devices that the move was meant to reach.
         promises = [each._replace(home=None) if each.server in starting else each for each in promises]
         state = State(now, [model.host for model in models.values()], held, waiting, promises, usage, self._rules, idle)
-        return QueueView(state, tuple(kinds[key] for key in asked), fleet, models, entries, kinds, servers)
+        return QueueView(state, tuple(kinds[key] for key in asked), fleet, models, entries, kinds, servers, booked)
 
     def _update_hosts(self, conn: Connection, fleet: Fleet) -> None:
         models = {}
@@ -178,7 +185,7 @@ class StateReader:
             stays = mobility.why_stay(conn, server, enabled=self._settings.move_on_start)
             spec = replace(spec, home=server.host, force_host=server.host if stays else None)
         spec = with_constraints(conn, spec, self._settings)
-        built = self._shapes.build(reservation.id, spec, (), self._empty, self._models, reserved=True)
+        built = self._shapes.build(_reserved_key(conn, reservation), spec, (), self._empty, self._models, reserved=True)
         return RequestKind.of(spec, *built)
 
     def _copy_seconds(
@@ -212,6 +219,34 @@ class StateReader:
                 request = servers.request(kinds[entry.shape], uuid, entry)
                 waiting.append(request._replace(refused_on=refused[entry.shape]) if refused else request)
         return waiting
+
+
+def _following_servers(
+    conn: Connection, stored: Sequence[StoredReservation], changed: RequestSpec | None
+) -> list[StoredReservation]:
+    """Give each reservation for a server that server's present request.
+
+    One that now needs other resources comes last until a review has stored that, so it takes no other one's place.
+    """
+    owners = [each.server for each in stored if each.server is not None]
+    if not owners:
+        return list(stored)
+    requests = request_specs.get_many(conn, owners)
+    if changed is not None:
+        requests[changed.instance_uuid] = changed
+    same: list[StoredReservation] = []
+    different: list[StoredReservation] = []
+    for reservation in stored:
+        present = reservation.following(requests.get(str(reservation.server)))
+        (same if present.needs_the_same_as(reservation) else different).append(present)
+    return same + different
+
+
+def _reserved_key(conn: Connection, reservation: StoredReservation) -> str:
+    """Return the key under which the shape is cached. The request of a reservation for a server can change."""
+    if reservation.server is None:
+        return reservation.id
+    return f"{reservation.id} {shape_key(conn, reservation.spec, ())}"
 
 
 def to_policy(reservation: StoredReservation, kind: RequestKind) -> Reservation:

@@ -12,7 +12,7 @@ from datetime import datetime, timedelta
 from functools import partial
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import holders, request_specs, reservation_members, reservations, servers, time_limits
+from jetbridge.db import holders, quota_usage, request_specs, reservation_members, reservations, servers, time_limits
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import Conflict, Forbidden, LimitReached
@@ -24,6 +24,7 @@ from jetbridge.queueing.policy import latest_end
 from jetbridge.queueing.reservations import grant, latest_stop, review, with_end
 from jetbridge.queueing.state import Reservation as PolicyReservation
 from jetbridge.queueing.state import State
+from jetbridge.quota import demand
 from jetbridge.quota.reserved import require_within
 from jetbridge.quota.resources import Allowance
 from jetbridge.rpc import payloads, replies
@@ -93,11 +94,12 @@ class Reservations:
         return {}
 
     def review(self, view: QueueView) -> None:
-        """Store what has changed: which reservations have ended, their hosts and risks, and the servers that carry on."""
+        """Store what has changed: which reservations have ended, their requests, hosts and risks, and the servers that carry on."""
         with self.database.read() as conn:
             changed = reservations.has_unclosed(conn, view.state.now) or any(_changes(conn, view.state))
+            changed = changed or bool(_with_new_requests(conn, view))
         if changed:
-            self.reader.locked(lambda conn, view: _store_review(conn, view.state))
+            self.reader.locked(_review)
 
     def handle_extend(self, context: RequestContext, payload: payloads.ExtendTimeLimit) -> replies.Done:
         """Store an extension that the API has allowed. Raises ``Conflict``."""
@@ -173,6 +175,22 @@ def _changes(conn: Connection, state: State) -> tuple[dict[str, ReservationPlace
         if chain != member.chain:
             chains[server] = chain
     return moved, dict(chains)
+
+
+def _with_new_requests(conn: Connection, view: QueueView) -> list[Reservation]:
+    """Return the reservations whose server now needs other resources, and that have a place for those."""
+    following = [each for each in view.reservations if each.server is not None]
+    stored = {each.id: each for each in reservations.current(conn, view.state.now)} if following else {}
+    changed = [each for each in following if each.id in stored and not each.needs_the_same_as(stored[each.id])]
+    placements = review(view.state) if changed else {}
+    return [each for each in changed if each.id in placements and not placements[each.id].missing]
+
+
+def _review(conn: Connection, view: QueueView) -> None:
+    for each in _with_new_requests(conn, view):
+        amounts = demand.of_server(each.spec, quota_usage.device_kinds(conn))
+        reservations.set_request(conn, each.id, each.spec, amounts, view.state.now)
+    _store_review(conn, view.state)
 
 
 def _store_review(conn: Connection, state: State) -> None:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from math import inf
@@ -16,7 +16,7 @@ from jetbridge.db.reservation_members import Membership
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.reservation import may_use_reservation
+from jetbridge.model.reservation import Reservation, may_use_reservation
 from jetbridge.model.server import Footprint
 from jetbridge.model.server_group import GroupPolicy
 from jetbridge.model.time_limit import Timer, limit_seconds
@@ -157,7 +157,8 @@ class Servers:
 class QueueView(NamedTuple):
     """One snapshot. ``asked`` has the kind of each request spec that the caller passed. ``kinds`` also covers ``entries``.
 
-    ``entries`` are by server, ``kinds`` by shape key, and ``models`` by host name.
+    ``entries`` are by server, ``kinds`` by shape key, and ``models`` by host name. ``reservations`` have their servers'
+    present requests.
     """
 
     state: State
@@ -167,3 +168,4 @@ class QueueView(NamedTuple):
     entries: Mapping[str, Entry]
     kinds: Mapping[str, RequestKind]
     servers: Servers
+    reservations: Sequence[Reservation] = ()
