@@ -200,6 +200,17 @@ class CheckRequest(OneServer):
     spec: dict[str, Any]
 
 
+class Freed(TypedDict):
+    released: list[str]  # server UUIDs
+    shelved: list[str]
+
+
+class TryRemedies(TypedDict):
+    spec: dict[str, Any]
+    exclude_hosts: list[str]
+    trials: list[Freed]
+
+
 class ReloadFleet(TypedDict):
     check_only: NotRequired[bool]
 
@@ -221,6 +232,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "select_destinations": Method(SelectDestinations, replies.Destinations),
         "select_move": Method(SelectMove, replies.MoveDestination),
         "check_move": Method(CheckMove, replies.MoveCheck),
+        "try_remedies": Method(TryRemedies, replies.Remedies),
         "dry_run": Method(DryRunRequest, replies.DryRun),
         "plan_drain": Method(PlanDrain, replies.DrainPlan),
         "count_capacity": Method(RequestSpecs, replies.Capacity),

@@ -89,6 +89,11 @@ class PromisedDisk(BrokenPromise):
     gb: int  # what must stay free
 
 
+class Remedies(TypedDict):
+    starts: list[bool]  # for each trial
+    can_wait: bool  # the queue would accept the request
+
+
 class ImageRefusals(TypedDict):
     refusals: list[str]
 
