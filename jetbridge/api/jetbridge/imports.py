@@ -33,10 +33,9 @@ from jetbridge.errors import Conflict, Invalid
 from jetbridge.findings import ERROR
 from jetbridge.model.server import Server
 from jetbridge.model.waiting import wait_seconds
-from jetbridge.quota import objects
 from jetbridge.quota import volumes as volume_quotas
 from jetbridge.quota.images import image_allowance, require_space
-from jetbridge.quota.resources import GIGABYTES, VOLUMES
+from jetbridge.steps import gate
 from jetbridge.volume import hosts as volume_hosts
 
 OTHER_PROJECT = "jetbridge:servers:import:other_project"
@@ -140,13 +139,11 @@ def _require_capacity(call: Call, plan: ImportPlan) -> None:
     with call.services.database.read() as conn:
         size = sum(each.size for each in plan.manifest.files if each.name in plan.images)
         require_space(image_allowance(conn, project), size)
-        if volumes and not uses_cinder(settings):
-            volume_quotas.admit(
-                conn, project, {VOLUMES: len(volumes), GIGABYTES: sum(volumes)}, max(volumes, default=0)
-            )
-            objects.VOLUMES.require_room(conn, settings, project, len(volumes))
-            own_disks_gb = plan.flavor.ephemeral_gb + (0 if plan.manifest.boot_volume else plan.flavor.root_gb)
-            volume_hosts.require_one_with_room(conn, sum(volumes), own_disks_gb)
+        volume_quotas.admit_new(conn, settings, project, volumes)
+    if volumes and not uses_cinder(settings):
+        own_disks_gb = plan.flavor.ephemeral_gb + (0 if plan.manifest.boot_volume else plan.flavor.root_gb)
+        check = partial(volume_hosts.require_one_with_room, volumes_gb=sum(volumes), own_disks_gb=own_disks_gb)
+        gate.check(call.services.database, call.services.bus, call.context, "volume-create", check)
     for finding in try_schedule(call, plan.flavor, None, 1, None)["findings"]:
         if finding["severity"] == ERROR and (finding["code"] == "request.quota" or not wait_seconds(plan.flavor)):
             raise Conflict(

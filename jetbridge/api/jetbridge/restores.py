@@ -46,7 +46,7 @@ from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.operation import UNFINISHED, Operation
 from jetbridge.model.server import Footprint, Server, VmState
 from jetbridge.model.volume import VolumeStatus
-from jetbridge.steps import admission, restores, workflows
+from jetbridge.steps import admission, gate, restores, workflows
 from jetbridge.volume import hosts
 
 router = APIRouter(prefix=f"{PREFIX}/restores", dependencies=[needs("jetbridge:backups:restore")])
@@ -155,7 +155,11 @@ def _restore(call: Call, server_id: str | None, volume_ids: Sequence[str], body:
         upload.receive(reader, images)
         for key, member in files.items():
             begin = partial(_begin_volume, call, key, images[member.name].id, manifest if member is boot else None)
-            _run(call, upload, call.services.database.write(begin))
+            _run(
+                call,
+                upload,
+                gate.write(call.services.database, call.services.bus, call.context, "volume-create", begin),
+            )
         if server is not None:
             by_role = {each.role: images[each.name].id for each in own_disks}
             _restore_server(call, server.uuid, by_role, upload, manifest if boot in (None, *files.values()) else None)
