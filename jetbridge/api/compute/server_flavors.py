@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from fastapi import Response
@@ -40,7 +41,7 @@ from jetbridge.model.waiting import WAIT_KEY
 from jetbridge.model.workflow import CHANGE_FLAVOR
 from jetbridge.quota import demand
 from jetbridge.quota.resources import require
-from jetbridge.steps import turns, workflows
+from jetbridge.steps import gate, turns, workflows
 
 
 class ChangeFlavor(fields.Body):
@@ -65,13 +66,13 @@ def _store(call: Call, loaded: Server, spec: RequestSpec) -> None:
         compute_nodes.lock(conn, loaded.compute_node_id)
         server, *_ = admit(call, conn, loaded.uuid, CHANGE_FLAVOR)
         require_unchanged(server, loaded)
-        claim = _claim_with_space(conn, server, spec)
+        claim = _claim_with_space(call, conn, server, spec)
         operation = workflows.begin(conn, call.context, server, CHANGE_FLAVOR)
         claims.resize(conn, replace(claim, spec=spec))
         servers.set_flavor(conn, server.uuid, spec.full_flavor)
         return operation
 
-    operation = call.services.database.write(write)
+    operation = gate.write(call.services.database, call.services.bus, call.context, CHANGE_FLAVOR, write)
     if workflows.announce(call.services.bus, call.context, operation, SOURCE) is None:
         wait_for_end(call, operation)  # so that a start can follow at once
 
@@ -80,8 +81,8 @@ def advice(call: Call, server_id: str, flavor_id: str) -> str:
     """Return a sentence that suggests this action in place of a refused resize, if it would be accepted."""
     try:
         server, spec = _plan(call, server_id, flavor_id)
-        with call.services.database.read() as conn:
-            _claim_with_space(conn, server, spec)
+        check = partial(_claim_with_space, call, server=server, spec=spec)
+        gate.check(call.services.database, call.services.bus, call.context, CHANGE_FLAVOR, check)
     except JetbridgeError:
         return ""
     return f" To change its flavor without a copy: `jetbridge change-flavor {server.uuid} {flavor_id}`."
@@ -142,8 +143,8 @@ def _require_eventual_start(call: Call, server: Server, spec: RequestSpec) -> No
         raise Conflict(f"Server {server.uuid} could never start with flavor {start.flavor.name}. {reason}") from error
 
 
-def _claim_with_space(conn: Connection, server: Server, spec: RequestSpec) -> Claim:
-    """Return the server's claim. Raises ``Conflict`` if its host has no space for the larger disks."""
+def _claim_with_space(call: Call, conn: Connection, server: Server, spec: RequestSpec) -> Claim:
+    """Return the server's claim. Raises ``Conflict`` if its host cannot spare the larger disks, or a reservation objects."""
     claim = claims.current(conn, server)
     assert claim is not None
     if shortage := disk_shortage(conn, claim, spec.flavor):
@@ -151,6 +152,8 @@ def _claim_with_space(conn: Connection, server: Server, spec: RequestSpec) -> Cl
             f"The host of server {server.uuid} has no space for the disks of flavor {spec.flavor.name}:"
             f" {shortage}. Choose a flavor with smaller disks."
         )
+    gate.require_disk(conn, claim.host, disk_gb(spec.flavor) - disk_gb(claim.spec.flavor), server.uuid)
+    gate.require_request(conn, call.services.quotas, server, spec)
     return claim
 
 

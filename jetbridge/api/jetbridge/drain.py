@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import asdict, replace
+from functools import partial
 from typing import Any
 
 from fastapi import APIRouter
@@ -24,7 +25,7 @@ from jetbridge.model.claim import Role
 from jetbridge.model.drain import Move
 from jetbridge.model.operation import UNFINISHED, Operation
 from jetbridge.model.server import Server, VmState
-from jetbridge.steps import turns, workflows
+from jetbridge.steps import gate, turns, workflows
 from jetbridge.steps.waiting import waits_in_queue
 from jetbridge.volume import drain as volume_drain
 
@@ -147,8 +148,8 @@ def _plan(call: Call, host: str, confirmed: Mapping[str, str] | None = None) -> 
 
 
 def _plan_volumes(call: Call, host: str) -> list[Move]:
-    with call.services.database.read() as conn:
-        return volume_drain.plan(conn, host, call.services.settings)
+    planned = partial(volume_drain.plan, host=host, settings=call.services.settings)
+    return gate.check(call.services.database, call.services.bus, call.context, "volume-move", planned)
 
 
 def _require_no_pending_move(server: Server, host: str) -> None:

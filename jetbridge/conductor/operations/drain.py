@@ -21,7 +21,7 @@ from jetbridge.model.drain import Move
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import Details
-from jetbridge.steps import admission, workflows
+from jetbridge.steps import admission, gate, workflows
 from jetbridge.steps.runner import Job
 from jetbridge.steps.waiting import waits_in_queue
 from jetbridge.volume import drain as volume_drain
@@ -43,7 +43,7 @@ def move_servers(settings: Settings, job: Job) -> None:
         )
         return queued
 
-    if queued := job.database.write(write):
+    if queued := gate.write(job.database, job.runner.bus, context, "volume-move", write, "conductor"):
         job.runner.send(context, queued)
 
 

@@ -20,7 +20,7 @@ from jetbridge.model.workflow.common import (
     fetch_volumes_step,
     settle_volumes_step,
 )
-from jetbridge.model.workflow.declaration import END, Workflow, WorkflowStep
+from jetbridge.model.workflow.declaration import END, Takes, Workflow, WorkflowStep
 
 EXTEND_VOLUME = "extend-volume"
 CHANGE_FLAVOR = "change-flavor"
@@ -53,18 +53,25 @@ _DETACH_VOLUME = {
 
 
 def _device_change(
-    transition: states.Transition, steps: Mapping[str, WorkflowStep], on_delete: str, rule: str, host: Host
+    transition: states.Transition,
+    steps: Mapping[str, WorkflowStep],
+    on_delete: str,
+    rule: str,
+    host: Host,
+    takes: Takes | None = None,
 ) -> Workflow:
     required = Needs(rule=rule, host=host, overlap=Overlap.DEVICE)
-    return Workflow(transition, steps, on_delete, needs=required, changes_devices=True)
+    return Workflow(transition, steps, on_delete, needs=required, changes_devices=True, takes=takes)
 
 
 NIC_CHANGES: Mapping[str, Workflow] = {
-    "attach": _device_change(states.ATTACH, _ATTACH, END, f"{_NICS_RULE}:create", Host.TRIED),
+    "attach": _device_change(states.ATTACH, _ATTACH, END, f"{_NICS_RULE}:create", Host.TRIED, Takes.DEVICE),
     "detach": _device_change(states.DETACH, _DETACH, END, f"{_NICS_RULE}:delete", Host.TRIED),
 }
 VOLUME_CHANGES: Mapping[str, Workflow] = {
-    "attach-volume": _device_change(states.ATTACH_VOLUME, _ATTACH_VOLUME, SETTLE, f"{_VOLUMES_RULE}:create", Host.UP),
+    "attach-volume": _device_change(
+        states.ATTACH_VOLUME, _ATTACH_VOLUME, SETTLE, f"{_VOLUMES_RULE}:create", Host.UP, Takes.DISK
+    ),
     "detach-volume": _device_change(
         states.DETACH_VOLUME, _DETACH_VOLUME, SETTLE, f"{_VOLUMES_RULE}:delete", Host.UP_OR_FORCED_DOWN
     ),
@@ -88,6 +95,7 @@ WORKFLOWS: Mapping[str, Workflow] = {
             "write-note": Step(SOURCE, on_error=END, if_down=END, optional=True),
         },
         needs=Needs(rule=f"{SERVERS_RULE}:resize", conditions=(needs.has_run, needs.is_released)),
+        takes=Takes.DISK,
         after_restore="The server has its new flavor all the same.",
     ),
     CHANGE_FIRMWARE: Workflow(
@@ -109,6 +117,7 @@ WORKFLOWS: Mapping[str, Workflow] = {
             conditions=(needs.has_run,),
         ),
         shows_errors="all",
+        takes=Takes.DISK,
         after_restore="The disk gets its new size at the server's next start.",
     ),
     CHANGE_CD: Workflow(
