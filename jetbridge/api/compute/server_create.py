@@ -73,6 +73,7 @@ from jetbridge.placement.host_traits import (
 )
 from jetbridge.quota import disk_growth, objects
 from jetbridge.quota import networks as network_quota
+from jetbridge.quota import volumes as volume_quota
 from jetbridge.quota.resources import METADATA_ITEMS, PORT
 from jetbridge.steps import workflows
 
@@ -183,6 +184,8 @@ def create(
         maximum = min(maximum, objects.SERVERS.admit(conn, call.services.settings, sample.project_id, minimum))
         count = quotas.admit(conn, sample, call.context.user, minimum, maximum)
         disk_growth.admit(conn, call.caller or call.context, sample.project_id, count * planned.flavor.grown_gb)
+        new_volumes_gb = [each.source.size_gb for each in planned.volumes if each.source]
+        volume_quota.admit_new(conn, call.services.settings, sample.project_id, count * new_volumes_gb)
         if planned.new.metadata:
             check_stay_property(planned.new.metadata)
             quotas.check(conn, call.context, METADATA_ITEMS, len(planned.new.metadata))
