@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from typing import Any, Literal
 
 from fastapi import Response
@@ -25,7 +26,7 @@ from jetbridge.model.flavor import Flavor
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.time_limit import limit_seconds
-from jetbridge.steps import workflows
+from jetbridge.steps import gate, workflows
 
 STOPPED_AFTER_EVACUATION_SINCE = 95
 
@@ -59,8 +60,11 @@ def resize(call: Call, server_id: str, argument: Any) -> Response:
             f"When resizing, instances must change flavor: server {server.uuid} has flavor {new.name} already."
         )
     _require_time_left(call, server, new)
+    services, spec = call.services, next_spec(call, server, spec, flavor=new)
+    keeps_reservations = partial(gate.require_request, quotas=services.quotas, server=server, spec=spec)
+    gate.check(services.database, services.bus, call.context, "resize", keeps_reservations)
     try:
-        response = start(call, server, "resize", next_spec(call, server, spec, flavor=new))
+        response = start(call, server, "resize", spec)
     except Conflict as error:
         error.message += server_flavors.advice(call, server.uuid, new.flavorid)
         raise
