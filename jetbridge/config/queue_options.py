@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from jetbridge.config.setting import integer
+from jetbridge.model.waiting import MAX_WAIT_HOURS
 
 
 @dataclass(frozen=True)
@@ -28,4 +29,11 @@ class QueueOptions:
         168,
         "Hours after which a project's device-hours count half for its place in the queue.",
         maximum=8760,
+    )
+    queue_max_wait_hours: int = integer(
+        "[queue]max_wait_hours",
+        MAX_WAIT_HOURS,
+        "The longest wait for devices that a request can ask for, if its flavor has no jetbridge:wait. 0 forbids it.",
+        minimum=0,
+        maximum=87600,
     )

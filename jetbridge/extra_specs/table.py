@@ -12,7 +12,7 @@ from jetbridge.model.idle import ALWAYS, WARNING_KEY, WHEN_KEY, WHEN_NEEDED
 from jetbridge.model.load import IDLE_KEY, REPORT_KEY
 from jetbridge.model.mobility import STAY_KEY
 from jetbridge.model.time_limit import DURATION_SYNTAX, LIMIT_KEY, MAX_KEY, parse_duration
-from jetbridge.model.waiting import PREEMPTIBLE_KEY, WAIT_KEY
+from jetbridge.model.waiting import PREEMPTIBLE_KEY, WAIT_KEY, parse_wait
 
 
 def _key(
@@ -59,6 +59,7 @@ _MACHINE = matching(r"(?-i:pc|q35|virt|pseries|s390)(-[\w.-]+)?", "a machine typ
 _BUS = one_of("virtio scsi sata ide usb fdc xen lxc uml")
 _VMWARE_RESOURCES = ("cpu", "memory", "disk_io", "vif")
 _DURATION = Syntax(parse_duration, DURATION_SYNTAX)
+_WAIT = Syntax(parse_wait, f"0, or {DURATION_SYNTAX}")
 _OFF = (False,)
 
 # fmt: off
@@ -145,7 +146,7 @@ KEYS: tuple[Key, ...] = (
     _scheduling(RELEASE_KEY, "", BOOLEAN, "A stopped server gives back its GPUs, CPUs and memory."),
     _scheduling(STAY_KEY, "", BOOLEAN, "A start never moves the released server to another host."),
     _scheduling(MAX_KEY, "", _DURATION, "The total time up to which the owner can extend the limit."),
-    _scheduling(WAIT_KEY, "", _DURATION, "How long a create, start or unshelve waits for devices instead of failing."),
+    _scheduling(WAIT_KEY, "", _WAIT, "How long a create, start or unshelve waits for devices, by default and at most. `0` forbids waiting."),
     _scheduling(PREEMPTIBLE_KEY, "", BOOLEAN, "May use idle or reserved devices, and is stopped when they are needed."),
     _scheduling(IDLE_KEY, "", _DURATION, "Warn and then release a server whose GPUs and CPUs have been idle this long."),
     _scheduling(WARNING_KEY, "", _DURATION, "The time from that warning to the release. Default: 15m."),

@@ -44,12 +44,18 @@ class Facts:
     locked_by_admin: bool = False
     needs_quiesce: bool = False
     hold: restore_hold.Hold | None = None
+    is_windows: bool = False
 
 
 def resolve(name: str, server: Server) -> Action:
     """Return what the named action means for this server: the start of a released server also claims, for example."""
     action = ACTIONS[name]
     return action.instead(server) or action
+
+
+def depends_on_image(action: Action) -> bool:
+    """Return whether the action needs the facts that come from the properties of the server's image."""
+    return action.needs.quiet_disk or action.transition in _NEW_LOGINS
 
 
 def refusal(action: Action, facts: Facts, caller: Caller) -> JetbridgeError | None:
@@ -123,6 +129,7 @@ _NEED_THE_BOOT_DISK = (
     *(states.START, states.HARD_REBOOT, states.UNSHELVE, states.EXPORT),
     *(states.RESIZE, states.MIGRATE, states.EVACUATE, states.RESCUE),
 )
+_NEW_LOGINS = (states.REKEY, states.CHANGE_PASSWORD)
 _BY_STATE: dict[VmState, _Remedies] = {
     VmState.PAUSED: [("unpause", "Unpause it to use it again.")],
     VmState.SHELVED_OFFLOADED: [("unshelve", "Unshelve it to use it again.")],
@@ -165,6 +172,12 @@ def _objections(action: Action, facts: Facts, caller: Caller) -> Iterator[tuple[
         yield Invalid(f"{instance} boots from a volume, which {needs.root_disk}."), ()
     if action.transition in _NEED_THE_BOOT_DISK and _has_lost_boot_volume(facts):
         yield Conflict(f"{instance} no longer has its boot volume. Attach it with `openstack server add volume`."), ()
+    if action.transition in _NEW_LOGINS and facts.is_windows:
+        fix = f"Reset it from an installation or recovery ISO: `jetbridge rescue {server.uuid} --image ISO`."
+        yield Conflict(f"{instance} runs Windows, which cannot take a new login from the host. {fix}"), ()
+    if action.transition is states.EXPORT and (volume := _unreadable_volume(server)):
+        cause = f"boots from a volume, and has volume {volume} in Cinder, which only a running guest's host can read"
+        yield Conflict(f"{instance} {cause}."), [("start", "Start it, and export it while it runs.")]
     yield from _eviction_objections(needs.overdue, facts, caller)
     for condition in needs.conditions:
         if unmet := condition(server):
@@ -183,6 +196,13 @@ def _has_lost_boot_volume(facts: Facts) -> bool:
         return False
     leaving = {each.details.get("volume") for each in facts.unfinished if each.kind == "detach-volume"}
     return not any(each.boots and each.uuid not in leaving for each in facts.server.attached_volumes)
+
+
+def _unreadable_volume(server: Server) -> str | None:
+    """Return a volume that every export of the server must include, and that its host cannot read now."""
+    if not server.flavor.volume_backed or server.vm_state is not VmState.STOPPED:
+        return None
+    return next((each.volume_id for each in server.attached_volumes if each.compute_node_id is None), None)
 
 
 def _state_objections(action: Action, facts: Facts) -> Iterator[tuple[JetbridgeError, _Remedies]]:

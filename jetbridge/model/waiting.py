@@ -1,4 +1,8 @@
-"""The flavor keys and the scheduler hint that let a server wait for devices, or give them up when they are needed."""
+"""How long a request waits for devices, and whether its server gives them up when they are needed.
+
+A flavor's ``jetbridge:wait`` is both the default and the longest wait. Without the key, a request waits only if it asks
+to, for at most ``[queue]max_wait_hours``.
+"""
 
 from __future__ import annotations
 
@@ -12,32 +16,54 @@ from jetbridge.pci.parsing import lenient_bool
 WAIT_KEY = "jetbridge:wait"
 PREEMPTIBLE_KEY = "jetbridge:preemptible"
 WAIT_HINT = "wait"
+MAX_WAIT_HOURS = 7 * 24
+"""The default of ``[queue]max_wait_hours``."""
 
 Hints = Mapping[str, Sequence[str]]
 
 
+def parse_wait(text: str) -> int | None:
+    """Return the seconds of a duration or of "0", or None if the text is neither."""
+    return 0 if text.strip() == "0" else parse_duration(text)
+
+
 def wait_seconds(flavor: Flavor, hints: Hints | None = None) -> int:
-    """Return how long a request may wait for devices. Pass the hints only for a create."""
-    allowed = parse_duration(flavor.extra_specs.get(WAIT_KEY, "")) or 0
+    """Return how long a request waits for devices. Pass the hints only for a create."""
+    default = parse_wait(flavor.extra_specs.get(WAIT_KEY, "")) or 0
     hinted = (hints or {}).get(WAIT_HINT)
-    return min(parse_duration(hinted[0]) or 0, allowed) if hinted else allowed
+    if not hinted:
+        return default
+    asked = parse_wait(hinted[0]) or 0
+    return min(asked, default) if WAIT_KEY in flavor.extra_specs else asked
+
+
+def longest_wait(flavor: Flavor, max_hours: int) -> int:
+    """Return the seconds for which a request may ask to wait."""
+    return wait_seconds(flavor) if WAIT_KEY in flavor.extra_specs else max_hours * 3600
+
+
+def requested_wait(flavor: Flavor, text: str, max_hours: int, field: str = "wait") -> int:
+    """Return the seconds of the wait that a request asks for. Raises ``Invalid``, naming ``field``."""
+    seconds, longest = parse_wait(text), longest_wait(flavor, max_hours)
+    if seconds is not None and seconds <= longest:
+        return seconds
+    source = f"the {WAIT_KEY} of flavor {flavor.name}" if WAIT_KEY in flavor.extra_specs else "[queue]max_wait_hours"
+    if longest:
+        fix = f"give 0, or a duration such as 90m of at most {format_duration(longest)}, {source}"
+    else:
+        fix = f"an administrator has forbidden waiting, with {source}. Leave it out"
+    raise Invalid(f"Invalid {field}={text[:40]!r}: {fix}.")
 
 
 def is_preemptible(flavor: Flavor) -> bool:
     return lenient_bool(flavor.extra_specs.get(PREEMPTIBLE_KEY))
 
 
-def check_hint(flavor: Flavor, hints: Hints) -> None:
-    """Raise ``Invalid`` unless the hint shortens the flavor's wait. With other flavors, it may be a filter plug-in's."""
+def check_hint(flavor: Flavor, hints: Hints, max_hours: int = MAX_WAIT_HOURS) -> None:
+    """Raise ``Invalid`` unless the hint asks for an allowed wait. One that is no duration may be a filter plug-in's."""
     if WAIT_KEY in hints:
         raise Invalid(f"Invalid scheduler hint {WAIT_KEY}: that is the flavor key. The hint's name is {WAIT_HINT}.")
-    allowed = wait_seconds(flavor)
-    if not allowed or WAIT_HINT not in hints:
-        return
-    text = ",".join(hints[WAIT_HINT])
-    seconds = 0 if text == "0" else parse_duration(text)
-    if seconds is None or seconds > allowed or len(hints[WAIT_HINT]) > 1:
-        raise Invalid(
-            f"Invalid scheduler hint {WAIT_HINT}={text[:40]!r}: give 0, or a duration such as 90m of at most"
-            f" {format_duration(allowed)}, the {WAIT_KEY} of flavor {flavor.name}."
-        )
+    values = hints.get(WAIT_HINT, ())
+    has_duration = any(parse_wait(each) is not None for each in values)
+    if has_duration or (values and WAIT_KEY in flavor.extra_specs):
+        requested_wait(flavor, ";".join(values), max_hours, f"scheduler hint {WAIT_HINT}")

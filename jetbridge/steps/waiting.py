@@ -6,15 +6,36 @@ import logging
 from dataclasses import replace
 from typing import Any
 
-from jetbridge.db import actions, operations
+from jetbridge.config.settings import Settings
+from jetbridge.db import actions, flavors, operations
 from jetbridge.db.connection import Connection
-from jetbridge.errors import JetbridgeError, ServiceUnavailable, WaitEnded, WaitsForDevices
+from jetbridge.errors import JetbridgeError, NotFound, ServiceUnavailable, WaitEnded, WaitsForDevices
+from jetbridge.model.flavor import Flavor
 from jetbridge.model.operation import Operation
+from jetbridge.model.waiting import WAIT_KEY, requested_wait, wait_seconds
 from jetbridge.model.workflow import WAIT, WAIT_EVENT, Details
 from jetbridge.steps import workflows
 from jetbridge.steps.runner import Job
 
 logger = logging.getLogger(__name__)
+
+
+def granted_seconds(conn: Connection, flavor: Flavor, asked: str | None, settings: Settings) -> int:
+    """Return how long a server's start or unshelve waits. Raises ``Invalid`` if it has ``asked`` for too much."""
+    flavor = with_present_key(conn, flavor)
+    return wait_seconds(flavor) if asked is None else requested_wait(flavor, asked, settings.queue_max_wait_hours)
+
+
+def with_present_key(conn: Connection, flavor: Flavor) -> Flavor:
+    """Return a server's copy of a flavor with the wait that the flavor has now, if it has one.
+
+    A wait belongs to a request and not to a server, so an admin's change reaches older servers too.
+    """
+    try:
+        wait = flavors.get(conn, flavor.flavorid).extra_specs.get(WAIT_KEY)
+    except NotFound:
+        return flavor
+    return flavor if wait is None else replace(flavor, extra_specs={**flavor.extra_specs, WAIT_KEY: wait})
 
 
 def must_wait(job: Job, error: JetbridgeError) -> bool:

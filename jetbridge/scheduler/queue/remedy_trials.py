@@ -1,0 +1,53 @@
+"""Tries the advice for a refused or waiting request: would it start if some servers were released or shelved?
+
+``jetbridge.queueing`` defines the terms, such as shape, holder and promise.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from jetbridge.db import request_specs
+from jetbridge.model.context import RequestContext
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.queueing import policy
+from jetbridge.queueing.state import Host, State
+from jetbridge.rpc import payloads, replies
+from jetbridge.scheduler.queue.guard import Guard
+from jetbridge.scheduler.queue.reader import StateReader
+from jetbridge.scheduler.queue.view import QueueView
+
+
+def try_remedies(reader: StateReader, context: RequestContext, payload: payloads.TryRemedies) -> replies.Remedies:
+    """Run the queue's policy once for each trial. Records nothing."""
+    spec = request_specs.from_json(payload["spec"])
+    view = reader.read([spec], payload["exclude_hosts"])
+    states = (_without(view.state, each) for each in payload["trials"])
+    return {
+        "starts": [_starts(view._replace(state=state), spec) for state in states],
+        "can_wait": Guard(view, [spec]).can_ever_fit(spec),
+    }
+
+
+def _without(state: State, freed: payloads.Freed) -> State:
+    """Return the state after the servers have given up their resources. A released one keeps its disks and drives."""
+    released, shelved = frozenset(freed["released"]), frozenset(freed["shelved"])
+    leaving = [each for each in state.holders if each.server in released | shelved]
+
+    def vacated(host: Host) -> Host:
+        here = frozenset(each.server for each in leaving if each.host == host.name)
+        if not here or host.occupancy is None:
+            return host
+        return replace(host, occupancy=host.occupancy.without(released & here, shelved & here))
+
+    holders = [each for each in state.holders if each not in leaving]
+    return replace(state, hosts=[vacated(host) for host in state.hosts], holders=holders)
+
+
+def _starts(view: QueueView, spec: RequestSpec) -> bool:
+    """A request in the queue has its place there. Any other comes after all that wait."""
+    if any(each.server == spec.instance_uuid for each in view.state.waiting):
+        plan = policy.plan(view.state)
+        return spec.instance_uuid in {each.server for each in plan.starts} | {each.server for each in plan.preemptions}
+    guard = Guard(view, [spec])
+    return bool(guard.admission(spec).hosts or guard.after_hand_over([spec]))
