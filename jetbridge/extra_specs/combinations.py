@@ -23,8 +23,7 @@ Problems = Iterator[tuple[str, str]]
 def check_combination(settings: GuestSettings, flavor: Flavor, image_properties: Mapping[str, str]) -> None:
     """Raise ``NotSupported`` for the first setting that cannot take effect."""
     _check_size_overrides(flavor)
-    for key, reason in (*_time_limit_problems(flavor), *_idle_limit_problems(flavor)):
-        raise Entry(key, flavor.extra_specs[key], None, from_image=False).refusal(reason)
+    check_limits(flavor)
     cpu_topology(settings, flavor.vcpus)
     for name, reason in (
         *_machine_problems(settings, image_properties),
@@ -33,6 +32,12 @@ def check_combination(settings: GuestSettings, flavor: Flavor, image_properties:
         *_device_problems(settings),
     ):
         raise settings.refusal(name, reason)
+
+
+def check_limits(flavor: Flavor) -> None:
+    """Raise ``NotSupported`` for a time limit or an idle limit that cannot take effect."""
+    for key, reason in (*_time_limit_problems(flavor), *_idle_limit_problems(flavor)):
+        raise Entry(key, flavor.extra_specs[key], None, from_image=False).refusal(reason)
 
 
 def _check_size_overrides(flavor: Flavor) -> None:

@@ -83,6 +83,7 @@ instance_extra = Table(
     Column("numa_topology", long_text()),  # as fitted by the claim; the request's shape before it
     Column("flavor", long_text(), nullable=False),
     Column("keypair", long_text()),
+    Column("pending_rules", long_text()),  # JSON: the flavor keys that it gets at its next start
 )
 
 instance_metadata = Table(

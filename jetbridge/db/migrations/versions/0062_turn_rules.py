@@ -1,6 +1,11 @@
-"""Store turn rules."""
+"""Store the rules for turns that a server gets at its next start."""
 
 from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+from jetbridge.db.types import long_text
 
 revision = "0062"
 down_revision = "0061"
@@ -9,4 +14,4 @@ depends_on = None
 
 
 def upgrade() -> None:
-    pass
+    op.add_column("instance_extra", sa.Column("pending_rules", long_text()))

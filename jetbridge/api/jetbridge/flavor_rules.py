@@ -1,0 +1,154 @@
+"""/jetbridge/v1/flavors/KEY/rules: sets a flavor's wait, time limit and idle limit, also for its existing servers."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Sequence
+from functools import partial
+from typing import Any
+
+from fastapi import APIRouter
+from pydantic import StrictBool
+
+from jetbridge import limits
+from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.compute.extra_specs import check_extra_specs
+from jetbridge.api.compute.servers import SOURCE
+from jetbridge.api.fields import Body, Line
+from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.jetbridge.names import Names, NamesOf
+from jetbridge.api.policy import needs
+from jetbridge.db import flavors, servers
+from jetbridge.db import turn_rules as stored_rules
+from jetbridge.db.connection import Connection
+from jetbridge.db.server_filter import ServerFilter
+from jetbridge.errors import NotFound
+from jetbridge.extra_specs.combinations import check_limits
+from jetbridge.model.eviction import Eviction
+from jetbridge.model.flavor import Flavor
+from jetbridge.model.server import Server
+from jetbridge.model.time_limit import format_duration, limit_seconds
+from jetbridge.model.turn_rules import (
+    RULES,
+    Exemption,
+    PendingRules,
+    changes_running_limit,
+    keys_of,
+    values_of,
+    with_values,
+)
+from jetbridge.quota import objects
+from jetbridge.steps import turn_rules, workflows
+
+logger = logging.getLogger(__name__)
+
+_SPECS = "os_compute_api:os-flavor-extra-specs"
+_RELEASE_INSTEAD = "`jetbridge deadline {uuid} --limit DURATION` releases it instead."
+_EXEMPTIONS = {
+    Exemption.OWN_LIMIT: "It keeps the time limit that an admin has set for it.",
+    Exemption.EPHEMERAL_DISK: f"It does not get the time limit: shelving would delete its ephemeral disk. {_RELEASE_INSTEAD}",
+    Exemption.PASSED_DRIVE: f"It does not get the time limit: shelving would take away its passed drive. {_RELEASE_INSTEAD}",
+    Exemption.NO_REPORTER: "It does not get the idle limit: it was built without the load reporter.",
+}
+
+router = APIRouter(prefix=PREFIX)
+
+
+class Rules(Body):
+    wait: Line | None = None
+    time_limit: Line | None = None
+    idle_limit: Line | None = None
+    existing: StrictBool = False
+    dry_run: StrictBool = False
+
+
+@router.patch("/flavors/{key}/rules", dependencies=[needs(f"{_SPECS}:create"), needs(f"{_SPECS}:delete")])
+def change(key: Line, body: Rules, call: ComputeCall, names: NamesOf) -> Any:
+    """Set the ``wait``, ``time_limit`` or ``idle_limit`` of a flavor, given by name or id. Null removes a rule.
+
+    With ``existing``, its ``servers`` get the flavor's rules from their next start. Each is listed with its resulting
+    ``rules``, what happens ``at_deadline``, and its ``exemptions``. Otherwise ``differing`` counts the servers whose limits
+    stay unlike the flavor's. ``dry_run`` changes nothing.
+    """
+    if body.existing:
+        call.require("jetbridge:servers:time_limit")
+    values = {rule: getattr(body, rule) for rule in RULES if rule in body.model_fields_set}
+
+    def work(conn: Connection) -> tuple[dict[str, Any], list[str]]:
+        before = _find(conn, key)
+        flavor = _checked(call, before, with_values(before, values))
+        found, keys = servers.find(conn, ServerFilter(flavorid=flavor.flavorid)), keys_of(flavor)
+        if not body.dry_run:
+            _store(conn, before, flavor, found if body.existing else ())
+        view = {
+            "flavor": {"id": flavor.flavorid, "name": flavor.name},
+            "rules": values_of(flavor),
+            "servers": [_server_view(conn, names, each, keys) for each in found if body.existing],
+            "differing": 0 if body.existing else sum(_differs(conn, each, flavor) for each in found),
+        }
+        return view, [each.uuid for each in found if body.existing and not turn_rules.holds_gpus(each)]
+
+    database = call.services.database
+    if body.dry_run:
+        with database.read() as conn:
+            return work(conn)[0]
+    view, without_gpus = database.write(work)
+    logger.info("User %a set the rules of flavor %a to %a", call.context.user, key, view["rules"])
+    for uuid in without_gpus:  # after a crash, the others get their rules when they next ask to start
+        if operation := database.write(partial(turn_rules.take_without_gpus, server_uuid=uuid)):
+            workflows.announce(call.services.bus, call.context, operation, SOURCE)
+    return view
+
+
+def _find(conn: Connection, key: str) -> Flavor:
+    known = flavors.find(conn, is_public=None)
+    matches = [each for each in known if each.flavorid == key] or [each for each in known if each.name == key]
+    if not matches:
+        raise NotFound(f"Flavor {key!r} could not be found. `openstack flavor list --all` shows the flavors.")
+    return matches[0]
+
+
+def _checked(call: Call, before: Flavor, after: Flavor) -> Flavor:
+    """Raise unless servers can be created with the new rules."""
+    check_extra_specs(limits.EXTRA_SPECS.check(keys_of(after)), call.version)
+    check_limits(after)
+    objects.FLAVOR_PROPERTIES.admit_growth(call.services.settings, before.extra_specs, after.extra_specs)
+    return after
+
+
+def _store(conn: Connection, before: Flavor, after: Flavor, existing: Sequence[Server]) -> None:
+    keys = keys_of(after)
+    for removed in keys_of(before).keys() - keys.keys():
+        flavors.delete_extra_spec(conn, after.flavorid, removed)
+    flavors.set_extra_specs(conn, after.flavorid, keys)
+    for server in existing:
+        own = keys_of(server.flavor)
+        stored_rules.set_pending(conn, server.uuid, None if own == keys else PendingRules(after.flavorid, own, keys))
+
+
+def _differs(conn: Connection, server: Server, flavor: Flavor) -> bool:
+    """Return whether ``existing`` would change a limit of the server. The flavor's wait reaches it anyway."""
+    pending = stored_rules.pending(conn, server.uuid)
+    coming = pending.keys if pending and pending.is_for(server.flavor) else keys_of(server.flavor)
+    present, wanted = (values_of(turn_rules.effect(conn, server, keys)[0]) for keys in (coming, keys_of(flavor)))
+    return any(present[rule] != wanted[rule] for rule in ("time_limit", "idle_limit"))
+
+
+def _server_view(conn: Connection, names: Names, server: Server, keys: dict[str, str]) -> dict[str, Any]:
+    flavor, exemptions = turn_rules.effect(conn, server, keys)
+    limit = min(filter(None, (limit_seconds(flavor), server.time_limit_seconds)), default=None)
+    notes = [_EXEMPTIONS[each].format(uuid=server.uuid) for each in exemptions]
+    keeps_deadline = turn_rules.holds_gpus(server) and changes_running_limit(server, flavor)
+    if keeps_deadline:
+        notes.append("Its present deadline stays. The new rules begin when it next claims its devices.")
+    ending = "shelved" if Eviction.TIME_LIMIT.shelves(server) else "released"
+    return {
+        "id": server.uuid,
+        "name": server.display_name,
+        "project": names.projects.get(server.project_id, server.project_id),
+        "rules": values_of(flavor) | {"time_limit": format_duration(limit) if limit else None},
+        "at_deadline": ending if limit else None,
+        "keeps_present_deadline": keeps_deadline,
+        "exemptions": [each.value for each in exemptions],
+        "notes": notes,
+    }

@@ -1,0 +1,85 @@
+"""Gives an existing server the rules for turns that an admin has left for its next start.
+
+A server that holds no GPUs gets them at once, because its limits begin only when it claims some.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from jetbridge.db import claims, operations, pci_devices, request_specs, servers, time_limits, turn_rules
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.model.flavor import Flavor
+from jetbridge.model.operation import Operation
+from jetbridge.model.server import Footprint, Server, VmState
+from jetbridge.model.time_limit import Timer, has_limit, limit_seconds
+from jetbridge.model.turn_rules import Exemption, changes_running_limit, for_server, spec_with
+from jetbridge.model.workflow import WORKFLOWS
+from jetbridge.pci.used import is_drive
+from jetbridge.steps import waiting
+
+
+def effect(conn: Connection, server: Server, keys: Mapping[str, str]) -> tuple[Flavor, list[Exemption]]:
+    """Return the server's flavor with those of the keys that it can take, and why it takes no others."""
+    has_drive = any(is_drive(each.extra_info.get("class")) for each in pci_devices.of_instance(conn, server.uuid))
+    return for_server(server, keys, has_drive=has_drive)
+
+
+def holds_gpus(server: Server) -> bool:
+    return server.host is not None and server.footprint is Footprint.FULL
+
+
+def take(conn: Connection, server: Server) -> Server:
+    """Apply the pending rules to a stopped or shelved server without an operation, and return it.
+
+    If it holds its GPUs, its time limit begins now: call this only for its start, and lock its host first.
+    """
+    flavor = _pending_flavor(conn, server)
+    if flavor is None or server.vm_state not in (VmState.STOPPED, VmState.SHELVED_OFFLOADED):
+        return server
+    if holds_gpus(server):
+        if changes_running_limit(server, flavor):
+            return server
+        if limit_seconds(flavor) and not has_limit(server):
+            time_limits.save(conn, server.uuid, Timer(utcnow()))
+    _store(conn, server, flavor)
+    return replace(server, flavor=flavor)
+
+
+def take_without_gpus(conn: Connection, server_uuid: str) -> Operation | None:
+    """Apply the pending rules if the server holds no GPUs, and is at rest or in the queue.
+
+    A waiting request is scheduled again with them, and keeps its place. Announce that operation after the commit.
+    """
+    server = servers.get(conn, server_uuid, deleted_too=True)
+    if server.deleted or holds_gpus(server):
+        return None
+    unfinished = operations.unfinished(conn, instance_uuid=server_uuid)
+    if not unfinished:
+        take(conn, server)
+        return None
+    operation, flavor = unfinished[0], _pending_flavor(conn, server)
+    if flavor is None or len(unfinished) > 1:
+        return None
+    if not waiting.waits_in_queue(operation) or WORKFLOWS[operation.kind].copies_disks:
+        return None
+    _store(conn, server, flavor)
+    if requested := operation.details["spec"]:
+        spec = request_specs.to_json(spec_with(request_specs.from_json(requested), flavor))
+        operations.save(conn, replace(operation, details={**operation.details, "spec": spec}))
+    return waiting.resume(conn, server_uuid, operation.id)
+
+
+def _pending_flavor(conn: Connection, server: Server) -> Flavor | None:
+    rules = turn_rules.pending(conn, server.uuid)
+    return effect(conn, server, rules.keys)[0] if rules and rules.is_for(server.flavor) else None
+
+
+def _store(conn: Connection, server: Server, flavor: Flavor) -> None:
+    servers.set_flavor(conn, server.uuid, flavor)
+    request_specs.save(conn, spec_with(request_specs.get(conn, server.uuid), flavor))
+    if (claim := claims.current(conn, server)) is not None:
+        claims.save(conn, replace(claim, spec=spec_with(claim.spec, flavor)))
+    turn_rules.set_pending(conn, server.uuid, None)
