@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from jetbridge import limits
-from jetbridge.db import application_credentials
+from jetbridge.db import application_credentials, queue_users
 from jetbridge.db import users as rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -274,6 +274,9 @@ def _save(
     rows.save(conn, stored, after)
     for user_id in () if keeps_credentials else endings.lose_credentials(stored, after):
         credentials.end(conn, application_credentials.listing(conn, user_id=user_id))
+    for user_id, old in stored.logins.items():
+        if user_id not in after.logins or after.logins[user_id].project_id != old.project_id:
+            queue_users.cancel_requests(conn, user_id, old.project_id, utcnow())
     for name, line in lines.items():
         if (key := endings.password_key(line)) in stored.ended and key not in after.ended:
             logger.warning("The password file has given user %a a password back that had ended", name)

@@ -74,7 +74,8 @@ def resume(conn: Connection, server_uuid: str, operation_id: int) -> Operation |
     server, operation = workflows.lock(conn, server_uuid, operation_id)
     if not waits_in_queue(operation):
         return None
-    return workflows.go_to(conn, server, operation, Details(**operation.details), workflows.step_of(operation).then)
+    details, step = Details(**operation.details), workflows.step_of(operation)
+    return workflows.go_to(conn, server, operation, details, step.on_error if details.cancelled else step.then)
 
 
 def give_up(conn: Connection, server_uuid: str, operation_id: int, error: JetbridgeError) -> Operation | None:
@@ -82,9 +83,9 @@ def give_up(conn: Connection, server_uuid: str, operation_id: int, error: Jetbri
     server, operation = workflows.lock(conn, server_uuid, operation_id)
     if not waits_in_queue(operation):
         return None
-    details = replace(
-        Details(**operation.details), error=error.message, error_code=error.code, fault_code=error.http_status
-    )
+    details = Details(**operation.details)
+    if not details.cancelled:  # otherwise it has its reason
+        details = replace(details, error=error.message, error_code=error.code, fault_code=error.http_status)
     return workflows.go_to(conn, server, operation, details, workflows.step_of(operation).on_error)
 
 
