@@ -11,14 +11,21 @@ import typer
 from jetbridge.cli.failures import NOT_FOUND, USAGE, CliError
 from jetbridge.cli.network_adoption import adopt
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.errors import Invalid
+from jetbridge.model.way_out import EVERYTHING, outdated_agents, parse_target
 
-network = typer.Typer(no_args_is_help=True, help="Manage the routed network: floating IPs and access to hosts.")
+network = typer.Typer(no_args_is_help=True, help="Manage the routed network: floating IPs, and what guests may reach.")
 
 Range = Annotated[str, typer.Argument(metavar="ADDRESSES", help="One address, or a range as FIRST-LAST.")]
-Service = Annotated[
-    str, typer.Argument(metavar="SERVICE", help="Protocol and port, such as tcp/2049 or udp/8000-8010.")
+Target = Annotated[
+    str,
+    typer.Argument(
+        metavar="TARGET",
+        help="A service of hosts, such as tcp/2049 or udp/8000-8010. Or a destination: an address, a prefix, internet,"
+        " lan or everything.",
+    ),
 ]
-Host = Annotated[str | None, typer.Option(help="Only this host. Default: every host and controller.")]
+Host = Annotated[str | None, typer.Option(help="Only the service of this host. Default: every host and controller.")]
 Project = Annotated[str | None, typer.Option(help="Only this project's guests, by name or id. Default: all.")]
 
 _PATH = "/jetbridge/v1/network"
@@ -34,7 +41,7 @@ def show(
     user: User = None,
     password: Password = None,
 ) -> None:
-    """Show the guests' subnet, the offered floating IPs, and the host services that guests may reach.
+    """Show the guests' subnet, the offered floating IPs, and what guests may reach.
 
     [bold]Examples[/bold]
 
@@ -55,6 +62,9 @@ def show(
         _print_offers(found["offers"])
         print()
         _print_allowances(found["allowances"])
+        print()
+        _print_destinations(found["destinations"])
+        _warn_of_outdated_hosts(found)
 
 
 @network.command()
@@ -119,69 +129,128 @@ def withdraw(
 
 @network.command()
 def allow(
-    service: Service,
+    service: Target,
     host: Host = None,
     project: Project = None,
-    description: Annotated[str, typer.Option(metavar="TEXT", help="What the service is. Members see it.")] = "",
+    description: Annotated[str, typer.Option(metavar="TEXT", help="What it is for. Members see it.")] = "",
     as_json: Json = False,
     url: Url = None,
     state_dir: ServiceStateDir = None,
     user: User = None,
     password: Password = None,
+    privileged_ports: Annotated[
+        bool,
+        typer.Option(
+            "--privileged-ports", help="Keep source ports below 1024. An NFS server then trusts guests like their host."
+        ),
+    ] = False,
 ) -> None:
-    """Let guests reach a service of the hosts, such as NFS or the API.
+    """Let guests reach a destination, or a service of the hosts.
 
-    Without this, guests on the network default get only DHCP and DNS from
-    hosts and controllers. Their security groups must allow the egress too.
+    On a new installation, guests on the network default reach the internet
+    and the LANs of the host's physical NICs, from source ports above 1023.
+    They get only DHCP and DNS from hosts and controllers, and never reach
+    link-local addresses. Their security groups must allow the egress too.
 
     [bold]Examples[/bold]
 
-      jetbridge network allow tcp/2049 --host storage1 --description NFS
+      jetbridge network allow 10.8.0.0/24 --description "Office VPN"
+
+      jetbridge network allow 192.0.2.50 --privileged-ports --project vision
+
+      jetbridge network allow tcp/2049 --host storage1 --privileged-ports
 
       jetbridge network allow tcp/8774 --project ci
     """
     from jetbridge.cli.client import connect
     from jetbridge.cli.output import print_json
 
-    body = {**_service(service), "host": host, "project": project, "description": description}
-    created = connect(url, state_dir, user, password).post(f"{_PATH}/allowances", body)["allowance"]
+    noun, wanted = _parse(service, host)
+    body = {**wanted, "project": project, "description": description}
+    if privileged_ports:
+        body["privileged_ports"] = True
+    created = connect(url, state_dir, user, password).post(f"{_PATH}/{noun}s", body)[noun]
     if as_json:
         print_json(created)
-    else:
+    elif noun == "allowance":
         _print_allowances([created])
+    else:
+        _print_destinations([created])
 
 
 @network.command()
 def deny(
-    service: Service,
+    service: Target,
     host: Annotated[str | None, typer.Option(help="Only what was allowed for this host.")] = None,
     project: Annotated[str | None, typer.Option(help="Only what was allowed for this project.")] = None,
     url: Url = None,
     state_dir: ServiceStateDir = None,
     user: User = None,
     password: Password = None,
+    privileged_ports: Annotated[
+        bool, typer.Option("--privileged-ports", help="Only what was allowed with this flag.")
+    ] = False,
 ) -> None:
-    """Undo `jetbridge network allow` for a service.
+    """Remove a destination or a service from what guests may reach.
+
+    This also ends open connections. An upgraded installation allows
+    everything, until you deny that.
 
     [bold]Examples[/bold]
+
+      jetbridge network deny everything
+
+      jetbridge network deny lan
 
       jetbridge network deny tcp/2049
     """
     from jetbridge.cli.client import connect
+    from jetbridge.cli.output import cell, warn
 
-    wanted, client = _service(service), connect(url, state_dir, user, password)
+    noun, wanted = _parse(service, host)
+    if privileged_ports:
+        wanted["privileged_ports"] = True
+    client = connect(url, state_dir, user, password)
     found = [
         each
-        for each in client.get(_PATH)["allowances"]
-        if wanted.items() <= each.items()
-        and host in (None, each["host"])
-        and project in (None, each["project"], each["project_id"])
+        for each in client.get(_PATH)[f"{noun}s"]
+        if wanted.items() <= each.items() and project in (None, each["project"], each["project_id"])
     ]
     if not found:
-        raise CliError(f"{service} was not allowed in this way. `jetbridge network show` lists what is", NOT_FOUND)
+        raise CliError(
+            f"{service} was not allowed in this way. `jetbridge network show` lists what is. To close a part of an"
+            " entry, allow what guests still need, and then deny the entry",
+            NOT_FOUND,
+        )
     for each in found:
-        client.send("DELETE", f"{_PATH}/allowances/{each['id']}", {})
-        print(f"Removed {service} for {each['project'] or 'all projects'} on {each['host'] or 'all hosts'}.")
+        client.send("DELETE", f"{_PATH}/{noun}s/{each['id']}", {})
+        ports = " with privileged ports" if each.get("privileged_ports") else ""
+        print(f"Removed {service}{ports} for {each['project'] or 'all projects'} on {each.get('host') or 'all hosts'}.")
+    if noun == "destination":
+        after = client.get(_PATH)
+        for each in after["destinations"]:
+            if each["target"] == EVERYTHING:
+                warn(f"everything is still allowed for {cell(each['project'] or 'all projects')}")
+        _warn_of_outdated_hosts(after)
+
+
+def _parse(text: str, host: str | None) -> tuple[str, dict[str, Any]]:
+    """Return the API's noun for the entry, and the fields that identify it."""
+    if re.match(r"[A-Za-z]+/|[0-9]+$", text):
+        return "allowance", _service(text) | ({} if host is None else {"host": host})
+    if host is not None:
+        raise CliError(f"--host is for a service, such as tcp/2049. The destination {text} applies on all hosts", USAGE)
+    try:
+        return "destination", {"target": parse_target(text)}
+    except Invalid as error:
+        raise CliError(error.message, USAGE) from None
+
+
+def _warn_of_outdated_hosts(found: Mapping[str, Any]) -> None:
+    from jetbridge.cli.output import warn
+
+    if hosts := found["outdated_hosts"]:
+        warn(outdated_agents(hosts))
 
 
 def _range(text: str) -> dict[str, str]:
@@ -218,9 +287,24 @@ def _print_allowances(allowances: Sequence[Mapping[str, Any]]) -> None:
             f"{each['protocol']}/{_span(each['port_min'], each['port_max'])}",
             "all" if each["all_hosts"] else each["host"] or "one",
             each["project"] or "all",
+            _source_ports(each),
             each["description"] or None,
         )
         for each in allowances
     ]
     empty = "guests get only DHCP and DNS from hosts"
-    print_table(("HOST SERVICE", "HOST", "PROJECT", "DESCRIPTION"), rows, empty=empty)
+    print_table(("HOST SERVICE", "HOST", "PROJECT", "SOURCE PORTS", "DESCRIPTION"), rows, empty=empty)
+
+
+def _print_destinations(destinations: Sequence[Mapping[str, Any]]) -> None:
+    from jetbridge.cli.output import print_table
+
+    rows = [
+        (each["target"], each["project"] or "all", _source_ports(each), each["description"] or None)
+        for each in destinations
+    ]
+    print_table(("DESTINATION", "PROJECT", "SOURCE PORTS", "DESCRIPTION"), rows, empty="guests have no way out")
+
+
+def _source_ports(entry: Mapping[str, Any]) -> str:
+    return "all" if entry.get("privileged_ports") else "above 1023"

@@ -9,6 +9,7 @@ from pathlib import Path
 from sqlalchemy.dialects import sqlite
 from sqlalchemy.schema import CreateTable
 
+from jetbridge.db.clock import utcnow
 from jetbridge.db.tables import destinations
 
 _COPIED = {
@@ -28,6 +29,9 @@ _STATEMENTS = (
     "UPDATE ports SET admin_state_up = 0 WHERE id IN (SELECT id FROM present.ports WHERE NOT admin_state_up)",
     "UPDATE floating_ips SET port_id = NULL"
     " WHERE (address, port_id) NOT IN (SELECT address, port_id FROM present.floating_ips WHERE port_id IS NOT NULL)",
+    "REPLACE INTO freed_addresses SELECT address, project_id, freed_at FROM present.freed_addresses",
+    "REPLACE INTO freed_addresses SELECT address, project_id, :now FROM present.floating_ips"
+    " WHERE address NOT IN (SELECT address FROM main.floating_ips)",
     "DELETE FROM host_allowances WHERE id NOT IN (SELECT id FROM present.host_allowances)",
 )
 
@@ -68,7 +72,7 @@ def carry_over(copy: Path, present: Path) -> bool:
                 statements = (*statements, *_WAY_OUT)
             with conn:
                 for statement in statements:
-                    conn.execute(statement)
+                    conn.execute(statement, {"now": utcnow().isoformat(" ", "microseconds")})
     except sqlite3.DatabaseError:
         return False
     return True

@@ -21,6 +21,7 @@ from jetbridge.model.host_network import (
 )
 from jetbridge.model.routed import HostAddress, RoutedPort, RoutedState
 from jetbridge.model.security_group import Rule
+from jetbridge.model.way_out import is_unrestricted
 
 MAX_HOST_ADDRESSES = 256
 
@@ -37,6 +38,7 @@ def local_network(state: RoutedState, host: str, ports: Iterable[RoutedPort], wi
         tuple(LocalPort(port.address, port.mac.lower(), port.groups, port.floating_ip, port.enabled) for port in ports),
         {group: tuple(_filter_rules(state.rules.get(group, ()))) for group in groups},
         tuple(_openings(state, host, ports)),
+        None if is_unrestricted(state.destinations) else tuple(_passages(state, ports)),
     )
 
 

@@ -16,6 +16,8 @@ def test_a_member_opens_a_port_to_the_lan_on_addresses_that_an_admin_offers(page
         confirm(page, "Offer", "Offer addresses", **offer)
         confirm(page, "Allow", "Allow service", **{"Description (optional)": "<b>NFS</b>"})
         expect(row(page, "172.27.255.200")).to_contain_text("10 of 10")
+        confirm(page, "Allow", "Allow destination", Destination="10.8.0.0/24")
+        expect(row(page, "10.8.0.0/24")).to_contain_text("Above 1023")
         button(page, "Sign out").click()
         expect(button(page, "Sign in")).to_be_visible()
 

@@ -17,14 +17,23 @@ from pathlib import Path
 import pytest
 
 from jetbridge.errors import HypervisorError
-from jetbridge.model.host_network import WIREGUARD
+from jetbridge.limits import PORT_CONNECTIONS
+from jetbridge.model.host_network import BRIDGE, WIREGUARD
 from jetbridge.model.routed import HostAllowance, RoutedPort, RoutedState
 from jetbridge.model.security_group import Rule, SecurityGroup, default_group_id, initial_rules
+from jetbridge.model.way_out import DEFAULT_DESTINATIONS, Destination
 from jetbridge.virt.routed.keeper import Keeper
 from lab.routed_hosts import NETWORK, Namespace, site
 from tests.guest.installed import until
 
 OUTSIDE = "192.0.2.200"
+PUBLIC, BEHIND_ROUTER, VPN, PUBLIC_IN_VPN, LINK_LOCAL = FAR = (
+    "198.51.100.9",
+    "10.50.0.9",
+    "10.8.0.9",
+    "203.0.113.9",
+    "169.254.7.7",
+)
 SERVICES = (("tcp", 22), ("tcp", 80), ("tcp", 8888), ("udp", 80), ("udp", 5000), ("icmp", 0))
 ECHO = struct.pack("!BBHHH", 8, 0, 0, 0, 1)
 QUIET_SECONDS = 0.3
@@ -37,9 +46,10 @@ class Flow:
     protocol: str
     port: int
     source_address: str = ""
+    source_port: int = 0
 
     def __repr__(self):
-        return f"{getattr(self.source, 'address', OUTSIDE)} -> {self.address} {self.protocol}/{self.port}"
+        return f"{getattr(self.source, 'address', OUTSIDE)}:{self.source_port} -> {self.address} {self.protocol}/{self.port}"
 
 
 class Traffic:
@@ -61,10 +71,11 @@ class Traffic:
     def try_all(self, flows, expected):
         """Return the flows that got through. Retry the expected ones, so that no result depends on the machine's load.
 
-        ``connections`` then has both ends of the TCP connections, and ``seen_as`` the source that each server saw.
+        ``connections`` then has both ends of the TCP connections. ``seen_as`` and ``seen_port`` have the source that each
+        server saw.
         """
         clients = {flow: self._client(flow) for flow in flows}
-        answered, self.seen_as, accepted = set(), {}, {}
+        answered, self.seen_as, self.seen_port, accepted = set(), {}, {}, {}
         self._arrived, self._flows = set(), list(flows)
         deadline, quiet_at, resend_at, pending = time.monotonic() + 30, None, 0, list(flows)
         while time.monotonic() < (quiet_at or deadline):
@@ -90,8 +101,8 @@ class Traffic:
         protocol = socket.IPPROTO_ICMP if flow.protocol == "icmp" else 0
         client = flow.source.socket(socket.AF_INET, kind | socket.SOCK_NONBLOCK, protocol)
         client.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
-        if flow.source_address:
-            client.bind((flow.source_address, 0))
+        if flow.source_address or flow.source_port:
+            client.bind((flow.source_address, flow.source_port))
         assert client.connect_ex((flow.address, flow.port)) in (0, errno.EINPROGRESS)
         return client
 
@@ -116,7 +127,7 @@ class Traffic:
                 while True:
                     data, info, _, sender = server.recvmsg(100, 100)
                     self._arrived.add(flow := self._flows[int(data)])
-                    self.seen_as[flow] = sender[0]
+                    self.seen_as[flow], self.seen_port[flow] = sender
                     server.sendmsg(
                         [b"!"], [(level, kind, bytes(4) + value[4:]) for level, kind, value in info], 0, sender
                     )
@@ -126,7 +137,7 @@ class Traffic:
                 flow = self._flows[int(end.recv(8, socket.MSG_DONTWAIT))]
                 end.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
                 end.send(b"!")
-                accepted[flow], self.seen_as[flow] = end, sender[0]
+                accepted[flow], (self.seen_as[flow], self.seen_port[flow]) = end, sender
                 self._greeting.remove(entry)
 
     def check(self, allowed=(), blocked=()):
@@ -142,7 +153,7 @@ class Traffic:
             waiting.register(end, select.POLLIN)
 
         def received():
-            return {by_number[number] for number, _ in waiting.poll(0)}
+            return {by_number[number] for number, events in waiting.poll(0) if not events & select.POLLHUP}
 
         with suppress(AssertionError):
             until(lambda: received() >= wanted, 30, 0.02)
@@ -158,7 +169,22 @@ def traffic():
         yield Traffic(stack)
 
 
-# --- the oracle: Neutron's rules, applied to the rows ---
+def add_far_networks(lab):
+    """Put the addresses of ``FAR`` behind the LAN's router, and behind a second device of each host."""
+    lab.outside.sh("; ".join(f"ip address add {address} dev lo" for address in FAR))
+    for number, host in enumerate(lab.hosts, 1):
+        lab.outside.sh(
+            f"""ip link add vpn{number} up type veth peer vpn0 netns {host.id}
+            ip address add 10.9.{number}.1/24 dev vpn{number}"""
+        )
+        host.sh(
+            f"""ip address add 10.9.{number}.2/24 dev vpn0; ip link set vpn0 up
+            ip route add {VPN} via 10.9.{number}.1; ip route add {PUBLIC_IN_VPN} via 10.9.{number}.1"""
+        )
+        host.call(host.keeper.restore)
+
+
+# --- the oracle: Neutron's rules and the way out, applied to the rows ---
 
 
 def permits(state, port, direction, remote, flow):
@@ -183,29 +209,93 @@ def permits(state, port, direction, remote, flow):
     )
 
 
-def is_allowed(state, hosts, flow):
-    by_address = {port.address: port for port in state.ports.values()}
+def destinations_for(state, client, address):
+    def has(target):
+        named = {
+            "everything": True,
+            "lan": address.startswith("192.0.2."),
+            "internet": address in (PUBLIC, PUBLIC_IN_VPN),
+        }
+        return named[target] if target in named else ip_address(address) in ip_network(target)
+
+    return [each for each in state.destinations if each.project_id in (None, client.project_id) and has(each.target)]
+
+
+def allowances_for(state, client, host, flow):
+    return [
+        each
+        for each in state.allowances
+        if each.protocol == flow.protocol
+        and each.port_min <= flow.port <= each.port_max
+        and each.host in (None, host)
+        and each.project_id in (None, client.project_id)
+    ]
+
+
+def ends(state, flow):
+    """Return the ports of the client and of the server. Each is None if it is no guest."""
     source = getattr(flow.source, "address", OUTSIDE)
-    client, server = by_address.get(source), by_address.get(flow.address)
-    if source == OUTSIDE:
-        server = next((port for port in state.ports.values() if port.floating_ip == flow.address), None)
-        return server is not None and permits(state, server, "ingress", source, flow)
+    client = next((port for port in state.ports.values() if port.address == source), None)
+    return client, next(
+        (port for port in state.ports.values() if flow.address in (port.address, port.floating_ip)), None
+    )
+
+
+def is_allowed(state, hosts, flow):
+    client, server = ends(state, flow)
+    if flow.address in FLOATING and server is None:
+        return False
+    if not hasattr(flow.source, "address"):
+        return permits(state, server, "ingress", OUTSIDE, flow)
     if client is None:  # a host reaches its own guests
         return server.enabled
+    if server:
+        is_let_in = permits(state, server, "ingress", client.address, flow)
+        return is_let_in and permits(state, client, "egress", server.address, flow)
     if flow.address == NETWORK.gateway and flow.protocol == "icmp":
         return client.enabled
-    target = client.host if flow.address == NETWORK.gateway else hosts.get(flow.address)
-    if target and not any(
-        each.protocol == flow.protocol
-        and each.port_min <= flow.port <= each.port_max
-        and each.host in (None, target)
-        and each.project_id in (None, client.project_id)
-        for each in state.allowances
-    ):
+    if host := client.host if flow.address == NETWORK.gateway else hosts.get(flow.address):
+        is_open = bool(allowances_for(state, client, host, flow))
+    else:
+        targets = {each.target for each in destinations_for(state, client, flow.address)}
+        is_open = flow.address != LINK_LOCAL and bool(
+            targets - ({"internet"} if flow.address == PUBLIC_IN_VPN else set())
+        )
+    return is_open and permits(state, client, "egress", flow.address, flow)
+
+
+def may_keep_low_port(state, hosts, flow):
+    client, _ = ends(state, flow)
+    entries = destinations_for(state, client, flow.address)
+    if flow.address in hosts:
+        entries += allowances_for(state, client, hosts[flow.address], flow)
+    return any(each.privileged_ports for each in entries)
+
+
+def is_translated(state, hosts, flow):
+    client, server = ends(state, flow)
+    return bool(client) and not server and flow.address != NETWORK.gateway and hosts.get(flow.address) != client.host
+
+
+def survives(before, state, hosts, flow, seen_as, seen_port):
+    """Return whether a connection of the state ``before`` still carries data."""
+    old, new = ends(before, flow), ends(state, flow)
+    if [port and (port.id, port.host) for port in old] != [port and (port.id, port.host) for port in new]:
         return False
-    return permits(state, client, "egress", flow.address, flow) and (
-        server is None or permits(state, server, "ingress", source, flow)
-    )
+    if seen_as in FLOATING and seen_as != new[0].floating_ip:
+        return False
+    if seen_port < 1024 and is_translated(state, hosts, flow) and not may_keep_low_port(state, hosts, flow):
+        return False
+    return is_allowed(state, hosts, flow)
+
+
+def check_sources(state, hosts, flows, traffic):
+    for flow in (each for each in flows if each.protocol != "icmp"):
+        client, server = ends(state, flow)
+        if client and server:
+            assert traffic.seen_as[flow] == (client.floating_ip if client is server else client.address), flow
+        elif flow.source_port and is_translated(state, hosts, flow):
+            assert (traffic.seen_port[flow] < 1024) == may_keep_low_port(state, hosts, flow), flow
 
 
 # --- random rows ---
@@ -239,7 +329,11 @@ def random_state(chance, before, lab, guests):
                 *way_out,
                 *(random_rule(chance, project, group, guests) for _ in range(chance.randrange(7))),
             )
-    floating = dict(zip(chance.sample(guests, len(FLOATING)), FLOATING, strict=True))
+    floating = {port.floating_ip: port.id for port in before.ports.values() if port.floating_ip}
+    for address in FLOATING:
+        if address not in floating or chance.random() < 0.5:
+            floating[address] = chance.choice([None, *(each.mac for each in guests)])
+    holders = {port: address for address, port in floating.items()}
     for guest in guests:
         port = before.ports.get(guest.mac)
         if port is None or chance.random() < 0.4:
@@ -250,18 +344,44 @@ def random_state(chance, before, lab, guests):
             )
             if guest.host is not host:
                 guest.plug(host)
-        ports[port.id] = replace(port, floating_ip=floating.get(guest))
+        ports[port.id] = replace(port, floating_ip=holders.get(port.id))
     allowances = tuple(
         HostAllowance(
             "",
             *chance.choice([("tcp", 22, 22), ("tcp", 80, 8888), ("udp", 80, 80)]),
             chance.choice([None, *(host.name for host in lab.hosts)]),
             chance.choice([None, *PROJECTS]),
+            privileged_ports=chance.random() < 0.5,
         )
         for _ in range(chance.randrange(3))
     )
+    targets = ("internet", "internet", "lan", "lan", "everything", "10.8.0.0/24", "10.0.0.0/8", "192.0.2.0/24")
+    destinations = (
+        *(each for each in before.destinations if chance.random() < 0.6),
+        *(
+            Destination("", chance.choice(targets), chance.choice([None, *PROJECTS]), chance.random() < 0.4)
+            for _ in range(chance.randrange(4))
+        ),
+    )
     changed = frozenset(key for key in ports if ports[key] != before.ports.get(key))
-    return RoutedState(before.revision + 1, NETWORK, ports, rules, allowances, lab.addresses, changed)
+    return RoutedState(before.revision + 1, NETWORK, ports, rules, allowances, lab.addresses, changed, destinations)
+
+
+def all_flows(chance, lab, guests, low_ports):
+    pairs, flows = [(lab.outside, address) for address in FLOATING], []
+    hosts = [host.address for host in lab.hosts]
+    for guest in guests:
+        others = (each.address for each in guests if each is not guest)
+        pairs += [
+            (guest.host, guest.address),
+            *((guest, to) for to in (*others, *FLOATING, *hosts, OUTSIDE, NETWORK.gateway)),
+        ]
+        flows += [Flow(guest, to, *service) for to in FAR for service in chance.sample(SERVICES, 2)]
+        flows += [
+            Flow(guest, to, *chance.choice(SERVICES[:-1]), source_port=next(low_ports[guest]))
+            for to in (*FAR, *hosts, OUTSIDE)
+        ]
+    return [*flows, *(Flow(*pair, *service) for pair in pairs for service in SERVICES)]
 
 
 @pytest.mark.parametrize(
@@ -273,42 +393,32 @@ def random_state(chance, before, lab, guests):
         (2, 4, 60),
     ],
 )
-def test_random_groups_and_rules_pass_exactly_the_packets_that_they_allow(traffic, hosts, seed, rounds):
+def test_random_groups_destinations_and_floating_ips_pass_exactly_the_packets_that_they_allow(
+    traffic, hosts, seed, rounds
+):
     chance, outcomes = random.Random(seed), set()
     with site(hosts) as lab:
         guests = [lab.guest(number) for number in range(2, 8)]
         names = {host.address: host.name for host in lab.hosts}
         traffic.listen(lab.outside, *lab.hosts, *guests)
-        state, connections = RoutedState(0, NETWORK), {}
+        add_far_networks(lab)
+        state, connections, low_ports = RoutedState(0, NETWORK), {}, {guest: itertools.count(100) for guest in guests}
         for _ in range(rounds):
             before, state = state, random_state(chance, state, lab, guests)
             lab.enforce(state)
-            # A move is cold, so it ends a guest's connections by itself. NAT ends with the floating IP.
-            disturbed = {
-                address
-                for key, old in before.ports.items()
-                if (old.host, old.floating_ip) != (state.ports[key].host, state.ports[key].floating_ip)
-                for address in (old.address, old.floating_ip)
-            }
-            for flow in [
-                each for each in connections if disturbed & {each.address, getattr(each.source, "address", "")}
-            ]:
-                for end in connections.pop(flow):
-                    end.close()
-            traffic.check_open(connections, [flow for flow in connections if is_allowed(state, names, flow)])
-            pairs = [(lab.outside, address) for address in FLOATING]
-            for guest in guests:
-                others = (each.address for each in guests if each is not guest)
-                pairs += [
-                    (guest.host, guest.address),
-                    *((guest, to) for to in (*others, *names, OUTSIDE, NETWORK.gateway)),
-                ]
-            flows = [Flow(*pair, *service) for pair in pairs for service in SERVICES]
+            for host in lab.hosts:  # as with and without Docker
+                host.sh(f"sysctl -qe net.bridge.bridge-nf-call-iptables={chance.randrange(2)}")
+            sources = {flow: (traffic.seen_as[flow], traffic.seen_port[flow]) for flow in connections}
+            traffic.check_open(
+                connections, [each for each in connections if survives(before, state, names, each, *sources[each])]
+            )
+            flows = all_flows(chance, lab, guests, low_ports)
             expected = {flow for flow in flows if is_allowed(state, names, flow)}
             assert traffic.try_all(flows, expected) == expected, state
+            check_sources(state, names, expected, traffic)
             connections = traffic.connections
             # A disabled port leaves ARP requests open. Their packets and their failure must not reach the next round.
-            for each in (*lab.hosts, *guests):
+            for each in (lab.outside, *lab.hosts, *guests):
                 each.sh("ip neighbour flush nud incomplete")
             lab.hosts[0].sh("(echo flush ruleset; nft list ruleset) | nft --check -f -")  # operators save and load it
             between_guests = [
@@ -432,6 +542,114 @@ def test_a_floating_ip_follows_its_guest_and_no_host_service_answers_on_it(lab, 
     traffic.check([tcp(lab.outside, second)], [inbound, tcp(lab.outside, address)])
 
 
+@pytest.mark.parametrize("bridge_netfilter", [0, 1])
+def test_a_guest_keeps_its_own_address_through_a_floating_ip(lab, traffic, bridge_netfilter):
+    address, state = FLOATING[0], with_floating_ip(lab.state, lab.b1)
+    group = default_group_id("b")
+    from_lan = Rule("", group, "b", "ingress", "IPv4", "tcp", 8888, 8888, "192.0.2.0/24")
+    lab.enforce(replace(state, rules={**state.rules, group: (*state.rules[group], from_lan)}))
+    lab.hosts[0].sh(f"sysctl -qe net.bridge.bridge-nf-call-iptables={bridge_netfilter}")
+    web = [tcp(each, address, 80) for each in (lab.a1, lab.a3, lab.b1)]
+    traffic.check([*web, tcp(lab.outside, address, 8888)], [tcp(each, address, 8888) for each in (lab.a1, lab.a3)])
+    assert [traffic.seen_as[each] for each in web] == [lab.a1.address, lab.a3.address, address]
+
+
+def test_the_flows_of_a_floating_ip_end_when_it_moves_or_goes(lab, traffic):
+    address, group = FLOATING[0], default_group_id("a")
+    state = replace(
+        lab.state, rules={**lab.state.rules, group: (*lab.state.rules[group], Rule("", group, "a", "ingress"))}
+    )
+    lab.enforce(with_floating_ip(state, lab.a1))
+    retrying = [Flow(each, address, "udp", 5000, source_port=4000) for each in (lab.outside, lab.a3)]
+    traffic.check(retrying)
+    lab.a1.sh("ip link set eth0 down")
+    lab.enforce(with_floating_ip(state, lab.a2))
+    lasting = tcp(lab.a3, lab.a2)
+    traffic.check([*retrying, tcp(lab.outside, address), tcp(lab.a3, address), tcp(lab.a2, OUTSIDE), lasting])
+    lab.enforce(state)
+    traffic.check_open(traffic.connections, [lasting])
+
+
+@pytest.mark.ci
+def test_a_new_installation_has_no_way_into_a_vpn_and_an_upgraded_one_is_named(lab, traffic):
+    host, everything = lab.hosts[0], Destination("", "everything", privileged_ports=True)
+    add_far_networks(lab)
+    closed = [tcp(lab.a1, each) for each in (BEHIND_ROUTER, VPN, PUBLIC_IN_VPN)]
+    nas = Flow(lab.a1, OUTSIDE, "tcp", 22, source_port=701)
+    traffic.check([nas, tcp(lab.a1, PUBLIC)], [*closed, tcp(lab.a1, LINK_LOCAL)])
+    assert traffic.seen_port[nas] > 1023
+    lab.enforce(replace(lab.state, destinations=(*DEFAULT_DESTINATIONS, everything)))
+    traffic.check([nas := replace(nas, source_port=702), *closed], [tcp(lab.a1, LINK_LOCAL)])
+    assert traffic.seen_port[nas] == 702
+    assert f"{VPN} through vpn0" in causes(host)["network.way-out"]
+    lab.enforce(lab.state)
+    traffic.check_open(traffic.connections, [])
+    assert "network.way-out" not in causes(host)
+
+
+def causes(host):
+    return {each.code: each.cause for each in host.call(host.keeper.problems)}
+
+
+def test_a_vpn_for_all_traffic_is_closed_and_named(lab, traffic):
+    host = lab.hosts[0]
+    add_far_networks(lab)
+    host.sh("ip route add 0.0.0.0/1 via 10.9.1.1; ip route add 128.0.0.0/1 via 10.9.1.1")
+    host.call(host.keeper.restore)
+    traffic.check([tcp(lab.a1, OUTSIDE)], [tcp(lab.a1, PUBLIC)])
+    assert "leads through vpn0" in causes(host)["network.uplink"]
+
+
+def test_a_floating_ip_on_a_second_nic_is_named_until_the_clients_have_a_route(lab, traffic):
+    host, address, router, client = lab.hosts[0], "10.60.0.101", lab.keep(Namespace()), "10.61.0.9"
+    router.sh(
+        f"""ip link add lan up type veth peer eth1 netns {host.id}
+        ip address add 10.60.0.200/24 dev lan; ip address add {client} dev lo"""
+    )
+    host.sh("ip address add 10.60.0.1/24 dev eth1; ip link set eth1 up")
+    lab.enforce(with_floating_ip(lab.state, lab.a1, address))
+    distant = Flow(router, address, "tcp", 80, client)
+    traffic.check([tcp(router, address, 80)], [distant])
+    assert f"{address} works only within the LAN of eth1" in causes(host)["network.floating-route"]
+    host.sh("ip route add 10.61.0.0/24 via 10.60.0.200 dev eth1")
+    traffic.check([distant])
+    assert "network.floating-route" not in causes(host)
+
+
+def test_a_broadcast_dhcp_reply_reaches_only_its_client(lab, traffic):
+    def udp(namespace, port):
+        found = traffic.stack.enter_context(namespace.socket(socket.AF_INET, socket.SOCK_DGRAM))
+        found.bind(("", port))
+        found.settimeout(30)
+        return found
+
+    server, clients = udp(lab.hosts[0], 67), {guest: udp(guest, 68) for guest in (lab.a1, lab.b1)}
+    server.setsockopt(socket.SOL_SOCKET, socket.SO_BROADCAST, 1)
+    server.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, BRIDGE.encode())
+    replies = {guest: (b"\2" + bytes(27) + bytes.fromhex(guest.mac.replace(":", ""))).ljust(300) for guest in clients}
+    for reply in replies.values():
+        server.sendto(reply, ("255.255.255.255", 68))
+    assert {guest: client.recv(300) for guest, client in clients.items()} == replies
+
+
+def test_a_port_cannot_use_up_the_hosts_connection_table(lab, traffic):
+    host, limit = lab.hosts[0], PORT_CONNECTIONS.maximum
+    host.sh("sysctl -q net.netfilter.nf_conntrack_udp_timeout=600")
+    lab.outside.sh("nft 'table ip t { chain c { type filter hook input priority 0; udp sport 4000 drop; }; }'")
+    traffic.check([tcp(lab.a1, OUTSIDE)])
+    earlier = traffic.connections
+    with lab.a1.socket(socket.AF_INET, socket.SOCK_DGRAM) as flood:
+        flood.bind(("", 4000))
+        for port in range(10000, 10000 + limit + 500):
+            flood.sendto(b"", (OUTSIDE, port))
+    assert host.sh(f"conntrack --dump --orig-src {lab.a1.address}").count("\n") == limit
+    lab.enforce(with_floating_ip(lab.state, lab.a2))  # an update keeps the count
+    traffic.check([tcp(lab.a2, OUTSIDE), tcp(lab.a2, lab.a1)], [tcp(lab.a1, OUTSIDE), tcp(lab.a1, lab.a2)])
+    traffic.check_open(earlier, earlier)
+    host.sh(f"conntrack --delete --orig-src {lab.a1.address}")
+    traffic.check([tcp(lab.a1, OUTSIDE)])
+
+
 def test_containers_and_link_local_addresses_count_as_the_hosts_services(lab, traffic):
     host, container = lab.hosts[0], lab.keep(Namespace())
     container.address = "172.17.0.2"
@@ -451,6 +669,11 @@ def test_containers_and_link_local_addresses_count_as_the_hosts_services(lab, tr
     traffic.check(others, [*published, tcp(lab.a1, container), tcp(lab.a1, "169.254.7.7"), tcp(container, lab.a1)])
     lab.enforce(replace(lab.state, allowances=(HostAllowance("", "tcp", 8080, 8080),)))
     traffic.check(published, [tcp(lab.a1, container)])
+    host.sh("ip link set docker0 down; ip link set docker0 name mine up")
+    lab.enforce(lab.state)
+    traffic.check([tcp(host, container)], [tcp(lab.a1, container)])
+    lab.enforce(replace(lab.state, destinations=(Destination("", "172.17.0.0/16", "a"),)))
+    traffic.check([tcp(lab.a1, container)], [tcp(lab.b1, container)])
     assert host.sh("iptables -t nat -S") == theirs
 
 
@@ -487,6 +710,7 @@ def test_the_network_unit_restores_everything_after_a_boot_and_a_flush(lab, traf
     stale = host.sh("nft list ruleset")
     lab.enforce(replace(with_floating_ip(lab.state, lab.a1), allowances=(HostAllowance("", "tcp", 80, 80),)))
     host.sh(f"nft flush ruleset; ip link delete {WIREGUARD}; ip link delete jetbridge0; ip link set eth0 down up")
+    host.sh("rm -r /run/libvirt")
     command = [Path(sys.executable).with_name("jetbridge"), "helper", "--network"]
     with host.call(subprocess.Popen, command, stdout=subprocess.PIPE) as unit:
         try:

@@ -1,4 +1,4 @@
-"""The security group and floating IP requests of the random operations."""
+"""The security group, floating IP and way-out requests of the random operations."""
 
 from functools import partial
 
@@ -8,6 +8,8 @@ from tests.long.cloud import USERS
 from tests.long.fleet import ADMIN, HOSTS, MEMBERS
 
 API = "/network/v2.0"
+DESTINATIONS = "/jetbridge/v1/network/destinations"
+TARGETS = ("internet", "lan", "everything", "10.8.0.0/24", "198.51.100.7", "169.254.7.0/24")
 REFUSED = (400, 404, 409)
 _PORTS = """
 SELECT i.uuid, p.routed_address, g.group_id FROM instances i JOIN ports p ON p.device_id = i.uuid
@@ -19,6 +21,10 @@ WHERE i.deleted = 0 AND i.vm_state = 'active' AND i.task_state IS NULL AND p.hos
 UNION SELECT f.id FROM floating_ips f LEFT JOIN ports p ON p.id = f.port_id
 WHERE f.port_id IS NOT NULL AND p.project_id IS NOT f.project_id
 """
+_PASSED_ON_AT_ONCE = """
+SELECT f.address FROM floating_ips f JOIN freed_addresses a ON a.address = f.address
+WHERE a.project_id != f.project_id AND 24 * 60 * (julianday(f.created_at) - julianday(a.freed_at)) BETWEEN 0 AND 14
+"""
 
 
 class NetworkUser:
@@ -27,11 +33,13 @@ class NetworkUser:
     def __init__(self, cloud, counts):
         self._cloud, self._counts = cloud, counts
         self._addresses, self._left, self._deleted_rules = {}, set(), {}
+        self._way_out = set()
 
     def set_up(self):
         database = Database(str(self._cloud.database_url))
         database.write(partial(routed.create, cidr="10.213.0.0/16"))
         database.close()
+        self._way_out = {"internet", "lan"}
         for host in HOSTS * 2:  # a host sets the network up, and then reports it
             self._cloud.update_resources(host)
         offer = {"first": "172.27.255.1", "last": "172.27.255.4"}
@@ -46,9 +54,24 @@ class NetworkUser:
         assert response.is_success or response.status_code in REFUSED, response.text
         self._counts[f"sent {what}"] += 1
         self._counts[f"accepted {what}"] += response.is_success
-        return response.is_success
+        return response if response.is_success else None
+
+    def _change_way_out(self, what, die):
+        if what == "allow destination":
+            project = (None, *USERS)[die // 7 % (1 + len(USERS))]
+            body = {"target": TARGETS[die % len(TARGETS)], "project": project, "privileged_ports": die % 5 == 0}
+            if response := self._send(what, ADMIN, "POST", DESTINATIONS, body):
+                assert not body["target"].startswith("169.254."), "a link-local destination was allowed"
+                self._way_out.add(response.json()["destination"]["id"])
+        elif self._way_out:
+            destination = sorted(self._way_out)[die % len(self._way_out)]
+            assert self._send(what, ADMIN, "DELETE", f"{DESTINATIONS}/{destination}")
+            self._way_out.remove(destination)
 
     def do(self, what, die):
+        if what.endswith("destination"):
+            self._change_way_out(what, die)
+            return
         group, project = self._pick(die, "security_groups")
         if what == "create group" or group is None:
             body = {"security_group": {"name": f"g{die}"}}
@@ -91,6 +114,9 @@ class NetworkUser:
         rules = {rule for (rule,) in self._cloud.sql("SELECT id FROM security_group_rules")}
         assert not (back := rules & self._deleted_rules.keys()), f"deleted rules are back: {back}"
         assert not (misplaced := self._cloud.sql(_MISPLACED)), f"on another host or project: {misplaced}"
+        assert not (early := self._cloud.sql(_PASSED_ON_AT_ONCE)), f"another project got at once: {early}"
+        way_out = {each for (each,) in self._cloud.sql("SELECT id FROM destinations")}
+        assert way_out == self._way_out, f"the way out differs from the admin's in {way_out ^ self._way_out}"
         self._counts["addresses kept"] = len(self._addresses)
 
     def restoring(self):

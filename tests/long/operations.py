@@ -237,7 +237,7 @@ NEED_OPTIONS = ("reserve", "reservation", "network", "laze", "failed cleaning")
 VOLUME_USES = (*["attach"] * 5, *["detach"] * 3, "create", "create", "extend", "snapshot", "upload", "delete", "delete")
 NETWORK_USES = (
     *("create group", "delete group", "add rule", "delete rule", *["join group", "leave group"] * 2),
-    *("get floating IP", "move floating IP", "delete floating IP"),
+    *("get floating IP", "move floating IP", "delete floating IP", "allow destination", "deny destination"),
 )
 TROUBLES = ("broken cleaner", "slow cleaner", "disabled card", "drain", "drain", "drain", "forced down", "dead")
 

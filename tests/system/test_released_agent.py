@@ -1,12 +1,7 @@
 """The agent of a release, run from this repository's history, serves the current controller."""
 
 import json
-import os
 import re
-import subprocess
-import sys
-from contextlib import ExitStack, contextmanager
-from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
@@ -14,83 +9,33 @@ import pytest
 from jetbridge import limits
 from jetbridge.cli.main import run
 from jetbridge.config.settings import Settings
-from jetbridge.service.host_process import credential_path, link_state, write_credential
+from jetbridge.service.host_process import link_state
 from jetbridge.service.joined import duplicates
-from jetbridge.service.statedir import make_state_dir
 from tests.kill.joined import cut
 from tests.system.block_storage import BlockStorage
-from tests.system.cloud import fleet, gpu, host
+from tests.system.cloud import gpu
 from tests.system.drives import add_iso, cds_in, eject, grow, insert, sizes
 from tests.system.firmware import add_image, change_firmware, firmware
-from tests.system.joined import JoinedCloud
 from tests.system.large_gpus import create, fault, wants
 from tests.system.moves import Guest, check_agreement, delete_all, force_down, post
+from tests.system.released_agents import mixed_cloud, released_agent, unpack, wait_for_session
 from tests.system.volumes import Volume
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
-COMMIT, VERSION = "6439fcd", "0.2+g6439fcd"
+COMMIT = "6439fcd"
 GPU = {"pci_passthrough:alias": "GPU:1"}
 
 
 @pytest.fixture(scope="module")
 def release(tmp_path_factory):
     """Return a folder with the release's package."""
-    folder = tmp_path_factory.mktemp("release")
-    package = subprocess.run(
-        ["git", "archive", COMMIT, "jetbridge"], cwd=Path(__file__).parents[2], capture_output=True
-    )
-    if package.returncode:
-        pytest.skip(f"this checkout lacks commit {COMMIT}")
-    subprocess.run(["tar", "-x"], input=package.stdout, cwd=folder, check=True)
-    (folder / "jetbridge/build_version.py").write_text(f"VERSION = {VERSION!r}\n")
-    return folder
-
-
-@contextmanager
-def released_agent(release, cloud, state):
-    make_state_dir(state)
-    write_credential(credential_path(state, "old"), cloud.credentials["old"])
-    program = [sys.executable, "-c", "from jetbridge.cli.main import main; main()"]
-    command = [*program, "compute", "--fleet", cloud.fleet_file, "--state-dir", state]
-    with subprocess.Popen(command, cwd=release, env={**os.environ, "PYTHONPATH": str(release)}) as process:
-        try:
-            yield
-        finally:
-            process.terminate()
+    return unpack(COMMIT, tmp_path_factory.mktemp("release"))
 
 
 @pytest.fixture(scope="module")
 def cloud(release, tmp_path_factory):
     with mixed_cloud(release, tmp_path_factory) as started:
         yield started
-
-
-@contextmanager
-def mixed_cloud(release, tmp_path_factory, settings=None, **old):
-    """The host ``old`` has the release's agent, and ``new`` the current one. ``**old`` changes its hardware."""
-    cloud, state = JoinedCloud(tmp_path_factory.mktemp("state"), settings), tmp_path_factory.mktemp("old")
-    cloud.write_fleet(fleet(host("new", [gpu(1)])))
-    with ExitStack() as undo:
-        undo.callback(cloud.stop)
-        cloud.start()
-        two_nodes = {"cells": 2, "cpus_per_cell": 32, "memory_mb_per_cell": 131072}  # a start then names the GPU's node
-        cloud.write_fleet(
-            fleet(host("new", [gpu(1)]), {"name": "old", "devices": [gpu(1, 1)], "numa": two_nodes, **old})
-        )
-        cloud.join(cloud.token("old"))
-        (state / "sim").symlink_to(cloud.state / "sim")
-        undo.enter_context(released_agent(release, cloud, state))
-        assert wait_for_session(cloud).link.hello.version == VERSION
-        cloud.wait_hosts_reported()
-        yield cloud
-
-
-def wait_for_session(cloud, *, after=None):
-    def serving():
-        session = cloud.service.joined.sessions.get("old")
-        return session if session and session is not after and session.agent else None
-
-    return cloud.until(serving, "the released agent is connected")
 
 
 def test_it_boots_snapshots_and_exports_a_server_with_a_volume_across_a_cut_link(cloud, tmp_path):

@@ -1,8 +1,9 @@
-"""/jetbridge/v1/network: the routed network, its offers of floating IPs, and the host services that guests may reach."""
+"""/jetbridge/v1/network: the routed network, its offers of floating IPs, and what guests may reach."""
 
 from __future__ import annotations
 
 from dataclasses import replace
+from ipaddress import IPv4Network
 from typing import Annotated, Any, Literal
 
 from fastapi import APIRouter, Depends
@@ -16,13 +17,22 @@ from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.network.requests import Ipv4Address, write
 from jetbridge.api.network.subnets import Prefix
 from jetbridge.api.policy import needs
-from jetbridge.db import floating_ips, host_addresses, host_allowances, provider_networks, routed
+from jetbridge.db import (
+    destinations,
+    floating_ips,
+    host_addresses,
+    host_allowances,
+    provider_networks,
+    routed,
+    wireguard_peers,
+)
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, HostNotFound, Invalid, NotFound, NotSupported
-from jetbridge.model import offers
+from jetbridge.model import offers, way_out
 from jetbridge.model.network import Network, Subnet
 from jetbridge.model.routed import HostAllowance
 from jetbridge.model.security_group import MAX_PORT
+from jetbridge.model.way_out import Destination
 from jetbridge.network import floating
 from jetbridge.network.embedded import store_network
 
@@ -47,6 +57,16 @@ class NewAllowance(Body):
     host: HostName | None = None
     project: Line | None = None
     description: Description = ""
+    privileged_ports: bool = False
+
+
+class NewDestination(Body):
+    """``target`` is an IPv4 address or prefix, ``internet``, ``lan`` or ``everything``."""
+
+    target: Line
+    project: Line | None = None
+    privileged_ports: bool = False
+    description: Description = ""
 
 
 async def _require_embedded(call: ComputeCall) -> None:
@@ -60,9 +80,10 @@ router = APIRouter(prefix=PREFIX)
 
 @router.get("/network", dependencies=[needs(SHOW)])
 def show(call: ComputeCall, names: NamesOf) -> Any:
-    """Show the routed ``network``, or null if there is none, with its ``offers`` of floating IPs and its ``allowances``.
+    """Show the routed ``network``, or null if there is none, with its ``offers`` of floating IPs.
 
-    Members see the allowances that apply to them, without hosts.
+    Guests may reach the host services in ``allowances``, and the ``destinations``. Members see those that apply to
+    them, without hosts. The agents of ``outdated_hosts`` cannot enforce the destinations.
     """
     with call.services.database.read() as conn:
         network = routed.get(conn) if call.services.neutron is None else None
@@ -75,6 +96,12 @@ def show(call: ComputeCall, names: NamesOf) -> Any:
             "neutron": call.services.neutron is not None,
             "offers": _offer_views(conn),
             "allowances": [_allowance_view(call, names, each) for each in allowances],
+            "destinations": [
+                _destination_view(names, each)
+                for each in destinations.listing(conn)
+                if call.context.sees(each.project_id or call.context.project)
+            ],
+            "outdated_hosts": outdated_hosts(conn) if call.allowed(UPDATE) else [],
         }
 
 
@@ -128,6 +155,7 @@ def allow(body: NewAllowance, call: ComputeCall, names: NamesOf) -> Any:
         body.host,
         project or None,
         body.description,
+        body.privileged_ports,
     )
 
     def store(conn: Connection) -> None:
@@ -149,6 +177,66 @@ def deny(allowance_id: Line, call: ComputeCall) -> None:
     """Remove an allowance."""
     if not write(call.services, lambda conn: host_allowances.delete(conn, allowance_id)):
         raise NotFound(noun="Allowance", key=allowance_id)
+
+
+@router.post("/network/destinations", status_code=201, dependencies=[needs(UPDATE), EMBEDDED])
+def allow_destination(body: NewDestination, call: ComputeCall, names: NamesOf) -> Any:
+    """Let guests reach a destination outside the routed network, for all projects or one.
+
+    With ``privileged_ports``, NAT keeps their source ports below 1024.
+    """
+    project = body.project and names.project_id(call, body.project)
+    target = way_out.parse_target(body.target)
+    new = Destination(call.services.new_id(), target, project or None, body.privileged_ports, body.description)
+
+    def store(conn: Connection) -> None:
+        network = floating.require_routed(conn, "destinations")
+        if target not in way_out.NAMED_TARGETS:
+            _require_outside(conn, IPv4Network(target), network.cidr)
+        stored = destinations.listing(conn)
+        if any(replace(each, id=new.id, description=new.description) == new for each in stored):
+            raise Conflict(f"Guests may reach {target} already. `jetbridge network show` lists it.")
+        limits.DESTINATIONS.check([*stored, new])
+        destinations.create(conn, new)
+
+    write(call.services, store)
+    return {"destination": _destination_view(names, new)}
+
+
+@router.delete("/network/destinations/{destination_id}", status_code=204, dependencies=[needs(UPDATE), EMBEDDED])
+def deny_destination(destination_id: Line, call: ComputeCall) -> None:
+    """Remove a destination. This also ends the open connections that only it allowed."""
+    if not write(call.services, lambda conn: destinations.delete(conn, destination_id)):
+        raise NotFound(noun="Destination", key=destination_id)
+
+
+def outdated_hosts(conn: Connection) -> list[str]:
+    """Return the hosts whose older agents let guests reach more than the destinations."""
+    hosts = wireguard_peers.outdated(conn)
+    return [] if not hosts or way_out.is_unrestricted(destinations.listing(conn)) else hosts
+
+
+def _require_outside(conn: Connection, prefix: IPv4Network, cidr: str) -> None:
+    if prefix.subnet_of(IPv4Network(cidr)):
+        raise Invalid(f"The destination {prefix} is in the guests' own subnet. Security groups decide about that.")
+    for host, addresses in host_addresses.known(conn).items():
+        if any(not each.is_gateway and IPv4Network(each.address) == prefix for each in addresses):
+            raise Invalid(
+                f"The destination {prefix.network_address} is an address of host {host}. Allow one of its services,"
+                f" as in `jetbridge network allow tcp/2049 --host {host}`."
+            )
+
+
+def _destination_view(names: Names, destination: Destination) -> dict[str, Any]:
+    project = destination.project_id
+    return {
+        "id": destination.id,
+        "target": destination.target,
+        "project_id": project,
+        "project": project and names.projects.get(project, project),
+        "privileged_ports": destination.privileged_ports,
+        "description": destination.description,
+    }
 
 
 def _offer_views(conn: Connection) -> list[dict[str, Any]]:
@@ -181,4 +269,5 @@ def _allowance_view(call: Call, names: Names, allowance: HostAllowance) -> dict[
         "project_id": project,
         "project": project and names.projects.get(project, project),
         "description": allowance.description,
+        "privileged_ports": allowance.privileged_ports,
     }

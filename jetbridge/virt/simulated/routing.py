@@ -13,6 +13,7 @@ from jetbridge.model.network_problems import ProbeStep
 from jetbridge.model.routed import HOST_NETWORK
 from jetbridge.virt.connection import HypervisorEvent
 from jetbridge.virt.routed.validation import require_free, validate
+from jetbridge.virt.routed.way_out_problems import unrestricted
 from jetbridge.virt.simulated.machine import SimulatedMachine
 
 LAN = IPv4Network("172.24.0.0/14")
@@ -44,7 +45,8 @@ class SimulatedRouting:
         return True
 
     def problems(self) -> Sequence[NetworkProblem]:
-        return ()
+        state = self._machine.routed
+        return [unrestricted()] if state and state.local.way_out is None else []
 
     def probe(self) -> Sequence[ProbeStep]:
         raise NotSupported(reason=f"{self._machine.host} is a simulated host, which carries no packets")

@@ -16,6 +16,7 @@ from jetbridge.model.host_network import (
     Member,
     NetworkUpdate,
     Opening,
+    Passage,
     Peer,
     updated,
 )
@@ -107,6 +108,9 @@ def test_the_stored_state_stays_small_and_survives_a_torn_write(tmp_path):
         {"rules": {"web": (FilterRule(True, None, 80, 80),)}},
         {"openings": (Opening("tcp accept", 1, 2, ()),)},
         {"openings": (Opening("tcp", 1, 2, (), addresses=("host",)),)},
+        {"way_out": (Passage("example.org"),)},
+        {"way_out": (Passage("169.254.7.0/24"),)},
+        {"way_out": (Passage("lan", ("192.0.2.1",)),)},
     ],
     ids=repr,
 )
@@ -120,6 +124,7 @@ def test_root_refuses_what_is_not_plain_data_of_the_network(changes):
     "changes",
     [
         {"directory": {"192.0.2.1": Member("h2")}},
+        {"directory": {"10.213.0.3": Member("h2", floating_ip="example.org")}},
         {"machines": Machines(addresses=("192.0.2.1, 192.0.2.2",))},
         {"machines": Machines({"h2": Peer("remove", None, 8773)})},
         {"machines": Machines({"h2": Peer(KEY, "example.org", 8773)})},

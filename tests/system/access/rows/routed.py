@@ -24,6 +24,7 @@ NEW_RULE = {"security_group_rule": {"security_group_id": "<security_group>", "di
 NEW_FLOATING = {"floating_network_id": "<lan>", "description": "<unique>"}
 NEW_OFFER = {"first": "172.27.255.<spare>", "last": "172.27.255.<spare>"}
 NEW_ALLOWANCE = {"protocol": "tcp", "port_min": "1<spare>", "port_max": "1<spare>"}
+NEW_DESTINATION = {"target": "10.8.<spare>.0/24"}
 POOLS = [{"start": "172.27.255.<spare>", "end": "172.27.255.<spare>"}]
 SPARE = iter(range(100, 200))
 
@@ -72,6 +73,11 @@ def allowance(world):
     return world.ok("admin", f"POST {J}/network/allowances", {**NEW_ALLOWANCE, "host": HOST})["allowance"]["id"]
 
 
+@provides
+def destination(world):
+    return world.ok("admin", f"POST {J}/network/destinations", NEW_DESTINATION)["destination"]["id"]
+
+
 ROWS = [
     *gets(READ, "", GROUP, RULE, FLOATING, TAGS, f"{TAGS}/t"),
     *gets(ANY_USER, NETWORK, "/security-groups?id=<security_group>", "/security-group-rules?id=<group_rule>"),
@@ -109,6 +115,8 @@ ROWS = [
     Row(f"GET {J}/network?of=<allowance>", ANY_USER),
     Row(f"DELETE {J}/network/allowances/<allowance>", ADMIN),
     Row(f"POST {J}/network/allowances", ADMIN, NEW_ALLOWANCE),
+    Row(f"DELETE {J}/network/destinations/<destination>", ADMIN),
+    Row(f"POST {J}/network/destinations", ADMIN, NEW_DESTINATION),
     Row(f"POST {J}/network/adopt", ADMIN, {}),
     Row(f"POST {J}/network/offers", ADMIN, NEW_OFFER),
     Row(f"DELETE {J}/network/offers/<offer>", ADMIN),

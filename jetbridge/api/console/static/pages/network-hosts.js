@@ -1,4 +1,4 @@
-// What an admin decides for the routed network: the offered floating IPs, and the host services that guests may reach.
+// What an admin decides for the routed network: the offered floating IPs, and what guests may reach.
 
 import { changeButton, deleteButton, field, number, select } from "../components/forms.js";
 import { live } from "../components/live.js";
@@ -9,7 +9,8 @@ import { h } from "../lib/dom.js";
 /**
  * @typedef {{id: string, network: string, ranges: {first: string, last: string}[], size: number, free: number}} Offer
  * @typedef {{id: string, protocol: string, port_min: number, port_max: number, all_hosts: boolean, host: string | null,
- *   project: string | null, description: string}} Allowance
+ *   project: string | null, privileged_ports: boolean, description: string}} Allowance
+ * @typedef {{id: string, target: string, project: string | null, privileged_ports: boolean, description: string}} Destination
  */
 
 const PATH = `${OURS}/network`;
@@ -27,17 +28,67 @@ export const hostAccess = (signal) =>
   live(
     signal,
     () => get(PATH),
-    ({ offers, allowances }) => [allowancesCard(allowances), can(UPDATE) && offersCard(offers)],
+    ({ offers, allowances, destinations }) => [
+      destinationsCard(destinations),
+      allowancesCard(allowances),
+      can(UPDATE) && offersCard(offers),
+    ],
   );
+
+/** @param {{privileged_ports: boolean}} entry */
+const sourcePorts = ({ privileged_ports }) => (privileged_ports ? "All" : "Above 1023");
+
+const sourcePortsField = () =>
+  field(
+    "Source ports",
+    select("ports", [
+      ["", "Above 1023"],
+      ["all", "All"],
+    ]),
+    "With all, an NFS server trusts guests like their host.",
+  );
+
+const projectField = () => field("Project", select("project", [["", "All"], ...Object.entries(session.projects)]));
+
+/** @param {Destination[]} destinations */
+function destinationsCard(destinations) {
+  const rows = destinations.map((each) => [
+    [mono(each.target), hint(each.description)],
+    each.project ?? "All",
+    sourcePorts(each),
+    actions(can(UPDATE) && deleteButton(each.target, "Its open connections end.", url(PATH, "destinations", each.id))),
+  ]);
+  const fields = () => [
+    field("Destination", text("target", { required: true }), "An address, a prefix, internet, lan or everything."),
+    projectField(),
+    sourcePortsField(),
+    field("Description (optional)", text("description")),
+  ];
+  /** @param {Record<string, string>} values */
+  const allow = ({ target, project, ports, description }) =>
+    send("POST", `${PATH}/destinations`, {
+      target: target.trim(),
+      project: project || null,
+      privileged_ports: ports === "all",
+      description,
+    });
+  return card(
+    "Destinations that guests may reach",
+    rows.length ? table(["Destination", "Project", "Source ports", ""], rows) : hint("Guests have no way out."),
+    can(UPDATE) && changeButton("Allow destination", "", fields, allow, "Allow"),
+  );
+}
 
 /** @param {Allowance[]} allowances */
 function allowancesCard(allowances) {
-  const rows = allowances.map(({ id, protocol, port_min, port_max, all_hosts, host, project, description }) => {
+  const rows = allowances.map((each) => {
+    const { id, protocol, port_min, port_max, all_hosts, host, project, description } = each;
     const service = `${protocol.toUpperCase()} ${span(port_min, port_max)}`;
     return [
       [service, hint(description)],
       all_hosts ? "All" : (host ?? "One"),
       project ?? "All",
+      sourcePorts(each),
       actions(can(UPDATE) && deleteButton(service, "Guests can no longer reach it.", url(PATH, "allowances", id))),
     ];
   });
@@ -51,22 +102,24 @@ function allowancesCard(allowances) {
     ),
     field("Port", number("port", 2049, { max: 65535 })),
     field("Host (optional)", text("host"), "Without one, every host and controller."),
-    field("Project", select("project", [["", "All"], ...Object.entries(session.projects)])),
+    projectField(),
+    sourcePortsField(),
     field("Description (optional)", text("description")),
   ];
   /** @param {Record<string, string>} values */
-  const allow = ({ protocol, port, host, project, description }) =>
+  const allow = ({ protocol, port, host, project, ports, description }) =>
     send("POST", `${PATH}/allowances`, {
       protocol,
       port_min: port,
       port_max: port,
       host: host.trim() || null,
       project: project || null,
+      privileged_ports: ports === "all",
       description,
     });
   return card(
     "Host services that guests may reach",
-    rows.length ? table(["Service", "Host", "Project", ""], rows) : hint("Only DHCP and DNS."),
+    rows.length ? table(["Service", "Host", "Project", "Source ports", ""], rows) : hint("Only DHCP and DNS."),
     can(UPDATE) && changeButton("Allow service", "", fields, allow, "Allow"),
   );
 }
