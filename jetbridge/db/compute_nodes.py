@@ -233,16 +233,6 @@ def set_problems(conn: Connection, host: str, found: HostProblems) -> None:
     conn.execute(compute_nodes.update().where(_t.host == host, _t.deleted == 0).values(found._asdict()))
 
 
-def helper_problem(conn: Connection, host: str) -> str | None:
-    problem: str | None = conn.scalar(sa.select(_t.helper_problem).where(_t.host == host, _t.deleted == 0))
-    return problem
-
-
-def set_helper_problem(conn: Connection, host: str, problem: str | None) -> None:
-    """Only the host's agent writes this column, and no scheduler reads it, so no lock is needed."""
-    conn.execute(compute_nodes.update().where(_t.host == host, _t.deleted == 0).values(helper_problem=problem))
-
-
 def delete(conn: Connection, compute_node_id: int, *, now: datetime | None = None) -> None:
     """Soft-delete a host. Raises ``HostNotFound``."""
     lock(conn, compute_node_id)
