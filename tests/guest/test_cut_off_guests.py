@@ -79,7 +79,6 @@ def damages(lab):
         f"ip address flush dev {BRIDGE}": "has lost the gateway's address",
         # as `nmcli networking off` leaves them
         f"{taps}; ip address flush dev {BRIDGE}; ip link set {BRIDGE} down; ip link set {WIREGUARD} down": "or down",
-        f"ip link delete {BRIDGE}": "is missing",
         f"ip route flush dev {BRIDGE}": f"routes the guest address {lab.near.address} to {WIREGUARD}",
     }
 

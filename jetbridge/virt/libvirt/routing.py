@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import logging
 import os
+import socket
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from functools import cache, partial
@@ -122,6 +123,9 @@ class LibvirtRouting:
             if network.isActive():
                 logger.warning("Restarting the libvirt network %s, whose definition has changed", HOST_NETWORK)
                 network.destroy()
+        elif network.isActive() and BRIDGE not in dict(socket.if_nameindex()).values():
+            logger.warning("Restarting the libvirt network %s, whose bridge was deleted", HOST_NETWORK)
+            network.destroy()
         if not network.autostart():
             network.setAutostart(1)
         if network.isActive():

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Mapping
 from ipaddress import IPv4Address, IPv4Network
 from pathlib import Path
 
-from jetbridge.model.host_network import BRIDGE, GATEWAY_MAC, LocalNetwork, tap_name
+from jetbridge.model.host_network import BRIDGE, LocalNetwork, tap_name
 from jetbridge.model.routed import HOST_NETWORK
 from jetbridge.virt.routed.commands import ip_json, run
 from jetbridge.virt.routed.lan import ROUTE_PROTOCOL, Device, Lan
@@ -35,15 +35,16 @@ def is_started() -> bool:
 
 
 def mend(local: LocalNetwork, lan: Lan) -> bool:
-    """Make the bridge of a running network as libvirt left it. Return whether that changed it."""
+    """Make the bridge of a running network as libvirt left it. Return whether that changed it.
+
+    Only libvirt can replace a deleted bridge, because its dnsmasq is bound to the device.
+    """
     lines = []
-    if not lan.has(BRIDGE):
-        lines.append(f"link add {BRIDGE} address {GATEWAY_MAC} mtu {local.mtu} type bridge")
     if not lan.has_address(BRIDGE, local.gateway):
         lines.append(f"address replace {local.gateway}/{IPv4Network(local.cidr).prefixlen} broadcast + dev {BRIDGE}")
     if not lan.is_up(BRIDGE):
         lines.append(f"link set {BRIDGE} up")
-    if not (lines and is_started()):
+    if not (lines and lan.has(BRIDGE) and is_started()):
         return False
     run("ip", "-batch", "-", stdin="\n".join(lines) + "\n")
     return True

@@ -40,10 +40,10 @@ def route_mtu(address: str) -> int | None:
 def answered(echoes: Collection[Echo]) -> set[Echo]:
     """Needs CAP_NET_RAW. Raises ``OSError``."""
     identifier, numbered = int.from_bytes(os.urandom(2)), list(echoes)
-    versions = [ip_address(address).version for address, _ in numbered]
+    versions: list[int] = [ip_address(address).version for address, _ in numbered]
     pending = set(range(len(numbered)))
     with ExitStack() as stack:
-        channels = {version: stack.enter_context(_open(version)) for version in set(versions)}
+        channels: dict[int, socket.socket] = {version: stack.enter_context(_open(version)) for version in set(versions)}
         for _ in range(ATTEMPTS):
             deadline = time.monotonic() + WAIT_SECONDS
             for number in sorted(pending):

@@ -150,7 +150,7 @@ class Keeper:
             if found is None and lan.has(BRIDGE):
                 _restart_libvirt()
         if bridge.mend(state.local, lan):
-            logger.warning("Restored the bridge %s, which was missing, down or without its address", BRIDGE)
+            logger.warning("Restored the bridge %s, which was down or without its address", BRIDGE)
             lan = Lan.read()
         bridge.configure(state.local, floating, lan)
         if is_repair:

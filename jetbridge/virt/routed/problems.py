@@ -40,8 +40,8 @@ def find_problems(state: NetworkState, lan: Lan) -> Iterator[NetworkProblem]:
         cause = f"{UNIT} is not running, so nothing restores the rules while Jetbridge is stopped"
         fix = f"run `jetbridge files {UNIT} > /etc/systemd/system/{UNIT}` and `systemctl enable --now {UNIT}`"
         yield NetworkProblem("network.unit", cause, fix)
-    if cause := _bridge_fault(local, lan):
-        yield NetworkProblem("network.bridge", cause, f"Jetbridge mends this within a minute. If it lasts, {JOURNAL}")
+    if fault := _bridge_fault(local, lan):
+        yield NetworkProblem("network.bridge", fault, f"Jetbridge mends this within a minute. If it lasts, {JOURNAL}")
         return  # routes and rules cannot be judged without it
     yield from _route_problems(state, lan)
     yield from _firewall_problems(state, lan)
