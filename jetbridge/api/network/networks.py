@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 from typing import Annotated, Any, Literal
 
 from fastapi import APIRouter, Request, Response
@@ -19,6 +20,8 @@ from jetbridge.db.provider_networks import Changes
 from jetbridge.errors import Invalid
 from jetbridge.model.context import RequestContext
 from jetbridge.model.network import Network
+from jetbridge.model.routed import NETWORK_ID
+from jetbridge.network import mtu
 from jetbridge.network.ports import visible_network, visible_networks
 
 MAX_VLAN_ID = 4094
@@ -118,13 +121,16 @@ def update(services: ServicesOf, embedded: EmbeddedOf, key: str, body: UpdateNet
     change = body.network
     network = visible_network(embedded, context, key)
     current = network_view(network, context)
-    for name, value in change.model_dump(by_alias=True, exclude_unset=True, exclude={"description", "shared"}).items():
+    changeable = {"description", "shared", "mtu"} if network.id == NETWORK_ID else {"description", "shared"}
+    for name, value in change.model_dump(by_alias=True, exclude_unset=True, exclude=changeable).items():
         if value is not None and value != current.get(name, value):
             problem = "be renamed" if name == "name" else "change it"
             raise Invalid(
                 f"Invalid input for field/attribute {name}. Value: {value}. Embedded networks cannot {problem}."
                 " Create another network."
             )
+    if network.id == NETWORK_ID and change.mtu not in (None, network.mtu):
+        services.database.write(partial(mtu.change, mtu=change.mtu))
     changes: Changes = {}
     if "description" in change.model_fields_set:
         changes["description"] = change.description
