@@ -56,6 +56,7 @@ nav:
       - how-to/drain-a-host.md
       - how-to/rename-or-replace-a-host.md
       - how-to/disk-space.md
+      - how-to/check-the-network.md
   - Maintenance:
       - how-to/install.md
       - how-to/backup.md

@@ -19,6 +19,7 @@ from jetbridge.cli.findings import exit_on_error, report
 from jetbridge.cli.options import ConfigFile, Json, Password, ServiceStateDir, Url, User, state_dir_or_default
 from jetbridge.cli.output import cell, note, print_json, print_table, warn
 from jetbridge.findings import ERROR, Finding
+from jetbridge.model.network_problems import ProbeStep
 
 if TYPE_CHECKING:
     from jetbridge.diagnose.machine import Machine
@@ -43,6 +44,9 @@ def doctor(
     state_dir: ServiceStateDir = None,
     user: User = None,
     password: Password = None,
+    probe_network: Annotated[
+        bool, typer.Option("--probe", help="Also send packets as a guest would, to the gateway and the other hosts.")
+    ] = False,
 ) -> None:
     """Check whether a host can deliver its devices to guests.
 
@@ -54,11 +58,16 @@ def doctor(
     --state-dir, or else the installed service's. On a joined host it also
     checks the link, and lists credentials that are no longer needed.
 
+    It judges the routed network from routes and firewall rules. --probe also
+    tries it from a scratch port, and names the step that fails.
+
     [bold]Examples[/bold]
 
       sudo jetbridge doctor
 
       jetbridge doctor --host gpu001 --json
+
+      sudo jetbridge doctor --probe
     """
     if host is None:
         from jetbridge.diagnose.doctor import examine
@@ -78,21 +87,37 @@ def doctor(
         guests = GuestFolders(PosixPath(folder, "instances"), machine.name)
         result = examine(machine, probe, guests if state_dir or folder.is_dir() else None)
         result["checks"] = {**result["checks"], **link_check}
+        steps = _probe_network_here() if probe_network else []
     else:
         from jetbridge.cli.client import connect, segment
 
-        result = connect(url, state_dir, user, password).get(f"/jetbridge/v1/hosts/{segment(host)}/doctor")
+        client, path = connect(url, state_dir, user, password), f"/jetbridge/v1/hosts/{segment(host)}"
+        result = client.get(f"{path}/doctor")
+        steps = [ProbeStep(**each) for each in client.post(f"{path}/network-probe")["steps"]] if probe_network else []
+    if steps:
+        from jetbridge.diagnose.networks import probe_findings
+
+        result["checks"] |= {f"Probe {step.name}": step.result for step in steps}
+        result["findings"] += [each.to_message() for each in probe_findings(result["host"], steps)]
     findings = [Finding.from_message(each) for each in result["findings"]]
     if as_json:
         print_json(result)
         exit_on_error(findings)
         return
     for name, outcome in result["checks"].items():
-        print(f"{name + ':':16}{cell(outcome)}")
+        print(f"{name + ':':15} {cell(outcome)}")
     keys = ("address", "ids", "driver", "iommu_group", "deliverable")
     rows = [[device[key] for key in keys] for device in result["devices"]]
     print_table([key.upper() for key in keys], rows, empty="no device is selected for passthrough")
     report(findings, as_json=False)
+
+
+def _probe_network_here() -> list[ProbeStep]:
+    from jetbridge.virt.routed.keeper import Keeper
+
+    if os.geteuid():
+        raise CliError("--probe needs root. Use sudo, or ask a host's agent with --host NAME")
+    return Keeper().probe()
 
 
 def record_this_machine(files: Sequence[Path] | None) -> Mapping[str, str]:

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from jetbridge.compute.helper_check import helper_problem
+from dataclasses import asdict
+
 from jetbridge.compute.host import AgentHost
+from jetbridge.compute.host_checks import helper_problem
 from jetbridge.db import compute_nodes, device_health, kinds, pci_devices, servers
 from jetbridge.diagnose.doctor import examine
 from jetbridge.diagnose.hardware import describe_hardware, untested_functions
@@ -48,8 +50,12 @@ def diagnosis_handlers(host: AgentHost) -> dict[str, Handler]:
         files = read_ahead(host.files, "self-test")
         return describe_hardware(files, held or untested_functions(files, configured), guest)
 
+    def probe_network(context: RequestContext, payload: Payload) -> replies.NetworkProbe:
+        return {"steps": [asdict(step) for step in host.connection.routing.probe()]}
+
     return {
         "doctor": doctor,
+        "probe_network": probe_network,
         "describe_hardware": hardware,
         "record_host": lambda context, payload: {"files": record(probe(), host.settings)},
     }

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import Protocol
 
 from jetbridge.model.host_network import HostFacts, NetworkProblem, NetworkUpdate
+from jetbridge.model.network_problems import ProbeStep
 
 
 class Routing(Protocol):
@@ -22,3 +23,6 @@ class Routing(Protocol):
 
     def problems(self) -> Sequence[NetworkProblem]:
         """Compare the host with its stored state. Change nothing."""
+
+    def probe(self) -> Sequence[ProbeStep]:
+        """Send packets as a guest would, to the gateway and to the other hosts."""

@@ -17,6 +17,7 @@ pytestmark = pytest.mark.timeout(2400)
 
 CONTROLLER, LAPTOP, GATEWAY = "10.8.0.1", "10.8.0.200", "10.213.0.1"
 ADDRESSES = {"gpu1": "10.8.0.11", "gpu2": "10.8.0.12"}
+PROBE_STEPS = ("gateway", "DHCP", "DNS", "forwarding", "other hosts")
 SERVE = "mkdir -p www; hostname >www/index.html; busybox httpd -h www"
 LAN = f"""ip link add lan up type bridge; ip address add {CONTROLLER}/24 dev lan
 ip netns add laptop; ip link add laptop master lan up type veth peer eth0 netns laptop
@@ -101,6 +102,11 @@ def from_laptop(controller, url):
     return controller.shell(f"ip netns exec laptop timeout 5 busybox wget -qO- http://{url} || true").strip()
 
 
+def network_faults(report):
+    faults = (each for each in report["findings"] if each["code"].startswith("network.") and each["severity"] != "info")
+    return {each["code"]: each["cause"] for each in faults}
+
+
 def assert_isolated(guests, *, connected=True):
     a1, a2, b1 = guests.values()
     everything = (*(each.ip for each in guests.values()), *ADDRESSES.values(), CONTROLLER, GATEWAY, LAPTOP)
@@ -112,7 +118,8 @@ def assert_isolated(guests, *, connected=True):
 def test_a_project_reaches_its_own_guests_and_the_lan_and_nothing_else(controller, guests):
     assert {from_laptop(controller, each) for each in (*ADDRESSES.values(), CONTROLLER)} == {"gpubox", "ctl"}
     assert_isolated(guests)
-    assert "127.0.0.1" in shell_of(guests["b1"], f"nslookup -type=a gpubox {GATEWAY} 2>&1")
+    assert f"Address: {GATEWAY}\n" in shell_of(guests["b1"], f"nslookup -type=a gpubox {GATEWAY} 2>&1")
+    assert guests["a2"].ip in shell_of(guests["a1"], f"nslookup -type=a a2 {GATEWAY} 2>&1")
 
 
 def test_an_admin_allows_one_service_of_one_host(controller, guests):
@@ -143,8 +150,53 @@ def test_guests_and_a_floating_ip_follow_a_move(controller, hosts, guests):
     assert_isolated(guests)
     assert shell_of(a2, f"wget -qO- http://{a1.ip}/large | wc -c").strip() == "300000"
     for name in hosts:
-        findings = json.loads(controller.shell(f"jetbridge doctor --host {name} --json || true"))["findings"]
-        assert [each for each in findings if each["code"].startswith("network.")] == []
+        assert network_faults(json.loads(controller.shell(f"jetbridge doctor --host {name} --json || true"))) == {}
+
+
+@pytest.mark.parametrize("damage", ["virsh net-destroy jetbridge-routed", "ip link delete jetbridge0"])
+def test_the_libvirt_network_returns_with_its_running_guests(controller, hosts, guests, damage):
+    hosts["gpu1"].shell(f"{damage}; systemctl restart jetbridge-compute")
+    until(
+        lambda: guests["a2"].ip in hosts["gpu1"].shell(f"busybox ping -c1 -W1 {guests['a2'].ip} | grep from || true"),
+        120,
+    )
+    assert_isolated(guests)
+
+
+def test_status_and_the_probe_name_a_firewall_that_has_lost_libvirts_rules(controller, hosts, guests):
+    def doctor():
+        return json.loads(controller.shell("jetbridge doctor --host gpu2 --probe --json || true"))
+
+    report = doctor()
+    assert [name for name in report["checks"] if name.startswith("Probe")] == [f"Probe {each}" for each in PROBE_STEPS]
+    assert network_faults(report) == {}
+    hosts["gpu2"].shell("iptables -F FORWARD")
+    faults = network_faults(doctor())
+    assert "the policy of the chain FORWARD" in faults["network.firewall"]
+    assert "the step forwarding fails" in faults["network.probe"]
+    until(
+        lambda: "gpu2: its guests are cut off: the policy" in " ".join(controller.shell("jetbridge status").split()),
+        120,
+        5,
+    )
+    hosts["gpu2"].shell("systemctl restart libvirtd")
+    until(lambda: not network_faults(doctor()), 60)
+    assert_isolated(guests)
+
+
+def test_a_raised_mtu_reaches_the_hosts_and_keeps_the_reservations(controller, hosts, guests):
+    controller.shell("openstack network set --mtu 4000 default")
+    for host in hosts.values():
+        until(
+            lambda host=host: (
+                "option:mtu,4000" in host.shell("cat /var/lib/libvirt/dnsmasq/jetbridge-routed.conf || true")
+            ),
+            60,
+        )
+        until(lambda host=host: not host.shell("ip -o link | grep ': jbt' | grep -v 'mtu 4000.*master' || true"), 60)
+    assert guests["a2"].ip in hosts["gpu1"].shell("virsh net-dumpxml jetbridge-routed")
+    assert_isolated(guests)
+    assert shell_of(guests["a2"], f"wget -qO- http://{guests['a1'].ip}/large | wc -c").strip() == "300000"
 
 
 def test_the_rules_return_after_a_flush_while_everything_else_is_stopped(hosts, guests):

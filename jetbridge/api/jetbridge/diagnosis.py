@@ -51,6 +51,15 @@ def doctor(call: ComputeCall, host: str) -> Any:
     return _call_agent(call, host, "doctor")
 
 
+@router.post("/hosts/{host}/network-probe", dependencies=[needs("jetbridge:hosts:scan")])
+def network_probe(call: ComputeCall, host: str) -> Any:
+    """Send packets from a scratch port of the routed network, as ``jetbridge doctor --probe`` does.
+
+    Each of `steps` has a `name`, whether it `passed`, and its `result`.
+    """
+    return _call_agent(call, host, "probe_network")
+
+
 @router.get("/hosts/{host}/record", dependencies=[needs("jetbridge:hosts:scan")])
 def record(call: ComputeCall, host: str) -> Any:
     """Record a host's hardware, so that a simulated fleet can replay it."""
