@@ -120,7 +120,7 @@ def plan(call: Call, body: CreateServer, grown: Flavor | None = None) -> Plan:
     with call.services.database.read() as conn:
         flavor = grown or requested_flavor(call, conn, new.flavorRef)
         hints = checked_hints(call, conn, hints)
-        check_hint(flavor, hints)
+        check_hint(flavor, hints, call.services.settings.queue_max_wait_hours)
         check_reservation_hint(hints)
         check_shares(conn, call.context.project, hints)
         if destination.zone is not None:
