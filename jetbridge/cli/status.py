@@ -10,6 +10,7 @@ import typer
 from jetbridge import __version__
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 from jetbridge.cli.output import cell, console, print_json
+from jetbridge.model.way_out import outdated_agents
 from jetbridge.reasons import counted, some
 
 Report = Mapping[str, Any]
@@ -205,6 +206,8 @@ def _problems(report: Report) -> Lines:
         yield f"{host}: {problem}", "red"
     for host, problem in report.get("network_problems", {}).items():
         yield f"{host}: its guests are cut off: {cell(problem)}. See `jetbridge doctor --host {host}`", "red"
+    if hosts := report.get("way_out_unenforced"):
+        yield f"network  {outdated_agents(hosts)}", "red"
     for host, error in report["probe_errors"].items():
         yield f"{host}: discovery fails, its devices are unknown: {error}", "red"
     for host, error in report["report_errors"].items():

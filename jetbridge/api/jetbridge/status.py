@@ -11,7 +11,7 @@ from fastapi import APIRouter
 
 from jetbridge import __version__
 from jetbridge.api.call import ContextOf, ServicesOf
-from jetbridge.api.jetbridge import backups, drain, joining, space
+from jetbridge.api.jetbridge import backups, drain, joining, network, space
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
@@ -50,6 +50,7 @@ def status(services: ServicesOf, context: ContextOf) -> Any:
         control_services = service_rows.control_services(conn)
         versions = _versions(*service_rows.versions(conn, cutoff))
         links = joining.summary(conn)
+        unenforced = network.outdated_hosts(conn)
         disks = space.summary(services, conn)
         nightly = backups.summary(conn)
         suspects = device_health.suspects(conn)
@@ -80,6 +81,7 @@ def status(services: ServicesOf, context: ContextOf) -> Any:
         "probe_errors": fleet.probe_errors,
         "helper_problems": fleet.helper_problems,
         "network_problems": fleet.network_problems,
+        "way_out_unenforced": unenforced,
         "certificate": _certificate(services),
         "devices": dict(sorted(fleet.devices.items())),
         "other_devices": other_devices,
