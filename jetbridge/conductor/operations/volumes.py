@@ -21,6 +21,7 @@ from jetbridge.model.events import HopKind
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.volume import Volume, VolumeStatus
+from jetbridge.steps import gate
 from jetbridge.steps.runner import Interrupted, Job
 from jetbridge.volume import moves
 from jetbridge.volume.traced import TracedVolumes
@@ -122,7 +123,7 @@ class VolumeSteps:
             return None
 
         with _conflict_as_host_failure(job):
-            if queued := job.database.write(write):
+            if queued := gate.write(job.database, job.runner.bus, job.context, "volume-move", write, SOURCE):
                 job.runner.send(job.context, queued)
 
     def renew(self, job: Job) -> None:
