@@ -13,7 +13,8 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import OverQuota
 from jetbridge.extra_specs.resolve import stored_settings
-from jetbridge.model.admission import Caller, Facts, refusal, resolve
+from jetbridge.extra_specs.settings import GuestSettings
+from jetbridge.model.admission import Caller, Facts, depends_on_image, refusal, resolve
 from jetbridge.model.context import RequestContext
 from jetbridge.model.eviction import Eviction
 from jetbridge.model.needs import Quota
@@ -47,7 +48,7 @@ def load(
 ) -> Facts:
     """Return the facts about a server. ``other_host`` defaults to the source of its unconfirmed move.
 
-    Without ``for_copy``, leave out what only a copy of a running guest's disk depends on.
+    Without ``for_copy``, leave out the image's properties, on which only a copy of the disk or a new login depends.
     """
     now, unfinished = utcnow(), operations.unfinished(conn, instance_uuid=server.uuid)
     other_host = other_host or next(
@@ -55,6 +56,7 @@ def load(
     )
     agents = services.computes(conn, [host for host in (server.host, other_host) if host])
     up = {None, *(host for host, agent in agents.items() if agent.is_alive(now, down_time))}
+    guest = _guest_settings(conn, server) if for_copy else GuestSettings()
     return Facts(
         server,
         unfinished,
@@ -63,7 +65,8 @@ def load(
         other_host_is_up=other_host in up,
         eviction=overdue(conn, server, now),
         locked_by_admin=server.locked and server_locks.holder(conn, server.uuid) == server_locks.ADMIN,
-        needs_quiesce=for_copy and _needs_quiesce(conn, server),
+        needs_quiesce=bool(guest.flag("os_require_quiesce")),
+        is_windows=guest.windows,
     )
 
 
@@ -72,7 +75,7 @@ def require(
 ) -> tuple[Action, Facts]:
     """Return what the named action means for the server, and the facts that admit it. Raises its refusal."""
     action = resolve(name, server)
-    facts = load(conn, server, down_time, other_host=other_host, for_copy=action.needs.quiet_disk)
+    facts = load(conn, server, down_time, other_host=other_host, for_copy=depends_on_image(action))
     if error := refusal(action, facts, caller):
         raise error
     return action, facts
@@ -120,6 +123,6 @@ def reservation_end(conn: Connection, server: Server) -> datetime | None:
     return reservation_members.end_times(conn, utcnow(), server.uuid).get(server.uuid)
 
 
-def _needs_quiesce(conn: Connection, server: Server) -> bool:
+def _guest_settings(conn: Connection, server: Server) -> GuestSettings:
     properties = request_specs.get(conn, server.uuid).image_properties
-    return bool(stored_settings(server.flavor, properties).flag("os_require_quiesce"))
+    return stored_settings(server.flavor, properties)
