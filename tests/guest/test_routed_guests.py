@@ -44,6 +44,7 @@ def hosts(controller):
             cable = f"ip link add {name} master lan up type veth peer eth0 netns {private.network_namespace}"
             run(["nsenter", f"--net={controller.host.network_namespace}", *cable.split()])
             host.shell(f"ip address add {address}/24 dev eth0; ip link set eth0 up; {SERVE}; {PREPARE}")
+            host.shell(f"ip route add default via {LAPTOP}")  # it leads nowhere, but makes the veth the host's NIC
             host.shell("iptables -P FORWARD DROP")  # as Docker does
             join(controller, host, name)
             emulate(host)
