@@ -9,6 +9,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from random import Random
 from typing import Any
 from uuid import uuid4
@@ -23,7 +24,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.footprint import restored
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import Selection
-from jetbridge.model.waiting import WAIT_KEY
+from jetbridge.model.waiting import wait_seconds
 from jetbridge.model.workflow import Allocation
 from jetbridge.pci.keep import owned_by
 from jetbridge.placement.client import PlacementClient
@@ -48,6 +49,7 @@ from jetbridge.scheduler.queue.admission import NEVER_FITS, Admissions, NeverFit
 from jetbridge.scheduler.queue.forecast import queue_positions
 from jetbridge.scheduler.queue.growth import GrowthChecks
 from jetbridge.scheduler.queue.reader import StateReader
+from jetbridge.scheduler.queue.remedy_trials import try_remedies
 from jetbridge.scheduler.queue.reservations import Reservations
 from jetbridge.scheduler.queue.service import QueueService
 from jetbridge.scheduler.queue.shapes import ShapeBuilder
@@ -118,6 +120,7 @@ class SchedulerManager:
             "select_destinations": self.handle_select_destinations,
             "select_move": self.handle_select_move,
             "check_move": self.handle_check_move,
+            "try_remedies": partial(try_remedies, self._reader),
             "check_image": self.handle_check_image,
             "describe_filters": self.handle_describe_filters,
             "dry_run": self.handle_dry_run,
@@ -154,7 +157,7 @@ class SchedulerManager:
             raise ServerNotFound(server=missing[0])
         specs = [stored[uuid] for uuid in server_uuids]
         # Record the host of a server that may wait. The rest of a burst then queues, and does not race for its devices.
-        may_wait = any(WAIT_KEY in spec.flavor.extra_specs for spec in specs[:1])
+        may_wait = any(wait_seconds(spec.flavor, spec.hints) for spec in specs[:1])
         return self._schedule(Request(context, specs, HostLimits(exclude_hosts)), has_promises or may_wait)
 
     def handle_select_move(self, context: RequestContext, payload: payloads.SelectMove) -> replies.MoveDestination:

@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.time_limit import LIMIT_KEY
-from jetbridge.model.waiting import PREEMPTIBLE_KEY, WAIT_KEY
+from jetbridge.model.waiting import PREEMPTIBLE_KEY
 from jetbridge.queueing import policy
 from jetbridge.queueing.decisions import Admission, Cause
 from jetbridge.queueing.state import Request, State
@@ -21,7 +21,7 @@ from jetbridge.scheduler.queue.view import QueueView
 QUEUED = Reason(
     "promised.queue",
     "its free resources are promised to requests in the queue",
-    hint=f"to take a turn, use a flavor with {WAIT_KEY}",
+    hint="a request that does not wait comes after all that do",
 )
 RESERVED = Reason(
     "promised.reservation",
