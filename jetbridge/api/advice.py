@@ -1,16 +1,19 @@
 """Tells a refused caller who holds the busy resources, and what that caller can do about it.
 
 The advice is written when it is read, because it depends on the reader's rights and on the holders' present state.
+A command is suggested only if admission offers it, and the request then starts in the scheduler's dry run.
+The functions ask the scheduler, so call them outside any transaction.
 """
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Callable, Collection, Iterator, Sequence
+import logging
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
-from functools import partial
+from itertools import combinations
 from typing import NamedTuple
 
+from jetbridge.api.services import ApiServices
 from jetbridge.db import (
     competitors,
     pci_devices,
@@ -24,21 +27,27 @@ from jetbridge.db import (
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.faults import Fault
-from jetbridge.model.admission import SERVICE, Caller, is_offered
+from jetbridge.errors import JetbridgeError
+from jetbridge.model.admission import SERVICE, is_offered
 from jetbridge.model.context import RequestContext
-from jetbridge.model.footprint import reduced, releases_on_stop
+from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import may_use_reservation
-from jetbridge.model.server import Footprint, Server, VmState
-from jetbridge.model.waiting import WAIT_KEY, is_preemptible, wait_seconds
-from jetbridge.pci.device import PciDevice
+from jetbridge.model.server import Server, VmState
+from jetbridge.model.time_limit import format_duration
+from jetbridge.model.waiting import WAIT_HINT, longest_wait
 from jetbridge.pci.used import is_drive
 from jetbridge.quota import demand
 from jetbridge.quota.resources import devices_of
 from jetbridge.reasons import OTHER_DEVICES, counted
-from jetbridge.steps import admission, restores
+from jetbridge.rpc.payloads import Freed
+from jetbridge.steps import admission, restores, waiting
+
+logger = logging.getLogger(__name__)
 
 MAX_EXAMINED = 100
+MAX_TRIED = 8
+"""The holders whose release is tried, of those that the caller sees. Each trial plans the whole queue."""
 MAX_NAMED = 3
 
 # Prefixes of the scheduler's refusal rules that mean a shortage of devices, or of CPUs and memory.
@@ -46,44 +55,52 @@ _DEVICE_RULES = (OTHER_DEVICES, "pci", "device", "placement.eligible")
 _CAPACITY_RULES = ("cpu", "ram", "numa", "pci.numa", "placement.conflict")
 
 
-class _Holder(NamedTuple):
-    """A server that has resources of the requested kind.
+class Advice(NamedTuple):
+    """``max_wait_seconds`` is the wait for which the refused request can ask, or 0 if the queue would not take it."""
 
-    ``is_freed_by`` tells whether the request would gain if the server held only the given request. Its second argument
-    says that the server keeps the last drive of a model on its host.
-    The resources of a ``reserved`` server would go back to a reservation that the request cannot use.
-    """
+    text: str = ""
+    max_wait_seconds: int = 0
+
+
+class _Holder(NamedTuple):
+    """A server that has resources of the requested kind, with the commands that free them without deleting data."""
 
     server: Server
-    is_freed_by: Callable[[RequestSpec, bool], bool]
-    reserved: bool
+    reserved: bool  # it runs in a reservation
+    release: str | None = None
+    shelve: str | None = None
 
 
 def advice(
-    conn: Connection,
+    services: ApiServices,
     context: RequestContext,
     spec: RequestSpec,
     rules: Collection[str],
-    down_time: int,
     *,
-    may_wait: bool = True,
-) -> str:
-    """Return sentences about the holders, or nothing if the refusal's ``rules`` are not about resources in use.
+    excluded: Sequence[str] = (),
+    how_to_wait: str | None = None,
+) -> Advice:
+    """Return the advice for a refusal, or none if its ``rules`` are not about resources that are in use or promised.
 
-    ``may_wait`` is false for the actions that never join the queue.
+    ``how_to_wait`` repeats the request with a wait of ``{duration}``. It is None for the actions that never wait.
     """
-    holders: Sequence[_Holder] = ()
-    if any(rule.startswith(_DEVICE_RULES) for rule in rules):
-        holders = _holders(conn, context, spec, of_devices=True)
-    if not holders and any(rule.startswith(_CAPACITY_RULES) for rule in rules):
-        holders = _holders(conn, context, spec, of_devices=False)
-    sentences = [_own_reservation(conn, spec)] if "promised.reservation" in rules else []
-    if not holders:
-        return "".join(sentences)
-    sentences += [*_sentences(conn, context, holders, down_time), "You can also wait and retry."]
-    if may_wait and not wait_seconds(spec.full_flavor):
-        sentences.append(f"New servers of a flavor with the key {WAIT_KEY} wait in a queue instead.")
-    return " ".join(filter(None, sentences))
+    with services.database.read() as conn:
+        found: Sequence[Server] = ()
+        if any(rule.startswith(_DEVICE_RULES) for rule in rules):
+            found = _competitors(conn, context, spec, of_devices=True)
+        if not found and any(rule.startswith(_CAPACITY_RULES) for rule in rules):
+            found = _competitors(conn, context, spec, of_devices=False)
+        if not found and not any(rule.startswith("promised.") for rule in rules):
+            return Advice()
+        sentences = [_own_reservation(conn, spec)] if "promised.reservation" in rules else []
+        holders = _holders(conn, context, found, services.settings.service_down_time)
+        longest = longest_wait(waiting.with_present_key(conn, spec.full_flavor), services.settings.queue_max_wait_hours)
+    told, can_wait = _tried_sentences(services, context, spec, excluded, holders)
+    sentences += told
+    if how_to_wait and can_wait and longest:
+        sentences.append(f"To wait in the queue, {how_to_wait.format(duration=format_duration(longest))}.")
+        return Advice(" ".join(filter(None, sentences)), longest)
+    return Advice(" ".join(filter(None, sentences)))
 
 
 def _own_reservation(conn: Connection, spec: RequestSpec) -> str:
@@ -101,29 +118,33 @@ def _own_reservation(conn: Connection, spec: RequestSpec) -> str:
     return f"{subject} has no place for it: see `jetbridge reservation show {found.id}`."
 
 
-def advice_while_waiting(conn: Connection, context: RequestContext, spec: RequestSpec, down_time: int) -> str:
+def advice_while_waiting(
+    services: ApiServices, context: RequestContext, spec: RequestSpec, excluded: Sequence[str]
+) -> str:
     """Return sentences about the holders of the devices that a request in the queue could use."""
-    return " ".join(_sentences(conn, context, _holders(conn, context, spec, of_devices=True), down_time))
+    with services.database.read() as conn:
+        found = _competitors(conn, context, spec, of_devices=True)
+        holders = _holders(conn, context, found, services.settings.service_down_time)
+    return " ".join(_tried_sentences(services, context, spec, excluded, holders)[0]) if holders else ""
 
 
-def with_advice(conn: Connection, context: RequestContext, server: Server, fault: Fault, down_time: int) -> Fault:
+def with_advice(services: ApiServices, context: RequestContext, server: Server, fault: Fault) -> Fault:
     """Add the advice to the fault of a server that found no host. Use the full message, which ends with a hint."""
     if server.host is not None or server.deleted or fault.message.startswith(restores.REASON):
         return fault
-    stored = verdicts.of_server(conn, server.uuid)
+    with services.database.read() as conn:
+        stored, spec = verdicts.of_server(conn, server.uuid), request_specs.get(conn, server.uuid)
     last_attempt = [each.group for each in stored if each.attempt == stored[-1].attempt]
-    rules = (
-        [group.reason.rule for group in last_attempt if group.reason]
-        if not any(each.passed for each in last_attempt)
-        else []
-    )
-    if not rules:
+    rules = [group.reason.rule for group in last_attempt if group.reason]
+    if not rules or any(each.passed for each in last_attempt):
         return fault
-    text = advice(conn, context, request_specs.get(conn, server.uuid), rules, down_time)
+    again = f"delete this server and create it with `--hint {WAIT_HINT}={{duration}}`"
+    text = advice(services, context, spec, rules, how_to_wait=None if server.launched_at else again).text
     return replace(fault, message=f"{fault.whole_message.rstrip('.')}. {text}" if text else fault.whole_message)
 
 
-def _holders(conn: Connection, context: RequestContext, spec: RequestSpec, *, of_devices: bool) -> list[_Holder]:
+def _competitors(conn: Connection, context: RequestContext, spec: RequestSpec, *, of_devices: bool) -> list[Server]:
+    """Return the servers that have resources of the requested kind, stopped ones first."""
     uuids = [
         uuid
         for project in (context.project, None)
@@ -132,81 +153,108 @@ def _holders(conn: Connection, context: RequestContext, spec: RequestSpec, *, of
         )
         if uuid != spec.instance_uuid
     ]
-    tests: dict[str, Callable[[RequestSpec, bool], bool]] = dict.fromkeys(uuids, lambda kept, last_drive: True)
     if of_devices and uuids:
         kinds = quota_usage.device_kinds(conn)
         requested = devices_of(demand.of_server(spec, kinds))
-
-        def frees_requested(held: Counter[str], kept: RequestSpec, last_drive: bool) -> bool:
-            remaining = demand.of_server(kept, kinds)
-            return bool(requested & (held - remaining)) and not (last_drive and requested & remaining)
-
-        held = {uuid: demand.of_server(each, kinds) for uuid, each in request_specs.get_many(conn, uuids).items()}
-        tests = {uuid: partial(frees_requested, amounts) for uuid, amounts in held.items() if requested & amounts}
-    reserved, found = _reserved_for_others(conn, spec), servers.get_many(conn, list(tests))
-    holders = (_Holder(server, tests[uuid], uuid in reserved) for uuid, server in found.items())
-    return sorted(holders, key=lambda holder: (holder.reserved, not _is_stopped(holder.server)))
+        held = request_specs.get_many(conn, uuids)
+        uuids = [uuid for uuid, each in held.items() if requested & demand.of_server(each, kinds)]
+    return sorted(servers.get_many(conn, list(dict.fromkeys(uuids))).values(), key=lambda each: not _is_stopped(each))
 
 
-def _reserved_for_others(conn: Connection, spec: RequestSpec) -> set[str]:
-    """Return the servers that run in a reservation which the request cannot use."""
-    now = utcnow()
-    members = {} if is_preemptible(spec.flavor) else reservation_members.current(conn, now)
-    closed = {
-        each.id
-        for each in (reservations.current(conn, now) if members else ())
-        if each.id != members.get(spec.instance_uuid)
-        and not (may_use_reservation(spec) and (each.project, each.flavor) == (spec.project_id, spec.flavor.flavorid))
-    }
-    return {server for server, reservation in members.items() if reservation in closed}
-
-
-def _sentences(conn: Connection, context: RequestContext, holders: Sequence[_Holder], down_time: int) -> Iterator[str]:
+def _holders(conn: Connection, context: RequestContext, found: Sequence[Server], down_time: int) -> list[_Holder]:
+    """Add the commands to the first servers. Of those that the caller cannot see, an admin could release stopped ones."""
+    members = reservation_members.current(conn, utcnow())
+    holders = sorted((_Holder(each, each.uuid in members) for each in found), key=lambda each: each.reserved)
     visible = [each for each in holders if context.sees(each.server.project_id)]
+    stopped = [each for each in holders if not context.sees(each.server.project_id) and _is_stopped(each.server)]
+    tried = {each.server.uuid for each in (*visible[:MAX_TRIED], *stopped[:MAX_NAMED])}
+    return [_with_commands(conn, context, each, down_time) if each.server.uuid in tried else each for each in holders]
+
+
+def _with_commands(conn: Connection, context: RequestContext, holder: _Holder, down_time: int) -> _Holder:
+    server = holder.server
+    release, stop = f"`jetbridge release {server.uuid}`", f"`openstack server stop {server.uuid}`"
+    facts = admission.load(conn, server, down_time, for_copy=False)
+    if not context.sees(server.project_id):
+        return holder._replace(release=release) if is_offered("release", facts, SERVICE) else holder
+    caller = admission.caller_of(context, server)
+    stopped = replace(facts, server=replace(server, vm_state=VmState.STOPPED))
+    if is_offered("release", facts, caller):
+        holder = holder._replace(release=release)
+    elif is_offered("stop", facts, caller) and releases_on_stop(server.flavor):
+        holder = holder._replace(release=stop)
+    elif is_offered("stop", facts, caller) and is_offered("release", stopped, caller):
+        holder = holder._replace(release=f"{stop} and then {release}")
+    has_drive = any(is_drive(each.extra_info.get("class")) for each in pci_devices.of_instance(conn, server.uuid))
+    if not has_drive and is_offered("shelve", facts, caller):  # a shelved server loses its drives
+        holder = holder._replace(shelve=f"`openstack server shelve {server.uuid}`")
+    return holder
+
+
+def _tried_sentences(
+    services: ApiServices,
+    context: RequestContext,
+    spec: RequestSpec,
+    excluded: Sequence[str],
+    holders: Sequence[_Holder],
+) -> tuple[list[str], bool]:
+    """Return the sentences about the holders, and whether the queue would take the request."""
+    own = [each.server.uuid for each in holders if each.release and context.sees(each.server.project_id)][:MAX_NAMED]
+    groups = [list(group) for size in range(2, len(own) + 1) for group in combinations(own, size)]
+    trials = [
+        *(_released([each.server.uuid]) for each in holders if each.release),
+        *(_shelved([each.server.uuid]) for each in holders if each.shelve),
+        *map(_released, groups),
+    ]
+    payload = {"spec": request_specs.to_json(spec), "exclude_hosts": list(excluded), "trials": trials}
+    try:
+        reply = services.bus.call(context, "scheduler", "try_remedies", payload, source="api")
+    except JetbridgeError as error:
+        logger.warning("[%s] Could not try the advice for server %s: %s", context.request_id, spec.instance_uuid, error)
+        reply = {"starts": [False] * len(trials), "can_wait": False}
+    working = [trial for trial, starts in zip(trials, reply["starts"], strict=True) if starts]
+    # Several servers are named together only if none of them suffices alone.
+    has_single = any(_released([uuid]) in working for uuid in own)
+    together = next((group for group in groups if _released(group) in working and not has_single), [])
+    proven = [
+        each._replace(
+            release=each.release if _released([uuid]) in working or uuid in together else None,
+            shelve=each.shelve if _shelved([uuid]) in working else None,
+        )
+        for each in holders
+        for uuid in [each.server.uuid]
+    ]
+    return list(_sentences(context, proven, len(together))), reply["can_wait"]
+
+
+def _released(uuids: list[str]) -> Freed:
+    return {"released": uuids, "shelved": []}
+
+
+def _shelved(uuids: list[str]) -> Freed:
+    return {"released": [], "shelved": uuids}
+
+
+def _sentences(context: RequestContext, holders: Sequence[_Holder], needed_together: int) -> Iterator[str]:
+    visible = [each for each in holders if context.sees(each.server.project_id)]
+    visible.sort(key=lambda each: (not each.release, not each.shelve))
     for holder in visible[:MAX_NAMED]:
         state = "is stopped and still holds" if _is_stopped(holder.server) else "is using"
-        commands = ", or ".join(_remedies(conn, admission.caller_of(context, holder.server), holder, down_time))
-        remedy = f": free them with {commands}" if commands else " in a reservation" if holder.reserved else ""
+        if commands := ", or ".join(filter(None, (holder.release, holder.shelve))):
+            remedy = f": free them with {commands}"
+        else:
+            remedy = " in a reservation" if holder.reserved else ""
         yield f"Server {holder.server.display_name} {state} such resources{remedy}."
+    if needed_together:
+        yield f"The request needs the resources of the first {needed_together} together."
     if len(visible) > MAX_NAMED:
         yield f"`jetbridge servers` lists {counted(len(visible) - MAX_NAMED, 'more holder')}."
     # Reveal no names, projects or counts of servers that the caller cannot see.
-    if hidden := [each for each in holders if not context.sees(each.server.project_id)]:
-        stopped = [each for each in hidden if _is_stopped(each.server)][:MAX_NAMED]
-        if any(_release(each.server) in _remedies(conn, SERVICE, each, down_time) for each in stopped):
-            yield "A stopped server of another project holds such resources: an administrator can release it."
-        else:
-            yield "Another project is using such resources."
-
-
-def _remedies(conn: Connection, caller: Caller, holder: _Holder, down_time: int) -> Iterator[str]:
-    """Yield the commands that free the wanted resources without deleting data, and that the caller may run now."""
-    if holder.reserved:
-        return
-    server, stop = holder.server, f"`openstack server stop {holder.server.uuid}`"
-    facts = admission.load(conn, server, down_time, for_copy=False)
-    drives = [each for each in pci_devices.of_instance(conn, server.uuid) if is_drive(each.extra_info.get("class"))]
-    kept = reduced(request_specs.get(conn, server.uuid), Footprint.DISKS_ONLY, {str(d.request_id) for d in drives})
-    if holder.is_freed_by(kept, any(not _has_spare(conn, each) for each in drives)):
-        stopped = replace(facts, server=replace(server, vm_state=VmState.STOPPED))
-        if is_offered("release", facts, caller):
-            yield _release(server)
-        elif is_offered("stop", facts, caller) and releases_on_stop(server.flavor):
-            yield stop
-        elif is_offered("stop", facts, caller) and is_offered("release", stopped, caller):
-            yield f"{stop} and then {_release(server)}"
-    if not drives and is_offered("shelve", facts, caller):  # a shelved server loses its drives
-        yield f"`openstack server shelve {server.uuid}`"
-
-
-def _has_spare(conn: Connection, device: PciDevice) -> bool:
-    """Return whether the device's host has a free one of the same model."""
-    free = (each for each in pci_devices.of_host(conn, device.compute_node_id) if not each.owned)
-    return any((each.vendor_id, each.product_id) == (device.vendor_id, device.product_id) for each in free)
-
-
-def _release(server: Server) -> str:
-    return f"`jetbridge release {server.uuid}`"
+    hidden = [each for each in holders if not context.sees(each.server.project_id)]
+    if any(each.release for each in hidden):
+        yield "A stopped server of another project holds such resources: an administrator can release it."
+    elif hidden:
+        yield "Another project is using such resources."
 
 
 def _is_stopped(server: Server) -> bool:

@@ -11,7 +11,6 @@ from http import HTTPStatus
 
 from jetbridge.api import policy
 from jetbridge.api.admin_commands import hide_admin_commands
-from jetbridge.api.advice import with_advice
 from jetbridge.db import compute_nodes, faults
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError
@@ -37,9 +36,7 @@ def hidden_hosts(conn: Connection, context: RequestContext, texts: Iterable[str 
     return compute_nodes.names_among(conn, words)
 
 
-def visible_faults(
-    conn: Connection, context: RequestContext, servers: Sequence[Server], down_time: int
-) -> dict[str, faults.Fault]:
+def visible_faults(conn: Connection, context: RequestContext, servers: Sequence[Server]) -> dict[str, faults.Fault]:
     """Return the newest fault of each server, as the caller may see it. A full disk is a fault only while it lasts."""
     found = faults.latest(conn, [server.uuid for server in servers])
     for server in servers:
@@ -51,7 +48,7 @@ def visible_faults(
     def shown(text: str) -> str:
         return hide_admin_commands(context, redact_hosts(hosts, text))
 
-    visible = {
+    return {
         uuid: replace(
             fault,
             message=faults.shortened(shown(fault.whole_message)),
@@ -59,9 +56,6 @@ def visible_faults(
         )
         for uuid, fault in found.items()
     }
-    if len(servers) == 1:  # a list would repeat the queries for each failed server
-        return {uuid: with_advice(conn, context, servers[0], fault, down_time) for uuid, fault in visible.items()}
-    return visible
 
 
 @contextmanager

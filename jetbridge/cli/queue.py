@@ -23,8 +23,11 @@ def queue(
 ) -> None:
     """List the requests that wait for devices, or cancel one.
 
-    A create, start or unshelve waits if its flavor has the property
-    jetbridge:wait. A start can also be cancelled while it copies its server
+    A request waits if it asks to: `openstack server create --hint wait=2h`,
+    `jetbridge start --queue 2h` or `jetbridge unshelve --queue 2h`. With the
+    flavor property jetbridge:wait, it waits unasked.
+
+    A start can also be cancelled while it copies its server
     to another host. After a cancel, a stopped or shelved server stays so.
     A new server becomes ERROR: delete it. `jetbridge explain SERVER` says
     which servers hold the devices, and whether they are stopped.

@@ -1,4 +1,4 @@
-"""jetbridge release and jetbridge start: free a stopped server's GPUs, and claim them again."""
+"""jetbridge release, start and unshelve: free a stopped server's GPUs, and claim them again."""
 
 from __future__ import annotations
 
@@ -22,6 +22,12 @@ MOVING = ("waiting", "running")
 """The values of a server's ``copy`` while its disks go to another host."""
 
 NoWait = Annotated[bool, typer.Option("--no-wait", help="Return as soon as the request is accepted.")]
+Queue = Annotated[
+    str | None,
+    typer.Option(
+        metavar="DURATION", help="If the devices are busy, wait in the queue this long, such as 2h. 0 fails at once."
+    ),
+]
 
 
 def release(
@@ -63,12 +69,16 @@ def start(
     state_dir: ServiceStateDir = None,
     user: User = None,
     password: Password = None,
+    queue: Queue = None,
 ) -> None:
     """Start a stopped server, with or without its GPUs, and wait for the result.
 
     If its own host has no room, a released server moves to another one with
     its disks. `jetbridge queue --cancel SERVER` cancels that. The property
     jetbridge:stay_on_host=true keeps a server on its host at every start.
+
+    If all GPUs are busy, the start fails, unless --queue or the flavor's
+    jetbridge:wait lets it wait for its turn.
 
     Without its GPUs, a server can copy files while another one has the card.
     After the next stop, a normal start claims the GPUs again.
@@ -77,15 +87,41 @@ def start(
 
       jetbridge start train
 
+      jetbridge start train --queue 2d --no-wait
+
       jetbridge start train --without-gpus
     """
     from jetbridge.cli.client import connect
 
     action: dict[str, Any] = {"jetbridge:startWithoutGpus" if without_gpus else "os-start": None}
-    if stay:
+    if queue is not None:
+        action = {"jetbridge:start": {"without_gpus": without_gpus, "stay": stay, "wait": queue}}
+    elif stay:
         action = {"jetbridge:startOnHost": {"without_gpus": without_gpus}}
     result = "runs without its GPUs" if without_gpus else "runs"
     run_action(connect(url, state_dir, user, password), server, action, result, wait=not no_wait, as_json=as_json)
+
+
+def unshelve(
+    server: Server,
+    queue: Queue = None,
+    no_wait: NoWait = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Start a shelved server. Unlike `openstack server unshelve`, this can ask to wait for devices.
+
+    [bold]Examples[/bold]
+
+      jetbridge unshelve train --queue 2d --no-wait
+    """
+    from jetbridge.cli.client import connect
+
+    client, action = connect(url, state_dir, user, password), {"jetbridge:unshelve": {"wait": queue}}
+    run_action(client, server, action, "runs", wait=not no_wait, as_json=as_json)
 
 
 def run_action(

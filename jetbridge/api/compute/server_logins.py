@@ -15,7 +15,7 @@ from jetbridge.api.compute.action_arguments import parse_argument
 from jetbridge.api.compute.keypairs import fingerprint
 from jetbridge.api.compute.server_create import requested_keypair
 from jetbridge.api.compute.servers import admit
-from jetbridge.db import actions, request_specs, servers
+from jetbridge.db import actions, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid
 from jetbridge.extra_specs.resolve import stored_settings
@@ -77,11 +77,6 @@ def _offer(
         server, action, _ = admit(call, conn, server_id, name)
         assert action.transition is not None
         uuid, request_id = server.uuid, context.request_id
-        if _is_windows(server, request_specs.get(conn, uuid).image_properties):
-            raise Conflict(
-                f"Instance {uuid} runs Windows, which cannot take a new login from the host. Reset it from an"
-                f" installation or recovery ISO: `jetbridge rescue {uuid} --image ISO`."
-            )
         offer = next_offer(
             request_id,
             server.login_offer,
@@ -116,11 +111,7 @@ def rebuild_changes(call: Call, server: Server, image: Image, changes: Mapping[s
         )
     # With an earlier offer, the snapshot may predate the server's present key.
     is_new = key != present or (server.login_offer is not None and "keypair" in changes)
-    if is_new and not _is_windows(server, image.properties):
+    if is_new and not stored_settings(server.flavor, image.properties).windows:
         offer = next_offer(call.context.request_id, server.login_offer, present, key=key, replace_keys=True)
         more["login_offer"] = offer.to_json()
     return more
-
-
-def _is_windows(server: Server, properties: Mapping[str, str]) -> bool:
-    return stored_settings(server.flavor, properties).windows

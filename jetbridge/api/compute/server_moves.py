@@ -14,6 +14,7 @@ from jetbridge.api.call import Call
 from jetbridge.api.compute import server_flavors
 from jetbridge.api.compute.action_arguments import parse_argument, parse_optional
 from jetbridge.api.compute.server_requests import FlavorRef
+from jetbridge.api.compute.server_turns import take_pending_rules
 from jetbridge.api.compute.server_workflows import load_for_workflow, next_spec, start
 from jetbridge.api.compute.servers import SOURCE, admit, find
 from jetbridge.api.compute.zones import require_zone
@@ -26,7 +27,7 @@ from jetbridge.model.flavor import Flavor
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.time_limit import limit_seconds
-from jetbridge.steps import gate, workflows
+from jetbridge.steps import gate, waiting, workflows
 
 STOPPED_AFTER_EVACUATION_SINCE = 95
 
@@ -42,6 +43,10 @@ class Migrate(fields.Body):
 
 class Unshelve(Migrate):
     availability_zone: fields.Line | None = None
+
+
+class UnshelveAndWait(fields.Body):
+    wait: fields.Line | None = None
 
 
 class Evacuate(Migrate):
@@ -141,13 +146,25 @@ def unshelve(call: Call, server_id: str, argument: Any) -> Response:
     check_request("unshelve", body.model_fields_set, call.version)
     if body.host is not None:
         call.require("os_compute_api:os-shelve:unshelve_to_host")
+    return _unshelve(call, server_id, body, None)
+
+
+def unshelve_and_wait(call: Call, server_id: str, argument: Any) -> Response:
+    body = parse_argument(UnshelveAndWait, "jetbridge:unshelve", argument)
+    return _unshelve(call, server_id, Unshelve.model_validate({}), body.wait)
+
+
+def _unshelve(call: Call, server_id: str, body: Unshelve, wait: str | None) -> Response:
+    take_pending_rules(call, server_id, "unshelve")
     server, spec = load_for_workflow(call, server_id, "unshelve")
     if "availability_zone" in body.model_fields_set:
         spec = replace(spec, availability_zone=body.availability_zone)
-    if spec.availability_zone is not None:
-        with call.services.database.read() as conn:
+    with call.services.database.read() as conn:
+        if spec.availability_zone is not None:
             require_zone(conn, spec.availability_zone, body.host)
-    return start(call, server, "unshelve", next_spec(call, server, spec, host=_destination(call, server, body.host)))
+        seconds = waiting.granted_seconds(conn, server.flavor, wait, call.services.settings)
+    spec = next_spec(call, server, spec, host=_destination(call, server, body.host))
+    return start(call, server, "unshelve", spec, wait_seconds=seconds)
 
 
 def _destination(call: Call, server: Server, host: str | None) -> str | None:

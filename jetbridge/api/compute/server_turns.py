@@ -17,28 +17,40 @@ from jetbridge.api import fields
 from jetbridge.api.agents import send_operations
 from jetbridge.api.call import Call
 from jetbridge.api.compute.action_arguments import no_argument, parse_argument
-from jetbridge.api.compute.fit_check import require_fit
-from jetbridge.api.compute.servers import admit
+from jetbridge.api.compute.fit_check import fits_now, require_fit
+from jetbridge.api.compute.servers import admit, find
 from jetbridge.config.settings import Settings
-from jetbridge.db import services
+from jetbridge.db import compute_nodes, services
+from jetbridge.db import turn_rules as stored_rules
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.model.admission import under_way
 from jetbridge.model.mobility import STAY_KEY, asks_to_stay
 from jetbridge.model.operation import Operation
+from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import Action
-from jetbridge.steps import admission, turns, workflows
+from jetbridge.steps import admission, turn_rules, turns, waiting, workflows
 
 logger = logging.getLogger(__name__)
+
+_STARTS = ("start", "start-without-gpus", "hard-reboot")
 
 
 class StartOnHost(fields.Body):
     without_gpus: StrictBool = False
 
 
-def power(call: Call, server_id: str, name: str, *, stay: bool = False) -> Response:
-    """Queue a power action, with the release or the claim that the server needs for it. ``stay`` forbids a move."""
+class Start(StartOnHost):
+    stay: StrictBool = False
+    wait: fields.Line | None = None
+
+
+def power(call: Call, server_id: str, name: str, *, stay: bool = False, wait: str | None = None) -> Response:
+    """Queue a power action, with the release or the claim that the server needs for it.
+
+    ``stay`` forbids a move. ``wait`` is the duration for which a start asks to wait for devices.
+    """
     context = call.context
 
     def write(conn: Connection) -> Operation | None:
@@ -55,26 +67,48 @@ def power(call: Call, server_id: str, name: str, *, stay: bool = False) -> Respo
                 without_gpus=action.without_gpus,
                 stay=stay,
                 transition=action.transition,
+                wait_seconds=waiting.granted_seconds(conn, server.flavor, wait, call.services.settings),
             )
         if action.workflow.frees_devices:
             return turns.begin_release(conn, context, server, transition=action.transition)
         return workflows.begin(conn, context, server, str(action.kind))
 
-    check_start(call, server_id, name, stay=stay)
+    if name in _STARTS:
+        take_pending_rules(call, server_id, name)
+    check_start(call, server_id, name, stay=stay, wait=wait)
     if operation := call.services.database.write(write):
         logger.info("[%s] server %s: %s accepted", context.request_id, operation.instance_uuid, name)
         send_operations(call, [operation])
     return Response(status_code=202)
 
 
-def check_start(call: Call, server_id: str, name: str, *, may_wait: bool = True, stay: bool = False) -> None:
+def take_pending_rules(call: Call, server_id: str, name: str) -> None:
+    """Give the server the rules that an admin has left for its next start, before the scheduler judges that start."""
+    with call.services.database.read() as conn:
+        if stored_rules.pending(conn, server_id) is None:
+            return
+        node = find(call, server_id, conn).compute_node_id
+
+    def write(conn: Connection) -> None:
+        if node is not None:
+            compute_nodes.lock(conn, node)
+        server, _, facts = admit(call, conn, server_id, name)
+        if not facts.unfinished:
+            turn_rules.take(conn, server)
+
+    call.services.database.write(write)
+
+
+def check_start(call: Call, server_id: str, name: str, *, stay: bool = False, wait: str | None = None) -> None:
     """Raise the error with which the power action would be refused now, also by the quota or the scheduler."""
     with call.services.database.read() as conn:
         server, action, facts = admit(call, conn, server_id, name)
+        if not action.claims and wait is None:
+            return
+        may_wait = waiting.granted_seconds(conn, server.flavor, wait, call.services.settings) > 0
         if not action.claims or under_way(action, facts):
             return
-        spec = turns.start_spec(conn, server, call.services.settings, without_gpus=action.without_gpus, stay=stay)
-        admission.reserve_quota(conn, call.services.quotas, call.context, server, action.needs.quota, spec)
+        spec = _within_quota(call, conn, server, action, stay=stay)
     try:
         require_fit(call, server, action, spec, may_wait=may_wait)
     except Conflict as error:
@@ -86,6 +120,13 @@ def check_start(call: Call, server_id: str, name: str, *, may_wait: bool = True,
         if not action.without_gpus and spec.pins_memory and _starts_without_gpus(call, server.uuid):
             error.message += f" To start it without its GPUs: `jetbridge start --without-gpus {server.uuid}`."
         raise
+
+
+def _within_quota(call: Call, conn: Connection, server: Server, action: Action, *, stay: bool = False) -> RequestSpec:
+    """Return the request of a start. Raises ``OverQuota``."""
+    spec = turns.start_spec(conn, server, call.services.settings, without_gpus=action.without_gpus, stay=stay)
+    admission.reserve_quota(conn, call.services.quotas, call.context, server, action.needs.quota, spec)
+    return spec
 
 
 def confinement(conn: Connection, server: Server, settings: Settings, *, stay: bool = False) -> str | None:
@@ -101,11 +142,7 @@ def _command_to_move(call: Call, server: Server, action: Action) -> str | None:
     unconfined = replace(server, metadata={key: value for key, value in server.metadata.items() if key != STAY_KEY})
     with call.services.database.read() as conn:
         spec = turns.start_spec(conn, unconfined, call.services.settings, without_gpus=action.without_gpus)
-    if spec.force_host is not None:
-        return None
-    try:
-        require_fit(call, server, action, spec, may_wait=False)
-    except Conflict:
+    if spec.force_host is not None or not fits_now(call, server, action, spec):
         return None
     start = f"`jetbridge start {'--without-gpus ' if action.without_gpus else ''}{server.uuid}`"
     unset = f"`openstack server unset --property {STAY_KEY} {server.uuid}`"
@@ -114,15 +151,23 @@ def _command_to_move(call: Call, server: Server, action: Action) -> str | None:
 
 def _starts_without_gpus(call: Call, server_id: str) -> bool:
     try:
-        check_start(call, server_id, "start-without-gpus", may_wait=False)
+        with call.services.database.read() as conn:
+            server, action, _ = admit(call, conn, server_id, "start-without-gpus")
+            spec = _within_quota(call, conn, server, action)
     except JetbridgeError:
         return False
-    return True
+    return fits_now(call, server, action, spec)
 
 
 def release(call: Call, server_id: str, argument: Any) -> Response:
     no_argument("jetbridge:release", argument)
     return power(call, server_id, "release")
+
+
+def start(call: Call, server_id: str, argument: Any) -> Response:
+    body = parse_argument(Start, "jetbridge:start", argument)
+    name = "start-without-gpus" if body.without_gpus else "start"
+    return power(call, server_id, name, stay=body.stay, wait=body.wait)
 
 
 def start_on_host(call: Call, server_id: str, argument: Any) -> Response:

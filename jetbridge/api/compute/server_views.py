@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any
 
+from jetbridge.api.advice import with_advice
 from jetbridge.api.call import Call
 from jetbridge.api.compute.flavor_views import embedded, links, reference
 from jetbridge.api.compute.security_groups import names_of
@@ -97,7 +98,7 @@ def related_data(call: Call, conn: Connection, servers: Sequence[Server]) -> Rel
     failed = [server for server in servers if status(server) in _WITH_FAULT or server.paused_on_full_disk]
     hosts = {server.host for server in servers if server.host}
     public = RelatedData(
-        faults=visible_faults(conn, call.context, failed, call.services.settings.service_down_time),
+        faults=visible_faults(conn, call.context, failed),
         zones=aggregates.zones(conn, hosts),
         security_groups=names_of(call, conn, servers),
         addresses=Addresses.read(conn, servers),
@@ -111,6 +112,12 @@ def related_data(call: Call, conn: Connection, servers: Sequence[Server]) -> Rel
         agents=services.computes(conn, hosts),
         images=images.properties(conn, with_kernel),
     )
+
+
+def advised(call: Call, server: Server, related: RelatedData) -> RelatedData:
+    """Add the advice to the fault of a single server, after the transaction. A list would ask the scheduler for each."""
+    faults = {uuid: with_advice(call.services, call.context, server, each) for uuid, each in related.faults.items()}
+    return replace(related, faults=faults)
 
 
 def brief(call: Call, server: Server) -> dict[str, Any]:

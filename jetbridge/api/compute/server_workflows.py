@@ -68,17 +68,17 @@ def begin(
         return workflows.begin(conn, call.context, server, str(action.kind), spec=admitted, **details)
 
     if spec is not None and ACTIONS[name].claims:
-        check_claim(call, loaded, name, spec)
+        check_claim(call, loaded, name, spec, may_wait=bool(details.get("wait_seconds")))
     operation = call.services.database.write(write)
     workflows.announce(call.services.bus, call.context, operation, SOURCE)
     return operation
 
 
-def check_claim(call: Call, server: Server, name: str, spec: RequestSpec) -> None:
+def check_claim(call: Call, server: Server, name: str, spec: RequestSpec, *, may_wait: bool | None = None) -> None:
     """Raise if the quota or the scheduler would refuse a new claim now. The quota may confine it to the server's host."""
     with call.services.database.read() as conn:
         spec = _within_quota(call, conn, server, ACTIONS[name], spec)
-    require_fit(call, server, ACTIONS[name], spec)
+    require_fit(call, server, ACTIONS[name], spec, may_wait=may_wait)
 
 
 def require_unchanged(server: Server, loaded: Server) -> None:

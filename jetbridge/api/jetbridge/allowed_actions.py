@@ -12,6 +12,7 @@ from fastapi import APIRouter
 
 from jetbridge.api import policy
 from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.compute.fit_check import DoesNotFit
 from jetbridge.api.compute.server_rebuild import check_snapshot
 from jetbridge.api.compute.server_rescue import check_rescue
 from jetbridge.api.compute.server_turns import check_start
@@ -78,6 +79,8 @@ LISTED: Mapping[str, Check | None] = {
 }
 """The actions of ``model.workflow.ACTIONS`` that are listed, each with its handler's check of quotas and free resources."""
 
+_ASK_TO_WAIT = ("start", "start-without-gpus", "unshelve")
+
 router = APIRouter(prefix=PREFIX)
 
 
@@ -85,12 +88,14 @@ router = APIRouter(prefix=PREFIX)
 def allowed_actions(server_id: str, call: ComputeCall) -> Any:
     """List the ``actions`` that this caller can use now, and why each other one is ``withheld``.
 
-    ``lacking_resources`` names the withheld actions that the server's state admits.
+    ``lacking_resources`` names the withheld actions that the server's state admits. ``can_wait`` has those of them
+    that are accepted if they ask to wait, each with its longest wait in seconds.
     """
     with call.services.database.read() as conn:
         server = find(call, server_id, conn)
         facts = admission.load(conn, server, call.services.settings.service_down_time)
     caller, withheld, lacking = admission.caller_of(call.context, server), {}, []
+    can_wait = {}
     for name, check in LISTED.items():
         if reason := reason_to_withhold(name, facts, caller):
             withheld[name] = reason
@@ -101,5 +106,7 @@ def allowed_actions(server_id: str, call: ComputeCall) -> Any:
                 withheld[name] = error.message
                 if isinstance(error, OverQuota) or not isinstance(error, Forbidden):
                     lacking.append(name)
+                if isinstance(error, DoesNotFit) and error.max_wait_seconds and name in _ASK_TO_WAIT:
+                    can_wait[name] = error.max_wait_seconds
     actions = [name for name in LISTED if name not in withheld]
-    return {"actions": actions, "withheld": withheld, "lacking_resources": lacking}
+    return {"actions": actions, "withheld": withheld, "lacking_resources": lacking, "can_wait": can_wait}

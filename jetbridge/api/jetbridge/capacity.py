@@ -15,7 +15,7 @@ from jetbridge.api.jetbridge.device_names import DeviceNames
 from jetbridge.db import flavors, queue, request_specs
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.waiting import WAIT_KEY
+from jetbridge.model.waiting import longest_wait, wait_seconds
 from jetbridge.products import product_name
 from jetbridge.quota import demand, resources
 from jetbridge.quota.checks import Headroom
@@ -25,7 +25,10 @@ router = APIRouter(prefix=PREFIX)
 
 @router.get("/capacity")
 def capacity(call: ComputeCall) -> Any:
-    """Show how many servers of each of the ``flavors`` the caller can start."""
+    """Show how many servers of each of the ``flavors`` the caller can start.
+
+    With ``waits``, a request waits for devices unasked. It can ask to wait for up to ``max_wait_seconds``.
+    """
     with call.services.database.read() as conn:
         project = call.context.project_scope
         visible = flavors.find(conn, is_public=None, project_id=project, include_disabled=False)
@@ -40,7 +43,8 @@ def capacity(call: ComputeCall) -> Any:
             "name": flavor.name,
             "vcpus": flavor.vcpus,
             "memory_mb": flavor.memory_mb,
-            "waits": WAIT_KEY in flavor.extra_specs,
+            "waits": wait_seconds(flavor) > 0,
+            "max_wait_seconds": longest_wait(flavor, call.services.settings.queue_max_wait_hours),
         }
         try:
             specs.append(request_for(call, flavor))

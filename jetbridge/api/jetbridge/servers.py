@@ -9,7 +9,7 @@ from fastapi import APIRouter
 
 from jetbridge.api import policy
 from jetbridge.api.admin_commands import hide_admin_commands
-from jetbridge.api.advice import advice_while_waiting
+from jetbridge.api.advice import advice_while_waiting, with_advice
 from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.compute.extra_specs import ineffective_spec_warnings
 from jetbridge.api.compute.flavor_resources import unattached_devices
@@ -45,10 +45,12 @@ def views(services: ApiServices, context: RequestContext, names: Names, found: l
     with services.database.read() as conn:
         devices = kinds.of_servers(conn, ids)
         failed = [server for server in found if server.vm_state == "error" or server.paused_on_full_disk]
-        reasons = visible_faults(conn, context, failed, services.settings.service_down_time)
+        reasons = visible_faults(conn, context, failed)
         may_copy = any(server.task_state or server.volumes for server in found)  # an attach has no task state
         unfinished = operations.unfinished(conn) if may_copy else ()
         loads, guests = summaries(conn, found), guest_states(conn, context, found)
+    if len(failed) == 1:  # a list would ask the scheduler for each failed server
+        reasons = {uuid: with_advice(services, context, failed[0], fault) for uuid, fault in reasons.items()}
     copies = {each.instance_uuid: _COPY_STATES[each.step] for each in unfinished if each.step in _COPY_STATES}
     return [
         server_view(
@@ -120,7 +122,7 @@ def explanations(services: ServicesOf, key: str, context: ContextOf) -> Any:
     server = find_server(services, context, key, deleted_too=True)
     with services.database.read() as conn:
         stored = verdicts.of_server(conn, server.uuid)
-        fault = visible_faults(conn, context, [server], services.settings.service_down_time).get(server.uuid)
+        fault = visible_faults(conn, context, [server]).get(server.uuid)
         if fault and _is_outdated(conn, server, fault):
             fault = None
         warnings = [
@@ -128,15 +130,13 @@ def explanations(services: ServicesOf, key: str, context: ContextOf) -> Any:
             *unattached_devices(conn, services.aliases, server.flavor),
         ]
         entry = queue.of_server(conn, server.uuid)
-        waits = []
-        if entry and entry.since and entry.parked:
-            holders = advice_while_waiting(
-                conn, context, queue.request(conn, server.uuid)[0], services.settings.service_down_time
-            )
-            waits = ["it waits for devices: see `jetbridge queue`", *filter(None, [holders])]
-        if server.is_released and not server.deleted and (note := confinement(conn, server, services.settings)):
-            waits.append(note)
+        queued = queue.request(conn, server.uuid) if entry and entry.since and entry.parked else None
+        note = confinement(conn, server, services.settings) if server.is_released and not server.deleted else None
         guest = guest_states(conn, context, [server])[server.uuid]
+    fault = with_advice(services, context, server, fault) if fault else None
+    waits = []
+    if queued is not None:
+        waits = ["it waits for devices: see `jetbridge queue`", advice_while_waiting(services, context, *queued)]
     return {
         "server": server.uuid,
         "name": server.display_name,
@@ -144,7 +144,7 @@ def explanations(services: ServicesOf, key: str, context: ContextOf) -> Any:
         "host": server.host if policy.allowed(context, SHOW_HOST) else None,
         "fault": fault.message if fault else None,
         "details": fault.details if fault and policy.allowed(context, SHOW_HOST) else None,
-        "warnings": [*waits, *(f"flavor {server.flavor.name}: {text}" for text in warnings)],
+        "warnings": [*filter(None, [*waits, note]), *(f"flavor {server.flavor.name}: {text}" for text in warnings)],
         **guest,
         "verdicts": [
             verdict_view(each, admin=policy.allowed(context, SHOW_HOST), shown=partial(hide_admin_commands, context))

@@ -75,8 +75,8 @@ class Admissions:
         if (granted := self._granted_entry(request)) is not None:
             return self._schedule_granted(request, granted, select)
         with self.database.read() as conn:
-            bypasses_queue = not queue.has_promises(conn, utcnow()) and not wait_seconds(specs[0].flavor)
             patience = _patience(_operation_awaiting_host(conn, specs[0].instance_uuid), specs[0])
+            bypasses_queue = not patience and not queue.has_promises(conn, utcnow())
         if bypasses_queue:  # the queue's state is read only if a promise exists
             outcome = select(request)
             if outcome.selections is None:
@@ -143,7 +143,7 @@ class Admissions:
 
     def would_wait(self, request: Request, *, may_wait: bool) -> bool:
         """Return whether ``enqueue`` would accept a start or a move. Raises ``NeverFits``."""
-        if may_wait and wait_seconds(request.specs[0].flavor):
+        if may_wait:
             self._require_fit(request)
             return True
         with self.database.read() as conn:
@@ -255,8 +255,9 @@ def _store(conn: Connection, request: Request, selections: Sequence[Selection], 
 
 
 def _expiry(operation: Operation, spec: RequestSpec) -> datetime | None:
-    """Return the end of the wait that the flavor allows. Without one, only a preempted server waits, and without limit."""
-    seconds = wait_seconds(spec.flavor, spec.hints if WORKFLOWS[operation.kind].creates else None)
+    """Return the end of the request's wait. Without one, only a preempted server waits, and without limit."""
+    if (seconds := operation.details.get("wait_seconds")) is None:
+        seconds = wait_seconds(spec.flavor, spec.hints if WORKFLOWS[operation.kind].creates else None)
     return operation.created_at + timedelta(seconds=seconds) if seconds else None
 
 
