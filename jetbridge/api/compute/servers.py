@@ -130,7 +130,8 @@ def show(server_id: str, call: ComputeCall) -> Response:
 def _server_response(call: Call, server_id: str, view: Callable[..., dict[str, Any]]) -> dict[str, Any]:
     with call.services.database.read() as conn:
         server = find(call, server_id, conn)
-        return view(call, server, server_views.related_data(call, conn, [server]))
+        related = server_views.related_data(call, conn, [server])
+    return view(call, server, server_views.advised(call, server, related))
 
 
 @router.put("/servers/{server_id}", dependencies=[needs("os_compute_api:servers:update")])
