@@ -210,7 +210,7 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     app.routes.extend(_routes(_Served.by(services)))
     # The last added is the outermost.
     app.add_middleware(ConsoleProxy, services=services)
-    app.add_middleware(AuthenticationMiddleware, authenticator=authenticator)
+    app.add_middleware(AuthenticationMiddleware, authenticator=authenticator, backup_notes=services.backup_notes)
     app.add_middleware(ConsoleSite, auth_strategy=services.settings.auth_strategy)
     app.add_middleware(HostGuard, listen=services.listen, public_endpoint=services.settings.api_public_endpoint)
     app.add_middleware(RequestMiddleware, hops=services.hops)

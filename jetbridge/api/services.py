@@ -28,6 +28,7 @@ from jetbridge.volume.volumes import Volumes
 if TYPE_CHECKING:
     from jetbridge.accelerator.client import AcceleratorClient
     from jetbridge.accelerator.service import AcceleratorService
+    from jetbridge.backup_notes import BackupNotes
     from jetbridge.certificates import Expiry
     from jetbridge.db.engine import Database
     from jetbridge.image.store import ImageDirectory
@@ -61,6 +62,7 @@ class ApiServices:
     device_limits: DeviceLimits | None = None
     glance: ImageClient | None = None
     """None if the embedded image store is used."""
+    backup_notes: BackupNotes | None = None
 
     @property
     def image_catalog(self) -> ImageCatalog:

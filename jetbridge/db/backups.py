@@ -9,12 +9,13 @@ import sqlalchemy as sa
 
 from jetbridge.db import servers, volumes
 from jetbridge.db.batches import batches
+from jetbridge.db.codec import canonical, decoded, from_row
 from jetbridge.db.connection import Connection
 from jetbridge.db.server_filter import ServerFilter
 from jetbridge.db.tables import backups, instances
 from jetbridge.db.tables import volumes as volume_table
 from jetbridge.model import backup
-from jetbridge.model.backup import Kind, Record, Subject
+from jetbridge.model.backup import Kind, Record, RepositoryState, Subject
 
 _t = backups.c
 
@@ -30,7 +31,8 @@ def find(conn: Connection, key: str) -> Record | None:
 
 def save(conn: Connection, record: Record) -> None:
     conn.execute(backups.delete().where(_t.id == record.id))
-    conn.execute(backups.insert(), {**vars(record), "kind": record.kind.value})
+    repository = canonical(vars(record.repository)) if record.repository else None
+    conn.execute(backups.insert(), {**vars(record), "kind": record.kind.value, "repository": repository})
 
 
 def subjects(conn: Connection, now: datetime, project_id: str | None = None) -> list[Subject] | None:
@@ -59,6 +61,11 @@ def deleted_before(conn: Connection, now: datetime, cutoff: datetime) -> list[st
     return list(conn.scalars(sa.select(_t.id).where(has_subject, _t.ended_at <= cutoff)))
 
 
+def recorded(conn: Connection) -> set[str]:
+    """Return the servers and volumes that a night has tried to save, and that have not been forgotten."""
+    return set(conn.scalars(sa.select(_t.id).where(_t.kind != Kind.CONTROL_PLANE.value)))
+
+
 def forget(conn: Connection, keys: Collection[str]) -> None:
     """Delete the records of deleted servers and volumes."""
     for batch in batches(sorted(keys)):
@@ -68,4 +75,8 @@ def forget(conn: Connection, keys: Collection[str]) -> None:
 
 def _records(conn: Connection, condition: sa.ColumnElement[bool]) -> list[Record]:
     rows = conn.execute(sa.select(backups).where(condition).order_by(_t.created_at, _t.id))
-    return [Record(row.id, Kind(row.kind), row.created_at, row.saved_at, row.error, row.ended_at) for row in rows]
+    return [from_row(Record, row, kind=Kind(row.kind), repository=_repository(row.repository)) for row in rows]
+
+
+def _repository(text: str | None) -> RepositoryState | None:
+    return RepositoryState(**decoded(text)) if text else None

@@ -1,18 +1,23 @@
-"""The nightly backup's files on the controller: its schedule, the repository's password, and its systemd units."""
+"""The nightly backup's files on the controller: its schedule, its credential, the repository's password, and its systemd units."""
 
 from __future__ import annotations
 
 import os
 import re
+import secrets
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from pathlib import Path
 
 from pydantic import BaseModel, ConfigDict, ValidationError
 
+from jetbridge.backup_notes import BackupNotes
 from jetbridge.errors import JetbridgeError
 from jetbridge.install import machine
 from jetbridge.install.plan import CONFIG, UNITS, PlannedFile
 from jetbridge.install.shipped import program, unit_argument
+from jetbridge.install.summer_time import with_skipped_nights
+from jetbridge.model.backup import CHECK_DAYS, TIMEOUT_SECONDS
 
 SERVICE, TIMER = "jetbridge-backup.service", "jetbridge-backup.timer"
 
@@ -26,7 +31,9 @@ After=network-online.target remote-fs.target jetbridge.service
 Type=oneshot
 # Runs as root, because only root can read the repository's password. That also gives restic root's SSH keys.
 User=root
-ExecStart={program} backups run{options}
+ExecStart={program} backups run --wait{options}
+# The backup ends restic itself, so that restic removes its lock.
+KillMode=mixed
 Nice=10
 IOSchedulingPriority=7
 NoNewPrivileges=yes
@@ -59,10 +66,13 @@ class Schedule(BaseModel):
     keep_monthly: int = 6
     keep_deleted_days: int = 30
     environment: dict[str, str] = {}
+    prune: bool = True
+    check_days: int = CHECK_DAYS
+    timeout: int = TIMEOUT_SECONDS
 
     def keeping_as_much_as(self, other: Schedule) -> Schedule:
         counts = {key: max(value, getattr(other, key)) for key, value in self if key.startswith("keep_")}
-        return self.model_copy(update=counts)
+        return self.model_copy(update={**counts, "prune": self.prune and other.prune})
 
 
 @dataclass(frozen=True)
@@ -78,6 +88,10 @@ class BackupTimer:
     @property
     def password_file(self) -> Path:
         return self.root / CONFIG.with_name("backup-password")
+
+    @property
+    def credential_file(self) -> Path:
+        return self.root / CONFIG.with_name("backup-credential")
 
     @property
     def cache(self) -> Path:
@@ -119,6 +133,24 @@ class BackupTimer:
         file.path.chmod(0o600)
         return None if read_password(file.path) == password else machine.replace_file(file)
 
+    def credential(self, state: Path) -> str:
+        """Return the secret with which the night logs in to the service of this state folder. Create it if it is missing."""
+        file = self.credential_file
+        if not (file.exists() and read_password(file)):
+            _write(PlannedFile(file, f"{secrets.token_urlsafe(32)}\n", 0o600, "the nightly backup's credential"))
+        file.chmod(0o600)
+        BackupNotes(state).allow(secret := read_password(file))
+        return secret
+
+    def cover_summer_time(self) -> None:
+        """Bring the timer's additional starts up to date, also after a change of the time zone."""
+        for path in (each for each in self.units() if each.name == TIMER):
+            text = path.read_text("utf-8", "surrogateescape")
+            if (covering := with_skipped_nights(text, datetime.now(UTC).astimezone().date())) != text:
+                _write(PlannedFile(path, covering, 0o644, "starts it every night"))
+                if self.controls_systemd:
+                    machine.systemctl("daemon-reload")
+
     def store_schedule(self, schedule: Schedule) -> None:
         _write(PlannedFile(self.schedule_file, schedule.model_dump_json(indent=1) + "\n", 0o600, "the schedule"))
 
@@ -132,6 +164,7 @@ class BackupTimer:
         self.store_schedule(schedule)
         _write(PlannedFile(self.root / UNITS / SERVICE, service, 0o644, "runs one backup"))
         _write(PlannedFile(self.root / UNITS / TIMER, _TIMER.format(at=schedule.at), 0o644, "starts it every night"))
+        self.cover_summer_time()
         if self.controls_systemd:
             machine.systemctl("daemon-reload")
             machine.systemctl("enable", "--now", TIMER)

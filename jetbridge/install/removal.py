@@ -40,6 +40,7 @@ _STATE_FILE = re.compile(
     r"(jetbridge|placement)\.(sqlite3(-wal|-shm|-journal)?|log(\.\d+)?)"
     r"|((hosts|images)\.)?lock|clouds\.yaml|files\.json|restored|ballast|host-name\.[0-9a-f]{8}"
     r"|compute(-\d+)?\.(lock|log(\.\d+)?)|credential-.+\.(json|[0-9a-f]{16})|link-.+\.txt|database\.url"
+    r"|backup-(credential\.sha256|failure)"
 )
 _CONFIG_FILE = re.compile(
     r"(jetbridge\.conf|users|clouds\.yaml|tls/(ca|server|own|own-ca)\.(pem|key)|units/jetbridge(-helper|-compute|-network)?\.service)"
@@ -198,7 +199,8 @@ class Installation:
         yield from _existing(self.volumes / f"{volume}.{kind}" for volume in volumes for kind in ("raw", "json"))
         if self.settings.volume_dir is None:
             yield from _existing([self.volumes / ".folder-id"])
-        yield from _existing([self.backup_timer.cache, self.backup_timer.schedule_file])
+        timer = self.backup_timer
+        yield from _existing([timer.cache, timer.schedule_file, timer.credential_file])
         yield from (self.root / "etc/libvirt/hooks").glob("jetbridge-share-r[ow]")
         yield from (each for each in _entries(self.state) if _STATE_FILE.fullmatch(each.name))
         files = (

@@ -23,6 +23,7 @@ from jetbridge.db.engine import Database
 from jetbridge.durable import sync
 from jetbridge.errors import JetbridgeError
 from jetbridge.install import machine
+from jetbridge.install.backup_timer import BackupTimer
 from jetbridge.install.plan import CONFIG, NETWORK_UNIT, UNITS, PlannedFile
 from jetbridge.install.shipped import adapted_to_state, program, shipped_files, shipped_text
 from jetbridge.install.unit_merge import merge_unit, program_of, with_program
@@ -93,6 +94,7 @@ class Upgrade:
                 f"{str(error).rstrip('.')}.\nYour data is unchanged. {self._way_back(record)}"
             ) from None
         self._update_units(record)
+        self._update_nightly_backup()
         if NETWORK_UNIT in self.running_units():
             self._invoke("restart", [NETWORK_UNIT])
         if can_start:
@@ -199,6 +201,18 @@ class Upgrade:
         self._save(record)
         if self._root == Path("/") and machine.has_systemd():
             machine.systemctl("daemon-reload")
+
+    def _update_nightly_backup(self) -> None:
+        timer = BackupTimer(self._root)
+        if not timer.schedule_file.exists():
+            return
+        try:
+            if not timer.credential_file.exists():
+                timer.credential(self._state)
+                self._say(f"created {timer.credential_file}, with which the nightly backup logs in")
+            timer.cover_summer_time()
+        except (JetbridgeError, OSError) as error:
+            self._say(f"could not update the nightly backup: {error}. Its next run tries again")
 
     def _start(self, record: Record) -> None:
         try:

@@ -17,6 +17,10 @@ BACKUP_KEY = "jetbridge:backup"
 
 RECENT = timedelta(hours=36)
 """One night, and the time that a long backup takes."""
+CHECK_DAYS = 28
+"""By default, the nights read the whole repository back in this many days."""
+TIMEOUT_SECONDS = 1800
+"""By default, a step fails after this long without progress. restic retries a request for up to half of it."""
 
 
 class Kind(enum.StrEnum):
@@ -26,8 +30,18 @@ class Kind(enum.StrEnum):
 
 
 @dataclass(frozen=True)
+class RepositoryState:
+    """What the controller has last reported of the repository."""
+
+    checked_at: str | None = None
+    damage: str | None = None
+    check_error: str | None = None
+    retention_error: str | None = None
+
+
+@dataclass(frozen=True)
 class Record:
-    """A row of ``backups``. The control plane's ``id`` identifies the installation in the repository."""
+    """A row of ``backups``. The control plane's has the ``repository``, in which its ``id`` identifies the installation."""
 
     id: str
     kind: Kind
@@ -35,6 +49,7 @@ class Record:
     saved_at: datetime | None = None
     error: str | None = None
     ended_at: datetime | None = None
+    repository: RepositoryState | None = None
 
 
 @dataclass(frozen=True)
@@ -79,6 +94,17 @@ def subjects(
         if has_data(volume) and volume.id not in with_server:
             yield subject(volume.id, Kind.VOLUME, volume.name, volume, volume.created_at or now)
     yield subject(control_plane.id, Kind.CONTROL_PLANE, None, None, control_plane.created_at)
+
+
+def left_out(servers: Iterable[Server]) -> Iterator[tuple[Server, str]]:
+    """Yield each built server that the nightly backup does not save, with the reason."""
+    for server in servers:
+        if server.launched_at is None or server.task_state is TaskState.DELETING:
+            continue
+        if not has_local_disks(server):
+            yield server, "its root disk is in Cinder, or is detached"
+        elif is_opted_out(server):
+            yield server, f"it has {BACKUP_KEY}=false, which also applies to its volumes"
 
 
 def is_opted_out(server: Server) -> bool:

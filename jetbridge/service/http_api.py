@@ -8,6 +8,7 @@ from collections.abc import Callable
 from jetbridge.api.app import create_app
 from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.api.services import ApiServices
+from jetbridge.backup_notes import BackupNotes
 from jetbridge.identity.limits import UnifiedLimits
 from jetbridge.image.client import GROUP as GLANCE
 from jetbridge.image.client import ImageClient
@@ -58,6 +59,7 @@ def start_http_api(
             placement=getattr(process, "placement", None),  # a separate API process may have no Placement configured
             certificate_expiry=lambda: server.expiry,
             flush_spans=process.tracing.flush,
+            backup_notes=BackupNotes(process.state.path),
         ),
         authenticator,
     )

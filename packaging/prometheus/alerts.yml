@@ -27,6 +27,15 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "No backup for 36 hours: {{ $value }} of kind {{ $labels.kind }}. Run `jetbridge status`."}
+      - alert: JetbridgeBackupFailed
+        expr: max(jetbridge_backups_failed{kind="control-plane"}) > 0 or max(jetbridge_backup_repository_problems{problem!="damage"}) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations: {summary: "The nightly backup, its check or its retention has failed. Run `jetbridge status`."}
+      - alert: JetbridgeBackupDamaged
+        expr: max(jetbridge_backup_repository_problems{problem="damage"}) > 0
+        labels: {severity: critical}
+        annotations: {summary: "The backups' repository is damaged. Run `jetbridge backups repair` on the controller."}
       - alert: JetbridgeDeviceFaulty
         expr: max by (model) (jetbridge_devices{state="faulty"}) > 0
         for: 10m

@@ -1,21 +1,45 @@
 """A simulated cloud with nightly backups to a real restic repository."""
 
+import base64
+import hashlib
 import json
+import os
 import shutil
 import subprocess
+from datetime import datetime, timedelta
+from pathlib import Path
+
+import pytest
+from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
+from cryptography.hazmat.primitives.poly1305 import Poly1305
 
 from jetbridge.cli.backups.restic import Repository
 from jetbridge.cli.main import run as jetbridge
 from jetbridge.install.backup_timer import BackupTimer
+from lab.restic import VERSIONS, restic_folder
+from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import Guest, flavor
-from tests.system.teams import Teams
+from tests.system.teams import Teams, with_users
 from tests.system.volumes import Volume
 
 BACKUPS = "/jetbridge/v1/backups"
+HOSTS = fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)]))
+
+
+@pytest.fixture
+def nightly(tmp_path, capsys):
+    with running(tmp_path, HOSTS, with_users(tmp_path)) as cloud:
+        yield Nightly(cloud, capsys)
+
+
+@pytest.fixture(params=VERSIONS)
+def each_restic(request, monkeypatch):
+    monkeypatch.setenv("PATH", f"{restic_folder(request.param)}:{os.environ['PATH']}")
+    return request.param
 
 
 class Nightly:
-    """Runs `jetbridge backups` as the admin. ``root`` stands for the controller's /."""
+    """Runs `jetbridge backups` on the controller. ``root`` stands for the controller's /."""
 
     def __init__(self, cloud, capsys):
         self.cloud, self.teams, self._capsys = cloud, Teams(cloud), capsys
@@ -29,15 +53,59 @@ class Nightly:
         return json.loads(out) if "--json" in words and out else out + err
 
     def __call__(self, verb, *words, code=0):
-        login = () if verb == "list" else ("--user", "admin", "--password", "secret")
-        state = () if verb in ("list", "run") else ("--state-dir", self.cloud.state)
+        login = ("--user", "admin", "--password", "secret") if verb == "restore" else ()
+        state = ("--state-dir", self.cloud.state) if verb in ("setup", "restore", "disable") else ()
         return self.jetbridge("backups", verb, *words, "--root", self.root, *login, *state, code=code)
 
     def client(self, *words, user="admin", code=0):
         return self.jetbridge(*words, "--url", self.cloud.url, "--user", user, "--password", "secret", code=code)
 
     def set_up(self, *words):
-        return self("setup", self.location, *words)
+        output = self("setup", self.location, *words)
+        self._weaken_key()
+        return output
+
+    def _weaken_key(self):
+        """Store the master key as restic's design document describes, with a cheaper scrypt. That saves 0.5 s a command."""
+        master, salt, nonce = self.restic("cat", "masterkey", "--quiet"), os.urandom(64), os.urandom(16)
+        key = hashlib.scrypt(self.repository.password.encode(), salt=salt, n=2, r=1, p=1, dklen=64)
+        encrypted = Cipher(algorithms.AES(key[:32]), modes.CTR(nonce)).encryptor().update(master)
+        mask = Cipher(algorithms.AES(key[32:48]), modes.ECB()).encryptor().update(nonce)
+        data = nonce + encrypted + Poly1305.generate_tag(key[48:] + mask, encrypted)
+        fields = {
+            "N": 2,
+            "r": 1,
+            "p": 1,
+            "salt": base64.b64encode(salt).decode(),
+            "data": base64.b64encode(data).decode(),
+        }
+        (old,) = (self.location / "keys").iterdir()
+        text = json.dumps(json.loads(old.read_text()) | fields).encode()
+        old.unlink()
+        old.with_name(hashlib.sha256(text).hexdigest()).write_bytes(text)
+
+    def plant(self, key, days_ago, data=b"x", tags=None):
+        """Add an old snapshot of the server ``key``."""
+        tags = (
+            tags
+            or f"jetbridge,kind=server,size={len(data)},installation={self.teams.ok('GET', BACKUPS)['installation']}"
+        )
+        time = f"{datetime.now() - timedelta(days=days_ago):%Y-%m-%d %H:%M:%S}"
+        options = ("--stdin-filename=export.tar", f"--host={key}", f"--tag={tags}", f"--time={time}")
+        self.restic("backup", "--stdin", *options, stdin=data)
+
+    def snapshots(self, guest):
+        return [each for each in self.repository.snapshots() if each.subject == guest.id]
+
+    def packs(self):
+        return {each for each in Path(self.location, "data").rglob("*") if each.is_file()}
+
+    def restored(self, guest, *words):
+        """Restore a server, and return what the copy has on its disk."""
+        return Guest(self.cloud, self("restore", guest.id, "--json", *words)["id"]).read()
+
+    def metrics(self):
+        return self.cloud.client.get(f"{self.cloud.url}/metrics").text
 
     def night(self, code=0):
         """Return the error for each server and volume, by ID, and under None for the control plane."""

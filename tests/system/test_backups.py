@@ -3,7 +3,6 @@
 import os
 import shutil
 import stat
-from datetime import datetime, timedelta
 
 import pytest
 
@@ -11,8 +10,9 @@ from jetbridge import archive
 from jetbridge.cli.backups.night import verified
 from jetbridge.cli.failures import CliError
 from jetbridge.virt.simulated.disks import read_data, write_data
-from tests.system.backups import BACKUPS, Nightly
-from tests.system.cloud import fleet, gpu, host, running
+from tests.system.backups import BACKUPS, HOSTS, Nightly
+from tests.system.backups import nightly as nightly
+from tests.system.cloud import fleet, gpu, host
 from tests.system.joined import JoinedCloud
 from tests.system.moves import Guest, check_audit, flavor, force_down
 from tests.system.routed import adopt
@@ -22,14 +22,7 @@ from tests.system.volumes import GPU, Volume, boot, new
 from tests.unit.test_archive import ROOT, export_bytes
 
 pytestmark = pytest.mark.all_in_one
-slow = pytest.mark.slow  # each run of restic takes half a second to derive its key
-HOSTS = fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)]))
-
-
-@pytest.fixture
-def nightly(tmp_path, capsys):
-    with running(tmp_path, HOSTS, with_users(tmp_path)) as cloud:
-        yield Nightly(cloud, capsys)
+slow = pytest.mark.slow
 
 
 def subjects(nightly, user="admin"):
@@ -278,30 +271,24 @@ def test_a_stream_that_was_cut_is_no_backup(nightly):
 def test_retention_spares_failing_servers_and_the_snapshots_of_others(nightly):
     works, fails, deleted = (nightly.boot(name) for name in ("works", "fails", "deleted"))
     nightly.set_up("--keep-daily", "2", "--keep-weekly", "0", "--keep-monthly", "0")
-    installation = nightly.teams.ok("GET", BACKUPS)["installation"]
-
-    def plant(key, days_ago, tags=f"jetbridge,kind=server,size=1,installation={installation}"):
-        time = f"{datetime.now() - timedelta(days=days_ago):%Y-%m-%d %H:%M:%S}"
-        options = ("--stdin-filename=export.tar", f"--host={key}", f"--tag={tags}", f"--time={time}")
-        nightly.restic("backup", "--stdin", *options, stdin=b"x")
 
     def counts():
         listed = nightly.restic("snapshots", "--json").decode()
         return [listed.count(f'"hostname":"{each.id}"') for each in (works, fails, deleted)]
 
-    for key, days_ago in ((works.id, 1), (works.id, 2), (fails.id, 1), (fails.id, 2), (fails.id, 3)):
-        plant(key, days_ago)
-    plant(works.id, 9, "by-hand")
-    plant(deleted.id, 9, "jetbridge,kind=server,size=1,installation=another")
+    for key, days_ago in ((works.id, 3), (works.id, 4), (fails.id, 3), (fails.id, 4), (fails.id, 5)):
+        nightly.plant(key, days_ago)
+    nightly.plant(works.id, 9, tags="by-hand")
+    nightly.plant(deleted.id, 9, tags="jetbridge,kind=server,size=1,installation=another")
     shutil.rmtree(fails.disk.parent)
     errors = nightly.night(code=1)
     assert [key for key, error in errors.items() if error] == [fails.id]
-    assert counts() == [3, 3, 2]
+    assert counts() == [3, 2, 2]
 
     for each in (works, fails, deleted):
         nightly.teams.delete({"id": each.id})
     nightly.night()
-    assert counts() == [3, 3, 2]
+    assert counts() == [3, 2, 2]
     nightly.cloud.advance(days=31)
     nightly.night()
     assert counts() == [1, 0, 1]
@@ -340,7 +327,7 @@ def test_setup_keeps_its_options_and_refuses_what_cannot_work(nightly, tmp_path,
     assert nightly.timer.password_file.read_text() == password
 
     moved = nightly.location.rename(tmp_path / "unmounted")
-    assert "restic unlock failed" in nightly.night(code=1)[None]
+    assert "restic snapshots failed" in nightly.night(code=1)[None]
     assert "the last one of the control plane failed" in nightly.client("status")
     assert ("Mount or connect it" in nightly("setup", "--at", "03:00", code=1), nightly.location.exists()) == (
         True,

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from functools import partial
 from typing import Annotated, Any
 
 from fastapi import APIRouter
-from pydantic import Field, StringConstraints
+from pydantic import AwareDatetime, Field, StringConstraints
 
 from jetbridge import limits
 from jetbridge.api.call import ComputeCall
@@ -17,15 +17,21 @@ from jetbridge.api.fields import Body, Text, Uuid
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
-from jetbridge.db import backups, locks
+from jetbridge.backup_notes import BackupNotes
+from jetbridge.db import backups, locks, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
+from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import Conflict
-from jetbridge.model.backup import RECENT, Kind, Record, Subject
+from jetbridge.model.backup import RECENT, Kind, Record, RepositoryState, Subject, left_out
 
 SAVE = "jetbridge:backups:save"
+_NOT_SET_UP = "The nightly backup of this installation is not set up. Run `jetbridge backups setup`."
 NAMED = 10
 """How many subjects a summary names."""
+
+_EARLIEST, _LATEST = datetime(1970, 1, 1, tzinfo=UTC), datetime(9999, 1, 1, tzinfo=UTC)
+Message = Annotated[Text, StringConstraints(max_length=2000)]
 
 
 class Switch(Body):
@@ -33,12 +39,20 @@ class Switch(Body):
 
 
 class Result(Body):
-    """``volumes`` were saved with the server."""
+    """``volumes`` were saved with the server. If the ``error`` is damage, ``good_at`` is the time of the last good backup."""
 
     id: Uuid
     kind: Kind
     volumes: Annotated[tuple[Uuid, ...], Field(max_length=limits.EXPORT_FILES.maximum)] = ()
-    error: Annotated[Text, StringConstraints(max_length=2000)] | None = None
+    error: Message | None = None
+    good_at: Annotated[AwareDatetime, Field(gt=_EARLIEST, lt=_LATEST)] | None = None
+
+
+class RepositoryReport(Body):
+    checked_at: AwareDatetime | None = None
+    damage: Message | None = None
+    check_error: Message | None = None
+    retention_error: Message | None = None
 
 
 class Expiry(Body):
@@ -59,7 +73,8 @@ def index(call: ComputeCall, names: NamesOf) -> Any:
     """
     may_save = call.allowed(SAVE)
     with call.services.database.read() as conn:
-        found, installation = backups.subjects(conn, utcnow(), call.context.project_scope), backups.control_plane(conn)
+        found = covered(conn, call.services.backup_notes, call.context.project_scope)
+        installation = backups.control_plane(conn)
     return {
         "enabled": found is not None,
         "installation": installation.id if installation and may_save else None,
@@ -69,6 +84,19 @@ def index(call: ComputeCall, names: NamesOf) -> Any:
             for each in found or ()
         ],
     }
+
+
+@router.get("/left-out", dependencies=[needs(SAVE)])
+def list_left_out(call: ComputeCall) -> Any:
+    """List the servers and the services whose data the nightly backup does not save."""
+    with call.services.database.read() as conn:
+        found = servers.find(conn, ServerFilter())
+    texts = [f"server {server.display_name} ({server.uuid}): {reason}" for server, reason in left_out(found)]
+    if call.services.settings.cinder_endpoint_override:
+        texts.append("the volumes in Cinder")
+    if call.services.glance:
+        texts.append("the images in Glance, except the disks of shelved servers")
+    return {"left_out": texts}
 
 
 @router.put("", dependencies=[needs(SAVE)])
@@ -91,31 +119,63 @@ def record_result(body: Result, call: ComputeCall) -> None:
     call.services.database.write(partial(_record, body))
 
 
+@router.post("/repository", status_code=204, dependencies=[needs(SAVE)])
+def record_repository(body: RepositoryReport, call: ComputeCall) -> None:
+    """Record damage to the repository, and how its last check and retention ended. An absent field keeps its value."""
+
+    def write(conn: Connection) -> None:
+        locks.acquire(conn, "backups")
+        if (installation := backups.control_plane(conn)) is None:
+            raise Conflict(_NOT_SET_UP)
+        given = body.model_dump(mode="json", exclude_unset=True)
+        state = replace(installation.repository or RepositoryState(), **given)
+        backups.save(conn, replace(installation, repository=state))
+
+    call.services.database.write(write)
+
+
 @router.post("/expiry", dependencies=[needs(SAVE)])
 def expire(body: Expiry, call: ComputeCall) -> Any:
-    """Return the servers and volumes that have been deleted for ``days``."""
+    """Return the servers and volumes that have been deleted for ``days``, and all others that have backups."""
 
-    def write(conn: Connection) -> list[str]:
+    def write(conn: Connection) -> dict[str, list[str]]:
         backups.forget(conn, body.forgotten)
         now = utcnow()
-        return backups.deleted_before(conn, now, now - timedelta(days=body.days))
+        expired = backups.deleted_before(conn, now, now - timedelta(days=body.days))
+        return {"expired": expired, "retained": sorted(backups.recorded(conn).difference(expired))}
 
-    return {"expired": call.services.database.write(write)}
+    return call.services.database.write(write)
 
 
 def _record(result: Result, conn: Connection) -> None:
     locks.acquire(conn, "backups")
     now, installation = utcnow(), backups.control_plane(conn)
     if installation is None or (result.kind is Kind.CONTROL_PLANE) != (result.id == installation.id):
-        raise Conflict("The nightly backup of this installation is not set up. Run `jetbridge backups setup`.")
+        raise Conflict(_NOT_SET_UP)
     for key, kind in ((result.id, result.kind), *((each, Kind.VOLUME) for each in result.volumes)):
         record = backups.find(conn, key) or Record(key, kind, now)
-        backups.save(conn, replace(record, error=result.error, saved_at=record.saved_at if result.error else now))
+        saved_at = record.saved_at if result.error else now
+        if "good_at" in result.model_fields_set:
+            saved_at = result.good_at.astimezone(UTC).replace(tzinfo=None) if result.good_at else None
+        backups.save(conn, replace(record, error=result.error, saved_at=saved_at))
 
 
-def summary(conn: Connection) -> dict[str, Any]:
+def covered(conn: Connection, notes: BackupNotes | None, project_id: str | None = None) -> list[Subject] | None:
+    """Like ``backups.subjects``. A night that could not begin or end counts as a failure of the control plane."""
+    found = backups.subjects(conn, utcnow(), project_id)
+    if found and project_id is None and notes and (failure := notes.failure()):
+        found[-1] = replace(found[-1], error=failure)
+    return found
+
+
+def repository_state(conn: Connection) -> RepositoryState:
+    installation = backups.control_plane(conn)
+    return (installation and installation.repository) or RepositoryState()
+
+
+def summary(conn: Connection, notes: BackupNotes | None = None) -> dict[str, Any]:
     """Return the part of the service's status."""
-    found = backups.subjects(conn, utcnow())
+    found = covered(conn, notes)
     due = [each for each in found or () if not each.opted_out]
     overdue, failed = [each for each in due if each.overdue], [each for each in due if each.error]
     return {
@@ -126,6 +186,7 @@ def summary(conn: Connection) -> dict[str, Any]:
         "opted_out": len(found or ()) - len(due),
         "overdue": _some(overdue),
         "failed": _some(failed),
+        "repository": vars(repository_state(conn)),
     }
 
 

@@ -11,10 +11,10 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, gene
 
 from jetbridge.api.console.fleet import model_counts
 from jetbridge.api.console.journey_hops import operation_of, service_of
-from jetbridge.api.jetbridge import space
+from jetbridge.api.jetbridge import backups, space
 from jetbridge.api.metrics.load import LoadMetrics
 from jetbridge.api.services import ApiServices
-from jetbridge.db import activity, backups, host_audits, inventory, queue, servers, verdicts
+from jetbridge.db import activity, host_audits, inventory, queue, servers, verdicts
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.model.backup import Kind
@@ -59,6 +59,8 @@ class Metrics:
             "certificate_expiry_timestamp_seconds", "When the API's certificate expires.", ("file",), **common
         )
         self._unsaved = Gauge("backups_overdue", "What lacks a recent nightly backup.", ("kind",), **common)
+        self._failed_backups = Gauge("backups_failed", "What the last night failed to save.", ("kind",), **common)
+        self._repository = Gauge("backup_repository_problems", "1 for each present problem.", ("problem",), **common)
         self._queued = Gauge("queue_length", "Requests that wait for devices.", **common)
         self._oldest = Gauge("queue_oldest_seconds", "How long the oldest request has waited.", **common)
         self._waits = Histogram(
@@ -81,7 +83,7 @@ class Metrics:
             self._report_audits(conn, [host.name for host in hosts if host.state != inventory.DOWN])
             self._report_queue(conn, now)
             self._load.report(conn, now)
-            self._report_backups(conn, now)
+            self._report_backups(conn)
             self._count_boots(conn, now)
             self._time_stages(conn)
         self._devices.clear()
@@ -114,11 +116,19 @@ class Metrics:
                 self._waits.labels("served" if served else "left").observe(seconds)
         self._counted_waits = {key for key, _, _ in waits}
 
-    def _report_backups(self, conn: Connection, now: datetime) -> None:
-        self._unsaved.clear()
-        if (covered := backups.subjects(conn, now)) is not None:
-            for kind in Kind:
-                self._unsaved.labels(kind.value).set(sum(each.overdue for each in covered if each.kind is kind))
+    def _report_backups(self, conn: Connection) -> None:
+        for gauge in (self._unsaved, self._failed_backups, self._repository):
+            gauge.clear()
+        if (covered := backups.covered(conn, self._services.backup_notes)) is None:
+            return
+        for kind in Kind:
+            due = [each for each in covered if each.kind is kind and not each.opted_out]
+            self._unsaved.labels(kind.value).set(sum(each.overdue for each in due))
+            self._failed_backups.labels(kind.value).set(sum(each.error is not None for each in due))
+        state = backups.repository_state(conn)
+        problems = {"damage": state.damage, "check": state.check_error, "retention": state.retention_error}
+        for problem, text in problems.items():
+            self._repository.labels(problem).set(text is not None)
 
     def _count_boots(self, conn: Connection, now: datetime) -> None:
         boots = activity.boots_since(conn, max(self._started, self._scraped - OVERLAP))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import base64
+import re
 import uuid
 from dataclasses import replace
 from functools import partial
@@ -15,7 +16,9 @@ from jetbridge.api.faults import retry_after
 from jetbridge.api.logins import run_throttled
 from jetbridge.api.middleware.guards import refuse
 from jetbridge.api.middleware.transfers import Transfer
-from jetbridge.errors import JetbridgeError, Unauthorized
+from jetbridge.backup_notes import USER as BACKUP_USER
+from jetbridge.backup_notes import BackupNotes
+from jetbridge.errors import Forbidden, JetbridgeError, Unauthorized
 from jetbridge.identity.authenticator import TOKEN_SECONDS as TOKEN_SECONDS
 from jetbridge.identity.authenticator import Authenticator as Authenticator
 from jetbridge.identity.users import (
@@ -76,13 +79,19 @@ _OPEN_GET = frozenset(
 _OPEN_POST = frozenset(["/identity/v3/auth/tokens", "/jetbridge/v1/invitations/redeem"])
 TICKETED = ("/remote-console/",)
 """Path prefixes whose handlers check a ticket themselves."""
+_BACKUP_REQUESTS = re.compile(
+    r"\w+ /jetbridge/v1/backups(/[\w-]+)?|GET /jetbridge/v1/(servers|volumes)/[^/]+/archive(/fingerprint)?"
+)
+"""All that the nightly backup's credential admits."""
+_BACKUP = replace(ADMIN, user_id=stable_id("service", BACKUP_USER), user_name=BACKUP_USER)
 
 
 class AuthenticationMiddleware:
     """Puts the caller's context and principal into the request's state, or refuses the request."""
 
-    def __init__(self, app: ASGIApp, authenticator: Authenticator) -> None:
+    def __init__(self, app: ASGIApp, authenticator: Authenticator, backup_notes: BackupNotes | None = None) -> None:
         self.app = app
+        self._backup_notes = backup_notes
         self.authenticator = authenticator
         self._bcrypt_threads = CapacityLimiter(2)  # a flood of wrong passwords must not take all workers
         keystone = authenticator.keystone
@@ -129,6 +138,8 @@ class AuthenticationMiddleware:
             return (await to_thread.run_sync(authenticator.check_token, token))[0]
         if (header := headers.get("authorization")) is not None:
             user, password = basic_credentials(header)
+            if user == BACKUP_USER and await self._is_nightly_backup(request, password):
+                return _BACKUP
             client, throttle = client_of(request), authenticator.throttle
             # The cache responds at once, so it would let an address test passwords without waiting.
             if not throttle.has_failures(client, user) and (
@@ -140,6 +151,14 @@ class AuthenticationMiddleware:
                 partial(authenticator.check_password, user, password, client), self._bcrypt_threads
             )
         raise Unauthorized(reason="send user and password (http_basic) or a token of /identity/v3")
+
+    async def _is_nightly_backup(self, request: HTTPConnection, secret: str) -> bool:
+        """Raises ``Forbidden`` if it is, and asks for anything else than a backup."""
+        if self._backup_notes is None or not await to_thread.run_sync(self._backup_notes.accepts, secret):
+            return False
+        if not _BACKUP_REQUESTS.fullmatch(f"{request.scope.get('method')} {request.scope['path']}"):
+            raise Forbidden(reason="the nightly backup's credential can only make backups. Log in as a user")
+        return True
 
 
 def client_of(request: HTTPConnection) -> str:

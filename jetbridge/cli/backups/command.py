@@ -12,12 +12,13 @@ import typer
 from jetbridge import limits
 from jetbridge.cli.backups.options import Location, PasswordFile, Root, StateDir
 from jetbridge.cli.backups.restore_command import restore
-from jetbridge.cli.failures import FAILURE, USAGE, CliError
+from jetbridge.cli.backups.run_command import run
+from jetbridge.cli.backups.upkeep_commands import check, prune_, repair
+from jetbridge.cli.failures import USAGE, CliError
 from jetbridge.cli.options import SYSTEM, Json, Password, User
 from jetbridge.cli.output import note, print_json, print_table, warn
 
 if TYPE_CHECKING:
-    from jetbridge.cli.backups.restic import Snapshot
     from jetbridge.cli.backups.site import Site
     from jetbridge.install.backup_timer import Schedule
 
@@ -61,6 +62,26 @@ def setup(
     state_dir: StateDir = None,
     user: User = None,
     password: Password = None,
+    prune: Annotated[
+        bool | None,
+        typer.Option("--prune/--no-prune", help="Whether each night removes old backups.", show_default="--prune"),
+    ] = None,
+    check_days: Annotated[
+        int | None,
+        typer.Option(
+            min=0, max=256, metavar="N", help="Read all data back within N nights. 0: never.", show_default="28"
+        ),
+    ] = None,
+    timeout: Annotated[
+        int | None,
+        typer.Option(
+            min=1,
+            max=86400,
+            metavar="SECONDS",
+            help="A step fails after this long without progress.",
+            show_default="1800",
+        ),
+    ] = None,
 ) -> None:
     """Create or open the repository, and start the nightly timer.
 
@@ -72,7 +93,8 @@ def setup(
 
       jetbridge backups setup --at 23:30 --keep-daily 14
     """
-    from jetbridge.cli.backups.night import BACKUPS
+    from jetbridge.backup_notes import BackupNotes
+    from jetbridge.cli.backups.reports import BACKUPS
     from jetbridge.cli.backups.restic import Repository
     from jetbridge.cli.backups.site import absolute, opened
     from jetbridge.install.backup_timer import Schedule, read_password
@@ -94,17 +116,28 @@ def setup(
             "keep_monthly": keep_monthly,
             "keep_deleted_days": keep_deleted_days,
             "environment": env and {name: os.environ[name] for name in env},
+            "prune": prune,
+            "check_days": check_days,
+            "timeout": timeout,
         }
         schedule = Schedule(**before | {key: value for key, value in given.items() if value not in (None, [])})
         warnings = _check_site(site, schedule)
-        (client := site.connect()).get("/jetbridge/v1/status")  # fail before anything is written
+        client = site.connect_for_backups()
+        client.get(f"{BACKUPS}/left-out")  # fail before the repository is created
         file = password_file or (timer.password_file if timer.password_file.exists() else None)
         if not (secret := read_password(file) if file else secrets.token_urlsafe(32)):
             raise CliError(f"{file} is empty. Write the repository's password into it", USAGE)
-        target = Repository(schedule.repository, secret, timer.cache, schedule.environment, as_timer=True)
+        target = Repository(
+            schedule.repository, secret, timer.cache, schedule.environment, as_timer=True, timeout=schedule.timeout
+        )
         is_new = target.open(may_create=bool(repository))  # not in the mount point of a disk that is missing
         if earlier := timer.store_password(secret):
             note(f"the previous password is in {earlier}")
+        if target.local:
+            target.local.keep_reserve()
+        timer.credential(site.state)
+        if not before:
+            BackupNotes(site.state).store_failure(None)
         timer.install(schedule)
         client.send("PUT", BACKUPS, {}, {"enabled": True})
     for text in warnings:
@@ -125,7 +158,7 @@ def setup(
 
 def _check_site(site: Site, schedule: Schedule) -> list[str]:
     """Raise ``CliError`` if the schedule cannot work. Return warnings."""
-    from jetbridge.cli.backups.site import local_path
+    from jetbridge.cli.backups.local import local_path
     from jetbridge.install.plan import CLOUDS
     from jetbridge.service.statedir import DATABASE_NOTE
     from jetbridge.space import same_file_system
@@ -140,45 +173,13 @@ def _check_site(site: Site, schedule: Schedule) -> list[str]:
         raise CliError(f"{folder} is inside the state folder, and would be lost with it. Name another disk", USAGE)
     if folder and same_file_system(next(each for each in (folder, *folder.parents) if each.exists()), state):
         warnings.append(f"{folder} is on the same file system as {state}, so one broken disk would lose both")
-    if site.user or site.password:
+    if site.uses_keystone and (site.user or site.password):
         clouds = site.timer.root / CLOUDS
-        warnings.append(f"the timer does not get this login. It needs an admin's password in {clouds}")
+        warnings.append(f"the timer does not get this login. With Keystone, it needs an admin's login in {clouds}")
     return warnings
 
 
-@backups.command()
-def run(
-    retry_after: Annotated[
-        float, typer.Option(min=0, max=86400, metavar="SECONDS", help="The pause before each of the two retries.")
-    ] = 120,
-    as_json: Json = False,
-    root: Root = SYSTEM,
-    user: User = None,
-    password: Password = None,
-) -> None:
-    """Make one backup now, as the timer does, and remove old ones.
-
-    One server's failure does not stop the others. The exit code is then 1.
-
-    [bold]Examples[/bold]
-
-      jetbridge backups run
-    """
-    from jetbridge.cli.backups.night import Night
-    from jetbridge.cli.backups.site import opened
-
-    with opened(root, None, user, password) as site, site.exclusive():
-        schedule = site.require_schedule()
-        night = Night(site.connect(), site.repository(), site.timer, schedule, retry_after)
-        night.run()
-    results = list(night.results.values())
-    failed = sum(bool(each["error"]) for each in results)
-    if as_json:
-        print_json({"results": results})
-    else:
-        typer.echo(f"{len(results) - failed} saved, {failed} failed")
-    if failed:
-        raise typer.Exit(FAILURE)
+backups.command()(run)
 
 
 @backups.command("list")
@@ -204,10 +205,11 @@ def list_(
     from jetbridge.model.space import size_text
 
     with opened(root, None, None, None) as site:
-        complete = [each for each in site.repository(repository, password_file).snapshots() if each.is_complete]
-    shown = choice.named(complete, server) if server else {each.subject: each for each in complete}.values()
+        snapshots = site.repository(repository, password_file).snapshots()
+    saved = [each for each in snapshots if each.is_complete or each.is_damaged]
+    shown = choice.named(saved, server) if server else {each.subject: each for each in saved}.values()
     if as_json:
-        print_json({"backups": [_view(each) for each in shown]})
+        print_json({"backups": [each.view() for each in shown]})
         return
     rows = (
         (
@@ -221,16 +223,15 @@ def list_(
     )
     columns = ("SNAPSHOT", "TIME", "KIND", "NAME", "PROJECT", "SIZE", "ID")
     print_table(columns, rows, empty="The repository has no backups yet. `jetbridge backups run` makes one.")
-
-
-def _view(snapshot: Snapshot) -> dict[str, Any]:
-    tags = {key: snapshot.tags.get(key) for key in ("kind", "name", "project_id", "project_name", "user_id")}
-    time = snapshot.time.isoformat(timespec="seconds")
-    details = {"size": snapshot.stored_size, "volumes": snapshot.volumes}
-    return {"snapshot": snapshot.id, "time": time, "id": snapshot.subject, **tags, **details}
+    for each in shown:
+        if each.is_damaged:
+            warn(f"the backup of {each.label} is damaged. See `jetbridge backups repair --help`")
 
 
 backups.command()(restore)
+backups.command()(check)
+backups.command()(repair)
+backups.command("prune")(prune_)
 
 
 @backups.command()
@@ -241,10 +242,10 @@ def disable(root: Root = SYSTEM, state_dir: StateDir = None, user: User = None, 
 
       jetbridge backups disable
     """
-    from jetbridge.cli.backups.night import BACKUPS
+    from jetbridge.cli.backups.reports import BACKUPS
     from jetbridge.cli.backups.site import opened
 
     with opened(root, state_dir, user, password) as site:
         site.timer.remove_units()
-        site.connect().send("PUT", BACKUPS, {}, {"enabled": False})
+        site.connect_for_backups().send("PUT", BACKUPS, {}, {"enabled": False})
     typer.echo("Nightly backups are off. `jetbridge backups setup` turns them on again.")

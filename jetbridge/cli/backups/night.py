@@ -1,18 +1,28 @@
-"""One night's backup: every server and volume, then the control plane, then the retention."""
+"""One night's backup: every server and volume, then the control plane, then the check and the retention."""
 
 from __future__ import annotations
 
 import time
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
+from datetime import UTC, datetime, timedelta
+from functools import partial
 from itertools import chain
 from pathlib import Path
 from typing import Any
 
+import httpx
+
 from jetbridge import archive
-from jetbridge.cli.backups.restic import Repository, Snapshot
+from jetbridge.cli.backups.checks import Checks
+from jetbridge.cli.backups.process import ResticError, Stalled
+from jetbridge.cli.backups.reports import BACKUPS as BACKUPS
+from jetbridge.cli.backups.reports import Reports, Subject
+from jetbridge.cli.backups.restic import BAD_INDEX, Repository, Snapshot
+from jetbridge.cli.backups.retention import NotAllowed, Retention
 from jetbridge.cli.client import Client
-from jetbridge.cli.failures import CliError
+from jetbridge.cli.failures import NOT_FOUND, CliError
 from jetbridge.cli.output import cell, note, warn
 from jetbridge.cli.transfer import with_progress
 from jetbridge.errors import JetbridgeError
@@ -25,16 +35,16 @@ from jetbridge.service.backup import write_backup
 from jetbridge.service.host_name_file import stored_host_name
 from jetbridge.service.statedir import DATABASE_NOTE
 
-BACKUPS = "/jetbridge/v1/backups"
 CONTROL_PLANE_FILE = "control-plane.tar.gz"
 MACHINE_FILES = (CLOUDS, UNITS / "jetbridge.service")
 """Saved with the control plane: the admin's password, and the address that the service listens on."""
-
 _ATTEMPTS = 3
-_IDLE_WAIT_SECONDS = 60
-_EXPIRED_PER_NIGHT = 10_000  # their IDs fit into one request
+REREAD_AFTER = timedelta(days=30)
+"""A fingerprint cannot show every change, such as one to a disk that was mounted on another machine."""
 
-Subject = Mapping[str, Any]
+_IDLE_WAIT_SECONDS = 60
+_COPY_SECONDS = 12 * 3600
+"""An older agent copies a running server's disks before it sends the first byte, and reports no progress."""
 
 
 def label(subject: Subject) -> str:
@@ -43,9 +53,18 @@ def label(subject: Subject) -> str:
     return f"{subject['kind']} {cell(subject['name'] or '')} ({subject['id']})".replace("  (", " (")
 
 
+@dataclass(frozen=True)
+class Saved:
+    snapshot: str = ""
+    added_bytes: int = 0
+    volumes: Sequence[str] = ()
+    left_out: Sequence[str] = ()
+    unchanged: bool = False
+
+
 @dataclass
 class Night:
-    """``results`` has the last outcome for each subject, by ID."""
+    """``results`` has the last outcome for each subject, by ID. ``problems`` are those of the repository."""
 
     client: Client
     repository: Repository
@@ -53,96 +72,168 @@ class Night:
     schedule: Schedule
     retry_seconds: float
     results: dict[str, dict[str, Any]] = field(default_factory=dict)
-    installation: str = ""
+    problems: list[str] = field(default_factory=list)
+
+    def __post_init__(self) -> None:
+        self.reports = Reports(self.client)
+        self.checks = Checks(self.repository, self.reports)
+        self.retention = Retention(self.repository, self.reports, self.schedule)
+        self._last: dict[str, Snapshot] = {}
+        self._may_be_full = self._has_made_room = False
 
     def run(self) -> None:
-        """A subject that fails is tried again after the others, because it may only have been busy."""
-        *_, control_plane = self._subjects()
-        self.installation = control_plane["id"]
+        control_plane = self.reports.subjects()[-1]
         try:
-            self.repository.remove_stale_locks()
-        except CliError as error:
-            self._record(
-                control_plane, error=f"Nothing was saved, because the repository cannot be used: {error.message}"
-            )
-            return
+            self._open()
+            self._save_all(lambda: [each for each in self.reports.subjects()[:-1] if not each["opted_out"]])
+            self._save_all(lambda: [control_plane])  # last, so that it knows all that this night has saved
+        except ResticError as error:
+            extent = "The night was cut short" if self.results else "Nothing was saved"
+            self._record(control_plane, f"{extent}, because the repository cannot be used: {error.message}")
+            if BAD_INDEX not in error.output:  # the check reports that damage
+                return
+        self._look_after_repository()
+
+    def save(self, keys: Collection[str]) -> set[str]:
+        """Save only these subjects, and remove nothing. Return those that have failed."""
+        self._open()
+        self._has_made_room = True
+        self.results = {key: each for key, each in self.results.items() if key not in keys}
+        self._save_all(lambda: [each for each in self.reports.subjects() if each["id"] in keys])
+        return {key for key in keys if key in self.results and self.results[key]["error"]}
+
+    def assess(self) -> list[Snapshot]:
+        """Report the known damage, and each last backup that it touches as failed. Return all snapshots."""
+        try:
+            snapshots = self.checks.locate()
+        except ResticError as error:
+            if BAD_INDEX not in error.output or not self.checks.record.has_damage:
+                raise
+            snapshots = []
+        if damage := self.checks.report(snapshots):
+            self._problem(damage)
+        last = {each.subject: each for each in snapshots if each.is_complete or each.is_damaged}
+        good = {each.subject: each for each in snapshots if each.is_good}
+        for subject in self.reports.subjects() if damage else ():
+            key = subject["id"]
+            if key in last and last[key].is_damaged:
+                earlier = good.get(key)
+                fallback = f"The last good one is {earlier.label}" if earlier else "It has no good one"
+                text = f"Its last backup is damaged. {fallback}. Run `jetbridge backups repair`"
+                self._record(subject, text, good_at=earlier and earlier.time.isoformat())
+        return snapshots
+
+    def _open(self) -> None:
+        self.repository.remove_stale_locks()
+        ours = (each for each in self.repository.snapshots() if each.tags["installation"] == self.reports.installation)
+        self._last = {each.subject: each for each in ours}
+
+    def _save_all(self, current: Callable[[], list[Subject]]) -> None:
+        """A subject that fails is tried again after the others, because it may only have been busy."""
+        failed: set[str] = set()
         for attempt in range(_ATTEMPTS):
-            if attempt and self._failed():
+            if attempt:
+                self._make_room()
                 note(f"trying again in {self.retry_seconds:g} s")
                 time.sleep(self.retry_seconds)
-            current = {each["id"]: each for each in self._subjects()[:-1]}
-            self.results = {key: each for key, each in self.results.items() if key in current or not each["error"]}
-            for key, subject in current.items():
-                if key not in self.results or self.results[key]["error"]:
-                    self._attempt(subject)
-            if not self._failed():
-                break
-        self._attempt(control_plane)
-        try:
-            self._apply_retention()
-        except CliError as error:
-            self._record(control_plane, error=f"Old snapshots were not removed: {error.message}")
+            subjects = current()
+            for key in failed:  # it may have been deleted meanwhile
+                del self.results[key]
+            due = [each for each in subjects if each["id"] not in self.results]
+            failed = {each["id"] for each in due if not self._attempt(each)}
+            if not failed:
+                return
 
-    def _failed(self) -> bool:
-        return any(each["error"] for each in self.results.values())
+    def _make_room(self) -> None:
+        """Apply the retention early. Backends report a full repository in many ways, so any failure of restic counts."""
+        if self._may_be_full and self.schedule.prune and not self._has_made_room:
+            self._has_made_room = True
+            try:
+                self.retention.apply(self.repository.snapshots())
+            except Stalled:
+                raise
+            except CliError as error:
+                warn(f"no space was freed: {error.message}")
 
-    def _subjects(self) -> list[Subject]:
-        """Return what is due, with the control plane last."""
-        listed = self.client.get(BACKUPS)
-        if listed["enabled"] and listed["installation"] is None:
-            raise CliError(f"the user {self.client.user} is no admin, and cannot make backups")
-        if not listed["enabled"]:
-            raise CliError("the nightly backup of this installation is not enabled. Run `jetbridge backups setup`")
-        return [each for each in listed["backups"] if not each["opted_out"]]
-
-    def _attempt(self, subject: Subject) -> None:
+    def _attempt(self, subject: Subject) -> bool:
         save = self._save_control_plane if subject["kind"] == Kind.CONTROL_PLANE else self._save_archive
         try:
             saved = save(subject)
-        except (CliError, JetbridgeError) as error:
-            self._record(subject, error=error.message)
-        except OSError as error:
-            self._record(subject, error=str(error))
-        else:
-            self._record(subject, **saved)
+        except (CliError, JetbridgeError, OSError) as error:
+            self._record(subject, str(error) if isinstance(error, OSError) else error.message)
+            self._may_be_full |= isinstance(error, ResticError)
+            if isinstance(error, Stalled):
+                raise
+            return False
+        news = "unchanged" if saved.unchanged else f"{size_text(saved.added_bytes)} of new data"
+        note(f"saved {label(subject)}: {news}")
+        self._store(subject, saved, None)
+        self.reports.result(subject, volumes=list(saved.volumes))
+        return True
 
-    def _record(
-        self, subject: Subject, *, error: str | None = None, summary: Any = None, volumes: Iterable[str] = ()
-    ) -> None:
-        added, identity = (summary or {}).get("data_added", 0), {key: subject[key] for key in ("id", "kind")}
-        if error:
-            warn(f"{label(subject)}: {cell(error)}")
-        else:
-            note(f"saved {label(subject)}: {size_text(added)} of new data")
-        snapshot = (summary or {}).get("snapshot_id", "")[:8] or None
-        outcome = {"name": subject["name"], "snapshot": snapshot, "added_bytes": added, "error": error}
-        self.results[subject["id"]] = {**identity, **outcome}
-        try:
-            body = {**identity, "volumes": list(volumes), "error": error and cell(error)[:2000]}
-            self.client.post(f"{BACKUPS}/results", body)
-        except CliError as failure:  # the status then shows no recent backup, which errs on the safe side
-            warn(f"could not record the result for {label(subject)}: {failure.message}")
+    def _record(self, subject: Subject, error: str, **fields: object) -> None:
+        warn(f"{label(subject)}: {cell(error)}")
+        self._store(subject, Saved(), error)
+        self.reports.result(subject, error=error, **fields)
+
+    def _store(self, subject: Subject, saved: Saved, error: str | None) -> None:
+        identity = {key: subject[key] for key in ("id", "kind", "name")}
+        self.results[subject["id"]] = identity | vars(saved) | {"snapshot": saved.snapshot[:8] or None, "error": error}
+
+    def _problem(self, text: str) -> None:
+        warn(text)
+        self.problems.append(text)
 
     def _tags(self, subject: Subject) -> list[tuple[str, object]]:
         keys = ("kind", "name", "project_id", "project_name", "user_id")
-        return [("installation", self.installation), *((key, subject[key]) for key in keys)]
+        return [("installation", self.reports.installation), *((key, subject[key]) for key in keys)]
 
-    def _save_archive(self, subject: Subject) -> dict[str, Any]:
+    def _save_archive(self, subject: Subject) -> Saved:
         is_server = subject["kind"] == Kind.SERVER
-        path = f"/jetbridge/v1/{subject['kind']}s/{subject['id']}/archive{'?volumes=true' if is_server else ''}"
-        with self.client.downloading(path) as (size, chunks):
-            manifest, data = verified(with_progress(f"Saving {label(subject)}", size, chunks))
-            volumes = [key for each in manifest.files if (key := archive.volume_id_of(each))]
-            tags = (*self._tags(subject), *(("volume", each) for each in volumes))
-            summary = self.repository.save_stream(subject["id"], tags, size, data)
-        return {"summary": summary, "volumes": volumes if is_server else ()}
+        path, query = f"/jetbridge/v1/{subject['kind']}s/{subject['id']}/archive", "?volumes=true" if is_server else ""
+        source = self._describe(path, is_server)  # first, so that a change during the download shows next time
+        tags = [*self._tags(subject), ("fingerprint", source["fingerprint"])]
+        last = self._last.get(subject["id"])
+        if last and source["fingerprint"] and stands_for(last, tags, datetime.now(UTC)):
+            return Saved(last.id, 0, last.volumes if is_server else (), last.left_out, unchanged=True)
+        seconds, self.client.seconds = self.client.seconds, self.client.seconds if source["streams"] else _COPY_SECONDS
+        try:
+            with self.client.downloading(path + query) as (size, chunks):
+                explained = self._with_cause(chunks, partial(self._describe, path, is_server))
+                manifest, data = verified(with_progress(f"Saving {label(subject)}", size, explained))
+                volumes = [key for each in manifest.files if (key := archive.volume_id_of(each))]
+                tags += [("volume", each) for each in volumes] + [("left_out", each) for each in manifest.left_out]
+                summary = self.repository.save_stream(subject["id"], tags, size, data)
+        finally:
+            self.client.seconds = seconds
+        if summary.get("total_bytes_processed") != size:
+            raise CliError(f"restic stored {summary.get('total_bytes_processed', 0)} of {size} bytes")
+        return Saved(summary["snapshot_id"], summary["data_added"], volumes if is_server else (), manifest.left_out)
 
-    def _save_control_plane(self, subject: Subject) -> dict[str, Any]:
+    def _with_cause(self, chunks: Iterable[bytes], describe: Callable[[], Any]) -> Iterator[bytes]:
+        """A download can only break off, so ask the host why it did."""
+        try:
+            yield from chunks
+        except httpx.TransportError:
+            cause = None
+            with suppress(CliError):
+                cause = describe().get("interruption")
+            if cause:
+                raise CliError(f"the host ended the download: {cause}") from None
+            raise
+
+    def _describe(self, path: str, is_server: bool) -> Any:
+        try:
+            return self.client.get(f"{path}/fingerprint", volumes="true" if is_server else None)
+        except CliError as error:
+            if error.code != NOT_FOUND:
+                raise
+            return {"fingerprint": None, "streams": False}
+
+    def _save_control_plane(self, subject: Subject) -> Saved:
         """restic reads the images in place, so that it skips those that it has."""
         state, file = self.schedule.state_dir, self.timer.cache / CONTROL_PLANE_FILE
         files, images = operator_files.to_back_up(operator_files.recorded(state), state)
-        if (state / DATABASE_NOTE).exists():
-            warn("the database is not in the state folder, so the backup lacks it. Dump it with its own tools")
         file.unlink(missing_ok=True)
         try:
             write_backup(file, state, files, None, lambda text: None, _IDLE_WAIT_SECONDS)
@@ -150,37 +241,41 @@ class Night:
             paths = [each for each in others if each.exists()]
             tags = (*self._tags(subject), ("host", stored_host_name(state)))
             resolved = list(map(Path.resolve, (file, *paths)))  # restic would store only a symbolic link
-            return {"summary": self.repository.save_files(subject["id"], tags, resolved, "*.uploading")}
+            summary = self.repository.save_files(subject["id"], tags, resolved, "*.uploading")
         finally:
             file.unlink(missing_ok=True)
+        left_out = [f"{purpose} {path}, which no longer exists" for path, purpose in files.items() if not path.exists()]
+        if (state / DATABASE_NOTE).exists():
+            left_out.append("the database, which is not in the state folder (dump it with its own tools)")
+        return Saved(summary["snapshot_id"], summary["data_added"], left_out=left_out)
 
-    def _apply_retention(self) -> None:
-        """Remove old snapshots only of what this night has saved, or what was deleted long ago."""
-        schedule, repository = self.schedule, self.repository
-        ours = [each for each in repository.snapshots() if each.tags["installation"] == self.installation]
-        newest = {each.subject: each for each in ours}
-        saved = {
-            key for key, each in self.results.items() if not each["error"] and key in newest and newest[key].is_complete
-        }
-        expiry = {"days": schedule.keep_deleted_days}
-        expired = self.client.post(f"{BACKUPS}/expiry", expiry)["expired"][:_EXPIRED_PER_NIGHT]
-        # A volume that was detached may have its only backups in those of its earlier server.
-        unsaved = self._unsaved_volumes(saved, newest)
-        needed = {each.subject for each in ours if unsaved.intersection(each.volumes)}
-        saved, expired = saved - needed, set(expired) - needed
-        cut = [each for each in ours if each.stored_size is not None and not each.is_complete]
-        repository.forget([each for each in ours if each in cut or each.subject in expired])
-        keep = {"daily": schedule.keep_daily, "weekly": schedule.keep_weekly, "monthly": schedule.keep_monthly}
-        repository.apply_retention(self.installation, saved, keep)
-        if saved or cut or expired:
-            repository.prune()
-        if expired:
-            self.client.post(f"{BACKUPS}/expiry", {**expiry, "forgotten": sorted(expired)})
+    def _look_after_repository(self) -> None:
+        """Check before the retention, which must know the last good backups."""
+        try:
+            if self.schedule.check_days:
+                self.checks.read_next(self.schedule.check_days)
+            self.reports.repository(check_error=None)
+        except CliError as error:
+            self._problem(f"The repository was not checked: {error.message}")
+            self.reports.repository(check_error=error.message)
+            if isinstance(error, Stalled):
+                return
+        snapshots = self.assess()
+        if not self.schedule.prune:
+            self.retention.note_deletions()
+            self.reports.repository(retention_error=None)
+            return
+        try:
+            self.retention.apply(snapshots)
+        except CliError as error:
+            report = warn if isinstance(error, NotAllowed) else self._problem
+            report(f"Old backups were not removed: {error.message}")
 
-    def _unsaved_volumes(self, saved: set[str], newest: Mapping[str, Snapshot]) -> set[str]:
-        """Return the volumes that were due, on their own or with a server, and are in none of tonight's snapshots."""
-        due = {key for each in self._subjects() for key in (each["id"], *each["volumes"])}
-        return due - {key for each in saved for key in (each, *newest[each].volumes)}
+
+def stands_for(snapshot: Snapshot, tags: Iterable[tuple[str, object]], now: datetime) -> bool:
+    """Return whether a new backup with these tags, which include its fingerprint, would only repeat the snapshot."""
+    is_same = all(snapshot.tags.get(key) == (None if value is None else str(value)) for key, value in tags)
+    return is_same and snapshot.is_good and timedelta(0) <= now - snapshot.time < REREAD_AFTER
 
 
 def verified(chunks: Iterable[bytes]) -> tuple[archive.Manifest, Iterator[bytes]]:

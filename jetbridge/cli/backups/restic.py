@@ -1,33 +1,43 @@
-"""Runs restic, 0.14 or later. The host field of each of our snapshots is the ID of what it holds."""
+"""The commands of restic, 0.14 or later. The host field of each of our snapshots is the ID of what it holds."""
 
 from __future__ import annotations
 
+import hashlib
 import json
 import os
 import pwd
 import re
 import shutil
-import signal
-import subprocess
-import tempfile
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+import time
+from collections.abc import Collection, Generator, Iterable, Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager, closing, contextmanager, nullcontext, suppress
 from dataclasses import dataclass, field
 from datetime import datetime
 from pathlib import Path
-from typing import IO, Any
+from typing import Any
 from urllib.parse import quote, unquote
 
-from jetbridge.archive import CHUNK
+from jetbridge.cli.backups.check_record import CheckRecord
+from jetbridge.cli.backups.local import LocalRepository, local_path
+from jetbridge.cli.backups.process import Process, ResticError, Stalled, started, without_passwords
 from jetbridge.cli.failures import CliError
+from jetbridge.cli.output import cell, note, warn
+from jetbridge.model.backup import TIMEOUT_SECONDS
+from jetbridge.reasons import some
 
 OURS = "jetbridge"
 """The tag of all our snapshots. The others are KEY=VALUE."""
 ARCHIVE = "export.tar"
+LOCKED, BAD_INDEX = "repository is already locked", "index/"
+"""In restic's errors."""
 
 _BATCH = 500  # IDs per command line
-_EXIT_SECONDS = 30
+_LOCK_PAUSE_SECONDS = 5
 _OVERRIDDEN = ("RESTIC_REPOSITORY_FILE", "RESTIC_PASSWORD_FILE", "RESTIC_PASSWORD_COMMAND")
+_UNREADABLE = re.compile(r"Unable to load tree \w+\n \.\.\. which belongs to snapshot (\w+)\n")
+_CANNOT_LOCK = r"(Save|Remove)\(<lock/|unable to create lock"
+_DELETE_REFUSED = r"(?i)remove.*(forbidden|\(403\)|denied|not permitted)"
+_EACH_FILE = "--verbose=2"  # deleting moves few bytes, so only this output shows its progress
 
 
 @dataclass(frozen=True)
@@ -40,11 +50,39 @@ class Snapshot:
     tags: Mapping[str, str]
     volumes: tuple[str, ...] = ()
     stored_size: int | None = None
+    file_count: int = 0
+    left_out: tuple[str, ...] = ()
+    is_damaged: bool = False
 
     @property
     def is_complete(self) -> bool:
-        """restic takes the end of a pipe for the end of the data, also if the writer was killed. So the size decides."""
-        return "size" not in self.tags or str(self.stored_size) == self.tags["size"]
+        """restic also makes a snapshot if the writer of its pipe was killed, or if it could not read some files."""
+        if "size" in self.tags:
+            return str(self.stored_size) == self.tags["size"]
+        return self.file_count >= int(self.tags.get("files", 0))
+
+    @property
+    def is_good(self) -> bool:
+        return self.is_complete and not self.is_damaged
+
+    @property
+    def label(self) -> str:
+        kind, when = self.tags["kind"], f"{self.time.astimezone():%Y-%m-%d %H:%M}"
+        name = "the control plane" if kind == "control-plane" else f"{kind} {self.tags.get('name') or self.subject}"
+        return cell(f"{name} of {when} ({self.id[:8]})")
+
+    def view(self) -> dict[str, Any]:
+        """Return it as the commands print it in JSON."""
+        return {
+            "snapshot": self.id,
+            "time": self.time.isoformat(timespec="seconds"),
+            "id": self.subject,
+            **{key: self.tags.get(key) for key in ("kind", "name", "project_id", "project_name", "user_id")},
+            "size": self.stored_size,
+            "volumes": self.volumes,
+            "left_out": self.left_out,
+            "damaged": self.is_damaged,
+        }
 
 
 @dataclass(frozen=True)
@@ -56,14 +94,26 @@ class Repository:
     cache: Path
     environment: Mapping[str, str] = field(default_factory=dict, repr=False)
     as_timer: bool = False
+    timeout: float = TIMEOUT_SECONDS
 
     def __str__(self) -> str:
-        return re.sub(r"(//[^/:@]*):[^/@]*@", r"\1:***@", self.location)
+        return without_passwords(self.location)
+
+    @property
+    def local(self) -> LocalRepository | None:
+        folder = local_path(self.location)
+        return LocalRepository(folder, self.timeout) if folder else None
+
+    @property
+    def record_file(self) -> Path:
+        return self.cache / f"checks-{hashlib.sha256(os.fsencode(self.location)).hexdigest()[:16]}.json"
 
     def open(self, *, may_create: bool) -> bool:
         """Return whether the repository is new."""
         try:
             self._run("cat", "config", "--no-lock")
+        except Stalled:
+            raise
         except CliError as error:
             if "wrong password" in error.message:
                 raise CliError(f"{self} is a repository with another password. Give it with --password-file") from None
@@ -82,81 +132,162 @@ class Repository:
             advice = "As at night, restic had no SSH agent, and only the variables that --env names"
             raise CliError(f"{error.message}. {advice}") from None
 
-    def remove_stale_locks(self) -> None:
-        """Remove the locks of restic processes that have died."""
-        self._run("unlock")
+    def remove_stale_locks(self) -> bool:
+        """Remove the locks of restic processes that have died. Return False if that fails, as on a read-only disk."""
+        try:
+            self._run("unlock", give_up_on=_DELETE_REFUSED + "|read-only")
+        except Stalled:
+            raise
+        except ResticError:
+            return False
+        return True
 
     def save_stream(self, subject: str, tags: Iterable[tuple[str, object]], size: int, data: Iterable[bytes]) -> Any:
         """Store an archive of ``size`` bytes, and return restic's summary. If ``data`` raises, no snapshot is made."""
-        arguments = ("backup", "--stdin", f"--stdin-filename={ARCHIVE}", *_labels(subject, (*tags, ("size", size))))
-        with tempfile.TemporaryFile() as output:
-            with self._started(arguments, stdin=subprocess.PIPE, stdout=output) as process:
-                assert process.stdin is not None
-                with suppress(BrokenPipeError):  # restic has failed, and its message says why
-                    for chunk in data:
-                        process.stdin.write(chunk)
-                    process.stdin.close()
-            output.seek(0)
-            return _summary(output.read())
+        labels = _labels(subject, (*tags, ("size", size)))
+        with self._started("backup", "--stdin", f"--stdin-filename={ARCHIVE}", "--force", *labels) as process:
+            with suppress(BrokenPipeError):  # restic has failed, and its message says why
+                for chunk in data:
+                    process.write(chunk)
+            return _summary(b"".join(process.output()))
 
     def save_files(self, subject: str, tags: Iterable[tuple[str, object]], paths: Sequence[Path], skip: str) -> Any:
         """Store files and folders, except names that match ``skip``. Return restic's summary."""
-        return _summary(self._run("backup", f"--exclude={skip}", *_labels(subject, tags), "--", *map(str, paths)))
+        files = (each for path in paths for each in (path, *path.rglob("*")))
+        count = sum(each.is_file() and not each.is_symlink() and not each.match(skip) for each in files)
+        # restic would take unchanged files from the last snapshot, which may be damaged.
+        reread = ["--force"] if CheckRecord.read(self.record_file).has_damage else []
+        options = (f"--exclude={skip}", *reread, *_labels(subject, (*tags, ("files", count))))
+        summary = _summary(self._run("backup", *options, "--", *map(str, paths)))
+        if summary.get("total_files_processed", 0) < count:
+            raise CliError("a file was deleted during the backup")
+        return summary
 
     def snapshots(self) -> list[Snapshot]:
-        """Return our snapshots, oldest first, including those that were cut short."""
-        listed = json.loads(self._run("snapshots", "--json", "--no-lock", f"--tag={OURS}")) or ()
-        found = json.loads(self._run("find", "--json", "--no-lock", f"--tag={OURS}", f"/{ARCHIVE}")) if listed else ()
-        sizes = {each["snapshot"]: each["matches"][0].get("size", 0) for each in found}
-        snapshots = (_snapshot(each, sizes.get(each["id"])) for each in listed)
+        """Return our snapshots, oldest first, including those that are incomplete or damaged."""
+        if not (listed := json.loads(self._run("snapshots", "--json", "--no-lock", f"--tag={OURS}"))):
+            return []
+        found, unreadable = _found(self._run("find", "--json", "--no-lock", f"--tag={OURS}", "*"))
+        files = {each["snapshot"]: _sizes(each["matches"]) for each in found}
+        damaged = unreadable | CheckRecord.read(self.record_file).snapshots
+        snapshots = (_snapshot(each, files.get(each["id"], {}), damaged) for each in listed)
         return sorted((each for each in snapshots if {"kind", "installation"} <= each.tags.keys()), key=_by_time)
+
+    def restorable(self, prefix: str | None = None) -> list[Snapshot]:
+        """Return the snapshots among which a restore chooses, oldest first, and name the damaged ones.
+
+        A damaged one may still be readable. It is returned if ``prefix`` names it, or if its subject has no good one.
+        """
+        snapshots = self.snapshots()
+        if damaged := [each.label for each in reversed(snapshots) if each.is_damaged]:
+            warn(f"these backups are damaged: {some(damaged, 10)}. See `jetbridge backups repair --help`")
+        safe = {each.subject for each in snapshots if each.is_good}
+
+        def is_worth_a_try(snapshot: Snapshot) -> bool:
+            return snapshot.subject not in safe or bool(prefix and snapshot.id.startswith(prefix))
+
+        return [each for each in snapshots if each.is_good or (each.is_complete and is_worth_a_try(each))]
 
     def files(self, snapshot: Snapshot) -> dict[str, int]:
         """Return the size of each file in a snapshot, by path."""
-        nodes = map(json.loads, self._run("ls", "--json", "--no-lock", snapshot.id).splitlines())
-        return {each["path"]: each.get("size", 0) for each in nodes if each.get("type") == "file"}
+        return _sizes(map(json.loads, self._run("ls", "--json", "--no-lock", snapshot.id).splitlines()))
 
-    @contextmanager
-    def reading(self, snapshot: Snapshot, path: str = f"/{ARCHIVE}") -> Iterator[Iterator[bytes]]:
+    def reading(self, snapshot: Snapshot, path: str = f"/{ARCHIVE}") -> AbstractContextManager[Iterator[bytes]]:
         """Yield a file's data. Read it to its end, which raises if restic has failed."""
+        return closing(self._dump(snapshot, path))
 
-        def chunks() -> Iterator[bytes]:
-            with self._started(("dump", "--no-lock", snapshot.id, path), stdout=subprocess.PIPE) as process:
-                assert process.stdout is not None
-                while chunk := process.stdout.read(CHUNK):
-                    yield chunk
+    def _dump(self, snapshot: Snapshot, path: str) -> Generator[bytes, None, None]:
+        """Hold restic's lock, so that no prune runs meanwhile. A read-only or full repository is read without one."""
+        options: list[str] = []
+        has_begun = has_waited = False
+        while True:
+            try:
+                with self._started("dump", *options, snapshot.id, path, give_up_on=r"Save\(<lock/") as process:
+                    for chunk in process.output():
+                        has_begun = True
+                        yield chunk
+                return
+            except Stalled:
+                raise
+            except ResticError as error:
+                if has_begun or options or not re.search(f"{LOCKED}|{_CANNOT_LOCK}", error.output):
+                    raise CliError(
+                        f"{error.message}. If the repository is damaged, `jetbridge backups check --all` finds the"
+                        " backups that are good"
+                    ) from None
+                if not (LOCKED in error.output and self.remove_stale_locks()):
+                    options.append("--no-lock")
+                    continue
+            if not has_waited:
+                note("waiting for another restic process, such as a prune, to unlock the repository")
+            time.sleep(_LOCK_PAUSE_SECONDS if has_waited else 0)
+            has_waited = True
 
-        data = chunks()
+    def using_reserve(self) -> AbstractContextManager[None]:
+        return self.local.using_reserve() if self.local else nullcontext()
+
+    def forget(self, snapshots: Collection[Snapshot]) -> bool:
+        """Return False if the repository refuses to delete. Newer versions of restic then still exit with 0."""
+        ids = [each.id for each in snapshots]
         try:
-            yield data
-        finally:
-            data.close()  # type: ignore[attr-defined]
+            for batch in _batches(ids):
+                self._run("forget", _EACH_FILE, *batch, give_up_on=_DELETE_REFUSED)
+        except ResticError as error:
+            if re.search(_DELETE_REFUSED, error.output):
+                return False
+            raise
+        return not (ids and self.listed("snapshots").intersection(ids))
 
-    def forget(self, snapshots: Collection[Snapshot]) -> None:
-        for batch in _batches([each.id for each in snapshots]):
-            self._run("forget", "--quiet", *batch)
+    def prune(self, *, repack: bool = True) -> None:
+        """Delete the data that no snapshot has. Without ``repack``, only whole packs go, which needs no free space."""
+        self._run("prune", _EACH_FILE, *([] if repack else ["--max-repack-size=0"]), give_up_on=_DELETE_REFUSED)
 
-    def apply_retention(self, installation: str, subjects: Collection[str], keep: Mapping[str, int]) -> None:
-        """Forget the snapshots of these subjects that ``keep`` has no place for. The newest of each always stays."""
-        policy = ("--keep-last=1", *(f"--keep-{period}={count}" for period, count in keep.items()))
-        ours = f"--tag={OURS},installation={installation}"
-        for batch in _batches(sorted(subjects)):
-            self._run("forget", "--quiet", ours, "--group-by=host", *policy, *(f"--host={each}" for each in batch))
+    def listed(self, kind: str) -> set[str]:
+        """Return the IDs of the repository's ``packs`` or ``snapshots``."""
+        return set(self._run("list", kind, "--no-lock", "--quiet").decode().split())
 
-    def prune(self) -> None:
-        """Delete the data that no snapshot has."""
-        self._run("prune", "--quiet")
+    def check(self, subset: tuple[int, int] | None) -> str:
+        """Check the structure, and read back part n of t of the packs. Return restic's report of any damage.
 
-    def _run(self, *arguments: str) -> bytes:
-        with self._started(arguments, stdout=subprocess.PIPE) as process:
-            assert process.stdout is not None
-            return process.stdout.read()
+        It takes no lock, because that would be an exclusive one, and keep a restore waiting.
+        """
+        reading = [f"--read-data-subset={subset[0]}/{subset[1]}"] if subset else []
+        try:
+            self._run("check", "--no-lock", "--quiet", *reading)
+        except ResticError as error:
+            if not re.search("repository contains errors|LoadIndex returned errors", error.output):
+                raise
+            return error.output
+        return ""
+
+    def touched_by(self, kind: str, ids: Collection[str]) -> tuple[set[str], set[str]]:
+        """Return the snapshots that have data in any such ``pack`` or ``blob``, and all with an unreadable tree."""
+        holders, unreadable = set(), set()
+        for batch in _batches(sorted(ids) or ["0" * 64]):
+            found, others = _found(self._run("find", "--json", "--no-lock", "--no-cache", f"--{kind}", *batch))
+            holders |= {each["snapshot"] for each in found}
+            unreadable |= others
+        return holders, unreadable
+
+    def can_salvage(self) -> bool:
+        version = re.search(rb"(\d+)\.(\d+)", self._run("version"))
+        return version is not None and (int(version[1]), int(version[2])) >= (0, 17)
+
+    def salvage(self, packs: Collection[str]) -> None:
+        """Keep the intact data of these packs, and delete them. restic leaves copies of them in the cache folder."""
+        for pack in sorted(packs):
+            (self.cache / f"pack-{pack}").unlink(missing_ok=True)  # restic would refuse to replace an earlier copy
+            self._run("repair", "packs", pack, give_up_on=_DELETE_REFUSED)
+
+    def rebuild_index(self) -> None:
+        self._run("rebuild-index", "--no-cache", _EACH_FILE, give_up_on=_DELETE_REFUSED)
+
+    def _run(self, *arguments: str, give_up_on: str = "") -> bytes:
+        with self._started(*arguments, give_up_on=give_up_on) as process:
+            return b"".join(process.output())
 
     @contextmanager
-    def _started(
-        self, arguments: Sequence[str], *, stdout: int | IO[bytes], stdin: int = subprocess.DEVNULL
-    ) -> Iterator[subprocess.Popen[bytes]]:
-        """Run restic until the block ends. If the block raises, restic ends before it sees the end of its input."""
+    def _started(self, *arguments: str, give_up_on: str = "") -> Iterator[Process]:
         if (program := shutil.which("restic")) is None:
             raise CliError("restic is not installed. On Debian, run: apt install restic")
         inherited = {name: value for name, value in os.environ.items() if name not in _OVERRIDDEN}
@@ -165,31 +296,9 @@ class Repository:
         cache = str(self.cache / "restic")  # restic backs up nothing that is in this folder
         own = {"RESTIC_REPOSITORY": self.location, "RESTIC_PASSWORD": self.password, "RESTIC_CACHE_DIR": cache}
         environment = {**inherited, **self.environment, **own}
-        with tempfile.TemporaryFile() as errors:
-            process = subprocess.Popen(
-                [program, *arguments], stdin=stdin, stdout=stdout, stderr=errors, env=environment, pipesize=CHUNK
-            )
-            try:
-                yield process
-                process.wait()
-            finally:
-                _end(process)
-            if process.returncode:
-                errors.seek(0)
-                words = " ".join(errors.read().decode(errors="replace").split()).replace(self.location, str(self))
-                raise CliError(f"restic {arguments[0]} failed: {words[:800] or f'exit status {process.returncode}'}")
-
-
-def _end(process: subprocess.Popen[bytes]) -> None:
-    process.send_signal(signal.SIGINT)  # unlike a kill, this lets it remove its lock
-    try:
-        process.wait(_EXIT_SECONDS)
-    except subprocess.TimeoutExpired:
-        process.kill()
-        process.wait()
-    for pipe in filter(None, (process.stdin, process.stdout)):
-        with suppress(BrokenPipeError):
-            pipe.close()
+        folder = self.cache if arguments[0] == "repair" else None
+        with started([os.path.abspath(program), *arguments], environment, folder, self.timeout, give_up_on) as process:
+            yield process
 
 
 def _labels(subject: str, tags: Iterable[tuple[str, object]]) -> list[str]:
@@ -198,11 +307,29 @@ def _labels(subject: str, tags: Iterable[tuple[str, object]]) -> list[str]:
     return ["--json", "--quiet", f"--host={subject}", f"--tag={OURS}", *given]
 
 
-def _snapshot(listed: Mapping[str, Any], stored_size: int | None) -> Snapshot:
+def _snapshot(listed: Mapping[str, Any], files: Mapping[str, int], damaged: Collection[str]) -> Snapshot:
     pairs = [(key, unquote(value)) for key, _, value in (each.partition("=") for each in listed["tags"])]
-    volumes = tuple(value for key, value in pairs if key == "volume")
-    time = datetime.fromisoformat(listed["time"])
-    return Snapshot(listed["id"], time, listed.get("hostname", ""), dict(pairs), volumes, stored_size)
+    return Snapshot(
+        id=listed["id"],
+        time=datetime.fromisoformat(listed["time"]),
+        subject=listed.get("hostname", ""),
+        tags=dict(pairs),
+        volumes=tuple(value for key, value in pairs if key == "volume"),
+        stored_size=files.get(f"/{ARCHIVE}"),
+        file_count=len(files),
+        left_out=tuple(value for key, value in pairs if key == "left_out"),
+        is_damaged=listed["id"] in damaged,
+    )
+
+
+def _found(output: bytes) -> tuple[list[Any], set[str]]:
+    """Return the results of ``find --json``, and the unreadable snapshots that it names in the midst of its JSON."""
+    text = output.decode(errors="replace")
+    return json.loads(_UNREADABLE.sub("", text).strip() or "[]"), set(_UNREADABLE.findall(text))
+
+
+def _sizes(nodes: Iterable[Mapping[str, Any]]) -> dict[str, int]:
+    return {each["path"]: each.get("size", 0) for each in nodes if each.get("type") == "file"}
 
 
 def _by_time(snapshot: Snapshot) -> datetime:

@@ -4,20 +4,25 @@ from __future__ import annotations
 
 import fcntl
 import os
-import re
+import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
+from jetbridge import backup_notes
+from jetbridge.cli.backups.local import local_path
+from jetbridge.cli.backups.reports import BACKUPS
 from jetbridge.cli.backups.restic import Repository
 from jetbridge.cli.client import Client, connect
-from jetbridge.cli.failures import USAGE, CliError
+from jetbridge.cli.failures import UNREACHABLE, USAGE, CliError
 from jetbridge.cli.options import SYSTEM, state_dir_to_administer
 from jetbridge.cli.prompts import read_password as ask_password
 from jetbridge.install import machine
 from jetbridge.install.backup_timer import BackupTimer, Schedule, read_password
 from jetbridge.install.plan import CLOUDS
+from jetbridge.model.backup import TIMEOUT_SECONDS
+from jetbridge.service import operator_files
 
 _WAIT_SECONDS = 7 * 24 * 3600.0
 """The service responds only once a host has copied a disk, which has no time limit."""
@@ -31,11 +36,38 @@ class Site:
     user: str | None
     password: str | None
 
+    @property
+    def timeout(self) -> int:
+        return self.schedule.timeout if self.schedule else TIMEOUT_SECONDS
+
+    @property
+    def uses_keystone(self) -> bool:
+        return operator_files.settings_in(operator_files.recorded(self.state)).auth_strategy == "keystone"
+
     def connect(self) -> Client:
-        """Use the file of ``init`` or the state folder's, whatever the shell selects: the timer has no other."""
+        """Log in as the admin. Use the file of ``init`` or the state folder's, whatever the shell selects."""
+        return self._client(self.user, self.password, _WAIT_SECONDS)
+
+    def connect_for_backups(self) -> Client:
+        """Log in with the night's own credential, unless a user is given. That credential cannot restore.
+
+        Keystone's users are not ours, and an API on another machine does not know it. The admin's login serves there.
+        """
+        if not (self.user or self.password or self.uses_keystone):
+            client = self._client(backup_notes.USER, self.timer.credential(self.state), self.timeout)
+            try:
+                client.get(BACKUPS)
+            except CliError as error:
+                if error.code == UNREACHABLE:
+                    raise
+            else:
+                return client
+        return self._client(self.user, self.password, self.timeout)
+
+    def _client(self, user: str | None, password: str | None, seconds: float) -> Client:
         clouds = self.timer.root / CLOUDS
-        client = connect(None, clouds.parent if clouds.exists() else self.state, self.user, self.password)
-        client.seconds = _WAIT_SECONDS
+        client = connect(None, clouds.parent if clouds.exists() else self.state, user, password)
+        client.seconds = seconds
         return client
 
     def require_schedule(self) -> Schedule:
@@ -53,20 +85,35 @@ class Site:
         password = read_password(file) if file else ask_password("The repository's password", new=False)
         if not password:
             raise CliError("the repository's password is empty. Name its file with --password-file", USAGE)
-        return Repository(location, password, self.timer.cache, own.environment if own else {})
+        return Repository(location, password, self.timer.cache, own.environment if own else {}, timeout=self.timeout)
 
     @contextmanager
-    def exclusive(self) -> Iterator[None]:
+    def exclusive(self, wait_seconds: float = 0) -> Iterator[None]:
         """Keep a backup, which removes old snapshots, from running beside another or beside a restore."""
+        deadline = time.monotonic() + wait_seconds
         with (self.timer.cache / "lock").open("a") as lock:
-            try:
-                fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-            except BlockingIOError:
-                raise CliError(
-                    "a backup or restore is running. Wait for it, or end the backup with `systemctl stop"
-                    " jetbridge-backup`"
-                ) from None
+            while not _try_lock(lock.fileno()):
+                if time.monotonic() >= deadline:
+                    raise CliError(
+                        "a backup, check or restore is running. Wait for it, or end the nightly backup with `systemctl"
+                        " stop jetbridge-backup`"
+                    )
+                time.sleep(1)
             yield
+
+
+def _try_lock(descriptor: int) -> bool:
+    with suppress(BlockingIOError):
+        fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        return True
+    return False
+
+
+def known_state(timer: BackupTimer) -> Path | None:
+    """Return the state folder that the service's unit names, or else the schedule."""
+    if installed := machine.installed_state(timer.root):
+        return timer.root / installed.relative_to("/")
+    return schedule.state_dir if (schedule := timer.schedule()) else None
 
 
 @contextmanager
@@ -81,20 +128,12 @@ def opened(root: Path, state_dir: Path | None, user: str | None, password: str |
     try:
         if machine.joined_state(timer.root):
             raise CliError("this machine has joined a controller. Run the command there: it covers all hosts")
-        schedule, installed = timer.schedule(), machine.installed_state(timer.root)
-        known = timer.root / installed.relative_to("/") if installed else schedule.state_dir if schedule else None
         timer.cache.mkdir(0o700, parents=True, exist_ok=True)
-        yield Site(timer, schedule, state_dir_to_administer(state_dir or known), user, password)
+        yield Site(timer, timer.schedule(), state_dir_to_administer(state_dir or known_state(timer)), user, password)
     except BrokenPipeError:
         raise
     except OSError as error:
         raise CliError(f"{error}. Correct this, and repeat the command") from None
-
-
-def local_path(location: str) -> Path | None:
-    """Return the folder of a local repository. restic's other locations begin with a scheme, such as ``sftp:``."""
-    location = location.removeprefix("local:")
-    return None if re.match(r"[a-z0-9]+:", location) else Path(location).absolute()
 
 
 def absolute(location: str) -> str:

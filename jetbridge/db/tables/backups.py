@@ -16,4 +16,5 @@ backups = Table(
     Column("saved_at", moment()),
     Column("error", long_text()),  # of the last attempt
     Column("ended_at", moment()),  # when its subject was found deleted, or the nightly backup was disabled
+    Column("repository", long_text()),  # JSON, only for the control plane
 )

@@ -10,6 +10,8 @@ ROWS = [
     Row(f"PUT {J}/backups", ADMIN, {"enabled": True}),
     Row(f"GET {J}/backups", ANY_USER),
     Row(f"POST {J}/backups/results", ADMIN, {"id": UNKNOWN, "kind": "control-plane"}, ok=409),
+    Row(f"GET {J}/backups/left-out", ADMIN),
+    Row(f"POST {J}/backups/repository", ADMIN, {"damage": None}),
     Row(f"POST {J}/backups/expiry", ADMIN, {"days": 30}),
     Row(f"GET {J}/restores", ADMIN),
     Row(f"POST {J}/restores", ADMIN, b"not an export", ok=400),

@@ -1,0 +1,89 @@
+"""Leads from a damaged repository to a good backup.
+
+restic never stores a chunk that its index lists, so a damaged pack spoils every later backup of the same data. Once the
+pack has left the index, a new backup stores that data again, which also mends the older snapshots that share it.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+from jetbridge.cli.backups import retention
+from jetbridge.cli.backups.night import Night
+from jetbridge.cli.backups.restic import Snapshot
+from jetbridge.cli.failures import CliError
+from jetbridge.cli.output import note
+from jetbridge.cli.prompts import confirm
+from jetbridge.reasons import counted
+
+
+@dataclass
+class Repair:
+    """``lost`` are the snapshots that were removed."""
+
+    night: Night
+    yes: bool
+    lost: list[Snapshot] = field(default_factory=list)
+
+    def __post_init__(self) -> None:
+        self.repository, self.checks = self.night.repository, self.night.checks
+
+    def run(self) -> bool:
+        """Return whether there was damage. It can be repeated."""
+        self.repository.remove_stale_locks()
+        self.checks.read_damaged()  # a failed read may have been the network's
+        if not self.checks.record.has_damage:
+            return False
+        confirm(self.yes, "nothing was changed", "Take the damaged files out of the repository, and save again?")
+        with self.repository.using_reserve():
+            self._take_out()
+        unsaved = self._save_again(self._damaged())  # their snapshots may yet be mended
+        if lost := [each for each in self._damaged() if unsaved.isdisjoint((each.subject, *each.volumes))]:
+            self._remove(lost)
+        return True
+
+    def _take_out(self) -> None:
+        repository, record = self.repository, self.checks.record
+        packs, files = (
+            record.packs & repository.listed("packs"),
+            [f"snapshots/{each}*" for each in record.snapshot_files],
+        )
+        self._set_aside(files)
+        if not repository.can_salvage():
+            # A pack of trees can hold those of all snapshots. It stays until a prune has copied the intact ones.
+            with_data = (each for each in sorted(packs) if repository.touched_by("pack", [each])[0])
+            self._set_aside([f"data/{each[:2]}/{each}" for each in with_data])
+            packs = set()
+        repository.rebuild_index()
+        repository.salvage(packs)
+
+    def _set_aside(self, files: list[str]) -> None:
+        if not files:
+            return
+        if self.repository.local is None:
+            raise CliError(
+                f"restic cannot remove these damaged files: {', '.join(files)}. On the server of {self.repository}, move"
+                " them out of the repository. Then repeat this command"
+            )
+        self.repository.local.set_aside(files)
+
+    def _damaged(self) -> list[Snapshot]:
+        self.checks.read([None])
+        own = self.night.reports.installation
+        return [each for each in self.checks.locate() if each.is_damaged and each.tags["installation"] == own]
+
+    def _save_again(self, snapshots: list[Snapshot]) -> set[str]:
+        """Save the servers and volumes of these snapshots that still exist. Return those that have failed."""
+        keys = {key for each in snapshots for key in (each.subject, *each.volumes)}
+        due = (each for each in self.night.reports.subjects() if not each["opted_out"])
+        return self.night.save({each["id"] for each in due if keys.intersection((each["id"], *each["volumes"]))})
+
+    def _remove(self, lost: list[Snapshot]) -> None:
+        for each in lost:
+            note(f"cannot be repaired: {each.label}")
+        question = f"Remove {counted(len(lost), 'backup')}? Until then, restic frees no space."
+        confirm(self.yes, "the backups that cannot be repaired were kept", question)
+        retention.remove(self.repository, lost)
+        self.lost = lost
+        self._damaged()
+        self._save_again(lost)  # a damaged tree has left the index only now

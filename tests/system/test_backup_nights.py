@@ -1,0 +1,132 @@
+"""The nightly backup's credential, timeouts and reports."""
+
+import os
+import shutil
+import signal
+import stat
+import subprocess
+import sys
+from pathlib import Path
+
+import httpx
+import pytest
+
+from jetbridge.backup_notes import USER
+from jetbridge.cli.backups.site import opened
+from tests.servers.restic_rest import rest_server
+from tests.system.backups import BACKUPS
+from tests.system.backups import each_restic as each_restic
+from tests.system.backups import nightly as nightly
+
+pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
+FAILED = 'jetbridge_backups_failed{kind="control-plane"} 1.0'
+
+
+def status(nightly):
+    return " ".join(nightly.client("status").split())
+
+
+def test_the_nights_go_on_after_the_admin_has_changed_the_password(nightly):
+    nightly.boot("vm")
+    nightly.set_up()
+    admin = nightly.teams.ok("GET", "/jetbridge/v1/users")["users"][0]
+    assert admin["name"] == "admin"
+    nightly.teams.ok("PATCH", f"/jetbridge/v1/users/{admin['id']}", {"password": "another password"})
+    assert "2 saved, 0 failed" in nightly("run")
+
+
+def test_the_credential_is_private_makes_only_backups_and_can_be_replaced(nightly):
+    guest, file = nightly.boot("vm"), nightly.timer.credential_file
+    nightly.set_up()
+    secret = file.read_text().strip()
+
+    def code(method, path):
+        return httpx.request(method, f"{nightly.cloud.url}{path}", auth=(USER, secret), trust_env=False).status_code
+
+    assert stat.S_IMODE(file.stat().st_mode) == 0o600
+    assert not any(secret.encode() in each.read_bytes() for each in nightly.cloud.state.iterdir() if each.is_file())
+    assert code("GET", BACKUPS) == 200
+    assert code("DELETE", f"/compute/v2.1/servers/{guest.id}") == 403
+    assert code("GET", "/jetbridge/v1/users") == 403
+    file.unlink()  # as in an installation that pip has upgraded
+    assert not any(nightly.night().values())
+    assert code("GET", BACKUPS) == 401
+
+
+def test_a_night_that_could_not_begin_shows_as_failed_until_one_succeeds(nightly):
+    nightly.set_up()
+    nightly.cloud.stop()
+    nightly("run", "--retry-after", "0", code=4)
+    nightly.start()
+    assert "failed: nothing listens at" in status(nightly)
+    assert FAILED in nightly.metrics()
+    with opened(nightly.root, None, None, None) as site, site.exclusive():
+        nightly("run", code=1)
+    assert "failed: a backup, check or restore is running" in status(nightly)
+    nightly.night()
+    assert "failed" not in status(nightly)
+    assert FAILED not in nightly.metrics()
+
+
+@pytest.mark.usefixtures("each_restic")
+@pytest.mark.parametrize("request_", ["GET /keys", "POST /data"])
+def test_a_repository_that_hangs_fails_one_night(nightly, request_):
+    nightly.boot("vm")
+    nightly.set_up()
+    with rest_server(nightly.location) as server:
+        nightly("setup", server.location)
+        nightly("setup", "--timeout", "2")
+        server.hangs_on = request_
+        assert "it made no progress for 2 s" in nightly.night(code=1)[None]
+        assert "timed out" in status(nightly)
+        server.hangs_on = None
+        nightly("setup", "--timeout", "600")
+        assert not any(nightly.night().values())
+
+
+@pytest.mark.usefixtures("each_restic")
+def test_a_stopped_night_leaves_no_lock_and_shows_as_failed(nightly):
+    guest = nightly.boot("vm")
+    nightly.set_up()
+    with rest_server(nightly.location) as server:
+        nightly("setup", server.location)
+        server.hangs_on = "POST /data"
+        night = subprocess.Popen(
+            [Path(sys.executable).with_name("jetbridge"), "backups", "run", "--root", nightly.root]
+        )
+        assert server.is_hanging.wait(120)
+        night.send_signal(signal.SIGTERM)
+        assert night.wait(120) == 130
+    assert list((nightly.location / "locks").iterdir()) == []
+    assert nightly.snapshots(guest) == []
+    assert "failed: it was interrupted" in status(nightly)
+
+
+@pytest.mark.usefixtures("each_restic")
+@pytest.mark.skipif(os.geteuid() != 0, reason="drops a capability of root")
+def test_a_control_plane_with_an_unreadable_image_is_no_backup(nightly, tmp_path, monkeypatch):
+    nightly.set_up("--no-prune")
+    nightly.night()
+    (good,) = nightly.repository.snapshots()
+    (image := nightly.cloud.state / "images/00000000-0000-4000-8000-000000000000").write_text("an image")
+    image.chmod(0)
+    (wrapper := tmp_path / "bin/restic").parent.mkdir()
+    limited = "setpriv --bounding-set=-dac_override,-dac_read_search"  # like root on an NFS mount
+    wrapper.write_text(f'#!/bin/sh\nexec {limited} {shutil.which("restic")} "$@"\n')
+    wrapper.chmod(0o755)
+    monkeypatch.setenv("PATH", f"{wrapper.parent}:{os.environ['PATH']}")
+    assert image.name in nightly.night(code=1)[None]
+    assert len(nightly.repository.snapshots()) > 1
+    assert nightly.repository.restorable() == [good]
+    nightly("prune")
+    assert nightly.repository.snapshots() == [good]
+
+
+def test_the_night_names_what_it_leaves_out(nightly):
+    nightly.boot("vm")
+    scratch = nightly.boot("scratch", metadata={"jetbridge:backup": "false"})
+    nightly.set_up()
+    output = nightly("run")
+    assert f"not saved: server scratch ({scratch.id}): it has jetbridge:backup=false" in output
+    assert "not saved: the guest's memory, and data that it has not yet written to disk (of vm)" in output
+    assert "memory" in nightly("list", "vm", "--json")["backups"][0]["left_out"][0]
