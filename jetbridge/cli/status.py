@@ -188,6 +188,12 @@ def _backups(report: Report) -> Lines:
         yield f"backups  none {recent}: {names}. See `journalctl -u jetbridge-backup`", "red"
     for each in backups["failed"]["first"]:
         yield f"backups  the last one of {label(each)} failed: {cell(each['error'])}", "yellow"
+    repository = backups.get("repository", {})
+    if damage := repository.get("damage"):
+        yield f"backups  {cell(damage)}", "red"
+    for step in ("check", "retention"):
+        if error := repository.get(f"{step}_error"):
+            yield f"backups  the last {step} failed: {cell(error)}", "yellow"
 
 
 def _settings(report: Report) -> Lines:

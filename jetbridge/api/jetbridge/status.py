@@ -52,7 +52,7 @@ def status(services: ServicesOf, context: ContextOf) -> Any:
         links = joining.summary(conn)
         unenforced = network.outdated_hosts(conn)
         disks = space.summary(services, conn)
-        nightly = backups.summary(conn)
+        nightly = backups.summary(conn, services.backup_notes)
         suspects = device_health.suspects(conn)
         states = servers.counts_by_state(conn)
     has_scheduler = any(row.topic == "scheduler" and row.is_alive(now, down_time) for row in control_services)
