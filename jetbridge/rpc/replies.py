@@ -150,6 +150,7 @@ class GuestChanges(TypedDict):
     flavors: dict[str, dict[str, Any]]  # by server, if it differs from the recorded one
     grown: dict[str, int]  # the GiB of each root disk that is larger than the recorded one
     detached: dict[str, str]  # the recorded server of each volume that its guest lacks
+    nics: NotRequired[dict[str, list[str]]]  # by server: how the NICs of its guest differ from the recorded ones
 
 
 class ConsoleLog(TypedDict):
