@@ -73,7 +73,7 @@ Description: lets Jetbridge be installed without libvirt and QEMU
 def host_packages(release: str) -> list[str]:
     """Return the packages that a host with guests needs."""
     packages = [program.package for program in needed_programs()]
-    packages += ["python3-libvirt", "novnc", "pci.ids", "restic"]
+    packages += ["python3-libvirt", "python3-libnbd", "novnc", "pci.ids", "restic"]
     if release != "12":  # there, QEMU's package has it
         packages.append("virtiofsd")
     return list(dict.fromkeys(packages))
@@ -134,8 +134,9 @@ def _write_environment(environment: Path, wheel: Path, minor: int) -> None:
     for name, module in COMMANDS.items():
         launcher = f"#!/{ENVIRONMENT}/bin/python\nimport sys\n\nfrom {module} import main\n\nsys.exit(main())\n"
         _write(environment / "bin" / name, launcher).chmod(0o755)
-    # Debian's binding always matches its libvirt. The system's other Python packages stay hidden.
-    for name in ("libvirt.py", f"libvirtmod.cpython-3{minor}-{platform.machine()}-linux-gnu.so"):
+    # Debian's bindings always match its libvirt and libnbd. The system's other Python packages stay hidden.
+    suffix = f".cpython-3{minor}-{platform.machine()}-linux-gnu.so"
+    for name in ("libvirt.py", f"libvirtmod{suffix}", "nbd.py", f"libnbdmod{suffix}"):
         _link(libraries / name, f"/usr/lib/python3/dist-packages/{name}")
 
 

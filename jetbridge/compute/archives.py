@@ -1,30 +1,33 @@
 """Prepares the archive of a server or volume without an operation, so that it works in every state and blocks nothing.
 
-The server's lock is held only while its files are opened or a running guest is copied, and is given up as soon as an
-operation wants it. A stopped guest may start during the download, which then fails.
+The server's lock is held only while its files are opened, and is given up as soon as an operation wants it. The download
+fails if a stopped guest starts, or if a running one stops or gets other devices.
 """
 
 from __future__ import annotations
 
 import logging
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
+
+import xxhash
 
 from jetbridge import archive
 from jetbridge.compute import firmware, ownership, space, store, volume_files
 from jetbridge.compute.devices.base import Background
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import export
-from jetbridge.db import operations
-from jetbridge.errors import Conflict, JetbridgeError, error_text
+from jetbridge.db import operations, volumes
+from jetbridge.errors import Conflict, HypervisorError, JetbridgeError, NotFound, NotSupported, error_text
 from jetbridge.model.context import RequestContext
 from jetbridge.model.firmware import recorded, with_property
 from jetbridge.rpc import payloads, replies
-from jetbridge.virt.exports import VolumeSource
-from jetbridge.volume.embedded import visible
+from jetbridge.rpc.bus import Handler
+from jetbridge.virt.exports import ExportRequest, VolumeSource
 
 logger = logging.getLogger(__name__)
 
@@ -32,6 +35,7 @@ ABANDONED_SECONDS = 15.0
 """A copy ends if the API has not asked for its result for this long."""
 LOCK_SECONDS = 2.0
 """How long an archive waits for its server's lock, which a periodic pass may hold for a moment."""
+_CHECK_SECONDS = 0.1
 BUSY = "The server is busy with an operation. Retry when that has ended"
 
 
@@ -52,6 +56,30 @@ class Archives:
     def __init__(self, host: AgentHost, background: Background) -> None:
         self._host, self._background = host, background
         self._preparations: dict[str, _Preparation] = {}
+
+    def handlers(self) -> dict[str, Handler]:
+        return {"prepare_archive": self.prepare, "archive_state": self.state, "archive_condition": self.condition}
+
+    def condition(self, context: RequestContext, payload: payloads.ArchiveSubject) -> replies.ArchiveCondition:
+        """Return the fields of an ``ExportCondition``, without preparing the archive."""
+        if payload["is_volume"]:
+            manifest, source = _volume_request(self._host, payload["uuid"])
+            facts = (
+                manifest.model_dump_json(exclude={"created_at"}),
+                source,
+                self._host.connection.volumes.version(source.id),
+            )
+            return {
+                "fingerprint": xxhash.xxh3_128_hexdigest(repr(facts).encode()),
+                "streams": True,
+                "interruption": None,
+            }
+        with _locked_request(self._host, payload["uuid"], payload["export"]) as request:
+            try:
+                found = self._host.connection.exports.condition(request)
+            except NotSupported:  # an older agent
+                return {"fingerprint": None, "streams": False, "interruption": None}
+        return {"fingerprint": found.fingerprint, "streams": found.streams, "interruption": found.interruption}
 
     def prepare(self, context: RequestContext, payload: payloads.PrepareArchive) -> replies.Done:
         for key, each in list(self._preparations.items()):
@@ -80,7 +108,7 @@ class Archives:
 
         try:
             if payload["is_volume"]:
-                preparation.size = _offer_volume(host, key, uuid)
+                preparation.size = host.connection.exports.offer_volume(key, *_volume_request(host, uuid))
             else:
                 preparation.size = _offer_server(host, key, uuid, payload["export"], check_wanted)
         except Exception as error:
@@ -92,33 +120,53 @@ class Archives:
 def _offer_server(
     host: AgentHost, key: str, uuid: str, options: dict[str, Any], check_wanted: Callable[[], None]
 ) -> int:
-    def give_way(percent: int = 0) -> None:
-        check_wanted()
-        with host.database.read() as conn:
-            has_work = any(each.state != "waiting" for each in operations.unfinished(conn, instance_uuid=uuid))
-        if has_work or host.locks.is_wanted(uuid):
-            raise Conflict(BUSY)
+    exports, last_check = host.connection.exports, time.monotonic()
 
+    def give_way(percent: int) -> None:
+        nonlocal last_check
+        if time.monotonic() - last_check >= _CHECK_SECONDS:
+            last_check = time.monotonic()
+            check_wanted()
+            _require_idle(host, uuid)
+
+    with _locked_request(host, uuid, options) as request:
+        try:
+            return exports.offer_streamed(key, request, host.settings.min_free_disk_mb, give_way)
+        except (NotSupported, HypervisorError) as error:
+            logger.warning("Host %s cannot stream the disks of server %s, and copies them: %s", host.name, uuid, error)
+        if needed := exports.staged_bytes(request):
+            # Unlike ``space.copying``, this makes no other copy wait.
+            space.require(host, "copying the disks for a backup", needed + sum(host.copies))
+        return exports.offer_beside_guest(key, request, give_way)
+
+
+@contextmanager
+def _locked_request(host: AgentHost, uuid: str, options: dict[str, Any]) -> Iterator[ExportRequest]:
     with host.locks.try_hold(uuid, LOCK_SECONDS) as free:
         if not free:
             raise Conflict(BUSY)
-        give_way()
+        _require_idle(host, uuid)
         claim = store.current_claim(host, uuid)
         ownership.require_folder(host, claim.server)
         firmware.back_up(host, uuid)
-        request = export.request_for(host, claim, options, with_cinder=False)
-        if needed := host.connection.exports.staged_bytes(request):
-            # Unlike ``space.copying``, this makes no other copy wait.
-            space.require(host, "copying the disks for a backup", needed + sum(host.copies))
-        return host.connection.exports.offer_beside_guest(key, request, give_way)
+        yield export.request_for(host, claim, options, with_cinder=False)
 
 
-def _offer_volume(host: AgentHost, key: str, volume_id: str) -> int:
+def _require_idle(host: AgentHost, uuid: str) -> None:
     with host.database.read() as conn:
-        volume = visible(conn, None, volume_id)
+        has_work = any(each.state != "waiting" for each in operations.unfinished(conn, instance_uuid=uuid))
+    if has_work or host.locks.is_wanted(uuid):
+        raise Conflict(BUSY)
+
+
+def _volume_request(host: AgentHost, volume_id: str) -> tuple[archive.Manifest, VolumeSource]:
+    with host.database.read() as conn:
+        volume = volumes.peek(conn, volume_id)  # or a snapshot
+    if volume is None:
+        raise NotFound(noun="Volume", key=volume_id)
     path = volume_files.require_file(host, volume)
     if volume_files.running_guest(host, volume_id):
         raise Conflict(f"{volume} is in use by a running guest. It is saved with its server")
     described = archive.ExportedVolume(name=volume.name, size_gb=volume.size_gb)
     manifest = archive.volume_manifest(volume.name, host.now(), with_property({}, recorded(volume.image_metadata)))
-    return host.connection.exports.offer_volume(key, manifest, VolumeSource(volume_id, path, described))
+    return manifest, VolumeSource(volume_id, path, described)

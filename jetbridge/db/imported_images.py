@@ -1,4 +1,7 @@
-"""Records the images that hold an import's disks, from before they are created until they are deleted."""
+"""Records the images that hold an import's disks, from before they are created until they are deleted.
+
+An upload that goes straight to a host has a row too, under its key.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +30,11 @@ def renew(conn: Connection, image_ids: Collection[str], server_uuid: str | None 
     """
     update = imported_images.update().where(_t.image_id.in_(image_ids))
     if conn.execute(update.values(heartbeat=utcnow(), instance_uuid=server_uuid)).rowcount != len(image_ids):
-        raise Conflict("The import stalled for too long, and its images were deleted. Import the file again.")
+        raise Conflict("The import stalled for too long, and its data was deleted. Import the file again.")
+
+
+def recorded(conn: Connection, image_ids: Collection[str]) -> set[str]:
+    return set(conn.scalars(sa.select(_t.image_id))).intersection(image_ids)
 
 
 def unneeded(conn: Connection, heartbeat_cutoff: datetime | None) -> list[str]:

@@ -32,6 +32,7 @@ from jetbridge.virt.shares import SharedFolders
 from jetbridge.virt.storage import Folders, GuestDisks, ImageFile, Progress
 from jetbridge.virt.switch import Switch
 from jetbridge.virt.tunnels import Tunnels
+from jetbridge.virt.uploads import Uploads
 from jetbridge.virt.volumes import VolumeFiles
 
 
@@ -89,6 +90,7 @@ CONNECTION_INTERFACES: Mapping[str, type] = {
     "firmware": Firmware,
     "exports": Exports,
     "rescues": Rescues,
+    "uploads": Uploads,
 }
 """The interfaces that are attributes of a ``HypervisorConnection``."""
 INTERFACES: Mapping[str, type] = {
@@ -116,7 +118,7 @@ _REPLY_LIMIT_OVERRIDES = {
 }
 """The results that the control plane stores or caches have lower size limits, and firmware state has a higher one."""
 
-_LOCAL_METHODS = ("connection.close", "connection.subscribe", "folders.path")
+_LOCAL_METHODS = ("connection.close", "connection.subscribe", "exports.close", "folders.path")
 _LONG_CALLS = frozenset(
     (
         *("connection.start_domain", "connection.destroy_domain", "connection.delete_guest_files", "cleaner.run"),
@@ -125,7 +127,8 @@ _LONG_CALLS = frozenset(
         *("exports.offer", "exports.wait", "exports.restore", "transfers.fetch_image", "transfers.upload_image"),
         *("volumes.create", "volumes.copy", "volumes.delete", "firmware.files", "firmware.current", "firmware.put"),
         *("volumes.fetch", "volumes.discard", "volumes.as_image", "volumes.clear_staging"),
-        *("exports.offer_beside_guest", "exports.offer_volume"),
+        *("exports.offer_beside_guest", "exports.offer_volume", "exports.offer_streamed"),
+        *("uploads.complete", "uploads.discard"),
     )
 )
 """The calls with a long timeout. Their duration grows with the guest's disks, firmware or memory."""

@@ -117,6 +117,7 @@ class NewVolume:
     volume_type: str | None = None
     bootable: bool = False
     has_new_efi_loader: bool = False
+    upload: dict[str, str] | None = None  # as in an operation's details. It is on ``host``
 
 
 @dataclass(frozen=True)

@@ -130,10 +130,24 @@ class OneArchive(TypedDict):
     key: str
 
 
-class PrepareArchive(OneArchive):
+class ArchiveSubject(TypedDict):
     uuid: str
     is_volume: bool
     export: dict[str, Any]  # as in an operation's details
+
+
+class PrepareArchive(OneArchive, ArchiveSubject):
+    pass
+
+
+class CheckUpload(TypedDict):
+    guest_bytes: int
+    volume_bytes: int
+
+
+class OpenUpload(TypedDict):
+    key: str
+    disk: dict[str, Any]  # the fields of UploadedDisk
 
 
 class OpenTunnel(OneServer):
@@ -258,6 +272,10 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "open_export": Method(OpenExport, replies.ConsoleEndpoint),
         "prepare_archive": Method(PrepareArchive),
         "archive_state": Method(OneArchive, replies.ArchiveState),
+        "archive_condition": Method(ArchiveSubject, replies.ArchiveCondition),
+        "check_upload": Method(CheckUpload, replies.UploadCheck),
+        "open_upload": Method(OpenUpload, replies.ConsoleEndpoint),
+        "tidy_uploads": Method(Empty),
         "find_missing_data": Method(Empty, replies.MissingData),
         "open_tunnel": Method(OpenTunnel, replies.ConsoleEndpoint),
         "console_output": Method(ConsoleOutput, replies.ConsoleLog),

@@ -127,6 +127,16 @@ class ArchiveState(TypedDict):
     size: int | None  # None until the archive is ready
 
 
+class ArchiveCondition(TypedDict):
+    fingerprint: str | None
+    streams: bool
+    interruption: str | None
+
+
+class UploadCheck(TypedDict):
+    is_supported: bool  # an older agent takes disks only as images
+
+
 class MissingData(TypedDict):
     servers: list[str]
     volumes: list[str]

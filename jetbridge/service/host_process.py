@@ -133,6 +133,7 @@ class HostProcess:
             )
         self._state.lock_host(name)
         host = open_local_host(name, settings, self._state.path)
+        self._undo.callback(host.connection.close)
         agent = host_agent(
             credential,
             settings,

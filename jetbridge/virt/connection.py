@@ -25,6 +25,7 @@ from jetbridge.virt.routing import Routing
 from jetbridge.virt.shares import SharedFolders
 from jetbridge.virt.storage import Folders, GuestDisks, HostPath
 from jetbridge.virt.tunnels import Tunnels
+from jetbridge.virt.uploads import Uploads
 from jetbridge.virt.volumes import VolumeFiles
 
 DomainState = Literal["running", "paused", "shutoff", "crashed"]
@@ -219,6 +220,8 @@ class HypervisorConnection(Protocol):
 
     @property
     def exports(self) -> Exports: ...
+    @property
+    def uploads(self) -> Uploads: ...
 
     @property
     def rescues(self) -> Rescues: ...

@@ -1,6 +1,6 @@
 """The client of ``jetbridge helper``, which performs the agent's few privileged actions.
 
-A connection carries one JSON line each way. Closing it cancels the action.
+A connection carries one JSON line each way, and the reply may bring a socket. Closing it cancels the action.
 """
 
 from __future__ import annotations
@@ -19,6 +19,9 @@ from jetbridge.errors import HypervisorError
 
 SOCKET_VARIABLE = "JETBRIDGE_HELPER_SOCKET"
 DEFAULT_SOCKET = Path("/run/jetbridge-helper/socket")
+DOMAIN_FOLDERS = Path("/var/lib/libvirt/qemu")
+"""libvirt keeps a folder here for each running domain. Only root and QEMU's user can enter it."""
+BACKUP_SOCKET = "jetbridge-backup.sock"
 _POLL_MILLISECONDS = 500
 
 
@@ -34,7 +37,17 @@ class Helper:
 
     def call(self, action: str, cancel: threading.Event | None = None, **arguments: str) -> Any:
         """Return the action's result. Raises ``HypervisorError``."""
-        reply = self._request(action, arguments, cancel)
+        return self._result(action, self._request(action, arguments, cancel))
+
+    def connect(self, action: str, **arguments: str) -> socket.socket:
+        """Return the socket that the action has connected. Raises ``HypervisorError``."""
+        descriptors: list[int] = []
+        self._result(action, self._request(action, arguments, descriptors=descriptors))
+        connected = socket.socket(fileno=descriptors[0])
+        connected.set_inheritable(False)
+        return connected
+
+    def _result(self, action: str, reply: Any) -> Any:
         if "error" in reply:
             cause = f". {problem}" if (problem := self.problem()) else ""
             raise HypervisorError(f"The privileged helper failed in {action}: {reply['error']}{cause}")
@@ -55,7 +68,13 @@ class Helper:
             f" Run `systemctl restart jetbridge-helper`{also}"
         )
 
-    def _request(self, action: str, arguments: dict[str, str], cancel: threading.Event | None = None) -> Any:
+    def _request(
+        self,
+        action: str,
+        arguments: dict[str, str],
+        cancel: threading.Event | None = None,
+        descriptors: list[int] | None = None,
+    ) -> Any:
         try:
             with socket.socket(socket.AF_UNIX) as channel, channel.makefile("rb") as replies:
                 channel.connect(self.path)
@@ -66,7 +85,10 @@ class Helper:
                     if cancel.is_set():
                         channel.shutdown(socket.SHUT_WR)
                         break
-                return json.loads(replies.readline())
+                start = b""
+                if descriptors is not None:  # they arrive with the first byte
+                    start, descriptors[:], _, _ = socket.recv_fds(channel, 1, 1)
+                return json.loads(start + replies.readline())
         except (OSError, ValueError) as error:
             fix = "Start it with `systemctl start jetbridge-helper`"
             raise HypervisorError(f"The privileged helper does not respond at {self.path}: {error}. {fix}") from error

@@ -1,7 +1,9 @@
 """Streams a disk as a qcow2 file whose data is in the guest's order, without holes and without a temporary copy.
 
 A backup program finds unchanged data only if it keeps its order. libvirt's backup job writes in any order, and qemu-img
-cannot write qcow2 to a pipe. The format: https://www.qemu.org/docs/master/interop/qcow2.html
+cannot write qcow2 to a pipe. Such a file can also be unpacked in one pass.
+
+The format: https://www.qemu.org/docs/master/interop/qcow2.html
 """
 
 from __future__ import annotations
@@ -9,13 +11,14 @@ from __future__ import annotations
 import errno
 import os
 import struct
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import groupby
 from pathlib import Path
-from typing import BinaryIO, NamedTuple
+from typing import NamedTuple, Protocol
 
+from jetbridge import limits
 from jetbridge.archive import CHUNK
 
 _CLUSTER_BITS = 16
@@ -24,6 +27,7 @@ _POINTERS, _REFCOUNTS = CLUSTER // 8, CLUSTER // 2  # the entries in one cluster
 _HEADER = struct.Struct(">4sIQIIQIIQQIIQQQQII")
 _USED_ONCE = 1 << 63  # the flag of a table entry whose cluster has the reference count 1
 _SECTOR = 512
+_MAX_VIRTUAL_SIZE = limits.VOLUME_GB.maximum << 30
 
 
 class Extent(NamedTuple):
@@ -32,6 +36,19 @@ class Extent(NamedTuple):
     start: int
     length: int
     offset: int
+
+
+class Readable(Protocol):
+    def seek(self, offset: int, /) -> object: ...
+    def read(self, size: int, /) -> bytes: ...
+
+
+def add_clusters(extents: list[Extent], start: int, end: int) -> None:
+    """Append the whole clusters of a range that a source holds where the guest sees it. Ranges come in ascending order."""
+    start, end = start - start % CLUSTER, _rounded_up(end, CLUSTER) * CLUSTER
+    if extents and extents[-1].start + extents[-1].length >= start:
+        start = extents.pop().start
+    extents.append(Extent(start, end - start, start))
 
 
 def raw_extents(path: Path) -> list[Extent]:
@@ -46,8 +63,8 @@ def raw_extents(path: Path) -> list[Extent]:
                 if error.errno != errno.ENXIO:
                     raise
                 return extents
-            start, end = data - data % CLUSTER, _rounded_up(file.seek(data, os.SEEK_HOLE), CLUSTER) * CLUSTER
-            extents.append(Extent(start, end - start, start))
+            end = file.seek(data, os.SEEK_HOLE)
+            add_clusters(extents, data, end)
 
 
 @dataclass(frozen=True)
@@ -64,7 +81,48 @@ class OrderedQcow2:
     def size(self) -> int:
         return (self._other_clusters + sum(self._refcount_clusters)) * CLUSTER
 
-    def chunks(self, source: BinaryIO) -> Iterator[bytes]:
+    def chunks(self, source: Readable) -> Iterator[bytes]:
+        yield from self.metadata()
+        for extent in self.extents:
+            source.seek(extent.offset)
+            for remaining in range(_rounded_up(extent.length, CLUSTER) * CLUSTER, 0, -CHUNK):
+                yield source.read(size := min(remaining, CHUNK)).ljust(size, b"\0")  # the last cluster may be partial
+
+    @classmethod
+    def guess(cls, read: Callable[[int], bytes], size: int) -> OrderedQcow2 | None:
+        """Read the tables from the start of an untrusted file of ``size`` bytes. Return None if it has another layout.
+
+        The guess is right only if the bytes that were read equal its ``metadata``.
+        """
+        clusters, rest = divmod(size, CLUSTER)
+        if rest or not clusters:
+            return None
+        magic, _, _, _, _, virtual_size, _, _, l1_offset, *_ = _HEADER.unpack_from(read(CLUSTER))
+        if magic != b"QFI\xfb" or l1_offset != CLUSTER or virtual_size > _MAX_VIRTUAL_SIZE:
+            return None
+        l1_clusters, blocks = cls(virtual_size, [])._l1_clusters, _rounded_up(clusters, _REFCOUNTS)
+        refcount_clusters = _rounded_up(blocks, _POINTERS) + blocks
+        if (remaining := clusters - 1 - l1_clusters - refcount_clusters) < 0:
+            return None
+        l2_indexes = _used_entries(read(l1_clusters * CLUSTER))
+        if (remaining := remaining - len(l2_indexes)) < 0:
+            return None
+        for _ in range(refcount_clusters):
+            read(CLUSTER)
+        extents: list[Extent] = []
+        for index in l2_indexes:
+            entries = _used_entries(read(CLUSTER))
+            if (remaining := remaining - len(entries)) < 0:
+                return None
+            for _, run in groupby(enumerate(entries), lambda each: each[1] - each[0]):
+                used = [index * _POINTERS + entry for _, entry in run]
+                add_clusters(extents, used[0] * CLUSTER, (used[-1] + 1) * CLUSTER)
+        if remaining or (extents and extents[-1].start + extents[-1].length - CLUSTER >= virtual_size):
+            return None
+        return cls(virtual_size, extents)
+
+    def metadata(self) -> Iterator[bytes]:
+        """Yield everything before the data."""
         table_clusters, blocks = self._refcount_clusters
         refcount_table = 1 + self._l1_clusters
         first_block = refcount_table + table_clusters
@@ -78,10 +136,6 @@ class OrderedQcow2:
         placed = enumerate(self._guest_clusters(), first_l2 + len(l2_at))
         for _, group in groupby(placed, lambda each: each[1] // _POINTERS):
             yield _table({guest % _POINTERS: cluster * CLUSTER | _USED_ONCE for cluster, guest in group}, 1)
-        for extent in self.extents:
-            source.seek(extent.offset)
-            for remaining in range(_rounded_up(extent.length, CLUSTER) * CLUSTER, 0, -CHUNK):
-                yield source.read(size := min(remaining, CHUNK)).ljust(size, b"\0")  # the last cluster may be partial
 
     def _header(self, refcount_table: int) -> bytes:
         size = _rounded_up(self.virtual_size, _SECTOR) * _SECTOR
@@ -129,6 +183,10 @@ class OrderedQcow2:
 def _table(entries: dict[int, int], clusters: int) -> bytes:
     count = clusters * _POINTERS
     return struct.pack(f">{count}Q", *(entries.get(index, 0) for index in range(count)))
+
+
+def _used_entries(table: bytes) -> list[int]:
+    return [index for index, entry in enumerate(memoryview(table).cast("Q")) if entry]
 
 
 def _rounded_up(size: int, unit: int) -> int:

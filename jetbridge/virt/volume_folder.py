@@ -148,6 +148,14 @@ class VolumeFolder(ABC):
         with self._staged(volume_id) as file:
             self._create(file, size_gb, image)
 
+    def take(self, volume_id: str, source: Path, size_gb: int) -> None:
+        """Create a volume by renaming a file on this file system. The file is not lost if that fails."""
+        with self._errors(f"creating volume {volume_id}"):
+            if self._size(source) < size_gb * GIB:
+                self._grow(source, size_gb)
+                sync(source)
+        self._rename(source, self.path(volume_id))
+
     def copy(
         self,
         volume_id: str,
@@ -169,6 +177,16 @@ class VolumeFolder(ABC):
             self._staging(volume_id).mkdir(0o700)
             file, disk_format = self._as_image(self.path(volume_id), self._staging(volume_id) / "image", disk_format)
             return ImageFile(PosixPath(file), disk_format, file.stat().st_size)
+
+    @contextmanager
+    def scratch_folder(self, volume_id: str) -> Iterator[Path]:
+        """Provide a temporary folder beside a volume that a running guest has. ``clear_staging`` also removes it."""
+        self.clear_staging(volume_id)
+        self._staging(volume_id).mkdir(0o700)
+        try:
+            yield self._staging(volume_id)
+        finally:
+            self.clear_staging(volume_id)
 
     def clear_staging(self, volume_id: str) -> None:
         shutil.rmtree(self._staging(volume_id), ignore_errors=True)

@@ -176,14 +176,13 @@ def test_what_reported_success_survives_a_power_cut():
             cloud.booted(image)
 
 
-def test_a_nightly_backup_gives_way_to_an_operation_and_to_a_start(cloud, guest):
+def test_a_nightly_backup_gives_way_to_a_snapshot_and_to_a_start(cloud, guest):
     archive = f"{cloud.url}/jetbridge/v1/servers/{guest.id}/archive"
-    with ThreadPoolExecutor(1) as thread:
-        with slow_backup(guest):
-            reply = thread.submit(cloud.client.get, archive)
-        assert guest.do("pause") == "PAUSED"
-        assert "busy with an operation" in reply.result().text
-    assert guest.do("unpause") == "ACTIVE"
+    with cloud.client.stream("GET", archive) as response:
+        snapshot(guest)
+        assert (response.status_code, guest.wait_stable()) == (200, "ACTIVE")
+        with pytest.raises(httpx.RemoteProtocolError):
+            response.read()
     assert_succeeded(guest)
 
     cloud.host.run(f"virsh destroy {guest.id}")

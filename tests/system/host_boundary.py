@@ -32,6 +32,7 @@ from jetbridge.virt.simulated.routing import SimulatedRouting
 from jetbridge.virt.simulated.shares import SimulatedShares
 from jetbridge.virt.simulated.sysfs import SimulatedHostFiles
 from jetbridge.virt.simulated.tunnels import SimulatedTunnels
+from jetbridge.virt.simulated.uploads import SimulatedUploads
 from jetbridge.virt.simulated.volumes import SimulatedVolumes
 from jetbridge.virt.storage import ImageFiles
 
@@ -45,6 +46,7 @@ SIMULATED = {
     "consoles": SimulatedConsoles,
     "load": SimulatedLoad,
     "exports": SimulatedExports,
+    "uploads": SimulatedUploads,
     "rescues": SimulatedRescues,
     "folders": GuestFolders,
     "disks": SimulatedDisks,

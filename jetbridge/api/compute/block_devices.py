@@ -9,7 +9,14 @@ from jetbridge import limits
 from jetbridge.api.call import Call
 from jetbridge.api.compute import disk_layout
 from jetbridge.api.compute.server_firmware import has_new_efi_loader
-from jetbridge.api.compute.server_images import active_image, boot_image, cd_image, sized_for, volume_image
+from jetbridge.api.compute.server_images import (
+    active_image,
+    boot_image,
+    cd_image,
+    checked_image,
+    sized_for,
+    volume_image,
+)
 from jetbridge.api.compute.server_requests import BlockDevice as BlockDeviceMapping
 from jetbridge.api.compute.server_requests import NewServer
 from jetbridge.db import compute_nodes
@@ -51,8 +58,11 @@ class RequestedDisks:
     has_new_efi_loader: bool
 
 
-def resolve(call: Call, new: NewServer, flavor: Flavor) -> RequestedDisks:
-    """Check the request's image and mappings. Return them with the server's copy of the flavor. Raises ``Invalid``."""
+def resolve(call: Call, new: NewServer, flavor: Flavor, unstored: Image | None = None) -> RequestedDisks:
+    """Check the request's image and mappings. Return them with the server's copy of the flavor. Raises ``Invalid``.
+
+    ``unstored`` stands for the request's image if a restore brings the root disk itself.
+    """
     layout = disk_layout.of_request(new)
     try:
         volumes = [_resolve(call, each) for each in layout.volumes]
@@ -61,7 +71,9 @@ def resolve(call: Call, new: NewServer, flavor: Flavor) -> RequestedDisks:
     if volumes:
         call.require("os_compute_api:servers:create:attach_volume")
     cds = [cd_image(call, str(each.uuid), "uuid in block_device_mapping_v2") for each in layout.cds]
-    if layout.image_id is not None:
+    if unstored is not None:
+        image, installs, has_loader = checked_image(call, unstored, flavor), False, False
+    elif layout.image_id is not None:
         image = boot_image(call, layout.image_id, flavor)
         installs = image.disk_format == "iso"
         cds = [image, *cds] if installs else cds

@@ -33,7 +33,7 @@ def boot_image(call: Call, image_id: str, flavor: Flavor) -> Image:
 
     Raises ``Invalid``.
     """
-    return _checked(call, active_image(call, image_id, "imageRef"), flavor)
+    return checked_image(call, active_image(call, image_id, "imageRef"), flavor)
 
 
 def volume_image(call: Call, metadata: Mapping[str, str], flavor: Flavor) -> Image:
@@ -41,10 +41,10 @@ def volume_image(call: Call, metadata: Mapping[str, str], flavor: Flavor) -> Ima
     properties = {name: value for name, value in metadata.items() if name not in _VOLUME_FIELDS}
     min_ram = metadata.get("min_ram", "")
     image = Image("", call.context.project, ImageStatus.ACTIVE, utcnow(), properties=properties)
-    return _checked(call, replace(image, min_ram=int(min_ram) if min_ram.isdecimal() else 0), flavor)
+    return checked_image(call, replace(image, min_ram=int(min_ram) if min_ram.isdecimal() else 0), flavor)
 
 
-def _checked(call: Call, image: Image, flavor: Flavor) -> Image:
+def checked_image(call: Call, image: Image, flavor: Flavor) -> Image:
     image = replace(image, properties=effective_properties(flavor, image.properties))
     for name, value in image.properties.items():
         if name.startswith(("hw_", "os_", "img_")) and not value.isprintable():

@@ -8,10 +8,10 @@ from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import partial
 
-from jetbridge.compute import claims, domain, other_cards, ownership
+from jetbridge.compute import claims, domain, other_cards, ownership, uploads
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
-from jetbridge.compute.operations import export
+from jetbridge.compute.operations import export, guest
 from jetbridge.compute.reporting.outdated import RefreshHost, refresh_excludes_selection
 from jetbridge.db import servers, shelved_firmware
 from jetbridge.db.connection import Connection
@@ -64,7 +64,7 @@ def prepare(host: AgentHost, job: Job) -> None:
         with job.part("folder"):
             server = ownership.reserve_name(host, context, job.server)
         with job.part("root-disk"):
-            domain.make_root_disk(host, context, server)
+            guest.make_disks(host, job, server)
             export.restore(host, job, server)
         with job.part("config-drive"):
             domain.make_config_drive(host, context, server)
@@ -93,6 +93,8 @@ def start(host: AgentHost, job: Job) -> None:
             domain.wait_ready(host, build_claim, job.check_cancelled)
         with job.part("activate"):
             claims.activate(host, context, build_claim, drivers, partial(_complete, job))
+    if job.details.upload is not None:  # the helper refuses a disk that still has its second name
+        uploads.tidy(host)
 
 
 def _define_with_other_cards(host: AgentHost, job: Job, build_claim: Claim) -> None:

@@ -9,7 +9,17 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
-from jetbridge.compute import claims, domain, firmware, manual_edits, other_cards, ownership, rescues, volume_copies
+from jetbridge.compute import (
+    claims,
+    domain,
+    firmware,
+    manual_edits,
+    other_cards,
+    ownership,
+    rescues,
+    uploads,
+    volume_copies,
+)
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import power
@@ -55,7 +65,15 @@ def create_disks(host: AgentHost, job: Job, server: Server) -> None:
     ownership.remove_files(host, job.context, server)  # an interrupted attempt may have left files
     host.connection.folders.create(server.folder, server.uuid)
     ownership.require_folder(host, server)
-    domain.make_root_disk(host, job.context, server)
+    make_disks(host, job, server)
+
+
+def make_disks(host: AgentHost, job: Job, server: Server) -> None:
+    """Give an empty folder the disks that a restore has uploaded, or else a root disk from ``server``'s image."""
+    if job.details.upload is not None:
+        uploads.take_disks(host, job, server, progress_of(host, job))
+    else:
+        domain.make_root_disk(host, job.context, server)
 
 
 def power_off(host: AgentHost, job: Job, waits: power.StopWaits) -> None:

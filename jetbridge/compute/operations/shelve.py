@@ -47,13 +47,17 @@ def _save_firmware(host: AgentHost, job: Job, key: str) -> None:
 
 
 def download(host: AgentHost, job: Job) -> None:
-    """Create the root disk from the shelve image, and flatten it because the image is deleted afterwards."""
+    """Create the root disk from the shelve image, and flatten it because the image is deleted afterwards.
+
+    A restore has its own image or upload instead.
+    """
     server = job.target.server
-    guest.create_disks(host, job, replace(server, image_ref=job.details.image_id or server.shelved_image))
+    image_id = None if job.details.upload else job.details.image_id or server.shelved_image
+    guest.create_disks(host, job, replace(server, image_ref=image_id))
     export.restore(host, job, server)
-    if not server.flavor.volume_backed:
+    if not server.flavor.volume_backed and job.details.upload is None:
         disks.flatten(host, job.context, server, server.folder)
     with host.database.read() as conn:
-        files = shelved_firmware.load(conn, job.details.image_id or server.shelved_image or server.uuid)
+        files = shelved_firmware.load(conn, image_id or server.uuid)
     job.commit(layout=files.pop(_LAYOUT, b"").decode())
     host.connection.firmware.put(server.folder, files)

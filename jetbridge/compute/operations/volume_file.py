@@ -21,14 +21,17 @@ from jetbridge.steps.runner import Interrupted, Job
 
 
 def create(host: AgentHost, job: Job) -> None:
-    """The operation names an image only in a restore, which gives an existing volume its lost data."""
-    if job.details.image_id is not None:
+    """The operation names an image or an upload only in a restore, which may give an existing volume its lost data."""
+    backup, upload = job.details.image_id, job.details.upload
+    if backup or upload:
         missing_data.accept_volume_folder(host)
     volume = _load(host, job.operation.instance_uuid)
     folder_id = volume_files.prepare(host, volume)
     if host.connection.volumes.size_gb(volume.id) is None:  # an incomplete file has a temporary name
-        backup = job.details.image_id
-        _write(host, job, replace(volume, source_id=None, image_id=backup) if backup else volume)
+        if upload is not None:
+            host.connection.uploads.take_volume(upload["key"], volume.id, volume.size_gb)
+        else:
+            _write(host, job, replace(volume, source_id=None, image_id=backup) if backup else volume)
     _finish(host, job, status=VolumeStatus.AVAILABLE, folder_id=folder_id)
 
 

@@ -6,6 +6,7 @@ import base64
 import json
 import os
 import re
+import socket
 import stat
 import threading
 from collections.abc import Callable, Iterator, Mapping
@@ -30,6 +31,7 @@ from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.firmware import MAX_FILE_BYTES, TPM_COPY, LibvirtFirmware
 from jetbridge.virt.folders import OWNER_FILE
 from jetbridge.virt.guest_link import GuestLink
+from jetbridge.virt.helper import BACKUP_SOCKET, DOMAIN_FOLDERS
 from jetbridge.virt.hostfacts import SysfsFacts
 from jetbridge.virt.libvirt.files import ROOT_ONLY_FILES
 from jetbridge.virt.libvirt.shares import install_launchers
@@ -58,6 +60,7 @@ class Machine:
     instances: Path
     firmware: LibvirtFirmware = field(default_factory=LibvirtFirmware.system)
     network: Keeper = field(default_factory=Keeper)
+    domain_folders: Path = DOMAIN_FOLDERS
 
 
 @dataclass(frozen=True)
@@ -166,6 +169,23 @@ def read_nvram(machine: Machine, caller: Caller, *, name: str) -> str:
     return base64.b64encode(machine.firmware.read_nvram(name)).decode()
 
 
+def connect_backup(machine: Machine, caller: Caller, *, folder: str) -> socket.socket:
+    """Connect to the NBD socket of a guest's backup job. QEMU owns the folder, so no link in it is followed."""
+    if not re.fullmatch(r"domain-[0-9]+-[^/]+", folder):
+        raise Forbidden(f"{folder!r} is not libvirt's folder for a domain")
+    with ExitStack() as opened:
+        current = os.open(machine.domain_folders, os.O_PATH)
+        opened.callback(os.close, current)
+        for name in (folder, BACKUP_SOCKET):
+            current = os.open(name, os.O_PATH | os.O_NOFOLLOW, dir_fd=current)
+            opened.callback(os.close, current)
+        if not stat.S_ISSOCK(os.fstat(current).st_mode):
+            raise Forbidden(f"{BACKUP_SOCKET} in {folder!r} is not a socket")
+        server = opened.enter_context(socket.socket(socket.AF_UNIX))
+        server.connect(f"/proc/self/fd/{current}")
+        return server.dup()
+
+
 def change_port(machine: Machine, caller: Caller, *, operation: str, plug: str) -> None:
     """Plug or unplug a Neutron port. Only devices named after a port id are created or removed."""
     settings = machine.settings()
@@ -243,6 +263,7 @@ ACTIONS: Mapping[str, Callable[..., object]] = {
     "network_problems": network_problems,
     "probe_network": probe_network,
     "change_port": change_port,
+    "connect_backup": connect_backup,
     "device_users": device_users,
     "kernel_messages": kernel_messages,
     "qemu_messages": qemu_messages,

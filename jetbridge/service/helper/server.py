@@ -64,7 +64,11 @@ class _Handler(StreamRequestHandler):
             reply = {"error": error_text(error)}
             logger.warning("The request of user %d failed: %r", caller.uid, reply["error"])
         with suppress(OSError):
-            self.wfile.write(json.dumps(reply).encode() + b"\n")
+            if isinstance(connected := reply.get("result"), socket.socket):
+                with connected:
+                    socket.send_fds(self.connection, [b'{"result": null}\n'], [connected.fileno()])
+            else:
+                self.wfile.write(json.dumps(reply).encode() + b"\n")
 
     def _wait_for_disconnect(self, caller: Caller) -> None:
         with suppress(OSError):

@@ -40,12 +40,14 @@ from jetbridge.virt.libvirt.disks import QcowDisks
 from jetbridge.virt.libvirt.explain import explain_start_failure
 from jetbridge.virt.libvirt.exports import QcowExports
 from jetbridge.virt.libvirt.files import LocalHostFiles
+from jetbridge.virt.libvirt.jobs import end_pull_job
 from jetbridge.virt.libvirt.load import LibvirtLoad
 from jetbridge.virt.libvirt.rescue import LibvirtRescues
 from jetbridge.virt.libvirt.routing import LibvirtRouting
 from jetbridge.virt.libvirt.session import DEADLINES, Session
 from jetbridge.virt.libvirt.shares import LibvirtShares
 from jetbridge.virt.libvirt.tunnels import LibvirtTunnels
+from jetbridge.virt.libvirt.uploads import QcowUploads
 from jetbridge.virt.libvirt.volumes import RawVolumes
 from jetbridge.virt.seabios import seabios_version
 from jetbridge.virt.xml import parse_xml
@@ -89,7 +91,8 @@ class LibvirtConnection:
         self.volumes = RawVolumes(self.disks, volume_dir)
         libvirt_firmware = LibvirtFirmware.session() if "/session" in uri else LibvirtFirmware.system()
         self.firmware = Firmware(self.folders, libvirt_firmware, helper)
-        self.exports = QcowExports(self.disks, self.firmware)
+        self.exports = QcowExports(self.disks, self.volumes, self.firmware, self._session, helper)
+        self.uploads = QcowUploads(self.disks, self.volumes)
         self.rescues = LibvirtRescues(self.disks, self._session)
         self._libvirt = self._session.libvirt
         self.dhcp = LibvirtDhcp(self._session)
@@ -106,6 +109,7 @@ class LibvirtConnection:
         return self._host
 
     def close(self) -> None:
+        self.exports.close()
         self._session.close()
 
     # --- the host ---
@@ -332,9 +336,19 @@ class LibvirtConnection:
 
         return self._session.call("domain_snapshots", read, subject=name, repeatable=True)
 
+    def _without_backup(self, virt: Any, domain: str) -> Any:
+        """Look up a domain whose devices are about to change, and end its nightly backup.
+
+        The job keeps disks from being resized or detached. A change also reloads the guest's AppArmor profile, which
+        may then lack the scratch files.
+        """
+        found = virt.lookupByName(domain)
+        end_pull_job(self._libvirt, found)
+        return found
+
     def attach_device(self, domain: str, xml: str) -> None:
         def attach(virt: Any) -> None:
-            found = virt.lookupByName(domain)
+            found = self._without_backup(virt, domain)
             flags: int = self._libvirt.VIR_DOMAIN_AFFECT_CONFIG if found.isPersistent() else 0
             with self._session.optional():
                 provide_filter(virt, xml)
@@ -347,7 +361,7 @@ class LibvirtConnection:
         # Never detach live and from the definition in one call. libvirt would change the definition even if the guest
         # keeps the device, and a retry would then fail to find it.
         def detach(virt: Any) -> None:
-            found = virt.lookupByName(domain)
+            found = self._without_backup(virt, domain)
             live = found.isActive() and not defined
             found.detachDeviceFlags(
                 xml, self._libvirt.VIR_DOMAIN_AFFECT_LIVE if live else self._libvirt.VIR_DOMAIN_AFFECT_CONFIG
@@ -357,7 +371,7 @@ class LibvirtConnection:
 
     def resize_volume(self, domain: str, volume_id: str, size_bytes: int) -> None:
         def resize(virt: Any) -> None:
-            found = virt.lookupByName(domain)
+            found = self._without_backup(virt, domain)
             target = target_of(found.XMLDesc(), volume_id) or volume_id
             capacity, _, _ = found.blockInfo(target)
             if capacity <= size_bytes:  # libvirt would also shrink the volume
@@ -367,7 +381,7 @@ class LibvirtConnection:
 
     def resize_root_disk(self, domain: str, folder: str, size_bytes: int) -> None:
         def resize(virt: Any) -> None:
-            found, path = virt.lookupByName(domain), str(self.disks.root_disk(folder))
+            found, path = self._without_backup(virt, domain), str(self.disks.root_disk(folder))
             if found.blockInfo(path)[0] < size_bytes:
                 found.blockResize(path, size_bytes, self._libvirt.VIR_DOMAIN_BLOCK_RESIZE_BYTES)
 
@@ -375,7 +389,7 @@ class LibvirtConnection:
 
     def change_medium(self, domain: str, xml: str) -> None:
         def change(virt: Any) -> None:
-            found, live = virt.lookupByName(domain), self._libvirt.VIR_DOMAIN_AFFECT_LIVE
+            found, live = self._without_backup(virt, domain), self._libvirt.VIR_DOMAIN_AFFECT_LIVE
             try:
                 found.updateDeviceFlags(xml, live | self._libvirt.VIR_DOMAIN_DEVICE_MODIFY_FORCE)
             except self._libvirt.libvirtError as error:

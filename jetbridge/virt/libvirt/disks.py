@@ -166,28 +166,10 @@ class QcowDisks(Disks):
     ) -> None:
         """Copy a running guest's disks as of one instant: https://libvirt.org/kbase/live_full_disk_backup.html
 
-        ``targets`` has the qcow2 file to write for each disk, by the disk's path or serial. Each is in a staging folder,
-        and named by the hex digits of a random UUID. ``on_started`` runs right after that instant.
+        ``targets`` is as for ``begin_backup``. ``on_started`` runs right after that instant.
         """
         libvirt = self._session.libvirt
-        if other := self._on_domain(domain, partial(abort_own_job, libvirt)):
-            reason = f"another program's {other} is running. Retry when `virsh domjobinfo {domain}` shows no job"
-            raise self._error(f"snapshot {domain}", reason)
-        document = parse_xml(self._on_domain(domain, lambda guest: guest.XMLDesc()))
-        job = etree.Element("domainbackup", mode="push")
-        entries = etree.SubElement(job, "disks")
-        for disk, target in targets.items():
-            device = str(document.xpath("string(devices/disk[source/@file=$key or serial=$key]/target/@dev)", key=disk))
-            size, _, _ = self._on_domain(domain, methodcaller("blockInfo", device))
-            self.qemu_img("create", target, str(size))
-            # QEMU's user writes the file and this one reads it. Other users cannot list the folder to learn its name.
-            target.parent.chmod(0o711)
-            target.chmod(0o666)
-            entry = etree.SubElement(entries, "disk", name=device, type="file")
-            etree.SubElement(entry, "target", file=str(target))
-            etree.SubElement(entry, "driver", type="qcow2")
-        xml = etree.tostring(job, encoding="unicode")
-        self._on_domain(domain, methodcaller("backupBegin", xml, None, libvirt.VIR_DOMAIN_BACKUP_BEGIN_REUSE_EXTERNAL))
+        self.begin_backup(domain, targets)
         try:
             on_started()
             while (stats := self._on_domain(domain, methodcaller("jobStats")))["type"] != libvirt.VIR_DOMAIN_JOB_NONE:
@@ -202,6 +184,36 @@ class QcowDisks(Disks):
             raise self._error(f"snapshot {domain}", result.get("errmsg", "libvirt's backup job did not complete"))
         for target in targets.values():
             target.parent.chmod(0o700)
+
+    def begin_backup(self, domain: str, files: Mapping[str, Path], nbd_socket: Path | None = None) -> dict[str, str]:
+        """Start a backup job that copies the disks, or that serves them on ``nbd_socket``. Return each disk's device.
+
+        ``files`` has a qcow2 file to create for each disk, by the disk's path or serial: its copy, or its scratch file.
+        Each is in a staging folder, and named by the hex digits of a random UUID.
+        """
+        libvirt = self._session.libvirt
+        if other := self._on_domain(domain, partial(abort_own_job, libvirt)):
+            reason = f"another program's {other} is running. Retry when `virsh domjobinfo {domain}` shows no job"
+            raise self._error(f"snapshot {domain}", reason)
+        document = parse_xml(self._on_domain(domain, lambda guest: guest.XMLDesc()))
+        job = etree.Element("domainbackup", mode="pull" if nbd_socket else "push")
+        if nbd_socket:
+            etree.SubElement(job, "server", transport="unix", socket=str(nbd_socket))
+        entries, devices = etree.SubElement(job, "disks"), {}
+        for disk, file in files.items():
+            device = str(document.xpath("string(devices/disk[source/@file=$key or serial=$key]/target/@dev)", key=disk))
+            size, _, _ = self._on_domain(domain, methodcaller("blockInfo", device))
+            self.qemu_img("create", file, str(size))
+            # QEMU's user writes the file and this one reads it. Other users cannot list the folder to learn its name.
+            file.parent.chmod(0o711)
+            file.chmod(0o666)
+            entry = etree.SubElement(entries, "disk", name=device, type="file")
+            etree.SubElement(entry, "scratch" if nbd_socket else "target", file=str(file))
+            etree.SubElement(entry, "driver", type="qcow2")
+            devices[disk] = device
+        xml = etree.tostring(job, encoding="unicode")
+        self._on_domain(domain, methodcaller("backupBegin", xml, None, libvirt.VIR_DOMAIN_BACKUP_BEGIN_REUSE_EXTERNAL))
+        return devices
 
     def _end_copy(self, folder: str) -> None:
         with suppress(JetbridgeError):  # the guest is not running, or the next backup aborts the job

@@ -63,6 +63,10 @@ class Session:
                 raise
             raise HypervisorUnavailable(uri=uri, reason=error.message) from error
 
+    @property
+    def is_closed(self) -> bool:
+        return self._closed
+
     def close(self) -> None:
         if self._closed:
             return

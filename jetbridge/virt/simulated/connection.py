@@ -62,6 +62,7 @@ from jetbridge.virt.simulated.shares import SimulatedShares
 from jetbridge.virt.simulated.state import Domain, MachineState, write
 from jetbridge.virt.simulated.sysfs import SimulatedHostFiles
 from jetbridge.virt.simulated.tunnels import SimulatedTunnels
+from jetbridge.virt.simulated.uploads import SimulatedUploads
 from jetbridge.virt.simulated.volumes import SimulatedVolumes
 from jetbridge.virt.xml import parse_xml
 
@@ -108,6 +109,7 @@ class SimulatedConnection:
         self.exports = SimulatedExports(self.disks, self.firmware)
         self.rescues = SimulatedRescues(self.disks, machine)
         self.volumes = SimulatedVolumes(self.disks, None)
+        self.uploads = SimulatedUploads(self.disks, self.volumes)
 
     @property
     def host(self) -> str:

@@ -65,10 +65,14 @@ def merged(disk: Path) -> dict[str, Any]:
     return {"data": read_data(disk), "loaders": asdict(read_loaders(disk))}
 
 
-def write_image(disk: Path, target: Path) -> None:
-    """Write the disk's content as a raw image."""
+def as_image(disk: Path) -> bytes:
+    """Return the disk's content as a raw image."""
     content = _SNAPSHOT + read_data(disk).encode()
-    target.write_bytes(content + bytes(-len(content) % _SECTOR))
+    return content + bytes(-len(content) % _SECTOR)
+
+
+def write_image(disk: Path, target: Path) -> None:
+    target.write_bytes(as_image(disk))
 
 
 def disk_from_image(image: Path, target: Path, size_gb: int) -> Path:

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from contextlib import ExitStack
 from pathlib import Path
 
-from jetbridge.virt.exports import DiskFile, Exports, Source
-from jetbridge.virt.simulated.disks import disk_from_image, write_image
+from jetbridge.virt.exports import DiskFile, ExportRequest, Exports, OpenFile, Source
+from jetbridge.virt.simulated.disks import as_image, disk_from_image, write_image
 from jetbridge.virt.storage import ImageFile, Progress
 
 
@@ -20,6 +21,27 @@ class SimulatedExports(Exports):
         self, domain: str, sources: Sequence[Source], staging: Path, on_started: Callable[[], None], progress: Progress
     ) -> list[DiskFile]:
         files = [file for each in sources for file in self._files_of_stopped_guest(each, staging)]
+        on_started()
+        return files
+
+    def _can_stream(self) -> bool:
+        return True
+
+    def _stream_stopped_guest(self, source: Source, opened: ExitStack, progress: Progress) -> OpenFile:
+        assert source.path is not None
+        content = as_image(source.path)
+        return source.member("raw", len(content), self._disks.virtual_size(source.path)), [content]
+
+    def _stream_running_guest(
+        self,
+        request: ExportRequest,
+        sources: Sequence[Source],
+        min_free_mb: int | None,
+        opened: ExitStack,
+        on_started: Callable[[], None],
+        progress: Progress,
+    ) -> list[OpenFile]:
+        files = [self._stream_stopped_guest(each, opened, progress) for each in sources]
         on_started()
         return files
 
