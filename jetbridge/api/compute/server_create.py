@@ -106,12 +106,14 @@ class Plan:
     cds: Cds = NO_CDS
     hardware_version: int = LATEST
     has_new_efi_loader: bool = False
+    upload: dict[str, str] | None = None
 
 
-def plan(call: Call, body: CreateServer, grown: Flavor | None = None) -> Plan:
+def plan(call: Call, body: CreateServer, grown: Flavor | None = None, unstored: Image | None = None) -> Plan:
     """Validate the request, without changing anything. Raises ``Invalid``, ``NotFound`` or ``Forbidden``.
 
-    ``grown`` is an import's copy of the requested flavor, whose root disk may be larger.
+    ``grown`` is an import's copy of the requested flavor, whose root disk may be larger. ``unstored`` replaces the
+    requested image if a restore brings the root disk itself.
     """
     new = body.server
     check_new_server(new, call.version)
@@ -125,7 +127,7 @@ def plan(call: Call, body: CreateServer, grown: Flavor | None = None) -> Plan:
         check_shares(conn, call.context.project, hints)
         if destination.zone is not None:
             require_zone(conn, destination.zone, destination.host)
-    disks = block_devices.resolve(call, new, flavor)
+    disks = block_devices.resolve(call, new, flavor, unstored)
     if flavor.root_gb == 0 and not disks.flavor.volume_backed:
         call.require("os_compute_api:servers:create:zero_disk_flavor")
     flavor, image = disks.flavor, disks.image
@@ -206,6 +208,7 @@ def create(
             call.context,
             stored,
             imported=planned.imported,
+            upload=planned.upload,
             binds_arqs=bool(requested_profiles(sample)),
             may_wait=may_wait,
         )
