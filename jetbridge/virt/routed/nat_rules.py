@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from jetbridge.model.host_network import BRIDGE, LocalPort, NetworkState
+from jetbridge.model.guest_names import responder_address
+from jetbridge.model.host_network import BRIDGE, LocalNetwork, LocalPort, NetworkState
 from jetbridge.virt.routed.syntax import OURS, Chains, set_of
 
 REMOTE_FLOATING = "remote_floating"
@@ -24,8 +25,11 @@ def remote_floating(state: NetworkState) -> frozenset[str]:
     return frozenset(f"{floating} : {address}" for floating, address in fixed.items())
 
 
-def chains(floating: Sequence[LocalPort], lans: Mapping[str, str], privileged: Sequence[str]) -> Chains:
+def chains(
+    local: LocalNetwork, floating: Sequence[LocalPort], lans: Mapping[str, str], privileged: Sequence[str]
+) -> Chains:
     """``lans`` has the device of each floating IP. ``privileged`` matches the connections that keep a low source port."""
+    dns = f"ip daddr {local.gateway} meta l4proto {{ tcp, udp }} th dport 53"
     inbound = [f"ip daddr {port.floating_ip} dnat ip to {port.address}" for port in floating]
     outbound = [
         f'ip saddr {port.address} oifname "{lans[str(port.floating_ip)]}" snat ip to {port.floating_ip}'
@@ -34,6 +38,8 @@ def chains(floating: Sequence[LocalPort], lans: Mapping[str, str], privileged: S
     return {
         "nat_prerouting": [
             "type nat hook prerouting priority -101;",
+            # The port stays 53, the only one for DNS that libvirt opens in the host's firewall.
+            f'iifname "{BRIDGE}" {dns} dnat ip to {responder_address(local.cidr)}',
             *inbound,
             # On the sender's host, so that the packet keeps its source and stays in WireGuard.
             f'iifname "{BRIDGE}" ip daddr != @machines dnat ip to ip daddr map @{REMOTE_FLOATING}',

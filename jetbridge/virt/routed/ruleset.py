@@ -84,7 +84,7 @@ def render(state: NetworkState, surroundings: Surroundings, marker: str) -> Rule
         **way_out_rules.chains(local, surroundings.private, surroundings.uplinks, surroundings.lans),
         **_host(local.gateway, local.openings),
         **_groups(ports, rules),
-        **nat_rules.chains(floating, surroundings.floating, way_out_rules.privileged(local, surroundings.lans)),
+        **nat_rules.chains(local, floating, surroundings.floating, way_out_rules.privileged(local, surroundings.lans)),
     }
     sets = {
         "ports": frozenset(port.address for port in ports),
