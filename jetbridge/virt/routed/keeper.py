@@ -104,8 +104,10 @@ class Keeper:
                     logger.info("The routed network has changed: %d ports here, %d in all, %d other hosts", *counts)
                     self._store.save(state, update)
             finally:  # a full disk must not keep a removed rule in force
-                self._enforce(state, lan, moved=wireguard.moved_peers(before, state))
-                flows.end_outdated(before, state, update)
+                try:
+                    self._enforce(state, lan, moved=wireguard.moved_peers(before, state))
+                finally:  # the next update no longer shows which addresses have changed hands
+                    flows.end_outdated(before, state, update)
         return True
 
     def restore(self) -> None:
