@@ -23,6 +23,7 @@ from jetbridge.compute import (
     restored_guests,
     space,
     store,
+    uploads,
     volume_copies,
     volume_records,
 )
@@ -240,8 +241,8 @@ class ComputeAgent:
             "list_consoles": partial(queries.list_consoles, self.host),
             "open_console": partial(queries.open_console, self.host),
             "open_export": partial(export.open_export, self.host),
-            "prepare_archive": self._archives.prepare,
-            "archive_state": self._archives.state,
+            **self._archives.handlers(),
+            **uploads.handlers(self.host),
             "find_missing_data": partial(missing_data.find, self.host),
             "open_tunnel": partial(queries.open_tunnel, self.host),
             "domain_xml": self._domain_xml,
@@ -313,6 +314,7 @@ class ComputeAgent:
     def _report_storage(self) -> None:
         lost_disks.report(self.host)
         self._group_notes.refresh()
+        uploads.tidy(self.host)
         space.report(self.host)
         volume_records.reconcile(self.host)
 
