@@ -11,8 +11,9 @@ from jetbridge.accelerator.bindings import ServerBindings
 from jetbridge.conductor import attachments, confirmations, orphans
 from jetbridge.conductor.operations.build import BuildSteps
 from jetbridge.conductor.operations.drain import move_servers
+from jetbridge.conductor.operations.find_host import FindHostSteps
 from jetbridge.conductor.operations.move import MoveSteps
-from jetbridge.conductor.operations.move_and_start import MoveAndStartSteps, reopen_pool, return_stranded, wake_copies
+from jetbridge.conductor.operations.move_and_start import MoveAndStartSteps, wake_copies
 from jetbridge.conductor.operations.turns import update_allocation
 from jetbridge.conductor.operations.volumes import Later, VolumeSteps
 from jetbridge.config.settings import Settings
@@ -64,6 +65,7 @@ class Conductor:
     def _runner(self) -> Runner:
         move = MoveSteps(self.settings, self.placement, self.snapshots)
         start = MoveAndStartSteps(self.settings, self.placement)
+        search = FindHostSteps(self.settings)
         hop_kind = HopKind.REST if uses_cinder(self.settings) else HopKind.LIBRARY
         volumes = VolumeSteps(self.volumes, self.later, self.hops, hop_kind, uses_cinder(self.settings))
         build = BuildSteps(self.settings, self.placement, self.bindings, volumes.create_before_wait)
@@ -82,8 +84,10 @@ class Conductor:
             "finish": move.finish,
             "drop-image": move.drop_image,
             "update-allocation": partial(update_allocation, self.placement),
+            "find-host": search.find_host,
+            "reschedule": search.reschedule,
+            "end-attempt": search.end_attempt,
             "begin-move": start.begin,
-            "reschedule": start.reschedule,
             "await-copy": start.await_copy,
             "allocate-disks": start.allocate_disks,
             "schedule-devices": start.schedule_devices,
@@ -110,8 +114,7 @@ class Conductor:
         """Resume operations whose message was lost or whose process died, enforce deadlines, and remove orphans."""
         database, down_time = self.database, self.settings.service_down_time
         self.skip_blocked_steps()
-        return_stranded(self._runner)
-        reopen_pool(self._runner, self.settings)
+        FindHostSteps(self.settings).review_waiting(self._runner)
         confirmations.confirm_overdue(database, self.settings.resize_confirm_window, down_time)
         for operation in self._runner.pending():
             self._runner.resume(operation, dead_owners)

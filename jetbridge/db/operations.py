@@ -84,11 +84,6 @@ def of_server(conn: Connection, instance_uuid: str) -> tuple[Operation, ...]:
     return _load(conn, _OF_SERVER, {"server": instance_uuid})
 
 
-def failed_since(conn: Connection, instance_uuid: str, since: datetime) -> tuple[Operation, ...]:
-    """Return the operations of a server that have failed since that time."""
-    return _load(conn, _OF_SERVER.where(_t.state == "failed", _t.heartbeat >= since), {"server": instance_uuid})
-
-
 def running(conn: Connection) -> tuple[Operation, ...]:
     """Return the operations whose current step a process is running."""
     return _load(conn, _ALL.where(_t.state == "running"))

@@ -21,6 +21,7 @@ from jetbridge.model.claim import LIVE_ROLES
 from jetbridge.model.operation import UNFINISHED
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.workflow import CLAIM, FOLLOW, SELECT_HOST, STEPS_BEFORE_DEVICES, WAIT, WORKFLOWS
+from jetbridge.model.workflow.released import FIND_HOST
 
 BEFORE_CLAIM = (
     SELECT_HOST,
@@ -29,6 +30,7 @@ BEFORE_CLAIM = (
     "bind-arqs",
     CLAIM,
     "roll-back",
+    FIND_HOST,
     "schedule",
     "reserve",
     "claim-again",

@@ -87,7 +87,7 @@ def copy_seconds(size: Measurement, source: HostStorage, target: HostStorage, *,
 
 
 def retry_seconds(copy: float) -> float:
-    """Return how long a preempted server waits for its own host after a failed move, whose copy takes ``copy`` seconds."""
+    """A public name of earlier releases. Operations now avoid a failed host for ``host_search.EXCLUSION_PERIOD``."""
     return max(3600, 10 * copy)
 
 

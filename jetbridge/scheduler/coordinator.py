@@ -20,6 +20,7 @@ from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import (
     aggregates,
     consumers,
+    host_failures,
     move_barriers,
     origins,
     providers,
@@ -106,6 +107,8 @@ def with_constraints(conn: Connection, spec: RequestSpec, settings: Settings) ->
     if spec.home is not None and spec.force_host is None:
         down_time, relay = settings.service_down_time, settings.console_relay_address
         found = replace(found, barriers=move_barriers.from_host(conn, spec.home, utcnow(), down_time, relay))
+    if failed := host_failures.hosts(conn, utcnow()):
+        found = replace(found, failed_hosts=failed)
     return replace(spec, constraints=found)
 
 

@@ -100,6 +100,7 @@ class Rank(NamedTuple):
     """The sort key of a host that passed the filters. Higher is better."""
 
     own_host: bool
+    is_reliable: bool
     has_traits: bool
     score: Score
 
@@ -185,7 +186,7 @@ def rank_hosts(
         best += islice(ranking, masks[max(masks)].bit_count())
         options.random.shuffle(best)
     best += islice(ranking, max(options.host_subset_size - len(best), 0))
-    subset = min(options.host_subset_size, len(best))
+    subset = min(options.host_subset_size, sum(rank.is_reliable == best[0][0].is_reliable for rank, _ in best))
     if subset > 1 and not best[0][0].own_host:
         best.insert(0, best.pop(options.random.randrange(subset)))
     yield from best
@@ -194,7 +195,7 @@ def rank_hosts(
 
 def _masks_by_rank(
     fleet: Fleet, results: Results, spec: RequestSpec, weighing: WeigherOptions, own_host: int
-) -> dict[tuple[bool, bool, Score], int]:
+) -> dict[tuple[bool, bool, bool, Score], int]:
     """Group the hosts by the fields of their ``Rank``. Plain tuples are cheaper, and there may be one per host."""
     weighed = [(each.weight, each.has_traits, mask) for each, mask in results.items() if each.weight is not None]
     group, members = spec.constraints.group, spec.constraints.members_by_host
@@ -209,12 +210,17 @@ def _masks_by_rank(
             for count, hosts in by_count.items()
             if (both := mask & hosts)
         ]
-    masks: dict[tuple[bool, bool, Score], int] = {}
+    masks: dict[tuple[bool, bool, bool, Score], int] = {}
+    failed = fleet.named(spec.constraints.failed_hosts)
     for score, (_, traits, mask) in zip(scores([each[0] for each in weighed], weighing), weighed, strict=True):
         if mask & own_host:
-            masks[True, traits, score] = mask & own_host
+            masks[True, True, traits, score] = mask & own_host
             mask &= ~own_host
-        key = False, traits, score
+        if mask & failed:
+            key = False, False, traits, score
+            masks[key] = masks.get(key, 0) | mask & failed
+            mask &= ~failed
+        key = False, True, traits, score
         masks[key] = masks.get(key, 0) | mask
     return masks
 
@@ -267,6 +273,8 @@ def _why_chosen(
     other, _ = runner_up
     if rank.own_host:
         weigher, phrase = "own_host", "would need a move to another host"
+    elif rank.is_reliable > other.is_reliable:
+        weigher, phrase = "failed_host", "has recently failed a server that then started elsewhere"
     elif rank.has_traits > other.has_traits:
         weigher, phrase = "traits", "has no card that is known to have the requested traits"
     else:

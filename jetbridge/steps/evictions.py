@@ -118,7 +118,7 @@ def evict_overdue(database: Database, bus: Bus, settings: Settings, source: str,
 def requeue(quotas: Quotas, settings: Settings, job: Job) -> None:
     """End a preempted server's release and begin its start in one transaction, so that a crash cannot lose its place.
 
-    After a failed move, it waits for its own host at first. Otherwise it could be copied again and again without running.
+    Once its moves have used up their attempts, it waits for its own host, or it could be copied again and again.
     """
     context, without_gpus = _context(job.server, Eviction.PREEMPTION), job.details.without_gpus
 

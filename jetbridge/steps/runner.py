@@ -206,6 +206,8 @@ class Runner:
         if cause is not None:
             part = job.current_part or (stored.step if WORKFLOWS[stored.kind].long else None)
             error = f"{error_text(cause)} (step {part})" if part else error_text(cause)
+            if details.error is None:
+                details.error_host = self.host
             details.error = ". Then: ".join(filter(None, (details.error, error)))
             details.error_code = details.error_code or type(cause).__name__
         advanced = workflows.at_step(conn, server, stored, details, name, job.result)

@@ -9,15 +9,19 @@ from dataclasses import replace
 from typing import Any
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import claims, mobility, request_specs, servers
+from jetbridge.db import claims, mobility, request_specs, servers, services
+from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
+from jetbridge.jsonform import from_json, to_json
 from jetbridge.model import states
 from jetbridge.model.context import RequestContext
 from jetbridge.model.footprint import reduced_like, restored
+from jetbridge.model.host_search import HostSearch
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, Server
-from jetbridge.model.workflow import CLAIM_AND_START, STOP_AND_RELEASE
+from jetbridge.model.workflow import CLAIM_AND_RESCUE, CLAIM_AND_START, STOP_AND_RELEASE
+from jetbridge.model.workflow.released import CLAIM_DISK_SPACE, END_ATTEMPT
 from jetbridge.pci.port import VnicType
 from jetbridge.quota.checks import Quotas
 from jetbridge.sessions import is_configured
@@ -63,11 +67,18 @@ def start_spec(
     new_spec = (
         reduced_like(current_spec, Footprint.WITHOUT_GPUS, current_spec) if without_gpus else restored(current_spec)
     )
+    return with_home(conn, server, settings, new_spec, stay=stay)
+
+
+def with_home(
+    conn: Connection, server: Server, settings: Settings, spec: RequestSpec, *, stay: bool = False
+) -> RequestSpec:
+    """Return the request as one that prefers the server's host, or is confined to it."""
     # NICs may have been attached or detached since the request was stored. Neutron's networks reach every host.
     nics = () if is_configured(settings, "neutron") else server.networks
     networks = tuple(nic.network for nic in nics if nic.vnic_type is VnicType.NORMAL)
     stays = stay or why_stay(conn, server, settings) is not None
-    return replace(new_spec, networks=networks, home=server.host, force_host=server.host if stays else None)
+    return replace(spec, networks=networks, home=server.host, force_host=server.host if stays else None)
 
 
 def begin_start(
@@ -97,5 +108,40 @@ def begin_start(
         "without_gpus": without_gpus,
         "preempted": preempted,
         "wait_seconds": wait_seconds,
+        "search": to_json(HostSearch(CLAIM_AND_START, stay)),
     }
     return workflows.begin(conn, context, server, CLAIM_AND_START, transition=transition, **details)
+
+
+def begin_disk_move(
+    conn: Connection,
+    context: RequestContext,
+    server: Server,
+    spec: RequestSpec,
+    action: states.Transition,
+    **details: Any,
+) -> Operation:
+    """Queue the move of a released server to a host with space for the disks of ``spec``, which it then has."""
+    details |= {"spec": request_specs.to_json(spec), "search": to_json(HostSearch(CLAIM_DISK_SPACE))}
+    transition = replace(action, task=states.MIGRATE.task)
+    return workflows.begin(conn, context, server, CLAIM_DISK_SPACE, transition=transition, **details)
+
+
+def searches_host(operation: Operation) -> bool:
+    return END_ATTEMPT in workflows.workflow_of(operation).steps
+
+
+def search_of(operation: Operation) -> HostSearch:
+    """Return the state of an operation that ``searches_host``."""
+    details = operation.details
+    if stored := details.get("search"):
+        return from_json(HostSearch, stored)
+    # Earlier releases stored none. They also confined a start that had moved, and a preempted one for a while.
+    is_confined = bool(details["spec"]["force_hosts"]) and not workflows.workflow_of(operation).copies_disks
+    goal = CLAIM_AND_RESCUE if details.get("rescue") else CLAIM_AND_START
+    return HostSearch(goal, stay=is_confined and not details.get("preempted"))
+
+
+def takes_servers(conn: Connection, host: str, down_time: int) -> bool:
+    agent = services.computes(conn, [host]).get(host)
+    return agent is not None and not agent.disabled and agent.is_alive(utcnow(), down_time)

@@ -23,8 +23,10 @@ from jetbridge.db import request_specs, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid, NotFound
 from jetbridge.identity.users import hash_password
+from jetbridge.jsonform import to_json
 from jetbridge.model import firmware
 from jetbridge.model.admission import resolve
+from jetbridge.model.host_search import HostSearch
 from jetbridge.model.image import Image
 from jetbridge.model.image_use import BOOT_FILES
 from jetbridge.model.operation import Operation
@@ -56,7 +58,11 @@ def rescue(call: Call, server_id: str, argument: Any) -> Response:
         require_unchanged(server, loaded)
         details: dict[str, Any] = {"rescue": asdict(request), "start_guest": server.vm_state is VmState.ACTIVE}
         if action.claims:
-            details |= {"spec": request_specs.to_json(_claim(call, conn, server)), "without_gpus": True}
+            details |= {
+                "spec": request_specs.to_json(_claim(call, conn, server)),
+                "without_gpus": True,
+                "search": to_json(HostSearch(str(action.kind))),
+            }
         servers.update(conn, server.uuid, admin_password=body.adminPass)
         return workflows.begin(conn, call.context, server, str(action.kind), **details)
 
@@ -77,7 +83,7 @@ def unrescue(call: Call, server_id: str, argument: Any) -> Response:
 
 
 def check_rescue(call: Call, server: Server) -> None:
-    """Raise if the quota or its host has no room for the CPUs and memory of a released server."""
+    """Raise if the quota or the hosts have no room for the CPUs and memory of a released server."""
     if (action := resolve("rescue", server)).claims:
         with call.services.database.read() as conn:
             spec = _claim(call, conn, server)
@@ -85,7 +91,7 @@ def check_rescue(call: Call, server: Server) -> None:
 
 
 def _claim(call: Call, conn: Connection, server: Server) -> RequestSpec:
-    spec = turns.start_spec(conn, server, call.services.settings, without_gpus=True, stay=True)
+    spec = turns.start_spec(conn, server, call.services.settings, without_gpus=True)
     need = resolve("rescue", server).needs.quota
     return admission.reserve_quota(conn, call.services.quotas, call.context, server, need, spec)
 

@@ -21,6 +21,7 @@ from jetbridge.model.disk import revert_advice
 from jetbridge.model.firmware import for_recreated_disk, in_effect, recorded, with_firmware
 from jetbridge.model.host_platform import platform_of
 from jetbridge.model.verdict import Selection
+from jetbridge.model.workflow.released import DEFINE_GUEST
 from jetbridge.steps.runner import Job
 
 
@@ -108,6 +109,8 @@ def _copy(host: AgentHost, job: Job, source_host: str | None) -> None:
     """A start cannot be reverted, so it may link the disks. Unlike a migration, it must never copy unencrypted."""
     old, new, is_start = job.source.server, job.target.server, not job.workflow.is_migration
     progress, share = guest.progress_of(host, job), volume_moves.disks_share(host, job)
+    # A released server's disk gets the size of a new flavor only at its next start, so the change can be undone.
+    root_gb = job.details.root_gb if DEFINE_GUEST in job.workflow.steps else new.flavor.root_gb
     disks.copy(
         host,
         job.context,
@@ -115,7 +118,7 @@ def _copy(host: AgentHost, job: Job, source_host: str | None) -> None:
         source_host,
         old.folder,
         new.folder,
-        new.flavor.root_gb,
+        root_gb,
         lambda percent: progress(percent * share),
         may_link=is_start,
         encrypted=is_start,

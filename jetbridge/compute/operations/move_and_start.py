@@ -24,7 +24,7 @@ ADDRESS_EVENT = "compute_change_address"
 def hand_over(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     """Put the firmware state into the guest folder, and unbind the ports, unless the guest has been edited by hand."""
     if edits := mobility.measure(host, job.source).manual_edits:
-        raise Conflict(f"The guest has {edits}, added by hand, so it can start only on its own host. Start it again")
+        raise Conflict(f"The guest has {edits}, added by hand, so it can start only on its own host")
     guest.shut_down(host, job, waits)
     job.commit(lambda conn: actions.start_event(conn, job.server.uuid, job.context.request_id, MOVE_EVENT))
 

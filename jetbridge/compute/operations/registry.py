@@ -111,6 +111,7 @@ def workflow_runner(
         "spawn": guest.spawn,
         "halt": partial(guest.halt, waits=waits),
         "restore": guest.spawn,
+        "define-guest": guest.spawn,
         "clean": _then_refresh(guest.clean, refresh_if_requested),
         "create-volume-file": volume_file.create,
         "extend-volume-file": volume_file.extend,

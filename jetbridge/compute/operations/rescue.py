@@ -47,7 +47,8 @@ def prepare(host: AgentHost, job: Job) -> None:
         )
 
     def forget_password(conn: Connection) -> None:
-        servers.update(conn, server.uuid, admin_password=None)
+        if job.details.search is None:  # else another host may need it, and ``end-attempt`` removes it
+            servers.update(conn, server.uuid, admin_password=None)
         job.complete(conn)
 
     host.database.write(forget_password)

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from uuid import uuid4
 
 from jetbridge.conductor.operations.build import MAX_LOST_CLAIMS
-from jetbridge.conductor.operations.move_and_start import hosts_to_avoid, wake_copies
+from jetbridge.conductor.operations.move_and_start import wake_copies
 from jetbridge.conductor.orphans import SOURCE, delete_image
 from jetbridge.config.settings import Settings
 from jetbridge.db import claims, compute_nodes, consumers, restore_holds, servers, shelved_firmware
@@ -53,7 +53,7 @@ class MoveSteps:
             "claim_uuid": target,
             "spec": details.spec,
             "held": current_allocation,
-            "exclude_hosts": details.failed_hosts + excluded_source + hosts_to_avoid(job),
+            "exclude_hosts": details.failed_hosts + excluded_source,
         }
         try:
             chosen = job.runner.bus.call(job.context, "scheduler", "select_move", request, source=SOURCE)
@@ -75,6 +75,8 @@ class MoveSteps:
                 **({details.source: current_allocation} if details.source else {}),
             },
             error=None,
+            error_code=None,
+            error_host=None,
         )
 
     def allocate(self, job: Job) -> None:

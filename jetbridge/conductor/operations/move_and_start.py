@@ -1,6 +1,6 @@
-"""The conductor's steps of a start that moves a released server to another host.
+"""The conductor's steps that move a released server to another host.
 
-The server moves as it is, with only its disks and ports. It then claims its devices on the new host as any start does,
+The server moves as it is, with only its disks and ports. A start then claims its devices on the new host,
 so they stay usable during the copy. Its old claim is kept until the guest runs.
 """
 
@@ -9,7 +9,6 @@ from __future__ import annotations
 import logging
 from collections import Counter, defaultdict
 from dataclasses import dataclass, replace
-from datetime import timedelta
 from functools import partial
 
 from jetbridge.conductor.operations.build import MAX_LOST_CLAIMS
@@ -20,21 +19,17 @@ from jetbridge.db import (
     compute_nodes,
     consumers,
     locks,
-    mobility,
     operations,
     queue,
     request_specs,
-    servers,
-    services,
     time_limits,
 )
-from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict, ServiceUnavailable, WaitEnded
+from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict, ServiceUnavailable
 from jetbridge.model.claim import Role
 from jetbridge.model.context import RequestContext
 from jetbridge.model.footprint import reduced_like
-from jetbridge.model.mobility import may_copy, retry_seconds
+from jetbridge.model.mobility import may_copy
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint
@@ -47,17 +42,15 @@ from jetbridge.model.workflow import (
     Allocation,
     is_deleting,
 )
+from jetbridge.model.workflow.released import MOVE_RELEASED
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.host_tree import server_resources
-from jetbridge.steps import turns, waiting, workflows
+from jetbridge.steps import turns, waiting
 from jetbridge.steps.runner import Job, Runner
 
 logger = logging.getLogger(__name__)
 
-_TARGET_LEFT = "the host that it was moving to is disabled or down. Start it again."
-
-FAILED_HOST_PERIOD = timedelta(days=1)
-"""For this long after a failed move, the server's starts prefer other destinations."""
+_TARGET_LEFT = "The host that the server was moving to is disabled or down"
 
 
 @dataclass(frozen=True)
@@ -68,13 +61,8 @@ class MoveAndStartSteps:
     placement: PlacementClient
 
     def begin(self, job: Job) -> None:
-        """Turn a start for which the scheduler chose another host into a move. Keep only the disks allocated there."""
+        """Continue as a move, because the scheduler chose another host. Keep only the disks allocated there."""
         details, server, target = job.details, job.server, str(job.details.target)
-        with job.database.read() as conn:
-            must_stay = turns.why_stay(conn, server, self.settings) is not None
-        if must_stay:  # the reason has come up while the start waited
-            self.reschedule(job)
-            return
         chosen = replace(request_specs.from_json(details.spec), home=None)
         spec = reduced_like(chosen, Footprint.DISKS_ONLY, job.source.spec)
         with job.database.read() as conn:
@@ -82,25 +70,19 @@ class MoveAndStartSteps:
         client = self.placement.by(SOURCE, job.context, server.uuid)
         client.set_allocations({target: allocation}, server.project_id, server.user_id)
 
+        search = turns.search_of(job.operation)
+
         def write(conn: Connection) -> None:
             job.continue_as(
                 conn,
-                MOVE_AND_START,
+                MOVE_AND_START if search.goal == CLAIM_AND_START and not search.drain else MOVE_RELEASED,
                 spec=request_specs.to_json(spec),
                 allocations={**details.allocations, target: allocation},
                 has_token=False,  # it would not outlive the copy
                 waited=False,
             )
-            queue.set_claim(conn, server.uuid, details.uuid)  # the target claim will not hold what the queue promised
-
-        job.database.write(write)
-
-    def reschedule(self, job: Job) -> None:
-        """Begin the start again, because the disks cannot go to the chosen host."""
-
-        def write(conn: Connection) -> None:
-            spec = turns.start_spec(conn, job.server, self.settings, without_gpus=job.details.without_gpus)
-            job.continue_as(conn, CLAIM_AND_START, spec=request_specs.to_json(spec))
+            if chosen.footprint is not Footprint.DISKS_ONLY:  # the target claim will not hold what the queue promised
+                queue.set_claim(conn, server.uuid, details.uuid)
 
         job.database.write(write)
 
@@ -130,8 +112,8 @@ class MoveAndStartSteps:
             raise NoValidHost(reason="The new host refused the claim")
         with job.database.read() as conn:
             spec = turns.start_spec(conn, job.server, self.settings, without_gpus=details.without_gpus, stay=True)
-            if not _takes_servers(conn, host, self.settings.service_down_time):
-                raise WaitEnded(reason=_TARGET_LEFT)
+            if not turns.takes_servers(conn, host, self.settings.service_down_time):
+                raise NoValidHost(_TARGET_LEFT)
         job.commit(lambda conn: consumers.record(conn, details.uuid))
         client = self.placement.by(SOURCE, job.context, uuid)
         client.delete_allocations(details.uuid)
@@ -159,6 +141,8 @@ class MoveAndStartSteps:
             allocations={**details.allocations, details.uuid: chosen["allocation"]},
             attempts=details.attempts + 1,
             error=None,
+            error_code=None,
+            error_host=None,
         )
 
     def finish(self, job: Job) -> None:
@@ -188,85 +172,11 @@ class MoveAndStartSteps:
                 client.delete_allocations(consumer)
 
 
-def hosts_to_avoid(job: Job) -> list[str]:
-    """Return the hosts to which the server has recently failed to move, if this start has room without them.
-
-    Packing would otherwise choose the same broken host at every attempt. A request from the queue has its host already.
-    """
-    details, uuid = job.details, job.server.uuid
-    spec = request_specs.from_json(details.spec)
-    if spec.home is None or spec.force_host is not None or details.waited:
-        return []
-    with job.database.read() as conn:
-        failed = operations.failed_since(conn, uuid, utcnow() - FAILED_HOST_PERIOD)
-    moves = (each.details for each in failed if workflows.workflow_of(each).copies_disks)
-    hosts = sorted({move["target_host"] for move in moves if not move.get("cancelled")} - {None, spec.home})
-    if not hosts:
-        return []
-    excluded = details.failed_hosts + hosts
-    request = {"server_uuid": uuid, "spec": details.spec, "exclude_hosts": excluded, "may_wait": False}
-    reply = job.runner.bus.call(job.context, "scheduler", "check_move", request, source=SOURCE)
-    return [] if reply["refusal"] else hosts
-
-
 def wake_copies(runner: Runner) -> None:
     """Let the operations that wait for their turn to copy check again. The periodic pass does so too."""
     for operation in runner.pending():
         if operation.step == AWAIT_COPY:
             runner.send(RequestContext.from_message(operation.details["context"]), operation)
-
-
-def return_stranded(runner: Runner) -> None:
-    """End the wait of each moved server whose new host can no longer take it. The server then returns."""
-    with runner.database.read() as conn:
-        stranded = [
-            each
-            for each in operations.unfinished(conn)
-            if waiting.waits_in_queue(each)
-            and (host := each.details["target_host"])
-            and not _takes_servers(conn, host, runner.service_down_time)
-        ]
-    for each in stranded:
-        error = WaitEnded(reason=_TARGET_LEFT)
-        give_up = partial(waiting.give_up, server_uuid=each.instance_uuid, operation_id=each.id, error=error)
-        if operation := runner.database.write(give_up):
-            runner.send(RequestContext.from_message(operation.details["context"]), operation)
-
-
-def reopen_pool(runner: Runner, settings: Settings) -> None:
-    """Let each preempted server that has waited long for its own host, as after a failed move, use the others again."""
-    with runner.database.read() as conn:
-        due = [each for each in operations.unfinished(conn) if _may_move_again(conn, each, settings)]
-
-    def write(conn: Connection, seen: Operation) -> Operation | None:
-        server, operation = workflows.load(conn, seen)
-        if not _may_move_again(conn, operation, settings):
-            return None
-        spec = turns.start_spec(conn, server, settings, without_gpus=operation.details["without_gpus"])
-        operations.save(conn, replace(operation, details={**operation.details, "spec": request_specs.to_json(spec)}))
-        return waiting.resume(conn, server.uuid, operation.id)
-
-    for each in due:
-        if operation := runner.database.write(partial(write, seen=each)):
-            runner.send(RequestContext.from_message(operation.details["context"]), operation)
-
-
-def _may_move_again(conn: Connection, operation: Operation, settings: Settings) -> bool:
-    details, waited = operation.details, (utcnow() - operation.created_at).total_seconds()
-    if not (waiting.waits_in_queue(operation) and details.get("preempted")) or details["target_host"]:
-        return False
-    if waited < retry_seconds(0) or request_specs.from_json(details["spec"]).force_host is None:
-        return False
-    server = servers.get(conn, operation.instance_uuid, deleted_too=True)
-    if is_deleting(server) or turns.why_stay(conn, server, settings) is not None:
-        return False
-    copies = mobility.copy_seconds(conn, server, services.hosts_of(conn, services.COMPUTE))
-    return waited >= retry_seconds(max(copies.values(), default=0))
-
-
-def _takes_servers(conn: Connection, host: str, down_time: int) -> bool:
-    agent = services.computes(conn, [host]).get(host)
-    return agent is not None and not agent.disabled and agent.is_alive(utcnow(), down_time)
 
 
 def _hosts_of(operation: Operation) -> set[str]:

@@ -10,7 +10,7 @@ from jetbridge.errors import PlacementConflict
 from jetbridge.model.capacity import disk_gb
 from jetbridge.model.claim import Claim
 from jetbridge.model.server import Footprint
-from jetbridge.model.workflow import Allocation, is_deleting
+from jetbridge.model.workflow import Allocation, Details, is_deleting
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.host_tree import server_resources
 from jetbridge.steps.runner import Job
@@ -25,7 +25,7 @@ def update_allocation(placement: PlacementClient, job: Job) -> None:
     by_consumer: dict[str, Allocation] = {details.target: {}} if details.target else {}
     if claim is not None and not is_deleting(server):
         scheduled = details.allocations.get(str(details.target))
-        if scheduled and request_specs.from_json(details.spec).footprint is claim.spec.footprint:
+        if scheduled and _has_claimed(details, claim):
             by_consumer[server.uuid] = scheduled
         elif claim.spec.footprint is not Footprint.FULL:
             by_consumer[server.uuid] = _remaining_allocation(job, claim, client.allocations(server.uuid).by_provider)
@@ -38,6 +38,12 @@ def update_allocation(placement: PlacementClient, job: Job) -> None:
         logger.error("Placement refused the allocation of server %s; its host will restore it: %s", server.uuid, error)
         for consumer in by_consumer:
             client.delete_allocations(consumer)
+
+
+def _has_claimed(details: Details, claim: Claim) -> bool:
+    """Return whether the claim holds what the scheduler has chosen."""
+    chosen, held = request_specs.from_json(details.spec), claim.spec
+    return (details.target_host, chosen.footprint, chosen.flavor) == (claim.host, held.footprint, held.flavor)
 
 
 def _with_claimed_disk(job: Job, claim: Claim, before: Allocation) -> Allocation:

@@ -25,6 +25,16 @@ builds = Table(  # operations of every kind
     Index("ix_builds_state", "state", "host"),  # few operations are running, and finished ones accumulate
 )
 
+host_failures = Table(  # a server failed to start on the host, and then started elsewhere
+    "host_failures",
+    metadata,
+    Column("id", Integer, primary_key=True),
+    Column("host", short_text(255), nullable=False),
+    Column("failed_at", moment(), nullable=False),
+    Column("instance_uuid", short_text(36), nullable=False),
+    Column("error", long_text(), nullable=False),
+)
+
 instance_actions = Table(
     "instance_actions",
     metadata,

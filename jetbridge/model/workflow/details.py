@@ -92,6 +92,8 @@ class Details:
     allocation_before: Allocation | None = None  # in Placement, before an exchange of cards that has not ended
     wait_seconds: int | None = None  # of a start or unshelve, in the queue. None: as its flavor's copy says
     upload: dict[str, str] | None = None  # the ``key`` and ``host`` of restored disks that replace an image
+    error_host: str | None = None  # the host whose step raised the first error
+    search: dict[str, Any] | None = None  # a ``HostSearch``
 
     def host_of(self, site: Site) -> str | None:
         return {

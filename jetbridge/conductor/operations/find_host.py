@@ -1,0 +1,184 @@
+"""The conductor's steps that find a released server a host, for a start, a rescue or a larger disk.
+
+find-host ─> schedule ─> claim on its own host, or move and claim ─> end-attempt
+    ^                                                                     │
+    └─────────── after a failure on that host, or after a move ───────────┘
+"""
+
+from __future__ import annotations
+
+import logging
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import Any
+
+from jetbridge import errors
+from jetbridge.conductor.operations.build import MAX_LOST_CLAIMS
+from jetbridge.config.settings import Settings
+from jetbridge.db import actions, host_failures, operations, request_specs, restores, servers, services
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.jsonform import from_json, to_json
+from jetbridge.model.context import RequestContext
+from jetbridge.model.host_search import HostFailure, HostSearch
+from jetbridge.model.operation import Operation
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Footprint, Server
+from jetbridge.model.workflow import MOVE_EVENT, Details
+from jetbridge.model.workflow.released import CLAIM_DISK_SPACE
+from jetbridge.pci.start_failures import MAX_ERROR_LENGTH, FailedStart
+from jetbridge.steps import turns, waiting
+from jetbridge.steps.runner import Job, Runner
+
+logger = logging.getLogger(__name__)
+
+RETRY_EVENT = "conductor_try_other_host"
+
+_FINAL_ERRORS = (errors.WaitEnded.__name__, restores.CANCELLED)
+
+
+@dataclass(frozen=True)
+class FindHostSteps:
+    settings: Settings
+
+    def find_host(self, job: Job) -> None:
+        """Build the next attempt's request from the server as it is now, and exclude the hosts that have failed."""
+        details, search, now = job.details, turns.search_of(job.operation), utcnow()
+        expired = search.expired(now)
+        search, excluded = search.without(expired), [host for host in details.failed_hosts if host not in expired]
+        if details.error and details.target_host and details.error_code != errors.ClaimLost.__name__:
+            search = search.after(HostFailure(details.target_host, now, _fault_of_target(details)))
+            excluded = list(dict.fromkeys([*excluded, details.target_host]))
+
+        def write(conn: Connection) -> None:
+            spec = request_specs.to_json(self._request(conn, job.server, details, search))
+            job.complete(conn, search=to_json(search), spec=spec, failed_hosts=excluded, target_host=None)
+
+        job.database.write(write)
+
+    def _request(self, conn: Connection, server: Server, details: Details, search: HostSearch) -> RequestSpec:
+        if search.drain is not None:
+            return replace(request_specs.from_json(search.drain), home=server.host)
+        if search.goal == CLAIM_DISK_SPACE:
+            return turns.with_home(conn, server, self.settings, request_specs.from_json(details.spec))
+        return turns.start_spec(conn, server, self.settings, without_gpus=details.without_gpus, stay=search.stay)
+
+    def reschedule(self, job: Job) -> None:
+        """Go back to ``find-host``, because the chosen host has refused the disks."""
+        search = turns.search_of(job.operation)
+        job.database.write(partial(job.continue_as, kind=CLAIM_DISK_SPACE if search.drain else search.goal))
+
+    def end_attempt(self, job: Job) -> None:
+        """Begin the next attempt, or let the operation end. The last one has succeeded or has been rolled back."""
+        details, server, search = job.details, job.server, turns.search_of(job.operation)
+
+        def write(conn: Connection) -> None:
+            _, stored = job.check(conn)
+            may_go_on = server.is_released and not stored.details.get("cancelled")
+            may_go_on = may_go_on and details.error_code not in _FINAL_ERRORS
+            if may_go_on and search.drain is not None:
+                resumed = to_json(replace(search, drain=None, drain_error=details.error))
+                _begin_attempt(conn, job, search.goal, search=resumed, error=None, error_code=None, attempts=0)
+            elif may_go_on and details.error is None and details.rescue:  # it has only moved so far
+                _begin_attempt(conn, job, search.goal)
+            elif may_go_on and details.error is not None and self._may_try_again(conn, job, search):
+                _note_retry(conn, job)
+                _begin_attempt(conn, job, search.goal)
+            else:
+                _record_outcome(conn, job, search)
+                job.complete(conn)
+
+        job.database.write(write)
+
+    def _may_try_again(self, conn: Connection, job: Job, search: HostSearch) -> bool:
+        """Return whether the attempt failed on a chosen host, and another one is left to try."""
+        details, server, down_time = job.details, job.server, self.settings.service_down_time
+        if details.target_host is None or server.host != details.source_host:
+            return False
+        # A rescue fails on the server's own host mostly because of its image.
+        if details.rescue and details.target_host == server.host and not _is_hypervisor_error(details):
+            return False
+        failed = {*details.failed_hosts, details.target_host}
+        if len(failed) >= self.settings.max_attempts or details.attempts >= MAX_LOST_CLAIMS:
+            return False
+        forced = self._request(conn, server, details, search).force_host
+        left = {forced} if forced else services.hosts_of(conn, services.COMPUTE)
+        if search.goal == CLAIM_DISK_SPACE:
+            left -= {server.host}
+        return any(turns.takes_servers(conn, host, down_time) for host in left - failed)
+
+    def review_waiting(self, runner: Runner) -> None:
+        """Schedule each waiting operation again whose hosts have changed in a way that the queue does not see."""
+        with runner.database.read() as conn:
+            parked = filter(waiting.waits_in_queue, operations.unfinished(conn))
+            outdated = [each for each in parked if turns.searches_host(each) and self._is_outdated(conn, each)]
+        for each in outdated:
+            resume = partial(waiting.resume, server_uuid=each.instance_uuid, operation_id=each.id)
+            if operation := runner.database.write(resume):
+                runner.send(RequestContext.from_message(operation.details["context"]), operation)
+
+    def _is_outdated(self, conn: Connection, operation: Operation) -> bool:
+        details, search = Details(**operation.details), turns.search_of(operation)
+        if details.target_host is not None:  # it has moved there, and waits for the devices
+            return not turns.takes_servers(conn, details.target_host, self.settings.service_down_time)
+        if search.expired(utcnow()):
+            return True
+        if search.stay or not details.spec["force_hosts"]:
+            return False
+        return turns.why_stay(conn, servers.get(conn, operation.instance_uuid, deleted_too=True), self.settings) is None
+
+
+def _begin_attempt(conn: Connection, job: Job, kind: str, **changes: Any) -> None:
+    """Continue as ``kind`` from the server's present host, without what the last attempt has left in the details."""
+    assert job.current is not None
+    servers.update(conn, job.server.uuid, progress=0)
+    fresh: dict[str, Any] = {
+        "source": job.current.uuid,
+        "source_host": job.current.host,
+        "target": None,
+        "released_host": None,
+        "allocations": {},
+        "shared": {},
+        "layout": "",
+        "waited": False,
+    }
+    job.continue_as(conn, kind, **fresh, **changes)
+
+
+def _note_retry(conn: Connection, job: Job) -> None:
+    uuid, request_id, details = job.server.uuid, job.context.request_id, job.details
+    actions.finish_events(conn, uuid, request_id, only=MOVE_EVENT, details="The server has returned to its host.")
+    actions.start_event(conn, uuid, request_id, RETRY_EVENT)
+    text = "The attempt on one host has failed, so another one is tried."
+    actions.finish_events(conn, uuid, request_id, only=RETRY_EVENT, details=text)
+    fields = {"request_id": request_id, "server": uuid}
+    logger.warning(
+        "The %s failed on %s, and tries another host: %s", job, details.target_host, details.error, extra=fields
+    )
+
+
+def _record_outcome(conn: Connection, job: Job, search: HostSearch) -> None:
+    """A server that runs proves its host, and that the hosts on which it failed were at fault."""
+    server, details = job.server, job.details
+    if details.rescue:  # it was kept for the next attempt
+        servers.update(conn, server.uuid, admin_password=None)
+    if details.error is not None or server.host is None:
+        return
+    for failure in search.blamed(server.host):
+        host_failures.record(conn, failure, server.uuid)
+    if server.footprint is Footprint.FULL:
+        host_failures.forget(conn, server.host)
+
+
+def _fault_of_target(details: Details) -> str | None:
+    """Return the error if the chosen host has reported it, with the cards that it tried."""
+    if details.error_host != details.target_host:
+        return None
+    starts = (from_json(FailedStart, each) for each in details.failed_starts)
+    cards = sorted({card for each in starts if each.host == details.target_host for card in each.likely})
+    error = str(details.error)[:MAX_ERROR_LENGTH]
+    return f"{error}. Cards tried: {', '.join(cards)}" if cards else error
+
+
+def _is_hypervisor_error(details: Details) -> bool:
+    return issubclass(getattr(errors, details.error_code or "", Exception), errors.HypervisorError)
