@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import enum
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
+from jetbridge.model.small_size import is_small
 from jetbridge.numa.topology import GuestTopology
 
 
@@ -42,6 +43,11 @@ class Claim:
     @property
     def live(self) -> bool:
         return self.role in LIVE_ROLES and not self.server.deleted
+
+    @property
+    def sized_server(self) -> Server:
+        """``server`` with the vCPUs and memory that its guest gets. A small size has fewer than its flavor."""
+        return replace(self.server, flavor=self.spec.flavor) if is_small(self.spec) else self.server
 
     @property
     def consumer(self) -> str:

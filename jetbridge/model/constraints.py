@@ -76,6 +76,7 @@ class Constraints:
     origin: Origin = Origin()
     tolerated_platforms: frozenset[HostPlatform] = frozenset()  # on these, unusable GPUs are no reason for a refusal
     failed_hosts: frozenset[str] = frozenset()  # chosen last: a server failed there, and then started elsewhere
+    device_needs: frozenset[tuple[int, int]] = frozenset()  # the vCPUs and MiB that flavors have for each device
 
     @property
     def volume_host(self) -> str | None:

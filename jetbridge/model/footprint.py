@@ -14,6 +14,7 @@ from jetbridge.model.flavor import Flavor
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import Omitted, RequestSpec
 from jetbridge.model.server import Footprint
+from jetbridge.model.small_size import is_small, shrunk, size_of
 from jetbridge.model.time_limit import LIMIT_KEY, MAX_KEY
 from jetbridge.pci.parsing import lenient_bool
 
@@ -92,12 +93,13 @@ def with_root_disk(spec: RequestSpec, size_gb: int) -> RequestSpec:
 
 
 def reduced_like(spec: RequestSpec, footprint: Footprint, held: RequestSpec) -> RequestSpec:
-    """Like ``reduced``, and keep the aliases and the device profile that the reduced spec ``held`` has kept."""
+    """Like ``reduced``, and keep the aliases, the device profile and the small size that the spec ``held`` has."""
     full, aliases = restored(spec), {each.alias_name for each in held.pci_requests}
     kept = [each.request_id for each in full.pci_requests if each.alias_name in aliases]
     if held.flavor.extra_specs.get(_PROFILE_KEY) == full.flavor.extra_specs.get(_PROFILE_KEY):
         kept += [each.requester_id for each in full.groups if _FLAVOR_PROFILE_GROUP.fullmatch(each.requester_id)]
-    return reduced(full, footprint, kept)
+    spec = reduced(full, footprint, kept)
+    return shrunk(spec, size_of(held.flavor)) if footprint is held.footprint and is_small(held) else spec
 
 
 def keeps_drive(held: RequestSpec) -> bool:

@@ -38,6 +38,7 @@ class HostSearch:
     failures: tuple[HostFailure, ...] = ()
     drain: dict[str, Any] | None = None
     drain_error: str | None = None
+    min_memory_mb: int = 0  # of a rescue image
 
     def after(self, failure: HostFailure) -> HostSearch:
         return replace(self, failures=(*self.failures, failure))

@@ -57,6 +57,7 @@ class RequestSpec:
     cds: Cds = NO_CDS
     added_shares: tuple[str, ...] = ()  # those of its shares that were requested after the server's first boot
     prefers_uefi: bool = False  # its build chooses UEFI if the host has it. Cleared once the disk has run
+    min_memory_mb: int = 0  # of a start without GPUs: what its images need, even in a small size
 
     @property
     def required_shares(self) -> frozenset[str]:

@@ -20,6 +20,7 @@ from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import (
     aggregates,
     consumers,
+    flavors,
     host_failures,
     move_barriers,
     origins,
@@ -36,8 +37,10 @@ from jetbridge.errors import JetbridgeError
 from jetbridge.model.context import RequestContext
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Footprint
 from jetbridge.model.server_group import SAME_HOST_HINT
 from jetbridge.model.share import requested_shares
+from jetbridge.model.small_size import sizes_per_device
 from jetbridge.model.verdict import Selection
 from jetbridge.placement.client import PlacementClient
 from jetbridge.reasons import Reason
@@ -107,6 +110,9 @@ def with_constraints(conn: Connection, spec: RequestSpec, settings: Settings) ->
     if spec.home is not None and spec.force_host is None:
         down_time, relay = settings.service_down_time, settings.console_relay_address
         found = replace(found, barriers=move_barriers.from_host(conn, spec.home, utcnow(), down_time, relay))
+    if spec.home is not None and spec.footprint is Footprint.WITHOUT_GPUS:
+        offered = flavors.find(conn, is_public=None, include_disabled=False)
+        found = replace(found, device_needs=sizes_per_device((*offered, spec.full_flavor)))
     if failed := host_failures.hosts(conn, utcnow()):
         found = replace(found, failed_hosts=failed)
     return replace(spec, constraints=found)

@@ -5,13 +5,15 @@ Call ``workflows.announce`` after the commit.
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import claims, mobility, request_specs, servers, services
+from jetbridge.db import claims, images, mobility, request_specs, servers, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
+from jetbridge.errors import NotFound
 from jetbridge.jsonform import from_json, to_json
 from jetbridge.model import states
 from jetbridge.model.context import RequestContext
@@ -60,14 +62,25 @@ def why_stay(conn: Connection, server: Server, settings: Settings) -> str | None
 
 
 def start_spec(
-    conn: Connection, server: Server, settings: Settings, *, without_gpus: bool = False, stay: bool = False
+    conn: Connection,
+    server: Server,
+    settings: Settings,
+    *,
+    without_gpus: bool = False,
+    stay: bool = False,
+    min_memory_mb: int = 0,
 ) -> RequestSpec:
-    """Return what the server must claim in order to start. It is confined to its host if it cannot move, or is to ``stay``."""
-    current_spec = request_specs.get(conn, server.uuid)
-    new_spec = (
-        reduced_like(current_spec, Footprint.WITHOUT_GPUS, current_spec) if without_gpus else restored(current_spec)
-    )
-    return with_home(conn, server, settings, new_spec, stay=stay)
+    """Return what the server must claim in order to start. It is confined to its host if it cannot move, or is to ``stay``.
+
+    Without GPUs, the scheduler may choose a small size, which has ``min_memory_mb`` and what the server's image needs.
+    """
+    held = request_specs.get(conn, server.uuid)
+    if not without_gpus:
+        return with_home(conn, server, settings, replace(restored(held), min_memory_mb=0), stay=stay)
+    with suppress(NotFound):  # it has been deleted, or is in Glance
+        min_memory_mb = max(min_memory_mb, images.get(conn, server.image_ref or "").min_ram)
+    spec = replace(reduced_like(held, Footprint.WITHOUT_GPUS, held), min_memory_mb=min_memory_mb)
+    return with_home(conn, server, settings, spec, stay=stay)
 
 
 def with_home(

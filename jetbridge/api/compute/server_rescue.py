@@ -50,8 +50,9 @@ def rescue(call: Call, server_id: str, argument: Any) -> Response:
     loaded, spec = load_for_workflow(call, server_id, "rescue")
     if body.adminPass is not None:
         hash_password(body.adminPass)  # refuses one that the host could not hash
-    request = _request(call, loaded, spec, body)
-    check_rescue(call, loaded)
+    image = _image(call, loaded, body.rescue_image_ref)
+    request = _request(call, loaded, spec, body, image)
+    check_rescue(call, loaded, image.min_ram)
 
     def write(conn: Connection) -> Operation:
         server, action, _ = admit(call, conn, loaded.uuid, "rescue")
@@ -59,9 +60,9 @@ def rescue(call: Call, server_id: str, argument: Any) -> Response:
         details: dict[str, Any] = {"rescue": asdict(request), "start_guest": server.vm_state is VmState.ACTIVE}
         if action.claims:
             details |= {
-                "spec": request_specs.to_json(_claim(call, conn, server)),
+                "spec": request_specs.to_json(_claim(call, conn, server, image.min_ram)),
                 "without_gpus": True,
-                "search": to_json(HostSearch(str(action.kind))),
+                "search": to_json(HostSearch(str(action.kind), min_memory_mb=image.min_ram)),
             }
         servers.update(conn, server.uuid, admin_password=body.adminPass)
         return workflows.begin(conn, call.context, server, str(action.kind), **details)
@@ -82,22 +83,21 @@ def unrescue(call: Call, server_id: str, argument: Any) -> Response:
     return Response(status_code=202)
 
 
-def check_rescue(call: Call, server: Server) -> None:
+def check_rescue(call: Call, server: Server, min_memory_mb: int = 0) -> None:
     """Raise if the quota or the hosts have no room for the CPUs and memory of a released server."""
     if (action := resolve("rescue", server)).claims:
         with call.services.database.read() as conn:
-            spec = _claim(call, conn, server)
+            spec = _claim(call, conn, server, min_memory_mb)
         require_fit(call, server, action, spec)
 
 
-def _claim(call: Call, conn: Connection, server: Server) -> RequestSpec:
-    spec = turns.start_spec(conn, server, call.services.settings, without_gpus=True)
+def _claim(call: Call, conn: Connection, server: Server, min_memory_mb: int) -> RequestSpec:
+    spec = turns.start_spec(conn, server, call.services.settings, without_gpus=True, min_memory_mb=min_memory_mb)
     need = resolve("rescue", server).needs.quota
     return admission.reserve_quota(conn, call.services.quotas, call.context, server, need, spec)
 
 
-def _request(call: Call, server: Server, spec: RequestSpec, body: Rescue) -> RescueRequest:
-    image = _image(call, server, body.rescue_image_ref)
+def _request(call: Call, server: Server, spec: RequestSpec, body: Rescue, image: Image) -> RescueRequest:
     if server.flavor.memory_mb < image.min_ram:
         raise Invalid(
             f"Image {image.id} needs min_ram={image.min_ram}, and the server has {server.flavor.memory_mb} MiB."

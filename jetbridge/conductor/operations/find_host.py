@@ -19,6 +19,7 @@ from jetbridge.db import actions, host_failures, operations, request_specs, rest
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.jsonform import from_json, to_json
+from jetbridge.model import small_size
 from jetbridge.model.context import RequestContext
 from jetbridge.model.host_search import HostFailure, HostSearch
 from jetbridge.model.operation import Operation
@@ -33,6 +34,7 @@ from jetbridge.steps.runner import Job, Runner
 logger = logging.getLogger(__name__)
 
 RETRY_EVENT = "conductor_try_other_host"
+SMALL_EVENT = "conductor_choose_small_size"
 
 _FINAL_ERRORS = (errors.WaitEnded.__name__, restores.CANCELLED)
 
@@ -61,7 +63,14 @@ class FindHostSteps:
             return replace(request_specs.from_json(search.drain), home=server.host)
         if search.goal == CLAIM_DISK_SPACE:
             return turns.with_home(conn, server, self.settings, request_specs.from_json(details.spec))
-        return turns.start_spec(conn, server, self.settings, without_gpus=details.without_gpus, stay=search.stay)
+        return turns.start_spec(
+            conn,
+            server,
+            self.settings,
+            without_gpus=details.without_gpus,
+            stay=search.stay,
+            min_memory_mb=search.min_memory_mb,
+        )
 
     def reschedule(self, job: Job) -> None:
         """Go back to ``find-host``, because the chosen host has refused the disks."""
@@ -158,7 +167,7 @@ def _note_retry(conn: Connection, job: Job) -> None:
 
 
 def _record_outcome(conn: Connection, job: Job, search: HostSearch) -> None:
-    """A server that runs proves its host, and that the hosts on which it failed were at fault."""
+    """Blame the hosts on which the server failed, clear the one on which it runs, and tell its owner of a small size."""
     server, details = job.server, job.details
     if details.rescue:  # it was kept for the next attempt
         servers.update(conn, server.uuid, admin_password=None)
@@ -168,6 +177,9 @@ def _record_outcome(conn: Connection, job: Job, search: HostSearch) -> None:
         host_failures.record(conn, failure, server.uuid)
     if server.footprint is Footprint.FULL:
         host_failures.forget(conn, server.host)
+    elif job.current is not None and small_size.is_small(job.current.spec):
+        text = small_size.notice(job.current.spec)
+        actions.note(conn, server.uuid, job.context.request_id, SMALL_EVENT, text, host=server.host, now=utcnow())
 
 
 def _fault_of_target(details: Details) -> str | None:

@@ -1,0 +1,104 @@
+"""The small sizes in which a server can run without its GPUs, and the rule that it must not lock one. Pure.
+
+A GPU is locked if it is free, but its host has too little memory or too few vCPUs left for a flavor that asks for it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from contextlib import suppress
+from dataclasses import replace
+from typing import NamedTuple
+
+from jetbridge.errors import Invalid
+from jetbridge.model.flavor import Flavor
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Footprint
+from jetbridge.pci.flavor import ALIAS_KEY, parse_alias_term
+
+
+class Size(NamedTuple):
+    vcpus: int
+    memory_mb: int
+
+
+SMALL_SIZES = (Size(2, 4096), Size(2, 2048))
+"""Largest first. The second fits beside a generated flavor on a host with less than 24 GiB."""
+
+_SIZE_KEYS = ("hw:cpu_", "hw:numa_", "hw:mem_page_size", "hw:emulator_threads_policy", "hw:locked_memory")
+"""The prefixes of the flavor keys that fit only the flavor's own vCPUs and memory."""
+_HOST_RESOURCES = ("VCPU", "PCPU", "MEMORY_MB", "DISK_GB")
+
+
+def size_of(flavor: Flavor) -> Size:
+    return Size(flavor.vcpus, flavor.memory_mb)
+
+
+def is_small(spec: RequestSpec) -> bool:
+    """Return whether the request runs its guest with other CPUs or less memory than its flavor has."""
+    if spec.omitted is None or spec.footprint is not Footprint.WITHOUT_GPUS:
+        return False
+    is_unpinned = spec.numa_topology is None and spec.omitted.numa_topology is not None
+    return is_unpinned or size_of(spec.flavor) != size_of(spec.full_flavor)
+
+
+def shrunk(spec: RequestSpec, size: Size) -> RequestSpec:
+    """Return a request without GPUs in at most this size, without pinned CPUs, NUMA nodes and huge pages."""
+    flavor = spec.flavor
+    small = replace(
+        flavor,
+        vcpus=min(flavor.vcpus, size.vcpus),
+        memory_mb=min(flavor.memory_mb, max(size.memory_mb, spec.min_memory_mb)),
+        extra_specs={key: value for key, value in flavor.extra_specs.items() if not key.startswith(_SIZE_KEYS)},
+    )
+    return replace(spec, flavor=small, numa_topology=None)
+
+
+def choices(spec: RequestSpec) -> list[RequestSpec]:
+    """Return the request in each size that it may take, largest first. Only a start without GPUs has several."""
+    found = [spec]
+    if spec.footprint is Footprint.WITHOUT_GPUS and spec.home is not None:
+        for small in (shrunk(spec, size) for size in SMALL_SIZES):
+            if is_small(small) and small != found[-1]:
+                found.append(small)
+    return found
+
+
+def notice(spec: RequestSpec) -> str:
+    """Tell the owner of a small server its size."""
+    vcpus, memory_mb = size_of(spec.flavor)
+    return (
+        f"The server runs in a small size, with {vcpus} vCPU{'s' * (vcpus > 1)} and {memory_mb} MiB of memory, because"
+        " its flavor's size would not fit or would keep a free GPU from being used."
+        " Its next start with GPUs has the full size."
+    )
+
+
+def sizes_per_device(flavors: Iterable[Flavor]) -> frozenset[Size]:
+    """Return what these flavors need of a host for each of their devices."""
+    counted = ((flavor, _device_count(flavor)) for flavor in flavors)
+    return frozenset(
+        Size(max(flavor.vcpus // count, 1), max(flavor.memory_mb // count, 1)) for flavor, count in counted if count
+    )
+
+
+def _device_count(flavor: Flavor) -> int:
+    """Return the number of the devices that the flavor has most of. A device profile counts as one."""
+    specs = flavor.extra_specs
+    counts = [int("accel:device_profile" in specs)]
+    with suppress(Invalid):  # no server can have such a flavor
+        counts += [count for _, count in parse_alias_term(specs[ALIAS_KEY])] if ALIAS_KEY in specs else []
+    for key, value in specs.items():
+        if key.startswith("resources") and not key.endswith(_HOST_RESOURCES) and value.isdecimal():
+            counts.append(int(value))
+    return max(counts)
+
+
+def locks_device(guest: Size, free: Size, free_devices: int, needs: Iterable[Size]) -> bool:
+    """Return whether fewer of a host's free devices could be used beside the guest, with any of these ``needs``."""
+    left = Size(free.vcpus - guest.vcpus, free.memory_mb - guest.memory_mb)
+
+    def usable(room: Size, need: Size) -> int:
+        return max(min(free_devices, room.vcpus // need.vcpus, room.memory_mb // need.memory_mb), 0)
+
+    return any(usable(left, need) < usable(free, need) for need in needs)
