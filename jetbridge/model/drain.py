@@ -24,3 +24,4 @@ class Move:
     nics: list[int]
     migration: int | None = None  # the operation's id
     is_volume: bool = False
+    own_operation: int | None = None  # the server's start or rescue, which moves it in place of a migration

@@ -10,7 +10,7 @@ from dataclasses import replace
 from typing import Any
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import claims, images, mobility, request_specs, servers, services
+from jetbridge.db import actions, claims, images, mobility, operations, request_specs, servers, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import NotFound
@@ -22,8 +22,8 @@ from jetbridge.model.host_search import HostSearch
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, Server
-from jetbridge.model.workflow import CLAIM_AND_RESCUE, CLAIM_AND_START, STOP_AND_RELEASE
-from jetbridge.model.workflow.released import CLAIM_DISK_SPACE, END_ATTEMPT
+from jetbridge.model.workflow import CLAIM_AND_RESCUE, CLAIM_AND_START, STOP_AND_RELEASE, WAIT_EVENT, Details
+from jetbridge.model.workflow.released import CLAIM_DISK_SPACE, DEFINE_GUEST, END_ATTEMPT, FIND_HOST, MOVE_RELEASED
 from jetbridge.pci.port import VnicType
 from jetbridge.quota.checks import Quotas
 from jetbridge.sessions import is_configured
@@ -138,6 +138,25 @@ def begin_disk_move(
     details |= {"spec": request_specs.to_json(spec), "search": to_json(HostSearch(CLAIM_DISK_SPACE))}
     transition = replace(action, task=states.MIGRATE.task)
     return workflows.begin(conn, context, server, CLAIM_DISK_SPACE, transition=transition, **details)
+
+
+def move_while_waiting(
+    conn: Connection, server: Server, operation: Operation, spec: dict[str, Any], parent: int
+) -> Operation:
+    """Move a server whose start waits in the queue to the host that ``spec`` names. The start then waits on.
+
+    If it has moved already, and waits for the devices there, give up its old disks instead.
+    """
+    details = replace(Details(**operation.details), parent=parent, waited=False)
+    details.search = to_json(replace(search_of(operation), drain=spec, drain_error=None))
+    actions.finish_events(conn, server.uuid, details.context["request_id"], only=WAIT_EVENT)
+    kind, step = (MOVE_RELEASED, DEFINE_GUEST) if details.target_host else (CLAIM_DISK_SPACE, FIND_HOST)
+    return workflows.go_to(conn, server, replace(operation, kind=kind), details, step)
+
+
+def host_search_of(conn: Connection, server: Server) -> Operation | None:
+    """Return the server's unfinished operation that ``searches_host``."""
+    return next(filter(searches_host, operations.unfinished(conn, instance_uuid=server.uuid)), None)
 
 
 def searches_host(operation: Operation) -> bool:

@@ -17,7 +17,7 @@ from jetbridge.api.compute.server_workflows import load_for_workflow, next_spec
 from jetbridge.api.jetbridge import unused_disks
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
-from jetbridge.db import claims, compute_nodes, operations, request_specs, servers
+from jetbridge.db import claims, compute_nodes, mobility, operations, request_specs, servers
 from jetbridge.db import services as service_rows
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound
@@ -26,7 +26,6 @@ from jetbridge.model.drain import Move
 from jetbridge.model.operation import UNFINISHED, Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.steps import gate, turns, workflows
-from jetbridge.steps.waiting import waits_in_queue
 from jetbridge.volume import drain as volume_drain
 
 DELEGATED_RULES = (
@@ -121,12 +120,17 @@ def _plan(call: Call, host: str, confirmed: Mapping[str, str] | None = None) -> 
         retained_disks = unused_disks.retained(conn, host)
         on_host = {claim.server.uuid: claim.server for claim in host_claims if claim.role is not Role.RETAINED}
         departed = servers.get_many(conn, (confirmed or {}).keys() - on_host.keys())
-    specs, blocked = {}, []
+    specs, leaving, blocked = {}, [], []
     for server in on_host.values():
         try:
-            _require_no_pending_move(server, host)
-            _require_no_waiting_start(call, server)
-            specs[server.uuid] = next_spec(call, *load_for_workflow(call, server.uuid, "migrate"))
+            is_starting, chosen = _own_move(call, server, host)
+            if not is_starting:
+                _require_no_pending_move(server, host)
+            loaded = load_for_workflow(call, server.uuid, "migrate-while-starting" if is_starting else "migrate")
+            if chosen is None:
+                specs[server.uuid] = next_spec(call, *loaded)
+            else:
+                leaving.append(_move(server, chosen))
         except (Conflict, Forbidden, Invalid, NotFound) as error:
             blocked.append(_move(server, reason=error.message))
     request = {"host": host, "specs": [request_specs.to_json(spec) for spec in specs.values()]}
@@ -144,7 +148,7 @@ def _plan(call: Call, host: str, confirmed: Mapping[str, str] | None = None) -> 
     for disk in retained_disks:
         reason = f"Its old disk {disk.id} is still on {host}. {disk.advice}"
         blocked.append(_move(owners[str(disk.server)], reason=reason))
-    return [*moves, *blocked]
+    return [*leaving, *moves, *blocked]
 
 
 def _plan_volumes(call: Call, host: str) -> list[Move]:
@@ -159,18 +163,16 @@ def _require_no_pending_move(server: Server, host: str) -> None:
         raise Conflict(f"An unfinished move holds resources on {host}. Retry when it has ended.")
 
 
-def _require_no_waiting_start(call: Call, server: Server) -> None:
-    """A migration would need the start to be cancelled, which costs its owner the place in the queue."""
+def _own_move(call: Call, server: Server, host: str) -> tuple[bool, str | None]:
+    """Return whether a start or rescue can move the server, and the other host that it has chosen, if any."""
     if not (server.is_released and server.task_state):
-        return
+        return False, None
     with call.services.database.read() as conn:
-        waits = any(map(waits_in_queue, operations.unfinished(conn, instance_uuid=server.uuid)))
-        may_move = turns.why_stay(conn, server, call.services.settings) is None
-    if waits and may_move:
-        raise Conflict(
-            "It waits in the queue, and leaves a disabled host by itself when its turn comes. To move it sooner, run"
-            f" `jetbridge queue --cancel {server.uuid}`, which loses its place, and repeat the drain."
-        )
+        own = turns.host_search_of(conn, server)
+        if own is None or mobility.has_drive(conn, server):
+            return False, None
+    hosts = own.details["target_host"], own.details["source_host"]
+    return True, next((each for each in hosts if each not in (None, host)), None)
 
 
 def _move(

@@ -1,5 +1,5 @@
 """The step of a drain, which migrates a host's servers one at a time and confirms each migration.
-It then moves the volumes and snapshots that are left.
+It then moves the volumes and snapshots that are left. A released server that is being started moves within that start.
 
 Each run continues from the stored moves, and returns its worker as soon as it has to wait for a migration.
 """
@@ -11,19 +11,20 @@ from operator import attrgetter
 from uuid import uuid4
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import operations, request_specs, servers, services
+from jetbridge.db import claims, operations, request_specs, servers, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.model import states
+from jetbridge.model.claim import Role
 from jetbridge.model.context import RequestContext
 from jetbridge.model.drain import Move
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import Details
-from jetbridge.steps import admission, gate, workflows
+from jetbridge.steps import admission, gate, turns, workflows
 from jetbridge.steps.runner import Job
-from jetbridge.steps.waiting import waits_in_queue
+from jetbridge.steps.waiting import resume, waits_in_queue
 from jetbridge.volume import drain as volume_drain
 
 ACTIVE_MOVE_STATES = ("moving", "confirming")
@@ -66,6 +67,8 @@ class _Drain:
                     queued = self._start(move)
                 elif move.state in ACTIVE_MOVE_STATES and move.is_volume:
                     volume_drain.check(self.conn, move)
+                elif move.state in ACTIVE_MOVE_STATES and move.own_operation is not None:
+                    queued = self._follow(move)
                 elif move.state in ACTIVE_MOVE_STATES:
                     queued = self._check_migration(move)
             except (Conflict, NotFound) as error:
@@ -82,21 +85,56 @@ class _Drain:
             host = str(self.details.source_host)
             return volume_drain.start(self.conn, self.context, move, host, self.operation_id, self.settings)
         host, server = str(self.details.source_host), servers.get_many(self.conn, [move.server]).get(move.server)
+        if server is not None and (own := turns.host_search_of(self.conn, server)) and self._has_claim_here(server):
+            move.state, move.own_operation = "moving", own.id
+            return self._follow(move)
         if server is None or server.host != host:
             move.state, move.reason = "skipped", f"it has already left {host}"
             return None
-        if host not in self.hosts_up:
-            raise Conflict(f"Host {host} is down. Repeat the drain when it is back, or evacuate the server.")
-        if not self._is_as_planned(move, server):
-            raise Conflict(
-                "Its flavor, image or NICs have changed since the plan, or it was released. Repeat the drain."
-            )
+        self._require_as_planned(move, server)
         admission.require(
             self.conn, admission.delegate_of(self.context), server, "migrate", self.settings.service_down_time
         )
         queued = workflows.begin(self.conn, self.context, server, "migration", spec=move.spec, parent=self.operation_id)
         move.state, move.migration, move.spec = "moving", queued.id, None
         return queued
+
+    def _follow(self, move: Move) -> Operation | None:
+        """Wait for the server's own operation to take it off the host. If that waits in the queue, move the server."""
+        assert move.own_operation is not None
+        server, own = workflows.load(self.conn, operations.get(self.conn, move.own_operation))
+        if not self._has_claim_here(server):
+            move.state, move.reason = ("skipped", "it was deleted") if server.deleted else ("moved", None)
+            return None
+        if own.state in IN_PROGRESS:
+            operations.save(self.conn, replace(own, details={**own.details, "parent": self.operation_id}))
+            return None
+        if not waits_in_queue(own):
+            if move.spec is None:
+                raise Conflict(f"{own.reason or 'It has stayed on the host'}. Repeat the drain.")
+            move.own_operation = None
+            return self._start(move)
+        if own.details["target_host"] == self.details.source_host:  # it returns, because the host is disabled
+            return resume(self.conn, server.uuid, own.id)
+        if own.details["target_host"] is not None:
+            return turns.move_while_waiting(self.conn, server, own, own.details["spec"], self.operation_id)
+        if move.spec is None:
+            raise Conflict(f"{turns.search_of(own).drain_error or 'Its move has failed'}. Repeat the drain.")
+        self._require_as_planned(move, server)
+        spec, move.spec = move.spec, None
+        return turns.move_while_waiting(self.conn, server, own, spec, self.operation_id)
+
+    def _has_claim_here(self, server: Server) -> bool:
+        held = (each for each in claims.of_server(self.conn, server) if each.role is not Role.RETAINED)
+        return any(each.host == self.details.source_host for each in held)
+
+    def _require_as_planned(self, move: Move, server: Server) -> None:
+        if (host := self.details.source_host) not in self.hosts_up:
+            raise Conflict(f"Host {host} is down. Repeat the drain when it is back, or evacuate the server.")
+        if not self._is_as_planned(move, server):
+            raise Conflict(
+                "Its flavor, image or NICs have changed since the plan, or it was released. Repeat the drain."
+            )
 
     def _is_as_planned(self, move: Move, server: Server) -> bool:
         spec = request_specs.get(self.conn, server.uuid)

@@ -77,6 +77,8 @@ ACTIONS: Mapping[str, Action] = {
     **{kind: _starts(kind) for kind in (CHANGE_FLAVOR, CHANGE_FIRMWARE)},
     **{kind: _starts(kind) for kind in (GROW_DISK, CHANGE_CD, CHANGE_SHARES)},
     "migrate": _starts("migration"),
+    # A drain moves a server within the server's own start.
+    "migrate-while-starting": Action(replace(WORKFLOWS["migration"].needs, overlap=Overlap.ANY)),
     # The other copy is deleted, so the one that stays must be reachable.
     "confirm": Action(replace(AT_ANY_TIME, rule=f"{SERVERS_RULE}:confirm_resize", host=Host.UP), states.CONFIRM),
     "revert": Action(replace(AT_ANY_TIME, rule=f"{SERVERS_RULE}:revert_resize", host=Host.OTHER_UP), states.REVERT),
