@@ -5,12 +5,13 @@ from __future__ import annotations
 import logging
 import re
 from collections.abc import Callable, Collection, Iterable
+from contextlib import suppress
 from dataclasses import asdict, dataclass, replace
 from functools import partial
 
 from jetbridge.compute import peers, relays, space, volume_files
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.errors import HypervisorError, JetbridgeError
+from jetbridge.errors import HypervisorError, JetbridgeError, NotSupported
 from jetbridge.limits import IMAGE_BYTES
 from jetbridge.model.context import RequestContext
 from jetbridge.model.network import is_loopback
@@ -44,14 +45,18 @@ def handle_open(host: AgentHost, context: RequestContext, payload: payloads.Open
     return relays.offer(host, lambda address, tls: serve(address, sparse, tls), may_encrypt=sparse)
 
 
-def handle_measure(host: AgentHost, context: RequestContext, payload: payloads.ExportDisks) -> replies.DiskUsage:
-    """Serve ``measure_disks``: tell the destination of a move how much space it needs."""
+def handle_measure(host: AgentHost, context: RequestContext, payload: payloads.MeasureDisks) -> replies.DiskUsage:
+    """Serve ``measure_disks``: tell a move's destination the space that it needs, or a flavor change the disks' sizes."""
     disks = host.connection.disks
-    return {
+    usage: replies.DiskUsage = {
         "bytes": sum(disks.measure(payload["storage"]).values()),
         "images": disks.measure_base(payload["storage"]),
         "volume_bytes": volume_files.allocated_by(host, payload["server_uuid"]),
     }
+    if payload.get("virtual_sizes"):
+        with suppress(NotSupported):  # an older agent
+            usage["virtual_sizes"] = disks.virtual_sizes(payload["storage"])
+    return usage
 
 
 def require_space_for_copy(host: AgentHost, context: RequestContext, server: Server, *, may_link: bool = False) -> None:
@@ -59,7 +64,7 @@ def require_space_for_copy(host: AgentHost, context: RequestContext, server: Ser
 
     The guest may be running. ``may_link`` is as for ``copy``.
     """
-    request = payloads.ExportDisks(server_uuid=server.uuid, storage=server.folder)
+    request = payloads.MeasureDisks(server_uuid=server.uuid, storage=server.folder)
     if server.host == host.name:
         usage: Payload = handle_measure(host, context, request)
     else:

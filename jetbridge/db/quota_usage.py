@@ -128,14 +128,15 @@ def reserve(conn: Connection, server: Server, request_id: str, amounts: Mapping[
 
 
 def grown_disks(conn: Connection, project_id: str) -> dict[str, int]:
-    """Return the GiB by which each root disk exceeds its flavor's. Until a resize is confirmed, the larger amount counts."""
+    """Return the GiB by which each root disk exceeds its flavor's. During a move, the larger amount counts."""
     flavor, marker = instance_extra.c.flavor, '"grown_gb":'
     own = sa.select(_i.uuid, flavor).join_from(instances, instance_extra, instance_extra.c.instance_uuid == _i.uuid)
     rows = conn.execute(own.where(_OF_PROJECT, flavor.contains(marker)), {"project": project_id})
     found = {uuid: flavor_from_text(text).grown_gb for uuid, text in rows}
-    outgoing = sa.select(_i.uuid, _c.request_spec).join_from(instances, claims, _c.instance_uuid == _i.uuid)
-    outgoing = outgoing.where(_OF_PROJECT, _c.role == Role.OUTGOING.value, _c.request_spec.contains(marker))
-    for uuid, text in conn.execute(outgoing, {"project": project_id}):
+    moving = sa.select(_i.uuid, _c.request_spec).join_from(instances, claims, _c.instance_uuid == _i.uuid)
+    roles = Role.INCOMING.value, Role.OUTGOING.value
+    moving = moving.where(_OF_PROJECT, _c.role.in_(roles), _c.request_spec.contains(marker))
+    for uuid, text in conn.execute(moving, {"project": project_id}):
         found[uuid] = max(found.get(uuid, 0), from_json(decoded(text)).flavor.grown_gb)
     return found
 

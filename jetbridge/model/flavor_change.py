@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import math
+from collections.abc import Mapping
 from dataclasses import replace
 
 from jetbridge.errors import Invalid
@@ -10,6 +12,7 @@ from jetbridge.model.footprint import reduced, restored
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint
+from jetbridge.model.space import GIB
 from jetbridge.pci.request import PciRequest
 
 _PROFILE_KEY = "accel:device_profile"
@@ -40,6 +43,19 @@ def with_disks_of(old: Flavor, new: Flavor) -> Flavor:
                 f" Choose one with at least {old_gb} GiB."
             )
     return new
+
+
+def has_smaller_disk(new: Flavor, old: Flavor) -> bool:
+    return 0 < new.root_gb < old.root_disk_gb or new.ephemeral_gb < old.ephemeral_gb
+
+
+def as_on_disk(flavor: Flavor, sizes: Mapping[str, int]) -> Flavor:
+    """Return a server's flavor without the growth that its disks have yet to get. ``sizes`` are their bytes, by role."""
+    if "root" in sizes and flavor.root_gb and not flavor.grown_gb:
+        flavor = replace(flavor, root_gb=min(flavor.root_gb, math.ceil(sizes["root"] / GIB)))
+    if sizes:
+        flavor = replace(flavor, ephemeral_gb=min(flavor.ephemeral_gb, math.ceil(sizes.get("ephemeral", 0) / GIB)))
+    return flavor
 
 
 def keeping_devices(wanted: RequestSpec, held: RequestSpec) -> RequestSpec:

@@ -1,21 +1,21 @@
-"""The action that gives a released server another flavor. Nothing is copied, and its next start claims the new devices.
+"""The action that gives a released server another flavor. Its next start claims the new devices.
 
 The flavor is replaced in the request's transaction. The workflow only updates Placement and the server's note, and the
-host grows the disks at the next start.
+host grows the disks at the next start. If the host has no space for them, the server moves, and gets the flavor there.
 """
 
 from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import replace
-from functools import partial
 from typing import Any
 
 from fastapi import Response
 
 from jetbridge.api import fields
-from jetbridge.api.agents import SOURCE, wait_for_end
+from jetbridge.api.agents import SOURCE, call_agent, wait_for_end
 from jetbridge.api.call import Call
+from jetbridge.api.compute import disk_space
 from jetbridge.api.compute.action_arguments import parse_argument
 from jetbridge.api.compute.fit_check import require_fit
 from jetbridge.api.compute.server_create import requested_flavor
@@ -32,7 +32,7 @@ from jetbridge.model.admission import resolve
 from jetbridge.model.capacity import capacity_refusals, disk_gb
 from jetbridge.model.claim import Claim
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.flavor_change import keeping_devices, with_disks_of
+from jetbridge.model.flavor_change import as_on_disk, has_smaller_disk, keeping_devices, with_disks_of
 from jetbridge.model.footprint import restored
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
@@ -57,22 +57,25 @@ def change_flavor(call: Call, server_id: str, argument: Any) -> Response:
 def adopt_flavor(call: Call, server_id: str, flavor: Flavor) -> None:
     """Give a released server the flavor that it got after the backup. The restored database may lack that flavor."""
     server, held = load_for_workflow(call, server_id, CHANGE_FLAVOR)
-    _store(call, server, keeping_devices(next_spec(call, server, held, flavor=flavor), held))
+    _store(call, server, keeping_devices(next_spec(call, server, held, flavor=flavor), held), may_move=False)
 
 
-def _store(call: Call, loaded: Server, spec: RequestSpec) -> None:
+def _store(call: Call, loaded: Server, spec: RequestSpec, *, may_move: bool = True) -> None:
     def write(conn: Connection) -> Operation:
         assert loaded.compute_node_id is not None
         compute_nodes.lock(conn, loaded.compute_node_id)
         server, *_ = admit(call, conn, loaded.uuid, CHANGE_FLAVOR)
         require_unchanged(server, loaded)
-        claim = _claim_with_space(call, conn, server, spec)
+        claim = claims.current(conn, server)
+        assert claim is not None
+        disk_space.require_space(conn, claim, spec.flavor, f"the disks of flavor {spec.flavor.name}")
+        gate.require_request(conn, call.services.quotas, server, spec)
         operation = workflows.begin(conn, call.context, server, CHANGE_FLAVOR)
         claims.resize(conn, replace(claim, spec=spec))
         servers.set_flavor(conn, server.uuid, spec.full_flavor)
         return operation
 
-    operation = gate.write(call.services.database, call.services.bus, call.context, CHANGE_FLAVOR, write)
+    operation = disk_space.in_place_or_elsewhere(call, loaded, CHANGE_FLAVOR, spec, write, may_move=may_move)
     if workflows.announce(call.services.bus, call.context, operation, SOURCE) is None:
         wait_for_end(call, operation)  # so that a start can follow at once
 
@@ -81,20 +84,27 @@ def advice(call: Call, server_id: str, flavor_id: str) -> str:
     """Return a sentence that suggests this action in place of a refused resize, if it would be accepted."""
     try:
         server, spec = _plan(call, server_id, flavor_id)
-        check = partial(_claim_with_space, call, server=server, spec=spec)
-        gate.check(call.services.database, call.services.bus, call.context, CHANGE_FLAVOR, check)
+        if not disk_space.has_space(call, server, CHANGE_FLAVOR, spec):
+            return ""
     except JetbridgeError:
         return ""
     return f" To change its flavor without a copy: `jetbridge change-flavor {server.uuid} {flavor_id}`."
 
 
-def new_flavor(call: Call, server: Server, flavor_id: str) -> Flavor:
-    """Return the server's copy of a flavor that the caller may use, and that its disks and image fit."""
+def new_flavor(call: Call, server: Server, flavor_id: str, *, may_undo_growth: bool = False) -> Flavor:
+    """Return the server's copy of a flavor that the caller may use, and that its disks and image fit.
+
+    With ``may_undo_growth``, a disk counts with the size of its file, which grows only at a released server's next start.
+    """
     with call.services.database.read() as conn:
         flavor = requested_flavor(call, conn, flavor_id)
     if flavor.root_gb == 0 and not server.flavor.volume_backed:
         call.require("os_compute_api:servers:create:zero_disk_flavor")
-    flavor = with_disks_of(server.flavor, flavor)
+    old = server.flavor
+    if may_undo_growth and has_smaller_disk(flavor, old):
+        payload = {"server_uuid": server.uuid, "storage": server.folder, "virtual_sizes": True}
+        old = as_on_disk(old, call_agent(call, server, "measure_disks", payload).get("virtual_sizes", {}))
+    flavor = with_disks_of(old, flavor)
     if server.image_ref:
         with suppress(NotFound):
             check_size(flavor, call.services.image_catalog.get(call.context, server.image_ref))
@@ -104,7 +114,7 @@ def new_flavor(call: Call, server: Server, flavor_id: str) -> Flavor:
 def _plan(call: Call, server_id: str, flavor_id: str) -> tuple[Server, RequestSpec]:
     """Return the server and its new request. Its present flavor is accepted too: that one's keys may have changed."""
     server, held = load_for_workflow(call, server_id, CHANGE_FLAVOR)
-    flavor = new_flavor(call, server, flavor_id)
+    flavor = new_flavor(call, server, flavor_id, may_undo_growth=True)
     spec = keeping_devices(next_spec(call, server, held, flavor=flavor), held)
     _require_same_machine(server.flavor, flavor, held)
     _require_eventual_start(call, server, spec)
@@ -141,20 +151,6 @@ def _require_eventual_start(call: Call, server: Server, spec: RequestSpec) -> No
     except Conflict as error:
         reason = error.message.partition(". ")[2].replace("The request does not wait, because it", "It")
         raise Conflict(f"Server {server.uuid} could never start with flavor {start.flavor.name}. {reason}") from error
-
-
-def _claim_with_space(call: Call, conn: Connection, server: Server, spec: RequestSpec) -> Claim:
-    """Return the server's claim. Raises ``Conflict`` if its host cannot spare the larger disks, or a reservation objects."""
-    claim = claims.current(conn, server)
-    assert claim is not None
-    if shortage := disk_shortage(conn, claim, spec.flavor):
-        raise Conflict(
-            f"The host of server {server.uuid} has no space for the disks of flavor {spec.flavor.name}:"
-            f" {shortage}. Choose a flavor with smaller disks."
-        )
-    gate.require_disk(conn, claim.host, disk_gb(spec.flavor) - disk_gb(claim.spec.flavor), server.uuid)
-    gate.require_request(conn, call.services.quotas, server, spec)
-    return claim
 
 
 def disk_shortage(conn: Connection, claim: Claim, flavor: Flavor) -> str | None:
