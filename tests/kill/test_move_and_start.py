@@ -18,7 +18,7 @@ from tests.system.volumes import Volume, check_attachments, check_no_copies, vol
 THERE = ["begin-move", "reserve", CONNECT, "hand-over", "await-copy", "transfer-disks", COPY_VOLUMES, "switch"]
 START = ["allocate-disks", "schedule-devices", "claim-devices", "start-guest"]
 BACK = ["give-back", "halt", RECALL_VOLUMES, "switch-back", "restore"]
-END = ["release", "clean", SETTLE, "finish-start"]
+END = ["release", "clean", SETTLE, "finish-start", "end-attempt"]
 # name: the call that fails on h2, killed steps, final status and host
 CASES = {
     "moved": (None, [*THERE, *START, *END], ("ACTIVE", "h2")),

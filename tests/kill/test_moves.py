@@ -51,8 +51,8 @@ def step_names(case):
 def test_the_cases_cover_every_step_of_every_long_workflow():
     """A step's ``site`` is where it runs. The same step name can run at several sites."""
     killed = {(name, WORKFLOWS[CASES[case][0]].steps[name].site) for case in CASES for name in step_names(case)}
-    # test_volume_files.py, test_move_and_start.py and test_rescue.py cover the others.
-    others = ("volume-", MOVE_AND_START, "rescue", "claim-and-rescue")
+    # test_volume_files.py, test_move_and_start.py, test_find_host.py and test_rescue.py cover the others.
+    others = ("volume-", MOVE_AND_START, "rescue", "claim-and-rescue", "claim-disk-space", "move-released")
     long = [each for kind, each in WORKFLOWS.items() if each.long and not kind.startswith(others)]
     assert killed == {
         (name, step.site)

@@ -15,8 +15,12 @@ from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, e
 # name: action, killed steps, final status and number of devices
 CASES = {
     "stop": ("os-stop", ["stop-guest", "give-back", "update-allocation"], ("SHUTOFF", 1)),
-    "start": ("os-start", ["schedule", "claim-again", "spawn", "update-allocation"], ("ACTIVE", 4)),
-    "failed-start": ("os-start", ["give-back", "update-allocation"], ("SHUTOFF", 1)),
+    "start": (
+        "os-start",
+        ["find-host", "schedule", "claim-again", "spawn", "update-allocation", "end-attempt"],
+        ("ACTIVE", 4),
+    ),
+    "failed-start": ("os-start", ["give-back", "update-allocation", "end-attempt", "find-host"], ("ACTIVE", 4)),
 }
 
 

@@ -2,6 +2,7 @@
 
 import pytest
 
+from jetbridge.model.mobility import STAY_KEY
 from jetbridge.model.workflow import RENEW, WAIT, WORKFLOWS
 from jetbridge.steps.observer import Moment
 from tests.kill.restarts import killed_at_each
@@ -13,10 +14,13 @@ from tests.system.moves import Guest, check_agreement, delete_all
 from tests.system.volumes import GPU, hosts
 
 RESCUE_STEPS = ("prepare-rescue", "start-rescue", "plug-disks")
-STEPS = {"rescue": RESCUE_STEPS, "claim-and-rescue": ("schedule", "claim-again", *RESCUE_STEPS, "update-allocation")}
+STEPS = {
+    "rescue": RESCUE_STEPS,
+    "claim-and-rescue": ("find-host", "schedule", "claim-again", *RESCUE_STEPS, "update-allocation", "end-attempt"),
+}
 ROLLBACK_STEPS = {
     "rescue": ("end-rescue", "power-on"),
-    "claim-and-rescue": ("end-rescue", "give-back", "update-allocation"),
+    "claim-and-rescue": ("end-rescue", "give-back", "update-allocation", "end-attempt"),
 }
 
 pytestmark = pytest.mark.parametrize("kind", STEPS)
@@ -26,7 +30,7 @@ pytestmark = pytest.mark.parametrize("kind", STEPS)
 def guest(killable, kind):
     killable.write_fleet(hosts())
     killable.start()
-    guest = Guest.boot(killable, GPU if kind == "rescue" else RELEASES)
+    guest = Guest.boot(killable, GPU if kind == "rescue" else RELEASES | {STAY_KEY: "true"})
     if kind == "claim-and-rescue":
         guest.do("os-stop")
     yield guest
@@ -42,7 +46,12 @@ def rescue_with_kills(guest, steps):
 
 @pytest.mark.ci
 def test_every_step_of_a_server_without_volumes_is_killed(kind):
-    assert {*STEPS[kind], *ROLLBACK_STEPS[kind]} == WORKFLOWS[kind].steps.keys() - {WAIT, RENEW, *VOLUME_STEPS}
+    assert {*STEPS[kind], *ROLLBACK_STEPS[kind]} == WORKFLOWS[kind].steps.keys() - {
+        WAIT,
+        RENEW,
+        "begin-move",
+        *VOLUME_STEPS,
+    }
 
 
 def test_a_rescue_that_is_killed_in_each_step_completes(guest, kind):

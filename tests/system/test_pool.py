@@ -138,6 +138,12 @@ def folders(guest):
     ]
 
 
+def drained(cloud, host):
+    """Return the state of each server in the host's drain."""
+    drain = cloud.client.get(f"{cloud.url}/jetbridge/v1/hosts/{host}/drain").json()["drain"]
+    return [each["state"] for each in drain["servers"]]
+
+
 def has_timer(guest):
     return bool(guest.cloud.sql("SELECT started_at FROM time_limits WHERE instance_uuid = :id", id=guest.id))
 
@@ -363,13 +369,8 @@ def test_a_preempted_server_whose_move_fails_waits_on_its_own_host_at_first(clou
     spot = Guest.boot(cloud, WHOLE_HOST | {"jetbridge:preemptible": "true"})
     cloud.reload(pool(fail={"h2": "fetch_disk"}))
     other = Guest.boot(cloud, WHOLE_HOST)
-    cloud.until(
-        lambda: cloud.sql(
-            "SELECT id FROM builds WHERE kind = 'move-and-start' AND state = 'failed' AND instance_uuid = :id",
-            id=spot.id,
-        ),
-        "the move has failed",
-    )
+    failed = "SELECT id FROM builds WHERE attempts = 1 AND instance_uuid = :id"
+    cloud.until(lambda: cloud.sql(failed, id=spot.id), "the move has failed")
     wait_for_step(spot, "wait")
     if event == "its host is free":
         cloud.delete(other.id)
@@ -386,7 +387,7 @@ def test_a_waiting_start_does_not_move_once_a_reason_to_stay_has_come_up(cloud):
     starts(guest)()
     wait_for_step(guest, "wait")
     cloud.client.put(f"/servers/{guest.id}/metadata", json={"metadata": {STAY_KEY: "true"}}).raise_for_status()
-    with cloud.gates.holding("begin-move", lambda: cloud.delete(other.id)):
+    with cloud.gates.holding("schedule", lambda: cloud.delete(other.id)):
         pass
     wait_for_step(guest, "wait")
     assert Guest.boot(cloud, WHOLE_HOST, on="h2").running_on == ["h2"]
@@ -396,19 +397,34 @@ def test_a_waiting_start_does_not_move_once_a_reason_to_stay_has_come_up(cloud):
 
 
 @pytest.mark.slow
-def test_a_start_that_waits_on_a_drained_host_starts_elsewhere(cloud):
-    guest, other = crowded_out(cloud, KINDS["pci"] | WAITS), Guest.boot(cloud, WHOLE_HOST, on="h2")
-    cloud.act(guest.id, "os-start")
+def test_a_drain_waits_for_a_server_that_is_leaving_by_itself(cloud):
+    guest, path = released(cloud), f"{cloud.url}/jetbridge/v1/hosts/h1/drain"
+    set_service(cloud, "h1", status="disabled")
+    with cloud.gates.holding("transfer-disks", starts(guest)):
+        [planned] = cloud.client.post(path, json={}).json()["drain"]["servers"]
+        assert planned["destination"] == "h2"
+        cloud.until(lambda: drained(cloud, "h1") == ["moving"], "the drain follows the start")
+    assert_moved(guest)
+    cloud.until(lambda: drained(cloud, "h1") == ["moved"], "the drain has ended")
+
+
+@pytest.mark.slow
+def test_a_drain_takes_the_old_disks_of_a_server_that_waits_on_its_new_host(cloud):
+    guest, device = released(cloud, WHOLE_HOST | WAITS), f"{cloud.url}/jetbridge/v1/hosts/h2/devices/0000:20:00.0"
+    set_service(cloud, "h1", status="disabled")
+    with cloud.gates.holding("transfer-disks", starts(guest)):
+        cloud.client.post(f"{device}/disable", json={}).raise_for_status()
     wait_for_step(guest, "wait")
-    drain = cloud.client.post(f"{cloud.url}/jetbridge/v1/hosts/h1/drain", json={}).json()["drain"]
-    assert "leaves a disabled host by itself" in {each["id"]: each["reason"] for each in drain["servers"]}[guest.id]
-    cloud.delete(other.id)
+    cloud.client.post(f"{cloud.url}/jetbridge/v1/hosts/h1/drain", json={}).raise_for_status()
+    cloud.until(lambda: drained(cloud, "h1") == ["moved"], "the drain has ended")
+    assert folders(guest) == ["h2"]
+    cloud.client.post(f"{device}/enable", json={}).raise_for_status()
     assert_moved(guest)
 
 
 @pytest.mark.slow
 def test_a_server_returns_if_its_new_host_is_disabled_during_the_copy(cloud):
-    guest = crowded_out(cloud, KINDS["pci"] | WAITS)
+    guest = crowded_out(cloud)
     with cloud.gates.holding("transfer-disks", starts(guest)):
         set_service(cloud, "h2", status="disabled")
     assert_returned(guest, "is disabled or down")
@@ -428,7 +444,8 @@ def test_a_moved_server_waits_for_a_device_that_failed_during_the_copy(cloud, ev
     elif event == "the host is disabled":
         set_service(cloud, "h2", status="disabled")
         cloud.advance(minutes=2)
-        assert_returned(guest, "is disabled or down")
+        cloud.until(lambda: (guest.host, step_of(guest)) == ("h1", "wait"), "it has returned, and waits on")
+        assert folders(guest) == ["h1"]
     cloud.client.post(f"{device}/enable", json={}).raise_for_status()
     if event == "the device returns":
         assert_moved(guest)

@@ -192,15 +192,6 @@ def test_a_start_tries_another_host_if_the_first_has_no_space_for_the_disks(laun
     check_agreement(cloud)
 
 
-@pytest.mark.slow
-def test_the_next_start_avoids_the_host_on_which_the_last_one_failed(launch):
-    broken = host("h2", [gpu(1)], simulate={"fail": {"start_domain": {"error": "QEMU is broken"}}})
-    cloud = launch(fleet(host("h1", [gpu(1)]), broken, host("h3", [gpu(1), gpu(2)])))
-    assert start_crowded_out(guest := boot(cloud)) == ("SHUTOFF", "h1")
-    assert "QEMU is broken" in guest.message
-    assert (guest.do("os-start"), guest.host, guest.read()) == ("ACTIVE", "h3", guest.id)
-
-
 def copy_seconds(guest, to):
     with guest.cloud.service.database.read() as conn:
         return mobility.copy_seconds(conn, servers.get(conn, guest.id), [to])[to]
