@@ -3,22 +3,13 @@
 import gzip
 import json
 import shutil
-import sqlite3
-from contextlib import closing
-from pathlib import Path
 
 import pytest
-import sqlalchemy as sa
-from alembic.migration import MigrationContext
-from alembic.operations import Operations
-from alembic.script import ScriptDirectory
 
 from jetbridge.cli.main import run
 from jetbridge.config.settings import Settings
-from jetbridge.db import migrations
 from jetbridge.hostlink.credentials import Credential
 from jetbridge.service.restore import restore_backup
-from jetbridge.service.statedir import make_state_dir
 from jetbridge.virt.guest import parse_domain
 from jetbridge.virt.simulated.guest import with_ports
 from tests.system.allocations import check_allocations
@@ -28,61 +19,15 @@ from tests.system.conftest import on_every_database
 from tests.system.invariants import check_at_rest
 from tests.system.joined import JoinedCloud
 from tests.system.moves import Guest, check_agreement, delete_all
+from tests.system.releases import FIRST, SECOND, THIRD, restore
 from tests.system.volumes import Volume
 
-FIRST, SECOND, THIRD = (Path(__file__).parents[1] / f"data/{name}-release" for name in ("first", "second", "third"))
-FOURTH = FIRST.with_name("fourth-release")
-REVISIONS = {FIRST: "0012", SECOND: "0022", THIRD: "0040", FOURTH: "0054"}
 HOSTS = ("pci", "mdev", "vendor", "cyborg", "alias")
 STATUSES = {
     **dict.fromkeys(("alias", "placement", "mdev", "vendor", "cyborg", "sriov"), "ACTIVE"),
     "stopped": "SHUTOFF",
     "failed": "ERROR",
 }
-
-
-def restore(cloud, data):
-    def read(name):
-        return (data / name).read_text().replace("@STATE@", str(cloud.state))
-
-    make_state_dir(cloud.state)
-    shutil.copy(data / "fleet.yaml", cloud.fleet_file)
-    for name in ("jetbridge", "placement"):
-        with closing(sqlite3.connect(cloud.state / f"{name}.sqlite3")) as database:
-            database.executescript(read(f"{name}.sql"))
-    for name, entry in json.loads(read("files.json")).items():
-        (cloud.state / name).parent.mkdir(parents=True, exist_ok=True)
-        if "link" in entry:
-            (cloud.state / name).symlink_to(entry["link"])
-            continue
-        (cloud.state / name).write_bytes(entry["latin1"].encode("latin1").ljust(entry.get("size", 0), b"\0"))
-    if cloud.settings.database_connection:
-        move_to_server(cloud.state / "jetbridge.sqlite3", cloud.database_url, REVISIONS[data])
-
-
-def move_to_server(path, url, revision):
-    """Create a release's schema on a database server, and move the rows there."""
-    scripts = ScriptDirectory(str(Path(migrations.__file__).parent))
-    with (
-        sa.create_engine(f"sqlite:///{path}", poolclass=sa.NullPool).connect() as source,
-        sa.create_engine(url, poolclass=sa.NullPool).begin() as target,
-    ):
-        context = MigrationContext.configure(target)
-        with Operations.context(context):
-            for script in reversed(list(scripts.walk_revisions("base", revision))):
-                script.module.upgrade()
-        context.stamp(scripts, revision)
-        old = sa.MetaData()
-        old.reflect(source, only=lambda name, _: name != "alembic_version")
-        for table in old.sorted_tables:
-            rows = source.execute(table.select()).mappings().all()
-            if rows:
-                target.execute(table.insert(), rows)
-            if rows and target.dialect.name == "postgresql" and table.autoincrement_column is not None:
-                key = table.autoincrement_column
-                sequence = sa.func.pg_get_serial_sequence(table.name, key.name)
-                target.execute(sa.select(sa.func.setval(sequence, sa.func.max(key))))
-    path.unlink()
 
 
 def definitions(cloud):

@@ -1,0 +1,68 @@
+"""The operations that the fourth release left waiting or unfinished continue after the upgrade."""
+
+import re
+import shutil
+from datetime import datetime
+from pathlib import Path
+
+import pytest
+
+from jetbridge.db.clock import utcnow
+from tests.system.cloud import Cloud
+from tests.system.moves import Guest, check_agreement
+from tests.system.releases import restore
+
+DATA = Path(__file__).parents[1] / "data/fourth-release-operations"
+TIME = re.compile(r"(?<=')\d{4}-\d\d-\d\d \d\d:\d\d:\d\d")
+LEFT = {
+    "spawning": ("claim-and-start", "spawn"),
+    "copying": ("move-and-start", "transfer-disks"),
+    "rescuing": ("claim-and-rescue", "claim-again"),
+    "scheduling": ("claim-and-start", "schedule"),
+    "preempted": ("claim-and-start", "wait"),
+    "waiting-start": ("claim-and-start", "wait"),
+    "waiting-unshelve": ("unshelve", "wait"),
+    "waiting-create": ("build", "wait"),
+}
+UNFINISHED = """
+    SELECT display_name, kind, step FROM builds JOIN instances ON uuid = instance_uuid
+    WHERE state NOT IN ('done', 'failed')
+"""
+
+pytestmark = pytest.mark.all_in_one
+
+
+def as_if_recorded_now(folder):
+    """Copy the data with its times shifted, so that no wait has ended."""
+    shutil.copytree(DATA, folder)
+    age = utcnow().replace(microsecond=0) - datetime.fromisoformat((DATA / "time.txt").read_text().strip())
+    sql = folder / "jetbridge.sql"
+    sql.write_text(TIME.sub(lambda found: str(datetime.fromisoformat(found[0]) + age), sql.read_text()))
+    return folder
+
+
+@pytest.mark.slow
+def test_waiting_and_unfinished_operations_continue(tmp_path, request):
+    cloud = Cloud(tmp_path)
+    restore(cloud, as_if_recorded_now(tmp_path / "data"))
+    assert {name: (kind, step) for name, kind, step in cloud.sql(UNFINISHED)} == LEFT
+    cloud.start()
+    request.addfinalizer(cloud.stop)
+    guests = {each["name"]: Guest(cloud, each["id"]) for each in cloud.client.get("/servers").json()["servers"]}
+
+    for name in ("spawning", "copying", "scheduling"):
+        assert guests[name].wait_stable() == "ACTIVE", guests[name].message
+        assert guests[name].read() == name
+    assert guests["copying"].host == "h2"
+    assert guests["rescuing"].wait_stable() == "RESCUE"
+    assert len(cloud.client.get(f"{cloud.url}/jetbridge/v1/queue").json()["queue"]) == 4
+
+    for name in ("holder-3", "holder-4", "copying"):
+        cloud.delete(guests[name].id)
+    for name in ("waiting-start", "waiting-unshelve", "waiting-create"):
+        assert cloud.wait(guests[name].id, "ACTIVE")["OS-EXT-SRV-ATTR:host"] == "h2"
+    cloud.delete(guests["waiting-create"].id)
+    cloud.wait(guests["preempted"].id, "ACTIVE")  # the release had confined it to h1, which is still full
+    for name in ("waiting-start", "waiting-unshelve", "preempted"):
+        assert guests[name].read() == name
+    check_agreement(cloud)
