@@ -18,8 +18,8 @@ from jetbridge.identity.users import read_password_file, stable_id
 from tests.schema import migrated
 from tests.system.cloud import fleet, host, running
 from tests.system.moves import Guest, flavor
+from tests.system.releases import SECOND as SECOND_RELEASE
 from tests.system.teams import Teams, with_users
-from tests.system.test_upgrade import SECOND as SECOND_RELEASE
 from tests.unit.test_archive import export_bytes
 
 pytestmark = pytest.mark.all_in_one

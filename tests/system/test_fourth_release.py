@@ -18,8 +18,8 @@ from tests.system.cloud import Cloud
 from tests.system.conftest import on_every_database
 from tests.system.firmware import boot, change_firmware, firmware
 from tests.system.moves import Guest, check_agreement
+from tests.system.releases import FOURTH, restore
 from tests.system.teams import Teams, with_users
-from tests.system.test_upgrade import FOURTH, restore
 from tests.system.volumes import GPU, Volume
 
 pytestmark = pytest.mark.all_in_one
