@@ -261,7 +261,7 @@ def domain_xml(
 def _translation(
     host: AgentHost, context: RequestContext, claim: Claim, devices: GuestDevices, files: GuestFiles | None = None
 ) -> Translation:
-    server, node, properties = claim.server, store.node(host), claim.spec.image_properties
+    server, node, properties = claim.sized_server, store.node(host), claim.spec.image_properties
     return guest_spec(
         server,
         image_properties=properties,
