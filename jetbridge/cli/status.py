@@ -109,6 +109,9 @@ def _hosts(report: Report) -> Lines:
     if names := report.get("down_hosts"):
         more = f" and {hosts['down'] - len(names)} more" if hosts["down"] > len(names) else ""
         yield f"down     {', '.join(names)}{more}", "red"
+    for each in report.get("failed_hosts", ()):
+        cause = f"server {each['server']} failed there, but not on another host: {cell(each['error'])}"
+        yield f"hosts    {each['host']} is chosen last until {each['until']}: {cause}", "yellow"
 
 
 def _links(report: Report) -> Lines:

@@ -15,7 +15,7 @@ from jetbridge.api.jetbridge import backups, drain, joining, network, space
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
-from jetbridge.db import device_health, fleet_health, inventory, operations, servers
+from jetbridge.db import device_health, fleet_health, host_failures, inventory, operations, servers
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import JetbridgeError
@@ -53,6 +53,7 @@ def status(services: ServicesOf, context: ContextOf) -> Any:
         unenforced = network.outdated_hosts(conn)
         disks = space.summary(services, conn)
         nightly = backups.summary(conn, services.backup_notes)
+        blamed = host_failures.listing(conn, now)
         suspects = device_health.suspects(conn)
         states = servers.counts_by_state(conn)
     has_scheduler = any(row.topic == "scheduler" and row.is_alive(now, down_time) for row in control_services)
@@ -62,6 +63,7 @@ def status(services: ServicesOf, context: ContextOf) -> Any:
         "database": services.database.shown_url,
         "hosts": {"up": fleet.up, "down": fleet.hosts - fleet.up, "not_reported": fleet.hosts - fleet.reported},
         "down_hosts": fleet.down_hosts,
+        "failed_hosts": [each._asdict() | {"until": f"{each.until:%Y-%m-%dT%H:%M:%SZ}"} for each in blamed],
         "placement": _placement(services, context, fleet.reported, fleet.hosts),
         "services": [
             {
