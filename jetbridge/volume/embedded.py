@@ -77,7 +77,7 @@ class EmbeddedVolumes:
             quotas.lock(conn, context.project)
             if rows.find(conn, new.key):
                 return visible(conn, context, new.key).as_volume(rows.attachments(conn, volume_id=new.key)), []
-            volume, queued = self._add(conn, context, self._plan_volume(conn, context, new))
+            volume, queued = self._add(conn, context, self._plan_volume(conn, context, new), upload=new.upload)
             return volume.as_volume(()), queued
 
         volume, queued = self.database.write(write)
@@ -127,13 +127,15 @@ class EmbeddedVolumes:
         self._announce(context, queued)
         return snapshot.as_snapshot()
 
-    def _add(self, conn: Connection, context: RequestContext, volume: LocalVolume) -> tuple[LocalVolume, Queued]:
+    def _add(
+        self, conn: Connection, context: RequestContext, volume: LocalVolume, **details: Any
+    ) -> tuple[LocalVolume, Queued]:
         objects.VOLUMES.admit(conn, self.settings, volume.project_id)
         kind = SNAPSHOTS if volume.snapshot_of else VOLUMES
         volume_quotas.admit(conn, volume.project_id, {kind: 1, GIGABYTES: volume.size_gb}, volume.size_gb)
         with hosts.admitting(conn, volume.host, volume.size_gb):
             volume = rows.create(conn, volume if volume.host else replace(volume, status=AVAILABLE))
-        return volume, _begin(conn, context, volume, "volume-create")
+        return volume, _begin(conn, context, volume, "volume-create", **details)
 
     def update(
         self, context: RequestContext, key: str, change: Callable[[LocalVolume], LocalVolume], *, snapshot: bool = False
