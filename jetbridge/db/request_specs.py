@@ -76,6 +76,7 @@ def to_json(spec: RequestSpec) -> dict[str, Any]:
         **({"cds": cds_to_json(spec.cds)} if spec.cds.images else {}),
         **({"added_shares": list(spec.added_shares)} if spec.added_shares else {}),
         **({"prefers_uefi": True} if spec.prefers_uefi else {}),
+        **({"min_memory_mb": spec.min_memory_mb} if spec.min_memory_mb else {}),
     }
 
 
@@ -102,6 +103,7 @@ def from_json(value: Mapping[str, Any]) -> RequestSpec:
         cds=cds_from_json(value["cds"]) if "cds" in value else NO_CDS,
         added_shares=tuple(value.get("added_shares", ())),
         prefers_uefi=bool(value.get("prefers_uefi")),
+        min_memory_mb=value.get("min_memory_mb", 0),
     )
 
 
