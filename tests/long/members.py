@@ -45,7 +45,7 @@ WEIGHTS = {
 UNLISTED = {"lock": 0.3, "unlock": 5, "extend": 2, "old-hardware": 0.3, "to-uefi": 3, "to-bios": 3}
 """Further actions, for which any clear answer will do."""
 STARTS = ("start", "unshelve", "start-without-gpus")
-MOVE_STEPS = ("schedule", "begin-move", *WORKFLOWS[MOVE_AND_START].steps)
+MOVE_STEPS = ("find-host", "schedule", "begin-move", *WORKFLOWS[MOVE_AND_START].steps)
 CANCEL_AT = ("schedule", "hand-over", "transfer-disks", "transfer-disks", "switch", "schedule-devices")
 KEY = Ed25519PrivateKey.from_private_bytes(bytes(32)).public_key().public_bytes(Encoding.OpenSSH, PublicFormat.OpenSSH)
 BODIES = {
