@@ -60,12 +60,14 @@ def apply(
 ) -> None:
     """Carry out a plan for a guest that is off, and store ``changes`` of the details with it.
 
-    Raises ``JetbridgeError`` if another server took a card first. The claim then has its old cards.
+    Raises ``JetbridgeError`` if another server took a card first, or ``Promised`` if a reservation needs one. The claim
+    then has its old cards.
     """
     context, uuid, consumer = job.context, claim.server.uuid, _consumer(job)
     allocations = {
         key: _exchanged(each, exchanges) if key == consumer else each for key, each in job.details.allocations.items()
     }
+    taken = {provider: amounts for each in exchanges for provider, amounts in each.taken.items()}
     changes.update(allocations=allocations, allocation_before=None)
 
     def write(tx: HostTransaction) -> None:
@@ -85,12 +87,12 @@ def apply(
     domain.vacate(host, context, uuid, _drives_and_ports(host, job, claim))
     with host.report_lock:  # a report would restore the allocation of the old cards
         try:
-            if host.placement is not None and any(each.taken for each in exchanges):
+            if host.placement is not None and taken:
                 before = host.placement.by(host.source, context, uuid).allocations(consumer).by_provider
                 job.commit(allocation_before=before)
                 _allocate(host, job, _exchanged(before, exchanges))
             job.runner.observe(PART, Moment.RECORDED)
-            store.locked(host, context, claim.compute_node_id, write)
+            store.taking_devices(host, context, job.operation.kind, claim, write, taken)
         except JetbridgeError:
             undo_unfinished(host, job)
             raise

@@ -1,6 +1,7 @@
 """Repeats a failed start with other cards of the same host.
 
 Only the cards change. The claim keeps its disks and its number of devices, so the queue and the quota are not involved.
+The failed card may be unusable, so the claim gets no card that a reservation needs.
 The attempts are recorded in ``Details.failed_starts``. If the host has no card that works, the step fails with the last error.
 """
 
@@ -8,6 +9,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Collection, Sequence
+from contextlib import suppress
 from dataclasses import replace
 
 from jetbridge.compute import card_exchange, quarantine, store
@@ -16,7 +18,7 @@ from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import actions
 from jetbridge.db.connection import Connection
-from jetbridge.errors import HypervisorError, HypervisorUnavailable, JetbridgeError
+from jetbridge.errors import HypervisorError, HypervisorUnavailable, JetbridgeError, Promised
 from jetbridge.jsonform import from_json, to_json
 from jetbridge.model.claim import Claim
 from jetbridge.model.timeouts import STILL_RUNNING
@@ -96,8 +98,9 @@ def _take_other_cards(host: AgentHost, job: Job, error: HypervisorError) -> bool
         failures = _failures_here(host, job)
         for avoided in cards_to_avoid(failures, quarantine.suspects(host)):
             if exchanges := card_exchange.plan(host, job, claim, cards, avoided):
-                _exchange(host, job, claim, exchanges, failure)
-                return True
+                with suppress(Promised):
+                    _exchange(host, job, claim, exchanges, failure)
+                    return True
         if not any(each.exchanged for each in failures):
             quarantine.after_only_attempt(host, claim, failure)
     except JetbridgeError as obstacle:

@@ -9,7 +9,7 @@ from typing import TypeVar
 
 from jetbridge.compute.devices.base import HostTransaction, HostView
 from jetbridge.compute.host import AgentHost
-from jetbridge.db import claims, compute_nodes, operations, servers
+from jetbridge.db import claims, compute_nodes, operations, pci_devices, servers
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, ServerNotFound
@@ -17,20 +17,59 @@ from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import IN_PROGRESS
 from jetbridge.model.server import Server
+from jetbridge.model.workflow import Allocation
+from jetbridge.steps import gate
 
 T = TypeVar("T")
+_Write = Callable[[Connection], tuple[HostTransaction, T]]
 
 
 def locked(host: AgentHost, context: RequestContext | None, node_id: int, work: Callable[[HostTransaction], T]) -> T:
     """Run ``work`` in one transaction under the host's lock. Raises ``HostNotFound``."""
+    return _locked(host, context, node_id, work, host.database.write)
 
+
+def taking_devices(
+    host: AgentHost,
+    context: RequestContext,
+    kind: str | None,
+    claim: Claim,
+    work: Callable[[HostTransaction], T],
+    allocation: Allocation | None = None,
+) -> T:
+    """Like ``locked``, for work that gives an existing claim more devices. Raises ``Promised``, and changes nothing then.
+
+    ``kind`` is that of the workflow. ``allocation`` has the new vGPUs and accelerators.
+    """
+
+    @wraps(work)
+    def gated(tx: HostTransaction) -> T:
+        before = {each.address for each in pci_devices.of_claim(tx.conn, claim)}
+        result = work(tx)
+        after = {each.address for each in pci_devices.of_claim(tx.conn, claim)}
+        gate.require_devices(tx.conn, claim, after - before, allocation or {})
+        return result
+
+    def transact(write: _Write[T]) -> tuple[HostTransaction, T]:
+        return gate.write(host.database, host.bus, context, kind, write, host.source)
+
+    return _locked(host, context, claim.compute_node_id, gated, transact)
+
+
+def _locked(
+    host: AgentHost,
+    context: RequestContext | None,
+    node_id: int,
+    work: Callable[[HostTransaction], T],
+    transact: Callable[[_Write[T]], tuple[HostTransaction, T]],
+) -> T:
     @wraps(work)
     def write(conn: Connection) -> tuple[HostTransaction, T]:
         compute_nodes.lock(conn, node_id)
         tx = HostTransaction(conn, context)
         return tx, work(tx)
 
-    tx, result = host.database.write(write)
+    tx, result = transact(write)
     host.follow_ups.update(tx.follow_ups)
     for callback in tx.after_commit:
         callback()

@@ -1,9 +1,11 @@
 """Finds the servers that will need an object that they do not use yet: they are released, shelved or waiting.
 
-Each function returns server UUIDs. A server whose build has failed needs nothing.
+Most functions return server UUIDs. A server whose build has failed needs nothing.
 """
 
 from __future__ import annotations
+
+from typing import NamedTuple
 
 import sqlalchemy as sa
 
@@ -15,6 +17,14 @@ from jetbridge.model.server import VmState
 
 _i, _s, _n, _d = tables.instances.c, tables.request_specs.c, tables.virtual_interfaces.c, tables.block_devices.c
 _MAY_RUN = sa.and_(_i.deleted == 0, sa.or_(_i.vm_state != VmState.ERROR.value, _i.host.is_not(None)))
+IS_PENDING_VOLUME = sa.and_(
+    _d.instance_uuid == _i.uuid,
+    _i.deleted == 0,
+    _i.vm_state == VmState.BUILDING.value,
+    _d.volume_id.is_(None),
+    _d.source.is_not(None),
+    ~sa.exists().where(tables.volumes.c.id == _d.uuid),
+)
 
 
 def device_profile(conn: Connection, name: str) -> list[str]:
@@ -52,6 +62,17 @@ def fixed_ips(conn: Connection, network_id: str) -> frozenset[str]:
     is_pending = sa.and_(_n.network_id == network_id, _n.uuid.is_(None))
     rows = conn.scalars(sa.select(_n.fixed_ips).where(_n.instance_uuid == _i.uuid, _MAY_RUN, is_pending))
     return frozenset(address for text in rows for address in decoded(text))
+
+
+class PendingVolume(NamedTuple):
+    server_uuid: str
+    size_gb: int
+
+
+def new_volumes(conn: Connection, project_id: str) -> dict[str, PendingVolume]:
+    """Return the volumes that the project's builds have yet to create, by the IDs that they will get."""
+    query = sa.select(_d.uuid, _d.instance_uuid, _d.source).where(IS_PENDING_VOLUME, _i.project_id == project_id)
+    return {row.uuid: PendingVolume(row.instance_uuid, decoded(row.source)["size_gb"]) for row in conn.execute(query)}
 
 
 def volume_source(conn: Connection, source_id: str) -> list[str]:

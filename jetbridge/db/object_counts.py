@@ -7,7 +7,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db import tables
+from jetbridge.db import needed, tables
 from jetbridge.db.tables import accelerator_requests, aggregates, auth_tokens, device_profiles, server_groups
 from jetbridge.model.image import ImageStatus
 
@@ -28,6 +28,7 @@ _n = tables.virtual_interfaces.c
 _PENDING_PORTS = _count(
     tables.virtual_interfaces, _n.uuid.is_(None), _n.instance_uuid == _i.uuid, _i.project_id == _OWNER, _i.deleted == 0
 )
+_PENDING_VOLUMES = _count(tables.block_devices, needed.IS_PENDING_VOLUME, _i.project_id == _OWNER)
 _OWN_NETWORKS = sa.select(tables.networks.c.id).where(tables.networks.c.project_id == _OWNER)
 
 _QUERIES: dict[str, sa.Select[int]] = {
@@ -45,7 +46,9 @@ _QUERIES: dict[str, sa.Select[int]] = {
     "queued_images_per_project": _count(tables.images, _m.owner == _OWNER, _m.status != ImageStatus.ACTIVE.value),
     "unattached_ports_per_project": _count(tables.ports, _p.project_id == _OWNER, _p.device_id == ""),
     "unbound_arqs_per_project": _count(accelerator_requests, _a.project_id == _OWNER, _a.instance_uuid.is_(None)),
-    "volumes_per_project": _count(tables.volumes, tables.volumes.c.project_id == _OWNER),
+    "volumes_per_project": sa.select(
+        _of_project(tables.volumes).scalar_subquery() + _PENDING_VOLUMES.scalar_subquery()
+    ),
     "key_pairs_per_user": _count(tables.key_pairs, tables.key_pairs.c.user_id == _OWNER),
     "tokens_per_user": _count(auth_tokens, auth_tokens.c.user_name == _OWNER),
     "console_tickets_per_user": _count(tables.console_tickets, tables.console_tickets.c.user_id == _OWNER),

@@ -9,6 +9,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Row
 
+from jetbridge.db import needed
 from jetbridge.db.batches import LookupQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, from_row, to_row
@@ -95,11 +96,12 @@ def folder_ids(conn: Connection, host: str) -> set[str]:
 
 
 def usage(conn: Connection, project_id: str) -> tuple[int, int, int]:
-    """Return a project's volumes, its snapshots, and the GiB of both."""
+    """Return a project's volumes, its snapshots, and the GiB of both. Those that its builds will create count too."""
+    pending = needed.new_volumes(conn, project_id).values()
     size = sa.func.sum(_t.size_gb + _t.growth_gb)
     query = sa.select(sa.func.count(), sa.func.count(_t.snapshot_of), size).where(_t.project_id == project_id)
     both, snapshots, gigabytes = conn.execute(query).one()
-    return both - snapshots, snapshots, int(gigabytes or 0)
+    return both - snapshots + len(pending), snapshots, int(gigabytes or 0) + sum(each.size_gb for each in pending)
 
 
 def attachments(conn: Connection, **equal: str) -> list[Attachment]:

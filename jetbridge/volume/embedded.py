@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import Any, TypeVar
 from uuid import uuid4
 
 from jetbridge import limits
@@ -35,18 +35,19 @@ from jetbridge.quota import volumes as volume_quotas
 from jetbridge.quota.resources import GIGABYTES, SNAPSHOTS, VOLUMES
 from jetbridge.reasons import some
 from jetbridge.rpc.bus import Bus
-from jetbridge.steps import workflows
+from jetbridge.steps import gate, workflows
 from jetbridge.volume import hosts
 
 AVAILABLE, CREATING, DELETING = VolumeStatus.AVAILABLE, VolumeStatus.CREATING, VolumeStatus.DELETING
 Queued = list[Operation]
+T = TypeVar("T")
 
 
 @dataclass(frozen=True)
 class EmbeddedVolumes:
     """Implements ``Volumes``, and the changes of the Block Storage API.
 
-    A transaction locks in this order: the project, a volume, its snapshots, the host.
+    A transaction locks in this order: the promises, the project, a volume, its snapshots, the host.
     """
 
     database: Database
@@ -80,7 +81,7 @@ class EmbeddedVolumes:
             volume, queued = self._add(conn, context, self._plan_volume(conn, context, new), upload=new.upload)
             return volume.as_volume(()), queued
 
-        volume, queued = self.database.write(write)
+        volume, queued = self._grow(context, "volume-create", write)
         self._announce(context, queued)
         return volume
 
@@ -123,17 +124,19 @@ class EmbeddedVolumes:
             new = LocalVolume(snapshot_id, project, context.user, source.size_gb, snapshot_of=volume_id, **fields)
             return self._add(conn, context, _as_copy_of(conn, new, source))
 
-        snapshot, queued = self.database.write(write)
+        snapshot, queued = self._grow(context, "volume-create", write)
         self._announce(context, queued)
         return snapshot.as_snapshot()
 
     def _add(
         self, conn: Connection, context: RequestContext, volume: LocalVolume, **details: Any
     ) -> tuple[LocalVolume, Queued]:
-        objects.VOLUMES.admit(conn, self.settings, volume.project_id)
-        kind = SNAPSHOTS if volume.snapshot_of else VOLUMES
-        volume_quotas.admit(conn, volume.project_id, {kind: 1, GIGABYTES: volume.size_gb}, volume.size_gb)
-        with hosts.admitting(conn, volume.host, volume.size_gb):
+        pending = needed.new_volumes(conn, volume.project_id).get(volume.id)
+        if pending is None:  # a new server has held the quota for its volumes since it was accepted
+            objects.VOLUMES.admit(conn, self.settings, volume.project_id)
+            kind = SNAPSHOTS if volume.snapshot_of else VOLUMES
+            volume_quotas.admit(conn, volume.project_id, {kind: 1, GIGABYTES: volume.size_gb}, volume.size_gb)
+        with hosts.admitting(conn, volume.host, volume.size_gb, pending.server_uuid if pending else None):
             volume = rows.create(conn, volume if volume.host else replace(volume, status=AVAILABLE))
         return volume, _begin(conn, context, volume, "volume-create", **details)
 
@@ -162,7 +165,7 @@ class EmbeddedVolumes:
                 rows.save(conn, replace(volume, status=VolumeStatus.EXTENDING, growth_gb=growth, fault=None))
             return _begin(conn, context, volume, "volume-extend")
 
-        self._announce(context, self.database.write(write))
+        self._announce(context, self._grow(context, "volume-extend", write))
 
     def upload(self, context: RequestContext, volume_id: str, image_id: str, disk_format: str) -> None:
         """Start copying a volume into an image that has no data yet."""
@@ -233,14 +236,14 @@ class EmbeddedVolumes:
         def write(conn: Connection) -> VolumeConnection:
             volume, attachment = _lock_attachment(conn, attachment_id)
             if volume.host is None:
-                with hosts.admitting(conn, connector.host, volume.size_gb):
+                with hosts.admitting(conn, connector.host, volume.size_gb, attachment.server_uuid):
                     rows.save(conn, replace(volume, host=connector.host))
             if attachment.status == AttachmentStatus.RESERVED:
                 attachment = replace(attachment, status=AttachmentStatus.ATTACHING)
             rows.save_attachment(conn, replace(attachment, host=connector.host, device=connector.device))
             return VolumeConnection(LOCAL, volume.id)
 
-        return self.database.write(write)
+        return self._grow(context or _service_context(), "attach-volume", write)
 
     def complete(self, context: RequestContext | None, attachment_id: str) -> None:
         def write(conn: Connection) -> None:
@@ -261,6 +264,9 @@ class EmbeddedVolumes:
     def attachments(self, server_uuid: str) -> Sequence[Attachment]:
         with self.database.read() as conn:
             return rows.attachments(conn, instance_uuid=server_uuid)
+
+    def _grow(self, context: RequestContext, kind: str, write: Callable[[Connection], T]) -> T:
+        return gate.write(self.database, self.bus, context, kind, write, "volume")
 
     def _announce(self, context: RequestContext, queued: Queued) -> None:
         for operation in queued:

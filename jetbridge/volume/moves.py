@@ -38,12 +38,15 @@ class Arrival:
 def begin(
     conn: Connection, context: RequestContext, volume: LocalVolume, host: str, parent: int, down_time: int
 ) -> Operation:
-    """Queue the move of a volume or snapshot that no guest has. Its end wakes ``parent``. Raises like ``reserve``."""
+    """Queue the move of a volume or snapshot that no guest has. Its end wakes ``parent``.
+
+    Call it within the gate. Raises like ``reserve``, and ``Promised``.
+    """
     # The operation is stored first, because its copy refers to it. A refusal must leave no trace of it.
-    _check(conn, volume, host, down_time)
-    operation = workflows.begin_on_host(
-        conn, context, volume.id, "volume-move", str(volume.host), target_host=host, parent=parent
-    )
+    with hosts.admitting(conn, host, _check(conn, volume, host, down_time), block_devices.server_of(conn, volume.id)):
+        operation = workflows.begin_on_host(
+            conn, context, volume.id, "volume-move", str(volume.host), target_host=host, parent=parent
+        )
     reserve(conn, volume.id, host, operation.id, down_time)
     return operation
 
@@ -64,7 +67,7 @@ def reserve(conn: Connection, volume_id: str, host: str, operation_id: int, down
         volume_copies.save(conn, replace(arriving, role=CopyRole.RELEASED))
     if volume.host in (None, host):
         return None
-    with hosts.admitting(conn, host, _check(conn, volume, host, down_time)):
+    with hosts.reserving(conn, host, _check(conn, volume, host, down_time)):
         incoming = VolumeCopy(str(uuid4()), host, volume_id, CopyRole.INCOMING, operation_id, volume.size_gb)
         return volume_copies.save(conn, incoming)
 
@@ -74,9 +77,7 @@ def _check(conn: Connection, volume: LocalVolume, host: str, down_time: int) -> 
     require_movable(conn, volume, down_time)
     _require_current_agent(conn, volume, host)
     # A returning volume takes the place of its kept copy.
-    needed_gb = max(volume.size_gb - sum(each.size_gb for each in kept_on(conn, volume.id, host)), 0)
-    with hosts.admitting(conn, host, needed_gb):
-        return needed_gb
+    return max(volume.size_gb - sum(each.size_gb for each in kept_on(conn, volume.id, host)), 0)
 
 
 def require_movable(conn: Connection, volume: LocalVolume, down_time: int) -> None:

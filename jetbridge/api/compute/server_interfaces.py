@@ -19,7 +19,6 @@ from jetbridge.api.fields import Body, IpAddress, Line, Tag
 from jetbridge.api.host_names import redact_host_in_errors
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
-from jetbridge.api.promises import refuse_promised_port
 from jetbridge.db import operations
 from jetbridge.db.connection import Connection
 from jetbridge.errors import (
@@ -173,11 +172,9 @@ def _nic(server: Server, port_id: str) -> NetworkRequest:
 def _device_request(call: Call, server_id: str, port_id: str | None) -> PciRequest | None:
     if not port_id:
         return None
-    server = find(call, server_id)  # an unknown server is reported before an unknown port
+    find(call, server_id)  # an unknown server is reported before an unknown port
     (nic,) = choose(call.services.ports, call.context, [NicRequest(port=port_id)])
-    if (device := request_of(nic, None, call.services.new_id)) is not None:
-        refuse_promised_port(call, server, device)
-    return device
+    return request_of(nic, None, call.services.new_id)
 
 
 def _begin(

@@ -13,7 +13,6 @@ from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.hosts import pci_address
 from jetbridge.api.jetbridge.views import health_view, partition_view
 from jetbridge.api.policy import needs
-from jetbridge.api.promises import refuse_reserved_replacement
 from jetbridge.api.services import ApiServices
 from jetbridge.db import compute_nodes, device_health, nvlink, pci_devices, used_devices, vgpus
 from jetbridge.errors import Invalid
@@ -52,7 +51,6 @@ def replace_devices(key: str, call: ComputeCall) -> Any:
     uuid = find_server(services, context, key).uuid
     with services.database.read() as conn:
         server, *_ = admit(call, conn, uuid, "replace-devices")
-    refuse_reserved_replacement(call, server)
     payload = {"server_uuid": server.uuid}
     return services.bus.call(context, "compute", "replace_devices", payload, source="api", server=server.host)
 

@@ -21,7 +21,6 @@ from jetbridge.api.compute.server_workflows import load_for_workflow, require_un
 from jetbridge.api.compute.servers import admit
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
-from jetbridge.api.promises import refuse_promised_disk
 from jetbridge.db import claims, compute_nodes, request_specs, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid
@@ -30,7 +29,7 @@ from jetbridge.model.footprint import with_root_disk
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.workflow import GROW_DISK
 from jetbridge.quota import disk_growth
-from jetbridge.steps import workflows
+from jetbridge.steps import gate, workflows
 
 router = APIRouter(prefix=f"{PREFIX}/servers/{{key}}/root-disk")
 
@@ -53,15 +52,14 @@ def grow(key: str, body: NewSize, call: ComputeCall) -> Any:
 
     The present size is accepted too, so that a request that failed on the host can be repeated.
     """
-    loaded, _ = load_for_workflow(call, find_server(call.services, call.context, key).uuid, GROW_DISK)
+    services = call.services
+    loaded, _ = load_for_workflow(call, find_server(services, call.context, key).uuid, GROW_DISK)
     added_gb, flavor = body.size_gb - loaded.flavor.root_disk_gb, loaded.flavor.grown_to(body.size_gb)
     if added_gb < 0:
         raise Invalid(
             f"Invalid size_gb={body.size_gb}: the root disk has {loaded.flavor.root_disk_gb} GiB, and cannot shrink."
             " Give a larger size."
         )
-    if added_gb:
-        refuse_promised_disk(call, loaded, added_gb)
 
     def write(conn: Connection) -> Operation:
         if loaded.compute_node_id is not None:
@@ -76,12 +74,14 @@ def grow(key: str, body: NewSize, call: ComputeCall) -> Any:
                     f"The host of server {server.uuid} has no space for a root disk of {body.size_gb} GiB: {shortage}."
                     " Choose a smaller size."
                 )
+            gate.require_disk(conn, claim.host, added_gb, server.uuid)
             claims.save(conn, replace(claim, spec=spec))
+        gate.require_request(conn, services.quotas, server, spec)
         request_specs.save(conn, spec)
         servers.set_flavor(conn, server.uuid, flavor)
         return workflows.begin(conn, call.context, server, GROW_DISK, root_gb=body.size_gb)
 
-    operation = run_and_wait(call, call.services.database.write(write))
+    operation = run_and_wait(call, gate.write(services.database, services.bus, call.context, GROW_DISK, write))
     return {"root_disk": _view(flavor), "finished": operation.state not in IN_PROGRESS}
 
 

@@ -159,7 +159,7 @@ def claim_port(host: AgentHost, job: Job) -> None:
         job.complete(tx.conn, nic={"id": row.id, "pci_requests": requests_to_text([request] if request else [])})
 
     with _as_attach_error(server):
-        store.locked(host, job.context, claim.compute_node_id, write)
+        store.taking_devices(host, job.context, job.operation.kind, claim, write)
 
 
 def plug(host: AgentHost, job: Job) -> None:

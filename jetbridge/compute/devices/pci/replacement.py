@@ -56,7 +56,7 @@ def replace_devices(host: AgentHost, context: RequestContext, claim: Claim) -> E
         tx.follow_ups.add(FollowUp.INVENTORY)
         return list(zip_longest(addresses, (device.address for device in new)))
 
-    return store.locked(host, context, node.id, write)
+    return store.taking_devices(host, context, None, claim, write)
 
 
 def eligible_providers(host: AgentHost, context: RequestContext, claim: Claim, root: str) -> ProviderChoice:
