@@ -148,9 +148,19 @@ class QueueService:
             error = WaitEnded(reason=f"none became available within {waited}. Try again later.")
             return waiting.give_up(conn, uuid, entry.operation_id, error)
         state = view.fleet.get(entry.compute_node_id)
+        if state is not None and _awaits_placement(view, state.host):
+            queue.grant(conn, uuid, entry.compute_node_id, now)  # or a preempted server could take its devices back
+            return waiting.resume(conn, uuid, entry.operation_id)
         if state is not None and now - (entry.granted_at or now) < GRANT_RETRY_PERIOD:
             return waiting.resume(conn, uuid, entry.operation_id)
         queue.grant(conn, uuid, None, None)
         if state is not None:
             self._reader.note_refusal(view, entry.shape, state.host)
         return None
+
+
+def _awaits_placement(view: QueueView, host: str) -> bool:
+    """Return whether a server of the host has given back its devices, and its release has yet to update Placement."""
+    return any(
+        claim.server.is_released and claim.server.uuid in view.servers.leaving for claim, _ in view.models[host].held
+    )
