@@ -18,6 +18,7 @@ class Cause(enum.StrEnum):
     PREEMPTING = "preempting"  # preemptible servers must shut down first
     IDLE = "idle"  # idle servers hold the resources until their warnings end
     STAYING = "staying"  # its own host is free sooner than a copy of its disks would end
+    APART = "apart"  # it could start, but the other servers of its affinity group could not join it
     UNFIT = "unfit"  # the scheduler would refuse it even with the devices, as for lack of disk space
     UNAVAILABLE = "unavailable"  # it fits only with hosts or devices that are down, disabled or faulty
     NEVER = "never"  # it would not fit on any empty host

@@ -6,11 +6,13 @@ package's docstring defines the terms, and ``Timetable`` its ``firm`` and ``actu
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable, Iterator
+from bisect import bisect_left
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from math import inf
 from typing import NamedTuple
 
+from jetbridge.queueing import groups
 from jetbridge.queueing.calendar import Calendar
 from jetbridge.queueing.decisions import Cause, Preemption, Start
 from jetbridge.queueing.entries import UNDATED, Booking
@@ -32,7 +34,8 @@ class Promise(NamedTuple):
 class Planner:
     """Enters requests into a timetable, in order. A later request never delays the promise to an earlier one.
 
-    ``staying`` are the requests that could move now, and wait for their own host instead.
+    ``staying`` are the requests that could move now, and wait for their own host instead. ``grouped`` are those that
+    start only together with others of their affinity group.
     """
 
     def __init__(self, state: State) -> None:
@@ -42,6 +45,8 @@ class Planner:
         self.promises: dict[str, Promise] = {}
         self.preemptions: list[Preemption] = []
         self.staying: set[str] = set()
+        self.grouped: set[str] = set()
+        self._unseen: set[str] = set()  # the grouped servers that have yet to join the queue
         self._slots = [slot for slots in self.table.slots.values() for slot in slots]  # that no request has taken
         self._reserved_for: dict[str, list[Slot]] = {}  # by server
         for slot in self._slots:
@@ -65,7 +70,7 @@ class Planner:
         too_long: dict[Hashable, float] = {}  # by kind of request, the shortest that could not start
         unplaceable: set[Hashable] = set()
         promised = 0
-        for request in ordered:
+        for request in self._turns(ordered):
             kind = request.shape, request.host, request.preemptible, request.refused_on
             seconds, limit = request.seconds or inf, too_long.get(kind)
             if limit is None or seconds < limit:
@@ -78,7 +83,41 @@ class Planner:
                     promised += 1
                 else:
                     unplaceable.add(kind)
-        return reserved + ordered
+        return reserved + (groups.side_by_side(ordered, self.grouped) if self.grouped else ordered)
+
+    def _turns(self, ordered: list[Request]) -> Iterator[Request]:
+        """Yield the requests in order. Those of an affinity group that start together have one turn, the first one's."""
+        first_turns: dict[str, Request] = {}  # by group
+        for request in ordered:
+            if (group := request.affinity) is None:
+                yield request
+            elif group not in first_turns:
+                first_turns[group] = self.with_group(request, ordered)
+                yield first_turns[group]
+            elif first_turns[group].members and group not in self._group_hosts:
+                self.grouped.add(request.server)  # it must not decide the host alone
+            elif request.server not in self.grouped:
+                yield request
+
+    def with_group(self, request: Request, waiting: Sequence[Request] = ()) -> Request:
+        """Join the request with as many of its affinity group as one host can hold, if the group's host is still open."""
+        if request.affinity is None or request.affinity in self._group_hosts:
+            return request
+        if request.home is not None or request.host is not None or len(request.shape.demands) < 2:
+            return request
+        members = groups.members_with(request, waiting)
+
+        def are_too_many(count: int) -> bool:
+            joined = groups.joined(members[:count])
+            return not any(self._fits_without_rivals(joined, host) for host in self.hosts(joined))
+
+        count = 1 + bisect_left(range(2, len(members) + 1), True, key=are_too_many)
+        if count == 1:
+            return request
+        together = groups.joined(members[:count])
+        self.grouped.update(each.server for each in together.members)
+        self._unseen.update({each.server for each in together.members} - {each.server for each in waiting})
+        return together
 
     def _competes_with_earlier(self, request: Request) -> bool:
         """Return whether devices that this request could use are already promised to an earlier one."""
@@ -98,7 +137,8 @@ class Planner:
         """Return what the request would occupy from its turn on, including the copy, the shutdown and the cleaning."""
         length = request.delay_on(host) + (request.seconds or inf) + self.table.turnover if start < UNDATED else inf
         end, cause = (min(start + length, slot.end), Cause.RESERVED) if slot else (start + length, Cause.QUEUED)
-        return Booking(request.shape.demands[host], start, end, cause, request.arrival(reserved=slot is not None))
+        arrival = request.arrival(reserved=slot is not None)
+        return Booking(request.shape.demands[host], start, end, cause, arrival, request.servers)
 
     def calendar(self, request: Request, host: str) -> Calendar:
         """Return the calendar that the request must fit. What its server holds counts as free, as in a resize."""
@@ -271,14 +311,19 @@ class Planner:
             self.staying.add(request.server)
             self.book(request, at_home, slot)
             return True
+        for member in request.members or [request]:
+            self._start_on(member, host, slot)
+        return True
+
+    def _start_on(self, request: Request, host: str, slot: Slot | None) -> None:
         booking = self.booking(request, host, 0, slot)
         holder = Holder(request.server, host, booking.demand, preemptible=request.preemptible)
         holder = holder._replace(arrival=booking.arrival, copying=request.moves_to(host))
         self.table.hold(holder, booking.end)
         self._note_copy(holder)
         self._follow(request, host)
-        self.starts[request.server] = Start(request.server, host, slot.reservation.id if slot else None)
-        return True
+        if request.server not in self._unseen:
+            self.starts[request.server] = Start(request.server, host, slot.reservation.id if slot else None)
 
     def best_host(self, request: Request, hosts: list[str]) -> str:
         """Prefer the server's own host, and then the fullest, which keeps whole hosts free for large requests."""
@@ -310,7 +355,9 @@ class Planner:
         return promise is not None
 
     def book(self, request: Request, promise: Promise, slot: Slot | None = None) -> None:
-        start, host, victims = self.promises[request.server] = promise
+        start, host, victims = promise
+        for member in request.members or [request]:
+            self.promises[member.server] = promise
         booking = self.booking(request, host, start, slot)
         if victims:
             self.preemptions.append(Preemption(request.server, victims))
@@ -386,4 +433,8 @@ class Planner:
         calendar, booking = self.calendar(request, host), self.booking(request, host, UNDATED)
         if booking.demand.needs and not calendar.lacks_devices(booking):
             return False
+        return self._fits_without_rivals(request, host)
+
+    def _fits_without_rivals(self, request: Request, host: str) -> bool:
+        calendar, booking = self.calendar(request, host), self.booking(request, host, UNDATED)
         return calendar.without_rivals(booking.demand).has_room(booking.demand) and not calendar.refusal(booking)

@@ -83,7 +83,8 @@ def _forecast(state: State) -> dict[str, Wait]:
                 position, Cause.QUEUED, planner.table.time(delay) if delay else state.now, start.host
             )
             continue
-        if request.server not in planner.promises and position <= MAX_FORECAST:
+        is_grouped = request.server in planner.grouped
+        if request.server not in planner.promises and position <= MAX_FORECAST and not is_grouped:
             planner.promise(request)
         promise = planner.promises.get(request.server)
         unplaced = promise is None and position <= MAX_FORECAST
@@ -94,8 +95,12 @@ def _forecast(state: State) -> dict[str, Wait]:
                 cause = Cause.CROWDED
             causes[kind] = Cause.UNFIT if reason else cause, reason
         cause, reason = causes[kind]
-        if request.server in planner.staying or (promise and promise.victims):
-            cause = Cause.PREEMPTING if promise and promise.victims else Cause.STAYING
+        if promise and promise.victims:
+            cause = Cause.PREEMPTING
+        elif request.server in planner.staying:
+            cause = Cause.STAYING
+        elif is_grouped:
+            cause, reason = Cause.APART, None
         waits[request.server] = Wait(
             position, cause, _expected_start(planner, request), promise and promise.host, reason
         )
@@ -144,7 +149,7 @@ def admit(state: State, request: Request) -> Admission:
             if (promise := planner.soonest(request, slot)) and promise.victims:
                 return Admission(frozenset(), None, Cause.PREEMPTING)
     obstacles = planner.obstacles(request)
-    refused = _promised_hosts(planner, request, obstacles)
+    refused = _hosts_apart(planner, request) | _promised_hosts(planner, request, obstacles)
     obstacles |= {host: cause for host, cause in refused.items() if obstacles[host] is None}
     if hosts := [host for host, cause in obstacles.items() if cause is None]:
         outside = request._replace(refused_on=frozenset(refused))
@@ -154,6 +159,14 @@ def admit(state: State, request: Request) -> Admission:
     promise = planner.soonest(request)
     cause = Cause.PREEMPTING if promise and promise.victims else _wait_cause(state, request, obstacles)
     return Admission(frozenset(), None, cause, refused)
+
+
+def _hosts_apart(planner: Planner, request: Request) -> dict[str, Cause]:
+    """Return the hosts that have no room now for the other new servers of the request's group, if it can wait for one."""
+    if request.patience <= planner.soon or not (together := planner.with_group(request)).members:
+        return {}
+    roomy = planner.hosts_for(together)
+    return {host: Cause.APART for host in planner.hosts(request) if host not in roomy}
 
 
 def _staying(hosts: Collection[str], refused: Mapping[str, Cause]) -> Admission:

@@ -103,8 +103,12 @@ class Replay:
         if booking.arrival is None:
             return None
         rivals = [name for name, each in self._guests.items() if self._cards.is_rival(each.demand, booking.demand)]
-        placed = self._without(rivals).place(booking.arrival)
-        return placed if isinstance(placed, str) else None
+        occupancy = self._without(rivals)
+        for _ in range(booking.servers):
+            if isinstance(placed := occupancy.place(booking.arrival), str):
+                return placed
+            occupancy = placed[0]
+        return None
 
     def _end(self, time: float) -> None:
         if ended := [name for name, each in self._guests.items() if each.until <= time]:

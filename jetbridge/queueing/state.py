@@ -155,6 +155,8 @@ class Request(NamedTuple):
     - ``affinity`` is the server group whose members must share a host.
     - ``home`` is the host with the disks of a released server, and ``copy_seconds`` the time to copy them to each other.
     - ``patience`` is how many seconds longer it may wait.
+    - ``unplaced_members`` are the new servers of its affinity group that have no host yet.
+    - ``members`` are the requests that it stands for, if ``groups.joined`` has made it.
     """
 
     server: str
@@ -173,6 +175,13 @@ class Request(NamedTuple):
     home: str | None = None
     copy_seconds: Mapping[str, float] = {}
     patience: float = inf
+    unplaced_members: frozenset[str] = frozenset()
+    members: tuple[Request, ...] = ()
+
+    @property
+    def servers(self) -> int:
+        """The number of servers of its ``shape``'s kind that it stands for."""
+        return sum(each.shape.kind == self.shape.kind for each in self.members) if self.members else 1
 
     def moves_to(self, host: str) -> bool:
         return self.home not in (None, host)

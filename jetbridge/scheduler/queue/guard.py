@@ -29,10 +29,11 @@ RESERVED = Reason(
     hint=f"reserve devices, or use a flavor with {PREEMPTIBLE_KEY}. A {LIMIT_KEY} helps only before the reservation",
 )
 STAYING = Reason("promised.home", "the server's own host is free sooner than a copy of its disks would end")
+APART = Reason("promised.group", "it has no room for the other new servers of the affinity group")
 ADMITTED = Reason("promised.request", "its free resources are promised to a request that is starting")
 ELSEWHERE = Reason("promised.elsewhere", "the queue or a reservation has promised the server another host")
 
-_REASONS = {Cause.RESERVED: RESERVED, Cause.STAYING: STAYING}
+_REASONS = {Cause.RESERVED: RESERVED, Cause.STAYING: STAYING, Cause.APART: APART}
 
 Placed = Sequence[tuple[RequestSpec, str]]
 """The earlier servers of a request, each with its host."""

@@ -18,10 +18,12 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.db.queue import Entry
+from jetbridge.db.servers import awaiting_claim
 from jetbridge.model.claim import Role
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import Reservation as StoredReservation
 from jetbridge.model.server import Footprint, Server
+from jetbridge.model.server_group import GroupPolicy
 from jetbridge.model.workflow import MOVE_AND_START, kinds_with
 from jetbridge.queueing.state import Request, Reservation, Rules, State
 from jetbridge.scheduler.coordinator import with_constraints
@@ -174,7 +176,8 @@ class StateReader:
         spec = with_constraints(conn, spec, self._settings)
         if spec.constraints.hosts:
             spec = replace(spec, constraints=spec.constraints.with_pending(granted))
-        return RequestKind.of(spec, *self._shapes.build(key, spec, excluded, self._empty, self._models))
+        shape, refusal = self._shapes.build(key, spec, excluded, self._empty, self._models)
+        return RequestKind.of(spec, shape, refusal, _unplaced_members(conn, spec))
 
     def _reserved_kind(
         self, conn: Connection, reservation: StoredReservation, on_hosts: Mapping[str, Server]
@@ -255,6 +258,13 @@ def to_policy(reservation: StoredReservation, kind: RequestKind) -> Reservation:
     return Reservation(
         each.id, each.project, each.flavor, kind.shape, *period, each.hosts, each.delay, each.server, kind.spec.home
     )
+
+
+def _unplaced_members(conn: Connection, spec: RequestSpec) -> frozenset[str]:
+    group = spec.constraints.group
+    if group is None or group.policy is not GroupPolicy.AFFINITY or spec.constraints.members_by_host:
+        return frozenset()
+    return awaiting_claim(conn, [spec.instance_uuid, *spec.constraints.members])
 
 
 def _current_servers(models: Collection[HostModel]) -> dict[str, Server]:

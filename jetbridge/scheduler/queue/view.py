@@ -38,7 +38,9 @@ class RequestKind(NamedTuple):
     refusal: str | None
 
     @classmethod
-    def of(cls, spec: RequestSpec, shape: Shape, refusal: str | None) -> RequestKind:
+    def of(
+        cls, spec: RequestSpec, shape: Shape, refusal: str | None, unplaced: frozenset[str] = frozenset()
+    ) -> RequestKind:
         flavor, group = spec.flavor, spec.constraints.group
         template = Request(
             "",
@@ -52,6 +54,7 @@ class RequestKind(NamedTuple):
             keeps_disk=releases_on_stop(flavor) or spec.omitted is not None,
             affinity=group.uuid if group and group.policy is GroupPolicy.AFFINITY else None,
             home=spec.home,
+            unplaced_members=unplaced,
         )
         return cls(spec, template, refusal)
 

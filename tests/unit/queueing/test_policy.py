@@ -355,3 +355,76 @@ def test_only_preemptible_servers_may_use_a_gpu_that_waits_for_a_copy():
     spot = state([holder("back", "g0 g1", copying=True, preemptible=True)], [request("regular")])
     assert plan(spot)[:2] == ((Start("regular", "a"),), ())
     assert admit(replace(spot, waiting=[]), request("spot", preemptible=True)).hosts == set()
+
+
+def test_a_preempted_server_does_not_restart_on_a_gpu_that_waits_for_a_copy():
+    given = state([holder("back", "g0 g1", copying=True)], hosts=[host()])
+    restart = request("spot", preemptible=True, home="a")
+    assert admit(given, restart).hosts == set()
+    assert started(replace(given, waiting=[restart])) == []
+
+
+# --- reservations for one server ---
+
+OWN_PLACE = reservation(2, 4)._replace(server="own")
+
+
+def test_a_server_starts_early_only_in_the_place_that_is_reserved_for_it():
+    given = state([holder("x", "g0")], reservations=[OWN_PLACE])
+    assert admit(given, request("own", project="owner", flavor="f")).hosts == {"a"}
+    assert admit(given, request("colleague", project="owner", flavor="f")).hosts == set()
+
+
+def test_an_early_start_does_not_reach_into_the_next_reservation():
+    given = state([holder("x", "g0")], reservations=[OWN_PLACE, reservation(5, 6, name="next")])
+    assert admit(given, request("own", project="owner", flavor="f")).hosts == set()
+    assert admit(given, request("own", hours=3, project="owner", flavor="f")).hosts == {"a"}
+
+
+def test_a_server_that_started_early_fills_its_place():
+    given = state([holder("x", "g0"), holder("own", "g1", 1)], reservations=[OWN_PLACE])
+    assert latest_end(given, "own") is None
+    unlimited = state([holder("x", "g0"), holder("own", "g1")], reservations=[OWN_PLACE])
+    assert review(unlimited)["r"].missing == 0
+
+
+# --- affinity groups ---
+
+
+def group(count, **more):
+    names = [f"m{number}" for number in range(count)]
+    return [request(name, affinity="g", unplaced_members=frozenset(names), **more) for name in names]
+
+
+def test_an_affinity_group_starts_together_or_not_at_all():
+    hosts, first = [host(), host("b")], holder("x", "g0")
+    crowded = state([first, holder("y", "g0", on="b")], group(2), hosts=hosts)
+    assert started(crowded) == []
+    assert {each.cause for each in forecast(crowded).values()} == {Cause.APART}
+    assert plan(state([first], group(2), hosts=hosts)).starts == (Start("m0", "b"), Start("m1", "b"))
+
+
+def test_an_affinity_group_is_promised_a_host_and_leaves_the_others_free():
+    holders, hosts = [holder("x", "g0"), holder("y", "g0", 1, on="b")], [host(), host("b")]
+    given = state(holders, [*group(2, age=1), request("later")], hosts=hosts)
+    assert plan(given).starts == (Start("later", "a"),)
+    assert forecast(given)["m1"].expected == at(1) + TURNOVER
+
+
+def test_a_group_that_no_host_can_hold_starts_as_many_as_one_can():
+    given = state([holder("x", "g0")], group(3), hosts=[host(), host("b")])
+    assert plan(given).starts == (Start("m0", "b"), Start("m1", "b"))
+
+
+def test_the_first_of_a_new_group_leaves_room_for_those_that_are_not_yet_scheduled():
+    given, first = state([holder("x", "g0")], hosts=[host(), host("b")]), group(2)[0]
+    assert admit(given, first).hosts == {"b"}
+    assert admit(given, first).refused == {"a": Cause.APART}
+    assert admit(given, first._replace(patience=0)).hosts == {"a", "b"}
+    assert plan(replace(given, waiting=[first])).starts == (Start("m0", "b"),)
+
+
+def test_an_affinity_group_preempts_for_all_of_its_servers_at_once():
+    spots = [holder(f"spot{number}", f"g{number}", on="b", preemptible=True) for number in range(2)]
+    (preemption,) = plan(state([holder("x", "g0"), *spots], group(2), hosts=[host(), host("b")])).preemptions
+    assert sorted(preemption.victims) == ["spot0", "spot1"]

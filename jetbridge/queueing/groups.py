@@ -1,0 +1,50 @@
+"""Joins the requests of an affinity group into one, because the first of them to start decides the host of all."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterable, Sequence
+
+from jetbridge.queueing.state import Demand, Need, Request, Shape
+
+
+def members_with(request: Request, waiting: Iterable[Request]) -> list[Request]:
+    """Return the request, and then the others of its group that need a first host.
+
+    A server that has yet to join the queue is assumed to be like this one.
+    """
+    others = {each.server: each for each in waiting if each.affinity == request.affinity and each != request}
+    unseen = sorted(request.unplaced_members - others.keys() - {request.server})
+    alike = (each for each in others.values() if each.home is None and each.preemptible == request.preemptible)
+    return [request, *alike, *(request._replace(server=server) for server in unseen)]
+
+
+def joined(members: Sequence[Request]) -> Request:
+    """Return one request for the resources of all members, in the first one's place, until the last one ends."""
+    first, demands = members[0], {}
+    for host in first.shape.demands:
+        if all(host in each.shape.demands for each in members):
+            demands[host] = _total(each.shape.demands[host] for each in members)
+    limits = [each.seconds for each in members]
+    return first._replace(
+        shape=Shape(demands, first.shape.kind),
+        seconds=None if None in limits else max(filter(None, limits)),
+        members=tuple(members),
+    )
+
+
+def side_by_side(ordered: Sequence[Request], grouped: Collection[str]) -> list[Request]:
+    """Move the ``grouped`` requests up to the first one of their group."""
+    turns: dict[str, list[Request]] = {}
+    for each in ordered:
+        turns.setdefault(str(each.affinity) if each.server in grouped else each.server, []).append(each)
+    return [each for turn in turns.values() for each in turn]
+
+
+def _total(demands: Iterable[Demand]) -> Demand:
+    devices, amounts = Counter[frozenset[str]](), Counter[str]()
+    for demand in demands:
+        amounts.update(dict(demand.amounts))
+        for count, pools in demand.needs:
+            devices[pools] += count
+    return Demand(tuple(Need(count, pools) for pools, count in devices.items()), tuple(amounts.items()))
