@@ -16,9 +16,9 @@ from tests.system.moves import (
     prepare,
 )
 from tests.system.queues import RELEASE, WAIT, Queue, gpus
+from tests.system.reservations import ReservationClient, reservation_settings
 from tests.system.teams import host_of, with_users
 from tests.system.test_release_hardware import with_drives
-from tests.system.test_reservations import ReservationClient, reservation_settings
 from tests.system.test_used_devices import DRIVE, NVME
 
 pytestmark = pytest.mark.all_in_one

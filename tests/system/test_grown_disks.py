@@ -9,8 +9,8 @@ from tests.system.cloud import fleet, gpu, host, running
 from tests.system.drives import add_iso, grow, sizes
 from tests.system.moves import Guest, check_agreement, delete_all, flavor, force_down, post
 from tests.system.queues import RELEASE, WAIT, gpus
+from tests.system.reservations import reservation_settings
 from tests.system.teams import Teams
-from tests.system.test_reservations import reservation_settings
 from tests.system.volumes import boot, new
 
 ANA = ("ana", "secret")

@@ -5,8 +5,8 @@ import pytest
 from tests.system.cloud import T4, T4_ALIAS, VF_CARD, VF_SPEC, fleet, gpu, host, running
 from tests.system.moves import Guest, new_port, post, prepare
 from tests.system.queues import MODELS, PREEMPTIBLE, RELEASE, WAIT, gpus, limit, one_gpu_per_model
+from tests.system.reservations import ReservationClient, in_hours, parse_time, reservation_settings
 from tests.system.teams import host_of
-from tests.system.test_reservations import ReservationClient, in_hours, parse_time, reservation_settings
 from tests.system.test_used_devices import DRIVE, NVME
 
 pytestmark = pytest.mark.all_in_one

@@ -3,8 +3,8 @@
 import pytest
 
 from tests.system.queues import gpus, limit
+from tests.system.reservations import in_hours
 from tests.system.test_promises import WITH_DRIVE, one_host, promise_findings, team  # noqa: F401
-from tests.system.test_reservations import in_hours
 
 pytestmark = pytest.mark.all_in_one
 
