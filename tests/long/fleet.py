@@ -59,7 +59,7 @@ _SIMULATED = {
     "half blind": {"discovery": "half"},
     "full disk": {"fail": {name: {"error": "No space left on device"} for name in _WRITES}},
 }
-_ONLY_IN_SITUATIONS = {"long copy": {"delay": {"fetch_disk": 100}}}
+_ONLY_IN_SITUATIONS = {"long copy": {"delay": {"fetch_disk": 20}}}
 _CHANGED_DEVICES = {
     "a card less": lambda devices: devices[1:],
     "no network card": lambda devices: [each for each in devices if each is not _NIC],

@@ -11,6 +11,7 @@ from tests.long.cloud import TeamCloud
 from tests.long.facts import Facts
 from tests.long.fleet import FLAVORS
 from tests.long.oracle import Oracle
+from tests.system.usage import Usage
 
 REVIEWS = (11, 11)
 """The seconds that may pass before the queue must have acted. It reviews its plan every ten."""
@@ -34,6 +35,10 @@ WHERE a.finish_time >= :since AND coalesce(a.message, '') NOT LIKE 'Error%'
 """
 
 
+def _hosts_in_service(facts: Facts) -> set[str]:
+    return {name for name, host in facts.hosts.items() if host.up and host.enabled}
+
+
 class Properties:
     def __init__(self, cloud: TeamCloud, admin: Admin, counts: Counter[str]) -> None:
         self._cloud, self._admin, self._counts = cloud, admin, counts
@@ -41,6 +46,9 @@ class Properties:
         """Requests overlap, so nothing can be said about the result of one."""
         self._disturbed = False
         self._seen_action, self._seen_failures, self._failed_cleanings = 0, set(), 0
+        self._usage = Usage(cloud)
+        self._safe: set[str] = set()  # the reservations that were not at risk at the last check
+        self._serving: set[str] = set()  # the hosts that were in service then
 
     @property
     def calm(self) -> bool:
@@ -62,6 +70,8 @@ class Properties:
     def check(self) -> None:
         self._insist(self._idle_devices, REVIEWS)
         self._insist(self._vain_preemptions, HAND_OVER, wait=False)
+        self._check_reservations()
+        self._usage.check(excused=self._something_failed())
         failures = set(self._cloud.sql("SELECT id, kind, instance_uuid, reason FROM builds WHERE state = 'failed'"))
         if not self._something_failed():
             unexpected = [
@@ -75,6 +85,23 @@ class Properties:
         [(self._seen_action,)] = self._cloud.sql("SELECT coalesce(max(id), 0) FROM instance_actions")
         self._seen_failures, self._failed_cleanings = failures, self._count_failed_cleanings()
         self._disturbed = not self.calm
+
+    def _check_reservations(self) -> None:
+        """Only a fault, or a host that leaves the service, may put a granted reservation at risk."""
+
+        def broken() -> list[str]:
+            facts = Facts(self._cloud)
+            if self._something_failed() or not self._serving <= _hosts_in_service(facts):
+                return []
+            at_risk = [each for each in facts.reservations if each["at_risk"] and each["id"] in self._safe]
+            return [f"an accepted request has broken the reservation {each}" for each in at_risk]
+
+        if self._safe:
+            self._counts["granted reservations checked"] += len(self._safe)
+            self._insist(broken, HAND_OVER, wait=False)
+        facts = Facts(self._cloud)
+        self._safe = {each["id"] for each in facts.reservations if not each["at_risk"]}
+        self._serving = _hosts_in_service(facts) if self._safe else set()
 
     def must_run(self, uuid: str, why: str, patience: Sequence[int] = REVIEWS) -> None:
         """Check that an accepted create, start or unshelve succeeds."""
