@@ -107,8 +107,8 @@ class Workflow:
 
     @property
     def schedules(self) -> bool:
-        """Whether it asks the scheduler for a host, which keeps it from what is promised to others."""
-        return WAIT in self.steps
+        """Whether it claims a host that the scheduler has chosen, and so nothing that is promised to others."""
+        return WAIT in self.steps or "reserve" in self.steps
 
     @property
     def may_wait(self) -> bool:
