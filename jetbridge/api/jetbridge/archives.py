@@ -13,6 +13,7 @@ from functools import partial
 from typing import Any
 
 import anyio
+import xxhash
 from fastapi import APIRouter, Request
 from fastapi.responses import StreamingResponse
 from starlette.concurrency import run_in_threadpool
@@ -54,9 +55,31 @@ async def of_server(key: str, request: Request, call: ComputeCall, volumes: bool
 async def of_volume(volume_id: str, request: Request, call: ComputeCall) -> StreamingResponse:
     """Stream the archive of a volume for a backup."""
     volume = await run_in_threadpool(_volume, call, volume_id)
-    if not has_data(volume):
-        raise Conflict(f"{volume} holds no data.")
     return await _download(_HostArchive(call, str(volume.host), volume.id), request)
+
+
+@router.get("/servers/{key}/archive/fingerprint", dependencies=[needs(EXPORT)])
+def fingerprint_of_server(key: str, call: ComputeCall, volumes: bool = False) -> Any:
+    """Tell whether a server's archive has changed, without reading its disks.
+
+    Archives with an equal ``fingerprint`` have equal content. A running server has none. Without ``streams``, the host
+    copies a running server's disks before the download begins. ``interruption`` is why it ended the last download.
+    """
+    server = _admitted(call, key, volumes)
+    if server.host is None:
+        return {"fingerprint": _shelved_fingerprint(call, server, volumes), "streams": True, "interruption": None}
+    export = {"volumes": volumes, "attached": attached_volumes(call, server)}
+    condition = _HostArchive(call, server.host, server.uuid, export).condition()
+    if condition["interruption"] and not call.context.is_admin:  # it names the host's folders
+        return {**condition, "interruption": "An administrator can read why."}
+    return condition
+
+
+@router.get("/volumes/{volume_id}/archive/fingerprint", dependencies=[needs("jetbridge:backups:save")])
+def fingerprint_of_volume(volume_id: str, call: ComputeCall) -> Any:
+    """Tell whether a volume's archive has changed, without reading it. The fields are those for a server."""
+    volume = _volume(call, volume_id)
+    return _HostArchive(call, str(volume.host), volume.id).condition()
 
 
 def _admitted(call: Call, key: str, with_volumes: bool) -> Server:
@@ -83,6 +106,8 @@ def _volume(call: Call, volume_id: str) -> LocalVolume:
         volume = volumes.peek(conn, volume_id)
     if volume is None or not call.context.sees(volume.project_id):
         raise NotFound(noun="Volume", key=volume_id)
+    if not has_data(volume):
+        raise Conflict(f"{volume} holds no data.")
     return volume
 
 
@@ -90,12 +115,15 @@ class _HostArchive:
     """The archive that a host prepares of a volume or, with the options of an ``export``, of a server."""
 
     def __init__(self, call: Call, host: str, uuid: str, export: dict[str, Any] | None = None) -> None:
-        self._call, self._host, self._uuid, self._export = call, host, uuid, export
+        self._call, self._host, self._uuid = call, host, uuid
+        self._subject = {"uuid": uuid, "is_volume": export is None, "export": export or {}}
         self._key = call.services.new_id()
 
     def prepare(self) -> None:
-        subject = {"uuid": self._uuid, "is_volume": self._export is None, "export": self._export or {}}
-        self._ask("prepare_archive", {"key": self._key, **subject})
+        self._ask("prepare_archive", {"key": self._key, **self._subject})
+
+    def condition(self) -> Payload:
+        return self._ask("archive_condition", self._subject)
 
     def size(self) -> int | None:
         size: int | None = self._ask("archive_state", {"key": self._key})["size"]
@@ -159,6 +187,18 @@ def _shelved(call: Call, server: Server, with_volumes: bool) -> tuple[archive.Ma
             files[archive.Member(name=name, role=role, size=len(firmware[name]))] = [firmware[name]]
     manifest = manifest.model_copy(update={"files": tuple(files), "left_out": tuple(left_out)})
     return manifest, {member.name: data for member, data in files.items()}
+
+
+def _shelved_fingerprint(call: Call, server: Server, with_volumes: bool) -> str:
+    """An image never changes, so its ID stands for its data."""
+    attached = attached_volumes(call, server)
+    with call.services.database.read() as conn:
+        manifest = export_manifest.describe(conn, server, utcnow()).model_dump_json(exclude={"created_at"})
+        described = export_manifest.describe_volumes(conn, server, attached)
+        local = [volume for key in described if (volume := volumes.peek(conn, key)) and has_data(volume)]
+        firmware = sorted(shelved_firmware.load(conn, server.shelved_image or server.uuid).items())
+    files = [_HostArchive(call, str(each.host), each.id).condition() for each in local if with_volumes]
+    return xxhash.xxh3_128_hexdigest(repr((manifest, server.shelved_image, described, firmware, files)).encode())
 
 
 def _shelved_disk(call: Call, server: Server) -> tuple[archive.Member, Iterable[bytes]]:

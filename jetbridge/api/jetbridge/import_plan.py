@@ -29,7 +29,7 @@ from jetbridge.image import fields
 from jetbridge.model import hardware_version
 from jetbridge.model.firmware import IMPORTED
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.image import Image
+from jetbridge.model.image import Image, ImageStatus
 from jetbridge.model.network import Network
 from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.security_group import NO_GROUP
@@ -53,6 +53,7 @@ class ImportOptions:
     key_name: str | None = None
     shares: Sequence[str] = ()
     security_groups: Sequence[str] = ()
+    to_host: bool = False  # the disks skip the image store
 
 
 @dataclass(frozen=True)
@@ -83,10 +84,28 @@ class ImportPlan:
             replace(each, source=each.source and replace(each.source, name=name))
             for each, name in zip(planned.volumes, names, strict=True)
         )
+        return self._completed(replace(planned, volumes=volumes, imported=self.copied))
+
+    def for_upload(self, call: Call, upload: dict[str, str] | None) -> server_create.Plan:
+        """Return the plan of a server whose own disks are in ``upload``, and whose volumes exist under the images' IDs.
+
+        The server's image is never stored, so the server is like one whose image has been deleted.
+        """
+        mappings = [
+            each.model_copy(update={"source_type": "volume"}) for each in self.body.server.block_device_mapping_v2 or ()
+        ]
+        server = self.body.server.model_copy(update={"block_device_mapping_v2": mappings})
+        image = None
+        if disk := self.manifest.file("base") or self.manifest.file("root"):
+            image = replace(self.images[disk.name], status=ImageStatus.ACTIVE, virtual_size=disk.virtual_size or None)
+        planned = server_create.plan(call, self.body.model_copy(update={"server": server}), self.flavor, image)
+        return self._completed(replace(planned, imported={}, upload=upload))
+
+    def _completed(self, planned: server_create.Plan) -> server_create.Plan:
         if self.security_groups is not None:
             ids = self.security_groups or (NO_GROUP,)
             planned = replace(planned, nics=tuple(replace(nic, security_groups=ids) for nic in planned.nics))
-        return replace(planned, volumes=volumes, imported=self.copied, hardware_version=self.hardware_version)
+        return replace(planned, hardware_version=self.hardware_version)
 
 
 def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:

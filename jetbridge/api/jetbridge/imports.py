@@ -6,6 +6,7 @@ The server is created only after the whole file has been verified.
 from __future__ import annotations
 
 from collections.abc import Iterable
+from contextlib import ExitStack
 from dataclasses import replace
 from functools import partial
 from typing import Annotated, Any
@@ -16,22 +17,25 @@ from jetbridge import archive, limits
 from jetbridge.api.agents import send_operations
 from jetbridge.api.call import Call, ComputeCall, takes_place_in
 from jetbridge.api.compute import server_create
+from jetbridge.api.compute.flavor_request import request_for
 from jetbridge.api.fields import Name
 from jetbridge.api.jetbridge import import_plan, volume_imports
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.diagnosis import try_schedule
+from jetbridge.api.jetbridge.host_upload import HostUpload, choose_host, guest_targets, volume_target
 from jetbridge.api.jetbridge.import_plan import ImportOptions, ImportPlan
 from jetbridge.api.jetbridge.names import Names, NamesOf
-from jetbridge.api.jetbridge.uploaded_disks import UploadedDisks, in_thread
+from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, Upload, in_thread
 from jetbridge.api.microversions import MAXIMUM
 from jetbridge.api.policy import needs
 from jetbridge.config.volume_options import uses_cinder
-from jetbridge.db import imported_images, servers, shelved_firmware, volume_lists
+from jetbridge.db import servers, shelved_firmware, volume_lists
 from jetbridge.db.connection import Connection
 from jetbridge.db.volume_lists import VolumeFilter
 from jetbridge.errors import Conflict, Invalid
 from jetbridge.findings import ERROR
 from jetbridge.model.server import Server
+from jetbridge.model.volume import NewVolume
 from jetbridge.model.waiting import wait_seconds
 from jetbridge.quota import volumes as volume_quotas
 from jetbridge.quota.images import image_allowance, require_space
@@ -59,9 +63,15 @@ async def create(
     project: Name | None = None,
     user: Name | None = None,
     share: Annotated[list[str], Query(max_length=limits.SHARES.maximum)] = [],  # noqa: B006
+    restore: bool = False,
 ) -> Any:
-    """Import a server. With ``check``, only validate: the body then needs just the start of the file."""
-    options = ImportOptions(name, flavor, network, key_name, share, security_group)
+    """Import a server. With ``check``, only validate: the body then needs just the start of the file.
+
+    With ``restore``, which is for admins, the disks go straight to a host, and the limits of images do not apply.
+    """
+    if restore:
+        call.require("jetbridge:backups:restore")
+    options = ImportOptions(name, flavor, network, key_name, share, security_group, to_host=restore)
     call = replace(_for_project(call, names, project, user), version=MAXIMUM)
     return {"import": await in_thread(call, request, partial(_import, call, options, check))}
 
@@ -93,12 +103,17 @@ def _import(call: Call, options: ImportOptions, only_check: bool, body: Iterable
         call.require("add_image")
         call.require("upload_image")
     reader = archive.Reader(body)
+    if uses_cinder(call.services.settings) and any(each.volume for each in reader.manifest.files):
+        options = replace(options, to_host=False)  # Cinder takes data only from Glance
     if reader.manifest.is_volume:
         return volume_imports.create(call, reader, options, only_check)
     plan = import_plan.plan(call, reader.manifest, options)
     _require_capacity(call, plan)
+    upload, host = _plan_upload(call, plan, options)
     warnings = [*plan.warnings, *_name_clashes(call, plan)]
-    server = None if only_check else _receive(call, plan, reader)
+    server = None
+    if not only_check:
+        server = _receive(call, plan, reader, upload, host)
     return {
         "kind": "server",
         "id": server and server.uuid,
@@ -133,12 +148,10 @@ def _name_clashes(call: Call, plan: ImportPlan) -> list[str]:
 
 
 def _require_capacity(call: Call, plan: ImportPlan) -> None:
-    """Refuse before the upload if the server or its images would not fit now."""
+    """Refuse before the upload if the server or its volumes would not fit now."""
     settings, project = call.services.settings, call.context.project
     volumes = [each.volume.size_gb for each in plan.manifest.files if each.volume]
     with call.services.database.read() as conn:
-        size = sum(each.size for each in plan.manifest.files if each.name in plan.images)
-        require_space(image_allowance(conn, project), size)
         volume_quotas.admit_new(conn, settings, project, volumes)
     if volumes and not uses_cinder(settings):
         own_disks_gb = plan.flavor.ephemeral_gb + (0 if plan.manifest.boot_volume else plan.flavor.root_gb)
@@ -152,18 +165,47 @@ def _require_capacity(call: Call, plan: ImportPlan) -> None:
             )
 
 
-def _receive(call: Call, plan: ImportPlan, reader: archive.Reader) -> Server:
-    upload = UploadedDisks(call)
+def _plan_upload(call: Call, plan: ImportPlan, options: ImportOptions) -> tuple[Upload, str | None]:
+    """Return the upload, and its host if it needs no images. Refuse it if it would not fit now."""
+    manifest = plan.manifest
+    if options.to_host:
+        sizes = {each: each.volume.size_gb for each in manifest.files if each.volume}
+        host = choose_host(call, request_for(call, plan.flavor), sum(sizes.values()), call.context.project)
+        targets = guest_targets(manifest, plan.flavor, host)
+        targets |= {each.name: volume_target(each, host, plan.images[each.name].id, sizes[each]) for each in sizes}
+        if (upload := HostUpload(call, targets)).is_supported():
+            return upload, host
+    with call.services.database.read() as conn:
+        size = sum(each.size for each in manifest.files if each.name in plan.images)
+        require_space(image_allowance(conn, call.context.project), size)
+    return ImageUpload(call, plan.images), None
 
+
+def _receive(call: Call, plan: ImportPlan, reader: archive.Reader, upload: Upload, host: str | None) -> Server:
     def record(conn: Connection, server: Server) -> None:
-        imported_images.renew(conn, upload.image_ids, server.uuid)
+        upload.hand_over(conn, server.uuid)
         shelved_firmware.save(conn, server.uuid, server.uuid, upload.firmware)
 
-    try:
-        upload.receive(reader, plan.images)
-        (server,), builds = server_create.create(call, plan.for_create(call), record)
-    except Exception:
-        upload.discard()
-        raise
+    with ExitStack() as undo:
+        undo.callback(upload.discard)
+        upload.receive(reader)
+        if host is None:
+            planned = plan.for_create(call)
+        else:
+            _create_volumes(call, plan, upload, host, undo)
+            planned = plan.for_upload(call, upload.guest_source(plan.manifest).get("upload"))
+        (server,), builds = server_create.create(call, planned, record)
+        undo.pop_all()
     send_operations(call, builds)
     return server
+
+
+def _create_volumes(call: Call, plan: ImportPlan, upload: Upload, host: str, undo: ExitStack) -> None:
+    for member in plan.manifest.files:
+        if (volume := member.volume) is not None:
+            image = plan.images[member.name]
+            metadata = image.properties if volume.boot else {}
+            new = NewVolume(
+                image.id, volume.size_gb, volume.name, host=host, image_metadata=metadata, bootable=volume.boot
+            )
+            undo.callback(call.services.volumes.delete, call.context, volume_imports.fill(call, upload, member, new).id)

@@ -1,7 +1,7 @@
 """/jetbridge/v1/restores: gives servers and volumes whose files are gone the data of an archive.
 
 They keep their records, and so their IDs, ports, addresses and security groups. A volume is created again from its
-image. A server takes its disks by the workflow ``recovery``. Neither replaces a file that exists.
+upload. A server takes its disks by the workflow ``recovery``. Neither replaces a file that exists.
 """
 
 from __future__ import annotations
@@ -19,7 +19,8 @@ from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_workflows import next_spec
 from jetbridge.api.fields import Uuid
 from jetbridge.api.jetbridge.access import PREFIX
-from jetbridge.api.jetbridge.uploaded_disks import UploadedDisks, in_thread
+from jetbridge.api.jetbridge.host_upload import HostUpload, choose_host, guest_targets, volume_target
+from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, Upload, in_thread, temporary_image
 from jetbridge.api.policy import needs
 from jetbridge.db import (
     backups,
@@ -44,6 +45,7 @@ from jetbridge.model.footprint import reduced
 from jetbridge.model.image import ImageStatus
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.operation import UNFINISHED, Operation
+from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, Server, VmState
 from jetbridge.model.volume import VolumeStatus
 from jetbridge.steps import admission, gate, restores, workflows
@@ -148,23 +150,46 @@ def _restore(call: Call, server_id: str | None, volume_ids: Sequence[str], body:
         raise Invalid(f"The archive does not hold volume {min(absent)}. Nothing was restored.")
     if server and (manifest.is_volume or server.flavor.volume_backed != (manifest.file("root") is None)):
         raise Invalid(f"The archive does not hold the root disk of server {server.uuid}. Nothing was restored.")
-    own_disks = [each for each in manifest.files if server and each.role in ("base", "root", "ephemeral")]
-    upload, boot = UploadedDisks(call), manifest.boot_volume
-    images = {each.name: upload.describe(each) for each in (*own_disks, *files.values())}
+    upload, volume_hosts = _plan_upload(call, manifest, server, files)
+    boot = manifest.boot_volume
     try:
-        upload.receive(reader, images)
+        upload.receive(reader)
         for key, member in files.items():
-            begin = partial(_begin_volume, call, key, images[member.name].id, manifest if member is boot else None)
-            _run(
-                call,
-                upload,
-                gate.write(call.services.database, call.services.bus, call.context, "volume-create", begin),
-            )
+            system = manifest if member is boot else None
+            begin = partial(_begin_volume, call, key, volume_hosts[key], upload.source_of(member), system)
+            operation = gate.write(call.services.database, call.services.bus, call.context, "volume-create", begin)
+            _run(call, upload, operation)
         if server is not None:
-            by_role = {each.role: images[each.name].id for each in own_disks}
-            _restore_server(call, server.uuid, by_role, upload, manifest if boot in (None, *files.values()) else None)
+            system = manifest if boot in (None, *files.values()) else None
+            _restore_server(call, server.uuid, upload.guest_source(manifest), upload, system)
     finally:
         upload.discard()
+
+
+def _plan_upload(
+    call: Call, manifest: archive.Manifest, server: Server | None, files: Mapping[str, archive.Member]
+) -> tuple[Upload, dict[str, str]]:
+    """Return the upload, and the host of each volume in ``files``. Everything of a lost host goes to one other host."""
+    with call.services.database.read() as conn:
+        found = {key: volume for key in files if (volume := volumes.peek(conn, key))}
+        usable = {host for host, agent in services.computes(conn).items() if not agent.forced_down}
+    if deleted := files.keys() - found.keys():
+        raise NotFound(noun="Volume", key=min(deleted))
+    homeless = [each for each in found.values() if each.host not in usable]
+    spec = _recovery_spec(call, server) if server else None
+    host = spec.force_host if spec else None
+    if host is None and (owner := server or next(iter(homeless), None)):
+        host = choose_host(call, spec, sum(each.size_gb for each in homeless), owner.project_id)
+        if host not in usable:
+            raise Conflict(f"The only host, {host}, is forced down. Bring it up, or add a host.")
+    volume_hosts = {key: str(host if each in homeless else each.host) for key, each in found.items()}
+    targets = guest_targets(manifest, server.flavor, str(host)) if server else {}
+    for key, member in files.items():
+        targets[member.name] = volume_target(member, volume_hosts[key], key, found[key].size_gb)
+    if (upload := HostUpload(call, targets)).is_supported():
+        return upload, volume_hosts
+    images = {each.name: temporary_image(call, each) for each in manifest.files if each.name in targets}
+    return ImageUpload(call, images), volume_hosts
 
 
 def _require_missing(call: Call, server_id: str | None, volume_ids: Sequence[str]) -> Server | None:
@@ -196,32 +221,44 @@ def _require_missing(call: Call, server_id: str | None, volume_ids: Sequence[str
 
 
 def _begin_volume(
-    call: Call, volume_id: str, image_id: str, system: archive.Manifest | None, conn: Connection
+    call: Call, volume_id: str, host: str, source: Mapping[str, Any], system: archive.Manifest | None, conn: Connection
 ) -> Operation:
-    """Queue the creation of a volume's file, on another host if its own is lost. ``system`` describes a boot volume."""
+    """Queue the creation of a volume's file on ``host``. ``system`` describes a boot volume."""
     if (volume := volumes.find(conn, volume_id)) is None:
         raise NotFound(noun="Volume", key=volume_id)
     if operations.unfinished(conn, instance_uuid=volume_id):
         raise Conflict(f"{volume} has an unfinished operation. Retry when it has ended.")
     if system is not None:
         volume = replace(volume, image_metadata=with_property(volume.image_metadata, recorded(system.properties)))
-    volume, host = replace(volume, status=VolumeStatus.CREATING, fault=None), str(volume.host)
-    if (agent := services.computes(conn, [host]).get(host)) and not agent.forced_down:
+    volume = replace(volume, status=VolumeStatus.CREATING, fault=None)
+    if host == volume.host:
         volumes.save(conn, volume)
+    elif (agent := services.computes(conn).get(str(volume.host))) and not agent.forced_down:
+        raise Conflict(f"{volume} was lost with host {volume.host}, which is back. Repeat the restore.")
     else:
-        host = str(hosts.choose(conn, volume.size_gb, volume.project_id, call.services.settings, blank=False))
-        if host == volume.host:
-            raise Conflict(f"The only host, {host}, is forced down. Bring it up, or add a host.")
         with hosts.admitting(conn, host, volume.size_gb):
             volumes.save(conn, replace(volume, host=host, folder_id=None))
         block_devices.record_host(conn, volume_id, host)
-    return workflows.begin_on_host(conn, call.context, volume_id, "volume-create", host, image_id=image_id)
+    return workflows.begin_on_host(conn, call.context, volume_id, "volume-create", host, **source)
+
+
+def _recovery_spec(call: Call, server: Server, system: archive.Manifest | None = None) -> RequestSpec:
+    """A server stays on its host if that is usable. It comes back released, unless that would cost it a passed drive."""
+    with call.services.database.read() as conn:
+        stored, agent = request_specs.get(conn, server.uuid), services.computes(conn).get(server.host or "")
+        down_time = call.services.settings.service_down_time
+        stays = agent is not None and agent.is_alive(utcnow(), down_time) and not agent.disabled
+        keeps_drive = stays and mobility.has_drive(conn, server)
+    spec = next_spec(call, server, stored, host=server.host if stays else None)
+    if system is not None:
+        spec = with_firmware(spec, recorded(system.properties))
+    return spec if keeps_drive else reduced(spec, Footprint.DISKS_ONLY, ())
 
 
 def _restore_server(
-    call: Call, uuid: str, images: Mapping[archive.Role, str], upload: UploadedDisks, system: archive.Manifest | None
+    call: Call, uuid: str, source: Mapping[str, Any], upload: Upload, system: archive.Manifest | None
 ) -> None:
-    """Recover a server from images. It comes back released, unless that would cost it a passed drive.
+    """Recover a server from the disks that ``source`` names.
 
     ``system`` describes its boot disk, if that is restored. The server gets the firmware that this disk ran with.
     """
@@ -230,36 +267,28 @@ def _restore_server(
         _run(call, upload, ending, may_fail=True)
     with database.read() as conn:
         server = servers.get(conn, uuid)
-        stored, agent = request_specs.get(conn, uuid), services.computes(conn).get(server.host or "")
-        stays = agent is not None and agent.is_alive(utcnow(), down_time) and not agent.disabled
-        keeps_drive = stays and mobility.has_drive(conn, server)
-    spec = next_spec(call, server, stored, host=server.host if stays else None)
-    if system is not None:
-        spec = with_firmware(spec, recorded(system.properties))
-    base = images.get("base") or images.get("root")
-    firmware_key = base or uuid
+    spec, firmware_key = _recovery_spec(call, server, system), source.get("image_id") or uuid
 
     def write(conn: Connection) -> Operation:
         admission.require(conn, admission.delegate_of(call.context), servers.get(conn, uuid), "recovery", down_time)
         shelved_firmware.save(conn, firmware_key, uuid, upload.firmware)
+        upload.hand_over(conn)
         return workflows.begin(
             conn,
             call.context,
             servers.get(conn, uuid),
             "recovery",
-            spec=request_specs.to_json(spec if keeps_drive else reduced(spec, Footprint.DISKS_ONLY, ())),
+            spec=request_specs.to_json(spec),
             start_guest=False,
-            image_id=base,
-            keep_image=True,
-            imported={role: image for role, image in images.items() if image != base},
             disk_left_behind=server.host is not None,  # until its host reports that there is no such disk
+            **source,
         )
 
     try:
         _run(call, upload, database.write(write))
     finally:
-        if base is not None:
-            database.write(partial(shelved_firmware.delete, image_id=base))
+        if not server.flavor.volume_backed:
+            database.write(partial(shelved_firmware.delete, image_id=firmware_key))
 
 
 def _end_unconfirmed_move(uuid: str, conn: Connection) -> Operation | None:
@@ -270,7 +299,7 @@ def _end_unconfirmed_move(uuid: str, conn: Connection) -> Operation | None:
     return restores.cancel(conn, server, move)
 
 
-def _run(call: Call, upload: UploadedDisks, operation: Operation, *, may_fail: bool = False) -> None:
+def _run(call: Call, upload: Upload, operation: Operation, *, may_fail: bool = False) -> None:
     """Send a queued operation, and wait for its end. Raises ``Conflict`` with its error."""
 
     def stored() -> Operation:

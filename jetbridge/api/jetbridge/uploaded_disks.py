@@ -1,16 +1,17 @@
-"""Stores the disks of an uploaded archive as private images, so that the image service inspects and counts them.
+"""Receives an uploaded archive. Its disks become private images, so that the image service inspects and counts them.
 
-The images are recorded first, so that the conductor deletes them if this process dies.
+Everything is recorded before it is stored, so that it is deleted if this process dies. ``host_upload`` needs no images.
 """
 
 from __future__ import annotations
 
 import logging
 import time
+from abc import ABC, abstractmethod
 from collections.abc import AsyncIterator, Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from functools import partial
-from typing import TypeVar
+from typing import Any, TypeVar
 
 import anyio
 from fastapi import Request
@@ -20,6 +21,7 @@ from jetbridge import archive, limits
 from jetbridge.api.call import Call
 from jetbridge.api.image.routes import merged_chunks
 from jetbridge.db import imported_images
+from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid, JetbridgeError, ServiceUnavailable
 from jetbridge.image import fields
 from jetbridge.image.snapshots import Snapshots
@@ -54,64 +56,56 @@ def _read_from_thread(stream: AsyncIterator[bytes]) -> Iterator[bytes]:
         yield piece
 
 
-class UploadedDisks:
+class Upload(ABC):
     """``firmware`` has the archive's firmware files by name, once ``receive`` has returned."""
 
     def __init__(self, call: Call) -> None:
-        self._call, self._store = call, Snapshots(call.services.settings, call.services.images)
-        self._renewed_at = time.monotonic()
-        self.image_ids: list[str] = []
+        self._call, self._renewed_at = call, time.monotonic()
+        self.recorded: list[str] = []
         self.firmware: dict[str, bytes] = {}
 
-    def describe(self, disk: archive.Member) -> Image:
-        """Return the record of an image that exists only until a host has copied it."""
-        body = {
-            "name": f"restore-imported-{disk.name}",
-            "description": "Part of a restore. Jetbridge deletes it when the restore ends.",
-            "visibility": "private",
-            "container_format": "bare",
-            "disk_format": disk.disk_format,
-        }
-        return fields.new_image(self._call.context, body, self._call.services.new_id())
-
-    def receive(self, reader: archive.Reader, images: Mapping[str, Image]) -> None:
-        """Verify the whole archive, and store the files that ``images`` names. Call ``discard`` after a failure."""
+    def receive(self, reader: archive.Reader) -> None:
+        """Verify the whole archive, and store the wanted disks. Call ``discard`` after a failure."""
         for member, data in reader.members():
             data = self._with_heartbeat(data)
             if member.role in archive.FIRMWARE_FILES:
                 self.firmware[archive.FIRMWARE_FILES[member.role]] = b"".join(data)
-            elif member.name in images:
-                is_overlay = member.role == "root" and reader.manifest.file("base")
-                self._add(images[member.name], member, archive.with_backing(data, "") if is_overlay else data)
-            else:
-                for _ in data:
-                    pass
+                continue
+            is_overlay = member.role == "root" and reader.manifest.file("base")
+            self._store(member, archive.with_backing(data, "") if is_overlay else data)
+            for _ in data:
+                pass
         self._call.check_login()  # storing the last disk may have taken long
 
     def wait(self, is_done: Callable[[], bool]) -> None:
-        """Keep the images until ``is_done`` says that the hosts have read them."""
+        """Keep the disks until ``is_done`` says that the hosts have read them."""
         start = time.monotonic()
         while not is_done():
             time.sleep(min(0.02 + (time.monotonic() - start) / 4, 1))
             self._renew()
 
-    def discard(self) -> None:
-        for image_id in self.image_ids:
-            try:
-                self._store.delete(self._call.context, image_id)
-                self._call.services.database.write(partial(imported_images.forget, image_id=image_id))
-            except JetbridgeError as error:
-                logger.warning("Could not delete image %s of an import; the conductor will: %s", image_id, error)
+    @abstractmethod
+    def hand_over(self, conn: Connection, new_server: str | None = None) -> None:
+        """Leave the disks to the last operation that needs them, in the transaction that queues it."""
 
-    def _add(self, image: Image, member: archive.Member, data: Iterable[bytes]) -> None:
-        self._call.services.database.write(partial(imported_images.add, image_id=image.id))
-        self.image_ids.append(image.id)
-        try:
-            self._store.store(self._call.context, image, data, member.size)
-        except archive.BadExport:
-            raise
-        except Invalid as error:
-            raise Invalid(f"The file {member.name} of the export is damaged or unsafe: {error.message}") from None
+    @abstractmethod
+    def source_of(self, member: archive.Member) -> dict[str, Any]:
+        """Return the details with which an operation finds a volume's data."""
+
+    @abstractmethod
+    def guest_source(self, manifest: archive.Manifest) -> dict[str, Any]:
+        """Return the details with which a recovery finds a server's own disks."""
+
+    @abstractmethod
+    def discard(self) -> None: ...
+
+    @abstractmethod
+    def _store(self, member: archive.Member, data: Iterable[bytes]) -> None:
+        """Store a disk if it is wanted."""
+
+    def _record(self, key: str) -> None:
+        self._call.services.database.write(partial(imported_images.add, image_id=key))
+        self.recorded.append(key)
 
     def _with_heartbeat(self, data: Iterable[bytes]) -> Iterator[bytes]:
         for piece in data:
@@ -121,4 +115,59 @@ class UploadedDisks:
     def _renew(self) -> None:
         if time.monotonic() - self._renewed_at > _HEARTBEAT_SECONDS:
             self._renewed_at = time.monotonic()
-            self._call.services.database.write(partial(imported_images.renew, image_ids=self.image_ids))
+            self._call.services.database.write(partial(imported_images.renew, image_ids=self.recorded))
+
+
+class ImageUpload(Upload):
+    """``images`` has an image to create for each wanted file, by its name."""
+
+    def __init__(self, call: Call, images: Mapping[str, Image]) -> None:
+        super().__init__(call)
+        self._images, self._snapshots = images, Snapshots(call.services.settings, call.services.images)
+
+    def hand_over(self, conn: Connection, new_server: str | None = None) -> None:
+        imported_images.renew(conn, self.recorded, new_server)
+
+    def source_of(self, member: archive.Member) -> dict[str, Any]:
+        return {"image_id": self._images[member.name].id}
+
+    def guest_source(self, manifest: archive.Manifest) -> dict[str, Any]:
+        own = (each for each in manifest.files if each.role in ("base", "root", "ephemeral"))
+        ids = {each.role: self._images[each.name].id for each in own}
+        base = ids.pop("base", None) or ids.pop("root", None)
+        return {"image_id": base, "keep_image": True, "imported": ids}
+
+    def discard(self) -> None:
+        for image_id in self.recorded:
+            try:
+                self._snapshots.delete(self._call.context, image_id)
+                self._call.services.database.write(partial(imported_images.forget, image_id=image_id))
+            except JetbridgeError as error:
+                logger.warning("Could not delete image %s of an import; the conductor will: %s", image_id, error)
+
+    def _store(self, member: archive.Member, data: Iterable[bytes]) -> None:
+        if (image := self._images.get(member.name)) is None:
+            return
+        self._record(image.id)
+        try:
+            self._snapshots.store(self._call.context, image, data, member.size)
+        except archive.BadExport:
+            raise
+        except Invalid as error:
+            raise damaged(member, error.message) from None
+
+
+def temporary_image(call: Call, disk: archive.Member) -> Image:
+    """Return the record of an image that exists only until a host has copied it."""
+    body = {
+        "name": f"restore-imported-{disk.name}",
+        "description": "Part of a restore. Jetbridge deletes it when the restore ends.",
+        "visibility": "private",
+        "container_format": "bare",
+        "disk_format": disk.disk_format,
+    }
+    return fields.new_image(call.context, body, call.services.new_id())
+
+
+def damaged(member: archive.Member, reason: str) -> Invalid:
+    return Invalid(f"The file {member.name} of the export is damaged or unsafe: {reason}")

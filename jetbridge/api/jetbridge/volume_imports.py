@@ -1,7 +1,8 @@
-"""Creates a volume from the archive of a single volume, which the nightly backup writes."""
+"""Creates volumes from an archive, such as that of a single volume, which the nightly backup writes."""
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from pydantic import TypeAdapter, ValidationError
@@ -9,11 +10,12 @@ from pydantic import TypeAdapter, ValidationError
 from jetbridge import archive
 from jetbridge.api.call import Call
 from jetbridge.api.fields import Description
+from jetbridge.api.jetbridge.host_upload import HostUpload, choose_host, volume_target
 from jetbridge.api.jetbridge.import_plan import ImportOptions
-from jetbridge.api.jetbridge.uploaded_disks import UploadedDisks
+from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, Upload, temporary_image
 from jetbridge.errors import Conflict, Invalid
 from jetbridge.model.firmware import recorded, with_property
-from jetbridge.model.volume import NewVolume, VolumeStatus
+from jetbridge.model.volume import NewVolume, Volume, VolumeStatus
 
 _NAME = TypeAdapter[str | None](Description | None)
 
@@ -23,7 +25,7 @@ def create(call: Call, reader: archive.Reader, options: ImportOptions, only_chec
     call.require("volume:create")
     (member,) = reader.manifest.files
     assert member.volume is not None
-    if any(value for key, value in vars(options).items() if key != "name"):
+    if any(value for key, value in vars(options).items() if key not in ("name", "to_host")):
         raise Invalid("The file holds only a volume. Leave out all options but --name and --project.")
     try:
         name = _NAME.validate_python(options.name or member.volume.name)
@@ -32,17 +34,29 @@ def create(call: Call, reader: archive.Reader, options: ImportOptions, only_chec
     result = {"kind": "volume", "id": None, "name": name, "exported_at": reader.manifest.created_at}
     if only_check:
         return result
-    upload, volumes = UploadedDisks(call), call.services.volumes
-    image = upload.describe(member)
+    firmware = with_property({}, recorded(reader.manifest.properties))
+    new = NewVolume(call.services.new_id(), member.volume.size_gb, name, image_metadata=firmware, bootable=True)
+    upload: Upload = ImageUpload(call, {member.name: temporary_image(call, member)})
+    if options.to_host:
+        host = choose_host(call, None, new.size_gb, call.context.project)
+        if (
+            direct := HostUpload(call, {member.name: volume_target(member, host, new.key, new.size_gb)})
+        ).is_supported():
+            upload, new = direct, replace(new, host=host)
     try:
-        upload.receive(reader, {member.name: image})
-        firmware = with_property({}, recorded(reader.manifest.properties))
-        new = NewVolume(call.services.new_id(), member.volume.size_gb, name, image_id=image.id, image_metadata=firmware)
-        key = volumes.create(call.context, new).id
-        upload.wait(lambda: volumes.get(call.context, key).status not in (VolumeStatus.CREATING, "downloading"))
+        upload.receive(reader)
+        volume = fill(call, upload, member, new)
     finally:
         upload.discard()
+    return {**result, "id": volume.id, "status": volume.status}
+
+
+def fill(call: Call, upload: Upload, member: archive.Member, new: NewVolume) -> Volume:
+    """Create a volume from an uploaded file, and wait for its data. Raises ``Conflict``, and then leaves no volume."""
+    volumes = call.services.volumes
+    key = volumes.create(call.context, replace(new, **upload.source_of(member))).id
+    upload.wait(lambda: volumes.get(call.context, key).status not in (VolumeStatus.CREATING, "downloading"))
     if (volume := volumes.get(call.context, key)).status != VolumeStatus.AVAILABLE:
         volumes.delete(call.context, key)
         raise Conflict(f"The volume could not be created: {volume.fault or 'its status is error'}")
-    return {**result, "id": key, "status": volume.status}
+    return volume

@@ -1,0 +1,9 @@
+"""Expected access to the fingerprints of archives. ``table.py`` explains the rows."""
+
+from tests.system.access.rows.backups import UNKNOWN
+from tests.system.access.table import ADMIN, WRITE, J, Row
+
+ROWS = [
+    Row(f"GET {J}/servers/<server>/archive/fingerprint", WRITE),
+    Row(f"GET {J}/volumes/{UNKNOWN}/archive/fingerprint", ADMIN, ok=404),
+]
