@@ -42,23 +42,27 @@ def take_disks(host: AgentHost, job: Job, server: Server, progress: Progress) ->
     disks.copy(host, job.context, server, source_host, folder_of(key), server.folder, size_gb, progress, taken_from=key)
 
 
-def tidy(host: AgentHost) -> None:
-    """Delete the uploads that nothing needs. A failure is only logged, and the periodic pass retries."""
+def tidy(host: AgentHost, ending: int | None = None) -> None:
+    """Delete the uploads that nothing needs. The operation ``ending`` counts as ended.
+
+    A failure is only logged, and the periodic pass retries.
+    """
     try:
-        _tidy(host)
+        _tidy(host, ending)
     except NotSupported:  # an older agent has none
         pass
     except HypervisorError as error:
         logger.warning("Could not delete the unneeded uploads of host %s; will retry: %s", host.name, error)
 
 
-def _tidy(host: AgentHost) -> None:
+def _tidy(host: AgentHost, ending: int | None = None) -> None:
     if not (keys := host.connection.uploads.complete()):
         return
     with host.database.read() as conn:
         # In this order, because the API ends its record only after it has queued the operations.
         needed = imported_images.recorded(conn, keys)
-        needed |= {upload["key"] for each in operations.unfinished(conn) if (upload := each.details.get("upload"))}
+        unfinished = [each for each in operations.unfinished(conn) if each.id != ending]
+    needed |= {upload["key"] for each in unfinished if (upload := each.details.get("upload"))}
     for key in keys:
         if key not in needed:
             host.connection.uploads.discard(key)

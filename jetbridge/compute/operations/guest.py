@@ -145,6 +145,8 @@ def spawn(host: AgentHost, job: Job) -> None:
     else:
         define_and_start(job.current)
     record_power_state(host, job)
+    if job.details.upload is not None:
+        uploads.tidy(host, ending=job.operation.id)
 
 
 def clean(host: AgentHost, job: Job) -> None:
