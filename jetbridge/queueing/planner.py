@@ -328,9 +328,10 @@ class Planner:
     def best_host(self, request: Request, hosts: list[str]) -> str:
         """Prefer the server's own host, and then the fullest, which keeps whole hosts free for large requests."""
 
-        def rank(host: str) -> tuple[bool, bool, int, str]:
+        def rank(host: str) -> tuple[bool, bool, bool, int, str]:
             spare = self.calendar(request, host).spare(request.shape.demands[host], 0)
-            return request.moves_to(host) and self.is_occupied(request, host), request.delay_on(host) > 0, spare, host
+            preempts = request.moves_to(host) and self.is_occupied(request, host)
+            return host in request.failed_hosts, preempts, request.delay_on(host) > 0, spare, host
 
         return request.home if request.home in hosts else min(hosts, key=rank)
 
@@ -350,9 +351,11 @@ class Planner:
 
     def promise(self, request: Request) -> bool:
         """Book the earliest start for the request, or an undated one if no start is known. Return whether it got one."""
-        if promise := self.soonest(request) or self._undated_promise(request):
-            self.book(request, promise)
-        return promise is not None
+        promise = self.soonest(request) or self._undated_promise(request)
+        if promise is None or (request.without_gpus and promise.start > self.soon):
+            return False
+        self.book(request, promise)
+        return True
 
     def book(self, request: Request, promise: Promise, slot: Slot | None = None) -> None:
         start, host, victims = promise

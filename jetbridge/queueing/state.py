@@ -155,6 +155,8 @@ class Request(NamedTuple):
     - ``affinity`` is the server group whose members must share a host.
     - ``home`` is the host with the disks of a released server, and ``copy_seconds`` the time to copy them to each other.
     - ``patience`` is how many seconds longer it may wait.
+    - ``failed_hosts`` are chosen last.
+    - A start ``without_gpus`` is promised no later turn, which would keep the memory of a free GPU from others.
     - ``unplaced_members`` are the new servers of its affinity group that have no host yet.
     - ``members`` are the requests that it stands for, if ``groups.joined`` has made it.
     """
@@ -175,6 +177,8 @@ class Request(NamedTuple):
     home: str | None = None
     copy_seconds: Mapping[str, float] = {}
     patience: float = inf
+    failed_hosts: frozenset[str] = frozenset()
+    without_gpus: bool = False
     unplaced_members: frozenset[str] = frozenset()
     members: tuple[Request, ...] = ()
 

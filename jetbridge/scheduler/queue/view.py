@@ -54,6 +54,8 @@ class RequestKind(NamedTuple):
             keeps_disk=releases_on_stop(flavor) or spec.omitted is not None,
             affinity=group.uuid if group and group.policy is GroupPolicy.AFFINITY else None,
             home=spec.home,
+            failed_hosts=spec.constraints.failed_hosts,
+            without_gpus=spec.home is not None and spec.footprint is Footprint.WITHOUT_GPUS,
             unplaced_members=unplaced,
         )
         return cls(spec, template, refusal)
