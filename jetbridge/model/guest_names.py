@@ -13,7 +13,7 @@ SEARCH_DOMAIN = f"search.{DOMAIN}"
 """Guests append this to a short name, which may also be an outside machine's."""
 
 QUERIES_PER_SECOND, QUERY_BURST = 500, 1000
-"""For each port. A TCP connection counts as one query."""
+"""For each port: queries over UDP, and new TCP connections. Queries over TCP are slowed to the same rate."""
 MAX_PENDING_QUERIES, MAX_CONNECTIONS = 100, 32
 """For each port: the queries that wait for an outside server, and the TCP connections."""
 

@@ -13,8 +13,9 @@ from typing import Any
 
 from jetbridge.errors import Invalid
 from jetbridge.model.network import Network
+from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import Server
-from jetbridge.virt.boot_hook import SHARE_LIST, vendor_data
+from jetbridge.virt.boot_hook import NO_LOOPBACK_NAME, OWN_NAME, SHARE_LIST, vendor_data
 from jetbridge.virt.network_data import network_data
 
 _FOLDER = "openstack/latest"
@@ -37,13 +38,19 @@ def config_drive_files(
     files = {
         f"{_FOLDER}/meta_data.json": _json(_meta_data(server, public_key, random_seed)),
         f"{_FOLDER}/network_data.json": _json(network_data(server.networks, networks or {})),
-        f"{_FOLDER}/vendor_data.json": _json(vendor_data(boot_parts)),
+        f"{_FOLDER}/vendor_data.json": _json(_vendor_data(server, boot_parts)),
     }
     if shares:
         files[SHARE_LIST] = "".join(f"{name}\n" for name in shares).encode()
     if server.user_data:
         files[f"{_FOLDER}/user_data"] = _decoded(server.user_data)
     return files
+
+
+def _vendor_data(server: Server, boot_parts: Sequence[str]) -> dict[str, Any]:
+    if any(nic.network_id == NETWORK_ID for nic in server.networks):
+        return vendor_data([OWN_NAME, *boot_parts], NO_LOOPBACK_NAME)
+    return vendor_data(boot_parts)
 
 
 def _json(content: Mapping[str, Any]) -> bytes:
