@@ -9,6 +9,7 @@ from lab.cache import LAB, built, fingerprint, run
 
 USER = "debian"
 """The account that receives the server's SSH key."""
+_ROOT_OFFSET = 17 << 20  # as in linux/pack
 
 
 def cloud_image(kernel: Literal["cloud", "generic"] = "cloud", firmware: Literal["bios", "uefi"] = "bios") -> Path:
@@ -23,3 +24,20 @@ def cloud_image(kernel: Literal["cloud", "generic"] = "cloud", firmware: Literal
         run([pack, root, kernel, firmware], cwd=folder)
 
     return built(f"debian-{kernel}-{firmware}", fingerprint([bootstrap, pack]), build) / "debian.qcow2"
+
+
+def snapshot_image(folder: Path, hostname: str) -> Path:
+    """Return an image like the snapshot of a server from Debian's own cloud image, which manages /etc/hosts."""
+    raw, image = folder / "snapshot.raw", folder / "snapshot.qcow2"
+    files = {
+        "/etc/cloud/cloud.cfg.d/01_debian_cloud.cfg": "manage_etc_hosts: true\n",
+        "/etc/hosts": f"127.0.1.1 {hostname} {hostname}\n127.0.0.1 localhost\n",
+    }
+    run(["qemu-img", "convert", cloud_image(), raw])
+    for path, text in files.items():
+        (folder / "content").write_text(text)
+        for request in (f"rm {path}", f"write {folder / 'content'} {path}"):
+            run(["debugfs", "-w", "-R", request, f"{raw}?offset={_ROOT_OFFSET}"])
+    run(["qemu-img", "convert", "-O", "qcow2", raw, image])
+    raw.unlink()
+    return image

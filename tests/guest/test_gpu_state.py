@@ -1,4 +1,4 @@
-"""Real guests report the state of their GPUs, and a new key, to a service with default settings.
+"""Real guests report the state of their GPUs, and a new key, to a service with default settings. They also resolve names.
 
 A private host has no PCI device. QEMU's emulated ATI card stands in for a GPU, and uio_pci_generic for its driver.
 """
@@ -9,7 +9,7 @@ import pytest
 
 from jetbridge.model.load import REPORT_KEY
 from jetbridge.virt.load_reporter import BOOT_PART, REPORTER, UNIT
-from lab.cloud_image import cloud_image
+from lab.cloud_image import snapshot_image
 from lab.small_linux import COMMAND_LINE, READY, small_linux
 from tests.guest.installed import Machine, until
 from tests.guest.reporting import gpu_load
@@ -48,7 +48,8 @@ def machine(host):
 def vm(machine):
     public_key = machine.shell("ssh-keygen -q -t ed25519 -N '' -f key; cat key.pub")
     machine.compute("/os-keypairs", {"keypair": {"name": "key", "public_key": public_key}})
-    return machine.boot("vm", "reporting", machine.image(cloud_image(), "qcow2"), key_name="key")
+    image = machine.image(snapshot_image(machine.host.folder, "peer"), "qcow2")
+    return machine.boot("vm", "reporting", image, key_name="key")
 
 
 def boot_small_linux(machine, name, script, arguments=""):
@@ -83,6 +84,29 @@ def test_a_guest_with_an_unassigned_bar_is_unusable(machine):
     assert [(each["guest_address"], each["code"]) for each in state["gpus"]] == [(ADDRESS, "unmapped")]
     assert "could not map the GPU's memory" in machine.shell("jetbridge explain narrow")
     guest.delete()
+
+
+@pytest.mark.ci
+def test_a_cloud_init_guest_knows_itself_and_its_project_by_name(machine, vm):
+    peer = boot_small_linux(machine, "peer", "")
+    vm.log(CLOUD_INIT_DONE)
+    own, other = vm.address, peer.address
+
+    def resolved(name):
+        return machine.ssh(own, f"getent hosts {name} || true").split()[:2]
+
+    assert "search.jetbridge.internal" in machine.ssh(own, "cat /etc/resolv.conf")
+    assert machine.ssh(own, "cat /etc/hosts") == "127.0.0.1 localhost\n"
+    assert resolved("$(hostname)") == [own, "vm.jetbridge.internal"]
+    assert resolved("peer") == [other, "peer.jetbridge.internal"]
+
+    # The network's unit restores both processes without the service.
+    machine.shell("systemctl stop jetbridge jetbridge-helper")
+    machine.shell("kill -9 $(ss -Hlnup src 10.213.0.0/16 | grep -oP 'pid=\\K[0-9]+')")
+    until(lambda: resolved("gpubox")[:1] == ["10.213.0.1"], 120)
+    assert resolved(other) == [other, "peer.jetbridge.internal"]
+    machine.shell("systemctl start jetbridge")
+    peer.delete()
 
 
 def test_a_cloud_init_guest_goes_from_no_driver_to_ready(machine, vm):

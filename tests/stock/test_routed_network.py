@@ -45,6 +45,11 @@ def reached_by(server, name, targets):
     return set(server.shell(f'ip netns exec {name} bash -c "{" ".join(tries)} wait"').split())
 
 
+def looked_up(server, name, wanted):
+    query = f"import dns.resolver; print(dns.resolver.resolve_at('{GATEWAY}', '{wanted}', lifetime=120)[0])"
+    return server.shell(f'ip netns exec {name} /usr/lib/jetbridge/bin/python -c "{query}"').strip()
+
+
 class TestRoutedNetwork:
     @pytest.fixture(scope="class")
     @staticmethod
@@ -63,6 +68,7 @@ class TestRoutedNetwork:
             nics[name] = nic["OS-EXT-IPS-MAC:mac_addr"], nic["addr"]
             assert "isolated on" in server.shell(f"bridge -details link show dev {tap_name(nics[name][0])}")
             act(guest, "os-stop", status="SHUTOFF")
+        server.shell(f"jetbridge network allow {OUTSIDE}")  # it is behind no physical NIC
         return nics
 
     def set_up_namespaces(self, server, nics):
@@ -81,6 +87,7 @@ class TestRoutedNetwork:
         others = (REMOTE, GATEWAY, HOST, LAN, OUTSIDE)
         assert reached_by(server, "a1", (a2, b1, *others)) == {a2, REMOTE, OUTSIDE}
         assert reached_by(server, "b1", (a1, a2, *others)) == {OUTSIDE}
+        assert looked_up(server, "a1", "a2.jetbridge.internal") == a2
         server.shell(f"ip -n b1 address add {a2} dev eth0; ip -n b1 route add {a1} via {GATEWAY} src {a2}")
         server.shell(f"ip -n b1 neighbour replace {GATEWAY} lladdr 52:54:00:4a:42:01 dev eth0")
         received = "ip netns exec a1 grep ^Udp: /proc/net/snmp"
@@ -94,6 +101,7 @@ class TestRoutedNetwork:
         self.set_up_namespaces(server, nics)
         self.assert_isolated(server, nics)
         assert " wireguard " in server.shell("ip -details link show jetbridge-wg")
+        assert server.shell("ps -o user= -p $(systemctl show -P MainPID jetbridge-names)") == "nobody\n"
         assert "deny (routed)" in server.shell("ufw status verbose")
         findings = json.loads(server.shell("jetbridge doctor --json 2>/dev/null || true"))["findings"]
         assert [each for each in findings if each["code"].startswith("network.")] == []
