@@ -20,14 +20,9 @@ SWITCHED_OFF = (
     "a_released_server_leaves_a_host_that_cannot_start_guests",
     "a_released_server_on_a_full_host_uses_the_others",
     "a_released_server_gets_a_larger_flavor_and_its_own_again",
-    "a_volume_leaves_the_disk_of_a_reservation",
-    "a_waiting_create_holds_its_volume_quota",
-    "a_reserved_server_gets_another_flavor",
     "advice_to_stop_a_server_frees_a_gpu_for_its_owner",
     "a_removed_user_s_waiting_create_is_cancelled",
     "a_drain_moves_a_waiting_server",
-    "an_affinity_group_waits_for_a_host_that_fits_it",
-    "a_copy_preempts_a_server_only_once",
     "a_windows_server_accepts_what_it_offers",
 )
 """Jetbridge does not yet behave as these expect, so the team leaves them out. Remove a name with the fix."""
