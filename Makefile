@@ -134,6 +134,12 @@ test-guest: setup-lab
 test-guest-short: setup-lab
 	$(BIN)/pytest --all -m ci tests/guest
 
+.PHONY: test-training
+# The training guide's job with real PyTorch, between two hosts in namespaces. Needs root.
+test-training: setup-lab
+	@scripts/setup torch
+	$(BIN)/pytest --long tests/guest/test_torchrun.py
+
 lab-short: setup-lab
 	$(BIN)/pytest tests/lab -m short
 

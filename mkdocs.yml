@@ -22,6 +22,8 @@ nav:
       - how-to/check-gpus.md
       - how-to/floating-ips.md
       - how-to/security-groups.md
+      - how-to/server-names.md
+      - how-to/train-on-two-servers.md
       - how-to/web-console.md
       - how-to/serial-and-vnc.md
       - how-to/resize-and-move.md
