@@ -17,7 +17,7 @@ from jetbridge.api.agents import SOURCE, call_agent, wait_for_end
 from jetbridge.api.call import Call
 from jetbridge.api.compute import disk_space
 from jetbridge.api.compute.action_arguments import parse_argument
-from jetbridge.api.compute.fit_check import require_fit
+from jetbridge.api.compute.fit_check import DoesNotFit, require_fit
 from jetbridge.api.compute.server_create import requested_flavor
 from jetbridge.api.compute.server_images import check_size
 from jetbridge.api.compute.server_requests import FlavorRef
@@ -37,7 +37,6 @@ from jetbridge.model.footprint import restored
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
-from jetbridge.model.waiting import WAIT_KEY
 from jetbridge.model.workflow import CHANGE_FLAVOR
 from jetbridge.quota import demand
 from jetbridge.quota.resources import require
@@ -145,12 +144,11 @@ def _require_eventual_start(call: Call, server: Server, spec: RequestSpec) -> No
     start = replace(restored(spec), home=now.home, force_host=now.force_host)
     require([replace(each, used=0) for each in headroom.allowances], demand.of_server(start, headroom.kinds))
     # The scheduler refuses a request that may wait only if it fits no empty host.
-    patient = replace(start.flavor, extra_specs={**start.flavor.extra_specs, WAIT_KEY: "1d"})
     try:
-        require_fit(call, server, resolve("start", server), replace(start, flavor=patient))
-    except Conflict as error:
-        reason = error.message.partition(". ")[2].replace("The request does not wait, because it", "It")
-        raise Conflict(f"Server {server.uuid} could never start with flavor {start.flavor.name}. {reason}") from error
+        require_fit(call, server, resolve("start", server), start, may_wait=True)
+    except DoesNotFit as error:
+        refused = f"Server {server.uuid} could never start with flavor {start.flavor.name}."
+        raise Conflict(f"{refused} {error.refusal.rstrip('.')}.") from error
 
 
 def disk_shortage(conn: Connection, claim: Claim, flavor: Flavor) -> str | None:

@@ -29,6 +29,7 @@ HOPS = {
     "scheduler promised_disk": ("Check the promises", "The scheduler says how much of the host's free space reservations and waiting requests will need."),
     "scheduler check_devices": ("Check the promises", "The server gets no further device that is promised to another."),
     "scheduler check_request": ("Check the reservations", "A reservation for the server must have room for its new flavor."),
+    "scheduler try_remedies": ("Try the advice", "The scheduler checks which servers the caller could free to let the refused request start."),
     "scheduler serve_queue": ("Serve the queue", "The scheduler checks whether free devices let a waiting request start."),
     "placement GET /resource_providers": ("Find resource providers", "Placement reports which providers have the free resources and the traits that the request needs."),
     "placement GET /allocations": ("Read the allocation", "Placement reports what is allocated to this server."),
