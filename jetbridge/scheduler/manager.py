@@ -130,7 +130,6 @@ class SchedulerManager:
             "reserve": self._reservations.handle_reserve,
             "change_reservation": self._reservations.handle_change,
             "review_reservations": self._reservations.handle_review,
-            "check_promises": self.handle_check_promises,
             "promised_disk": self._growth.handle_promised_disk,
             "check_devices": self._growth.handle_check_devices,
             "check_request": self._growth.handle_check_request,
@@ -328,12 +327,6 @@ class SchedulerManager:
                 for spec, (fits, refusal) in zip(specs, counts, strict=True)
             ]
         }
-
-    def handle_check_promises(self, context: RequestContext, payload: payloads.RequestSpecs) -> replies.MoveCheck:
-        """Return the promise that a request would break on the host that it names. The host checks everything else."""
-        (spec,) = map(request_specs.from_json, payload["specs"])
-        reason = guard.promise_on(spec, str(spec.force_host)) if (guard := self._admissions.guard([spec])) else None
-        return {"refusal": reason.text if reason else None, "rules": [reason.rule] if reason else []}
 
     def handle_audit_promises(self, context: RequestContext, payload: payloads.Empty) -> replies.Audit:
         view = self._reader.read()
