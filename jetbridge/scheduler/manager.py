@@ -19,6 +19,7 @@ from jetbridge.db import aggregates, claims, consumers, origins, pci_devices, re
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import NoValidHost, ServerNotFound, WaitsForDevices
+from jetbridge.model import small_size
 from jetbridge.model.constraints import Constraints
 from jetbridge.model.context import RequestContext
 from jetbridge.model.footprint import restored
@@ -165,7 +166,8 @@ class SchedulerManager:
         request, has_promises = self._move_request(
             context, spec, payload["exclude_hosts"], payload["claim_uuid"], payload["held"]
         )
-        (selection,) = self._schedule(request, has_promises)
+        request = self._sized(request)
+        (spec,), (selection,) = request.specs, self._schedule(request, has_promises)
         return {
             "selection": selection.to_message(),
             "spec": request_specs.to_json(_with_providers(spec, selection)),
@@ -177,10 +179,8 @@ class SchedulerManager:
         spec, uuid = request_specs.from_json(payload["spec"]), payload["server_uuid"]
         held = self._placement.by(SOURCE, context, uuid).allocations(uuid).by_provider if self._placement else {}
         request, _ = self._move_request(context, spec, payload["exclude_hosts"], str(uuid4()), held)
-        guard = self._admissions.guard([spec], request.limits.excluded)
-        limits = request.limits._replace(promised=guard.refusals if guard else None)
-        self._update_view([spec], current=False)
-        outcome, prefix = self._select(replace(request, limits=limits, allocates=False)), ""
+        request = self._sized(request)
+        (spec,), outcome, prefix = request.specs, self._try(request), ""
         try:
             if outcome.selections is not None or self._admissions.would_wait(request, may_wait=payload["may_wait"]):
                 return {"refusal": None, "rules": []}
@@ -189,6 +189,24 @@ class SchedulerManager:
         outcome, message = self._explainer.explain(outcome, [spec])
         rules = [] if prefix else sorted({group.reason.rule for group in outcome.last_verdicts if group.reason})
         return {"refusal": NoValidHost(reason=prefix + message).message, "rules": rules}
+
+    def _try(self, request: Request) -> Outcome:
+        """Select within the promises, without allocating or recording anything."""
+        guard = self._admissions.guard(request.specs, request.limits.excluded)
+        limits = request.limits._replace(promised=guard.refusals if guard else None)
+        self._update_view(request.specs, current=False)
+        return self._select(replace(request, limits=limits, allocates=False))
+
+    def _sized(self, request: Request) -> Request:
+        """Give a start without GPUs the largest size that fits now, if possible on its own host, or else the smallest."""
+        sized = [replace(request, specs=[spec]) for spec in small_size.choices(request.specs[0])]
+        elsewhere = None
+        for each in sized if len(sized) > 1 else ():
+            if selections := self._try(each).selections:
+                if selections[0].host == each.specs[0].home:
+                    return each
+                elsewhere = elsewhere or each
+        return elsewhere or sized[-1]
 
     def _move_request(
         self, context: RequestContext, spec: RequestSpec, excluded: Sequence[str], claim_uuid: str, held: Allocation
