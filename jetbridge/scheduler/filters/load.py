@@ -13,6 +13,7 @@ from jetbridge.pci.parsing import nearest
 from jetbridge.scheduler.filters import affinity, aggregate, counts, home, hypervisor
 from jetbridge.scheduler.filters.base import FilterFactory, HostFilter
 from jetbridge.scheduler.filters.devices import DeviceFilter, PciPassthroughFilter
+from jetbridge.scheduler.filters.free_gpus import FreeGpuFilter
 from jetbridge.scheduler.filters.guest import GuestFirmwareFilter
 from jetbridge.scheduler.filters.host import AvailabilityZoneFilter, ComputeFilter, ResourceFilter
 from jetbridge.scheduler.filters.numa import NUMATopologyFilter
@@ -146,7 +147,7 @@ def active_filters(settings: Settings, installed: Mapping[str, FilterFactory]) -
         implied.append(AvailabilityZoneFilter())
     unlisted = (one for one in implied if one.name not in settings.enabled_filters)
     last = DeviceFilter(), GuestFirmwareFilter(settings.packing_host_numa_cells_allocation_strategy)
-    return (*prefilters(settings), *unlisted, *load_filters(settings, installed), *last)
+    return (*prefilters(settings), *unlisted, *load_filters(settings, installed), FreeGpuFilter(), *last)
 
 
 def skipped_filters(settings: Settings, installed: Collection[str]) -> list[str]:
