@@ -18,6 +18,9 @@ HAND_OVER = timedelta(minutes=3)
 """The default grace and cleaning time, and a margin."""
 VOLUME_SPACE_GB = 100
 """More than all volumes ever take."""
+SMALLEST_MB = 2048
+"""The memory of the smallest size in which a server runs without its GPUs."""
+DEVICES = ("gpu", "vgpu", "accelerator", "drive", "vf")
 
 
 @dataclass(frozen=True)
@@ -30,12 +33,15 @@ class Request:
     excluded: Collection[str] = ()
     until: datetime | None = None  # instead of the flavor's time limit
     stays: bool = False  # on its own host
+    without_gpus: bool = False
 
     @classmethod
     def of(cls, server: Server, *, without_gpus: bool = False, **more) -> Request:
         flavor = replace(server.flavor, gpu=0, vgpu=0, accelerator=0, hours=None) if without_gpus else server.flavor
         flavor = replace(flavor, disk_gb=server.root_gb)  # it may have grown, and is 0 on a volume
-        return cls(flavor, server, server.group_uuid and (server.group_uuid, server.policy), **more)
+        return cls(
+            flavor, server, server.group_uuid and (server.group_uuid, server.policy), without_gpus=without_gpus, **more
+        )
 
     @property
     def home(self) -> str | None:
@@ -76,8 +82,11 @@ class Oracle:
 
     def host_for(self, request: Request, place_of: dict | None = None) -> str | None:
         """Return a host on which the request fits now, if necessary by preemption, and delays no promise."""
+        if request.without_gpus:
+            small = replace(request.flavor, memory_mb=min(request.flavor.memory_mb, SMALLEST_MB), pinned=0)
+            request = replace(request, flavor=small)
         for host in self._hosts:
-            if not self._surely_allowed(request, host):
+            if not self._surely_allowed(request, host) or (request.without_gpus and _may_lock_gpu(request, host)):
                 continue
             free, demand = self._free(request, host), request.demand(host)
             if not _fits(demand, free):
@@ -188,6 +197,20 @@ class Oracle:
         if _fits(request.demand(host), [each for each in host.parts if each.owner not in firm]):
             return self._facts.now
         return min(self._facts.ends.get(each.owner, datetime.max) for each in host.parts if each.owner in firm)
+
+
+def _may_lock_gpu(request: Request, host: Host) -> bool:
+    """Return whether a start without GPUs could leave fewer free devices with the memory that some flavor has for one."""
+    free = [each for each in host.parts if each.owner is None]
+    devices, before = sum(_sum(free, kind) for kind in DEVICES), _sum(free, "memory")
+    after = before - request.flavor.memory_mb
+    if after < 0 or not request.server.released:  # what is then free depends on the servers that end
+        return True
+    counts = {
+        each: max(each.gpu, each.vgpu, each.accelerator, each.drive, each.vf, each.pf) for each in FLAVORS.values()
+    }
+    needs = {flavor.memory_mb // count for flavor, count in counts.items() if count}
+    return any(after // need < min(devices, before // need) for need in needs)
 
 
 def _sum(parts: list[Part], resource: str) -> int:
