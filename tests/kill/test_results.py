@@ -121,6 +121,21 @@ def change_flavor(cloud, interrupted):
     assert_runs(guest)
 
 
+def grow_on_another_host(cloud, interrupted):
+    guest = Guest.boot(cloud, RELEASES)
+    guest.do("os-stop")
+    Guest.boot(cloud, {}, disk=998)
+    with interrupted(ends_as="move-released"):
+        drives.grow(guest, 3)
+    assert drives.sizes(guest) == (3, 3, 3)
+    guest.do("os-start")
+    assert_runs(guest, on="h2")
+
+
+case("claim-disk-space", "find-host", "schedule")(grow_on_another_host)
+case("move-released", "define-guest", "transfer-disks", "end-attempt")(grow_on_another_host)
+
+
 @case("change-firmware", "set-firmware")
 def change_to_uefi(cloud, interrupted):
     guest = boot(cloud, add_image(cloud, hw_firmware_type="bios"), GPU)
@@ -432,7 +447,7 @@ def test_every_kind_of_workflow_has_a_case():
 @pytest.mark.parametrize(("kind", "step", "fault"), list(interruptions()))
 def test_an_interrupted_operation_leaves_a_usable_result(cloud, kind, step, fault):
     @contextmanager
-    def interrupted(may_fail=False):
+    def interrupted(may_fail=False, ends_as=kind):
         """Interrupt the block's operation, restart, and wait for its end. The yielded dictionary then describes it."""
         cloud.until(lambda: not cloud.sql("SELECT id FROM builds WHERE state IN ('queued', 'running')"), "all is idle")
         # A clean stop comes before the step's work, so that the work meets it. The others make the work run twice.
@@ -445,7 +460,7 @@ def test_an_interrupted_operation_leaves_a_usable_result(cloud, kind, step, faul
         cloud.start()
         check_agreement(cloud)
         outcome["id"], outcome["state"], reason = cloud.sql(
-            "SELECT id, state, reason FROM builds WHERE kind = :kind ORDER BY id DESC", kind=kind
+            "SELECT id, state, reason FROM builds WHERE kind = :kind ORDER BY id DESC", kind=ends_as
         )[0]
         assert outcome["state"] in ("done", "waiting") or may_fail, reason
         check_results(cloud)
