@@ -101,7 +101,7 @@ class FindHostSteps:
 
     def _may_try_again(self, conn: Connection, job: Job, search: HostSearch) -> bool:
         """Return whether the attempt failed on a chosen host, and another one is left to try."""
-        details, server, down_time = job.details, job.server, self.settings.service_down_time
+        details, server = job.details, job.server
         if details.target_host is None or server.host != details.source_host:
             return False
         # A rescue fails on the server's own host mostly because of its image.
@@ -114,7 +114,7 @@ class FindHostSteps:
         left = {forced} if forced else services.hosts_of(conn, services.COMPUTE)
         if search.goal == CLAIM_DISK_SPACE:
             left -= {server.host}
-        return any(turns.takes_servers(conn, host, down_time) for host in left - failed)
+        return bool(left - failed)
 
     def review_waiting(self, runner: Runner) -> None:
         """Schedule each waiting operation again whose hosts have changed in a way that the queue does not see."""
