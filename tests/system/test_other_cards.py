@@ -204,6 +204,6 @@ def test_the_function_of_a_port_is_not_exchanged(cloud):
     guest.do("os-stop")
     port = guest.devices
     cloud.set_faults(h1=failing(*port))
-    assert guest.attempt("os-start") == "SHUTOFF"
+    assert guest.attempt("jetbridge:startOnHost") == "SHUTOFF"
     assert guest.devices == port
     assert health(cloud) == {}

@@ -209,7 +209,8 @@ def test_a_port_that_was_attached_while_released_is_there_after_the_start(cloud)
 def test_a_failed_start_releases_everything_again(cloud):
     guest = boot_and_release(cloud, EVERYTHING)
     cloud.reload(every_kind(fail={"h1": "start_domain"}))
-    assert (guest.attempt("os-start"), footprint(guest), guest.devices) == ("SHUTOFF", "disks_only", set())
+    assert guest.attempt("jetbridge:startOnHost") == "SHUTOFF"
+    assert (footprint(guest), guest.devices) == ("disks_only", set())
     assert "No space left" in guest.message
     assert allocated(guest) == {"DISK_GB": 1}
     check_agreement(cloud)

@@ -14,6 +14,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.image.store import TINY_ID
 from jetbridge.model.context import RequestContext
 from jetbridge.model.eviction import Eviction
+from jetbridge.model.mobility import STAY_KEY
 from jetbridge.steps.evictions import evict, evict_overdue
 from jetbridge.steps.workflows import announce
 from jetbridge.virt.guest import hostdevs_of
@@ -223,7 +224,7 @@ def test_an_evacuation_ends_the_rescue(cloud):
 @pytest.mark.parametrize("call", ["create_root_disk", "start_domain", "attach_device"])
 @pytest.mark.parametrize("released", [False, True])
 def test_a_failed_rescue_leaves_the_server_as_it_was(cloud, call, released):
-    guest = Guest.boot(cloud, RELEASES)
+    guest = Guest.boot(cloud, RELEASES | {STAY_KEY: "true"})
     root, status = guest.disk, guest.do("os-stop") if released else "ACTIVE"
     failing = hosts()
     failing["hosts"][0]["simulate"] = {"fail": {call: {"error": f"it broke ({guest.id})", "times": 1}}}
@@ -233,10 +234,10 @@ def test_a_failed_rescue_leaves_the_server_as_it_was(cloud, call, released):
     assert_no_rescue_is_left(cloud, root)
 
 
-def test_a_released_server_is_refused_if_its_host_has_no_room(launch):
+def test_a_released_server_that_must_stay_is_refused_if_its_host_has_no_room(launch):
     cloud = launch(fleet(host("h1", [gpu(1)], memory_mb=4096), host("h2", [gpu(1)])))
     cloud.wait_hosts_reported()
-    guest = Guest.boot(cloud, RELEASES, ram=2048)
+    guest = Guest.boot(cloud, RELEASES | {STAY_KEY: "true"}, ram=2048)
     guest.do("os-stop")
     Guest.boot(cloud, {}, ram=2048)
     status, message = refusal(guest, "rescue")
