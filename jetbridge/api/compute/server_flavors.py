@@ -25,12 +25,9 @@ from jetbridge.api.compute.server_workflows import load_for_workflow, next_spec,
 from jetbridge.api.compute.servers import admit
 from jetbridge.db import claims, compute_nodes, servers
 from jetbridge.db.connection import Connection
-from jetbridge.db.host_states import host_state, resources_without_claim
 from jetbridge.errors import Conflict, Invalid, JetbridgeError, NotFound
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.admission import resolve
-from jetbridge.model.capacity import capacity_refusals, disk_gb
-from jetbridge.model.claim import Claim
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.flavor_change import as_on_disk, has_smaller_disk, keeping_devices, with_disks_of
 from jetbridge.model.footprint import restored
@@ -149,12 +146,3 @@ def _require_eventual_start(call: Call, server: Server, spec: RequestSpec) -> No
     except DoesNotFit as error:
         refused = f"Server {server.uuid} could never start with flavor {start.flavor.name}."
         raise Conflict(f"{refused} {error.refusal.rstrip('.')}.") from error
-
-
-def disk_shortage(conn: Connection, claim: Claim, flavor: Flavor) -> str | None:
-    """Return why the claim's host has no space for the flavor's disks in place of the claim's own, or None."""
-    if disk_gb(flavor) <= disk_gb(claim.spec.flavor):
-        return None
-    usage, guests, _ = resources_without_claim(conn, claim.compute_node_id, claim)
-    state = host_state(compute_nodes.get(conn, claim.compute_node_id), usage, guests, frozenset(), None)
-    return next((reason.text for reason in capacity_refusals(state, flavor) if reason.rule == "disk"), None)
