@@ -41,7 +41,7 @@ def adopt(
     It adopts what was moved, created, started, released, shelved, detached
     or given another flavor since the backup. Each stays on the host that has
     its newest data, and no data is deleted. A running server that it changes
-    restarts.
+    restarts. Until then, a changed server cannot be started, moved or deleted.
 
     The exit code is 1 if something could not be adopted. The command can be
     repeated.
@@ -58,17 +58,9 @@ def adopt(
     client.seconds = REQUEST_SECONDS
     plan = client.post(PLAN, {})
     items: list[Item] = plan["changes"]
-    _show(plan, as_json)
+    show(plan, as_json)
     if items and not dry_run:
-        restarts = sum(
-            item["goal"] in _STARTS or (item["change"], item["kind"]) == ("created", "server") for item in items
-        )
-        confirm(
-            yes,
-            "nothing was adopted",
-            f"Adopt {counted(len(items), 'change')}, and restart up to {counted(restarts, 'server')}?",
-        )
-        _Adoption(client).run(items)
+        carry_out(client, items, yes=yes)
     if as_json:
         print_json({**plan, "dry_run": dry_run})
     if failed := sum("error" in item for item in items):
@@ -77,16 +69,31 @@ def adopt(
         print(f"adopted {counted(len(items), 'change')}")
 
 
-def _show(plan: Mapping[str, Any], as_json: bool) -> None:
+def carry_out(client: Client, items: list[Item], *, yes: bool) -> None:
+    """Ask, and adopt the items. Each gets ``adopted`` or an ``error``."""
+    restarts = counted(sum(bool(item.get("restarts")) for item in items), "guest")
+    question = f"Adopt {counted(len(items), 'change')}, and restart {restarts}?"
+    confirm(yes, "nothing was adopted", question)
+    _Adoption(client).run(items)
+
+
+def show(plan: Mapping[str, Any], as_json: bool) -> None:
+    """Print the plan's changes, unless the caller prints JSON, and its warnings."""
     if not as_json:
-        rows = [(item["kind"], item["name"] or item["id"], _what(item), item["goal"]) for item in plan["changes"]]
-        print_table(("KIND", "NAME", "SINCE THE BACKUP", "AFTERWARDS"), rows, empty="there is nothing to adopt")
+        columns = ("KIND", "NAME", "SINCE THE BACKUP", "AFTERWARDS", "RESTARTS")
+        print_table(columns, map(_row, plan["changes"]), empty="there is nothing to adopt")
     for risk in dict.fromkeys(risk for item in plan["changes"] for risk in item["risks"]):
         warn(cell(risk))
+    for each in plan.get("not_kept", ()):
+        warn(f"server {cell(each['name'])}: {cell(each['text'])}")
     for host, reason in plan["unseen"].items():
         warn(f"the changes on host {cell(host)} may be missing: {cell(reason)}")
     for each in plan["skipped"]:
         note(f"disk {cell(each['disk'])} is left alone: it may not be the one last in use. See `jetbridge disks`")
+
+
+def _row(item: Item) -> tuple[str | None, ...]:
+    return item["kind"], item["name"] or item["id"], _what(item), item["goal"], "yes" if item.get("restarts") else "no"
 
 
 def _what(item: Item) -> str:
@@ -143,18 +150,24 @@ class _Adoption:
             if item["flavor"]:
                 self.client.post(f"/jetbridge/v1/servers/{item['id']}/adopt-flavor", {})
         elif not item["may_release"]:
-            self._recover(item)
+            if not item.get("restarts") or self._refusal_on_own_host(item):
+                self._recover(item)
         elif item["goal"] != "stopped":
             self._recover(item, to_host=item["host"], released=True)
-        else:
-            try:
-                self._recover(item, to_host=item["host"])
-            except CliError as error:
-                if error.code == UNREACHABLE:
-                    raise
-                self._recover(item, to_host=item["host"], released=True)
-                item["goal"] = "released"
-                note(f"server {cell(item['name'])} is released instead: {cell(error.message)}")
+        elif refusal := self._refusal_on_own_host(item):
+            self._recover(item, to_host=item["host"], released=True)
+            item["goal"] = "released"
+            note(f"server {cell(item['name'])} is released instead: {cell(refusal)}")
+
+    def _refusal_on_own_host(self, item: Item) -> str | None:
+        """Recover a server with its devices on the host that has its disk, or return why that has failed."""
+        try:
+            self._recover(item, to_host=item["host"])
+        except CliError as error:
+            if error.code == UNREACHABLE:
+                raise
+            return error.message
+        return None
 
     def _recover(self, item: Item, **choices: object) -> None:
         from jetbridge.cli.client import segment

@@ -86,6 +86,7 @@ class ComputeAgent:
         self._checks = HostChecks(host)
         self._load = LoadSampler(host)
         self._group_notes = GroupNotes(host)
+        self._restore_report = restored_guests.RestoreReport(host)
         self._inventory_lock = threading.Lock()  # an older scan must not be stored after a newer one
         self._refresh_lock = threading.Lock()
         self._run_in_background = background
@@ -118,6 +119,7 @@ class ComputeAgent:
         failed = resume.resume_guests(self.host, self._runner) if may_resume else {}
         reconcile(self.host, starting=not replaces_agent)
         lost_disks.report(self.host)
+        self._restore_report.refresh()
         self.host.connection.subscribe(self._on_event)
         self.host.bus.serve(TOPIC, self.handlers(), server=self.host.name)
         self._start_cleaning()
@@ -313,6 +315,7 @@ class ComputeAgent:
 
     def _report_storage(self) -> None:
         lost_disks.report(self.host)
+        self._restore_report.refresh()
         self._group_notes.refresh()
         uploads.tidy(self.host)
         space.report(self.host)

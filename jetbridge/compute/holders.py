@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 
 from jetbridge.compute.host import AgentHost
-from jetbridge.db import claims, operations, restores, servers
+from jetbridge.db import claims, operations, restore_holds, restores, servers
 from jetbridge.db.connection import Connection
 from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import DomainNotFound, JetbridgeError
@@ -61,13 +61,15 @@ def known_guests(host: AgentHost, uuids: Iterable[str]) -> frozenset[str]:
         undeleted = servers.get_many(conn, list(not_placed_here))
         unrecorded = {uuid for uuid, server in undeleted.items() if not _was_scheduled_to_host(conn, host, server)}
         unrecorded |= restores.with_cancelled_build(conn, not_placed_here)
-    if not (recorded := undeleted.keys() - unrecorded):
+        # Such a server was deleted while this host was forced down. That decided only about its recorded disk.
+        deleted = {uuid for uuid in not_placed_here - undeleted.keys() if restore_holds.is_from_backup(conn, uuid)}
+    if not (recorded := (undeleted.keys() | deleted) - unrecorded):
         return known - unrecorded
     folders = host.connection.folders
     used_folders = {
         name: uuid
         for name, uuid in folders.owners().items()
-        if uuid in recorded and (undeleted[uuid].launched_at or folders.was_in_service(name))
+        if uuid in recorded and (uuid in deleted or undeleted[uuid].launched_at or folders.was_in_service(name))
     }
     newer_than_database = {
         uuid for name, uuid in unrecorded_folders(host, used_folders).items() if uses_folder(host, uuid, name)

@@ -22,7 +22,7 @@ from jetbridge.db import (
 )
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, DomainNotFound, GuestXmlInvalid, HypervisorError, JetbridgeError
-from jetbridge.limits import LOST_DISKS, SERVER_VOLUMES
+from jetbridge.limits import LOST_DISKS, NICS, SERVER_VOLUMES
 from jetbridge.model.claim import Claim
 from jetbridge.model.disk import DiskKind, ServerNote, UnusedDisk, fit_columns, is_uuid
 from jetbridge.model.flavor import Flavor
@@ -33,6 +33,7 @@ from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.virt.connection import DomainInfo
+from jetbridge.virt.guest.nics import all_macs
 from jetbridge.virt.guest.volumes import slots_of
 from jetbridge.virt.xml import parse_xml
 
@@ -125,7 +126,6 @@ def _describe(host: AgentHost, name: str, server_uuid: str) -> UnusedDisk:
     if spec is not None and not facts.base_known:
         base = spec.image_ref
     guest = guest_on(host, server_uuid, name)
-    volumes, has_devices = _attached(host, name, guest)
     disk = UnusedDisk(
         id=name,
         kind=DiskKind.LOST,
@@ -138,10 +138,9 @@ def _describe(host: AgentHost, name: str, server_uuid: str) -> UnusedDisk:
         base=base if fit_columns(base) else None,
         guest=guest.state if guest else None,
         storage=host.connection.disks.storage_id()[:255],
-        volumes=volumes,
-        has_devices=has_devices,
         joined=host.joined,
     )
+    disk = _with_attached(host, disk, guest)
     if not host.joined:
         return replace(disk, images=images_of(base, spec.image_properties if spec else {}))
     # A joined host has its own copy of an image, so it protects only those that the controller gave to this guest.
@@ -150,14 +149,19 @@ def _describe(host: AgentHost, name: str, server_uuid: str) -> UnusedDisk:
     return disk
 
 
-def _attached(host: AgentHost, folder: str, guest: DomainInfo | None) -> tuple[dict[str, int | None], bool]:
-    """Return the slots of the guest's volumes, and whether it has devices. Unlike the note, the domain is current."""
+def _with_attached(host: AgentHost, disk: UnusedDisk, guest: DomainInfo | None) -> UnusedDisk:
+    """Add the guest's volumes and NICs, and whether it has devices. Unlike the note, the domain is current."""
     with suppress(DomainNotFound, GuestXmlInvalid):
-        xml = host.connection.domain_xml(guest.name) if guest else host.connection.folders.definition(folder)
+        xml = host.connection.domain_xml(guest.name) if guest else host.connection.folders.definition(disk.id)
         if xml:
             slots = [(volume, slot) for volume, slot in slots_of(xml).items() if is_uuid(volume)]
-            return dict(slots[: SERVER_VOLUMES.maximum]), parse_xml(xml).find("devices/hostdev") is not None
-    return {}, False
+            return replace(
+                disk,
+                volumes=dict(slots[: SERVER_VOLUMES.maximum]),
+                has_devices=parse_xml(xml).find("devices/hostdev") is not None,
+                macs=tuple(filter(fit_columns, all_macs(xml)))[: NICS.maximum],
+            )
+    return disk
 
 
 def guest_on(host: AgentHost, server_uuid: str, folder: str) -> DomainInfo | None:
@@ -189,20 +193,14 @@ def require_no_other_guest(host: AgentHost, server_uuid: str) -> None:
 def report(host: AgentHost) -> None:
     """Store the lost disks, which protects their images. If the host cannot be read, the last report stays."""
     try:
-        _store(
-            host,
-            [
-                *find(host),
-                *lost_volumes.find(host),
-                *lost_volumes.moved_here(host),
-                *lost_volumes.leftover_copies(host),
-            ],
-        )
+        require_report(host)
     except JetbridgeError as error:
         logger.warning("Could not report the lost disks of host %s; will retry: %s", host.name, error)
 
 
-def _store(host: AgentHost, found: list[UnusedDisk]) -> None:
+def require_report(host: AgentHost) -> None:
+    """Like ``report``, but raises ``JetbridgeError``."""
+    found = [*find(host), *lost_volumes.find(host), *lost_volumes.moved_here(host), *lost_volumes.leftover_copies(host)]
     with host.database.read() as conn:
         stored = lost_disks.listing(conn, host.name)
     if {disk.id: disk for disk in stored} == {disk.id: disk for disk in found}:

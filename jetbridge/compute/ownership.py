@@ -15,7 +15,7 @@ from dataclasses import replace
 
 from jetbridge.compute.devices.base import HasPowerHooks, drivers_with
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.db import servers
+from jetbridge.db import restore_holds, servers
 from jetbridge.errors import DomainNotFound, HypervisorError
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
@@ -147,12 +147,17 @@ def undefine_domain(host: AgentHost, context: RequestContext | None, server_uuid
         host.connection.undefine_domain(info.name, nvram=uses_nvram(xml) and not in_folder, keep_nvram=in_folder)
 
 
+def _is_from_backup(host: AgentHost, server: Server) -> bool:
+    with host.database.read() as conn:
+        return restore_holds.is_from_backup(conn, server.uuid)
+
+
 def remove_files(host: AgentHost, context: RequestContext | None, server: Server) -> None:
     """Delete the server's folder, even if a crash kept its name from being stored."""
     if owns_folder(host, server):
         names = [server.folder]
-    elif server.launched_at is not None and not server.deleted:
-        names = [f".{server.uuid}"]  # only a half-deleted folder: the others may belong to another claim
+    elif server.launched_at is not None and (not server.deleted or _is_from_backup(host, server)):
+        names = [f".{server.uuid}"]  # only a half-deleted folder: the others may belong to another claim, or be newer
     else:
         names = [name for name, owner in host.connection.folders.owners().items() if owner == server.uuid]
     for name in names:

@@ -60,7 +60,6 @@ def reconcile(host: AgentHost, *, starting: bool = False) -> HostView | None:
                 view = store.view(host)
         if starting:
             _remove_partial_copies(host, view)
-            restored_guests.record_firmware(host, view)
         _sync_power_states(host, view)
         logins.check(host, view.servers.values())
         released_guests.vacate_stopped(host, view)

@@ -3,25 +3,29 @@
 from __future__ import annotations
 
 import logging
+import threading
+from collections.abc import Collection
 from contextlib import suppress
+from dataclasses import replace
 from functools import partial
 
 from jetbridge.compute import lost_disks, ownership, store
 from jetbridge.compute.devices.base import HostView
-from jetbridge.compute.holders import RUNNING, uses_folder
+from jetbridge.compute.holders import RUNNING, devices_of, uses_folder
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.db import request_specs, used_devices, volumes
+from jetbridge.db import restore_holds, used_devices, volumes
 from jetbridge.db.codec import flavor_to_json
-from jetbridge.errors import DomainNotFound, GuestXmlInvalid
+from jetbridge.errors import DomainNotFound, GuestXmlInvalid, JetbridgeError
 from jetbridge.model import states
-from jetbridge.model.adoption import Goal, Guest, of_guest
+from jetbridge.model.adoption import Goal, Guest, nic_differences, of_guest
 from jetbridge.model.claim import Claim, Role
-from jetbridge.model.firmware import NAMES, recorded
 from jetbridge.model.footprint import wants_devices
+from jetbridge.model.restore_hold import GuestReport
 from jetbridge.rpc import replies
-from jetbridge.steps.firmware import record_change
+from jetbridge.steps import noted_changes
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest import hostdevs_of, mdevs_of
+from jetbridge.virt.guest.nics import all_macs
 from jetbridge.virt.guest.volumes import slots_of
 from jetbridge.volume.slots import record_attached
 
@@ -35,6 +39,8 @@ def record_volumes(host: AgentHost, view: HostView) -> bool:
     found = False
     for claim, info in _idle_guests(view) if free else ():
         uuid = claim.server.uuid
+        if claim.server.stale_definition and info.state not in RUNNING:  # as after a detach while the host was down
+            continue
         with host.locks.try_hold(uuid) as is_idle, suppress(DomainNotFound, GuestXmlInvalid):
             slots = slots_of(host.connection.domain_xml(info.name)) if is_idle and not store.is_busy(host, uuid) else {}
             for volume_id, slot in slots.items():
@@ -47,28 +53,82 @@ def record_volumes(host: AgentHost, view: HostView) -> bool:
     return found
 
 
-def record_firmware(host: AgentHost, view: HostView) -> None:
-    """Record the changes of firmware that only the servers' notes have."""
-    with host.database.read() as conn:
-        was_restored = used_devices.was_ever_restored(conn)
-    for claim, _ in _idle_guests(view) if was_restored else ():
-        server = claim.server
-        with host.locks.try_hold(server.uuid) as is_idle:
-            note = lost_disks.trusted_note(host, server) if is_idle and not store.is_busy(host, server.uuid) else None
-            noted = recorded(request_specs.from_json(note.spec).image_properties) if note else None
-            if noted is not None and noted != recorded(claim.spec.image_properties):
-                host.database.write(partial(record_change, server=server, firmware=noted))
-                text = "Server %s was changed to %s after the backup, which is recorded again"
-                logger.warning(text, server.uuid, NAMES[noted], extra=log_fields(None, server.uuid))
+class RestoreReport:
+    """Reports which of the host's servers have changed since a restored backup. Admission holds them."""
+
+    def __init__(self, host: AgentHost) -> None:
+        self._host = host
+        self._lock = threading.Lock()  # an older report must not be stored after a newer one
+        self._was_restored = True  # until the database says otherwise. A restore starts a new agent
+
+    def refresh(self) -> None:
+        """If the host cannot be read, its servers stay on hold."""
+        with self._lock:
+            try:
+                if self._was_restored:
+                    self._report()
+            except JetbridgeError as error:
+                logger.warning("Could not compare host %s with the database; will retry: %s", self._host.name, error)
+
+    def _report(self) -> None:
+        host = self._host
+        with host.database.read() as conn:
+            self._was_restored = used_devices.was_ever_restored(conn)
+            is_first = restore_holds.is_unreported(conn, host.name)
+            stored = restore_holds.reports_of_host(conn, host.name)
+        due = {uuid for uuid, report in stored.items() if is_first or report is not GuestReport.UNCHANGED}
+        if not (is_first or due):
+            return
+        view = store.view(host)
+        if is_first:
+            lost_disks.require_report(host)
+            view = replace(view, busy=frozenset())  # the cancelled operations may still be correcting Placement
+            _record_noted_changes(host, view, due)
+        found = _changes(host, view)
+        changed = {*found["goals"], *found["grown"], *found["detached"].values()}
+        if is_first:
+            reclaim_devices(host, [view.domains[uuid] for uuid in found["goals"] if uuid in view.domains])
+        reports = {}
+        for uuid in (due & view.servers.keys()) - view.busy:
+            if uuid in changed:
+                reports[uuid] = GuestReport.CHANGED
+            elif ownership.owns_folder(host, view.servers[uuid]):
+                reports[uuid] = GuestReport.UNCHANGED
+            else:
+                reports[uuid] = GuestReport.ABSENT
+        news = {uuid: report for uuid, report in reports.items() if report is not stored[uuid]}
+        if news or is_first:
+            host.database.write(partial(restore_holds.store_reports, node_id=view.node.id, reports=news))
+
+
+def reclaim_devices(host: AgentHost, guests: Collection[DomainInfo]) -> None:
+    """Record the devices that Jetbridge made for these guests after the backup. They would count as another system's."""
+    names = devices_of(host, guests).keys()
+    for driver in host.drivers:
+        driver.reclaim(names)
+
+
+def _record_noted_changes(host: AgentHost, view: HostView, server_uuids: Collection[str]) -> None:
+    for server in (each for uuid, each in view.servers.items() if uuid in server_uuids):
+        note = lost_disks.trusted_note(host, server) if uses_folder(host, server.uuid, server.folder) else None
+        if note and (names := host.database.write(partial(noted_changes.record, server_uuid=server.uuid, note=note))):
+            text = "Server %s was changed after the backup. This is recorded again: %s"
+            logger.warning(text, server.uuid, ", ".join(names), extra=log_fields(None, server.uuid))
 
 
 def changes(host: AgentHost) -> replies.GuestChanges:
     """Name the servers that were started, released or shelved, have another flavor or disk size, or have lost a volume."""
-    found: replies.GuestChanges = {"goals": {}, "flavors": {}, "grown": {}, "detached": {}}
     with host.database.read() as conn:
-        if not used_devices.was_ever_restored(conn):
-            return found
-    view = store.view(host)
+        was_restored = used_devices.was_ever_restored(conn)
+    return _changes(host, store.view(host)) if was_restored else _no_changes()
+
+
+def _no_changes() -> replies.GuestChanges:
+    return {"goals": {}, "flavors": {}, "grown": {}, "detached": {}, "nics": {}}
+
+
+def _changes(host: AgentHost, view: HostView) -> replies.GuestChanges:
+    found = _no_changes()
     for uuid, server in view.servers.items():
         has_guest = uuid in view.domains or uuid in view.busy or ownership.owns_folder(host, server)
         if server.flavor.volume_backed and not has_guest and server.vm_state in states.SHELVE.vm_states:
@@ -85,6 +145,8 @@ def changes(host: AgentHost) -> replies.GuestChanges:
                 found["grown"][server.uuid] = flavor.root_gb
             if goal := _goal(host, claim, info, xml, has_new_flavor=server.uuid in found["flavors"]):
                 found["goals"][server.uuid] = goal.value
+            if differences := nic_differences(server, all_macs(xml)):
+                found["nics"][server.uuid] = differences
             data = {str(each.volume_id) for each in server.attached_volumes if not each.boots}
             found["detached"] |= dict.fromkeys(sorted(data - slots_of(xml).keys()), server.uuid)
     return found

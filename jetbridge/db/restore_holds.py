@@ -34,10 +34,24 @@ def of_server(conn: Connection, server: Server) -> Hold | None:
     if (row := conn.execute(_OF_SERVER, {"uuid": server.uuid}).first()) is None:
         return None
     disks, unreported = lost_disks.of_server(conn, server.uuid), set(conn.execute(_UNREPORTED).scalars())
-    hosts = unreported.union(filter(None, (server.host, *(disk.host for disk in disks))))
-    forced_down = {host for host, agent in services.computes(conn, hosts).items() if agent.forced_down}
+    forced_down = _forced_down(conn, unreported.union(filter(None, (server.host, *(disk.host for disk in disks)))))
     evidence = Evidence(GuestReport(row.guest), row.has_shelved_image, disks, unreported - forced_down, forced_down)
     return hold_of(server, evidence)
+
+
+def is_from_backup(conn: Connection, server_uuid: str) -> bool:
+    """Return whether the server, deleted or not, may have a newer disk than its record names."""
+    return conn.execute(_OF_SERVER, {"uuid": server_uuid}).first() is not None
+
+
+def awaited_hosts(conn: Connection) -> list[str]:
+    """Return the hosts that have yet to report, and are not forced down."""
+    unreported = set(conn.execute(_UNREPORTED).scalars())
+    return sorted(unreported - _forced_down(conn, unreported))
+
+
+def _forced_down(conn: Connection, hosts: Collection[str]) -> set[str]:
+    return {host for host, agent in services.computes(conn, hosts).items() if agent.forced_down}
 
 
 def is_unreported(conn: Connection, host: str) -> bool:

@@ -7,10 +7,12 @@ is therefore adopted as released, on the host that has its disk. Those that were
 from __future__ import annotations
 
 import enum
+from collections.abc import Collection
 from dataclasses import dataclass
 
 from jetbridge.model.disk import DiskKind, UnusedDisk
 from jetbridge.model.server import Footprint, Server
+from jetbridge.pci.port import VnicType
 
 
 class Change(enum.StrEnum):
@@ -57,6 +59,7 @@ class Item:
     may_release: bool = False
     risks: tuple[str, ...] = ()
     size_gb: int | None = None
+    restarts: bool = False
 
 
 @dataclass(frozen=True)
@@ -78,12 +81,13 @@ def of_disk(
         return Item(kind, disk.id, disk.volume.name, change, disk.host, disk.volume.recorded_host, disk.id)
     if disk.server is None:
         return Item("image", disk.id, disk.image_name, Change.CREATED, None, disk=disk.id)
+    restarts = disk.guest in ("running", "paused")
     if server is None:
         name = disk.note.name if disk.note else None
-        return Item("server", disk.server, name, Change.CREATED, disk.host, disk=disk.id)
+        return Item("server", disk.server, name, Change.CREATED, disk.host, disk=disk.id, restarts=restarts)
     has_moved = disk.kind is DiskKind.LOST and server.host not in (None, disk.host)
     goal = Goal.RELEASED if is_released else Goal.STOPPED
-    if disk.guest in ("running", "paused"):
+    if restarts:
         goal = Goal.WITHOUT_GPUS if wants_devices and not disk.has_devices else Goal.RUNNING
     return Item(
         "server",
@@ -95,6 +99,7 @@ def of_disk(
         disk.id,
         goal=goal if disk.guest else None,
         may_release=bool(disk.guest) and not has_drive,
+        restarts=restarts,
     )
 
 
@@ -112,6 +117,18 @@ def of_guest(guest: Guest, server: Server, recorded: frozenset[str], wants_devic
     if not (server.is_released or lacks_devices or regained_devices):
         return None
     return Goal.WITHOUT_GPUS if wants_devices and not guest.devices else Goal.RUNNING
+
+
+def nic_differences(server: Server, guest_macs: Collection[str]) -> list[str]:
+    """Describe the NICs that were attached or detached after the backup. Their ports were only in the database."""
+    recorded = {nic.mac.lower(): nic for nic in server.networks}
+    attached = [mac for mac in guest_macs if mac not in recorded]
+    # Some SR-IOV ports are plain host devices, which have no MAC address in a definition.
+    detached = [mac for mac, nic in recorded.items() if mac not in guest_macs and nic.vnic_type is VnicType.NORMAL]
+    return [
+        *(f"its NIC {mac} was attached after the backup, and is not kept. Attach one again" for mac in attached),
+        *(f"its NIC {mac} was detached after the backup, and returns. Detach it again" for mac in detached),
+    ]
 
 
 def order(item: Item) -> tuple[bool, bool, bool, bool]:

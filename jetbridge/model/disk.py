@@ -95,6 +95,7 @@ class UnusedDisk:
     has_devices: bool = False
     joined: bool = False
     signed: bool = False
+    macs: tuple[str, ...] = ()  # of that domain's NICs
 
     @property
     def verified(self) -> bool:

@@ -23,11 +23,23 @@ from jetbridge.compute.network_feed import POLL_SECONDS, NetworkFeed
 from jetbridge.compute.reporting.report_queue import MAX_CONCURRENT_REPORTS
 from jetbridge.config.fleet import Fleet
 from jetbridge.config.settings import Settings
-from jetbridge.db import commits, guest_warnings, load, operations, queue, services, spans, verdicts
+from jetbridge.db import (
+    commits,
+    guest_warnings,
+    load,
+    operations,
+    queue,
+    restore_holds,
+    services,
+    spans,
+    used_devices,
+    verdicts,
+)
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import DatabaseAway, JetbridgeError
+from jetbridge.image import notes
 from jetbridge.image.store import ImageDirectory
 from jetbridge.journey.spans import HopTracer
 from jetbridge.journey.tracing import Tracing
@@ -199,9 +211,6 @@ class Process:
         self.database = Database(url)
         self._undo.callback(self.database.close)
         prepare(self.database)
-        if self.state.restored.exists():
-            self.database.write(record_restore)
-            self.state.restored.unlink(missing_ok=True)
         self.state.record_database(url, self.database.shown_url, self.settings.origins.get(("database", "connection")))
         self.images = ImageDirectory(
             self.database,
@@ -209,6 +218,18 @@ class Process:
             settings=self.settings,
             min_free_mb=self.settings.min_free_disk_mb,
         )
+        if self.state.restored.exists():
+            self.database.write(record_restore)
+            self.state.restored.unlink(missing_ok=True)
+        self._hold_shelved_servers()
+
+    def _hold_shelved_servers(self) -> None:
+        """No host knows of a server that was shelved after a restored backup."""
+        with self.database.read() as conn:
+            was_restored = used_devices.was_ever_restored(conn)
+        files = self.images.unrecorded_files() if was_restored else ()
+        if shelved := {note.shelved.uuid for note in map(notes.read, files) if note and note.shelved}:
+            self.database.write(lambda conn: restore_holds.store_shelved_images(conn, shelved))
 
     def _open_journeys(self, service: str, instance: str) -> None:
         """Start tracing. It stays on while the later steps are stopped, so their last calls are traced too."""

@@ -8,7 +8,15 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from jetbridge.db import operations, request_specs, reservation_members, server_locks, services, time_limits
+from jetbridge.db import (
+    operations,
+    request_specs,
+    reservation_members,
+    restore_holds,
+    server_locks,
+    services,
+    time_limits,
+)
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import OverQuota
@@ -67,6 +75,7 @@ def load(
         locked_by_admin=server.locked and server_locks.holder(conn, server.uuid) == server_locks.ADMIN,
         needs_quiesce=bool(guest.flag("os_require_quiesce")),
         is_windows=guest.windows,
+        hold=restore_holds.of_server(conn, server),
     )
 
 

@@ -15,6 +15,7 @@ from jetbridge.db import (
     claims,
     load,
     operations,
+    restore_holds,
     restores,
     servers,
     time_limits,
@@ -41,6 +42,7 @@ _ALLOCATION_STEPS = ("finish", "finish-start", UPDATE_ALLOCATION)
 def record_restore(conn: Connection) -> int:
     """Prepare a restored database, before any service uses it. Return the number of cancelled operations."""
     used_devices.record_restore(conn)
+    restore_holds.begin(conn)
     load.forget_idleness(conn)  # a server may have been used, or its release postponed, since the backup
     volume_copies.forget_unless_unconfirmed(conn)
     cancelled = 0

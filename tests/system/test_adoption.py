@@ -2,73 +2,29 @@
 
 from __future__ import annotations
 
-import json
-from contextlib import contextmanager
-
 import pytest
 
 from jetbridge.cli.failures import USAGE
 from jetbridge.cli.main import run
-from jetbridge.service.backup import write_backup
-from jetbridge.service.restore import restore_backup
 from jetbridge.virt.simulated.disks import read_data
 from tests.system.block_storage import BlockStorage
 from tests.system.cloud import fleet, gpu, host
 from tests.system.drives import add_iso, cds_in, grow, insert, sizes
-from tests.system.moves import EVERYTHING, Guest, check_agreement, every_kind, flavor, post, prepare
+from tests.system.moves import EVERYTHING, Guest, every_kind, flavor, post, prepare
 from tests.system.queues import RELEASE, gpus
-from tests.system.volumes import GPU, Volume, boot, check_attachments, check_no_copies, new, volume_files
+from tests.system.restores import (
+    adopt_fixture,  # noqa: F401
+    advice,
+    check_adopted,
+    forgotten,
+    hosts,
+    migrate,
+    refusal,
+    state_of,
+)
+from tests.system.volumes import GPU, Volume, boot, check_attachments, new, volume_files
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
-
-
-def hosts(count):
-    return fleet(*(host(f"h{number + 1}", [gpu(1)], disk_gb=100) for number in range(count)))
-
-
-@contextmanager
-def forgotten(cloud):
-    """Make a backup before the block, and restore it afterwards."""
-    write_backup(cloud.folder / "backup", cloud.state, {}, None, lambda _: None, 90)
-    yield
-    cloud.stop()
-    restore_backup(cloud.folder / "backup", cloud.state, lambda _: None)
-    cloud.start()
-    for (name,) in cloud.sql("SELECT host FROM compute_nodes"):
-        cloud.update_resources(name)
-
-
-@pytest.fixture
-def adopt(capsys):
-    def command(cloud, *flags, code=0):
-        capsys.readouterr()
-        exit_code, output = run(["adopt", "--json", *flags, "--url", cloud.url]), capsys.readouterr()
-        assert exit_code == code, output.err
-        return {(each["id"], each["change"]) for each in json.loads(output.out)["changes"]} if output.out else None
-
-    return command
-
-
-def migrate(guest, to):
-    guest.do("migrate", {"host": to})
-    guest.do("confirmResize")
-
-
-def state_of(guest):
-    shown = guest.cloud.client.get(f"{guest.cloud.url}/jetbridge/v1/servers/{guest.id}").json()["server"]
-    return shown["host"], shown["vm_state"], shown["footprint"]
-
-
-def advice(cloud):
-    findings = cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()["findings"]
-    return " ".join(text for each in findings if "jetbridge adopt" in (text := json.dumps(each)))
-
-
-def check_adopted(cloud, adopt):
-    check_agreement(cloud)
-    check_attachments(cloud)
-    check_no_copies(cloud)
-    assert adopt(cloud) == set()
 
 
 def test_servers_and_volumes_that_moved_since_the_backup_are_named_and_adopted(launch, adopt):
@@ -93,7 +49,7 @@ def test_servers_and_volumes_that_moved_since_the_backup_are_named_and_adopted(l
             each.write(f"newest of {each.id}")
 
     assert [each.id for each in (*guests, *volumes) if each.id not in advice(cloud)] == []
-    released.attempt("os-start")
+    assert "jetbridge adopt" in refusal(released, "os-start")
     assert released.running_on == []
     planned = {(each.id, "moved") for each in (*guests, *volumes)}
     assert (adopt(cloud, "--dry-run"), adopt(cloud, code=USAGE), once.host) == (planned, None, "h2")
@@ -151,7 +107,7 @@ def test_an_unconfirmed_move_is_adopted_and_the_older_copies_are_kept(launch, ad
         guest.do("migrate")
         for each in (guest, volume):
             each.write("newest")
-    guest.attempt("os-start")
+    assert "jetbridge adopt" in refusal(guest, "os-start")
     assert guest.running_on == ["h2"]
     assert adopt(cloud, "--yes") == {(guest.id, "moved"), (volume.id, "moved")}
     assert (guest.host, guest.running_on, guest.read(), volume.read_in(guest)) == ("h2", ["h2"], "newest", "newest")
@@ -213,7 +169,7 @@ def test_a_disk_that_grew_since_the_backup_is_counted_again_without_a_restart(la
         grow(created, 7).raise_for_status()
         insert(created, cd := add_iso(cloud)).raise_for_status()
     running = guest.xml
-    redefined.do("reboot", {"type": "HARD"})
+    assert "jetbridge adopt" in refusal(redefined, "reboot", {"type": "HARD"})
     assert adopt(cloud, "--yes") >= {(guest.id, "grown"), (redefined.id, "grown"), (created.id, "created")}
     assert sizes(redefined) == (6, 6, 6)
     assert (sizes(guest), guest.xml, sizes(created), cds_in(created)) == ((5, 5, 5), running, (7, 7, 7), [cd])

@@ -13,6 +13,7 @@ from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.servers.ports import free_port
 from tests.system.cloud import fleet, gpu, host, new_cloud, running
 from tests.system.moves import HOSTS, Guest, check_agreement, delete_all, flavor, force_down, post
+from tests.system.restores import end_holds
 from tests.system.test_boot_reconcile import hypervisor
 
 pytestmark = pytest.mark.all_in_one
@@ -151,6 +152,7 @@ def run_then_restore_backup(cloud, operation):
     restore_backup(archive, cloud.state, print)
     cloud.start()
     cloud.update_resources("h1")
+    end_holds(cloud)
 
 
 @pytest.mark.slow

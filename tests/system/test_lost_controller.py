@@ -62,7 +62,8 @@ def described(guest):
 
 
 @pytest.mark.slow
-def test_one_command_brings_back_every_server_with_its_volumes_and_project(cloud, capsys):
+@pytest.mark.parametrize("command", ["disks recover --all", "adopt --yes"])
+def test_one_command_brings_back_every_server_with_its_volumes_and_project(cloud, capsys, command):
     releasing = {**GPU, "jetbridge:release_on_stop": "true"}
     released = Guest.boot(cloud, releasing, on="h2")
     released.do("os-stop")
@@ -85,8 +86,8 @@ def test_one_command_brings_back_every_server_with_its_volumes_and_project(cloud
     lose_controller(cloud)
     assert f"jetbridge disks recover {snapshot['snapshot']['id']} --host h2" in audit(cloud)
     assert (recover(cloud, "--all", "--dry-run"), cloud.sql(rows)) == (0, [])
-    assert recover(cloud, "--all") == 0, capsys.readouterr().err
     assert f"only host h2 says that volume {data.id} has 1 GiB" in capsys.readouterr().err
+    assert run([*command.split(), "--url", cloud.url]) == 0, capsys.readouterr().err
     assert ([described(each) for each in guests], sorted(cloud.sql(rows))) == before
     assert (running.read(), data.read_in(running), root.read_in(booted)) == (running.id, data.id, "root")
     assert (running.running_on, len(running.devices), unused_disks(cloud)) == (["h2"], 1, [])

@@ -16,6 +16,7 @@ from tests.system.invariants import ACTIVE_DOMAIN_STATES, check_always
 from tests.system.markers import Markers
 from tests.system.moves import EVERYTHING, HOSTS, Guest, check_agreement, every_kind, flavor, force_down, post, prepare
 from tests.system.queues import RELEASE, WAIT
+from tests.system.restores import refusal
 from tests.system.test_lost_disks import recover, unused_disks
 from tests.system.volumes import GPU, Volume, boot, new, volume_files
 
@@ -197,6 +198,7 @@ def test_a_restore_leaves_the_results_of_unfinished_operations_alone(launch, wor
         newest = markers.check()
     for disk in newest:
         recover(cloud, disk)
+    assert run(["adopt", "--yes", "--url", cloud.url]) == 0
     assert markers.check() == []
     assert (guest.do("reboot", {"type": "HARD"}), len(guest.running_on)) == ("ACTIVE", 1)
     if work is not use_volumes:  # the audit names the volume that was attached after the backup
@@ -272,7 +274,10 @@ def test_deleting_the_record_of_a_cancelled_create_keeps_the_guest_that_it_built
     remove(on_h1)
     cloud.wait(waiter.id, "ACTIVE")
     restore(cloud, archive)
+    assert "jetbridge adopt" in refusal(waiter, "delete")
+    force_down(cloud, "h1")
     remove(waiter)
+    force_down(cloud, "h1", False)
     cloud.update_resources("h1")
     assert [(disk["server"], disk["guest"]) for disk in unused_disks(cloud)] == [(waiter.id, "running")]
 
@@ -316,7 +321,7 @@ def test_a_server_does_not_start_while_it_runs_on_a_newer_disk_elsewhere(launch)
     archive = Backups(cloud).take("idle")
     guest.do("migrate")
     restore(cloud, archive)
-    assert guest.attempt("os-start") == "SHUTOFF"
+    assert "jetbridge adopt" in refusal(guest, "os-start")
     assert guest.running_on == ["h2"]
 
 

@@ -18,6 +18,7 @@ from jetbridge.virt.simulated.disks import read_data
 from jetbridge.volume.service import volumes_for
 from tests.system.cloud import fleet, gpu, host
 from tests.system.moves import Guest, check_agreement, delete_all
+from tests.system.restores import end_holds, refusal
 from tests.system.volumes import Volume, boot, check_attachments, check_exclusive, held_volumes, new
 
 GPU = {"pci_passthrough:alias": "GPU:1"}
@@ -158,6 +159,8 @@ def test_a_volume_that_was_detached_after_the_backup_is_not_deleted_with_its_ser
     cloud.stop()
     restore_backup(tmp_path / "backup", cloud.state, lambda _: None)
     cloud.start()
+    assert "jetbridge adopt" in refusal(guest, "delete")
+    end_holds(cloud)
     cloud.delete(guest.id)
     scratch.wait("gone")
     assert read_data(kept.wait("available").file) == kept.id
@@ -181,6 +184,7 @@ def test_a_restored_database_does_not_put_a_volume_into_two_guests_or_erase_it(c
     assert f"openstack server add volume {second.id} {moved.id}" in findings(cloud)
 
     assert (spare.status, spare.attach(third).status_code) == ("in-use", 400)
+    end_holds(cloud)
     first.attempt("reboot", {"type": "HARD"})
     assert first.running_on == []
     cloud.delete(first.id)

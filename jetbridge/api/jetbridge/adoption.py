@@ -17,7 +17,7 @@ from jetbridge.api.jetbridge import recovery, unused_disks
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.audit import AUDIT_SECONDS, HOSTS_AT_ONCE
 from jetbridge.api.policy import needs
-from jetbridge.db import mobility, request_specs, servers, services
+from jetbridge.db import mobility, request_specs, restore_holds, servers, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import flavor_from_json
 from jetbridge.errors import Conflict, Invalid, JetbridgeError, NotFound
@@ -36,10 +36,11 @@ _CHANGES = {Goal.RELEASED: Change.RELEASED, Goal.SHELVED: Change.SHELVED}
 def plan(call: ComputeCall) -> Any:
     """List the ``changes`` that ``jetbridge adopt`` would record. Every host looks for them now.
 
-    ``skipped`` has the disks that may not be the ones last in use.
+    ``skipped`` has the disks that may not be the ones last in use. ``not_kept`` has the changes that it cannot record.
     """
     reports, unseen = _ask_hosts(call)
     disks = unused_disks.listing(call.services, call.context)
+    unused_disks.update_holds(call.services, disks)
     latest = unused_disks.latest(call.services, call.context, disks)
     items = [item for disk in latest for item in _items_of_disk(call, disk)]
     replaced = {item.id for item in items if item.disk}
@@ -57,7 +58,22 @@ def plan(call: ComputeCall) -> Any:
             if disk not in latest and disk.kind is not DiskKind.RETAINED
         ],
         "unseen": unseen,
+        "not_kept": _not_kept(call, latest, reports),
     }
+
+
+def _not_kept(call: Call, disks: list[UnusedDisk], reports: dict[str, Payload]) -> list[dict[str, str]]:
+    texts = {uuid: each for report in reports.values() for uuid, each in report.get("nics", {}).items()}
+    guests = {disk.server: disk for disk in disks if disk.server and disk.guest}
+    with call.services.database.read() as conn:
+        found = servers.get_many(conn, [*texts, *guests])
+    for uuid in guests.keys() & found.keys():
+        texts[uuid] = adoption.nic_differences(found[uuid], guests[uuid].macs)
+    return [
+        {"id": uuid, "name": server.display_name, "text": text}
+        for uuid, server in sorted(found.items())
+        for text in texts[uuid]
+    ]
 
 
 @router.post("/servers/{server_id}/adopt-flavor", status_code=204, dependencies=[needs("jetbridge:disks:recover")])
@@ -71,12 +87,12 @@ def adopt_flavor(call: ComputeCall, server_id: str) -> None:
 @router.post("/servers/{server_id}/adopt-shelve", status_code=202, dependencies=[needs("jetbridge:disks:recover")])
 def adopt_shelve(call: ComputeCall, server_id: str) -> Response:
     """Take a server that boots from a volume off its host, if no host has a guest or a folder of it."""
-    uuid = find_server(call.services, call.context, server_id).uuid
-    server, _ = server_workflows.load_for_workflow(call, uuid, "shelve")
-    reports, unseen = _ask_hosts(call)
+    server = find_server(call.services, call.context, server_id)
+    uuid, (reports, unseen) = server.uuid, _ask_hosts(call)
     is_gone = server.host in reports and reports[server.host]["goals"].get(uuid) == Goal.SHELVED
     if not is_gone or _may_be_elsewhere(uuid, unused_disks.listing(call.services, call.context), unseen):
         raise Conflict(f"Server {uuid} may still have a guest on a host. See `jetbridge adopt --dry-run`.")
+    call.services.database.write(lambda conn: restore_holds.end(conn, uuid))
     return server_workflows.start(call, server, "shelve", step="offload")
 
 
@@ -146,4 +162,5 @@ def _items_of_host(call: Call, host: str, report: Payload) -> Iterator[Item]:
     for uuid in (each for each in report["goals"] if each in found):
         goal, flavor = Goal(report["goals"][uuid]), report["flavors"].get(uuid, {}).get("name")
         change = Change.NEW_FLAVOR if flavor else _CHANGES.get(goal, Change.STARTED)
-        yield Item("server", uuid, found[uuid].display_name, change, host, flavor=flavor, goal=goal, may_release=True)
+        item = Item("server", uuid, found[uuid].display_name, change, host, flavor=flavor, goal=goal, may_release=True)
+        yield replace(item, restarts=goal in (Goal.RUNNING, Goal.WITHOUT_GPUS))

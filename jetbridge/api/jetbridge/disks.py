@@ -12,9 +12,9 @@ from jetbridge.api.call import ComputeCall
 from jetbridge.api.jetbridge import recovery, unused_disks, volume_files
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
-from jetbridge.db import compute_nodes, servers
+from jetbridge.db import compute_nodes, restore_holds, servers
 from jetbridge.image.snapshots import Snapshots
-from jetbridge.model.disk import UnusedDisk
+from jetbridge.model.disk import DiskKind, UnusedDisk
 from jetbridge.model.server import Server
 
 MAX_RISKS = 1000
@@ -35,7 +35,10 @@ router = APIRouter(prefix=PREFIX)
 
 @router.get("/disks", dependencies=[needs("jetbridge:disks:list")])
 def index(call: ComputeCall, host: str | None = None) -> Any:
-    """List the ``disks`` that no server uses. The disks of ``down_hosts`` are not known."""
+    """List the ``disks`` that no server uses. The disks of ``down_hosts`` are not known.
+
+    ``unreported_hosts`` have not compared their guests with the database since its restore.
+    """
     found = unused_disks.listing(call.services, call.context, host)
     everywhere = (
         unused_disks.listing(call.services, call.context) if host else found
@@ -45,9 +48,14 @@ def index(call: ComputeCall, host: str | None = None) -> Any:
             compute_nodes.of_host(conn, host)
         owners = servers.get_many(conn, [disk.server for disk in found if disk.server])
         down = unused_disks.down_hosts(conn, call.services.settings.service_down_time)
+        unreported = restore_holds.awaited_hosts(conn)
     latest = {(disk.host, disk.id) for disk in unused_disks.latest(call.services, call.context, everywhere)}
     views = (_view(disk, owners.get(str(disk.server))) | {"latest": (disk.host, disk.id) in latest} for disk in found)
-    return {"disks": list(views), "down_hosts": [each for each in down if host in (None, each)]}
+    return {
+        "disks": list(views),
+        "down_hosts": [each for each in down if host in (None, each)],
+        "unreported_hosts": [each for each in unreported if host in (None, each)],
+    }
 
 
 @router.post("/disks/{disk_id}/recover", status_code=202, dependencies=[needs("jetbridge:disks:recover")])
@@ -94,6 +102,8 @@ def discard(call: ComputeCall, disk_id: str, host: str | None = None, force: boo
         call.services.images.discard(disk.id)
     else:
         Snapshots(call.services.settings, call.services.images).delete(call.context, disk.id)
+    if disk.kind is DiskKind.SHELVED:
+        unused_disks.update_holds(call.services, unused_disks.images(call.services, call.context))
     return {"disk": disk.id}
 
 

@@ -33,10 +33,9 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.recovery import Review, review_folder, review_volume
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, NetworkRequest, PowerState, Server, VmState
-from jetbridge.model.share import SHARE_HINT, requested_shares
 from jetbridge.network import recovered
 from jetbridge.network.nics import ResolvedNic, nic_of
-from jetbridge.steps import admission, workflows
+from jetbridge.steps import admission, noted_changes, workflows
 
 
 @dataclass(frozen=True)
@@ -161,6 +160,7 @@ def _start(
             recovered.update_pending(conn, disk.note)
         if disk.note is not None:  # the system on the disk knows this hardware
             servers.update(conn, server.uuid, hardware_version=disk.note.hardware_version)
+        noted_changes.provide_config_drive(conn, server, spec)
         if restores.with_cancelled_build(conn, [server.uuid]):  # the disk shows that the build has ended since
             servers.update(conn, server.uuid, launched_at=utcnow())
         recovered_volumes.attach(call, conn, disk, servers.get(conn, server.uuid), spec, volumes)
@@ -265,7 +265,7 @@ def _spec_for(call: Call, disk: UnusedDisk, server: Server, choices: Choices, is
     flavor = disk_spec.flavor if disk_spec and disk.server == server.uuid else server.flavor
     with call.services.database.read() as conn:
         spec = (
-            RequestSpec(server.uuid, server.project_id, flavor, None, hints=_share_hints(disk_spec))
+            RequestSpec(server.uuid, server.project_id, flavor, None)
             if is_new
             else request_specs.get(conn, server.uuid)
         )
@@ -280,6 +280,8 @@ def _spec_for(call: Call, disk: UnusedDisk, server: Server, choices: Choices, is
     if disk_spec is not None:
         spec = replace(spec, image_ref=disk_spec.image_ref, image_properties=disk_spec.image_properties)
         spec = replace(spec, cds=_trusted_cds(disk, disk_spec))
+    if disk_spec is not None and (is_new or (disk.verified and disk.server == server.uuid)):
+        spec = noted_changes.with_shares(spec, disk_spec)
     if disk.base not in (None, spec.image_ref):
         base = _image(call, str(disk.base))
         spec = replace(spec, image_ref=disk.base, image_properties=base.properties if base else spec.image_properties)
@@ -301,12 +303,6 @@ def _trusted_cds(disk: UnusedDisk, spec: RequestSpec) -> Cds:
     """A joined host's word alone gets it no image, so those drives are empty. The server's own image is reviewed."""
     images = (each if disk.verified or each == spec.image_ref else None for each in spec.cds.images)
     return replace(spec.cds, images=tuple(images))
-
-
-def _share_hints(spec: RequestSpec | None) -> dict[str, tuple[str, ...]]:
-    """Return the hints that are still valid for a server that is recorded again. Its group and reservation are lost."""
-    shares = requested_shares(spec.hints) if spec else ()
-    return {SHARE_HINT: shares} if shares else {}
 
 
 def _must_stay(call: Call, disk: UnusedDisk, spec: RequestSpec) -> bool:

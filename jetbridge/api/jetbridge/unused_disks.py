@@ -9,7 +9,7 @@ from typing import Any
 
 from jetbridge.api.jetbridge import volume_files
 from jetbridge.api.services import ApiServices
-from jetbridge.db import claims, host_credentials, lost_disks, operations, server_notes, servers
+from jetbridge.db import claims, host_credentials, lost_disks, operations, restore_holds, server_notes, servers
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -90,6 +90,12 @@ def retained(conn: Connection, host: str | None) -> list[UnusedDisk]:
 
 def images(services: ApiServices, context: RequestContext) -> list[UnusedDisk]:
     return [*(() if services.glance else _unrecorded_files(services)), *_unlinked_shelve_images(services, context)]
+
+
+def update_holds(services: ApiServices, disks: list[UnusedDisk]) -> None:
+    """Record which servers have a shelved disk among these, which must include all unused images."""
+    shelved = {disk.server for disk in disks if disk.kind is DiskKind.SHELVED and disk.server}
+    services.database.write(lambda conn: restore_holds.store_shelved_images(conn, shelved))
 
 
 def image_findings(services: ApiServices, context: RequestContext) -> list[dict[str, Any]]:

@@ -218,6 +218,12 @@ class DeviceDriver:
         """Return whether a delete must call ``release`` before it removes the allocation from Placement."""
         return False
 
+    def reclaim(self, names: Collection[str]) -> None:
+        """Record as unassigned what ``prepare`` has made, and a restored database lacks.
+
+        ``names`` are the PCI addresses and mdev UUIDs of guests that Jetbridge has defined.
+        """
+
     def reconcile(self, view: HostView, *, starting: bool) -> None:
         """Free orphaned devices that no guest uses, and repair what ``audit`` would report."""
 

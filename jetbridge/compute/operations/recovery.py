@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from jetbridge.compute import disks, firmware, lost_disks, ownership, store
-from jetbridge.compute.holders import devices_of
+from jetbridge.compute import disks, firmware, lost_disks, ownership, recovery_check, restored_guests, store
+from jetbridge.compute.holders import RUNNING, devices_of
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import guest, power, shelve
 from jetbridge.db import claims, cleanings, operations
@@ -26,7 +26,10 @@ def free_disk(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
         raise Conflict(f"Folder {folder} on host {host.name} holds no root disk. Discard it")
     devices: Collection[str] = ()
     if (info := lost_disks.guest_on(host, owner, folder)) is not None:
+        if info.state in RUNNING:
+            recovery_check.require_fit(host, job, info)
         devices = devices_of(host, [info]).keys()
+        restored_guests.reclaim_devices(host, [info])
         power.shut_down_domain(host, job.context, owner, waits, host.shutdown_seconds)
         firmware.save_to_folder(host, owner)
         ownership.undefine_domain(host, job.context, owner)
@@ -96,6 +99,7 @@ def discard(host: AgentHost, context: RequestContext, payload: payloads.DiscardD
             if (info := lost_disks.guest_on(host, owner, folder)) is not None:
                 if info.state != "shutoff" and not payload["force"]:
                     raise Conflict(f"Guest {info.name} is running on disk {folder}. Add --force to power it off.")
+                restored_guests.reclaim_devices(host, [info])
                 ownership.destroy_domain(host, context, owner)
                 ownership.undefine_domain(host, context, owner)
             with host.hypervisor_span(context, "delete_guest_files", owner, domain=folder):

@@ -155,6 +155,10 @@ def host_backed_paths(xml: str) -> tuple[str, ...]:
     return tuple(found)
 
 
+def all_macs(xml: str) -> tuple[str, ...]:
+    return tuple(mac.get("address", "").lower() for mac in mapping.read(xml).findall("devices/interface/mac"))
+
+
 def macs_of(xml: str, network: str) -> set[str]:
     """Return the MAC addresses that any domain has on a libvirt network or bridge."""
     nics = mapping.read(xml).findall("devices/interface")

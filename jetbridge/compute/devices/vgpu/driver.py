@@ -29,7 +29,7 @@ from jetbridge.compute.devices.base import (
 )
 from jetbridge.compute.devices.functions import function_facts
 from jetbridge.compute.devices.vgpu import cards, lifecycle
-from jetbridge.compute.devices.vgpu.reconcile import reconcile_vgpus, restore_vgpus
+from jetbridge.compute.devices.vgpu.reconcile import reclaim_vgpus, reconcile_vgpus, restore_vgpus
 from jetbridge.compute.holders import describe_use, holders_of
 from jetbridge.db import providers, vgpus
 from jetbridge.db.compute_nodes import ComputeNode
@@ -37,6 +37,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.providers import VGPU_CARD, ProviderRecord
 from jetbridge.mdev.choice import VgpuRequest, choose
 from jetbridge.mdev.config import TypeOptions, VgpuConfig
+from jetbridge.mdev.marks import marked
 from jetbridge.mdev.values import HostVgpus, Kind, State, Vgpu, address_of
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
@@ -119,7 +120,8 @@ class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation,
         reserved: list[Vgpu] = []
         for request in requests:
             capacities = cards.current_capacities(config, tx.conn, node_id, discovered)
-            chosen = choose(request, capacities, vgpus.of_node(tx.conn, node_id), claim.server.uuid, host.new_id)
+            ours = vgpus.of_node(tx.conn, node_id)
+            chosen = choose(request, capacities, ours, claim.server.uuid, lambda: marked(host.new_id()))
             vgpus.save(tx.conn, node_id, [replace(vgpu, claim_uuid=claim.uuid) for vgpu in chosen], now=host.now())
             reserved += chosen
         tx.after_commit.append(lambda: lifecycle.log_change(host, tx.context, "Reserved", reserved, claim.server.uuid))
@@ -205,8 +207,13 @@ class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation,
         """A vGPU must be free in the database before Placement offers it again."""
         return True
 
+    def reclaim(self, names: Collection[str]) -> None:
+        if self.host.settings.enabled_mdev_types:
+            reclaim_vgpus(self.host, store.node(self.host).id, names)
+
     def reconcile(self, view: HostView, *, starting: bool) -> None:
-        reconcile_vgpus(self.host, view.node.id)
+        if reconcile_vgpus(self.host, view.node.id):  # a recovery is waiting for that capacity
+            cards.store_cards(self.host, view.node, self.host.connection.node_devices())
 
     def audit(self, view: HostView) -> Sequence[AuditFinding]:
         idle = [vgpu for vgpu in self._host_vgpus(view) if vgpu.server not in view.busy]

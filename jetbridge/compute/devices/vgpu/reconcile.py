@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
@@ -18,6 +18,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import HypervisorError, InvalidLibvirtMdevConfig
 from jetbridge.mdev.capacity import missing_vgpus
 from jetbridge.mdev.config import VgpuConfig
+from jetbridge.mdev.marks import is_marked
 from jetbridge.mdev.values import HostVgpus, Kind, State, Vgpu
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.nodedev import check_complete
@@ -26,20 +27,20 @@ from jetbridge.virt.vgpus import host_vgpus
 logger = logging.getLogger(__name__)
 
 
-def reconcile_vgpus(host: AgentHost, node_id: int) -> None:
-    """Run one pass.
+def reconcile_vgpus(host: AgentHost, node_id: int) -> bool:
+    """Run one pass, and return whether a guest has let go of a held vGPU.
 
     A failed repair is logged and retried later. Raises ``HypervisorError`` if the host cannot be read.
     """
     with host.database.read() as conn:
         recorded = vgpus.of_node(conn, node_id)
     if not recorded:
-        return
+        return False
     try:
         config = read_vgpu_config(host)
     except InvalidLibvirtMdevConfig as error:
         logger.error("The vGPUs of host %s are not reconciled: %s", host.name, error.message)
-        return
+        return False
     discovered = read_vgpus(host)
     holders = holders_of(host, host.connection.domains())
     _free_orphans(host, node_id, recorded, holders)
@@ -61,6 +62,7 @@ def reconcile_vgpus(host: AgentHost, node_id: int) -> None:
                 error.message,
                 extra=log_fields(None, vgpu.server),
             )
+    return any(vgpu.state is State.HELD and vgpu.held_as not in holders for vgpu in recorded)
 
 
 def _free_orphans(host: AgentHost, node_id: int, recorded: Iterable[Vgpu], holders: Holders) -> None:
@@ -85,6 +87,26 @@ def _free_orphans(host: AgentHost, node_id: int, recorded: Iterable[Vgpu], holde
         with host.locks.try_hold(server) as free:
             if free and not store.is_busy(host, server):
                 store.locked(host, None, node_id, partial(lifecycle.free, host, node_id, server, claim_uuid))
+
+
+def reclaim_vgpus(host: AgentHost, node_id: int, names: Collection[str]) -> None:
+    """Record the named and the marked vGPUs as held. Once no guest has them, they are reused or removed."""
+    config, discovered = read_vgpu_config(host), read_vgpus(host)
+    parents, found = {parent.name: parent for parent in discovered.parents}, []
+    for instance in (each for each in discovered.instances if each.parent in parents):
+        parent = parents[instance.parent]
+        is_ours = is_marked(instance.uuid) or (instance.uuid or parent.address) in names
+        if is_ours and (kind := config.type_of(parent)) is not None and kind.id == instance.type:
+            uuid = instance.uuid or host.new_id()
+            found.append(Vgpu(uuid, parent.kind, parent.card, parent.name, kind.id, kind.resource_class, None))
+
+    def write(conn: Connection) -> None:
+        compute_nodes.lock(conn, node_id)
+        recorded = {vgpu.held_as for vgpu in vgpus.of_node(conn, node_id)}
+        held = [replace(vgpu, state=State.HELD) for vgpu in found if vgpu.held_as not in recorded]
+        vgpus.save(conn, node_id, held, now=host.now())
+
+    host.database.write(write)
 
 
 def restore_vgpus(host: AgentHost, node_id: int, documents: Sequence[str]) -> Sequence[str]:

@@ -1,0 +1,61 @@
+"""Checks that a recovery will find a host, before it stops the guest that runs on the recovered disk."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from jetbridge.compute import store
+from jetbridge.compute.holders import devices_of
+from jetbridge.compute.host import AgentHost
+from jetbridge.db import request_specs, server_notes
+from jetbridge.errors import Conflict
+from jetbridge.extra_specs.resolve import stored_settings
+from jetbridge.model.footprint import reduced, wants_devices
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Footprint
+from jetbridge.steps.runner import Job
+from jetbridge.virt.connection import DomainInfo
+
+
+def require_fit(host: AgentHost, job: Job, guest: DomainInfo) -> None:
+    """Raise ``Conflict`` if the scheduler would refuse the server even after the guest has stopped."""
+    spec = request_specs.from_json(job.details.spec)
+    refusal = _refusal(host, job, spec)
+    if refusal and spec.force_host in (None, host.name) and _frees_enough(host, job, spec, guest):
+        refusal = _refusal(host, job, replace(_beyond_the_guest(spec), force_host=host.name))
+    if refusal:
+        raise Conflict(f"The guest keeps running, because its server would fit on no host. {refusal.rstrip('.')}")
+
+
+def _refusal(host: AgentHost, job: Job, spec: RequestSpec) -> str | None:
+    request = {
+        "server_uuid": job.server.uuid,
+        "spec": request_specs.to_json(spec),
+        "exclude_hosts": [],
+        "may_wait": False,
+    }
+    refusal: str | None = host.bus.call(job.context, "scheduler", "check_move", request, source=host.source)["refusal"]
+    return refusal
+
+
+def _frees_enough(host: AgentHost, job: Job, spec: RequestSpec, guest: DomainInfo) -> bool:
+    """Return whether the server can have the guest's devices, and needs no others."""
+    note = server_notes.from_text(host.connection.disks.facts(str(job.details.disk_folder)).note)
+    if note and request_specs.from_json(note.spec).full_flavor.extra_specs != spec.full_flavor.extra_specs:
+        return False
+    devices = devices_of(host, [guest]).keys()
+    if not devices:
+        return not wants_devices(spec)
+    if spec.footprint is not Footprint.FULL:
+        return True
+    others = (claim for claim in store.view(host).live.values() if claim.server.uuid != job.server.uuid)
+    return all(devices.isdisjoint(host.functions_of(claim)) for claim in others)
+
+
+def _beyond_the_guest(spec: RequestSpec) -> RequestSpec:
+    """Return the request without the devices and huge pages, which the host withholds while an unknown guest has them."""
+    has_huge_pages = bool(stored_settings(spec.full_flavor, spec.image_properties).text("hw:mem_page_size"))
+    needs_only_disks = has_huge_pages or spec.footprint is Footprint.DISKS_ONLY
+    rest = reduced(spec, Footprint.DISKS_ONLY if needs_only_disks else Footprint.WITHOUT_GPUS, ())
+    groups = tuple(group for group in rest.groups if not group.resources)
+    return replace(rest, pci_requests=(), groups=groups, port_profiles={}, omitted=None)

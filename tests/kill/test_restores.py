@@ -1,0 +1,69 @@
+"""A kill neither ends the hold of a restored server, nor leaves its adoption or a detach on a lost host half done."""
+
+import pytest
+
+from jetbridge.model.workflow import SETTLE
+from jetbridge.steps.observer import Moment
+from jetbridge.virt.simulated.disks import read_data
+from tests.kill.restarts import killed_at_each
+from tests.system.child import KillableCloud, KillPoint
+from tests.system.cloud import fleet, gpu, host
+from tests.system.invariants import check_always
+from tests.system.moves import Guest, check_agreement, force_down, post
+from tests.system.queues import RELEASE
+from tests.system.restores import back_up, hosts, refusal, restore
+from tests.system.volumes import GPU, Volume, check_attachments
+
+ONLY_VGPU = gpu(1, product_id="1db6", driver="nvidia", mdev_types={"nvidia-222": {"available": 1}})
+
+
+@pytest.fixture
+def cloud(tmp_path):
+    cloud = KillableCloud(tmp_path)
+    yield cloud
+    cloud.stop()
+
+
+@pytest.mark.parametrize("moment", [Moment.RECORDED, Moment.CHANGED])
+def test_an_adoption_that_is_killed_takes_the_newer_disk_and_its_hosts_only_vgpu(cloud, moment):
+    devices = {"enabled_mdev_types": ["nvidia-222"]}
+    cloud.write_fleet(fleet(host("h1", [ONLY_VGPU]), host("h2", [ONLY_VGPU]), devices=devices))
+    cloud.start()
+    guest = Guest.boot(cloud, {"resources:VGPU": "1"} | RELEASE)
+    guest.do("os-stop")
+    Guest.boot(cloud, {"resources:VGPU": "1"})
+    back_up(cloud)
+    guest.do("os-start")
+    guest.write("newest")
+    folder = guest.disk.parent.name
+    restore(cloud)
+    cloud.start()
+    cloud.kill()
+    cloud.start()
+    assert "jetbridge adopt" in refusal(guest, "delete")
+
+    points = [KillPoint(step, moment) for step in ("free-disk", "take-disk", "drop-disk", "finish")]
+    with killed_at_each(cloud, points, lambda: check_always(cloud)):
+        post(cloud, f"/jetbridge/v1/disks/{folder}/recover", {"to_host": "h2", "released": True})
+    guest.wait_stable()
+    assert guest.do("os-start") == "ACTIVE"
+    assert guest.running_on == ["h2"]
+    assert guest.read() == "newest"
+    check_agreement(cloud)
+
+
+@pytest.mark.parametrize("moment", [Moment.RECORDED, Moment.CHANGED])
+def test_a_detach_on_a_host_that_is_forced_down_completes_after_a_kill(cloud, moment):
+    cloud.write_fleet(hosts(1))
+    cloud.start()
+    guest = Guest.boot(cloud, GPU)
+    volume = Volume.attached_with_marker(guest)
+    guest.do("os-stop")
+    force_down(cloud, "h1")
+    with killed_at_each(cloud, [KillPoint(SETTLE, moment)], lambda: check_always(cloud)):
+        volume.detach(guest)
+    assert read_data(volume.wait("available").file) == volume.id
+    force_down(cloud, "h1", False)
+    assert guest.do("os-start") == "ACTIVE"
+    check_attachments(cloud)
+    check_agreement(cloud)
