@@ -1,4 +1,4 @@
-"""Restores the control plane from its snapshot onto a machine that ``jetbridge init`` has just set up."""
+"""Restores the control plane from a file, or from its snapshot onto a machine that ``jetbridge init`` has just set up."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import os
 import re
 import tempfile
 from collections.abc import Iterator, Mapping
-from contextlib import ExitStack
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import cached_property
@@ -35,6 +35,31 @@ from jetbridge.space import measure
 _LISTEN = re.compile(r"(?<= up )--listen (\S+) --port (\d+)")
 
 
+def restore_file(file: Path, timer: BackupTimer, state: Path) -> Iterator[str]:
+    """Replace the databases by those of a file of ``jetbridge backup``, and restart the service. Yield what has changed."""
+    with _service_stopped(timer, state):
+        yield from restore_backup(file, state, lambda text: None)
+
+
+@contextmanager
+def _service_stopped(timer: BackupTimer, state: Path) -> Iterator[None]:
+    """Start the service again after a failure too. Raises ``StateDirInUse`` if it runs without its unit."""
+    has_unit = timer.controls_systemd and (timer.root / MACHINE_FILES[1]).exists()
+    if has_unit:
+        note("stopping the service. Guests keep running")
+        machine.systemctl("stop", "jetbridge")
+    try:
+        folder = StateDir(state)
+        folder.take()
+        folder.release()
+        yield
+    finally:
+        if has_unit:
+            note("starting the service")
+            machine.systemctl("daemon-reload")
+            machine.systemctl("enable", "--now", "jetbridge")
+
+
 @dataclass(frozen=True)
 class SavedControlPlane:
     repository: Repository
@@ -45,25 +70,19 @@ class SavedControlPlane:
     def restore(self) -> Iterator[str]:
         """Replace this installation's databases and configuration, and restart its service. Yield what has changed."""
         clouds, unit = (self.timer.root / each for each in MACHINE_FILES)
-        has_unit = self.timer.controls_systemd and unit.exists()
-        with tempfile.TemporaryDirectory(dir=self.timer.cache) as folder:
-            file = Path(folder, CONTROL_PLANE_FILE)
+        with ExitStack() as stack:
+            file = Path(stack.enter_context(tempfile.TemporaryDirectory(dir=self.timer.cache)), CONTROL_PLANE_FILE)
             path = self._paths.get(CONTROL_PLANE_FILE, CONTROL_PLANE_FILE)
             with file.open("wb") as copy, self.repository.reading(self.snapshot, path) as chunks:
                 copy.writelines(chunks)
             manifest, saved_clouds, saved_unit = read_manifest(file), self._read(clouds.name), self._read(unit.name)
-            if has_unit:
-                machine.systemctl("stop", "jetbridge")
-            self._require_stopped()
+            stack.enter_context(_service_stopped(self.timer, self.state))
             if host := self.snapshot.tags.get("host"):  # the servers and devices are recorded under that name
                 store_host_name(self.state, host)
             if saved_clouds and saved_unit and clouds.exists() and unit.exists():
                 yield from _restore_access(clouds, saved_clouds.decode(), unit, saved_unit.decode())
             self._restore_schedule()
             yield from self._replace_files(file, manifest)
-        if has_unit:
-            machine.systemctl("daemon-reload")
-            machine.systemctl("enable", "--now", "jetbridge")
 
     def _restore_schedule(self) -> None:
         """Bring back the retention, or the next night would prune by the defaults. Start no timer: this may be a drill."""
@@ -106,11 +125,6 @@ class SavedControlPlane:
             os.fsync(new.fileno())
             os.link(new.name, target, follow_symlinks=False)
         sync(target.parent)
-
-    def _require_stopped(self) -> None:
-        folder = StateDir(self.state)
-        folder.take()
-        folder.release()
 
     def _replace_files(self, file: Path, manifest: Manifest) -> list[str]:
         """A restore recreates only missing files, so the new installation's are renamed first."""

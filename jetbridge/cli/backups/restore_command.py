@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from itertools import chain, islice
+from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
@@ -13,13 +14,17 @@ from jetbridge.cli.options import SYSTEM, Json, Password, User
 from jetbridge.cli.output import note, print_json
 
 if TYPE_CHECKING:
+    from jetbridge.cli.backups.everything import Outcome
     from jetbridge.cli.backups.restic import Repository
     from jetbridge.cli.backups.site import Site
 
 
 def restore(
     server: Annotated[
-        str | None, typer.Argument(help="Name or id, also of a deleted server, or of a detached volume.")
+        str | None,
+        typer.Argument(
+            help="Name or id, also of a deleted server, or of a detached volume. With --all, a file of `jetbridge backup`."
+        ),
     ] = None,
     everything: Annotated[
         bool, typer.Option("--all", help="Restore the whole installation, or all the data that it has lost.")
@@ -48,30 +53,41 @@ def restore(
 ) -> None:
     """Restore a server for its owner, as a new server. With --all, restore everything.
 
-    No existing server, disk or volume is overwritten. After `jetbridge init`
-    on a new machine, --all restores the control plane, and then each image,
-    volume and server under its own ID. The servers return stopped.
+    No existing server, disk or volume is overwritten. If the control plane is
+    lost, or you name its file, --all stops the service, restores it and starts
+    it again. It lists what has changed on the hosts since, and asks before it
+    adopts that. Without a file, it then restores each image, volume and server
+    whose data is gone, under its own ID. Those servers return stopped.
 
     [bold]Examples[/bold]
 
       jetbridge backups restore train --name train-monday --snapshot 1f3a9c2e
 
       jetbridge backups restore --all --repository /mnt/backup/jetbridge
+
+      jetbridge backups restore --all monday.tar.gz
     """
     from jetbridge.cli.backups.site import opened
 
     given = {"name": name, "project": project, "flavor": flavor, "network": network, "share": share}
     options = {key: value for key, value in {**given, "security_group": security_group}.items() if value}
-    if everything == (server is not None):
+    if not everything and server is None:
         raise CliError("name a server, or give --all", USAGE)
     if everything and options:
         flag = min(options).replace("_", "-")
         raise CliError(f"--{flag} is for one server. Leave it out, or name a server instead of --all", USAGE)
+    file = Path(server) if everything and server is not None else None
+    if file and not file.is_file():
+        raise CliError(f"{file} is not a file. With --all, name a file of `jetbridge backup`, or nothing", USAGE)
+    if file and (snapshot or repository or password_file):
+        raise CliError(
+            f"the control plane comes from {file}. Leave out --snapshot, --repository and --password-file", USAGE
+        )
     with opened(root, state_dir, user, password) as site:
-        source = site.repository(repository, password_file)
-        if server is not None:
-            _restore_one(site, source, server, snapshot, options, as_json)
+        if not everything:
+            _restore_one(site, site.repository(repository, password_file), str(server), snapshot, options, as_json)
             return
+        source = file or site.repository(repository, password_file)
         with site.exclusive():
             _restore_all(site, source, snapshot, yes, as_json)
 
@@ -83,29 +99,43 @@ def _restore_one(
     from jetbridge.cli.export import check_import, send_import
     from jetbridge.model.backup import Kind
 
-    saved = choice.named([each for each in source.snapshots() if each.is_complete], key)
+    saved = choice.named(source.restorable(prefix), key)
     chosen = choice.with_id(saved, prefix, f"jetbridge backups list {saved[0].subject}") if prefix else saved[-1]
     if chosen.tags["kind"] == Kind.CONTROL_PLANE:
         raise CliError("the control plane is restored only with --all, on a new installation", USAGE)
     owner = {} if "project" in options else {"project": chosen.tags["project_id"], "user": chosen.tags["user_id"]}
     note(f"restoring the backup of {chosen.time.astimezone():%Y-%m-%d %H:%M}")
-    client, options = site.connect(), {**owner, **options}
+    client, options = site.connect(), {**owner, **options, "restore": "true"}
     with source.reading(chosen) as chunks:
         check_import(client, options, head := b"".join(islice(chunks, 2)))  # long enough for any manifest
         send_import(client, options, chosen.stored_size, chain([head], chunks), as_json=as_json)
 
 
-def _restore_all(site: Site, source: Repository, prefix: str | None, yes: bool, as_json: bool) -> None:
-    from jetbridge.cli.backups import everything
+def _restore_all(site: Site, source: Repository | Path, prefix: str | None, yes: bool, as_json: bool) -> None:
+    from jetbridge.cli.backups.everything import Restore
+    from jetbridge.reasons import counted
 
-    outcome = everything.restore(site, source, prefix, yes=yes)
+    work = Restore(site, prefix, yes, as_json)
+    if isinstance(source, Path):
+        work.from_file(source)
+    else:
+        work.from_repository(source)
+    outcome = work.outcome
     if as_json:
         print_json(vars(outcome))
     else:
-        typer.echo(f"{len(outcome.restored)} restored, {len(outcome.failed)} failed")
-        if any(each["kind"] == "server" for each in outcome.restored):
-            typer.echo("The servers are stopped. Their owners can start them.")
-        if not site.timer.units():
-            typer.echo("To resume the nightly backup, run `jetbridge backups setup`.")
-    if outcome.failed or outcome.unknown_hosts:
+        if outcome.adopted:
+            adopted = sum(each["adopted"] for each in outcome.adopted)
+            typer.echo(f"adopted {adopted} of {counted(len(outcome.adopted), 'change')}")
+        if not isinstance(source, Path):
+            _summarise_data(site, outcome)
+    if not outcome.is_complete:
         raise typer.Exit(FAILURE)
+
+
+def _summarise_data(site: Site, outcome: Outcome) -> None:
+    typer.echo(f"{len(outcome.restored)} restored, {len(outcome.failed)} failed")
+    if any(each["kind"] == "server" for each in outcome.restored):
+        typer.echo("The servers are stopped. Their owners can start them.")
+    if not site.timer.units():
+        typer.echo("To resume the nightly backup, run `jetbridge backups setup`.")
