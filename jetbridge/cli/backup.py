@@ -12,10 +12,11 @@ from jetbridge.cli.failures import USAGE, CliError
 from jetbridge.cli.options import ConfigFile, Json, StateDir, state_dir_to_administer
 
 Archive = Annotated[Path, typer.Argument(metavar="FILE", help="The backup, a .tar.gz file.")]
+_NIGHTLY_COMMANDS = ("setup", "run", "list", "restore", "disable", "check", "repair", "prune")
 
 
 def backup(
-    file: Archive,
+    file: Annotated[str, typer.Argument(metavar="FILE", help="The backup, a .tar.gz file.")],  # a Path drops "./"
     with_images: Annotated[bool, typer.Option("--with-images", help="Include the images' data.")] = False,
     timeout: Annotated[
         float, typer.Option(min=0, help="Seconds to wait for running operations to end. The backup is then written.")
@@ -41,12 +42,15 @@ def backup(
     from jetbridge.service import operator_files
     from jetbridge.service.backup import write_backup
 
+    if file in _NIGHTLY_COMMANDS:
+        raise CliError(
+            f"for nightly backups, the command is `jetbridge backups {file}`. For a file of that name, write ./{file}",
+            USAGE,
+        )
     state = state_dir_to_administer(state_dir)
     named = operator_files.named_by(settings_of(config_file)) if config_file else operator_files.recorded(state)
     files, images = operator_files.to_back_up(named, state)
-    if str(file) in ("setup", "run", "list", "restore", "disable"):
-        note(f"this writes a file named {file}. For nightly backups, the command is `jetbridge backups {file}`")
-    manifest = write_backup(file, state, files, images if with_images else None, note, None if force else timeout)
+    manifest = write_backup(Path(file), state, files, images if with_images else None, note, None if force else timeout)
     if as_json:
         print_json(manifest.model_dump(mode="json"))
         return
@@ -72,6 +76,7 @@ def restore(
 
     The current databases are moved aside. Other files are restored only where they are missing.
     Guests are not touched. Operations that were unfinished at the backup are cancelled.
+    `jetbridge backups restore --all FILE` also stops and starts the service, and adopts later changes.
 
     [bold]Examples[/bold]
 
