@@ -76,10 +76,6 @@ class Guard:
                 refused[QUEUED].append(host)
         return refused
 
-    def promise_on(self, spec: RequestSpec, host: str) -> Reason | None:
-        cause = self.admission(spec).refused.get(host)
-        return None if cause is None else _REASONS.get(cause, QUEUED)
-
     def can_ever_fit(self, spec: RequestSpec) -> bool:
         return policy.can_ever_fit(self._states[0], self._request(spec))
 
