@@ -11,7 +11,7 @@ from tests.guest.joining import EMULATED, PREPARE, STATE, follow
 
 pytestmark = pytest.mark.timeout(1800)
 
-GUIDE = PROJECT / "docs/how-to/backup.md"
+GUIDE = PROJECT / "docs/how-to/recover.md"
 REPOSITORY = "/mnt/backup/jetbridge"
 VOLUMES = "/volume/v3/volumes"
 

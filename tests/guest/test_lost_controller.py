@@ -1,4 +1,4 @@
-"""docs/how-to/recover-a-disk.md, a lost controller without a backup: a controller, and two hosts with real libvirt."""
+"""docs/how-to/recover.md, a lost controller without a backup: a controller, and two hosts with real libvirt."""
 
 import json
 
@@ -12,7 +12,7 @@ from tests.guest.joining import STATE, boot_linux, emulate, follow, host_of, joi
 
 pytestmark = pytest.mark.timeout(2400)
 
-GUIDE = PROJECT / "docs/how-to/recover-a-disk.md"
+GUIDE = PROJECT / "docs/how-to/recover.md"
 
 
 @pytest.fixture

@@ -24,7 +24,7 @@ GUIDES = Path(__file__).parents[2] / "docs/how-to"
 KIND = "console machine"
 PAGES = sorted(page.name for page in GUIDES.glob("*.md") if commands_of(page, KIND))
 IN_CI = (
-    *("backup.md", "export.md", "snapshots.md", "recover-a-disk.md", "install.md"),
+    *("backup.md", "export.md", "snapshots.md", "recover.md", "install.md"),
     *("volumes.md", "shares.md", "images.md", "authentication.md", "remote-access.md"),
 )
 """The main guides. `make test-load` runs all."""
@@ -53,7 +53,11 @@ TUTORIAL = (
     boot("vm"),
 )
 PAGE_SETUP = {
-    "recover-a-disk.md": (
+    "recover.md": (
+        boot("notes"),
+        "jetbridge backups setup /mnt/backup/jetbridge",
+        "jetbridge backups run",
+        "rm -r /var/lib/jetbridge/sim/gpu1/guests/instance-00000002",
         "jetbridge backup monday.tar.gz --state-dir /var/lib/jetbridge",
         boot("train"),
         "systemctl stop jetbridge",
