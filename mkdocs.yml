@@ -62,7 +62,7 @@ nav:
   - Maintenance:
       - how-to/install.md
       - how-to/backup.md
-      - how-to/recover-a-disk.md
+      - how-to/recover.md
       - how-to/upgrade.md
       - how-to/monitoring.md
       - how-to/housekeeping.md
