@@ -35,8 +35,10 @@ class LocalRepository:
         """Free the reserve for the block. To delete anything, restic must first write a lock and an index."""
         with suppress(OSError):
             self._timed((self.folder / RESERVE).unlink)
-        yield
-        self.keep_reserve()
+        try:
+            yield
+        finally:
+            self.keep_reserve()
 
     def keep_reserve(self) -> None:
         with suppress(OSError):  # the next retention tries again

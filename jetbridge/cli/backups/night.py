@@ -22,7 +22,7 @@ from jetbridge.cli.backups.reports import Reports, Subject
 from jetbridge.cli.backups.restic import BAD_INDEX, Repository, Snapshot
 from jetbridge.cli.backups.retention import NotAllowed, Retention
 from jetbridge.cli.client import Client
-from jetbridge.cli.failures import NOT_FOUND, CliError
+from jetbridge.cli.failures import NOT_FOUND, UNREACHABLE, CliError
 from jetbridge.cli.output import cell, note, warn
 from jetbridge.cli.transfer import with_progress
 from jetbridge.errors import JetbridgeError
@@ -139,10 +139,21 @@ class Night:
             subjects = current()
             for key in failed:  # it may have been deleted meanwhile
                 del self.results[key]
-            due = [each for each in subjects if each["id"] not in self.results]
-            failed = {each["id"] for each in due if not self._attempt(each)}
+            failed = self._save_each([each for each in subjects if each["id"] not in self.results])
             if not failed:
                 return
+        if not self.reports.is_reachable:
+            raise CliError("the service has stopped responding. See `systemctl status jetbridge`", UNREACHABLE)
+
+    def _save_each(self, subjects: Iterable[Subject]) -> set[str]:
+        """Return those that have failed. If the service hangs, the others do not wait for their timeouts as well."""
+        failed = set()
+        for subject in subjects:
+            if not self._attempt(subject):
+                failed.add(subject["id"])
+                if not self.reports.is_reachable:
+                    break
+        return failed
 
     def _make_room(self) -> None:
         """Apply the retention early. Backends report a full repository in many ways, so any failure of restic counts."""
@@ -269,7 +280,7 @@ class Night:
             self.retention.apply(snapshots)
         except CliError as error:
             report = warn if isinstance(error, NotAllowed) else self._problem
-            report(f"Old backups were not removed: {error.message}")
+            report(f"The retention did not finish: {error.message}")
 
 
 def stands_for(snapshot: Snapshot, tags: Iterable[tuple[str, object]], now: datetime) -> bool:

@@ -8,7 +8,7 @@ from functools import cached_property
 from typing import Any
 
 from jetbridge.cli.client import Client
-from jetbridge.cli.failures import CliError
+from jetbridge.cli.failures import UNREACHABLE, CliError
 from jetbridge.cli.output import cell, warn
 
 BACKUPS = "/jetbridge/v1/backups"
@@ -19,7 +19,10 @@ Subject = Mapping[str, Any]
 
 @dataclass
 class Reports:
+    """``is_reachable`` is whether the service responded to the last result."""
+
     client: Client
+    is_reachable: bool = True
 
     @cached_property
     def installation(self) -> str:
@@ -43,7 +46,9 @@ class Reports:
     def _send(self, route: str, fields: Mapping[str, Any]) -> None:
         """After a failure, the status shows no recent backup, which errs on the safe side."""
         body = {key: cell(value)[:_MAX_TEXT] if isinstance(value, str) else value for key, value in fields.items()}
+        self.is_reachable = True
         try:
             self.client.post(f"{BACKUPS}/{route}", body)
         except CliError as error:
+            self.is_reachable = error.code != UNREACHABLE
             warn(f"could not tell the service a result: {error.message}")
