@@ -87,9 +87,8 @@ class Checks:
         touched: set[str] = set()
         if record.has_damage:
             try:
-                touched.update(*self.repository.touched_by("blob", record.blobs))
-                if record.packs:
-                    touched.update(*self.repository.touched_by("pack", record.packs))
+                blobs = record.blobs.union(*self.repository.data_in(record.packs).values())
+                touched = self.repository.touched_by(blobs)
             except ResticError as error:
                 if BAD_INDEX not in error.output:
                     raise

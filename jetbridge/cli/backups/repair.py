@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 
 from jetbridge.cli.backups import retention
 from jetbridge.cli.backups.night import Night
-from jetbridge.cli.backups.restic import Snapshot
+from jetbridge.cli.backups.restic import BAD_INDEX, Snapshot
 from jetbridge.cli.failures import CliError
 from jetbridge.cli.output import note
 from jetbridge.cli.prompts import confirm
@@ -44,18 +44,16 @@ class Repair:
 
     def _take_out(self) -> None:
         repository, record = self.repository, self.checks.record
-        packs, files = (
-            record.packs & repository.listed("packs"),
-            [f"snapshots/{each}*" for each in record.snapshot_files],
-        )
+        if BAD_INDEX in (record.message or ""):
+            repository.rebuild_index()
+        packs = record.packs & repository.listed("packs")
+        files = [f"snapshots/{each}*" for each in sorted(record.snapshot_files)]
+        if repository.can_salvage():
+            repository.salvage(packs)
+        else:  # a pack of trees can hold those of all snapshots, so it stays until a prune has copied the intact ones
+            files += [f"data/{each[:2]}/{each}" for each in sorted(repository.data_in(packs))]
         self._set_aside(files)
-        if not repository.can_salvage():
-            # A pack of trees can hold those of all snapshots. It stays until a prune has copied the intact ones.
-            with_data = (each for each in sorted(packs) if repository.touched_by("pack", [each])[0])
-            self._set_aside([f"data/{each[:2]}/{each}" for each in with_data])
-            packs = set()
         repository.rebuild_index()
-        repository.salvage(packs)
 
     def _set_aside(self, files: list[str]) -> None:
         if not files:

@@ -37,6 +37,7 @@ _OVERRIDDEN = ("RESTIC_REPOSITORY_FILE", "RESTIC_PASSWORD_FILE", "RESTIC_PASSWOR
 _UNREADABLE = re.compile(r"Unable to load tree \w+\n \.\.\. which belongs to snapshot (\w+)\n")
 _CANNOT_LOCK = r"(Save|Remove)\(<lock/|unable to create lock"
 _DELETE_REFUSED = r"(?i)remove.*(forbidden|\(403\)|denied|not permitted)"
+_NO_BLOB = "0" * 64
 _EACH_FILE = "--verbose=2"  # deleting moves few bytes, so only this output shows its progress
 
 
@@ -243,7 +244,7 @@ class Repository:
         self._run("prune", _EACH_FILE, *([] if repack else ["--max-repack-size=0"]), give_up_on=_DELETE_REFUSED)
 
     def listed(self, kind: str) -> set[str]:
-        """Return the IDs of the repository's ``packs`` or ``snapshots``."""
+        """Return the IDs of the repository's ``packs``, ``snapshots`` or ``index`` files."""
         return set(self._run("list", kind, "--no-lock", "--quiet").decode().split())
 
     def check(self, subset: tuple[int, int] | None) -> str:
@@ -260,14 +261,25 @@ class Repository:
             return error.output
         return ""
 
-    def touched_by(self, kind: str, ids: Collection[str]) -> tuple[set[str], set[str]]:
-        """Return the snapshots that have data in any such ``pack`` or ``blob``, and all with an unreadable tree."""
-        holders, unreadable = set(), set()
-        for batch in _batches(sorted(ids) or ["0" * 64]):
-            found, others = _found(self._run("find", "--json", "--no-lock", "--no-cache", f"--{kind}", *batch))
-            holders |= {each["snapshot"] for each in found}
-            unreadable |= others
-        return holders, unreadable
+    def data_in(self, packs: Collection[str]) -> dict[str, set[str]]:
+        """Return the data blobs of those packs that have any. The index knows them, also if a pack is cut off or gone."""
+        blobs, unseen = {}, set(packs)
+        for index in self.listed("index") if packs else ():
+            for pack in json.loads(self._run("cat", "index", "--no-lock", "--quiet", index))["packs"] or ():
+                if pack["id"] in unseen:
+                    unseen.remove(pack["id"])
+                    blobs[pack["id"]] = {each["id"] for each in pack["blobs"] if each["type"] == "data"}
+            if not unseen:
+                break
+        return {pack: ids for pack, ids in blobs.items() if ids}
+
+    def touched_by(self, blobs: Collection[str]) -> set[str]:
+        """Return the snapshots that have any of these blobs, or a tree that cannot be read."""
+        touched = set()
+        for batch in _batches(sorted(blobs) or [_NO_BLOB]):
+            found, unreadable = _found(self._run("find", "--json", "--no-lock", "--no-cache", "--blob", *batch))
+            touched |= unreadable | {each["snapshot"] for each in found}
+        return touched
 
     def can_salvage(self) -> bool:
         version = re.search(rb"(\d+)\.(\d+)", self._run("version"))
