@@ -43,7 +43,7 @@ test-slow: setup-servers
 	$(PYTEST) -n 3 --dist worksteal --slow
 
 # The files of tests/system whose slow tests run in CI.
-SLOW_IN_CI := upgrade released_agent backups restore pages machine_pages randomised journey separate joined_hosts \
+SLOW_IN_CI := upgrade released_agent backups backup_damage backup_retention restore pages machine_pages randomised journey separate joined_hosts \
 	openstacksdk promises preemption queue_models reservations routed_hosts volume_moves fleet_size fourth_release \
 	other_cards_for_members release
 .PHONY: test-slow-short
