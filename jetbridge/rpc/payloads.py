@@ -256,7 +256,6 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "reserve": Method(Reserve, replies.Grant, version=(1, 1)),
         "change_reservation": Method(ChangeReservation, replies.Change),
         "review_reservations": Method(Empty),
-        "check_promises": Method(RequestSpecs, replies.MoveCheck),
         "promised_disk": Method(PromisedDisk, replies.PromisedDisk),
         "check_devices": Method(CheckDevices, replies.BrokenPromise),
         "check_request": Method(CheckRequest, replies.BrokenPromise),
