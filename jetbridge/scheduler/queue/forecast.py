@@ -15,6 +15,7 @@ REASONS = {
     Cause.PREEMPTING: "preemptible servers are shutting down",
     Cause.IDLE: "idle servers will be released, unless they are used",
     Cause.STAYING: "waiting for its own host is quicker than a move",
+    Cause.APART: "its affinity group waits for a host with room for all",
     Cause.UNFIT: "no host can take it",
     Cause.UNAVAILABLE: "the hosts or devices that fit are out of service",
     Cause.NEVER: "no host fits it any more",
