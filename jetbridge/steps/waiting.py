@@ -7,9 +7,9 @@ from dataclasses import replace
 from typing import Any
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import actions, flavors, operations
+from jetbridge.db import actions, flavors, operations, restore_holds
 from jetbridge.db.connection import Connection
-from jetbridge.errors import JetbridgeError, NotFound, ServiceUnavailable, WaitEnded, WaitsForDevices
+from jetbridge.errors import Conflict, JetbridgeError, NotFound, ServiceUnavailable, WaitEnded, WaitsForDevices
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.operation import Operation
 from jetbridge.model.waiting import WAIT_KEY, requested_wait, wait_seconds
@@ -74,6 +74,9 @@ def resume(conn: Connection, server_uuid: str, operation_id: int) -> Operation |
     server, operation = workflows.lock(conn, server_uuid, operation_id)
     if not waits_in_queue(operation):
         return None
+    if server and workflows.workflow_of(operation).may_wait and (hold := restore_holds.of_server(conn, server)):
+        # A host has reported the server's newer disk since the request was admitted.
+        return give_up(conn, server_uuid, operation_id, Conflict(hold.reason(server_uuid, is_admin=False)))
     details, step = Details(**operation.details), workflows.step_of(operation)
     return workflows.go_to(conn, server, operation, details, step.on_error if details.cancelled else step.then)
 
