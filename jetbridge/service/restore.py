@@ -13,7 +13,7 @@ from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
-from jetbridge.db import backup_networks, backup_users
+from jetbridge.db import backup_networks, backup_servers, backup_users
 from jetbridge.db.migrations.head import HEAD
 from jetbridge.db.snapshot import keep_revocations
 from jetbridge.errors import Conflict, Invalid, JetbridgeError
@@ -54,12 +54,13 @@ def restore_backup(archive: Path, state: Path, progress: Callable[[str], None]) 
             host_advice = _keep_revocations(staged, state)
             user_advice = keep_access_ended(manifest, staged, state)
             network_advice = _keep_guests_closed(staged, state)
+            lost_changes = _lost_changes(staged, state)
             folder.restored.touch()
             replaced_dir = Path(tempfile.mkdtemp(prefix=f"restore-{datetime.now(UTC):%Y%m%d-%H%M%S}-", dir=state))
             done = [_install(entry, source, state, replaced_dir) for entry, source in staged]
         with suppress(OSError):  # fails unless it is empty
             replaced_dir.rmdir()
-        return done + host_advice + user_advice + network_advice
+        return done + host_advice + user_advice + network_advice + lost_changes
     except OSError as error:
         raise JetbridgeError(f"Cannot restore into {state}: {error}. Fix this and restore again") from None
     finally:
@@ -149,6 +150,11 @@ def _keep_guests_closed(staged: Sequence[tuple[Entry, Path]], state: Path) -> li
         if is_routed
         else []
     )
+
+
+def _lost_changes(staged: Sequence[tuple[Entry, Path]], state: Path) -> list[str]:
+    copies = [path for entry, path in staged if entry.path == Path(MAIN_DATABASE)]
+    return backup_servers.lost_changes(copies[0], state / MAIN_DATABASE) if copies else []
 
 
 def _keep_revocations(staged: list[tuple[Entry, Path]], state: Path) -> list[str]:
