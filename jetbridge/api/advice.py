@@ -10,7 +10,6 @@ from __future__ import annotations
 import logging
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
-from itertools import combinations
 from typing import NamedTuple
 
 from jetbridge.api.services import ApiServices
@@ -199,12 +198,11 @@ def _tried_sentences(
     holders: Sequence[_Holder],
 ) -> tuple[list[str], bool]:
     """Return the sentences about the holders, and whether the queue would take the request."""
-    own = [each.server.uuid for each in holders if each.release and context.sees(each.server.project_id)][:MAX_NAMED]
-    groups = [list(group) for size in range(2, len(own) + 1) for group in combinations(own, size)]
+    nothing: Freed = {"released": [], "shelved": []}
     trials = [
-        *(_released([each.server.uuid]) for each in holders if each.release),
-        *(_shelved([each.server.uuid]) for each in holders if each.shelve),
-        *map(_released, groups),
+        nothing,
+        *(_released(each) for each in holders if each.release),
+        *(_shelved(each) for each in holders if each.shelve),
     ]
     payload = {"spec": request_specs.to_json(spec), "exclude_hosts": list(excluded), "trials": trials}
     try:
@@ -213,29 +211,27 @@ def _tried_sentences(
         logger.warning("[%s] Could not try the advice for server %s: %s", context.request_id, spec.instance_uuid, error)
         reply = {"starts": [False] * len(trials), "can_wait": False}
     working = [trial for trial, starts in zip(trials, reply["starts"], strict=True) if starts]
-    # Several servers are named together only if none of them suffices alone.
-    has_single = any(_released([uuid]) in working for uuid in own)
-    together = next((group for group in groups if _released(group) in working and not has_single), [])
+    if nothing in working:  # no holder is in the way any more
+        working = []
     proven = [
         each._replace(
-            release=each.release if _released([uuid]) in working or uuid in together else None,
-            shelve=each.shelve if _shelved([uuid]) in working else None,
+            release=each.release if _released(each) in working else None,
+            shelve=each.shelve if _shelved(each) in working else None,
         )
         for each in holders
-        for uuid in [each.server.uuid]
     ]
-    return list(_sentences(context, proven, len(together))), reply["can_wait"]
+    return list(_sentences(context, proven)), reply["can_wait"]
 
 
-def _released(uuids: list[str]) -> Freed:
-    return {"released": uuids, "shelved": []}
+def _released(holder: _Holder) -> Freed:
+    return {"released": [holder.server.uuid], "shelved": []}
 
 
-def _shelved(uuids: list[str]) -> Freed:
-    return {"released": [], "shelved": uuids}
+def _shelved(holder: _Holder) -> Freed:
+    return {"released": [], "shelved": [holder.server.uuid]}
 
 
-def _sentences(context: RequestContext, holders: Sequence[_Holder], needed_together: int) -> Iterator[str]:
+def _sentences(context: RequestContext, holders: Sequence[_Holder]) -> Iterator[str]:
     visible = [each for each in holders if context.sees(each.server.project_id)]
     visible.sort(key=lambda each: (not each.release, not each.shelve))
     for holder in visible[:MAX_NAMED]:
@@ -245,8 +241,6 @@ def _sentences(context: RequestContext, holders: Sequence[_Holder], needed_toget
         else:
             remedy = " in a reservation" if holder.reserved else ""
         yield f"Server {holder.server.display_name} {state} such resources{remedy}."
-    if needed_together:
-        yield f"The request needs the resources of the first {needed_together} together."
     if len(visible) > MAX_NAMED:
         yield f"`jetbridge servers` lists {counted(len(visible) - MAX_NAMED, 'more holder')}."
     # Reveal no names, projects or counts of servers that the caller cannot see.

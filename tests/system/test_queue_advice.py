@@ -96,7 +96,7 @@ def test_the_refused_start_of_a_server_in_error_advises_a_hard_reboot(queue):
 
 def test_a_refused_resize_does_not_offer_the_queue(queue):
     queue.run("one", "bo")
-    assert "jetbridge:wait" in queue.refusal("one")
+    assert "--hint wait=" in queue.refusal("one")
     text = conflict(queue, queue.run("cpu"), "resize", {"flavorRef": "one"})
     assert ("Another project is using" in text, "queue" in text) == (True, False)
 

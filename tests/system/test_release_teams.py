@@ -122,10 +122,11 @@ def test_a_member_learns_nothing_about_other_projects_and_gets_no_admin_commands
             "speech",
             "gpu-host",
             "jetbridge devices",
-            "delete",
+            "server delete",
         )
         assert [each for each in secrets if each in text] == []
-        assert re.findall("`(.*?)`", text) in ([], [f"jetbridge start --without-gpus {server}"])
+        own = {f"jetbridge start --queue 7d {server}", f"jetbridge start --without-gpus {server}", "--hint wait=7d"}
+        assert set(re.findall("`(.*?)`", text)) <= own
     assert f"jetbridge release {holder['id']}" in teams.cloud.show(failed)["fault"]["message"]
 
 

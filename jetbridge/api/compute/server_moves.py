@@ -155,7 +155,7 @@ def unshelve_and_wait(call: Call, server_id: str, argument: Any) -> Response:
 
 
 def _unshelve(call: Call, server_id: str, body: Unshelve, wait: str | None) -> Response:
-    take_pending_rules(call, server_id, "unshelve")
+    take_pending_rules(call, server_id, "unshelve", wait)
     server, spec = load_for_workflow(call, server_id, "unshelve")
     if "availability_zone" in body.model_fields_set:
         spec = replace(spec, availability_zone=body.availability_zone)

@@ -74,7 +74,7 @@ def power(call: Call, server_id: str, name: str, *, stay: bool = False, wait: st
         return workflows.begin(conn, context, server, str(action.kind))
 
     if name in _STARTS:
-        take_pending_rules(call, server_id, name)
+        take_pending_rules(call, server_id, name, wait)
     check_start(call, server_id, name, stay=stay, wait=wait)
     if operation := call.services.database.write(write):
         logger.info("[%s] server %s: %s accepted", context.request_id, operation.instance_uuid, name)
@@ -82,7 +82,7 @@ def power(call: Call, server_id: str, name: str, *, stay: bool = False, wait: st
     return Response(status_code=202)
 
 
-def take_pending_rules(call: Call, server_id: str, name: str) -> None:
+def take_pending_rules(call: Call, server_id: str, name: str, wait: str | None) -> None:
     """Give the server the rules that an admin has left for its next start, before the scheduler judges that start."""
     with call.services.database.read() as conn:
         if stored_rules.pending(conn, server_id) is None:
@@ -93,6 +93,7 @@ def take_pending_rules(call: Call, server_id: str, name: str) -> None:
         if node is not None:
             compute_nodes.lock(conn, node)
         server, _, facts = admit(call, conn, server_id, name)
+        waiting.granted_seconds(conn, server.flavor, wait, call.services.settings)  # a bad request begins no period
         if not facts.unfinished:
             turn_rules.take(conn, server)
 
@@ -105,12 +106,18 @@ def check_start(call: Call, server_id: str, name: str, *, stay: bool = False, wa
         server, action, facts = admit(call, conn, server_id, name)
         if not action.claims and wait is None:
             return
-        may_wait = waiting.granted_seconds(conn, server.flavor, wait, call.services.settings) > 0
-        if not action.claims or under_way(action, facts):
+        seconds = waiting.granted_seconds(conn, server.flavor, wait, call.services.settings)
+        earlier = under_way(action, facts)
+        if earlier and wait is not None and earlier.details.get("wait_seconds") != seconds:
+            raise Conflict(
+                f"Instance {server.uuid} is already being started, with another wait. To change that, first cancel it"
+                f" with `jetbridge queue --cancel {server.uuid}`, which gives up its place."
+            )
+        if earlier or not action.claims:
             return
         spec = _within_quota(call, conn, server, action, stay=stay)
     try:
-        require_fit(call, server, action, spec, may_wait=may_wait)
+        require_fit(call, server, action, spec, may_wait=seconds > 0)
     except Conflict as error:
         with call.services.database.read() as conn:
             if note := confinement(conn, server, call.services.settings, stay=stay):
