@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from functools import cache
+
 from jetbridge.queueing import policy
 from jetbridge.queueing.decisions import Cause, Wait
 from jetbridge.rpc import replies
-from jetbridge.scheduler.queue.view import QueueView
+from jetbridge.scheduler.devices import DeviceMatcher
+from jetbridge.scheduler.filters.guest import refusal_if_empty
+from jetbridge.scheduler.queue.view import QueueView, RequestKind
 
 REASONS = {
     Cause.BUSY: "the devices are in use",
@@ -25,10 +29,17 @@ REASONS = {
 def queue_positions(view: QueueView) -> list[replies.QueuePlace]:
     """Return the requests that cannot start now, in the order of the queue."""
     requests = {each.server: each for each in view.state.waiting}
+    unusable = cache(lambda shape: _why_free_devices_are_unusable(view, view.kinds[shape]))
+
+    def reason(server: str, wait: Wait) -> str:
+        if wait.cause is Cause.BUSY and (cause := unusable(view.entries[server].shape)):
+            return f"it cannot use the free devices: {cause}"
+        return reason_of(view, server, wait)
+
     return [
         {
             "server": server,
-            "reason": reason_of(view, server, wait),
+            "reason": reason(server, wait),
             "expected_start": wait.expected.isoformat() if wait.expected else None,
             "moves": wait.host is not None and requests[server].moves_to(wait.host),
         }
@@ -39,3 +50,14 @@ def queue_positions(view: QueueView) -> list[replies.QueuePlace]:
 def reason_of(view: QueueView, server: str, wait: Wait) -> str:
     detail = view.kinds[view.entries[server].shape].refusal if wait.cause is Cause.NEVER else wait.reason
     return f"{REASONS[wait.cause]}: {detail}" if detail else REASONS[wait.cause]
+
+
+def _why_free_devices_are_unusable(view: QueueView, kind: RequestKind) -> str | None:
+    """Return why the server's firmware rules out a host that has its devices free, if there is such a host."""
+    spec, matcher = kind.spec, DeviceMatcher(kind.spec)
+    others = (model for name, model in view.models.items() if name not in kind.shape.demands)
+    states = (model.state for model in others if model.host.available and spec.force_host in (None, model.host.name))
+    for state in {state.fingerprint.devices: state for state in states}.values():
+        if 0 < matcher.requested <= matcher.matching(state).free and (refusal := refusal_if_empty(state, spec)):
+            return refusal.text
+    return None
