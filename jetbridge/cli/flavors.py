@@ -1,16 +1,20 @@
-"""jetbridge flavor: creates flavors for GPUs."""
+"""jetbridge flavor: creates flavors for GPUs, and sets their rules for turns."""
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Annotated, Any
 
 import typer
 
-from jetbridge.cli.client import connect
+from jetbridge.cli.client import connect, segment
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
-from jetbridge.cli.output import print_json, print_table
+from jetbridge.cli.output import cell, note, print_json, print_table
+from jetbridge.cli.prompts import confirm
 
-flavor = typer.Typer(no_args_is_help=True, help="Create flavors for GPUs. `openstack flavor` does the rest.")
+flavor = typer.Typer(
+    no_args_is_help=True,
+    help="Create flavors for GPUs, and set their rules for turns. `openstack flavor` does the rest.",
+)
 
 
 @flavor.command()
@@ -41,3 +45,94 @@ def generate(
         [(each["name"], each["vcpus"], each["ram"], each["disk"], each["extra_specs"]) for each in flavors],
         empty="no GPU lacks a flavor. A new GPU needs a device_spec line from `jetbridge scan`, and a restart",
     )
+
+
+@flavor.command()
+def rules(
+    name: Annotated[str, typer.Argument(metavar="FLAVOR", help="Name or id.")],
+    wait: Annotated[
+        str | None,
+        typer.Option(metavar="DURATION", help="How long a request waits for busy devices, unasked. 0 forbids waiting."),
+    ] = None,
+    time_limit: Annotated[
+        str | None, typer.Option(metavar="DURATION", help="How long a server may hold its devices at a time.")
+    ] = None,
+    idle_limit: Annotated[
+        str | None, typer.Option(metavar="DURATION", help="How long a server may leave its GPUs unused.")
+    ] = None,
+    existing: Annotated[
+        bool, typer.Option("--existing", help="Also give the rules to the flavor's servers, from their next start.")
+    ] = False,
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show the result.")] = False,
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask before changing existing servers.")] = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Show or set a flavor's rules for turns: its wait, time limit and idle limit.
+
+    A duration is written as 90m, 8h or 2d, and `none` removes a rule. The
+    wait applies to every later request. The limits apply to new servers.
+
+    --existing lists the flavor's servers and what a deadline does to each,
+    and asks before it changes them. No server is stopped now, and a limit
+    from `jetbridge deadline --limit` stays.
+
+    [bold]Examples[/bold]
+
+      jetbridge flavor rules gpu.A100
+
+      jetbridge flavor rules gpu.A100 --wait 2d --time-limit 8h --idle-limit 2h --existing
+
+      jetbridge flavor rules gpu.A100 --time-limit none
+    """
+    given = {"wait": wait, "time_limit": time_limit, "idle_limit": idle_limit}
+    values = {
+        rule: None if text.strip().lower() == "none" else text for rule, text in given.items() if text is not None
+    }
+    client = connect(url, state_dir, user, password)
+
+    def send(*, dry_run: bool) -> Any:
+        body = {**values, "existing": existing, "dry_run": dry_run}
+        return client.send("PATCH", f"/jetbridge/v1/flavors/{segment(name)}/rules", {}, body)
+
+    result = send(dry_run=True)
+    if existing and not as_json:
+        _print_servers(result["servers"])
+    if (values or existing) and not dry_run:
+        if result["servers"]:
+            confirm(yes, "nothing was changed", "Give these servers the rules from their next start?")
+        result = send(dry_run=False)
+    if as_json:
+        print_json(result)
+        return
+    listed = ", ".join(f"{rule.replace('_', ' ')} {cell(value or 'none')}" for rule, value in result["rules"].items())
+    print(f"Flavor {cell(result['flavor']['name'])} {'would have' if dry_run else 'has'}: {listed}.")
+    if result["differing"]:
+        note(f"{result['differing']} of its servers have other limits. --existing changes those too")
+
+
+def _print_servers(servers: list[Any]) -> None:
+    endings = {
+        "released": "shut down and released; it keeps its disks",
+        "shelved": "shut down and shelved; its disk is copied",
+        None: None,
+    }
+    rows = [
+        (
+            one["name"],
+            one["project"],
+            one["rules"]["time_limit"],
+            one["rules"]["idle_limit"],
+            endings[one["at_deadline"]],
+        )
+        for one in servers
+    ]
+    print_table(
+        ("SERVER", "PROJECT", "TIME LIMIT", "IDLE LIMIT", "AT ITS DEADLINE"), rows, empty="the flavor has no servers"
+    )
+    for one in servers:
+        for text in one["notes"]:
+            note(f"server {cell(one['name'])}: {text}")

@@ -272,6 +272,10 @@ def _print_next_steps(setup: _Setup, port: int) -> None:
         typer.echo("  jetbridge hosts token NAME")
     if remote:
         _print_remote_steps(remote)
+    if setup.flavors:
+        rules = f"jetbridge flavor rules {setup.flavors[0].name} --time-limit 8h --idle-limit 2h"
+        typer.echo(f"For a team, `{rules}` bounds each turn.")
+        typer.echo("With [reservations]enabled = true, members can also book GPUs ahead.")
     if needs_reboot:
         bind_command.print_way_back()
 

@@ -64,5 +64,6 @@ ROWS = [
     Row(f"GET {J}/servers/<server>/load", READ),
     Row(f"POST {J}/servers/<server>/load", WRITE, {"postpone": "1h"}, ok=409),
     Row(f"PUT {J}/servers/<server>/deadline", ADMIN, {"limit": None}),
+    Row(f"PATCH {J}/flavors/<flavor>/rules", ADMIN, {"wait": "1h", "existing": True, "dry_run": True}),
     Row(f"PUT {J}/default-quotas", ADMIN, {"limits": {"cores": -1}}),
 ]
