@@ -49,6 +49,43 @@ def test_a_stopped_server_is_released_and_starts_without_its_gpu_while_that_is_b
     expect(open_journey(page, cloud, "Start mine")).to_contain_text("Claim devices again")
 
 
+def test_a_member_asks_to_wait_for_a_launch_and_for_a_start(page, cloud):
+    server = boot_as(cloud, "member", "mine")
+    cloud.act(server, "os-stop")
+    cloud.wait(server, "SHUTOFF")
+    cloud.act(server, "jetbridge:release")
+    cloud.wait(server, "SHUTOFF")
+    boot_as(cloud, "outsider", "theirs")
+    sign_in(page, cloud, "member", f"servers/{server}")
+    act(page, "Join queue", "Waiting")
+    page.goto(page.url.replace(f"servers/{server}", "launch?flavor=t4.x1"))
+    page.get_by_label("Name").fill("second")
+    page.get_by_label("Wait for busy GPUs").fill("2h")
+    check_layout(page, "launch-and-wait")
+    button(page, "Launch").click()
+    expect(page.locator(".notice")).to_contain_text("at position 2")
+
+
+def test_an_admin_sees_the_existing_servers_before_they_get_a_time_limit(page, cloud):
+    server = boot_as(cloud, "member", "mine", "patient")
+    sign_in(page, cloud, "admin", "flavors")
+    button(page, "Rules for turns: patient").click()
+    page.get_by_label("Also for existing servers").check()
+    check_layout(page, "rules")
+    submit(page, "Save", {"Time limit": "8h"})
+    expect(page.get_by_role("dialog", name="Existing servers").locator("tr", has_text="mine")).to_contain_text(
+        "released"
+    )
+    check_layout(page, "rules-preview")
+    assert "jetbridge:time_limit" not in cloud.client.get("/flavors/patient/os-extra_specs").text
+    submit(page, "Apply")
+    expect(page.locator("main")).to_contain_text("jetbridge:time_limit=8h")
+    for action, status in ("os-stop", "SHUTOFF"), ("os-start", "ACTIVE"):
+        cloud.act(server, action)
+        cloud.wait(server, status)
+    assert cloud.show(server)["flavor"]["extra_specs"]["jetbridge:time_limit"] == "8h"
+
+
 def test_a_member_gives_a_released_server_another_flavor(page, cloud):
     server = boot_as(cloud, "member", "mine", "patient")
     sign_in(page, cloud, "member", f"servers/{server}")

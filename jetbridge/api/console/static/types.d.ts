@@ -91,6 +91,7 @@ type Capacity = Named & {
   models: Record<string, number>;
   fits: number;
   waits: boolean;
+  max_wait_seconds: number;
   limited_by: string;
   reason: string | null;
 };
@@ -116,7 +117,12 @@ type Server = Named & {
   "OS-EXT-AZ:availability_zone": string;
   "OS-EXT-SRV-ATTR:host"?: string | null;
 };
-type AllowedActions = { actions: string[]; withheld: Record<string, string>; lacking_resources: string[] };
+type AllowedActions = {
+  actions: string[];
+  withheld: Record<string, string>;
+  lacking_resources: string[];
+  can_wait: Record<string, number>;
+};
 type Copy = Named & { copy: "waiting" | "running" | "volumes" | null; progress: number };
 type LoginOffer = { state: "offered" | "applied" | "not_taken"; unknown_keys: number; message: string };
 /** What `/jetbridge/v1` adds to the Compute API's view of a server. */

@@ -12,17 +12,26 @@ const hasServer = async () =>
   (await get(`${COMPUTE}/servers`, { limit: 1, all_tenants: can("os_compute_api:servers:index:get_all_tenants") }))
     .servers.length > 0;
 
+const RULE_KEYS = ["jetbridge:wait", "jetbridge:time_limit", "jetbridge:idle_limit"];
+
+async function hasRules() {
+  /** @type {{flavors: {extra_specs: Record<string, string>}[]}} */
+  const { flavors } = await get(`${COMPUTE}/flavors/detail`, { is_public: "None" });
+  return flavors.some(({ extra_specs }) => RULE_KEYS.some((key) => key in extra_specs));
+}
+
 async function progress() {
   const admin = can("jetbridge:hosts:list");
-  const [devices, flavors, images, keys, server, users] = await Promise.all([
+  const [devices, flavors, images, keys, server, users, rules] = await Promise.all([
     admin && get(`${CONSOLE}/fleet`).then(({ models }) => models.length > 0),
     admin && loadCapacity().then((all) => all.some((each) => Object.keys(each.models).length > 0)),
     loadImages().then((all) => all.some((each) => !each.builtin)), // the built-in one has no operating system
     loadKeys().then((all) => all.length > 0),
     hasServer(),
     managesUsers() && get(`${OURS}/users`).then(({ users }) => users.length > 1),
+    admin && hasRules(),
   ]);
-  return { admin, devices, flavors, images, keys, server, users };
+  return { admin, devices, flavors, images, keys, server, users, rules };
 }
 
 const managesUsers = () => session.embedded.users && can("identity:list_users");
@@ -32,7 +41,7 @@ const step = (done, title, help, action) =>
   h("li", "spread", h("div", "", h("strong", "", title), hint(help)), done ? badge("Done", "good") : action);
 
 /** @param {Awaited<ReturnType<typeof progress>>} done */
-function checklist({ admin, devices, flavors, images, keys, server, users }) {
+function checklist({ admin, devices, flavors, images, keys, server, users, rules }) {
   const steps = [
     admin &&
       step(devices, "Offer a GPU", [mono("jetbridge scan"), " on the host lists its devices and what each one needs."]),
@@ -58,6 +67,17 @@ function checklist({ admin, devices, flavors, images, keys, server, users }) {
         "Invite a colleague",
         ["For access from other machines, first run ", mono("jetbridge init --listen ADDRESS"), " on the host."],
         linkButton("Open users", ["users"]),
+      ),
+    admin &&
+      step(
+        rules,
+        "Set rules for turns",
+        [
+          "Optional: a flavor's time limit and idle limit free its GPUs for the queue. With ",
+          mono("[reservations]enabled"),
+          ", members can also book GPUs ahead.",
+        ],
+        linkButton("Set rules", ["flavors"]),
       ),
   ];
   return h("ol", "list steps", steps);

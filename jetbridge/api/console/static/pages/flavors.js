@@ -9,6 +9,7 @@ import { COMPUTE, get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { size } from "../lib/format.js";
 import { createFlavor, FLAVORS, parseSpecs, specLines } from "./flavor-form.js";
+import { rulesButton } from "./flavor-rules.js";
 
 /** @typedef {Named & {vcpus: number, ram: number, disk: number, extra_specs: Record<string, string>}} Flavor */
 
@@ -45,6 +46,7 @@ function render([{ flavors }, capacity, proposed]) {
       flavor.disk ? `${flavor.disk} GiB` : "Image size",
       counted && [fitBadge(counted), counted.limited_by === "flavor" && hint(counted.reason)],
       actions(
+        rulesButton(flavor),
         editButton(flavor),
         deleteButton(flavor.name, "Servers of this flavor keep running.", url(FLAVORS, flavor.id)),
       ),
@@ -86,7 +88,7 @@ function editButton({ id, name, extra_specs }) {
       Object.assign(h("textarea", { name: "specs", rows: 6, spellcheck: "false" }), {
         value: specLines(extra_specs).join("\n"),
       }),
-      "One KEY=VALUE on each line. Existing servers are not changed. For another size, create a new flavor.",
+      "One KEY=VALUE on each line. Existing servers keep their keys, except the wait. For another size, create a new flavor.",
     );
   return changeButton("Edit", name, fields, async ({ specs }) => {
     const wanted = parseSpecs(specs);

@@ -9,12 +9,16 @@ import { chosenGroups, groupBoxes, loadGroups } from "../components/network.js";
 import { button, card, empty, heading, hint, link } from "../components/ui.js";
 import { COMPUTE, CONSOLE, can, get, send, session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
+import { duration } from "../lib/format.js";
 import { href, remember } from "../lib/route.js";
 import { dryRun } from "./launch-dry-run.js";
 import { bootVolumes, loadStorage, storageCard, storageRequest } from "./launch-storage.js";
 
 /** @returns {Promise<{networks: (Named & {routed: boolean})[]}>} */
 const loadNetworks = () => get(`${CONSOLE}/networks`);
+
+/** The API leaves a hint that is no duration to filter plug-ins, so the form must catch a typo. */
+const WAIT = "0|([0-9]{1,4} ?[wdhms] ?)+";
 
 const load = () =>
   Promise.all([
@@ -59,11 +63,33 @@ function launchForm({ query, signal }, [flavors, images, { networks }, keys, sto
         name: "flavor",
         value: flavor.id,
         checked: flavor === chosen,
-        on: { change: () => remember({ flavor: flavor.id }) },
+        on: {
+          change() {
+            remember({ flavor: flavor.id });
+            showWait(flavor);
+          },
+        },
       }),
       h("div", "", h("strong", "", flavor.name), hint(flavorSummary(flavor))),
       fitBadge(flavor),
     );
+  const wait = h("input", {
+    name: "wait",
+    placeholder: "2h",
+    pattern: WAIT,
+    title: "A duration such as 90m, 2h or 1d12h",
+    autocomplete: "off",
+  });
+  const waitHelp = h("span", "");
+  /** @param {Capacity} flavor */
+  function showWait({ waits, max_wait_seconds }) {
+    const unasked = waits ? "it waits that long" : "a launch fails while they are busy";
+    wait.disabled = !max_wait_seconds;
+    waitHelp.textContent = max_wait_seconds
+      ? `Up to ${duration(max_wait_seconds)}. If you leave it empty, ${unasked}.`
+      : "An administrator has forbidden waiting for this flavor.";
+  }
+  showWait(chosen);
   const verdict = h("div", { role: "status" });
   const key = select("key", [...keys.map(({ name }) => [name, name]), ["", "No SSH key"]]);
   const newKey = () =>
@@ -91,6 +117,7 @@ function launchForm({ query, signal }, [flavors, images, { networks }, keys, sto
         hint("Security groups. If you choose none, the server gets the group default."),
         groupBoxes(groups, (group) => group.name === "default"),
       ]),
+    field("Wait for busy GPUs (optional)", wait, waitHelp),
     field(
       "Console password (optional)",
       h("input", { name: "password", type: "password", autocomplete: "new-password" }),
@@ -131,7 +158,7 @@ function userData(text, password) {
 
 /** @param {Record<string, string>} values */
 async function launch(values) {
-  const { name, flavor, network, key, count, password, user_data } = values;
+  const { name, flavor, network, key, count, password, user_data, wait } = values;
   const { disks, hints } = storageRequest(values);
   const { server } = await send("POST", `${COMPUTE}/servers`, {
     server: {
@@ -144,7 +171,7 @@ async function launch(values) {
       key_name: key || undefined,
       user_data: userData(user_data, password),
     },
-    "os:scheduler_hints": hints,
+    "os:scheduler_hints": { ...hints, wait: wait?.trim() || undefined },
   });
   if (Number(count) > 1) location.assign(href(["servers"]));
   else

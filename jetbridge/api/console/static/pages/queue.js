@@ -2,7 +2,7 @@
 
 import { live } from "../components/live.js";
 import { cancelButton, loadQueue, reasonOf } from "../components/queue.js";
-import { actions, badge, card, empty, heading, hint, link, mono, table } from "../components/ui.js";
+import { actions, badge, card, empty, heading, hint, link, table } from "../components/ui.js";
 import { session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { time, words } from "../lib/format.js";
@@ -24,11 +24,10 @@ export default function queuePage({ signal }) {
 /** @param {Waiting[]} queue */
 function queueTable(queue) {
   if (!queue.length)
-    return empty("No request is waiting", [
-      "A server waits for busy GPUs if its flavor has ",
-      mono("jetbridge:wait"),
-      ". Members see only their own project's requests.",
-    ]);
+    return empty(
+      "No request is waiting",
+      "A launch, start or unshelve can ask to wait for busy GPUs. Members see only their own project's requests.",
+    );
   const rows = queue.map((entry) => [
     entry.position ?? badge("Starting", "good"),
     [

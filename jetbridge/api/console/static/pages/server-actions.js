@@ -8,6 +8,7 @@ import { newPassword } from "../components/passwords.js";
 import { button, notice, toast } from "../components/ui.js";
 import { COMPUTE, get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
+import { duration } from "../lib/format.js";
 import { href } from "../lib/route.js";
 import { exportFields, exportServer } from "./server-backup.js";
 import { given, keyFields, rescueFields } from "./server-repair.js";
@@ -270,6 +271,27 @@ const ACTIONS = {
   },
 };
 
+/** @type {Record<string, {label: string, name: string, fixed?: object, prominent?: boolean}>} */
+const WAITING = {
+  start: { label: "Join queue", name: "jetbridge:start", prominent: true },
+  "start-without-gpus": { label: "Join queue without GPUs", name: "jetbridge:start", fixed: { without_gpus: true } },
+  unshelve: { label: "Join queue", name: "jetbridge:unshelve", prominent: true },
+};
+
+/** The variant of an action that asks to wait. @param {[string, number]} entry its name and its longest wait @returns {Action} */
+function waitingAction([action, longest]) {
+  const { label, name, fixed, prominent } = WAITING[action];
+  const value = longest >= 86400 ? "1d" : longest >= 60 ? `${Math.floor(longest / 60)}m` : `${longest}s`;
+  return {
+    label,
+    prominent,
+    effect: "The server waits in the queue, and starts when it is its turn.",
+    run: (server, { wait }, closed) => post(name, { ...fixed, wait })(server, {}, closed),
+    fields: async () =>
+      field("Wait at most", h("input", { name: "wait", required: true, value }), `Up to ${duration(longest)}.`),
+  };
+}
+
 /** @param {Server} server @param {Action} action */
 async function ask(server, { label, effect, fields, run, destroys }) {
   /** @param {Record<string, string>} values @param {AbortSignal} closed */
@@ -297,9 +319,9 @@ export const shortageNotice = ({ withheld, lacking_resources }) =>
     .filter((name) => lacking_resources.includes(name))
     .map((name) => notice("info", `This server cannot ${name} now`, withheld[name]));
 
-/** @param {Server} server @param {string[]} allowed */
-export function actionBar(server, allowed) {
-  const offered = allowed.flatMap((name) => ACTIONS[name] ?? []);
+/** @param {Server} server @param {AllowedActions} allowed */
+export function actionBar(server, { actions, can_wait }) {
+  const offered = [...Object.entries(can_wait).map(waitingAction), ...actions.flatMap((name) => ACTIONS[name] ?? [])];
   const control = (/** @type {Action} */ action) =>
     button(action.label, () => ask(server, action), action.destroys ? "danger" : "");
   const others = offered.filter((action) => !action.prominent);

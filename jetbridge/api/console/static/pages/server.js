@@ -74,7 +74,7 @@ export default function serverPage({ params: [id], query, signal }) {
         trail: [link("Servers", ["servers"])],
         badges: [statusBadge(server, waiting), server.locked && badge("Locked", "quiet")],
         text: server.description,
-        actions: [consoleButton(server), journey, actionBar(server, offers.actions)],
+        actions: [consoleButton(server), journey, actionBar(server, offers)],
       }),
       waiting.map((entry) => waitingNotice(entry, mayCancel)),
       extras && isMoving(server, extras) && copyNotice(extras, mayCancel),

@@ -1,0 +1,65 @@
+// The dialogs that set a flavor's rules for turns, and give them to its servers.
+
+import { changeButton, checkbox, dialog, field } from "../components/forms.js";
+import { refreshAll } from "../components/live.js";
+import { hint, table, withCommands } from "../components/ui.js";
+import { OURS, send, url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+
+/** @typedef {Named & {project: string, rules: Record<string, string | null>, at_deadline: string | null, notes: string[]}} RuledServer */
+
+const RULES = [
+  {
+    name: "wait",
+    label: "Wait for GPUs",
+    example: "2d",
+    help: "Requests wait this long at most, without asking. If it is empty, they wait only if they ask. 0 forbids waiting.",
+  },
+  { name: "time_limit", label: "Time limit", example: "8h", help: "How long a server may hold its GPUs at a time." },
+  { name: "idle_limit", label: "Idle limit", example: "2h", help: "How long a server may leave its GPUs unused." },
+];
+
+/** @type {Record<string, string>} */
+const ENDINGS = {
+  released: "It is shut down and released, and keeps its disks.",
+  shelved: "It is shut down and shelved, which copies its disk.",
+};
+
+/** @param {Named & {extra_specs: Record<string, string>}} flavor */
+export function rulesButton({ id, name, extra_specs }) {
+  const path = url(OURS, "flavors", id, "rules");
+  const fields = () => [
+    RULES.map((rule) => {
+      const value = extra_specs[`jetbridge:${rule.name}`] ?? "";
+      return field(rule.label, h("input", { name: rule.name, value, placeholder: rule.example }), rule.help);
+    }),
+    checkbox("existing", "Also for existing servers, from their next start. You see them first."),
+  ];
+  return changeButton(
+    "Rules for turns",
+    name,
+    fields,
+    async (values) => {
+      const rules = Object.fromEntries(RULES.map((rule) => [rule.name, values[rule.name].trim() || null]));
+      if (!values.existing) return send("PATCH", path, rules);
+      const { servers } = await send("PATCH", path, { ...rules, existing: true, dry_run: true });
+      const apply = () => send("PATCH", path, { ...rules, existing: true }).then(refreshAll);
+      return servers.length ? dialog(`Existing servers: ${name}`, preview(servers), "Apply", apply) : apply();
+    },
+    "Save",
+  );
+}
+
+/** @param {RuledServer[]} servers */
+function preview(servers) {
+  const rows = servers.map(({ name, project, rules, at_deadline, notes }) => [
+    [h("strong", "", name), hint(project)],
+    rules.time_limit ?? "None",
+    rules.idle_limit ?? "None",
+    [at_deadline && ENDINGS[at_deadline], notes.map((text) => hint(withCommands(text)))],
+  ]);
+  return [
+    h("p", "", "Nothing is saved yet. These servers get the limits from their next start, and none is stopped now."),
+    table(["Server", "Time limit", "Idle limit", "At its deadline"], rows),
+  ];
+}
