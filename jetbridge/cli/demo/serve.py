@@ -7,7 +7,7 @@ import tempfile
 import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import AbstractContextManager, closing, contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from functools import partial
 from pathlib import Path
@@ -33,11 +33,13 @@ ALIAS = "pci_passthrough:alias"
 
 @dataclass(frozen=True)
 class Example:
+    """Without ``extra_specs``, its flavor is one that Jetbridge generates."""
+
     server: str
     shows: str
     flavor: str
-    vcpus: int
-    extra_specs: Mapping[str, str]
+    vcpus: int = 0
+    extra_specs: Mapping[str, str] | None = None
     status: str = "ACTIVE"
 
 
@@ -50,10 +52,10 @@ WITH_PLACEMENT = (
     Example("too-large", "a request that no host can serve", "t4.x6", 16, {ALIAS: "T4:6"}, "ERROR"),
     Example("bad-host", "a failed start that is undone", "l40s.x1", 8, {ALIAS: "L40S:1"}, "ERROR"),
 )
-TURNS = {ALIAS: "H100:8", "jetbridge:time_limit": "8h", "jetbridge:release_on_stop": "true", "jetbridge:wait": "7d"}
+GENERATED = "gpu.A100"
 TAKING_TURNS = (
-    Example("pretrain", "a time limit", "h100.x8", 32, TURNS),
-    Example("next-run", "a request that waits in the queue", "h100.x8", 32, TURNS, "BUILD"),
+    Example("pretrain", "a time limit", GENERATED),
+    Example("next-run", "a request that waits in the queue", GENERATED, status="BUILD"),
 )
 
 
@@ -87,7 +89,8 @@ def example_cloud(folder: Path, port: int = 0) -> Iterator[str]:
             lambda: all(each["rp_uuid"] for each in client.get(f"{JETBRIDGE_API}/devices")["devices"]),
             "the PCI providers",
         )
-        servers = {example.server: _boot(client, example) for example in (*WITH_PLACEMENT, *TAKING_TURNS)}
+        servers = {example.server: _boot(client, example) for example in WITH_PLACEMENT}
+        _take_turns(client)
         _attach_volume(client, servers["training"])
         _reserve(client, BY_ALIAS.flavor)
         with _example_load(client, service, servers[TRAINING.server]):
@@ -104,6 +107,13 @@ def _running(fleet: Fleet, folder: Path, port: int) -> Iterator[tuple[Client, Al
             yield client, service
     finally:
         service.stop()
+
+
+def _take_turns(client: Client) -> None:
+    client.post(f"{JETBRIDGE_API}/flavor-proposals", None)
+    rules = client.send("PATCH", f"{JETBRIDGE_API}/flavors/{GENERATED}/rules", {}, {"time_limit": "8h", "wait": "7d"})
+    for example in TAKING_TURNS:
+        _boot(client, replace(example, flavor=rules["flavor"]["id"]))
 
 
 def _boot(client: Client, example: Example) -> str:

@@ -9,6 +9,13 @@ hosts:
     hardware: [h100x8]
     config:
       pci: {device_spec: [{vendor_id: "10de", product_id: "2330"}]}
+  - name: a100-1
+    vcpus: 16
+    memory_mb: 65536
+    devices:
+      - {address: "0000:3b:00.0", vendor_id: "10de", product_id: "20b5", driver: vfio-pci}
+    config:
+      pci: {device_spec: [{vendor_id: "10de", product_id: "20b5"}]}
   - name: a40-1
     numa: *two-sockets
     devices:
@@ -37,4 +44,5 @@ config:
     alias:
       - {name: T4, vendor_id: "10de", product_id: "1eb8", device_type: type-PCI}
       - {name: H100, vendor_id: "10de", product_id: "2330", device_type: type-PF}
+      - {name: A100, vendor_id: "10de", product_id: "20b5", device_type: type-PCI}
       - {name: L40S, vendor_id: "10de", product_id: "26b9", device_type: type-PF}
