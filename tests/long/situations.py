@@ -14,15 +14,8 @@ from tests.long.volumes import VOLUMES
 SWITCHED_OFF = (
     "a_hint_lets_a_generated_flavor_wait",
     "an_older_server_waits_once_its_flavor_may",
-    "a_server_starts_without_gpus_beside_a_colleague",
-    "a_server_without_its_gpus_leaves_them_usable",
-    "a_start_whose_copy_fails_takes_a_third_host",
-    "a_released_server_leaves_a_host_that_cannot_start_guests",
-    "a_released_server_on_a_full_host_uses_the_others",
-    "a_released_server_gets_a_larger_flavor_and_its_own_again",
     "advice_to_stop_a_server_frees_a_gpu_for_its_owner",
     "a_removed_user_s_waiting_create_is_cancelled",
-    "a_drain_moves_a_waiting_server",
     "a_windows_server_accepts_what_it_offers",
 )
 """Jetbridge does not yet behave as these expect, so the team leaves them out. Remove a name with the fix."""
