@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import shutil
 import socket
+import threading
 from abc import ABC, abstractmethod
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
@@ -81,7 +82,8 @@ class Uploads(ABC):
 
     def __init__(self, disks: Disks, volumes: VolumeFolder) -> None:
         self._disks, self._volumes = disks, volumes
-        self._receiving: set[tuple[str, object]] = set()  # a key, and a token of the connection
+        self._receiving: set[str] = set()  # an upload sends one disk at a time
+        self._lock = threading.Lock()
 
     def relay(self, key: str, disk: UploadedDisk, min_free_mb: int | None, address: str) -> tuple[int, str]:
         """Receive one disk on a one-time port. Return port and secret. A failure discards the whole upload."""
@@ -94,13 +96,12 @@ class Uploads(ABC):
     def complete(self) -> list[str]:
         """Return the keys of the uploads that are not receiving a disk. Discard those that a crash interrupted."""
         keys = []
-        with self._disks.folders.errors("listing the uploads"):
+        with self._disks.folders.errors("listing the uploads"), self._lock:
             for mark in sorted(self._disks.root.glob(f".*/{_MARK}")):
                 key = mark.parent.name[1:]
-                was_interrupted = self._busy_mark(key).exists()
-                if any(each == key for each, _ in self._receiving.copy()):
+                if key in self._receiving:
                     continue
-                if was_interrupted and self._busy_mark(key).exists():
+                if self._busy_mark(key).exists():
                     self.discard(key)
                 else:
                     keys.append(key)
@@ -145,8 +146,9 @@ class Uploads(ABC):
     @contextmanager
     def _staging(self, key: str, disk: UploadedDisk) -> Iterator[Path]:
         """Yield a temporary folder beside the disk's place."""
-        folder, connection = self._guest_folder(key), (key, object())
-        self._receiving.add(connection)
+        folder = self._guest_folder(key)
+        with self._lock:
+            self._receiving.add(key)
         try:
             folder.mkdir(0o700, parents=True, exist_ok=True)
             self._busy_mark(key).touch()
@@ -163,7 +165,7 @@ class Uploads(ABC):
                 self.discard(key)
             raise
         finally:
-            self._receiving.discard(connection)
+            self._receiving.discard(key)
 
     def _guest_folder(self, key: str) -> Path:
         if not is_uuid(key):

@@ -103,7 +103,7 @@ def test_the_archive_shows_the_instant_at_which_it_began(cloud, guest, tmp_path)
 
 
 def test_the_download_ends_before_its_scratch_file_fills_the_disk(cloud, guest):
-    with with_free_space(cloud, 80), download(guest) as response:
+    with with_free_space(cloud, 112), download(guest) as response:
         for start_mb in range(0, DATA_MB, 8):
             write(guest, 2, start_mb, 8)
         with pytest.raises(httpx.RemoteProtocolError):

@@ -16,6 +16,7 @@ from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, Upload, temporar
 from jetbridge.errors import Conflict, Invalid
 from jetbridge.model.firmware import recorded, with_property
 from jetbridge.model.volume import NewVolume, Volume, VolumeStatus
+from jetbridge.quota import volumes as volume_quotas
 
 _NAME = TypeAdapter[str | None](Description | None)
 
@@ -31,6 +32,8 @@ def create(call: Call, reader: archive.Reader, options: ImportOptions, only_chec
         name = _NAME.validate_python(options.name or member.volume.name)
     except ValidationError:
         raise Invalid("The volume's name is too long or has control characters. Give another with --name.") from None
+    with call.services.database.read() as conn:  # before the upload, which may take hours
+        volume_quotas.admit_new(conn, call.services.settings, call.context.project, [member.volume.size_gb])
     result = {"kind": "volume", "id": None, "name": name, "exported_at": reader.manifest.created_at}
     if only_check:
         return result

@@ -28,7 +28,8 @@ from jetbridge.virt.libvirt.session import Session
 
 logger = logging.getLogger(__name__)
 
-MIN_FLOOR = 32 * MIB
+MIN_FLOOR = 64 * MIB
+"""The agent resumes a guest that a full disk has paused only if this much is free."""
 _CHECK_SECONDS = 0.1
 _RETRY_SECONDS = 2.0
 _END_SECONDS = 30.0
