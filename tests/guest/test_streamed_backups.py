@@ -1,5 +1,6 @@
 """On real libvirt, a backup reads a running guest's disks without a copy. No failure of it harms the guest."""
 
+import base64
 import os
 import subprocess
 from contextlib import ExitStack, contextmanager
@@ -11,12 +12,17 @@ from jetbridge import archive
 from jetbridge.model.space import MIB
 from jetbridge.virt.xml import parse_xml
 from lab.private_host import private_host
+from lab.small_linux import COMMAND_LINE, small_linux
 from tests.guest.test_interrupted_copies import KillableRealCloud, has_job
+from tests.guest.test_moves import upload
 from tests.system.moves import Guest
 from tests.system.transfers import J, condition_of, leftovers, restore_as_new
 from tests.system.volumes import Volume
 
 DATA_MB = 96
+WRITER = f"""until [ -e /dev/sda ]; do sleep 1; done; yes | head -c 1048576 >/block; n=0
+while dd if=/block of=/dev/sda bs=1M seek=$((n % {DATA_MB})) conv=fsync 2>/dev/null; do
+echo wrote $((n += 1)); sleep 1; done; echo write failed"""
 
 
 def run(*command):
@@ -188,3 +194,31 @@ def test_a_stopped_guest_gives_the_same_files_as_a_running_one(cloud, guest):
     assert files() == running
     assert condition_of(guest)["fingerprint"] == fingerprint is not None
     assert guest.do("os-start") == "ACTIVE"
+
+
+def test_a_guest_that_an_unwatched_job_has_paused_resumes_without_an_error(cloud):
+    linux = small_linux()
+    files = {"kernel_id": upload(cloud, "aki", linux.kernel.read_bytes())}
+    files["ramdisk_id"] = upload(cloud, "ari", linux.initrd.read_bytes())
+    image = upload(cloud, "raw", bytes(MIB), os_command_line=COMMAND_LINE, **files)
+    user_data = base64.b64encode(WRITER.encode()).decode()
+    volume = Volume.create(cloud, imageRef=upload(cloud, "raw", b"1" * DATA_MB * MIB))
+    request = {"imageRef": image, "user_data": user_data, "block_device_mapping_v2": [volume.mapping()]}
+    writer = Guest(cloud, cloud.boot(cloud.flavor("linux", {}, ram=256), **request))
+    assert writer.wait_stable() == "ACTIVE"
+    console = writer.disk.with_name("console.log")
+
+    def writes():
+        return console.read_bytes().count(b"wrote ")
+
+    cloud.until(writes, "the guest writes", back_off=True)
+    with download(writer):
+        cloud.kill()
+    with with_free_space(cloud, 1):
+        cloud.until(lambda: "paused" in cloud.host.run(f"virsh domstate {writer.id}"), "it is paused", back_off=True)
+        before = writes()
+        cloud.start()
+        cloud.until(lambda: writes() > before + 2, "the guest writes again", back_off=True)
+    assert b"write failed" not in console.read_bytes()
+    assert not has_job(writer)
+    assert cloud.wait(writer.id, "ACTIVE")
