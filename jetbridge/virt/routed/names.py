@@ -164,7 +164,8 @@ def _start_dnsmasq(gateway: str) -> None:
 
 
 def _has_systemd() -> bool:
-    return Path("/run/systemd/system").is_dir()
+    """Look for the socket on which systemd accepts root's requests."""
+    return Path("/run/systemd/private").is_socket()
 
 
 def _listens(address: str) -> bool:
