@@ -37,6 +37,8 @@ def test_a_killed_download_leaves_the_guest_running_and_the_next_one_works(cloud
     with cloud.client.stream("GET", f"{cloud.url}{J}/servers/{guest.id}/archive") as response:
         assert response.status_code == 200
         cloud.kill()
+        with pytest.raises(httpx.TransportError):
+            response.read()
     cloud.start()
     check_clean(cloud)
     assert (guest.wait_stable(), guest.running_on) == ("ACTIVE", ["h1"])

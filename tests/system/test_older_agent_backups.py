@@ -18,11 +18,11 @@ def test_its_server_is_saved_and_restored(tmp_path_factory):
         content = archive_of(guest)
         lose_files(guest, volume)
         restore_in_place(guest, [volume], content).raise_for_status()
-        assert (guest.do("os-start"), guest.running_on, guest.read()) == ("ACTIVE", ["old"], guest.id)
+        assert (guest.do("os-start"), guest.host, guest.read()) == ("ACTIVE", "old", guest.id)
         assert volume.read_in(guest) == volume.id
 
         copy = Guest(cloud, restore_as_new(cloud, content).raise_for_status().json()["import"]["id"])
-        assert (copy.wait_stable(), copy.running_on, copy.read()) == ("ACTIVE", ["new"], guest.id)
+        assert (copy.wait_stable(), copy.host, copy.read()) == ("ACTIVE", "new", guest.id)
         cloud.until(lambda: not leftovers(cloud.state), "no upload is left")
         assert cloud.sql("SELECT name FROM images WHERE name LIKE '%imported%'") == []
         check_audit(cloud)

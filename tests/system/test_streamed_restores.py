@@ -52,7 +52,7 @@ def test_a_fingerprint_changes_with_the_disks_and_records_and_with_nothing_else(
         seen.append(fingerprint)
 
 
-def test_a_detached_volume_has_a_fingerprint(cloud):
+def test_a_detached_volume_has_a_fingerprint_and_is_restored_as_a_new_one(cloud):
     guest = Guest.boot(cloud, {})
     volume = Volume.attached_with_marker(guest)
     url = f"{cloud.url}{J}/volumes/{volume.id}/archive/fingerprint"
@@ -63,6 +63,10 @@ def test_a_detached_volume_has_a_fingerprint(cloud):
     assert cloud.client.get(url).json()["fingerprint"] == first
     volume.write("newer")
     assert cloud.client.get(url).json()["fingerprint"] != first
+
+    content = cloud.client.get(url.removesuffix("/fingerprint")).content
+    copy = Volume(cloud, restore_as_new(cloud, content).raise_for_status().json()["import"]["id"])
+    assert read_data(copy.file) == "newer"
 
 
 def test_a_server_is_restored_as_a_new_one_without_images(cloud):

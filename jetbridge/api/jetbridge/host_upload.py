@@ -27,6 +27,7 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.space import GIB
 from jetbridge.model.upload import IDLE_SECONDS, Receipt, UploadedDisk
 from jetbridge.rpc.bus import Payload
+from jetbridge.steps import gate
 from jetbridge.volume import hosts
 
 logger = logging.getLogger(__name__)
@@ -71,12 +72,15 @@ def choose_host(call: Call, spec: RequestSpec | None, volumes_gb: int, project_i
     if spec is not None:
         request = {"spec": request_specs.to_json(spec), "count": 1, "name_hosts": True}
         placements = call.services.bus.call(call.context, "scheduler", "dry_run", request, source=SOURCE)["placements"]
-    with call.services.database.read() as conn:
+
+    def choose(conn: Connection) -> str:
         for host in (str(each["host"]) for each in placements):
             capacity = volume_space.capacities(conn, [compute_nodes.of_host(conn, host)])[host]
             if not volumes_gb or (capacity.folder.problem is None and capacity.free_gb >= volumes_gb):
                 return host
         return str(hosts.choose(conn, volumes_gb, project_id, call.services.settings, blank=False))
+
+    return gate.check(call.services.database, call.services.bus, call.context, "volume-create", choose)
 
 
 class HostUpload(Upload):

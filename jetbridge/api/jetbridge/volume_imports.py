@@ -42,9 +42,8 @@ def create(call: Call, reader: archive.Reader, options: ImportOptions, only_chec
     upload: Upload = ImageUpload(call, {member.name: temporary_image(call, member)})
     if options.to_host:
         host = choose_host(call, None, new.size_gb, call.context.project)
-        if (
-            direct := HostUpload(call, {member.name: volume_target(member, host, new.key, new.size_gb)})
-        ).is_supported():
+        direct = HostUpload(call, {member.name: volume_target(member, host, new.key, new.size_gb)})
+        if direct.is_supported():
             upload, new = direct, replace(new, host=host)
     try:
         upload.receive(reader)
