@@ -180,7 +180,8 @@ def test_status_and_the_probe_name_a_firewall_that_has_lost_libvirts_rules(contr
         120,
         5,
     )
-    hosts["gpu2"].shell("systemctl restart libvirtd")
+    hosts["gpu2"].host.stop_libvirtd()
+    hosts["gpu2"].host.start_libvirtd()
     until(lambda: not network_faults(doctor()), 60)
     assert_isolated(guests)
 
