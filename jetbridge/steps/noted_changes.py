@@ -6,13 +6,12 @@ from dataclasses import replace
 
 from jetbridge.db import request_specs, servers
 from jetbridge.db.connection import Connection
-from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.disk import ServerNote
 from jetbridge.model.firmware import recorded
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.server import Server
 from jetbridge.model.share import SHARE_HINT, requested_shares
 from jetbridge.steps import firmware
+from jetbridge.steps.shares import provide_config_drive
 
 
 def with_shares(spec: RequestSpec, noted: RequestSpec) -> RequestSpec:
@@ -21,13 +20,6 @@ def with_shares(spec: RequestSpec, noted: RequestSpec) -> RequestSpec:
     names = requested_shares(noted.hints)
     added = tuple(name for name in names if name in noted.added_shares)
     return replace(spec, hints={**spec.hints, SHARE_HINT: names}, added_shares=added)
-
-
-def provide_config_drive(conn: Connection, server: Server, spec: RequestSpec) -> None:
-    """cloud-init reads from the config drive which shares to mount."""
-    runs_cloud_init = not (spec.cds.installer or stored_settings(server.flavor, spec.image_properties).windows)
-    if spec.added_shares and runs_cloud_init:
-        servers.update(conn, server.uuid, config_drive=True)
 
 
 def record(conn: Connection, server_uuid: str, note: ServerNote) -> list[str]:

@@ -36,6 +36,7 @@ from jetbridge.model.server import Footprint, NetworkRequest, PowerState, Server
 from jetbridge.network import recovered
 from jetbridge.network.nics import ResolvedNic, nic_of
 from jetbridge.steps import admission, noted_changes, workflows
+from jetbridge.steps.shares import provide_config_drive
 
 
 @dataclass(frozen=True)
@@ -160,7 +161,7 @@ def _start(
             recovered.update_pending(conn, disk.note)
         if disk.note is not None:  # the system on the disk knows this hardware
             servers.update(conn, server.uuid, hardware_version=disk.note.hardware_version)
-        noted_changes.provide_config_drive(conn, server, spec)
+        provide_config_drive(conn, server, spec)
         if restores.with_cancelled_build(conn, [server.uuid]):  # the disk shows that the build has ended since
             servers.update(conn, server.uuid, launched_at=utcnow())
         recovered_volumes.attach(call, conn, disk, servers.get(conn, server.uuid), spec, volumes)

@@ -16,7 +16,7 @@ from jetbridge.api.fields import Line
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
 from jetbridge.api.validation import shorten
-from jetbridge.db import compute_nodes, request_specs, servers, shares
+from jetbridge.db import compute_nodes, request_specs, shares
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, NotFound
 from jetbridge.extra_specs.resolve import stored_settings
@@ -27,6 +27,7 @@ from jetbridge.model.share import SHARE_HINT, Share, mount_point, requested_shar
 from jetbridge.model.workflow import CHANGE_SHARES
 from jetbridge.reasons import some
 from jetbridge.steps import workflows
+from jetbridge.steps.shares import provide_config_drive, runs_cloud_init
 
 router = APIRouter(prefix=PREFIX)
 
@@ -66,10 +67,10 @@ def add(key: str, name: Line, call: ComputeCall) -> Any:
         if name in (names := requested_shares(spec.hints)):
             return spec
         _require_offered(conn, server, name)
-        if _runs_cloud_init(server, spec):
-            servers.update(conn, server.uuid, config_drive=True)
         hints = {**spec.hints, SHARE_HINT: limits.SHARES.check((*names, name))}
-        return replace(spec, hints=hints, added_shares=(*spec.added_shares, name))
+        changed = replace(spec, hints=hints, added_shares=(*spec.added_shares, name))
+        provide_config_drive(conn, server, changed)
+        return changed
 
     return _change(call, key, change)
 
@@ -118,15 +119,11 @@ def _require_offered(conn: Connection, server: Server, name: str) -> None:
     raise Invalid(f"The server's project has no share {shorten(name)}. {fix}.")
 
 
-def _runs_cloud_init(server: Server, spec: RequestSpec) -> bool:
-    return not (spec.cds.installer or stored_settings(server.flavor, spec.image_properties).windows)
-
-
 def _mount_advice(server: Server, spec: RequestSpec, name: str) -> str | None:
     if stored_settings(server.flavor, spec.image_properties).windows:
         return f"Windows needs WinFsp and the virtio-fs service of the driver CD, which gives the tag {name} a drive letter"
     has_old_hook = server.lacks_login_hook and name in spec.added_shares  # it names the shares of its first boot
-    if has_old_hook or not _runs_cloud_init(server, spec):
+    if has_old_hook or not runs_cloud_init(server, spec):
         return f"mount it in the guest: mount -t virtiofs {name} FOLDER"
     return None
 
