@@ -5,7 +5,7 @@ import pytest
 from jetbridge.virt.simulated.disks import read_data
 from tests.system.cloud import fleet, gpu, host
 from tests.system.moves import Guest, check_agreement, force_down
-from tests.system.queues import RELEASE
+from tests.system.queues import RELEASE, WAIT
 from tests.system.restores import adopt_fixture, forgotten, hosts, migrate, refusal  # noqa: F401
 from tests.system.volumes import GPU, Volume, check_attachments
 
@@ -105,6 +105,24 @@ def test_servers_wait_for_a_host_that_may_have_their_data_until_it_is_forced_dow
     cloud.update_resources("h1")
     assert [read_data(each) for each in newest] == ["newest", "newest"]
     assert own.do("reboot", {"type": "HARD"}) == "ACTIVE"
+
+
+@slow
+@pytest.mark.direct_hosts("takes a host out of the fleet")
+def test_a_start_leaves_the_queue_if_a_host_reports_a_newer_disk_meanwhile(launch):
+    cloud = launch(hosts(2))
+    guest = Guest.boot(cloud, GPU | RELEASE | WAIT, on="h2")
+    guest.do("os-stop")
+    holder = Guest.boot(cloud, GPU, on="h2")
+    Guest.boot(cloud, GPU)
+    with forgotten(cloud, then=ONLY_H2):
+        guest.do("migrate")
+    cloud.act(guest.id, "os-start")
+    cloud.until(lambda: cloud.sql("SELECT id FROM builds WHERE state = 'waiting'"), "the start waits")
+    cloud.reload(hosts(2))
+    remove(holder)
+    assert guest.wait_stable() == "SHUTOFF"
+    assert "has changed since the backup" in guest.message
 
 
 @slow
