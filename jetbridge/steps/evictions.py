@@ -30,7 +30,7 @@ from jetbridge.model.waiting import is_preemptible
 from jetbridge.model.workflow import ACTIONS
 from jetbridge.quota.checks import Quotas
 from jetbridge.rpc.bus import Bus
-from jetbridge.steps import admission, idle_servers, turns, workflows
+from jetbridge.steps import admission, idle_servers, turn_rules, turns, workflows
 from jetbridge.steps.runner import Job
 
 logger = logging.getLogger(__name__)
@@ -125,6 +125,8 @@ def requeue(quotas: Quotas, settings: Settings, job: Job) -> None:
     def write(conn: Connection) -> Operation | None:
         job.complete(conn)
         server = servers.get(conn, job.server.uuid)
+        if server.is_released:
+            server = turn_rules.take(conn, server)
         try:
             admission.require(conn, SERVICE, server, "requeue", job.runner.service_down_time)
             stay = job.workflow.copies_disks
