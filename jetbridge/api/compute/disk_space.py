@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from jetbridge.api.call import Call
-from jetbridge.api.compute.fit_check import require_fit
+from jetbridge.api.compute.fit_check import fits_now
 from jetbridge.api.compute.server_workflows import require_unchanged
 from jetbridge.api.compute.servers import admit
 from jetbridge.db import claims, compute_nodes, services
@@ -105,7 +105,5 @@ def _require_other_host(call: Call, server: Server, spec: RequestSpec, refusal: 
         request = turns.with_home(conn, server, call.services.settings, spec)
     if reason is not None:
         raise type(refusal)(f"{refusal.message} The server cannot move to another host, because {reason}.")
-    try:
-        require_fit(call, server, _MOVE, request)
-    except Conflict as error:
-        raise type(refusal)(f"{refusal.message} No other host can take the server with them now.") from error
+    if not fits_now(call, server, _MOVE, request):
+        raise type(refusal)(f"{refusal.message} No other host can take the server with them now.")
