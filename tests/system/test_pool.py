@@ -460,6 +460,19 @@ def test_a_start_without_gpus_leaves_a_disabled_host(cloud):
     check_agreement(cloud)
 
 
+@pytest.mark.slow
+def test_two_starts_without_gpus_at_once_do_not_lock_a_gpu_together(cloud):
+    """h1 has seven devices, and 9632 MiB more than seven such servers need."""
+    first, second, third = (Guest.boot(cloud, KINDS["pci"] | RELEASES, ram=36000) for _ in range(3))
+    for guest in (first, second, third):
+        guest.do("os-stop")
+    first.do("jetbridge:startWithoutGpus")
+    with cloud.gates.holding("claim-again", lambda: cloud.act(second.id, "jetbridge:startWithoutGpus")):
+        third.do("jetbridge:startWithoutGpus")
+    assert second.wait_stable() == "ACTIVE"
+    assert [each.host for each in (first, second, third)] == ["h1", "h2", "h1"]
+
+
 def queue_row(guest):
     rows = guest.cloud.client.get(f"{guest.cloud.url}/jetbridge/v1/queue").json()["queue"]
     return next(row for row in rows if row["server_id"] == guest.id)

@@ -14,7 +14,8 @@ from jetbridge.compute.devices.base import FollowUp, HostTransaction
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.operations import guest, power
 from jetbridge.db import claims as claim_rows
-from jetbridge.db import request_specs, servers, time_limits
+from jetbridge.db import compute_nodes, request_specs, servers, time_limits
+from jetbridge.db.connection import Connection
 from jetbridge.errors import ClaimLost, JetbridgeError
 from jetbridge.model.claim import Claim
 from jetbridge.model.footprint import reduced
@@ -85,12 +86,30 @@ def grow_claim(host: AgentHost, job: Job, held: Claim, allocation: Allocation) -
     details = job.details
     selection = replace(Selection.from_message(details.selection), allocation=allocation)
     enlarged_claim = replace(held, spec=replace(request_specs.from_json(details.spec), home=None))
+
+    def complete(conn: Connection) -> None:
+        if enlarged_claim.spec.footprint is Footprint.WITHOUT_GPUS:
+            _require_no_rival(conn, held, selection)
+        job.complete(conn)
+
     try:
         ownership.destroy_domain(host, job.context, job.server.uuid)  # an administrator may have started it by hand
         root_disk.grow_before_start(host, job.context, job.server)
-        claims.grow(host, job.context, held, enlarged_claim, selection, job.complete)
+        claims.grow(host, job.context, held, enlarged_claim, selection, complete)
     except ClaimLost:
         raise  # another server won the race, and the scheduler may find other devices
     except JetbridgeError:
         job.commit(failed_hosts=[*details.failed_hosts, host.name])
         raise
+
+
+def _require_no_rival(conn: Connection, held: Claim, selection: Selection) -> None:
+    """Raise ``ClaimLost`` if another server without GPUs may have claimed since the scheduler chose this one's size.
+
+    Each alone would leave a free GPU its memory, but both together might not.
+    """
+    if compute_nodes.get(conn, held.compute_node_id).generation - 1 == selection.generation:  # the lock adds one
+        return
+    others = (each for each in claim_rows.of_node(conn, held.compute_node_id) if each.uuid != held.uuid)
+    if any(each.live and each.spec.footprint is Footprint.WITHOUT_GPUS for each in others):
+        raise ClaimLost(reason="the host has changed since the server's size was chosen")
