@@ -82,8 +82,7 @@ def attached_volumes(call: Call, server: Server) -> dict[str, dict[str, Any]]:
 
 
 def check_export(call: Call, server: Server) -> None:
-    """Raise if even the smallest export of an admitted server would be refused now."""
-    _check_volumes(server, wanted=server.flavor.volume_backed)
+    """Raise if the project of an admitted server may not begin another export now."""
     with call.services.database.read() as conn:
         _require_share(call, server, conn)
 
