@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.system.queues import gpus, limit
+from tests.system.queues import PREEMPTIBLE, gpus, limit
 from tests.system.turns import machine, shared_machine  # noqa: F401
 
 # ruff: noqa: F811
@@ -94,6 +94,15 @@ def test_waiting_and_shelved_servers_get_the_limit_and_keep_their_places(machine
         assert hours_left(machine, server) == 8
         machine.stop(server)
     machine.audit()
+
+
+def test_a_preempted_server_gets_the_limit_when_it_returns(machine):
+    flavor = machine.flavor(gpus(1) | PREEMPTIBLE)
+    server = machine.run(flavor)
+    machine.set_rules(flavor, time_limit="8h", existing=True)
+    machine.stop(machine.run(machine.generated))
+    machine.running(server)
+    assert hours_left(machine, server) == 8
 
 
 def test_a_stopped_server_that_holds_its_gpu_begins_its_period_at_its_start(machine):
