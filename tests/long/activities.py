@@ -41,3 +41,28 @@ def guests_report_their_gpus(scene: Scene) -> None:
             shown = scene.cloud.get(f"/jetbridge/v1/servers/{server.uuid}", server.owner)["server"]["gpu_state"]
             assert [each["code"] for each in shown["gpus"]] == [GPU_STATES[text]], f"{server} sent {text}: {shown}"
             scene.counts["GPU reports checked"] += 1
+
+
+@activity(1)
+def the_admin_gives_rules_to_existing_servers(scene: Scene) -> None:
+    """No running server gets a deadline by that, and no request leaves the queue.
+
+    The flavor itself gets its defaults back, because the situations expect them.
+    """
+    choices = {"wait": "3h", "time_limit": "8h", "idle_limit": "6h"}
+    rules = {name: scene.random.choice((value, value, None)) for name, value in choices.items()}
+    before = scene.facts()
+    deadlines = before.ends
+    listed = scene.admin.set_rules("generated", **rules, existing=True)["servers"]
+    scene.admin.set_rules("generated", **dict.fromkeys(rules))
+    after = scene.facts()
+    scene.counts["servers given rules"] += len(listed)
+    if not scene.properties.calm:
+        return
+    for uuid in (each["id"] for each in listed if each["id"] in before.servers):
+        server = before.servers[uuid]
+        if server.vm_state == "active" and after.servers.get(uuid) == server and not before.reservations:
+            assert after.ends.get(uuid) == deadlines.get(uuid), f"the deadline of {server} has changed"
+        if uuid in before.waiting:
+            has_its_turn = after.servers[uuid].vm_state == "active" or after.servers[uuid].task_state
+            assert uuid in after.waiting or has_its_turn, f"{server} has left the queue"

@@ -88,6 +88,9 @@ class Admin:
     def set_quota(self, user, gpus):
         self._request("PUT", f"/jetbridge/v1/quotas/{PROJECTS[user]}", {"limits": {"GPU": gpus}})
 
+    def set_rules(self, flavor, **body):
+        return self._request("PATCH", f"/jetbridge/v1/flavors/{flavor}/rules", body).json()
+
     def has_quota(self, user):
         query = "SELECT 1 FROM quotas WHERE project_id = :project AND hard_limit >= 0"
         return bool(self.cloud.sql(query, project=project_of(user)))

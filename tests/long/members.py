@@ -17,7 +17,7 @@ from tests.long.admin import Admin
 from tests.long.cloud import TeamCloud
 from tests.long.facts import Facts, Server
 from tests.long.firmware import MAY_CHANGE, Firmware
-from tests.long.fleet import ADMIN, FLAVORS, PROJECTS, Site, all_flavors
+from tests.long.fleet import ADMIN, FLAVORS, GENERATED, PROJECTS, Site, all_flavors
 from tests.long.oracle import Request
 from tests.long.properties import Properties
 from tests.long.volumes import VolumeUser
@@ -50,6 +50,9 @@ CANCEL_AT = ("schedule", "hand-over", "transfer-disks", "transfer-disks", "switc
 KEY = Ed25519PrivateKey.from_private_bytes(bytes(32)).public_key().public_bytes(Encoding.OpenSSH, PublicFormat.OpenSSH)
 BODIES = {
     "start": {"os-start": None},
+    "queue-start": {"jetbridge:start": {"wait": "2h"}},
+    "queue-start-without-gpus": {"jetbridge:start": {"wait": "2h", "without_gpus": True}},
+    "queue-unshelve": {"jetbridge:unshelve": {"wait": "2h"}},
     "start-on-host": {"jetbridge:startOnHost": None},
     "stop": {"os-stop": None},
     "release": {"jetbridge:release": None},
@@ -76,6 +79,9 @@ COMMANDS = {
     "jetbridge release": "release",
     "jetbridge start": "start",
     "jetbridge start --without-gpus": "start-without-gpus",
+    "jetbridge start --queue 7d": "queue-start",
+    "jetbridge start --without-gpus --queue 7d": "queue-start-without-gpus",
+    "jetbridge unshelve --queue 7d": "queue-unshelve",
     "jetbridge queue --cancel": "cancel",
 }
 _COMMAND = rf"({'|'.join(COMMANDS)}) ([0-9a-f-]{{36}})"
@@ -112,7 +118,8 @@ class Members:
         group = policy and (self._admin.group(user, policy), policy)
         request = Request(FLAVORS[flavor], group=group)
         host = self._properties.calm and self._properties.oracle(facts).host_for(request)
-        if (uuid := self.create(user, flavor, volume, group and group[0])) is None:
+        hints = {"wait": "2h"} if flavor in GENERATED and random.random() < 0.4 else None
+        if (uuid := self.create(user, flavor, volume, group and group[0], hints)) is None:
             return
         if host:
             self._counts["starts demanded"] += 1
@@ -187,6 +194,9 @@ class Members:
             if rng.random() < 0.1:
                 self._start_on_host(user, server)
                 return
+        if name in response.json()["can_wait"] and rng.random() < 0.5:
+            self._ask_to_wait(user, server, name)
+            return
         host = self._host_for(server, name, facts) if name in offered + lacking else None
         response = self.perform(user, server, name, _new_flavor(self._cloud.site, server, flavor, rng))
         if self._properties.hurried or name in UNLISTED:
@@ -210,6 +220,13 @@ class Members:
         for uuid in stranded[:4]:
             self.act(random.randrange(10**6), "generated", among=[uuid], evenly=True)
             self._properties.quiet()
+
+    def _ask_to_wait(self, user: str, server: Server, name: str) -> None:
+        """``allowed-actions`` has withheld the action, and has said that it can wait."""
+        host = self._host_for(server, name, Facts(self._cloud))
+        assert not host, f"{name} of {server} is withheld, although it fits {host} and delays no promise"
+        response = self.perform(user, server, f"queue-{name}")
+        assert response.is_success or self._properties.hurried, f"{name} of {server} cannot wait: {response.text}"
 
     def _start_on_host(self, user: str, server: Server) -> None:
         host = self._host_for(server, "start", Facts(self._cloud), stays=True)
