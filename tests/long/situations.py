@@ -11,13 +11,7 @@ from tests.long.fleet import ADMIN, HOSTS, PASSWORD
 from tests.long.scene import Scene, Situation
 from tests.long.volumes import VOLUMES
 
-SWITCHED_OFF = (
-    "a_hint_lets_a_generated_flavor_wait",
-    "an_older_server_waits_once_its_flavor_may",
-    "advice_to_stop_a_server_frees_a_gpu_for_its_owner",
-    "a_removed_user_s_waiting_create_is_cancelled",
-    "a_windows_server_accepts_what_it_offers",
-)
+SWITCHED_OFF: tuple[str, ...] = ()
 """Jetbridge does not yet behave as these expect, so the team leaves them out. Remove a name with the fix."""
 
 SITUATIONS: dict[str, Situation] = {}
