@@ -7,7 +7,9 @@ J = "/jetbridge/v1"
 
 def archive_of(guest):
     cloud = guest.cloud
-    return cloud.client.get(f"{cloud.url}{J}/servers/{guest.id}/archive?volumes=true").raise_for_status().content
+    response = cloud.client.get(f"{cloud.url}{J}/servers/{guest.id}/archive?volumes=true")
+    assert response.is_success, response.text
+    return response.content
 
 
 def condition_of(guest):
