@@ -35,10 +35,11 @@ def test_a_killed_download_leaves_the_guest_running_and_the_next_one_works(cloud
     guest = Guest.boot(cloud, GPU)
     guest.write(LARGE)
     with cloud.client.stream("GET", f"{cloud.url}{J}/servers/{guest.id}/archive") as response:
-        assert response.status_code == 200
+        chunks = response.iter_bytes()
+        assert next(chunks)  # a joined host connects only after the response has begun
         cloud.kill()
         with pytest.raises(httpx.TransportError):
-            response.read()
+            list(chunks)
     cloud.start()
     check_clean(cloud)
     assert (guest.wait_stable(), guest.running_on) == ("ACTIVE", ["h1"])
