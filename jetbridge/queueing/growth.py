@@ -7,22 +7,27 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections import Counter
+from itertools import dropwhile
 from math import inf
 
-from jetbridge.queueing.calendar import Calendar
 from jetbridge.queueing.decisions import Cause
 from jetbridge.queueing.entries import Booking
 from jetbridge.queueing.policy import with_promises
 from jetbridge.queueing.state import Demand, Growth, Need, State
-from jetbridge.queueing.timetable import Timetable
+from jetbridge.queueing.timetable import Slot, Timetable
 
 
 def promised_disk(
     state: State, host: str, free_gb: int, server: str | None = None, *, before_queue: bool = False
 ) -> tuple[int, Cause | None]:
     """Return how many of the host's free GiB must stay free, and for which kind of promise."""
-    if (calendar := _calendar(state, host, server, before_queue=before_queue)) is None:
+    table = Timetable(state) if before_queue else with_promises(state).table
+    if host not in table.hosts:  # nothing is promised of a host that is out of service
         return 0, None
+    for slot in table.all_slots():
+        if _is_place_of(slot, server):
+            table.unbook(slot)
+    calendar = table.firm(host)
     unkept = calendar.unkept()
 
     def broken_by(size_gb: int) -> Cause | None:
@@ -38,11 +43,18 @@ def promised_disk(
 def broken_by_devices(state: State, host: str, growth: Growth) -> Cause | None:
     """Return the kind of promise that more devices for a server would break.
 
-    A repair comes before the queue, and before the server's own reservations. A preemptible server yields in any case.
+    A repair comes before the queue. That of a reserved server also comes before its own reservation and all younger
+    ones, which could otherwise keep one another from the last working card. A preemptible server yields in any case.
     """
     repair = growth.is_repair
-    if (calendar := _calendar(state, host, growth.server if repair else None, before_queue=repair)) is None:
+    table = Timetable(state) if repair else with_promises(state).table
+    if host not in table.hosts:
         return None
+    if repair:
+        own = {slot.reservation.id for slot in table.all_slots() if _is_place_of(slot, growth.server)}
+        for slot in dropwhile(lambda slot: slot.reservation.id not in own, table.all_slots()):
+            table.unbook(slot)
+    calendar = table.firm(host)
     if repair and any(each.server == growth.server for each in calendar.yielding):
         return None
     broken = calendar.with_growth(growth).unkept() - calendar.unkept()
@@ -53,16 +65,8 @@ def broken_by_devices(state: State, host: str, growth: Growth) -> Cause | None:
     return _strongest(broken, before_queue=repair)
 
 
-def _calendar(state: State, host: str, server: str | None, *, before_queue: bool) -> Calendar | None:
-    """Return the host's promises, except for the reserved places of ``server``. A host that is out of service has none."""
-    table = Timetable(state) if before_queue else with_promises(state).table
-    if host not in table.hosts:
-        return None
-    for slots in table.slots.values() if server else ():
-        for slot in slots:
-            if server == (slot.holder.server if slot.holder else slot.reservation.server):
-                table.unbook(slot)
-    return table.firm(host)
+def _is_place_of(slot: Slot, server: str | None) -> bool:
+    return server is not None and server == (slot.holder.server if slot.holder else slot.reservation.server)
 
 
 def _strongest(broken: Counter[Booking], *, before_queue: bool) -> Cause | None:

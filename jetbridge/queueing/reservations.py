@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections import Counter
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime, timedelta
 from itertools import product
@@ -19,7 +18,7 @@ from jetbridge.queueing.entries import UNDATED, Booking
 from jetbridge.queueing.planner import Planner
 from jetbridge.queueing.policy import shortage, with_promises
 from jetbridge.queueing.state import Reservation, State
-from jetbridge.queueing.timetable import Slot, Timetable
+from jetbridge.queueing.timetable import Timetable
 
 
 def grant(state: State, wanted: Reservation, count: int) -> Grant:
@@ -161,22 +160,18 @@ def _turns(planner: Planner) -> dict[str, float]:
 
 
 def _missing(table: Timetable) -> Counter[str]:
-    return Counter(slot.reservation.id for slot in _all_slots(table) if slot.missing)
+    return Counter(slot.reservation.id for slot in table.all_slots() if slot.missing)
 
 
 def _heirs(table: Timetable, but: Reservation) -> set[tuple[str, str]]:
-    slots = (slot for slot in _all_slots(table) if slot.reservation.project != but.project)
+    slots = (slot for slot in table.all_slots() if slot.reservation.project != but.project)
     return {(slot.reservation.id, slot.heir) for slot in slots if slot.heir}
-
-
-def _all_slots(table: Timetable) -> Iterator[Slot]:
-    return (slot for slots in table.slots.values() for slot in slots)
 
 
 def review(state: State) -> dict[str, ReservationPlacement]:
     """Return the hosts and the risk of each current reservation. The caller stores the hosts to keep them stable."""
     table = Timetable(state)
-    missing = [slot for slot in _all_slots(table) if slot.missing]
+    missing = [slot for slot in table.all_slots() if slot.missing]
     for slot in missing:
         table.unbook(slot)
     reasons = {

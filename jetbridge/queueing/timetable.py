@@ -124,6 +124,10 @@ class Timetable:
 
     # --- slots ---
 
+    def all_slots(self) -> Iterator[Slot]:
+        """Yield the slots in the order in which their reservations were granted."""
+        return (slot for slots in self.slots.values() for slot in slots)
+
     def book(self, slot: Slot) -> None:
         slot.bookings = [(host, each) for host, each in self._bookings(slot, slot.host) if host in self.hosts]
         for host, booking in slot.bookings:

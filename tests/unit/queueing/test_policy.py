@@ -9,10 +9,11 @@ import pytest
 
 from jetbridge.queueing.decisions import Cause, Grant, Preemption, ReservationPlacement, Start, Wait
 from jetbridge.queueing.fair_share import decayed_hours
+from jetbridge.queueing.growth import broken_by_devices
 from jetbridge.queueing.policy import admit, can_ever_fit, forecast, latest_end, plan, with_started
 from jetbridge.queueing.reservations import grant as grant_reservation
 from jetbridge.queueing.reservations import latest_stop, review
-from jetbridge.queueing.state import Demand, Holder, Host, Need, Pool, Request, Reservation, Rules, Shape, State
+from jetbridge.queueing.state import Demand, Growth, Holder, Host, Need, Pool, Request, Reservation, Rules, Shape, State
 
 NOW = datetime(2026, 1, 1)
 HOUR = 3600
@@ -386,6 +387,36 @@ def test_a_server_that_started_early_fills_its_place():
     assert latest_end(given, "own") is None
     unlimited = state([holder("x", "g0"), holder("own", "g1")], reservations=[OWN_PLACE])
     assert review(unlimited)["r"].missing == 0
+
+
+# --- more devices for a server on its host ---
+
+REPAIR = Growth("x", devices=("g1",), is_repair=True)
+
+
+def test_a_repair_comes_before_the_queue_and_another_device_does_not():
+    given = state([holder("x", "g0", 1)], [request("large", TWO_GPUS)])
+    assert broken_by_devices(given, "a", REPAIR) is None
+    assert broken_by_devices(given, "a", REPAIR._replace(is_repair=False)) is Cause.QUEUED
+
+
+def test_a_repair_takes_a_reserved_card_only_if_its_server_ends_in_time_or_yields():
+    def broken(server):
+        return broken_by_devices(state([server], reservations=[reservation(2, 4)]), "a", REPAIR)
+
+    assert broken(holder("x", "g0")) is Cause.RESERVED
+    assert broken(holder("x", "g0", 1)) is None
+    assert broken(holder("x", "g0", preemptible=True)) is None
+
+
+def test_the_last_working_card_goes_to_the_oldest_reservation():
+    def broken(*reservations):
+        return broken_by_devices(state([holder("x", "g0", reservation="r")], [], reservations), "a", REPAIR)
+
+    own, other = reservation(0, 4), reservation(0, 4, name="other")
+    assert broken(reservation(0, 4, "a a")) is None
+    assert broken(own, other) is None
+    assert broken(other, own) is Cause.RESERVED
 
 
 # --- affinity groups ---
