@@ -47,7 +47,7 @@ class Planner:
         self.staying: set[str] = set()
         self.grouped: set[str] = set()
         self._unseen: set[str] = set()  # the grouped servers that have yet to join the queue
-        self._slots = [slot for slots in self.table.slots.values() for slot in slots]  # that no request has taken
+        self._slots = list(self.table.all_slots())  # that no request has taken
         self._reserved_for: dict[str, list[Slot]] = {}  # by server
         for slot in self._slots:
             if slot.reservation.server is not None:
@@ -71,7 +71,8 @@ class Planner:
         unplaceable: set[Hashable] = set()
         promised = 0
         for request in self._turns(ordered):
-            kind = request.shape, request.host, request.preemptible, request.refused_on
+            own_place = request.server if request.server in self._reserved_for else None
+            kind = request.shape, request.host, request.preemptible, request.refused_on, own_place
             seconds, limit = request.seconds or inf, too_long.get(kind)
             if limit is None or seconds < limit:
                 if self.start(request):

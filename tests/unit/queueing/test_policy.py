@@ -376,6 +376,12 @@ def test_a_server_starts_early_only_in_the_place_that_is_reserved_for_it():
     assert admit(given, request("colleague", project="owner", flavor="f")).hosts == set()
 
 
+def test_a_waiting_server_starts_early_in_its_place_behind_an_equal_request_that_cannot():
+    own = request("own", hours=3, project="owner", flavor="f")
+    waiting = [own._replace(server="colleague", submitted=at(-1)), own]
+    assert started(state([holder("x", "g0")], waiting, [OWN_PLACE])) == ["own"]
+
+
 def test_an_early_start_does_not_reach_into_the_next_reservation():
     given = state([holder("x", "g0")], reservations=[OWN_PLACE, reservation(5, 6, name="next")])
     assert admit(given, request("own", project="owner", flavor="f")).hosts == set()
