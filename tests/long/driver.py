@@ -41,6 +41,7 @@ EXPECTED_ERRORS = re.compile(
 )
 ERRORS_AFTER_RESTORE = re.compile("It is not offered|it is withheld until|runs without it|is assigned to domain")
 ERRORS_OF_DEAD_HOST = re.compile("UnknownDestination while serving")
+ERRORS_OF_LOST_DISK = re.compile("is not the one that holds the host's volumes")
 NO_ROOM = re.compile("No valid host|none became available|it is adopted, but did not start")
 
 
@@ -338,6 +339,7 @@ class Driver:
         expected = [EXPECTED_ERRORS]
         expected += [ERRORS_AFTER_RESTORE] if self.counts["restored"] else []
         expected += [ERRORS_OF_DEAD_HOST] if self._had_dead_host else []
+        expected += [ERRORS_OF_LOST_DISK, ERRORS_OF_DEAD_HOST] if self.counts["restored from the night"] else []
         self._had_dead_host = bool(self.admin.dead)
         errors = [line for line in new if " ERROR " in line or line.startswith("Traceback")]
         unexpected = [line for line in errors if not any(each.search(line) for each in expected)]
