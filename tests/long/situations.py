@@ -130,6 +130,19 @@ def an_older_server_waits_once_its_flavor_may(scene: Scene) -> None:
     scene.request(ADMIN, "DELETE", f"{specs}/jetbridge:wait")
 
 
+@situation()
+def a_start_asks_to_wait_and_gets_new_rules_in_the_queue(scene: Scene) -> None:
+    server = scene.released("ana", "generated", on=scene.random.choice(HOSTS))
+    other = scene.random.choice(scene.take_all_gpus("bo", "generated"))
+    scene.must_wait(scene.do(server, "queue-start"))
+    scene.admin.set_rules("generated", time_limit="8h", existing=True)
+    scene.admin.set_rules("generated", time_limit=None)
+    scene.must_wait(server)
+    scene.do(other, "stop")
+    scene.must_run(server, f"{other} has freed its GPU")
+    assert scene.facts().ends.keys() == {server.uuid}, "only the server that has started since has a deadline"
+
+
 @situation(defaults=True)
 def a_server_starts_without_gpus_beside_a_colleague(scene: Scene) -> None:
     server = scene.released("ana", "generated", on="h1")
