@@ -16,7 +16,7 @@ from jetbridge.steps.observer import Moment
 from tests.kill.steps import PARTS
 from tests.long.activities import ACTIVITIES, ACTIVITY_WEIGHTS
 from tests.long.fleet import ADMIN, FLAVORS, GENERATED, HARDWARE, HOSTS, MEMBERS, Site
-from tests.long.situations import SITUATIONS, SWITCHED_OFF
+from tests.long.situations import SITUATIONS
 from tests.system.child import SENT, KillPoint
 
 MESSAGES = ("select-host", "select_destinations", "claim", "stop", "define_domain", "destroy_domain")
@@ -256,7 +256,7 @@ class _Generator:
             kind: each for kind, each in WEIGHTS.items() if not (self._site.defaults and kind in NEED_OPTIONS)
         }
         self._weights: list[float] = []
-        situations = [name for name, each in SITUATIONS.items() if each.suits(self._site) and name not in SWITCHED_OFF]
+        situations = [name for name, each in SITUATIONS.items() if each.suits(self._site)]
         self._situations = cycle(self._rng.sample(situations, len(situations)))
         self._later: list[tuple[int, Operation]] = []
         self._number = 0

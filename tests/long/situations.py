@@ -11,9 +11,6 @@ from tests.long.fleet import ADMIN, HOSTS, PASSWORD
 from tests.long.scene import Scene, Situation
 from tests.long.volumes import VOLUMES
 
-SWITCHED_OFF: tuple[str, ...] = ()
-"""Jetbridge does not yet behave as these expect, so the team leaves them out. Remove a name with the fix."""
-
 SITUATIONS: dict[str, Situation] = {}
 
 

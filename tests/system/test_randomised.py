@@ -10,7 +10,6 @@ from tests.long import fuzz
 from tests.long.launch import run_team, run_twice
 from tests.long.operations import Kill, Restore, operations
 from tests.long.planted import FAULTS
-from tests.long.situations import SITUATIONS, SWITCHED_OFF
 from tests.long.surface import Surface, hosts
 from tests.system.cloud import running
 
@@ -31,10 +30,6 @@ def test_every_seed_has_a_kill_and_a_restore(seed: int) -> None:
 @pytest.mark.parametrize("name", FAULTS)
 def test_every_planted_fault_still_applies(name: str) -> None:
     compile(FAULTS[name].planted(), name, "exec")
-
-
-def test_only_known_situations_are_switched_off() -> None:
-    assert set(SWITCHED_OFF) <= SITUATIONS.keys()
 
 
 @pytest.mark.timeout(900)
