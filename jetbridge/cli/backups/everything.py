@@ -220,7 +220,8 @@ def _leave_out(client: Client, subject: Mapping[str, Any], uploads: Sequence[cho
         client.send("DELETE", f"{COMPUTE}/servers/{server}/os-volume_attachments/{subject['id']}", {})
     except CliError as error:
         return f"it has no backup, and could not be detached: {error.message}"
-    return f"it has no backup, so server {server} returns without it. Delete it, unless its host may come back"
+    advice = f"Unless its file may come back, run: openstack volume delete --force {subject['id']}"
+    return f"it has no backup, so server {server} returns without it. {advice}"
 
 
 def _send(client: Client, repository: Repository, upload: choice.Upload) -> None:
