@@ -10,6 +10,7 @@ from contextlib import closing
 from dataclasses import dataclass
 from typing import TypeVar
 
+import anyio.from_thread
 import anyio.to_thread
 import httpx
 import requests.adapters
@@ -129,7 +130,18 @@ async def _run_in_request_thread(function, *arguments, **options):
     return contextvars.copy_context().run(function, *arguments)
 
 
+def _run_from_request_thread(function, *arguments):
+    """Read a piece of an upload. The request's own event loop is blocked, but the whole body has arrived."""
+
+    def run():
+        with closing(new_event_loop()) as loop:
+            return loop.run_until_complete(function(*arguments))
+
+    return call_in(scheduler.current.process, "upload", run)
+
+
 def install() -> None:
     httpx.HTTPTransport.handle_request = _send_for_httpx
     requests.adapters.HTTPAdapter.send = _send_for_requests
     anyio.to_thread.run_sync = _run_in_request_thread
+    anyio.from_thread.run = _run_from_request_thread
