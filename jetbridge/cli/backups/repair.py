@@ -81,7 +81,9 @@ class Repair:
             note(f"cannot be repaired: {each.label}")
         question = f"Remove {counted(len(lost), 'backup')}? Until then, restic frees no space."
         confirm(self.yes, "the backups that cannot be repaired were kept", question)
+        last = {each.subject: each.id for each in self.repository.snapshots()}
         retention.remove(self.repository, lost)
         self.lost = lost
         self._damaged()
-        self._save_again(lost)  # a damaged tree has left the index only now
+        # A new backup can have reused a damaged tree, which has left the index only now.
+        self._save_again([each for each in lost if last.get(each.subject) == each.id])
