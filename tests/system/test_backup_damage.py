@@ -48,7 +48,9 @@ DAMAGE = {
 }
 
 
-@pytest.mark.parametrize("how", DAMAGE)
+@pytest.mark.parametrize(  # restic 0.14 retries a short or missing file for a minute
+    "how", ["zeroed", *(pytest.param(each, marks=pytest.mark.long_only) for each in ("truncated", "missing"))]
+)
 def test_a_damaged_pack_is_found_reported_and_repaired(nightly, how):
     (guest, text), other = boot_with_data(nightly, "vm", 16), nightly.boot("other")
     nightly.set_up()
@@ -64,11 +66,12 @@ def test_a_damaged_pack_is_found_reported_and_repaired(nightly, how):
     assert ALERT in nightly.metrics()
     assert nightly.restored(other) == "other"
 
+    tonight = nightly.snapshots(guest)[-1]
     assert "Add --yes" in nightly("repair", code=2)
     assert "The repository is repaired" in nightly("repair", "--yes")
-    assert "3 of 3 saved" in nightly.client("status")
+    assert "3 of 4 saved" in nightly.client("status")  # the restored server is the fourth
     assert ALERT not in nightly.metrics()
-    assert nightly.restored(guest) == text
+    assert nightly.restored(guest, "--snapshot", tonight.id) == text  # mended by the new backup
     nightly.restic("check", "--read-data")
 
 

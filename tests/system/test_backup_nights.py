@@ -130,3 +130,36 @@ def test_the_night_names_what_it_leaves_out(nightly):
     assert f"not saved: server scratch ({scratch.id}): it has jetbridge:backup=false" in output
     assert "not saved: the guest's memory, and data that it has not yet written to disk (of vm)" in output
     assert "memory" in nightly("list", "vm", "--json")["backups"][0]["left_out"][0]
+
+
+def test_an_unchanged_stopped_server_or_detached_volume_counts_as_saved_without_being_read(nightly):
+    running, stopped = nightly.boot("running"), nightly.boot("stopped")
+    nightly.volume("attached", stopped)
+    detached = nightly.volume("detached", running)
+    detached.detach(running).raise_for_status()
+    detached.wait("available")
+    stopped.do("os-stop")
+    nightly.set_up()
+
+    def skipped():
+        return {each["id"] for each in nightly("run", "--json")["results"] if each["unchanged"]}
+
+    assert skipped() == set()
+    nightly.cloud.execute_sql("UPDATE backups SET saved_at = '2020-01-01 00:00:00'")
+    assert skipped() == {stopped.id, detached.id}
+    assert nightly.cloud.sql("SELECT id FROM backups WHERE saved_at < '2021-01-01'") == []
+    assert len(nightly.snapshots(stopped)) == 1
+    stopped.do("os-start")
+    stopped.write("changed")
+    stopped.do("os-stop")
+    assert skipped() == {detached.id}
+    assert nightly.restored(stopped) == "changed"
+
+
+def test_a_mistyped_command_writes_no_file(nightly, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    state = ("--state-dir", nightly.cloud.state)
+    assert "jetbridge backups run" in nightly.jetbridge("backup", "run", *state, code=2)
+    assert not (tmp_path / "run").exists()
+    nightly.jetbridge("backup", "./run", *state)
+    assert (tmp_path / "run").is_file()

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from jetbridge.backup_notes import BackupNotes
 from jetbridge.cli.main import run
 from jetbridge.db.migrations.head import HEAD
 from jetbridge.install.backup_timer import BackupTimer, Schedule
@@ -89,6 +90,14 @@ def test_an_upgrade_backs_up_the_old_schema_and_migrates(tmp_path, database):
     assert str(tmp_path / CONFIG) in [each["path"] for each in manifest["files"]]
     assert not (tmp_path / RECORD).exists()
     assert not list((tmp_path / UNITS).glob("*.bak"))
+
+
+def test_an_upgrade_gives_the_nightly_backup_its_credential(tmp_path, database):
+    timer = BackupTimer(tmp_path)
+    timer.schedule_file.write_text(json.dumps({"repository": "/mnt/backup", "state_dir": str(database.parent)}))
+    assert package(tmp_path, "configure") == 0
+    assert timer.credential_file.stat().st_mode & 0o777 == 0o600
+    assert BackupNotes(database.parent).accepts(timer.credential_file.read_text().strip())
 
 
 def test_a_failed_migration_changes_nothing_and_names_the_way_back(tmp_path, database, capsys):

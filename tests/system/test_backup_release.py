@@ -1,0 +1,31 @@
+"""A nightly backup that an earlier release has set up, run from this repository's history."""
+
+import subprocess
+import sys
+
+import pytest
+
+from tests.system.backups import nightly as nightly
+from tests.system.released_agents import unpack
+
+pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
+
+
+def test_its_schedule_and_repository_keep_working_and_it_can_read_new_backups(nightly, tmp_path_factory):
+    release, guest = unpack("2b609669", tmp_path_factory.mktemp("release")), nightly.boot("vm")
+
+    def earlier(*words):
+        program = [sys.executable, "-c", "from jetbridge.cli.main import main; main()"]
+        return subprocess.check_output([*program, "backups", *words, "--root", nightly.root], cwd=release, text=True)
+
+    login = ("--user", "admin", "--password", "secret")
+    earlier("setup", nightly.location, "--state-dir", nightly.cloud.state, *login)
+    assert not nightly.timer.credential_file.exists()
+    assert "2 saved, 0 failed" in earlier("run", *login)
+    old = nightly.repository.snapshots()
+    guest.write("later")
+
+    assert not any(nightly.night().values())
+    assert nightly.repository.restorable()[:2] == old
+    assert nightly.restored(guest, "--snapshot", old[0].id) == "vm"
+    assert nightly.snapshots(guest)[-1].id[:8] in earlier("list", "vm")
