@@ -10,7 +10,7 @@ ON_BOTH = ("TestOneBoot", "TestPackage", "TestUsedMachine")
 """Each release has its own AppArmor rules for guests, its own package, and its own initramfs and drivers."""
 ON_DEBIAN_12 = (
     *("TestHugePagesAfterAnUpgrade", "TestUpgrade", "TestJoinedHost", "TestRoutedNetwork"),
-    *("TestVolumes", "TestRepairUnderAppArmor", "TestLifetime", "TestIsolation"),
+    *("TestVolumes", "TestRepairUnderAppArmor", "TestLifetime", "TestIsolation", "TestNightlyBackup"),
 )
 """The release run has every other class on Debian 13."""
 
