@@ -70,7 +70,6 @@ class TestNightlyBackup:
         assert guest.virsh("domid") == domain
         assert guest.virsh("domstate").strip() == "running"
         server.assert_confined(guest)
-        assert server.denials() == []
 
     def test_that_backup_is_restored(self, server, guest):
         server.flavor("plain", {}, ram=64)
@@ -82,4 +81,6 @@ class TestNightlyBackup:
             server.shell(f"dd if=/data/volumes/{volume['id']}.raw bs=8 skip={700 << 17} count=1 status=none")
             == "trained\n"
         )
+
+    def test_apparmor_has_denied_nothing(self, server, guest):
         assert server.denials() == []
