@@ -15,7 +15,7 @@ def test_the_fleet_counts_devices_and_filters_hosts(page, demo):
     expect(page.locator(".models li", has_text="Tesla T4")).to_contain_text("11 of 12 free")
     expect(page.locator(".models li", has_text="A40-12Q")).to_contain_text("7 of 8 free")
     expect(page.locator(".models li", has_text="V100")).to_contain_text("1 of 2 free")
-    expect(page.locator(".list li", has_text="h100.x2")).to_contain_text("3 more")
+    expect(page.locator(".list li", has_text="h100.x2")).to_contain_text("7 more")
     expect(page.locator(".list li", has_text="v100.x1")).to_contain_text("1 × Tesla V100")
     expect(page.locator(".list li", has_text="A40-12Q")).to_contain_text("7 more")
     expect(page.locator(".list li", has_text="t4.x6")).to_contain_text("None fit")
