@@ -53,6 +53,7 @@ TUTORIAL = (
     boot("vm"),
 )
 PAGE_SETUP = {
+    "backup-damage.md": ("jetbridge backups setup /mnt/backup/jetbridge", "jetbridge backups run"),
     "recover.md": (
         boot("notes"),
         "jetbridge backups setup /mnt/backup/jetbridge",
@@ -63,7 +64,7 @@ PAGE_SETUP = {
         "systemctl stop jetbridge",
         "jetbridge restore monday.tar.gz --yes --state-dir /var/lib/jetbridge",
         "systemctl start jetbridge",
-    )
+    ),
 }
 """The setup that each page needs in addition to the tutorial."""
 
