@@ -25,6 +25,9 @@ _GUEST_PROFILE = re.compile(r"libvirt-[0-9a-f-]{36}")
 _FIELD = re.compile(r'(\w+)=(?:"([^"]*)"|(\S+))')
 _OPTIONAL_READ_PREFIXES = ("/proc/", "/sys/", "/etc/", "/usr/share/")
 """QEMU's libraries try to read optional files here, and work without them."""
+_SCRATCH_FILE = re.compile(r".*/\.staging-[^/]+/[0-9a-f]{32}")
+"""When one disk's backup job ends, libvirt takes back all disks' scratch files. QEMU then fails to reopen the others
+for reading, and closes them all the same."""
 
 GUEST_RULES = "/etc/apparmor.d/abstractions/libvirt-qemu"
 LOCAL_GUEST_RULES = "/etc/apparmor.d/local/abstractions/libvirt-qemu"
@@ -119,11 +122,16 @@ def parse_denials(lines: Iterable[str]) -> list[Denial]:
         fields = {key: _value(key, text, bare) for key, text, bare in _FIELD.findall(line)}
         denial = Denial(fields.get("profile", ""), fields.get("name", ""), fields.get("denied_mask", ""))
         of_libvirt = denial.in_profile_writer or _GUEST_PROFILE.fullmatch(denial.profile)
-        optional = denial.access == "r" and denial.path.startswith(_OPTIONAL_READ_PREFIXES)
-        if of_libvirt and denial.path.startswith("/") and (not optional or _CPU_MAP.fullmatch(denial.path)):
+        if of_libvirt and denial.path.startswith("/") and not _is_harmless(denial):
             found.pop(denial, None)
             found[denial] = None
     return list(found)[-MAX_DENIALS:]
+
+
+def _is_harmless(denial: Denial) -> bool:
+    if denial.access != "r" or _CPU_MAP.fullmatch(denial.path):
+        return False
+    return denial.path.startswith(_OPTIONAL_READ_PREFIXES) or bool(_SCRATCH_FILE.fullmatch(denial.path))
 
 
 def _value(key: str, text: str, bare: str) -> str:

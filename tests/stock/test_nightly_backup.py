@@ -71,6 +71,13 @@ class TestNightlyBackup:
         assert guest.virsh("domstate").strip() == "running"
         server.assert_confined(guest)
 
+    def test_the_job_leaves_nothing_and_the_next_one_streams_too(self, server, guest):
+        assert "1 saved, 0 failed" in server.shell("jetbridge backups run vm 2>&1")
+        assert "cannot stream the disks" not in server.shell("cat /var/lib/jetbridge/jetbridge.log")
+        name = guest.virsh("domname").strip()
+        assert ".staging-" not in server.shell(f"ls -l /proc/$(cat /run/libvirt/qemu/{name}.pid)/fd")
+        assert server.shell("find /data/volumes /var/lib/jetbridge/instances -name '.staging-*'") == ""
+
     def test_that_backup_is_restored(self, server, guest):
         server.flavor("plain", {}, ram=64)
         restored = json.loads(server.shell("jetbridge backups restore vm --flavor plain --json 2>/dev/null"))
@@ -82,5 +89,6 @@ class TestNightlyBackup:
             == "trained\n"
         )
 
-    def test_apparmor_has_denied_nothing(self, server, guest):
-        assert server.denials() == []
+    def test_apparmor_has_denied_only_the_reopening_of_scratch_files(self, server, guest):
+        assert [line for line in server.denials() if not ("/.staging-" in line and 'denied_mask="r"' in line)] == []
+        assert "host.apparmor" not in server.shell("jetbridge doctor --json 2>/dev/null || true")

@@ -37,6 +37,12 @@ def audit_line(profile, name, mask="r", verdict="DENIED"):
     )
 
 
+def test_a_denied_read_of_a_backups_scratch_file_is_no_finding_but_a_denied_write_is():
+    path = f"/data/volumes/.staging-{UUID}/{UUID.replace('-', '')}"
+    lines = [audit_line(GUEST, f'"{path}"', mask) for mask in ("r", "wr")]
+    assert parse_denials(lines) == [Denial(GUEST, path, "wr")]
+
+
 def test_the_image_is_in_the_running_domain_and_never_in_its_definition(tmp_path):
     image = tmp_path / "image"
     subprocess.run(["qemu-img", "create", "-q", "-f", "qcow2", image, "1M"], check=True)
