@@ -36,3 +36,4 @@ def test_the_service_is_stopped_restored_and_started_while_an_unchanged_guest_ke
     follow(machine, "restored-database", guide=GUIDE)
     assert newer.show()["status"] == "ACTIVE"
     assert unchanged.virsh("domid") == domain_id
+    assert "agree" in machine.shell("jetbridge audit 2>&1")
