@@ -47,6 +47,16 @@ class Origin:
 
 
 @dataclass(frozen=True)
+class DeviceNeed:
+    """What a flavor needs of a host for each device of an alias or a resource class, or else of a device profile."""
+
+    vcpus: int
+    memory_mb: int
+    alias: str | None = None
+    resource_class: str | None = None
+
+
+@dataclass(frozen=True)
 class Constraints:
     """``members`` are the group's other servers. ``hosts`` maps them, and the servers named in hints, to their hosts.
 
@@ -76,7 +86,7 @@ class Constraints:
     origin: Origin = Origin()
     tolerated_platforms: frozenset[HostPlatform] = frozenset()  # on these, unusable GPUs are no reason for a refusal
     failed_hosts: frozenset[str] = frozenset()  # chosen last: a server failed there, and then started elsewhere
-    device_needs: frozenset[tuple[int, int]] = frozenset()  # the vCPUs and MiB that flavors have for each device
+    device_needs: frozenset[DeviceNeed] = frozenset()  # of all flavors; set only for a start without GPUs
 
     @property
     def volume_host(self) -> str | None:

@@ -11,6 +11,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from jetbridge.errors import Invalid
+from jetbridge.model.constraints import DeviceNeed
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint
@@ -74,31 +75,38 @@ def notice(spec: RequestSpec) -> str:
     )
 
 
-def sizes_per_device(flavors: Iterable[Flavor]) -> frozenset[Size]:
+def can_shrink(spec: RequestSpec) -> bool:
+    """Return whether the request has its flavor's size, and may take a small one instead."""
+    return not is_small(spec) and len(choices(spec)) > 1
+
+
+def device_needs(flavors: Iterable[Flavor]) -> frozenset[DeviceNeed]:
     """Return what these flavors need of a host for each of their devices."""
-    counted = ((flavor, _device_count(flavor)) for flavor in flavors)
-    return frozenset(
-        Size(max(flavor.vcpus // count, 1), max(flavor.memory_mb // count, 1)) for flavor, count in counted if count
-    )
+    return frozenset(need for flavor in flavors for need in _needs_of(flavor))
 
 
-def _device_count(flavor: Flavor) -> int:
-    """Return the number of the devices that the flavor has most of. A device profile counts as one."""
+def _needs_of(flavor: Flavor) -> list[DeviceNeed]:
+    """Share the flavor's size among the devices that it has most of. A device profile counts as one."""
     specs = flavor.extra_specs
-    counts = [int("accel:device_profile" in specs)]
-    with suppress(Invalid):  # no server can have such a flavor
-        counts += [count for _, count in parse_alias_term(specs[ALIAS_KEY])] if ALIAS_KEY in specs else []
+    terms: list[tuple[int, dict[str, str]]] = [(1, {})] if "accel:device_profile" in specs else []
+    if ALIAS_KEY in specs:
+        with suppress(Invalid):  # no server can have such a flavor
+            terms += [(count, {"alias": name}) for name, count in parse_alias_term(specs[ALIAS_KEY])]
     for key, value in specs.items():
         if key.startswith("resources") and not key.endswith(_HOST_RESOURCES) and value.isdecimal():
-            counts.append(int(value))
-    return max(counts)
+            terms.append((int(value), {"resource_class": key.rpartition(":")[2]}))
+    most = max((count for count, _ in terms), default=0)
+    if most == 0:
+        return []
+    vcpus, memory_mb = max(flavor.vcpus // most, 1), max(flavor.memory_mb // most, 1)
+    return [DeviceNeed(vcpus, memory_mb, **device) for count, device in terms if count == most]
 
 
-def locks_device(guest: Size, free: Size, free_devices: int, needs: Iterable[Size]) -> bool:
-    """Return whether fewer of a host's free devices could be used beside the guest, with any of these ``needs``."""
+def locks_device(guest: Size, free: Size, free_devices: int, need: DeviceNeed) -> bool:
+    """Return whether fewer of a host's free devices could be used beside the guest."""
     left = Size(free.vcpus - guest.vcpus, free.memory_mb - guest.memory_mb)
 
-    def usable(room: Size, need: Size) -> int:
+    def usable(room: Size) -> int:
         return max(min(free_devices, room.vcpus // need.vcpus, room.memory_mb // need.memory_mb), 0)
 
-    return any(usable(left, need) < usable(free, need) for need in needs)
+    return usable(left) < usable(free)

@@ -40,7 +40,7 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint
 from jetbridge.model.server_group import SAME_HOST_HINT
 from jetbridge.model.share import requested_shares
-from jetbridge.model.small_size import sizes_per_device
+from jetbridge.model.small_size import device_needs
 from jetbridge.model.verdict import Selection
 from jetbridge.placement.client import PlacementClient
 from jetbridge.reasons import Reason
@@ -112,7 +112,7 @@ def with_constraints(conn: Connection, spec: RequestSpec, settings: Settings) ->
         found = replace(found, barriers=move_barriers.from_host(conn, spec.home, utcnow(), down_time, relay))
     if spec.home is not None and spec.footprint is Footprint.WITHOUT_GPUS:
         offered = flavors.find(conn, is_public=None, include_disabled=False)
-        found = replace(found, device_needs=sizes_per_device((*offered, spec.full_flavor)))
+        found = replace(found, device_needs=device_needs((*offered, spec.full_flavor)))
     if failed := host_failures.hosts(conn, utcnow()):
         found = replace(found, failed_hosts=failed)
     return replace(spec, constraints=found)

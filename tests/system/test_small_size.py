@@ -64,6 +64,23 @@ def test_a_flavor_that_leaves_room_for_the_gpu_keeps_its_size(team):
     assert guest.message == ""
 
 
+def test_a_server_leaves_the_memory_of_a_gpu_that_a_smaller_one_has_now(team):
+    guest = team.released(generated := team.generated())
+    colleague = team.run(team.generated(vcpus=2, ram=8192), "bo")
+    guest.do(WITHOUT_GPUS)
+    assert size_of(guest) == SMALL
+    team.remove(colleague)
+    team.run(generated, "bo")
+
+
+@pytest.mark.parametrize("device", [{"pci_passthrough:alias": "10de-20b5:1"}, {"resources:VGPU": "1"}])
+def test_a_flavor_for_a_model_that_the_host_lacks_does_not_count(team, device):
+    guest = team.released(team.generated(vcpus=4, ram=8192))
+    team.flavor(device, ram=64512)
+    assert guest.do(WITHOUT_GPUS) == "ACTIVE"
+    assert size_of(guest) == (4, 8192)
+
+
 @pytest.mark.slow
 def test_a_modest_flavor_leaves_the_memory_of_the_generated_one(team):
     guest, generated = team.released(team.generated(ram=24576)), team.generated()

@@ -4,12 +4,13 @@ from dataclasses import replace
 
 import pytest
 
+from jetbridge.model.constraints import DeviceNeed
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import reduced, restored
 from jetbridge.model.gpu_flavor import HostSize, gpu_flavor
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint
-from jetbridge.model.small_size import Size, choices, locks_device, size_of, sizes_per_device
+from jetbridge.model.small_size import Size, choices, device_needs, locks_device, size_of
 
 
 def start_without_gpus(flavor):
@@ -21,7 +22,7 @@ def start_without_gpus(flavor):
 def test_some_size_fits_beside_the_generated_flavor_without_locking_a_gpu(memory_gb, gpus):
     flavor = gpu_flavor("GPU", (HostSize(16, memory_gb, 1000), gpus))
     smallest = size_of(choices(start_without_gpus(flavor))[-1].flavor)
-    assert not locks_device(smallest, Size(64, memory_gb * 1024 - 512), gpus, sizes_per_device([flavor]))
+    assert not locks_device(smallest, Size(64, memory_gb * 1024 - 512), gpus, *device_needs([flavor]))
 
 
 def test_every_size_restores_the_servers_own_flavor():
@@ -46,18 +47,18 @@ def test_a_flavor_that_is_small_already_has_one_size():
     ],
 )
 def test_a_guest_locks_a_gpu_only_if_that_was_usable(free, devices, locks):
-    assert locks_device(Size(2, 4096), free, devices, [Size(12, 52_224)]) is locks
+    assert locks_device(Size(2, 4096), free, devices, DeviceNeed(12, 52_224)) is locks
 
 
 @pytest.mark.parametrize(
-    ("specs", "sizes"),
+    ("specs", "needs"),
     [
-        ({"pci_passthrough:alias": "GPU:4,NIC:1"}, {(2, 2048)}),
-        ({"resources:VGPU": "1"}, {(8, 8192)}),
-        ({"accel:device_profile": "gpu"}, {(8, 8192)}),
+        ({"pci_passthrough:alias": "GPU:4,NIC:1"}, {DeviceNeed(2, 2048, alias="GPU")}),
+        ({"resources:VGPU": "1"}, {DeviceNeed(8, 8192, resource_class="VGPU")}),
+        ({"accel:device_profile": "gpu"}, {DeviceNeed(8, 8192)}),
         ({"resources:PCPU": "8"}, set()),
         ({"pci_passthrough:alias": "GPU:many"}, set()),
     ],
 )
-def test_a_flavors_size_is_shared_among_its_devices(specs, sizes):
-    assert sizes_per_device([Flavor(1, "f", "f", 8, 8192, 1, extra_specs=specs)]) == sizes
+def test_a_flavors_size_is_shared_among_its_devices(specs, needs):
+    assert device_needs([Flavor(1, "f", "f", 8, 8192, 1, extra_specs=specs)]) == needs

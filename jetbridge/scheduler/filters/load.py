@@ -147,7 +147,7 @@ def active_filters(settings: Settings, installed: Mapping[str, FilterFactory]) -
         implied.append(AvailabilityZoneFilter())
     unlisted = (one for one in implied if one.name not in settings.enabled_filters)
     last = DeviceFilter(), GuestFirmwareFilter(settings.packing_host_numa_cells_allocation_strategy)
-    return (*prefilters(settings), *unlisted, *load_filters(settings, installed), FreeGpuFilter(), *last)
+    return (*prefilters(settings), *unlisted, *load_filters(settings, installed), FreeGpuFilter(settings), *last)
 
 
 def skipped_filters(settings: Settings, installed: Collection[str]) -> list[str]:
