@@ -181,6 +181,8 @@ def _show_plan(client: Client, path: str, as_json: bool) -> dict[str, Any]:
     def action(server: Mapping[str, Any]) -> str:
         if server["destination"] is None:
             return f"cannot move: {server['reason']}"
+        if server.get("is_starting"):
+            return f"moves to {server['destination']}, and its start goes on"
         return (
             f"restarts on {server['destination']}"
             if server["restarts"]

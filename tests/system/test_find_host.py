@@ -32,6 +32,10 @@ def break_hosts(team, **calls):
     team.cloud.reload(machines(*HOSTS, **calls))
 
 
+def as_admin(team):
+    return "--url", team.cloud.url, "--user", "admin", "--password", "secret"
+
+
 def failed_hosts(team):
     return {each["host"]: each["error"] for each in team.ok("GET", "/jetbridge/v1/status")["failed_hosts"]}
 
@@ -70,7 +74,7 @@ def test_status_names_a_failed_host_for_a_day(team, capsys):
     guest = team.released(team.generated())
     break_hosts(team, h1="start_domain")
     guest.do("os-start")
-    assert run(["status", "--url", team.cloud.url, "--user", "admin", "--password", "secret"]) == 0
+    assert run(["status", *as_admin(team)]) == 0
     assert "h1 is chosen last until" in capsys.readouterr().out
     team.cloud.execute_sql("UPDATE host_failures SET failed_at = '2020-01-01 00:00:00.000000'")
     assert failed_hosts(team) == {}
@@ -177,6 +181,15 @@ def test_a_server_that_must_stay_gets_no_larger_disk_on_a_full_host(team):
     assert "cannot move to another host, because its flavor has jetbridge:stay_on_host" in refusal.text
 
 
+def test_the_queue_says_why_a_request_waits_beside_a_free_gpu(team):
+    patient = team.generated(WAIT)
+    team.running(patient, on="h1")
+    team.set_status("h3", "disabled")
+    break_hosts(team, h2="start_domain")
+    server = team.join(patient)
+    assert team.listed()[server]["reason"] == "it cannot use the free devices: it has already failed on their host"
+
+
 def waiting_on_h1(team):
     """Return a server on h1 whose start waits, a later request, and the holders of the other hosts' GPUs."""
     patient = team.generated(WAIT)
@@ -190,8 +203,10 @@ def waiting_on_h1(team):
 
 
 @pytest.mark.slow
-def test_a_drain_moves_a_waiting_server_which_keeps_its_place(team):
+def test_a_drain_moves_a_waiting_server_which_keeps_its_place(team, capsys):
     guest, order, holders = waiting_on_h1(team)
+    assert run(["hosts", "drain", "h1", "--dry-run", *as_admin(team)]) == 0
+    assert "and its start goes on" in capsys.readouterr().out
     assert drain(team, "h1") == {guest.id: ("moved", None)}
     team.wait_queued(guest.id)
     assert list(team.listed()) == order

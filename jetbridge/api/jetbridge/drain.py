@@ -185,6 +185,7 @@ def _move(
         "flavor": server.flavor.name,
         "destination": destination,
         "restarts": destination is not None and server.vm_state is not VmState.STOPPED,
+        "is_starting": destination is not None and server.is_released and server.task_state is not None,
     }
     nics = [nic.id for nic in server.networks]
     return Move(server.uuid, summary, "waiting" if destination else "blocked", reason, spec, nics)

@@ -53,10 +53,12 @@ def reason_of(view: QueueView, server: str, wait: Wait) -> str:
 
 
 def _why_free_devices_are_unusable(view: QueueView, kind: RequestKind) -> str | None:
-    """Return why the server's firmware rules out a host that has its devices free, if there is such a host."""
+    """Return why an earlier failure or the server's firmware rules out a host that has its devices free, if there is such a host."""
     spec, matcher = kind.spec, DeviceMatcher(kind.spec)
     others = (model for name, model in view.models.items() if name not in kind.shape.demands)
-    states = (model.state for model in others if model.host.available and spec.force_host in (None, model.host.name))
+    states = [model.state for model in others if model.host.available and spec.force_host in (None, model.host.name)]
+    if any(state.host in kind.excluded and 0 < matcher.requested <= matcher.matching(state).free for state in states):
+        return "it has already failed on their host"
     for state in {state.fingerprint.devices: state for state in states}.values():
         if 0 < matcher.requested <= matcher.matching(state).free and (refusal := refusal_if_empty(state, spec)):
             return refusal.text

@@ -177,7 +177,7 @@ class StateReader:
         if spec.constraints.hosts:
             spec = replace(spec, constraints=spec.constraints.with_pending(granted))
         shape, refusal = self._shapes.build(key, spec, excluded, self._empty, self._models)
-        return RequestKind.of(spec, shape, refusal, _unplaced_members(conn, spec))
+        return RequestKind.of(spec, shape, refusal, _unplaced_members(conn, spec))._replace(excluded=excluded)
 
     def _reserved_kind(
         self, conn: Connection, reservation: StoredReservation, on_hosts: Mapping[str, Server]

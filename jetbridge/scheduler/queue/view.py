@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from math import inf
@@ -36,6 +36,7 @@ class RequestKind(NamedTuple):
     spec: RequestSpec
     template: Request
     refusal: str | None
+    excluded: Collection[str] = ()  # the hosts on which the request has failed
 
     @classmethod
     def of(

@@ -7,7 +7,7 @@ import { get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { counted, time, words } from "../lib/format.js";
 
-/** @typedef {{id: string, name: string, flavor?: string, kind?: string, size?: number, destination: string | null, restarts?: boolean, reason: string | null}} Move */
+/** @typedef {{id: string, name: string, flavor?: string, kind?: string, size?: number, destination: string | null, restarts?: boolean, is_starting?: boolean, reason: string | null}} Move */
 /** @typedef {Move & {state: string, progress: number | null}} Progress */
 /** @typedef {{running: boolean, cancelled: boolean, started_at: string, servers: Progress[], volumes: Progress[]}} Drain */
 
@@ -99,8 +99,9 @@ export default function drainPage({ params: [host], signal }) {
 const serverLink = (move) => (move.kind ? `${move.name} (${move.kind})` : link(move.name, ["servers", move.id]));
 
 /** @param {Move} move */
-function outlook({ destination, restarts, reason, kind }) {
+function outlook({ destination, restarts, is_starting, reason, kind }) {
   if (!destination) return [badge("Cannot move", "warn"), hint(reason)];
   if (kind) return `Moves to ${destination}`;
+  if (is_starting) return `Moves to ${destination}, and its start goes on`;
   return restarts ? `Restarts on ${destination}` : `Moves to ${destination} and stays off`;
 }
