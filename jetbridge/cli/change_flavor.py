@@ -7,7 +7,6 @@ from urllib.parse import quote
 
 import typer
 
-from jetbridge.cli.failures import CliError
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 from jetbridge.cli.servers import Server
 
@@ -35,17 +34,15 @@ def change_flavor(
       jetbridge start train
     """
     from jetbridge.cli.client import connect
+    from jetbridge.cli.flavors import find_flavor
     from jetbridge.cli.output import cell, print_json
 
     client = connect(url, state_dir, user, password)
     found = client.get(f"/jetbridge/v1/servers/{quote(server, safe='')}")["server"]
-    listed = client.get("/compute/v2.1/flavors?is_public=none")["flavors"]
-    matches = [each for each in listed if each["id"] == flavor] or [each for each in listed if each["name"] == flavor]
-    if not matches:
-        raise CliError(f"there is no flavor {cell(flavor)}. See `openstack flavor list`")
-    action = {"jetbridge:changeFlavor": {"flavorRef": matches[0]["id"]}}
+    new = find_flavor(client, flavor, exit_code=1)
+    action = {"jetbridge:changeFlavor": {"flavorRef": new["id"]}}
     client.post(f"/compute/v2.1/servers/{found['id']}/action", action)
     if as_json:
         print_json(client.get(f"/jetbridge/v1/servers/{found['id']}")["server"])
     else:
-        typer.echo(f"Server {cell(found['name'])} has flavor {cell(matches[0]['name'])} from its next start.")
+        typer.echo(f"Server {cell(found['name'])} has flavor {cell(new['name'])} from its next start.")

@@ -6,10 +6,12 @@ from typing import Annotated, Any
 
 import typer
 
-from jetbridge.cli.client import connect, segment
+from jetbridge.cli.client import Client, connect, segment
+from jetbridge.cli.failures import NOT_FOUND, CliError
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 from jetbridge.cli.output import cell, note, print_json, print_table
 from jetbridge.cli.prompts import confirm
+from jetbridge.reasons import counted
 
 flavor = typer.Typer(
     no_args_is_help=True,
@@ -98,7 +100,7 @@ def rules(
         body = {**values, "existing": existing, "dry_run": dry_run}
         return client.send("PATCH", f"/jetbridge/v1/flavors/{segment(name)}/rules", {}, body)
 
-    result = send(dry_run=True)
+    result = send(dry_run=True) if values or existing else _present_rules(client, name)
     if existing and not as_json:
         _print_servers(result["servers"])
     if (values or existing) and not dry_run:
@@ -110,8 +112,30 @@ def rules(
         return
     listed = ", ".join(f"{rule.replace('_', ' ')} {cell(value or 'none')}" for rule, value in result["rules"].items())
     print(f"Flavor {cell(result['flavor']['name'])} {'would have' if dry_run else 'has'}: {listed}.")
-    if result["differing"]:
+    if result.get("differing"):
         note(f"{result['differing']} of its servers have other limits. --existing changes those too")
+    if "wait" in values:
+        queued = client.get("/jetbridge/v1/queue")["queue"]
+        if waiting := sum(one["flavor"] == result["flavor"]["name"] for one in queued):
+            note(f"the wait stays as it was for {counted(waiting, 'request')} in `jetbridge queue`")
+
+
+def find_flavor(client: Client, key: str, exit_code: int = NOT_FOUND) -> dict[str, str]:
+    """Return the id and the name of the flavor that has this id, or else this name."""
+    listed = client.get("/compute/v2.1/flavors?is_public=none")["flavors"]
+    matches = [each for each in listed if each["id"] == key] or [each for each in listed if each["name"] == key]
+    if not matches:
+        raise CliError(f"there is no flavor {cell(key)}. See `openstack flavor list`", exit_code)
+    return {"id": matches[0]["id"], "name": matches[0]["name"]}
+
+
+def _present_rules(client: Client, name: str) -> dict[str, Any]:
+    """Read a flavor's rules from its keys, which members can see too."""
+    from jetbridge.model.turn_rules import RULES
+
+    found = find_flavor(client, name)
+    specs = client.get(f"/compute/v2.1/flavors/{segment(found['id'])}/os-extra_specs")["extra_specs"]
+    return {"flavor": found, "rules": {rule: specs.get(keys[0]) for rule, keys in RULES.items()}}
 
 
 def _print_servers(servers: list[Any]) -> None:

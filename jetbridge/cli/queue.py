@@ -39,7 +39,7 @@ def queue(
       jetbridge queue --cancel train
     """
     from jetbridge.cli.client import connect, segment
-    from jetbridge.cli.output import print_json, print_table
+    from jetbridge.cli.output import cell, note, print_json, print_table
 
     client = connect(url, state_dir, user, password)
     if cancel is not None:
@@ -71,3 +71,6 @@ def queue(
     ]
     scope = " in your project; other projects' requests are not listed" if reply.get("project_id") else ""
     print_table(COLUMNS, rows, empty=f"no request waits for devices{scope}")
+    for one in found:
+        if one["expected_start"] and one["expires_at"] and one["expires_at"] < one["expected_start"]:
+            note(f"server {cell(one['server_name'])} stops waiting before its turn, unless devices become free early")

@@ -98,8 +98,7 @@ def start(
         action = {"jetbridge:start": {"without_gpus": without_gpus, "stay": stay, "wait": queue}}
     elif stay:
         action = {"jetbridge:startOnHost": {"without_gpus": without_gpus}}
-    result = "runs without its GPUs" if without_gpus else "runs"
-    run_action(connect(url, state_dir, user, password), server, action, result, wait=not no_wait, as_json=as_json)
+    run_action(connect(url, state_dir, user, password), server, action, "runs", wait=not no_wait, as_json=as_json)
 
 
 def unshelve(
@@ -170,6 +169,8 @@ def run_action(
     if as_json:
         print_json(server)
     elif result is not None:
+        if server["vm_state"] == "active" and server.get("footprint") == "without_gpus":
+            result += " without its GPUs"
         typer.echo(f"Server {cell(server['name'])} {result}." if wait else "The request is accepted.")
 
 

@@ -107,7 +107,8 @@ def set_limit(key: str, body: OwnLimit, call: ComputeCall) -> Any:
 
 def _with_own_limit(conn: Connection, server: Server, seconds: int | None, now: datetime) -> Timer | None:
     """Return the server's timer under a new limit. A later deadline than before needs the scheduler, as an extension."""
-    if server.task_state is not None and server.vm_state is not VmState.BUILDING and not server.is_released:
+    has_no_devices = server.vm_state in (VmState.BUILDING, VmState.SHELVED_OFFLOADED) or server.is_released
+    if server.task_state is not None and not has_no_devices:
         raise Conflict(f"Server {server.display_name} is {server.task_state}. Retry when that has ended.")
     if server.host is None or server.footprint is not Footprint.FULL:
         return None
