@@ -25,6 +25,7 @@ MAX_CACHED = 2000
 """The number of states kept for one host. Each takes about a kilobyte."""
 
 NO_DEVICES = "its devices are not free together"
+_FREE_DRIVES = "free drives"
 
 
 @dataclass(frozen=True, eq=False)
@@ -92,10 +93,22 @@ class HostOccupancy:
     def place(self, arrival: Arrival) -> tuple[HostOccupancy, str] | str:
         candidate, own = self._read(arrival)
         if (answer := self._hardware.answers.get(key := (self, candidate, own))) is None:
-            answer = self.without(frozenset(), frozenset([own])) if own else self
-            answer = self._remember(key, answer._place(candidate, own or f"new {self._placed}"))
+            placed = self._replace(candidate, own) if own else self._place(candidate, f"new {self._placed}")
+            answer = self._remember(key, placed)
         assert not isinstance(answer, HostOccupancy)
         return answer
+
+    def _replace(self, candidate: Candidate, own: str) -> tuple[HostOccupancy, str] | str:
+        """Place a server in place of its own tenant. It keeps its drives, so the free ones are hidden meanwhile."""
+        vacated, hardware = self.without(frozenset(), frozenset([own])), self._hardware
+        if not self._tenants[own].kept:
+            return vacated._place(candidate, own)
+        drives = Counter({pool.name: pool.count for pool in hardware.pools if pool.name in hardware.drives})
+        free = drives - sum((each.devices for each in self._tenants.values()), Counter[str]())
+        tenants = {**vacated._tenants, _FREE_DRIVES: Tenant.of(free)}
+        state = vacated._with_devices(vacated.state, set(free), tenants)
+        placed = HostOccupancy(hardware, state, tenants, self._placed)._place(candidate, own)
+        return placed if isinstance(placed, str) else (placed[0]._without(frozenset(), frozenset([_FREE_DRIVES])), own)
 
     def without(self, released: frozenset[str], gone: frozenset[str]) -> HostOccupancy:
         if (answer := self._hardware.answers.get(key := (self, released, gone))) is None:
