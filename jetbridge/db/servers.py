@@ -233,7 +233,10 @@ def counts_by_state(conn: Connection) -> dict[VmState, int]:
 
 def update(conn: Connection, uuid: str, *, now: datetime | None = None, **changes: Unpack[Changes]) -> bool:
     """Update a server's fields other than its states. Return False if it is deleted or missing."""
-    return _change(conn, _UPDATE, {"of": uuid, "updated_at": now or utcnow(), **changes})
+    is_changed = conn.execute(_UPDATE, {"of": uuid, "updated_at": now or utcnow(), **changes}).rowcount == 1
+    if is_changed:
+        _announce_new_name(conn, uuid, changes)
+    return is_changed
 
 
 def transition(
@@ -250,14 +253,15 @@ def transition(
         values["rescue_image"] = None
     if event.power_state is not None:
         values["power_state"] = event.power_state
-    return _change(conn, _update_in_states(tuple(event.vm_states), tuple(event.task_states)), values)
-
-
-def _change(conn: Connection, query: sa.Update, values: Mapping[str, Any]) -> bool:
-    is_changed = conn.execute(query, values).rowcount == 1
-    if is_changed and ("display_name" in values or "hostname" in values):
-        ports.announce_server(conn, values["of"])
+    is_changed = conn.execute(_update_in_states(tuple(event.vm_states), tuple(event.task_states)), values).rowcount == 1
+    if is_changed:
+        _announce_new_name(conn, uuid, values)
     return is_changed
+
+
+def _announce_new_name(conn: Connection, uuid: str, changes: Mapping[str, Any]) -> None:
+    if "display_name" in changes or "hostname" in changes:
+        ports.announce_server(conn, uuid)
 
 
 def place(

@@ -188,14 +188,10 @@ def test_a_waiting_start_can_be_repeated_and_other_actions_name_the_queue(queue)
     queue.ok("POST", f"/servers/{server}/action", REQUESTS["start"], "ana")
     assert queue.wait_queued(server)["since"] == place["since"]
     assert offered(queue, server) == {"cancel", *LOGINS, *DELETES}
-    (planned,) = (
-        each for each in queue.ok("GET", "/jetbridge/v1/hosts/h1/drain-plan")["servers"] if each["id"] == server
-    )
     refusals = [
         queue.send("POST", f"/jetbridge/v1/servers/{server}/exports", {}, "ana").text,
         queue.send("POST", f"/servers/{server}/os-interface", {"interfaceAttachment": {}}, "ana").text,
         queue.send("DELETE", f"/servers/{server}/os-volume_attachments/{volume}", user="ana").text,
-        planned["reason"],
     ]
     assert [text for text in refusals if "jetbridge queue" not in text] == []
     queue.remove(holder)

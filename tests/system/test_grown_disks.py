@@ -171,7 +171,7 @@ def test_space_that_a_reservation_needs_is_not_taken(cloud):
     Guest.boot(cloud, gpus(1), on="h2")
     wanted = {"flavor": flavor(cloud, gpus(1), disk=80), "duration": "1h"}
     booked = post(cloud, "/jetbridge/v1/reservations", {"reservation": wanted})["reservation"]["id"]
-    assert "promised to a reservation" in grow(guest, 30).text
+    assert f"reservation {booked}" in grow(guest, 30).text
     assert grow(guest, 20).status_code == 200
     cloud.client.delete(f"{cloud.url}/jetbridge/v1/reservations/{booked}").raise_for_status()
 

@@ -139,7 +139,7 @@ def test_name_ranges_are_expanded(pattern: str, names: list[str]) -> None:
 def test_every_call_that_can_be_simulated_is_a_connection_method() -> None:
     calls = {name for name in vars(HypervisorConnection) if not name.startswith("_")}
     parts = {"host", "consoles", "dhcp", "disks", "exports", "firmware", "folders", "shares", "tunnels", "volumes"}
-    parts |= {"load", "rescues", "routing"}
+    parts |= {"load", "rescues", "routing", "uploads"}
     lookups = {"domain_by_name", "domain_by_uuid", "domain_snapshots", "guest_cpu_features"}
     assert calls - set(HYPERVISOR_CALLS) == {"close", "subscribe", *parts, *lookups}
     calls_of_parts = {"domain_stats", "fetch_disk", "fetch_volume", "flatten_disk", "grow_disk", "snapshot_disk"}

@@ -12,6 +12,7 @@ ROWS = [
         action(name, WRITE, ok=409)
         for name in ("jetbridge:release", "jetbridge:startWithoutGpus", "jetbridge:startOnHost")
     ),
+    *(action(name, WRITE, {"wait": "1h"}, ok=409) for name in ("jetbridge:start", "jetbridge:unshelve")),
     action("rescue", WRITE),
     action("unrescue", WRITE, ok=409),
     *(action(name, WRITE, {"adminPass": "secret"}) for name in ("changePassword", "jetbridge:rekey")),
