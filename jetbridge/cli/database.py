@@ -116,6 +116,7 @@ def upgrade(
     finally:
         connection.close()
     _restart_outdated_helper(folder)
+    _restart_network_unit(folder)
     if as_json:
         print_json({"database": connection.shown_url, "upgraded": changed})
     else:
@@ -135,6 +136,21 @@ def _restart_outdated_helper(state: Path) -> None:
         note("restarted jetbridge-helper, which ran another version")
     else:
         warn(problem)
+
+
+def _restart_network_unit(state: Path) -> None:
+    """It outlives the service. One of an earlier release loads its own rules again, and leaves guests off a new bridge."""
+    from jetbridge.cli.output import note, warn
+    from jetbridge.install import machine
+    from jetbridge.install.plan import NETWORK_UNIT
+
+    if not (machine.is_running(NETWORK_UNIT) and state.resolve() == machine.state_of_host(Path("/")).resolve()):
+        return
+    if os.geteuid() == 0:
+        machine.systemctl("restart", NETWORK_UNIT)
+        note(f"restarted {NETWORK_UNIT}, so that it runs this version. Guests stay connected")
+    else:
+        warn(f"after an upgrade, run `systemctl restart {NETWORK_UNIT}` before you start the service")
 
 
 @db.command()
