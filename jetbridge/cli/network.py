@@ -12,7 +12,8 @@ from jetbridge.cli.failures import NOT_FOUND, USAGE, CliError
 from jetbridge.cli.network_adoption import adopt
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 from jetbridge.errors import Invalid
-from jetbridge.model.way_out import EVERYTHING, outdated_agents, parse_target
+from jetbridge.model.way_out import LAN, may_include, outdated_agents, parse_target
+from jetbridge.reasons import some
 
 network = typer.Typer(no_args_is_help=True, help="Manage the routed network: floating IPs, and what guests may reach.")
 
@@ -194,7 +195,8 @@ def deny(
     """Remove a destination or a service from what guests may reach.
 
     This also ends open connections. An upgraded installation allows
-    everything, until you deny that.
+    everything, until you deny that. A destination that was allowed for one
+    project stays, unless you name that project.
 
     [bold]Examples[/bold]
 
@@ -205,33 +207,53 @@ def deny(
       jetbridge network deny tcp/2049
     """
     from jetbridge.cli.client import connect
-    from jetbridge.cli.output import cell, warn
 
     noun, wanted = _parse(service, host)
     if privileged_ports:
         wanted["privileged_ports"] = True
     client = connect(url, state_dir, user, password)
-    found = [
-        each
-        for each in client.get(_PATH)[f"{noun}s"]
-        if wanted.items() <= each.items() and project in (None, each["project"], each["project_id"])
-    ]
+    entries = [each for each in client.get(_PATH)[f"{noun}s"] if wanted.items() <= each.items()]
+    if project is not None:
+        found = [each for each in entries if project in (each["project"], each["project_id"])]
+    else:
+        found = [each for each in entries if noun == "allowance" or each["project_id"] is None]
     if not found:
-        raise CliError(
-            f"{service} was not allowed in this way. `jetbridge network show` lists what is. To close a part of an"
-            " entry, allow what guests still need, and then deny the entry",
-            NOT_FOUND,
-        )
+        raise CliError(_why_not_denied(service, project, entries), NOT_FOUND)
     for each in found:
         client.send("DELETE", f"{_PATH}/{noun}s/{each['id']}", {})
         ports = " with privileged ports" if each.get("privileged_ports") else ""
         print(f"Removed {service}{ports} for {each['project'] or 'all projects'} on {each.get('host') or 'all hosts'}.")
     if noun == "destination":
         after = client.get(_PATH)
-        for each in after["destinations"]:
-            if each["target"] == EVERYTHING:
-                warn(f"everything is still allowed for {cell(each['project'] or 'all projects')}")
+        _warn_of_remaining(found[0], after["destinations"])
         _warn_of_outdated_hosts(after)
+
+
+def _why_not_denied(target: str, project: str | None, entries: Sequence[Mapping[str, Any]]) -> str:
+    """``entries`` allow the target, but not for ``project``."""
+    if not entries:
+        return (
+            f"{target} was not allowed in this way. `jetbridge network show` lists what is. To close a part of an"
+            " entry, allow what guests still need, and then deny the entry"
+        )
+    if all(each["project_id"] for each in entries):
+        return f"{target} is allowed only for {some({each['project'] for each in entries})}. Name one with --project"
+    return (
+        f"{target} is allowed for all projects. To close it for {project}, deny it without --project, and allow it"
+        " with --project for each project that needs it"
+    )
+
+
+def _warn_of_remaining(removed: Mapping[str, Any], destinations: Sequence[Mapping[str, Any]]) -> None:
+    from jetbridge.cli.output import cell, warn
+
+    for each in destinations:
+        is_for_others = removed["project_id"] and each["project_id"] not in (None, removed["project_id"])
+        if may_include(each["target"], removed["target"]) and not is_for_others:
+            message = f"{each['target']} is still allowed for {cell(each['project'] or 'all projects')}"
+            if each["target"] == LAN != removed["target"]:
+                message += f", and includes {removed['target']} if that is on a host's LAN"
+            warn(message)
 
 
 def _parse(text: str, host: str | None) -> tuple[str, dict[str, Any]]:

@@ -40,6 +40,17 @@ def is_unrestricted(destinations: Iterable[Destination]) -> bool:
     return any(each.target == EVERYTHING and each.privileged_ports and not each.project_id for each in destinations)
 
 
+def may_include(target: str, other: str) -> bool:
+    """Return whether the target can lead to addresses of the other one. Only hosts know which prefixes are LANs."""
+    if target in (other, EVERYTHING):
+        return True
+    if other in NAMED_TARGETS:
+        return False
+    if target == INTERNET:
+        return not any(map(IPv4Network(other).subnet_of, NOT_INTERNET))
+    return target == LAN or IPv4Network(target).overlaps(IPv4Network(other))
+
+
 def outdated_agents(hosts: Collection[str]) -> str:
     return (
         f"the older agent on {some(hosts, 10)} cannot enforce the way out: guests there reach everything, also from"

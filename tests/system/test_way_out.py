@@ -63,11 +63,33 @@ def test_an_admin_changes_the_way_out_for_all_projects_or_one(team, command):
     assert "192.0.2.50" not in command(cloud, "network show", "bo")
 
     assert "already" in command(cloud, "network allow internet", code=1)
-    assert "allow what guests still need" in command(cloud, "network deny internet --project vision", code=NOT_FOUND)
+    assert "allow what guests still need" in command(cloud, "network deny 203.0.113.7", code=NOT_FOUND)
     command(cloud, "network deny internet --privileged-ports", code=NOT_FOUND)
     assert "--host is for a service" in command(cloud, "network allow lan --host h1", code=USAGE)
-    command(cloud, "network deny 192.0.2.50")
+    command(cloud, "network deny 192.0.2.50 --project vision")
     assert on_host(cloud, port.host).way_out == (Passage("internet"),)
+
+
+def test_a_project_keeps_its_destination_when_that_is_denied_for_all(team, command):
+    cloud = team.cloud
+    assert "deny it without --project" in command(cloud, "network deny lan --project vision", code=NOT_FOUND)
+    command(cloud, "network allow lan --project vision")
+    assert "lan is still allowed for vision" in command(cloud, "network deny lan")
+    assert "lan vision" in command(cloud, "network show")
+    assert "only for vision. Name one with --project" in command(cloud, "network deny lan", code=NOT_FOUND)
+    assert "still allowed" not in command(cloud, "network deny lan --project vision")
+
+
+def test_deny_names_the_entries_that_still_lead_to_the_address(team, command):
+    cloud = team.cloud
+    for target in ("10.8.0.0/24", "10.9.0.0/24", "10.8.0.5", "203.0.113.7"):
+        command(cloud, f"network allow {target}")
+    output = command(cloud, "network deny 10.8.0.5")
+    assert "10.8.0.0/24 is still allowed for all projects" in output
+    assert "includes 10.8.0.5/32 if that is on a host's LAN" in output
+    assert "10.9.0.0" not in output
+    assert "internet" not in output
+    assert "internet is still allowed" in command(cloud, "network deny 203.0.113.7")
 
 
 def test_a_destination_that_would_not_be_honoured_is_refused(team):
