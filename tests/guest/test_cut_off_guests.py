@@ -244,3 +244,10 @@ def test_the_probe_names_a_link_that_has_shrunk(lab):
     lab.outside.sh("ip link set host2 mtu 1400")
     fault = "host2 (192.0.2.2) gets small packets, but not the tunnel's 1500 bytes"
     assert failed_steps(lab.hosts[0]) == {"other hosts": fault}
+
+
+def test_the_probe_names_a_broken_tunnel_whose_session_has_not_expired(lab):
+    host, other = lab.hosts
+    assert failed_steps(host) == {}
+    other.sh("iptables -I INPUT -p udp -j DROP")
+    assert "answers pings, but not WireGuard" in failed_steps(host)["other hosts"]

@@ -10,7 +10,8 @@ import os
 import socket
 import struct
 import threading
-from collections.abc import Callable, Iterator, Sequence
+import time
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import replace
@@ -32,6 +33,7 @@ _DNS_QUERY = struct.pack("!6H", 1, 0, 1, 0, 0, 0) + b"\x07version\x04bind\x00" +
 """Asks for the server's version, without recursion, so no other server is involved."""
 _DHCP_INFORM = bytes((99, 130, 83, 99, 53, 1, 8, 255))
 """The options of a request that needs no reservation, and makes no lease."""
+_TUNNEL_SECONDS = wireguard.ACKNOWLEDGE_SECONDS + 5
 
 
 def with_scratch_ports(state: NetworkState) -> tuple[NetworkState, Sequence[LocalPort]]:
@@ -119,15 +121,35 @@ def host_steps(state: NetworkState) -> list[ProbeStep]:
     sessions, limits = wireguard.read().peers, path_mtu.limits(state)
     needed = mtu + wireguard.OVERHEAD
     replies = echo.answered([(address, size) for address in limits for size in (echo.SMALL, needed)])
-    faults = []
+    faults, silent = [], _silent_peers(state, sessions)
     for host, peer in state.peers.items():
         session = sessions.get(peer.key)
         address = session.address if session and session.address in limits else peer.address
         answers_pings = (address, echo.SMALL) in replies
-        if session is None or not session.is_connected:
+        if session is None or not session.is_connected or peer.key in silent:
             detail = f"answers pings, but not WireGuard on UDP port {peer.port}" if answers_pings else "does not answer"
             faults.append(f"{host} ({address or 'no address'}) {detail}")
         elif answers_pings and (address, needed) not in replies:
             faults.append(f"{host} ({address}) gets small packets, but not the tunnel's {needed} bytes")
     working = f"WireGuard has a session with each, and an MTU of {mtu}"
     return [ProbeStep("other hosts", not faults, some(faults) or working)]
+
+
+def _silent_peers(state: NetworkState, sessions: Mapping[str, wireguard.LivePeer]) -> set[str]:
+    """Return the keys of the peers that acknowledge no packet. Their sessions outlast a broken path by minutes.
+
+    The tunnel takes only packets for a peer's guests. The peer discards these, because they come from no guest.
+    """
+    guests = {key: min(each.addresses) for key, each in sessions.items() if each.is_connected and each.addresses}
+    deadline = time.monotonic() + _TUNNEL_SECONDS
+    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as channel:
+        channel.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, WIREGUARD.encode())
+        while guests and time.monotonic() < deadline:
+            for prefix in guests.values():
+                with suppress(OSError):
+                    channel.sendto(b"", (prefix.removesuffix("/32"), 9))
+            time.sleep(0.5)
+            for key, now in wireguard.read().peers.items():
+                if key in guests and now.received_bytes != sessions[key].received_bytes:
+                    del guests[key]
+    return set(guests)

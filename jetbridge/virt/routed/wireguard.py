@@ -22,6 +22,8 @@ KEEPALIVE_SECONDS = 25
 """Both ends keep sending, which opens stateful firewalls and NAT, and shows whether the other end answers."""
 SESSION_SECONDS = 180
 """A working session has a new handshake within this time."""
+ACKNOWLEDGE_SECONDS = 10
+"""A peer that has received data, and has none to send, sends a keepalive after this time."""
 _PEERS_PER_COMMAND = 50
 
 
@@ -30,6 +32,7 @@ class LivePeer:
     endpoint: str
     addresses: frozenset[str]
     is_connected: bool
+    received_bytes: int
 
     @property
     def address(self) -> str:
@@ -48,9 +51,12 @@ def read() -> LiveDevice:
     (private_key, _, port, _), *rows = (line.split("\t") for line in run("wg", "show", WIREGUARD, "dump").splitlines())
     peers = {
         key: LivePeer(
-            endpoint, frozenset(allowed.split(",")) - {"(none)"}, time.time() - int(handshake) < SESSION_SECONDS
+            endpoint,
+            frozenset(allowed.split(",")) - {"(none)"},
+            time.time() - int(handshake) < SESSION_SECONDS,
+            int(received),
         )
-        for key, _, endpoint, allowed, handshake, *_ in rows
+        for key, _, endpoint, allowed, handshake, received, *_ in rows
     }
     return LiveDevice(private_key, int(port), peers)
 
