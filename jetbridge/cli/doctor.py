@@ -71,9 +71,11 @@ def doctor(
     """
     if host is None:
         from jetbridge.diagnose.doctor import examine
+        from jetbridge.diagnose.platform import unchecked
         from jetbridge.diagnose.services import certificate_findings, helper_findings
         from jetbridge.install.machine import helper_problem
         from jetbridge.virt.folders import GuestFolders
+        from jetbridge.virt.routed.store import FOLDER as NETWORK_FOLDER
 
         folder = _state_folder(state_dir)
         files = _files(config_file)
@@ -84,6 +86,8 @@ def doctor(
             raise CliError("this machine runs no guests ([hosts]controller_only). Check a host with --host NAME")
         link_check = _check_joined(machine, files, folder)
         machine.findings += helper_findings(machine.name, helper_problem(folder))
+        if os.geteuid() and NETWORK_FOLDER.is_dir():
+            unchecked(machine, "the guests' network", "run `sudo jetbridge doctor`, or add --host NAME")
         guests = GuestFolders(PosixPath(folder, "instances"), machine.name)
         result = examine(machine, probe, guests if state_dir or folder.is_dir() else None)
         result["checks"] = {**result["checks"], **link_check}
@@ -98,7 +102,8 @@ def doctor(
         from jetbridge.diagnose.networks import probe_findings
 
         result["checks"] |= {f"Probe {step.name}": step.result for step in steps}
-        result["findings"] += [each.to_message() for each in probe_findings(result["host"], steps)]
+        known = [each["code"] for each in result["findings"]]
+        result["findings"] += [each.to_message() for each in probe_findings(result["host"], steps, known)]
     findings = [Finding.from_message(each) for each in result["findings"]]
     if as_json:
         print_json(result)

@@ -59,11 +59,14 @@ def network_findings(host: str, problems: Iterable[NetworkProblem]) -> Iterator[
         yield Finding(each.code, _SEVERITIES.get(each.code, WARNING), host, each.cause, each.fix)
 
 
-def probe_findings(host: str, steps: Iterable[ProbeStep]) -> Iterator[Finding]:
+def probe_findings(host: str, steps: Iterable[ProbeStep], known: Iterable[str] = ()) -> Iterator[Finding]:
+    """``known`` has the codes of the host's other findings."""
+    first = some({code for code in known if code in CUTTING_OFF})
     for step in steps:
         if not step.passed:
             cause = f"the step {step.name} fails: {step.result}"
-            yield Finding("network.probe", ERROR, host, cause, _PROBE_FIXES.get(step.name, _INPUT_FIX))
+            fix = f"mend {first} first, and probe again" if first else _PROBE_FIXES.get(step.name, _INPUT_FIX)
+            yield Finding("network.probe", ERROR, host, cause, fix)
 
 
 def sync_findings(host: str, problem: str | None) -> Iterator[Finding]:

@@ -35,7 +35,7 @@ from jetbridge.virt.routed.commands import find, run
 from jetbridge.virt.routed.lan import Device, Lan
 from jetbridge.virt.routed.names import Names
 from jetbridge.virt.routed.path_mtu import PathMtus
-from jetbridge.virt.routed.problems import JOURNAL, find_problems
+from jetbridge.virt.routed.problems import RESTART, find_problems
 from jetbridge.virt.routed.ruleset import Ruleset, Surroundings
 from jetbridge.virt.routed.store import Store
 from jetbridge.virt.routed.validation import require_free, validate
@@ -244,7 +244,7 @@ class Keeper:
             floating = _floating_devices(state.local, lan)
             if _loaded_marker() != _marker(state, _surroundings(floating, lan)):
                 cause = "the routed network's nftables tables are missing or outdated"
-                found.append(NetworkProblem("network.rules", cause, JOURNAL))
+                found.append(NetworkProblem("network.rules", cause, RESTART))
             found += self.names.problems(state, lan)
             return [*found, *find_problems(state, lan), *way_out_problems.problems(state.local, floating, lan)]
 

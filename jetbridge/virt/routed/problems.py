@@ -21,6 +21,7 @@ from jetbridge.virt.routed.lan import Lan
 
 UNIT = "jetbridge-network.service"
 JOURNAL = "see `journalctl -u jetbridge-network -u jetbridge-helper`"
+RESTART = f"run `systemctl restart {UNIT}`, which an upgrade with pip needs, and {JOURNAL}"
 _INTERNET = "198.51.100.1"
 """Stands for any address behind the default route. It is only looked up."""
 _OWN_TABLE = "jetbridge"
@@ -41,7 +42,7 @@ def find_problems(state: NetworkState, lan: Lan) -> Iterator[NetworkProblem]:
         fix = f"run `jetbridge files {UNIT} > /etc/systemd/system/{UNIT}` and `systemctl enable --now {UNIT}`"
         yield NetworkProblem("network.unit", cause, fix)
     if fault := _bridge_fault(local, lan):
-        yield NetworkProblem("network.bridge", fault, f"Jetbridge mends this within a minute. If it lasts, {JOURNAL}")
+        yield NetworkProblem("network.bridge", fault, f"Jetbridge mends this within a minute. If it lasts, {RESTART}")
         return  # routes and rules cannot be judged without it
     yield from _route_problems(state, lan)
     yield from _firewall_problems(state, lan)
