@@ -18,11 +18,12 @@ from jetbridge import archive
 from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call
 from jetbridge.api.jetbridge.exports import connect
-from jetbridge.api.jetbridge.uploaded_disks import Upload, damaged
+from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, Upload, damaged
 from jetbridge.db import compute_nodes, imported_images, request_specs, volume_space
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.image import Image
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.space import GIB
 from jetbridge.model.upload import IDLE_SECONDS, Receipt, UploadedDisk
@@ -156,6 +157,33 @@ class HostUpload(Upload):
 
     def _ask(self, host: str, method: str, payload: Payload) -> Payload:
         return self._call.services.bus.call(self._call.context, "compute", method, payload, source=SOURCE, server=host)
+
+
+class VolumesToHost(HostUpload):
+    """Sends only the volumes to their host. The server's own disks become ``images``, by the name of their file."""
+
+    def __init__(self, call: Call, targets: Mapping[str, Target], images: Mapping[str, Image]) -> None:
+        super().__init__(call, targets)
+        self._own_disks = ImageUpload(call, images)
+
+    def hand_over(self, conn: Connection, new_server: str | None = None) -> None:
+        super().hand_over(conn, new_server)
+        self._own_disks.hand_over(conn, new_server)
+
+    def guest_source(self, manifest: archive.Manifest) -> dict[str, Any]:
+        return self._own_disks.guest_source(manifest)
+
+    def discard(self) -> None:
+        super().discard()
+        self._own_disks.discard()
+
+    def _store(self, member: archive.Member, data: Iterable[bytes]) -> None:
+        super()._store(member, data)
+        self._own_disks._store(member, data)
+
+    def _renew(self) -> None:
+        super()._renew()
+        self._own_disks._renew()
 
 
 def _send(host: socket.socket, data: Iterable[bytes]) -> None:

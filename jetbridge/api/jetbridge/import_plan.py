@@ -54,6 +54,7 @@ class ImportOptions:
     shares: Sequence[str] = ()
     security_groups: Sequence[str] = ()
     to_host: bool = False  # the disks skip the image store
+    origin: str | None = None  # the ID of the saved server, in a restore
 
 
 @dataclass(frozen=True)
@@ -68,6 +69,7 @@ class ImportPlan:
     hardware_version: int
     security_groups: tuple[str, ...] | None  # ids; None: the default
     warnings: tuple[str, ...]
+    origin_image: str | None = None  # the ID of an existing image that becomes the server's
 
     @property
     def copied(self) -> dict[str, str]:
@@ -87,19 +89,22 @@ class ImportPlan:
         return self._completed(replace(planned, volumes=volumes, imported=self.copied))
 
     def for_upload(self, call: Call, upload: dict[str, str] | None) -> server_create.Plan:
-        """Return the plan of a server whose own disks are in ``upload``, and whose volumes exist under the images' IDs.
+        """Return the plan of a server whose volumes exist under the images' IDs.
 
-        The server's image is never stored, so the server is like one whose image has been deleted.
+        Its own disks are in ``upload``, or else images. With an upload but no ``origin_image``, it is like a server
+        whose image has been deleted.
         """
         mappings = [
             each.model_copy(update={"source_type": "volume"}) for each in self.body.server.block_device_mapping_v2 or ()
         ]
         server = self.body.server.model_copy(update={"block_device_mapping_v2": mappings})
         image = None
-        if disk := self.manifest.file("base") or self.manifest.file("root"):
+        if upload and (disk := self.manifest.file("base") or self.manifest.file("root")):
             image = replace(self.images[disk.name], status=ImageStatus.ACTIVE, virtual_size=disk.virtual_size or None)
         planned = server_create.plan(call, self.body.model_copy(update={"server": server}), self.flavor, image)
-        return self._completed(replace(planned, imported={}, upload=upload))
+        if self.origin_image is not None:  # the properties stay those that the guest needs
+            planned = replace(planned, image=replace(planned.image, id=self.origin_image))
+        return self._completed(replace(planned, imported={} if upload else self.copied, upload=upload))
 
     def _completed(self, planned: server_create.Plan) -> server_create.Plan:
         if self.security_groups is not None:

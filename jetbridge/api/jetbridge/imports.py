@@ -18,11 +18,11 @@ from jetbridge.api.agents import send_operations
 from jetbridge.api.call import Call, ComputeCall, takes_place_in
 from jetbridge.api.compute import server_create
 from jetbridge.api.compute.flavor_request import request_for
-from jetbridge.api.fields import Name
-from jetbridge.api.jetbridge import import_plan, volume_imports
+from jetbridge.api.fields import Name, Uuid
+from jetbridge.api.jetbridge import import_plan, restored_image, volume_imports
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.diagnosis import try_schedule
-from jetbridge.api.jetbridge.host_upload import HostUpload, choose_host, guest_targets, volume_target
+from jetbridge.api.jetbridge.host_upload import HostUpload, VolumesToHost, choose_host, guest_targets, volume_target
 from jetbridge.api.jetbridge.import_plan import ImportOptions, ImportPlan
 from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, Upload, in_thread
@@ -64,14 +64,18 @@ async def create(
     user: Name | None = None,
     share: Annotated[list[str], Query(max_length=limits.SHARES.maximum)] = [],  # noqa: B006
     restore: bool = False,
+    origin: Uuid | None = None,
 ) -> Any:
     """Import a server. With ``check``, only validate: the body then needs just the start of the file.
 
     With ``restore``, which is for admins, the disks go straight to a host, and the limits of images do not apply.
+    ``origin`` is then the ID of the saved server. The new server gets its image, or else one of the root disk.
     """
+    if origin and not restore:
+        raise Invalid("origin is only for a restore. Leave it out, or add restore=true.")
     if restore:
         call.require("jetbridge:backups:restore")
-    options = ImportOptions(name, flavor, network, key_name, share, security_group, to_host=restore)
+    options = ImportOptions(name, flavor, network, key_name, share, security_group, to_host=restore, origin=origin)
     call = replace(_for_project(call, names, project, user), version=MAXIMUM)
     return {"import": await in_thread(call, request, partial(_import, call, options, check))}
 
@@ -109,7 +113,7 @@ def _import(call: Call, options: ImportOptions, only_check: bool, body: Iterable
         return volume_imports.create(call, reader, options, only_check)
     plan = import_plan.plan(call, reader.manifest, options)
     _require_capacity(call, plan)
-    upload, host = _plan_upload(call, plan, options)
+    plan, upload, host = _plan_upload(call, plan, options)
     warnings = [*plan.warnings, *_name_clashes(call, plan)]
     server = None
     if not only_check:
@@ -165,20 +169,29 @@ def _require_capacity(call: Call, plan: ImportPlan) -> None:
             )
 
 
-def _plan_upload(call: Call, plan: ImportPlan, options: ImportOptions) -> tuple[Upload, str | None]:
-    """Return the upload, and its host if it needs no images. Refuse it if it would not fit now."""
+def _plan_upload(call: Call, plan: ImportPlan, options: ImportOptions) -> tuple[ImportPlan, Upload, str | None]:
+    """Return the final plan, the upload, and its host unless all disks become images. Refuse it if it would not fit."""
     manifest = plan.manifest
     if options.to_host:
         sizes = {each: each.volume.size_gb for each in manifest.files if each.volume}
         host = choose_host(call, request_for(call, plan.flavor), sum(sizes.values()), call.context.project)
-        targets = guest_targets(manifest, plan.flavor, host)
-        targets |= {each.name: volume_target(each, host, plan.images[each.name].id, sizes[each]) for each in sizes}
-        if (upload := HostUpload(call, targets)).is_supported():
-            return upload, host
+        own = guest_targets(manifest, plan.flavor, host)
+        volumes = {each.name: volume_target(each, host, plan.images[each.name].id, sizes[each]) for each in sizes}
+        if (upload := HostUpload(call, own | volumes)).is_supported():
+            if options.origin is None or manifest.file("root") is None:
+                return plan, upload, host
+            if image_id := restored_image.of_origin(call, plan, options.origin):
+                return replace(plan, origin_image=image_id), upload, host
+            if reason := restored_image.why_not_stored(
+                call, plan, [each for each in manifest.files if each.name in own]
+            ):
+                warning = f"The server gets no image, so name one for a rescue or a rebuild. {reason}"
+                return replace(plan, warnings=(*plan.warnings, warning)), upload, host
+            return plan, VolumesToHost(call, volumes, {name: plan.images[name] for name in own}), host
     with call.services.database.read() as conn:
         size = sum(each.size for each in manifest.files if each.name in plan.images)
         require_space(image_allowance(conn, call.context.project), size)
-    return ImageUpload(call, plan.images), None
+    return plan, ImageUpload(call, plan.images), None
 
 
 def _receive(call: Call, plan: ImportPlan, reader: archive.Reader, upload: Upload, host: str | None) -> Server:

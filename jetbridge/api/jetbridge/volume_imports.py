@@ -26,7 +26,7 @@ def create(call: Call, reader: archive.Reader, options: ImportOptions, only_chec
     call.require("volume:create")
     (member,) = reader.manifest.files
     assert member.volume is not None
-    if any(value for key, value in vars(options).items() if key not in ("name", "to_host")):
+    if any(value for key, value in vars(options).items() if key not in ("name", "to_host", "origin")):
         raise Invalid("The file holds only a volume. Leave out all options but --name and --project.")
     try:
         name = _NAME.validate_python(options.name or member.volume.name)

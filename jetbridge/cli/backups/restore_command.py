@@ -105,7 +105,7 @@ def _restore_one(
         raise CliError("the control plane is restored only with --all, on a new installation", USAGE)
     owner = {} if "project" in options else {"project": chosen.tags["project_id"], "user": chosen.tags["user_id"]}
     note(f"restoring the backup of {chosen.time.astimezone():%Y-%m-%d %H:%M}")
-    client, options = site.connect(), {**owner, **options, "restore": "true"}
+    client, options = site.connect(), {**owner, **options, "restore": "true", "origin": chosen.subject}
     with source.reading(chosen) as chunks:
         check_import(client, options, head := b"".join(islice(chunks, 2)))  # long enough for any manifest
         send_import(client, options, chosen.stored_size, chain([head], chunks), as_json=as_json)
