@@ -270,7 +270,7 @@ def installed_service_advice(url: str, root: Path = Path("/")) -> str | None:
         return None
     for unit in ("jetbridge", "jetbridge-api"):
         if (root / UNITS / f"{unit}.service").exists():
-            return f"see `systemctl status {unit}`. If that runs on another address, give --url"
+            return f"see `systemctl status {unit}`. If that runs on another address, correct it in clouds.yaml"
     if (root / UNITS / HOST_UNIT).exists():
         return "this machine is a host without an API. Run the command on the controller, or `jetbridge login` first"
     return None

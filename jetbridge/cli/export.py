@@ -159,12 +159,12 @@ def send_import(
         return
     if is_volume:
         print(f"Volume {cell(result['name'])} ({result['id']}) is {result['status']}.")
-        return
-    print(f"Server {result['name']} ({result['id']}) of flavor {result['flavor']} is {result['status']}.")
-    if result["status"] == "BUILD":
-        note("It waits for devices. See `jetbridge queue`.")
-    _print_left_out(result["left_out"])
-    for warning in result["warnings"]:
+    else:
+        print(f"Server {result['name']} ({result['id']}) of flavor {result['flavor']} is {result['status']}.")
+        if result["status"] == "BUILD":
+            note("It waits for devices. See `jetbridge queue`.")
+        _print_left_out(result["left_out"])
+    for warning in result.get("warnings", ()):
         warn(cell(warning))
 
 

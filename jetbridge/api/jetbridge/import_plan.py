@@ -19,7 +19,8 @@ from jetbridge.api.fields import Description
 from jetbridge.api.jetbridge.diagnosis import find_flavor
 from jetbridge.api.validation import describe_validation, shorten
 from jetbridge.archive import FIRMWARE_FILES, ExportedFlavor, Manifest, Member
-from jetbridge.db import flavors
+from jetbridge.db import flavors, servers, volume_lists
+from jetbridge.db.volume_lists import VolumeFilter
 from jetbridge.errors import Invalid, NotFound, NotSupported
 from jetbridge.extra_specs.cpus import cpu_topology
 from jetbridge.extra_specs.image_properties import BOOT_PROPERTIES, effective_properties
@@ -171,6 +172,21 @@ def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
         _groups(call, manifest, options, networks),
         warnings,
     )
+
+
+def name_clashes(call: Call, server: str | None, volumes: Sequence[str | None]) -> list[str]:
+    """Warn of the names that the project uses already. Clients refuse a name that two objects have."""
+    project = call.context.project
+    with call.services.database.read() as conn:
+        clashes = [("server", server)] if server and servers.by_name(conn, server, project_id=project) else []
+        for name in dict.fromkeys(volumes):
+            if name and volume_lists.count(conn, VolumeFilter(False, {"project_id": project, "name": name})):
+                clashes.append(("volume", name))
+    return [
+        f"Another {noun} is also named {shared!r}, so commands need their IDs. Rename one with"
+        f" `openstack {noun} set --name NAME ID`."
+        for noun, shared in clashes
+    ]
 
 
 def _guest_properties(manifest: Manifest, flavor: Flavor) -> tuple[dict[str, str], tuple[str, ...]]:

@@ -29,9 +29,8 @@ from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, Upload, in_threa
 from jetbridge.api.microversions import MAXIMUM
 from jetbridge.api.policy import needs
 from jetbridge.config.volume_options import uses_cinder
-from jetbridge.db import servers, shelved_firmware, volume_lists
+from jetbridge.db import shelved_firmware
 from jetbridge.db.connection import Connection
-from jetbridge.db.volume_lists import VolumeFilter
 from jetbridge.errors import Conflict, Invalid
 from jetbridge.findings import ERROR
 from jetbridge.model.server import Server
@@ -114,7 +113,8 @@ def _import(call: Call, options: ImportOptions, only_check: bool, body: Iterable
     plan = import_plan.plan(call, reader.manifest, options)
     _require_capacity(call, plan)
     plan, upload, host = _plan_upload(call, plan, options)
-    warnings = [*plan.warnings, *_name_clashes(call, plan)]
+    volume_names = [each.volume.name for each in plan.manifest.files if each.volume]
+    warnings = [*plan.warnings, *import_plan.name_clashes(call, plan.body.server.name, volume_names)]
     server = None
     if not only_check:
         server = _receive(call, plan, reader, upload, host)
@@ -125,30 +125,11 @@ def _import(call: Call, options: ImportOptions, only_check: bool, body: Iterable
         "flavor": plan.flavor.name,
         "may_wait": wait_seconds(plan.flavor) > 0,
         "networks": plan.networks,
-        "volumes": [each.volume.name for each in plan.manifest.files if each.volume],
+        "volumes": volume_names,
         "exported_at": plan.manifest.created_at,
         "left_out": plan.manifest.left_out,
         "warnings": warnings,
     }
-
-
-def _name_clashes(call: Call, plan: ImportPlan) -> list[str]:
-    """Warn of the names that the project uses already. Clients refuse a name that two objects have."""
-    project, name = call.context.project, plan.body.server.name
-    names = dict.fromkeys(each.volume.name for each in plan.manifest.files if each.volume and each.volume.name)
-    with call.services.database.read() as conn:
-        clashes = [("server", name)] if servers.by_name(conn, name, project_id=project) else []
-        taken = {
-            each
-            for each in names
-            if volume_lists.count(conn, VolumeFilter(False, {"project_id": project, "name": each}))
-        }
-    clashes += [("volume", each) for each in names if each in taken]
-    return [
-        f"Another {noun} is also named {shared!r}, so commands need their IDs. Rename one with"
-        f" `openstack {noun} set --name NAME ID`."
-        for noun, shared in clashes
-    ]
 
 
 def _require_capacity(call: Call, plan: ImportPlan) -> None:

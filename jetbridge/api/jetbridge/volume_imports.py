@@ -11,7 +11,7 @@ from jetbridge import archive
 from jetbridge.api.call import Call
 from jetbridge.api.fields import Description
 from jetbridge.api.jetbridge.host_upload import HostUpload, choose_host, volume_target
-from jetbridge.api.jetbridge.import_plan import ImportOptions
+from jetbridge.api.jetbridge.import_plan import ImportOptions, name_clashes
 from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, Upload, temporary_image
 from jetbridge.errors import Conflict, Invalid
 from jetbridge.model.firmware import recorded, with_property
@@ -34,7 +34,14 @@ def create(call: Call, reader: archive.Reader, options: ImportOptions, only_chec
         raise Invalid("The volume's name is too long or has control characters. Give another with --name.") from None
     with call.services.database.read() as conn:  # before the upload, which may take hours
         volume_quotas.admit_new(conn, call.services.settings, call.context.project, [member.volume.size_gb])
-    result = {"kind": "volume", "id": None, "name": name, "exported_at": reader.manifest.created_at}
+    warnings = name_clashes(call, None, [name])
+    result = {
+        "kind": "volume",
+        "id": None,
+        "name": name,
+        "exported_at": reader.manifest.created_at,
+        "warnings": warnings,
+    }
     if only_check:
         return result
     firmware = with_property({}, recorded(reader.manifest.properties))

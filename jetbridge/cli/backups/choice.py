@@ -28,10 +28,18 @@ def named(snapshots: Sequence[Snapshot], key: str) -> list[Snapshot]:
         each.subject for each in snapshots if key == (each.tags.get("name") or each.tags["kind"])
     }
     if len(subjects) > 1:
-        raise CliError(f"several have the name {key!r}: use one of the IDs {', '.join(sorted(subjects))}", USAGE)
+        newest = {each.subject: each for each in snapshots if each.subject in subjects}.values()
+        choices = ", ".join(map(_with_origin, sorted(newest, key=lambda each: each.time, reverse=True)))
+        raise CliError(f"several have the name {key!r}: use one of the IDs {choices}", USAGE)
     if not subjects:
         raise CliError(_why_none(snapshots, key), NOT_FOUND)
     return [each for each in snapshots if each.subject in subjects]
+
+
+def _with_origin(snapshot: Snapshot) -> str:
+    project = cell(snapshot.tags.get("project_name") or snapshot.tags.get("project_id"))
+    when = f"{snapshot.time.astimezone():%Y-%m-%d %H:%M}"
+    return f"{snapshot.subject} ({snapshot.tags['kind']} of project {project}, last saved {when})"
 
 
 def _why_none(snapshots: Sequence[Snapshot], key: str) -> str:
@@ -40,6 +48,8 @@ def _why_none(snapshots: Sequence[Snapshot], key: str) -> str:
             return f"{key} has no backup of its own. It is in the backups of server {each.subject}"
         if key in (each.id, each.id[:8]):
             return f"{key} is a snapshot. Name what it holds: jetbridge backups restore {each.subject} --snapshot {key}"
+    if key.endswith(".tar.gz"):
+        return f"{cell(key)} has no backup. If it is a file of `jetbridge backup`, add --all"
     return (
         f"{cell(key)} has no backup. `jetbridge backups list` shows the names and IDs. An attached volume is in the"
         " backups of its server"

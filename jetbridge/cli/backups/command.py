@@ -153,7 +153,17 @@ def setup(
         typer.echo(
             "No timer was started, because systemd does not run here. Schedule `jetbridge backups run` yourself."
         )
+    typer.echo(_retention(schedule))
     typer.echo(f"Copy {timer.password_file} to a safe place on another machine. Without it, no backup can be read.")
+
+
+def _retention(schedule: Schedule) -> str:
+    if not schedule.prune:
+        return "The night removes no old backups. `jetbridge backups prune` does."
+    return (
+        f"It keeps {schedule.keep_daily} daily, {schedule.keep_weekly} weekly and {schedule.keep_monthly} monthly"
+        " backups, and the last two days."
+    )
 
 
 def _check_site(site: Site, schedule: Schedule) -> list[str]:
