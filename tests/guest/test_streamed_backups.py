@@ -4,6 +4,7 @@ import base64
 import os
 import subprocess
 from contextlib import ExitStack, contextmanager
+from uuid import uuid4
 
 import httpx
 import pytest
@@ -180,6 +181,21 @@ def test_a_restore_leaves_nothing_after_a_full_disk_or_a_kill(cloud, guest):
     assert (copy.wait_stable(), guest.wait_stable()) == ("ACTIVE", "ACTIVE")
     assert_holds(volume_file(cloud, Volume.of(copy)[0]), 1)
     run("qemu-img", "compare", "--force-share", copy.disk, guest.disk)
+
+
+@pytest.mark.parametrize("is_known", [True, False], ids=["the saved server's image", "an image of its disk"])
+def test_a_restored_server_has_an_image_to_be_rebuilt_from(cloud, guest, is_known):
+    with download(guest) as response:
+        content = response.read()
+    response = restore_as_new(cloud, content, origin=guest.id if is_known else str(uuid4()))
+    copy = Guest(cloud, response.raise_for_status().json()["import"]["id"])
+    assert copy.wait_stable() == "ACTIVE"
+    assert_holds(volume_file(cloud, Volume.of(copy)[0]), 1)
+    run("qemu-img", "compare", "--force-share", copy.disk, guest.disk)
+    image = cloud.show(copy.id)["image"]["id"]
+    assert (image == cloud.show(guest.id)["image"]["id"]) == is_known
+    assert copy.do("rebuild", {"imageRef": image}) == "ACTIVE"
+    cloud.client.delete(f"/servers/{copy.id}").raise_for_status()
 
 
 def test_a_stopped_guest_gives_the_same_files_as_a_running_one(cloud, guest):
