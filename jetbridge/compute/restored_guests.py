@@ -82,6 +82,8 @@ class RestoreReport:
         view = store.view(host)
         if is_first:
             lost_disks.require_report(host)
+            if record_volumes(host, view):  # a noted change marks the definition as stale, which would hide them
+                view = store.view(host)
             view = replace(view, busy=frozenset())  # the cancelled operations may still be correcting Placement
             _record_noted_changes(host, view, due)
         found = _changes(host, view)
