@@ -32,14 +32,19 @@ from jetbridge.volume.slots import record_attached
 logger = logging.getLogger(__name__)
 
 
-def record_volumes(host: AgentHost, view: HostView) -> bool:
-    """Record the free local volumes that the guests have. Return whether there were any."""
+def record_volumes(host: AgentHost, view: HostView, *, also_released: bool = False) -> bool:
+    """Record the free local volumes that the guests have. Return whether there were any.
+
+    A stale definition may still have a volume that was detached while the host was down. A released server's is always
+    stale, so it counts only with ``also_released``, right after a restore.
+    """
     with host.database.read() as conn:
         free = volumes.unattached_on(conn, host.name) if view.servers and used_devices.was_ever_restored(conn) else ()
     found = False
     for claim, info in _idle_guests(view) if free else ():
         uuid = claim.server.uuid
-        if claim.server.stale_definition and info.state not in RUNNING:  # as after a detach while the host was down
+        is_stale = claim.server.stale_definition and info.state not in RUNNING
+        if is_stale and not (also_released and claim.server.is_released):
             continue
         with host.locks.try_hold(uuid) as is_idle, suppress(DomainNotFound, GuestXmlInvalid):
             slots = slots_of(host.connection.domain_xml(info.name)) if is_idle and not store.is_busy(host, uuid) else {}
@@ -82,7 +87,7 @@ class RestoreReport:
         view = store.view(host)
         if is_first:
             lost_disks.require_report(host)
-            if record_volumes(host, view):  # a noted change marks the definition as stale, which would hide them
+            if record_volumes(host, view, also_released=True):
                 view = store.view(host)
             view = replace(view, busy=frozenset())  # the cancelled operations may still be correcting Placement
             _record_noted_changes(host, view, due)

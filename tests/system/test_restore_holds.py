@@ -163,13 +163,12 @@ def test_a_volume_is_detached_from_a_host_that_is_forced_down_and_keeps_its_file
     check_agreement(cloud)
 
 
-def test_a_stopped_server_keeps_both_a_volume_and_a_hardware_version_from_after_the_backup(launch):
+def test_a_released_server_keeps_a_volume_from_after_the_backup(launch):
     cloud = launch(hosts(1))
-    guest, volume = Guest.boot(cloud, {}), Volume.create(cloud)
+    guest, volume = Guest.boot(cloud, GPU | RELEASE), Volume.create(cloud)
     guest.do("os-stop")
     with forgotten(cloud):
-        cloud.act(guest.id, "jetbridge:upgradeHardware", {"version": 1})
         volume.attach(guest)
-        cloud.update_resources("h1")
     assert [each["id"] for each in cloud.show(guest.id)["os-extended-volumes:volumes_attached"]] == [volume.id]
+    assert guest.do("os-start") == "ACTIVE"
     check_attachments(cloud)
