@@ -85,6 +85,10 @@ class Host(Namespace):
             mkdir -p {LIBVIRT_STATUS.parent}; touch {LIBVIRT_STATUS}"""
         )
 
+    def problems(self) -> dict[str, str]:
+        """Return the cause for each code. No libvirt runs a dnsmasq here, so that problem is left out."""
+        return {each.code: each.cause for each in self.call(self.keeper.problems) if each.code != "network.dnsmasq"}
+
     def apply(self, update: NetworkUpdate) -> bool:
         return self.call(self.keeper.apply, from_json(NetworkUpdate, json.loads(json.dumps(to_json(update)))))
 

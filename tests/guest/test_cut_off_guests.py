@@ -46,16 +46,6 @@ def is_connected(lab):
     return reaches(lab.near, NETWORK.gateway, lab.beside.address, lab.far.address, OUTSIDE)
 
 
-def causes(host):
-    """These hosts run no DNS or DHCP server."""
-    found = host.call(host.keeper.problems)
-    return {
-        each.code: each.cause
-        for each in found
-        if each.code not in ("network.names", "network.dnsmasq", "network.way-out")
-    }
-
-
 def failed_steps(host):
     steps = host.call(host.keeper.probe)
     return {step.name: step.result for step in steps if not step.passed and step.name not in ("DHCP", "DNS")}
@@ -87,9 +77,9 @@ def test_doctor_names_each_damage_to_our_own_parts_and_mends_nothing(lab):
     host = lab.hosts[0]
     for damage, cause in damages(lab).items():
         host.sh(damage)
-        assert cause in " ".join(causes(host).values()), damage
+        assert cause in " ".join(host.problems().values()), damage
         assert not is_connected(lab), damage
-        until(lambda: host.call(host.keeper.restore) or not causes(host), 20, 0.5)
+        until(lambda: host.call(host.keeper.restore) or not host.problems(), 20, 0.5)
 
 
 @pytest.mark.ci
@@ -98,7 +88,7 @@ def test_the_network_unit_mends_our_own_parts(lab):
     with network_unit(host):
         for damage in damages(lab):
             host.sh(damage)
-            until(lambda: is_connected(lab) and not causes(host), 30, 0.2)
+            until(lambda: is_connected(lab) and not host.problems(), 30, 0.2)
     assert "isolated on" in host.sh(f"bridge -details link show dev {lab.near.tap}")
 
 
@@ -150,7 +140,7 @@ def test_the_operators_rules_are_named_and_left_alone(lab, damage, code, cause, 
     host.sh(damage)
     host.call(host.keeper.restore)
     assert not is_connected(lab)
-    assert cause in causes(host)[code]
+    assert cause in host.problems()[code]
     assert failed_steps(host).keys() == steps
 
 
@@ -161,7 +151,7 @@ def test_a_firewall_that_lets_the_bridge_pass_is_no_problem_and_the_probe_leaves
     before = host.sh(listing)
     assert failed_steps(host) == {}
     assert host.sh(listing) == before
-    assert causes(host) == {}
+    assert host.problems() == {}
     assert is_connected(lab)
 
 

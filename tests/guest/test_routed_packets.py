@@ -22,7 +22,6 @@ from jetbridge.model.host_network import BRIDGE, WIREGUARD
 from jetbridge.model.routed import HostAllowance, RoutedPort, RoutedState
 from jetbridge.model.security_group import Rule, SecurityGroup, default_group_id, initial_rules
 from jetbridge.model.way_out import DEFAULT_DESTINATIONS, Destination
-from jetbridge.virt.routed.keeper import Keeper
 from lab.routed_hosts import NETWORK, Namespace, site
 from tests.guest.installed import until
 
@@ -581,14 +580,10 @@ def test_a_new_installation_has_no_way_into_a_vpn_and_an_upgraded_one_is_named(l
     lab.enforce(replace(lab.state, destinations=(*DEFAULT_DESTINATIONS, everything)))
     traffic.check([nas := replace(nas, source_port=702), *closed], [tcp(lab.a1, LINK_LOCAL)])
     assert traffic.seen_port[nas] == 702
-    assert f"{VPN} through vpn0" in causes(host)["network.way-out"]
+    assert f"{VPN} through vpn0" in host.problems()["network.way-out"]
     lab.enforce(lab.state)
     traffic.check_open(traffic.connections, [])
-    assert "network.way-out" not in causes(host)
-
-
-def causes(host):
-    return {each.code: each.cause for each in host.call(host.keeper.problems)}
+    assert "network.way-out" not in host.problems()
 
 
 def test_a_vpn_for_all_traffic_is_closed_and_named(lab, traffic):
@@ -597,7 +592,7 @@ def test_a_vpn_for_all_traffic_is_closed_and_named(lab, traffic):
     host.sh("ip route add 0.0.0.0/1 via 10.9.1.1; ip route add 128.0.0.0/1 via 10.9.1.1")
     host.call(host.keeper.restore)
     traffic.check([tcp(lab.a1, OUTSIDE)], [tcp(lab.a1, PUBLIC)])
-    assert "leads through vpn0" in causes(host)["network.uplink"]
+    assert "leads through vpn0" in host.problems()["network.uplink"]
 
 
 def test_a_floating_ip_on_a_second_nic_is_named_until_the_clients_have_a_route(lab, traffic):
@@ -610,10 +605,10 @@ def test_a_floating_ip_on_a_second_nic_is_named_until_the_clients_have_a_route(l
     lab.enforce(with_floating_ip(lab.state, lab.a1, address))
     distant = Flow(router, address, "tcp", 80, client)
     traffic.check([tcp(router, address, 80)], [distant])
-    assert f"{address} works only within the LAN of eth1" in causes(host)["network.floating-route"]
+    assert f"{address} works only within the LAN of eth1" in host.problems()["network.floating-route"]
     host.sh("ip route add 10.61.0.0/24 via 10.60.0.200 dev eth1")
     traffic.check([distant])
-    assert "network.floating-route" not in causes(host)
+    assert "network.floating-route" not in host.problems()
 
 
 def test_a_broadcast_dhcp_reply_reaches_only_its_client(lab, traffic):
@@ -688,7 +683,7 @@ def test_a_running_guest_that_the_database_has_forgotten_keeps_only_its_way_out(
 def test_a_host_refuses_a_subnet_that_it_uses_and_reports_what_is_missing(lab, traffic):
     first, second = lab.hosts
     traffic.check([tcp(lab.a1, lab.a3)])
-    assert first.call(first.keeper.problems) == []
+    assert first.problems() == {}
     first.sh("ip route add 10.99.0.0/24 via 192.0.2.200")
     update = lab.planner.update(first.name, 8773, None)
     with pytest.raises(HypervisorError, match=r"10\.99\.0\.0/16 overlaps this host's route to 10\.99\.0\.0/24"):
@@ -697,7 +692,7 @@ def test_a_host_refuses_a_subnet_that_it_uses_and_reports_what_is_missing(lab, t
         first.apply(replace(update, local=replace(update.local, cidr="10.98.0.0/16", ports=()), directory={}))
     silent = replace(lab.peers[second.name], key="A" * 43 + "=", address="192.0.2.77")
     lab.enforce(with_floating_ip(lab.state, lab.a1, "198.51.100.5"), {**lab.peers, "host3": silent})
-    found = {each.code: each.cause for each in first.call(first.keeper.problems)}
+    found = first.problems()
     assert found.keys() == {"network.floating-ip", "network.peer"}
     assert "with host3 (192.0.2.77:8773)," in found["network.peer"]
     traffic.check([tcp(lab.a1, OUTSIDE), tcp(lab.a1, lab.a3)])
@@ -728,7 +723,7 @@ def test_the_network_unit_restores_everything_after_a_boot_and_a_flush(lab, traf
             traffic.check(allowed)
             for damage in ("flush ruleset", "flush table bridge jetbridge", f"flush ruleset\n{stale}"):
                 host.sh(f"nft -f - <<'END'\n{damage}\nEND")
-                until(lambda: not host.call(Keeper().problems), 10, 0.2)
+                until(lambda: not host.problems(), 30, 0.2)
                 traffic.check(allowed, [tcp(lab.b1, lab.a1), tcp(lab.b1, host), tcp(lab.b1, lab.hosts[1])])
             check_no_spoofing(lab, traffic)
         finally:
