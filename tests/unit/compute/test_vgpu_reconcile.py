@@ -235,6 +235,26 @@ def test_an_unassigned_vgpu_is_not_removed_while_a_foreign_guest_uses_it(
     assert (recorded_vgpus(without), active_mdevs(without)) == ((), {})
 
 
+def test_a_vgpu_whose_guest_ends_during_reconciliation_stays_available(
+    bench: MakeBench, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    host = bench(devices=[MDEV_CARD], settings=settings("nvidia-222"))
+    server, [assigned] = boot(host, ONE_VGPU)
+    start_foreign_guest(host, assigned)
+    read = simulated(host).domain_xml
+
+    def read_and_end_guest(name: str) -> str:
+        xml = read(name)
+        simulated(host).destroy_domain(name)
+        simulated(host).undefine_domain(name)
+        delete(host, server)
+        return xml
+
+    monkeypatch.setattr(simulated(host), "domain_xml", read_and_end_guest)
+    reconcile_vgpus(host.host, host.node_id)
+    assert [(vgpu.server, vgpu.state) for vgpu in recorded_vgpus(host)] == [(None, State.READY)]
+
+
 def test_a_vgpu_used_by_a_foreign_guest_is_not_assigned_until_released(
     bench: MakeBench, caplog: pytest.LogCaptureFixture
 ) -> None:

@@ -46,6 +46,8 @@ def reconcile_vgpus(host: AgentHost, node_id: int) -> bool:
     _free_orphans(host, node_id, recorded, holders)
     with host.database.read() as conn:
         recorded = vgpus.of_node(conn, node_id)
+    if any(vgpu.server is None and vgpu.state is not State.HELD and vgpu.held_as in holders for vgpu in recorded):
+        holders = holders_of(host, host.connection.domains())  # its server may have been released since the first look
     for vgpu in recorded:
         try:
             if vgpu.server is None:
