@@ -88,7 +88,9 @@ _COMMAND = rf"({'|'.join(COMMANDS)}) ([0-9a-f-]{{36}})"
 _SUGGESTION = re.compile(rf"{_COMMAND}(?:` and then `{_COMMAND})?")
 BAD_ARGUMENTS = {
     "resize": re.compile("No valid host|Quota exceeded|would not fit on any host|time limit|drive"),
-    "change-flavor": re.compile("could never start|Quota exceeded|no space for the disks|gave the server a drive"),
+    "change-flavor": re.compile(
+        "could never start|Quota exceeded|no space for the disks|promised to|gave the server a drive"
+    ),
     "replace-devices": re.compile("healthy"),
     "grow-disk": re.compile("no space for a root disk|promised to|could not be grown yet"),
     "change-shares": re.compile("project has no share"),

@@ -17,8 +17,10 @@ REVIEWS = (11, 11)
 """The seconds that may pass before the queue must have acted. It reviews its plan every ten."""
 HAND_OVER = (*REVIEWS, 110)
 
-EXPECTED_FAILURES = re.compile("No valid host|cancelled|none became available|was deleted|restored|promised to")
-"""Why an operation may fail although nothing is broken."""
+EXPECTED_FAILURES = re.compile(
+    "No valid host|cancelled|none became available|was deleted|restored|promised to|that address now holds nothing"
+)
+"""Why an operation may fail although nothing is broken. A repair takes an added card out, even if a server has it."""
 HOST_IS_DOWN = re.compile("on a host that is down|is not running, or not connected")
 
 _PREEMPTIONS = """
