@@ -6,9 +6,9 @@ no server has it.
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections import Counter, defaultdict
+from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from jetbridge.db import claims, cleanings, compute_nodes, holders, kinds, pci_devices, used_devices
@@ -47,6 +47,69 @@ class HostModel:
     occupancy: HostOccupancy
 
 
+@dataclass
+class _Unavailable:
+    """Counts the devices that are not free, by pool. ``held`` has them for each live claim.
+
+    A device is ``blocked`` by another use of its card.
+    """
+
+    held: dict[str | None, Counter[str]]
+    cleaning: Counter[str] = field(default_factory=Counter)
+    withheld: Counter[str] = field(default_factory=Counter)
+    blocked: Counter[str] = field(default_factory=Counter)
+
+    def add_pci_devices(self, devices: Sequence[PciDevice], names: Mapping[Hashable, str]) -> None:
+        for device in devices:
+            name = names[pool_key(device)]
+            if device.problem is not None or device.condition is Condition.LOST:
+                self.withheld[name] += 1  # it will not be offered again when its server ends
+            elif device.owned:
+                self.held.get(device.claim_uuid, self.cleaning)[name] += 1
+            elif device.condition is Condition.ACCELERATOR:
+                self.blocked[name] += 1
+            elif device.condition not in (Condition.OK, Condition.CLEANING):
+                self.withheld[name] += 1
+            elif _awaits_cleaning(device):
+                self.cleaning[name] += 1
+
+    def add_cards(self, conn: Connection, node: int, cards: Mapping[str, DeviceInventory], live: list[Claim]) -> None:
+        """Add the vGPUs and accelerators."""
+        not_free = Counter({name: card.total - card.free for name, card in cards.items()})
+        for claim in sorted(live, key=lambda claim: claim.role is not Role.CURRENT):
+            self.held[claim.uuid].update(_claimed_card_pools(claim.spec, cards, not_free))
+        if not not_free.total():
+            return
+        being_cleaned = _cleaning_by_card(conn, node)
+        for name, card in cards.items():
+            self.cleaning[name] = min(not_free[name], being_cleaned[card.kind, card.name])
+            others = self.withheld if card.withheld else self.blocked
+            others[name] = not_free[name] - self.cleaning[name]
+
+    def withhold_stuck(self, card_of: Mapping[str, str], stuck: Collection[str]) -> None:
+        for name in [name for name in self.cleaning if card_of[name] in stuck]:
+            self.withheld[name] += self.cleaning.pop(name)
+
+    def block_busy_units(self, card_of: Mapping[str, str], pci: Collection[str], units: set[str]) -> None:
+        """After a restore, a free function counts as used. It is not cleaned while a server has another of its unit."""
+        busy_units = {card_of[name] for by_pool in self.held.values() for name in +by_pool} & units
+        for name in [name for name in +self.cleaning if name in pci and card_of[name] in busy_units]:
+            self.blocked[name] += self.cleaning.pop(name)
+
+    def withhold_blocked(self, card_of: Mapping[str, str]) -> None:
+        """Withhold the blocked devices, except those that come back when another use of their card ends."""
+        in_use = {name for by_pool in (self.cleaning, *self.held.values()) for name in +by_pool}
+        for name, count in self.blocked.items():
+            if not any(card_of[other] == card_of[name] for other in in_use - {name}):
+                self.withheld[name] += count
+
+    def cleaning_of_cards(self, card_of: Mapping[str, str]) -> dict[str, Counter[str]]:
+        by_card: dict[str, Counter[str]] = defaultdict(Counter)
+        for name, count in (+self.cleaning).items():
+            by_card[card_of[name]][name] = count
+        return dict(sorted(by_card.items()))
+
+
 def read_host(conn: Connection, state: HostState) -> HostModel:
     """Read a host in the snapshot that ``state`` came from."""
     node = state.compute_node_id
@@ -57,80 +120,42 @@ def read_host(conn: Connection, state: HostState) -> HostModel:
     )
     pci = {f"pci {number}": pool for number, pool in enumerate(installed)}
     cards = {f"{each.kind} {each.name} {each.resource_class}": each for each in state.inventories}
-
-    held: dict[str | None, Counter[str]] = {claim.uuid: Counter() for claim in live}
-    cleaning, withheld = Counter[str](), Counter[str]()
     names = {pool_key(pool): name for name, pool in pci.items()}
-    blocked = Counter[str]()  # by an accelerator of the same card
-    for device in devices:
-        name = names[pool_key(device)]
-        if device.problem is not None or device.condition is Condition.LOST:
-            withheld[name] += 1  # it will not be offered again when its server ends
-        elif device.owned:
-            held.get(device.claim_uuid, cleaning)[name] += 1
-        elif device.condition is Condition.ACCELERATOR:
-            blocked[name] += 1
-        elif device.condition not in (Condition.OK, Condition.CLEANING):
-            withheld[name] += 1
-        elif _awaits_cleaning(device):
-            cleaning[name] += 1
-
-    not_free = Counter({name: card.total - card.free for name, card in cards.items()})
-    for claim in sorted(live, key=lambda claim: claim.role is not Role.CURRENT):
-        held[claim.uuid].update(_claimed_card_pools(claim.spec, cards, not_free))
-    if not_free.total():
-        being_cleaned = _cleaning_by_card(conn, node)
-        for name, card in cards.items():
-            cleaning[name] = min(not_free[name], being_cleaned[card.kind, card.name])
-            (withheld if card.withheld else blocked)[name] = not_free[name] - cleaning[name]
-
     units = {pool.address: pool.wiring.unit for pool in pci.values() if pool.wiring and pool.wiring.unit}
     card_of = _physical_cards(pci, cards, units)
-    began, stuck = _cleaning_times(conn, node, units) if +cleaning else ({}, set())
-    for name in [name for name in cleaning if card_of[name] in stuck]:
-        withheld[name] += cleaning.pop(name)
-    # After a restore, a free function counts as used. It is not cleaned while a server has another one of its unit.
-    busy_units = {card_of[name] for by_pool in held.values() for name in +by_pool} & set(units.values())
-    for name in [name for name in +cleaning if name in pci and card_of[name] in busy_units]:
-        blocked[name] += cleaning.pop(name)
 
-    # A device that only another use of its card blocks comes back when that use ends.
-    in_use = {name for by_pool in (cleaning, *held.values()) for name in +by_pool}
-    for name, count in blocked.items():
-        if not any(card_of[other] == card_of[name] for other in in_use - {name}):
-            withheld[name] += count
+    unavailable = _Unavailable({claim.uuid: Counter() for claim in live})
+    unavailable.add_pci_devices(devices, names)
+    unavailable.add_cards(conn, node, cards, live)
+    began, stuck = _cleaning_times(conn, node, units) if +unavailable.cleaning else ({}, set())
+    unavailable.withhold_stuck(card_of, stuck)
+    unavailable.block_busy_units(card_of, pci, set(units.values()))
+    unavailable.withhold_blocked(card_of)
+
     sizes = {name: pool.count for name, pool in pci.items()} | {name: card.total for name, card in cards.items()}
-    pools = [Pool(name, card_of[name], size, withheld[name]) for name, size in sizes.items()]
-    available = state.enabled and state.alive and state.reported
-    current = {claim.server.uuid: claim for claim in live if claim.role is Role.CURRENT}
-    in_cleaning = [
-        (
-            f"cleaning of {each} on {state.host}",
-            each,
-            Counter({name: cleaning[name] for name in +cleaning if card_of[name] == each}),
-        )
-        for each in sorted({card_of[name] for name in +cleaning})
-    ]
-    cleaned = {name: (Demand(_needs(on_card)), began.get(each)) for name, each, on_card in in_cleaning}
+    pools = [Pool(name, card_of[name], size, unavailable.withheld[name]) for name, size in sizes.items()]
     empty = _empty_state(conn, state, installed)
     hardware = Hardware(empty, pools, pci, cards, tenants.drive_pools(conn, node, devices, names, cards))
-    present = tenants.of_claims(conn, hardware, live, devices, held)
-    present |= {name: Tenant.of(on_card) for name, _, on_card in in_cleaning}
+    present = tenants.of_claims(conn, hardware, live, devices, unavailable.held)
+    cleaning = {}
+    for card, by_pool in unavailable.cleaning_of_cards(card_of).items():
+        holder = f"cleaning of {card} on {state.host}"
+        cleaning[holder] = Demand(_needs(by_pool)), began.get(card)
+        present[holder] = Tenant.of(by_pool)
+
     occupancy = HostOccupancy(hardware, replace(state, io_ops=empty.io_ops), present)
+    available = state.enabled and state.alive and state.reported
     capacity = _capacity(state, has_devices=bool(pools))
-    return HostModel(
-        state,
-        empty,
-        Host(state.host, tuple(pools), capacity, available, not state.alive, occupancy),
-        pci,
-        cards,
-        [
-            (claim, Demand(_needs(held[claim.uuid]), _claimed_amounts(claim, current.get(claim.server.uuid))))
-            for claim in live
-        ],
-        cleaned,
-        occupancy,
-    )
+    host = Host(state.host, tuple(pools), capacity, available, not state.alive, occupancy)
+    return HostModel(state, empty, host, pci, cards, _claim_demands(live, unavailable.held), cleaning, occupancy)
+
+
+def _claim_demands(live: list[Claim], held: Mapping[str | None, Counter[str]]) -> list[tuple[Claim, Demand]]:
+    current = {claim.server.uuid: claim for claim in live if claim.role is Role.CURRENT}
+    return [
+        (claim, Demand(_needs(held[claim.uuid]), _claimed_amounts(claim, current.get(claim.server.uuid))))
+        for claim in live
+    ]
 
 
 def _cleaning_times(conn: Connection, node: int, units: Mapping[str, str]) -> tuple[dict[str, datetime], set[str]]:
