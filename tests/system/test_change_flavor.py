@@ -145,7 +145,7 @@ def test_the_pci_window_follows_the_number_of_gpus(launch):
         guest.do("os-start")
         windows += [each.window_kib >> 20 for each in parse_domain(guest.xml).controllers if each.window_kib]
         guest.do("os-stop")
-    assert windows == [2048, 256]
+    assert windows == [4096, 512]  # each card's second BAR doubles the 128 GiB of its first
 
 
 @pytest.mark.slow
