@@ -239,6 +239,7 @@ def _print_one(view: Mapping[str, Any], as_json: bool) -> None:
         return
     fields = {
         **{name: view[name] or None for name in ("id", "name")},
+        **({"for server": view["server"]["name"]} if view.get("server") else {}),
         "flavor": view["flavor"]["name"],
         **{name: view[name] for name in ("count", "start", "end")},
         **{

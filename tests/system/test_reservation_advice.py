@@ -56,6 +56,12 @@ def test_a_reservation_for_a_running_server_warns_that_it_does_not_keep_it_runni
     assert "does not keep it running" in capsys.readouterr().err
 
 
+def test_a_reservation_names_the_server_that_it_was_made_for(lab, capsys):
+    server = lab.run(lab.flavor(gpus(1) | limit("1h")))
+    assert lab.command("create", "--server", server, "--start", "+3h", "--duration", "1h") == 0
+    assert "for server" in capsys.readouterr().out
+
+
 def test_audit_names_the_host_whose_card_puts_a_reservation_at_risk(lab):
     lab.reserve(lab.flavor(gpus(1)))
     lab.set_device("h1", 1, "disable")

@@ -335,6 +335,7 @@ def _views(call: Call, conn: Connection, found: Sequence[Reservation]) -> list[d
     now, ids = utcnow(), {each.id for each in found}
     chains = {server: each.chain for server, each in reservation_members.read(conn, now).items() if ids & {*each.chain}}
     members = [each for each in servers.get_many(conn, chains).values() if evictions.holds_resources(each)]
+    made_for = servers.get_many(conn, [each.server for each in found if each.server])
 
     def named(servers: Iterable[Server]) -> list[dict[str, str]]:
         return [{"id": each.uuid, "name": each.display_name} for each in servers]
@@ -346,6 +347,7 @@ def _views(call: Call, conn: Connection, found: Sequence[Reservation]) -> list[d
             "project_id": each.project,
             "user_id": each.user,
             "flavor": {"id": each.flavor, "name": each.spec.flavor.name},
+            "server": named([made_for[each.server]])[0] if each.server in made_for else None,
             "count": each.count,
             "start": timestamp(each.start),
             "end": timestamp(each.end),
