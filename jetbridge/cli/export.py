@@ -163,7 +163,7 @@ def send_import(
         print(f"Server {result['name']} ({result['id']}) of flavor {result['flavor']} is {result['status']}.")
         if result["status"] == "BUILD":
             note("It waits for devices. See `jetbridge queue`.")
-        _print_left_out(result["left_out"])
+        _print_left_out(result["left_out"], "backup" if options.get("restore") else "export")
     for warning in result.get("warnings", ()):
         warn(cell(warning))
 
@@ -298,8 +298,8 @@ def _tee(chunks: Iterable[bytes], target: BinaryIO) -> Iterator[bytes]:
         yield chunk
 
 
-def _print_left_out(left_out: Iterable[str]) -> None:
+def _print_left_out(left_out: Iterable[str], source: str = "export") -> None:
     from jetbridge.cli.output import cell, note
 
     for each in left_out:
-        note(f"Not in the export: {cell(each)}")
+        note(f"Not in the {source}: {cell(each)}")

@@ -190,7 +190,10 @@ def _backups(report: Report) -> Lines:
         names = ", ".join(map(label, overdue)) + (f" and {others} more" if others else "")
         yield f"backups  none {recent}: {names}. See `journalctl -u jetbridge-backup`", "red"
     for each in backups["failed"]["first"]:
-        yield f"backups  the last one of {label(each)} failed: {cell(each['error'])}", "yellow"
+        if each["error"] != backups.get("night_error"):
+            yield f"backups  the last one of {label(each)} failed: {cell(each['error'])}", "yellow"
+    if error := backups.get("night_error"):
+        yield f"backups  {cell(error)}", "yellow"
     repository = backups.get("repository", {})
     if damage := repository.get("damage"):
         yield f"backups  {cell(damage)}", "red"

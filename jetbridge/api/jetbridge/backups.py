@@ -186,6 +186,7 @@ def summary(conn: Connection, notes: BackupNotes | None = None) -> dict[str, Any
         "opted_out": len(found or ()) - len(due),
         "overdue": _some(overdue),
         "failed": _some(failed),
+        "night_error": notes.failure() if found and notes else None,
         "repository": vars(repository_state(conn)),
     }
 
