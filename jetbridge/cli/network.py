@@ -284,7 +284,10 @@ def _service(text: str) -> dict[str, Any]:
     match = re.fullmatch(r"(tcp|udp)/([0-9]{1,5})(?:-([0-9]{1,5}))?", text.lower())
     if match is None:
         raise CliError(f"{text!r} is not a service. Write tcp/PORT, udp/PORT or tcp/FIRST-LAST", USAGE)
-    return {"protocol": match[1], "port_min": int(match[2]), "port_max": int(match[3] or match[2])}
+    first, last = int(match[2]), int(match[3] or match[2])
+    if not 1 <= first <= last <= 65535:
+        raise CliError(f"{text!r} is not a service. Write ports from 1 to 65535, the lower one first", USAGE)
+    return {"protocol": match[1], "port_min": first, "port_max": last}
 
 
 def _span(first: object, last: object) -> str:

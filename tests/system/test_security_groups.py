@@ -207,6 +207,7 @@ def test_an_admin_offers_addresses_and_allows_host_services(team, capsys):
     assert "already" in command("allow", "udp/8000-8010", code=1)
     command("allow", "tcp/1", "--host", "h9", code=NOT_FOUND)
     command("allow", "nfs", code=USAGE)
+    assert "from 1 to 65535" in command("allow", "tcp/0", code=USAGE)
     assert [(each.port_min, each.host) for each in routed.state(team.cloud).allowances] == [(2049, "h1"), (8000, None)]
     shown = command("show", user="ana")
     assert [each in shown for each in ("172.27.255.200-172.27.255.209", "tcp/2049", "h1")] == [True, True, False]
