@@ -87,9 +87,9 @@ COMMANDS = {
 _COMMAND = rf"({'|'.join(COMMANDS)}) ([0-9a-f-]{{36}})"
 _SUGGESTION = re.compile(rf"{_COMMAND}(?:` and then `{_COMMAND})?")
 BAD_ARGUMENTS = {
-    "resize": re.compile("No valid host|Quota exceeded|would not fit on any host|time limit|drive"),
+    "resize": re.compile("No valid host|Quota exceeded|would not fit on any host|time limit|drive|cannot get flavor"),
     "change-flavor": re.compile(
-        "could never start|Quota exceeded|no space for the disks|promised to|gave the server a drive"
+        "could never start|Quota exceeded|no space for the disks|promised to|gave the server a drive|cannot get flavor"
     ),
     "replace-devices": re.compile("healthy"),
     "grow-disk": re.compile("no space for a root disk|promised to|could not be grown yet"),
