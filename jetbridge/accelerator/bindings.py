@@ -15,7 +15,7 @@ from datetime import datetime
 from jetbridge.accelerator.client import AcceleratorClient, BoundArq
 from jetbridge.accelerator.profile import PROFILE, requester_of
 from jetbridge.accelerator.service import Binding
-from jetbridge.db import server_arqs
+from jetbridge.db import operations, server_arqs
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import AcceleratorRequestOpFailed, JetbridgeError
@@ -165,15 +165,17 @@ class ServerBindings:
     def _delete_unrecorded(self, client: AcceleratorClient, intents: Sequence[ServerArq]) -> bool:
         """Delete ARQs that were created but never recorded.
 
-        Return False, to be retried, while another process has an open intent for the same profile, because its new ARQs
+        Return False, to be retried, while an operation has another intent for the same profile, because its new ARQs
         look the same. The service is listed before the database is read, so an ARQ with no intent or row is an orphan.
         """
         candidates = client.unbound()
         profiles = {intent.profile for intent in intents}
         with self.database.read() as conn:
+            busy = operations.busy_servers(conn)  # first, so that an operation which has ended shows all of its rows
             rows = server_arqs.listing(conn)
         intent_ids = {intent.id for intent in intents}
-        if any(row.arq_uuid is None and row.profile in profiles and row.id not in intent_ids for row in rows):
+        others = (row for row in rows if row.arq_uuid is None and row.id not in intent_ids)
+        if any(row.profile in profiles and row.instance_uuid in busy for row in others):
             return False
         recorded_uuids = {row.arq_uuid for row in rows}
         unrecorded = [arq for arq in candidates if arq.profile in profiles and arq.uuid not in recorded_uuids]

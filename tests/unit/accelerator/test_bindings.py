@@ -203,12 +203,20 @@ def test_orphans_are_deleted_only_if_credentials_identify_our_project(
 def test_drop_waits_while_another_conductor_is_creating_requests(harness: Harness) -> None:
     server = killed_while_creating(harness)
     busy = killed_while_creating(harness)
+    harness.database.write(lambda conn: running_operation(conn, busy, "another conductor"))
     assert not harness.bindings.drop(server)
     assert len(harness.service.list(ADMIN)) == 4
     with harness.database.read() as conn:
         (intent,) = server_arqs.of_server(conn, busy)
     harness.database.write(lambda conn: server_arqs.forget(conn, [intent.id]))
     assert harness.bindings.drop(server)
+    assert harness.nothing_left()
+
+
+def test_two_interrupted_creations_do_not_wait_for_each_other(harness: Harness) -> None:
+    first, second = killed_while_creating(harness), killed_while_creating(harness)
+    assert harness.bindings.drop(first)
+    assert harness.bindings.drop(second)
     assert harness.nothing_left()
 
 
