@@ -151,12 +151,15 @@ class Oracle:
         """Yield the demands that may be promised on the host before the request would end."""
         facts, hours = self._facts, request.flavor.hours
         until = request.until or (facts.now + timedelta(hours=hours) if hours else datetime.max - HAND_OVER)
-        for reservation in () if request.flavor.preemptible else facts.reservations:
-            if parse_time(reservation["start"]) < until + HAND_OVER:
-                places = reservation["hosts"].count(host.name)
-                places += 0 if reservation is place_of else reservation["missing"]
-                places -= sum(self._fills_place(each["id"], reservation, host) for each in reservation["servers"])
-                yield from [FLAVORS[reservation["flavor"]["id"]].demand] * places
+        for reservation in facts.reservations:
+            places = reservation["hosts"].count(host.name)
+            places += 0 if reservation is place_of else reservation["missing"]
+            places -= sum(self._fills_place(each["id"], reservation, host) for each in reservation["servers"])
+            demand = FLAVORS[reservation["flavor"]["id"]].demand
+            if not request.flavor.preemptible and parse_time(reservation["start"]) < until + HAND_OVER:
+                yield from [demand] * places
+            elif place_of is None:  # a server that has ended keeps its disk and its drive
+                yield from [+Counter(disk=demand["disk"], drive=demand["drive"])] * places
         uuid = request.server and request.server.uuid
         waits = uuid in facts.waiting
         if not facts.waiting.keys() - {uuid}:
