@@ -417,7 +417,7 @@ def _new_flavor(site: Site, server: Server, wanted: str, rng: random.Random) -> 
 
 def _is_pointless(server: Server, name: str, facts: Facts) -> bool:
     """Return whether the action is accepted on purpose where it is of no use, as Nova or a repeated request needs."""
-    if name == "upgrade-hardware":
+    if name == "upgrade-hardware" or (name == "reset-state" and server.host is None):
         return True
     if server.host is not None and not facts.hosts[server.host].up:
         return name in ("start", "stop", "reboot", "hard-reboot", "pause", "unpause", "replace-devices")
