@@ -15,6 +15,8 @@ from jetbridge.queueing.state import Arrival, Demand, Holder, Occupancy
 
 _YIELDS = 1e-9
 """The end of a preemptible server in a calendar that does not count it."""
+_YIELDS_AT_ONCE = _YIELDS / 2
+"""The same while its disks are being copied: it has no devices yet, so no other server claims beside it."""
 
 
 class _Guest(NamedTuple):
@@ -28,7 +30,7 @@ class Replay:
 
     def __init__(self, occupancy: Occupancy, cards: Cards, holds: Sequence[Hold], yielding: Sequence[Holder]) -> None:
         self._occupancy, self._cards = occupancy, cards
-        present = [*(Hold(each, _YIELDS) for each in yielding), *holds]
+        present = [*(Hold(each, _YIELDS_AT_ONCE if each.copying else _YIELDS) for each in yielding), *holds]
         self._guests = {
             holder.name: _Guest(until, holder.keeps_disk, holder.demand)
             for holder, until in present
@@ -82,6 +84,7 @@ class Replay:
 
     def _claim(self, booking: Booking) -> str | None:
         """Place a server that claims now: beside the preemptible servers if it can, which decides its NUMA nodes."""
+        self._end(_YIELDS_AT_ONCE)
         before = self._occupancy, dict(self._guests)
         if self._arrive(booking) is None:
             return None

@@ -1,4 +1,4 @@
-"""A preempted server does not restart on a GPU that is promised to a server whose disks are being copied."""
+"""Preemptible servers and copies: no restart on a promised GPU, and no GPU is counted for a server that has none yet."""
 
 import pytest
 
@@ -28,3 +28,26 @@ def test_a_preempted_server_keeps_waiting_during_the_next_user_s_copy(tmp_path):
         team.active(mover)
         preemptions = cloud.sql("SELECT 1 FROM builds WHERE kind = 'stop-and-release' AND instance_uuid = :id", id=spot)
         assert len(preemptions) == 1
+
+
+def test_the_copy_of_a_preemptible_server_does_not_hide_a_reserved_gpu(tmp_path):
+    """Only the GPU of NUMA node 1 has dedicated CPUs beside it. A regular server would claim that one, as it is free."""
+    numa = {"cells": 2, "cpus_per_cell": 8, "memory_mb_per_cell": 16384}
+    cpus = {"compute": {"cpu_shared_set": "0-11", "cpu_dedicated_set": "12-15"}}
+    h1 = {"name": "h1", "numa": numa, "devices": [gpu(1, 0), gpu(2, 1)], "config": cpus}
+    h1["simulate"] = {"delay": {"fetch_disk": 3}}
+    with running(tmp_path, fleet(h1, host("h2", [gpu(1)])), reservation_settings(tmp_path)) as cloud:
+        team = ReservationClient(cloud)
+        regular, spot = team.flavor(gpus(1)), team.flavor(gpus(1) | PREEMPTIBLE | RELEASE)
+        mover = team.run(spot, "admin", availability_zone="nova:h2")
+        team.act(mover, "os-stop")
+        team.wait_released(mover)
+        team.run(regular, "admin", availability_zone="nova:h2")
+        team.run(spot, "bo")
+        assert cloud.sql("SELECT count(*) FROM pci_devices WHERE numa_node = 1 AND status = 'available'") == [(1,)]
+        reservation = team.reserve(team.flavor(gpus(1) | {"hw:cpu_policy": "dedicated"}))
+
+        team.act(mover, "os-start")
+        cloud.until(lambda: cloud.sql("SELECT 1 FROM builds WHERE step = 'transfer-disks'"), "the copy runs")
+        team.boot(regular, "bo")
+        assert not team.shown(reservation)["at_risk"]
