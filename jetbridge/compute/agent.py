@@ -340,7 +340,7 @@ class ComputeAgent:
     ) -> replies.Done:
         change(self.host, context, payload)
         self._report_storage()
-        restored_guests.record_volumes(self.host, store.view(self.host))
+        restored_guests.record_volumes(self.host, store.view(self.host), also_released=True, only=payload["volume_id"])
         self._refresh_inventory()
         return {}
 
@@ -350,6 +350,7 @@ class ComputeAgent:
 
     def _recover_volume(self, context: RequestContext, payload: payloads.RecoverVolume) -> replies.Done:
         lost_volumes.recover(self.host, context, payload)
+        restored_guests.record_volumes(self.host, store.view(self.host), also_released=True, only=payload["volume_id"])
         self._run_in_background(self._run_follow_ups)
         return {}
 

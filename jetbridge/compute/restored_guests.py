@@ -32,11 +32,11 @@ from jetbridge.volume.slots import record_attached
 logger = logging.getLogger(__name__)
 
 
-def record_volumes(host: AgentHost, view: HostView, *, also_released: bool = False) -> bool:
+def record_volumes(host: AgentHost, view: HostView, *, also_released: bool = False, only: str | None = None) -> bool:
     """Record the free local volumes that the guests have. Return whether there were any.
 
     A stale definition may still have a volume that was detached while the host was down. A released server's is always
-    stale, so it counts only with ``also_released``, right after a restore.
+    stale, so it counts only with ``also_released``, right after a restore or the recovery of the ``only`` volume.
     """
     with host.database.read() as conn:
         free = volumes.unattached_on(conn, host.name) if view.servers and used_devices.was_ever_restored(conn) else ()
@@ -49,7 +49,7 @@ def record_volumes(host: AgentHost, view: HostView, *, also_released: bool = Fal
         with host.locks.try_hold(uuid) as is_idle, suppress(DomainNotFound, GuestXmlInvalid):
             slots = slots_of(host.connection.domain_xml(info.name)) if is_idle and not store.is_busy(host, uuid) else {}
             for volume_id, slot in slots.items():
-                if volume_id not in free or slot is None:
+                if volume_id not in free or slot is None or only not in (None, volume_id):
                     continue
                 if host.database.write(partial(record_attached, server_uuid=uuid, volume_id=volume_id, slot=slot)):
                     text = "Volume %s was attached to server %s after the backup, and is recorded again"

@@ -172,3 +172,24 @@ def test_a_released_server_keeps_a_volume_from_after_the_backup(launch):
     assert [each["id"] for each in cloud.show(guest.id)["os-extended-volumes:volumes_attached"]] == [volume.id]
     assert guest.do("os-start") == "ACTIVE"
     check_attachments(cloud)
+
+
+@slow
+@pytest.mark.parametrize("change", ["created", "moved"])
+def test_a_released_server_keeps_a_volume_that_must_be_adopted_first(launch, adopt, change):
+    cloud = launch(hosts(2))
+    guest, neighbour = Guest.boot(cloud, GPU | RELEASE), Guest.boot(cloud, {})
+    migrate(neighbour, "h2")
+    guest.do("os-stop")
+    if change == "moved":
+        volume = Volume.create(cloud)
+        volume.attach(neighbour)
+        volume.detach(neighbour)
+    with forgotten(cloud):
+        if change == "created":
+            volume = Volume.create(cloud)
+        volume.attach(guest)
+    adopt(cloud, "--yes")
+    assert [each["id"] for each in cloud.show(guest.id)["os-extended-volumes:volumes_attached"]] == [volume.id]
+    assert guest.do("os-start") == "ACTIVE"
+    check_attachments(cloud)
