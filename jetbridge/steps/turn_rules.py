@@ -48,6 +48,12 @@ def take(conn: Connection, server: Server) -> Server:
     return replace(server, flavor=flavor)
 
 
+def as_at_start(conn: Connection, server: Server) -> Server:
+    """Return a server without GPUs as ``take`` would. This is for a dry run, and stores nothing."""
+    flavor = None if holds_gpus(server) else _pending_flavor(conn, server)
+    return server if flavor is None else replace(server, flavor=flavor)
+
+
 def take_without_gpus(conn: Connection, server_uuid: str) -> Operation | None:
     """Apply the pending rules if the server holds no GPUs, and is at rest or in the queue.
 

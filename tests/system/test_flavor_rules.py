@@ -5,6 +5,7 @@ import json
 import pytest
 
 from tests.system.queues import PREEMPTIBLE, gpus, limit
+from tests.system.reservations import PATH, in_hours
 from tests.system.turns import machine, shared_machine  # noqa: F401
 
 # ruff: noqa: F811
@@ -147,3 +148,16 @@ def test_a_bad_rule_changes_nothing(machine, body):
     assert response.status_code == 400
     assert f"jetbridge:{next(iter(body))}" in response.text
     assert machine.ok("GET", f"/flavors/{flavor}/os-extra_specs")["extra_specs"] == specs
+
+
+@pytest.mark.parametrize(("end", "action"), [("stop", "start"), ("shelve", "unshelve")])
+def test_an_action_is_offered_by_the_rules_that_the_server_will_get(machine, end, action):
+    server = machine.run(machine.generated)
+    machine.set_rules(time_limit="1h", existing=True)
+    getattr(machine, end)(server)
+    body = {"reservation": {"flavor": machine.generated, "start": in_hours(3), "duration": "1h"}}
+    reservation = machine.ok("POST", PATH, body, user="bo")["reservation"]
+    try:
+        assert action in machine.offers(server)["actions"]
+    finally:
+        machine.ok("DELETE", f"{PATH}/{reservation['id']}", user="bo")

@@ -5,7 +5,7 @@ import pytest
 from jetbridge.cli.main import run
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.queues import Queue
-from tests.system.teams import with_users
+from tests.system.reservations import reservation_settings
 
 ONE_MACHINE = fleet(host("h1", [gpu(1)], vcpus=16, memory_mb=65536))
 
@@ -61,7 +61,7 @@ class Machine(Queue):
 @pytest.fixture(scope="module")
 def shared_machine(tmp_path_factory):
     folder = tmp_path_factory.mktemp("turns")
-    with running(folder, ONE_MACHINE, with_users(folder)) as cloud:
+    with running(folder, ONE_MACHINE, reservation_settings(folder)) as cloud:
         yield Machine(cloud)
 
 

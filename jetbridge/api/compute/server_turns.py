@@ -29,6 +29,7 @@ from jetbridge.model.mobility import STAY_KEY, asks_to_stay
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
+from jetbridge.model.turn_rules import spec_with
 from jetbridge.model.workflow import Action
 from jetbridge.steps import admission, turn_rules, turns, waiting, workflows
 
@@ -106,8 +107,10 @@ def check_start(call: Call, server_id: str, name: str, *, stay: bool = False, wa
         server, action, facts = admit(call, conn, server_id, name)
         if not action.claims and wait is None:
             return
-        seconds = waiting.granted_seconds(conn, server.flavor, wait, call.services.settings)
         earlier = under_way(action, facts)
+        if not facts.unfinished:
+            server = turn_rules.as_at_start(conn, server)
+        seconds = waiting.granted_seconds(conn, server.flavor, wait, call.services.settings)
         if earlier and wait is not None and earlier.details.get("wait_seconds") != seconds:
             raise Conflict(
                 f"Instance {server.uuid} is already being started, with another wait. To change that, first cancel it"
@@ -115,7 +118,7 @@ def check_start(call: Call, server_id: str, name: str, *, stay: bool = False, wa
             )
         if earlier or not action.claims:
             return
-        spec = _within_quota(call, conn, server, action, stay=stay)
+        spec = spec_with(_within_quota(call, conn, server, action, stay=stay), server.flavor)
     try:
         require_fit(call, server, action, spec, may_wait=seconds > 0)
     except Conflict as error:

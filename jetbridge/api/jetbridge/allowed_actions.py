@@ -23,8 +23,9 @@ from jetbridge.api.jetbridge.exports import check_export
 from jetbridge.errors import Forbidden, JetbridgeError, OverQuota
 from jetbridge.model.admission import reason_to_withhold, resolve
 from jetbridge.model.server import Server
+from jetbridge.model.turn_rules import spec_with
 from jetbridge.quota import disk_growth
-from jetbridge.steps import admission
+from jetbridge.steps import admission, turn_rules
 
 Check = Callable[[Call, Server, str], None]
 
@@ -36,6 +37,13 @@ def _check_start(call: Call, server: Server, name: str) -> None:
 
 def _check_move(call: Call, server: Server, name: str) -> None:
     check_claim(call, server, name, next_spec(call, *load_for_workflow(call, server.uuid, name)))
+
+
+def _check_unshelve(call: Call, server: Server, name: str) -> None:
+    server, spec = load_for_workflow(call, server.uuid, name)
+    with call.services.database.read() as conn:
+        server = turn_rules.as_at_start(conn, server)
+    check_claim(call, server, name, next_spec(call, server, spec_with(spec, server.flavor)))
 
 
 def _check_growth(call: Call, server: Server, name: str) -> None:
@@ -56,7 +64,7 @@ LISTED: Mapping[str, Check | None] = {
     "snapshot": lambda call, server, name: check_snapshot(call, server),
     "export": lambda call, server, name: check_export(call, server),
     "shelve": None,
-    "unshelve": _check_move,
+    "unshelve": _check_unshelve,
     "change-flavor": None,
     "grow-disk": _check_growth,
     "change-cd": None,
