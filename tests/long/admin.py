@@ -45,6 +45,7 @@ class Admin:
         self.archive = cloud.folder / "backup.tar.gz"
         self.hardware = dict.fromkeys(HOSTS, "whole")
         self.dead, self.slow_cleaners, self.broken_cleaners = set(), set(), set()  # hosts
+        self.disabled_cards = set()  # their hosts
         machine.programs[CLEANER] = self._clean
 
     def _clean(self, host, device):
@@ -220,6 +221,7 @@ class Admin:
             case "slow cleaner":
                 self.slow_cleaners.add(host)
             case "disabled card" if host not in self.dead:
+                self.disabled_cards.add(host)
                 self._request("POST", f"/jetbridge/v1/hosts/{host}/devices/{CARD}/disable", {}, 404, 409)
             case "drain":
                 response = self._request("POST", f"/jetbridge/v1/hosts/{host}/drain", {}, 409)
@@ -272,6 +274,7 @@ class Admin:
                 self._request("DELETE", f"/jetbridge/v1/hosts/{host}/drain")
                 self.set_service(host, status="enabled", forced_down=False)
         self.broken_cleaners -= set(hosts)
+        self.disabled_cards -= set(hosts)
         for each in self._request("GET", "/jetbridge/v1/device-health").json()["devices"]:
             path = f"/jetbridge/v1/hosts/{each['host']}/devices/{each['address']}"
             if each["host"] in hosts and each["condition"] in ("disabled", "suspect", "quarantined"):

@@ -18,9 +18,13 @@ REVIEWS = (11, 11)
 HAND_OVER = (*REVIEWS, 110)
 
 EXPECTED_FAILURES = re.compile(
-    "No valid host|cancelled|none became available|was deleted|restored|promised to|that address now holds nothing"
+    "No valid host|cancelled|none became available|was deleted|restored|promised to|Not enough space for"
+    "|that address now holds nothing|has no EFI system partition"
 )
-"""Why an operation may fail although nothing is broken. A repair takes an added card out, even if a server has it."""
+"""Why an operation may fail although nothing is broken.
+
+A repair takes an added card out, even if a server has it. A marker overwrites a disk's partitions.
+"""
 HOST_IS_DOWN = re.compile("on a host that is down|is not running, or not connected")
 
 _PREEMPTIONS = """
@@ -29,6 +33,10 @@ JOIN instance_actions_events e ON e.action_id = a.id
 WHERE a.id > :seen AND a.user_id IN ('preemption', 'idle-limit') AND a.action IN ('stop', 'release') GROUP BY a.id
 """
 _NEW_UNCLEANED = "SELECT 1 FROM used_devices WHERE clearance = 'cleaner' AND instance_uuid IS NULL"
+_RESIZED_MEMBERS = """
+SELECT 1 FROM reservation_servers m JOIN instances i ON i.uuid = m.instance_uuid
+WHERE m.reservation_uuid = :id AND i.flavorid != :flavor AND i.deleted = 0
+"""
 _STARTS = """
 SELECT i.flavorid FROM instance_actions a JOIN instances i ON i.uuid = a.instance_uuid
 WHERE a.finish_time >= :since AND coalesce(a.message, '') NOT LIKE 'Error%'
@@ -96,7 +104,8 @@ class Properties:
             if self._something_failed() or not self._serving <= _hosts_in_service(facts):
                 return []
             at_risk = [each for each in facts.reservations if each["at_risk"] and each["id"] in self._safe]
-            return [f"an accepted request has broken the reservation {each}" for each in at_risk]
+            unexplained = [each for each in at_risk if not self._has_own_cause(each)]
+            return [f"an accepted request has broken the reservation {each}" for each in unexplained]
 
         if self._safe:
             self._counts["granted reservations checked"] += len(self._safe)
@@ -104,6 +113,13 @@ class Properties:
         facts = Facts(self._cloud)
         self._safe = {each["id"] for each in facts.reservations if not each["at_risk"]}
         self._serving = _hosts_in_service(facts) if self._safe else set()
+
+    def _has_own_cause(self, reservation: dict) -> bool:
+        """Return whether its card was disabled, or its place's disk is used up by a server that was resized in it."""
+        if self._admin.disabled_cards.intersection(reservation["hosts"]):
+            return True
+        resized = self._cloud.sql(_RESIZED_MEMBERS, id=reservation["id"], flavor=reservation["flavor"]["id"])
+        return bool(resized) and "GiB of disk wanted" in reservation["risk"]
 
     def must_run(self, uuid: str, why: str, patience: Sequence[int] = REVIEWS) -> None:
         """Check that an accepted create, start or unshelve succeeds."""
