@@ -15,7 +15,7 @@ from math import inf
 
 from jetbridge.queueing.decisions import Cause
 from jetbridge.queueing.entries import UNDATED, Booking, Hold
-from jetbridge.queueing.replay import Replay
+from jetbridge.queueing.replay import Replay, latest_first
 from jetbridge.queueing.resources import Resource, cards_of, required
 from jetbridge.queueing.state import Demand, Growth, Holder, Host, Need
 
@@ -155,7 +155,8 @@ class Calendar:
 
     def unkept(self) -> Counter[Booking]:
         """Return the promises that the scheduler would not keep, including those to servers that have yet to claim."""
-        return Counter(replay.unkept(self.bookings) if (replay := self._replay()) else ())
+        in_order = replay.unkept(self.bookings) if (replay := self._replay()) else ()
+        return Counter([*in_order, *(each for each, _ in self._refused_in_reverse())])
 
     def lacks_devices(self, new: Booking) -> bool:
         """Return whether an undated booking would find its devices taken, or in places where it cannot use them."""
@@ -220,7 +221,24 @@ class Calendar:
         return None if occupancy is None else Replay(occupancy, self.cards, self.holds, self.yielding)
 
     def _refused(self, new: Booking | None = None) -> list[tuple[Booking, str]]:
-        return replay.refused(self.bookings, new) if (replay := self._replay()) else []
+        return (
+            [*replay.refused(self.bookings, new), *self._refused_in_reverse(new)] if (replay := self._replay()) else []
+        )
+
+    def _refused_in_reverse(self, new: Booking | None = None) -> list[tuple[Booking, str]]:
+        """Return the slots that the scheduler would refuse if overlapping ones were used latest first.
+
+        Their owners come in any order, and a server without NUMA needs may take the device that another one needs.
+        """
+        is_slot = new is not None and new.cause is Cause.RESERVED
+        if new is not None and not is_slot and new.start > 0:
+            return []  # it is checked when it starts
+        late = latest_first([*self.bookings, new] if new is not None and is_slot else self.bookings)
+        if not late or (replay := self._replay()) is None:
+            return []
+        original = {id(moved): booking for moved, booking in late}
+        refused = replay.refused([moved for moved, _ in late], None if is_slot else new)
+        return [(original.get(id(each), each), reason) for each, reason in refused]
 
     @staticmethod
     def _held(holds: Iterable[Hold]) -> Counter[str]:

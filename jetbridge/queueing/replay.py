@@ -122,3 +122,17 @@ class Replay:
     def _without(self, names: Sequence[str]) -> Occupancy:
         released = frozenset(name for name in names if self._guests[name].keeps_disk)
         return self._occupancy.without(released, frozenset(names) - released)
+
+
+def latest_first(bookings: Iterable[Booking]) -> list[tuple[Booking, Booking]]:
+    """Return the slots that overlap one of another kind, in reverse order. Each is paired: (postponed, as booked)."""
+    slots = [(each, each.arrival.kind) for each in bookings if each.cause is Cause.RESERVED and each.arrival]
+    slots.sort(key=lambda pair: pair[0].start)
+    found = []
+    for slot, kind in reversed(slots):
+        rivals = [
+            other for other, its_kind in slots if its_kind != kind and other.start < slot.end and slot.start < other.end
+        ]
+        if rivals:
+            found.append((slot._replace(start=max(each.start for each in (slot, *rivals))), slot))
+    return found

@@ -230,3 +230,20 @@ def test_a_reservation_waits_for_its_cleaner_and_leaves_a_card_whose_cleaner_fai
         shown = team.shown(reservation, "admin")
         assert (own in shown["hosts"], shown["at_risk"]) == (False, False)
         assert {team.run(flavor)} == team.servers_in(reservation)
+
+
+@pytest.mark.slow
+def test_overlapping_reservations_can_be_used_in_either_order(tmp_path):
+    """Only the GPU of NUMA node 0 has dedicated CPUs beside it, and a server without NUMA needs takes that one first."""
+    numa = {"cells": 2, "cpus_per_cell": 8, "memory_mb_per_cell": 16384}
+    cpus = {"compute": {"cpu_shared_set": "4-15", "cpu_dedicated_set": "0-3"}}
+    content = fleet({"name": "h1", "numa": numa, "devices": [gpu(1, 0), gpu(2, 1)], "config": cpus})
+    with running(tmp_path, content, reservation_settings(tmp_path)) as cloud:
+        team = ReservationClient(cloud)
+        pinned, plain = team.flavor(gpus(1) | {"hw:cpu_policy": "dedicated"}), team.flavor(gpus(1))
+        first = team.reserve(pinned)
+        assert team.refused(409, plain, "bo")["earliest"] is not None
+        team.run(pinned)
+        assert not team.shown(first)["at_risk"]
+        team.reserve(plain, "bo")
+        team.run(plain, "bo")
