@@ -139,17 +139,18 @@ def _after_the_queue(state: State, request: Request) -> Planner:
 
 def admit(state: State, request: Request) -> Admission:
     """Decide where a request that does not wait may have its turn now. It comes after every waiting request."""
-    planner = _after_the_queue(state, request)
+    planner, preempts_in_slot = _after_the_queue(state, request), False
     if (slots := planner.slots_for(request)) and not planner.usable_from(request, slot := slots[0]):
         with planner.released(request, slot):
             if hosts := planner.hosts_for(request, slot):
                 if planner.quicker_at_home(request, planner.best_host(request, hosts), slot):
                     return _staying(hosts, {})
                 return Admission(frozenset(hosts), slot.reservation.id)
-            if (promise := planner.soonest(request, slot)) and promise.victims:
-                return Admission(frozenset(), None, Cause.PREEMPTING)
+            preempts_in_slot = bool((promise := planner.soonest(request, slot)) and promise.victims)
     obstacles = planner.obstacles(request)
     refused = _hosts_apart(planner, request) | _promised_hosts(planner, request, obstacles)
+    if preempts_in_slot:
+        return Admission(frozenset(), None, Cause.PREEMPTING, refused)
     obstacles |= {host: cause for host, cause in refused.items() if obstacles[host] is None}
     if hosts := [host for host, cause in obstacles.items() if cause is None]:
         outside = request._replace(refused_on=frozenset(refused))

@@ -247,3 +247,16 @@ def test_overlapping_reservations_can_be_used_in_either_order(tmp_path):
         assert not team.shown(first)["at_risk"]
         team.reserve(plain, "bo")
         team.run(plain, "bo")
+
+
+@pytest.mark.slow
+def test_a_reserved_server_that_must_preempt_does_not_take_the_other_place_from_outside(tmp_path):
+    content = fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)]))
+    with running(tmp_path, content, reservation_settings(tmp_path)) as cloud:
+        team = ReservationClient(cloud)
+        flavor = team.flavor(gpus(1))
+        team.run(team.flavor(gpus(1) | PREEMPTIBLE), "admin", availability_zone="nova:h1")
+        reservation = team.reserve(flavor, count=2)
+        server = team.run(flavor)
+        assert team.servers_in(reservation) == {server}
+        assert not team.shown(reservation)["at_risk"]
