@@ -14,7 +14,18 @@ from tests.system import test_upgrade
 from tests.system.cloud import Cloud, fleet, gpu, host
 from tests.system.invariants import ACTIVE_DOMAIN_STATES, check_always
 from tests.system.markers import Markers
-from tests.system.moves import EVERYTHING, HOSTS, Guest, check_agreement, every_kind, flavor, force_down, post, prepare
+from tests.system.moves import (
+    EVERYTHING,
+    HOSTS,
+    KINDS,
+    Guest,
+    check_agreement,
+    every_kind,
+    flavor,
+    force_down,
+    post,
+    prepare,
+)
 from tests.system.queues import RELEASE, WAIT
 from tests.system.restores import refusal
 from tests.system.test_lost_disks import recover, unused_disks
@@ -379,3 +390,19 @@ def test_a_server_whose_shelve_had_left_its_host_keeps_no_attachment_there(launc
     cloud.until(lambda: cloud.sql(query) == [("reserved", None)], "the volume is only reserved")
     guest.do("unshelve")
     assert volume.read_in(guest) == volume.id
+
+
+def test_a_cancelled_build_keeps_no_accelerator_when_its_server_is_adopted_as_released(launch):
+    cloud = launch(every_kind())
+    prepare(cloud)
+    backups = Backups(cloud)
+    backups.recording = True
+    guest = Guest.boot(cloud, KINDS["accelerator"] | RELEASE)
+    backups.recording = False
+    guest.do("os-stop")
+    restore(cloud, backups.at("prepare")[0])
+    assert run(["adopt", "--yes", "--url", cloud.url]) == 0
+    cloud.update_resources("h1")
+    assert cloud.sql("SELECT instance_uuid FROM server_arqs") == []
+    assert guest.do("os-start") == "ACTIVE"
+    check_agreement(cloud)

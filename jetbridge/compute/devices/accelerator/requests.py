@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -14,9 +14,18 @@ from jetbridge.accelerator.ports import binding_profile
 from jetbridge.accelerator.profile import PROFILE
 from jetbridge.compute import store
 from jetbridge.compute.devices.functions import device_reports
-from jetbridge.compute.holders import unknown_holders
+from jetbridge.compute.holders import devices_of, unknown_holders
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.db import accelerators, compute_nodes, operations, pci_devices, server_arqs, used_devices
+from jetbridge.db import (
+    accelerators,
+    claims,
+    compute_nodes,
+    operations,
+    pci_devices,
+    server_arqs,
+    servers,
+    used_devices,
+)
 from jetbridge.db.connection import Connection
 from jetbridge.errors import (
     AcceleratorRequestOpFailed,
@@ -104,6 +113,27 @@ def drop_orphaned_accelerators(host: AgentHost, node: str, placed: frozenset[str
             )
             dropped = drop_accelerators(host, None, uuid) or dropped
     return dropped
+
+
+def drop_unclaimed_accelerators(host: AgentHost, node: str, live_claims: Collection[str]) -> None:
+    """Delete the ARQs whose claim a restore has forgotten, once their server is here again and no guest has them."""
+    with host.database.read() as conn:
+        rows = server_arqs.of_host(conn, node)
+    for uuid in sorted({row.instance_uuid for row in rows if row.claim_uuid and row.claim_uuid not in live_claims}):
+        with host.locks.try_hold(uuid) as free:
+            if not free or store.is_busy(host, uuid) or not store.local_claims(host, uuid):
+                continue
+            with host.database.read() as conn:
+                known = {
+                    None,
+                    *(claim.uuid for claim in claims.of_server(conn, servers.get(conn, uuid, deleted_too=True))),
+                }
+                own = server_arqs.of_server(conn, uuid)
+            in_guests = devices_of(host, host.connection.domains())
+            if not any(row.claim_uuid in known or (row.mdev or row.address) in in_guests for row in own):
+                text = "Server %s holds accelerators of host %s without a claim: releasing them"
+                logger.warning(text, uuid, host.name, extra=log_fields(None, uuid))
+                drop_accelerators(host, None, uuid)
 
 
 # --- waiting ---
