@@ -104,7 +104,7 @@ class Properties:
             if self._something_failed() or not self._serving <= _hosts_in_service(facts):
                 return []
             at_risk = [each for each in facts.reservations if each["at_risk"] and each["id"] in self._safe]
-            unexplained = [each for each in at_risk if not self._has_own_cause(each)]
+            unexplained = [each for each in at_risk if not self._has_own_cause(each, facts)]
             return [f"an accepted request has broken the reservation {each}" for each in unexplained]
 
         if self._safe:
@@ -114,9 +114,9 @@ class Properties:
         self._safe = {each["id"] for each in facts.reservations if not each["at_risk"]}
         self._serving = _hosts_in_service(facts) if self._safe else set()
 
-    def _has_own_cause(self, reservation: dict) -> bool:
-        """Return whether its card was disabled, or its place's disk is used up by a server that was resized in it."""
-        if self._admin.disabled_cards.intersection(reservation["hosts"]):
+    def _has_own_cause(self, reservation: dict, facts: Facts) -> bool:
+        """Return whether its host or card is out of service, or a server that was resized in it has used up its disk."""
+        if not set(reservation["hosts"]) <= _hosts_in_service(facts) - self._admin.disabled_cards:
             return True
         resized = self._cloud.sql(_RESIZED_MEMBERS, id=reservation["id"], flavor=reservation["flavor"]["id"])
         return bool(resized) and "GiB of disk wanted" in reservation["risk"]

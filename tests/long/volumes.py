@@ -105,6 +105,10 @@ class VolumeUser:
                 assert volume not in self._written, f"volume {volume} is gone"
                 self._detach("WHERE volume_id = :id", id=volume)
                 self._cloud.wait_quiet()
+                blank = "SELECT id FROM volumes WHERE snapshot_of = :id AND folder_id IS NULL"
+                for (snapshot,) in self._cloud.sql(blank, id=volume):
+                    self._delete(ADMIN, snapshot)
+                    self._cloud.wait_quiet()
                 self._delete(ADMIN, volume)
 
     def writable(self):
