@@ -340,7 +340,8 @@ class ComputeAgent:
     ) -> replies.Done:
         change(self.host, context, payload)
         self._report_storage()
-        restored_guests.record_volumes(self.host, store.view(self.host), also_released=True, only=payload["volume_id"])
+        view, is_adopted = store.view(self.host), change is lost_volumes.adopt
+        restored_guests.record_volumes(self.host, view, also_released=is_adopted, only=payload["volume_id"])
         self._refresh_inventory()
         return {}
 

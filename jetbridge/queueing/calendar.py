@@ -221,9 +221,9 @@ class Calendar:
         return None if occupancy is None else Replay(occupancy, self.cards, self.holds, self.yielding)
 
     def _refused(self, new: Booking | None = None) -> list[tuple[Booking, str]]:
-        return (
-            [*replay.refused(self.bookings, new), *self._refused_in_reverse(new)] if (replay := self._replay()) else []
-        )
+        if (replay := self._replay()) is None:
+            return []
+        return [*replay.refused(self.bookings, new), *self._refused_in_reverse(new)]
 
     def _refused_in_reverse(self, new: Booking | None = None) -> list[tuple[Booking, str]]:
         """Return the slots that the scheduler would refuse if overlapping ones were used latest first.

@@ -115,7 +115,7 @@ def drop_orphaned_accelerators(host: AgentHost, node: str, placed: frozenset[str
     return dropped
 
 
-def drop_unclaimed_accelerators(host: AgentHost, node: str, live_claims: Collection[str]) -> None:
+def drop_unclaimed_accelerators(host: AgentHost, node: str, live_claims: Collection[str | None]) -> None:
     """Delete the ARQs whose claim a restore has forgotten, once their server is here again and no guest has them."""
     with host.database.read() as conn:
         rows = server_arqs.of_host(conn, node)
@@ -124,10 +124,8 @@ def drop_unclaimed_accelerators(host: AgentHost, node: str, live_claims: Collect
             if not free or store.is_busy(host, uuid) or not store.local_claims(host, uuid):
                 continue
             with host.database.read() as conn:
-                known = {
-                    None,
-                    *(claim.uuid for claim in claims.of_server(conn, servers.get(conn, uuid, deleted_too=True))),
-                }
+                server = servers.get(conn, uuid, deleted_too=True)
+                known = {None, *(claim.uuid for claim in claims.of_server(conn, server))}
                 own = server_arqs.of_server(conn, uuid)
             in_guests = devices_of(host, host.connection.domains())
             if not any(row.claim_uuid in known or (row.mdev or row.address) in in_guests for row in own):
