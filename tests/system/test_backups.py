@@ -328,7 +328,7 @@ def test_setup_keeps_its_options_and_refuses_what_cannot_work(nightly, tmp_path,
 
     moved = nightly.location.rename(tmp_path / "unmounted")
     assert "restic snapshots failed" in nightly.night(code=1)[None]
-    assert "backups  The night of " in nightly.client("status")
+    assert "failed: Nothing was saved, because the repository cannot be used" in nightly.client("status")
     assert ("Mount or connect it" in nightly("setup", "--at", "03:00", code=1), nightly.location.exists()) == (
         True,
         False,
