@@ -162,8 +162,12 @@ def _record(result: Result, conn: Connection) -> None:
 
 def covered(conn: Connection, notes: BackupNotes | None, project_id: str | None = None) -> list[Subject] | None:
     """Like ``backups.subjects``. A night that could not begin or end counts as a failure of the control plane."""
+    return _covered(conn, notes.failure() if notes and project_id is None else None, project_id)
+
+
+def _covered(conn: Connection, failure: str | None, project_id: str | None = None) -> list[Subject] | None:
     found = backups.subjects(conn, utcnow(), project_id)
-    if found and project_id is None and notes and (failure := notes.failure()):
+    if found and failure:
         found[-1] = replace(found[-1], error=failure)
     return found
 
@@ -175,7 +179,8 @@ def repository_state(conn: Connection) -> RepositoryState:
 
 def summary(conn: Connection, notes: BackupNotes | None = None) -> dict[str, Any]:
     """Return the part of the service's status."""
-    found = covered(conn, notes)
+    failure = notes.failure() if notes else None
+    found = _covered(conn, failure)
     due = [each for each in found or () if not each.opted_out]
     overdue, failed = [each for each in due if each.overdue], [each for each in due if each.error]
     return {
@@ -186,7 +191,7 @@ def summary(conn: Connection, notes: BackupNotes | None = None) -> dict[str, Any
         "opted_out": len(found or ()) - len(due),
         "overdue": _some(overdue),
         "failed": _some(failed),
-        "night_error": notes.failure() if found and notes else None,
+        "night_error": failure if found else None,
         "repository": vars(repository_state(conn)),
     }
 
