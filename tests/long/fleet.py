@@ -19,6 +19,8 @@ DISK_GB = {"h1": 1000, "h2": 400, "h3": 1000}
 
 CARD = "0000:01:00.0"
 """A GPU of every host."""
+ADDED_CARD = "0000:04:00.0"
+"""The GPU of a host with "one more"."""
 NVME = {"vendor_id": "144d", "product_id": "a80a"}
 PF = {"vendor_id": "15b3", "product_id": "1017"}
 VF = {"vendor_id": "15b3", "product_id": "1018"}

@@ -86,17 +86,18 @@ COMMANDS = {
 }
 _COMMAND = rf"({'|'.join(COMMANDS)}) ([0-9a-f-]{{36}})"
 _SUGGESTION = re.compile(rf"{_COMMAND}(?:` and then `{_COMMAND})?")
+_PROMISED = "promised to (a reservation|requests in the queue)|no host would have room for reservation"
 BAD_ARGUMENTS = {
-    "resize": re.compile("No valid host|Quota exceeded|would not fit on any host|time limit|drive|cannot get flavor"),
+    "resize": re.compile(f"No valid host|Quota exceeded|would not fit on any host|time limit|drive|{_PROMISED}"),
     "change-flavor": re.compile(
-        "could never start|Quota exceeded|no space for the disks|promised to|gave the server a drive|cannot get flavor"
+        f"could never start|Quota exceeded|no space for the disks|gave the server a drive|{_PROMISED}"
     ),
     "replace-devices": re.compile("healthy"),
-    "grow-disk": re.compile("no space for a root disk|promised to|could not be grown yet"),
+    "grow-disk": re.compile(f"no space for a root disk|could not be grown yet|{_PROMISED}"),
     "change-shares": re.compile("project has no share"),
     "change-cd": re.compile("drives are in use|No space left|keeps a reserve of|failed on"),
 }
-"""The only refusals of an offered action: the new flavor does not suit, or the host has no spare device or no share."""
+"""The only refusals of an offered action. Each depends on an argument, which ``allowed-actions`` cannot know."""
 
 
 class Members:

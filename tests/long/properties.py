@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 from tests.long.admin import Admin
 from tests.long.cloud import TeamCloud
 from tests.long.facts import Facts
-from tests.long.fleet import FLAVORS
+from tests.long.fleet import ADDED_CARD, FLAVORS
 from tests.long.oracle import Oracle
 from tests.system.usage import Usage
 
@@ -17,14 +17,15 @@ REVIEWS = (11, 11)
 """The seconds that may pass before the queue must have acted. It reviews its plan every ten."""
 HAND_OVER = (*REVIEWS, 110)
 
-EXPECTED_FAILURES = re.compile(
-    "No valid host|cancelled|none became available|was deleted|restored|promised to|Not enough space for"
-    "|that address now holds nothing|has no EFI system partition"
-)
-"""Why an operation may fail although nothing is broken.
-
-A repair takes an added card out, even if a server has it. A marker overwrites a disk's partitions.
-"""
+EXPECTED_FAILURES = re.compile("No valid host|cancelled|none became available|was deleted|restored")
+"""Why any operation may fail although nothing is broken."""
+EXPECTED_FAILURES_BY_KIND = {
+    "attach-volume": re.compile("Not enough space for"),
+    "change-firmware": re.compile("has no EFI system partition"),
+}
+"""A volume gets its space only on its server's host. A simulated disk that was shelved boots only with a BIOS."""
+ADDED_CARD_IS_GONE = re.compile(rf"owns {ADDED_CARD} .* that address now holds nothing")
+"""A repair takes an added card out, even if a server has it."""
 HOST_IS_DOWN = re.compile("on a host that is down|is not running, or not connected")
 
 _PREEMPTIONS = """
@@ -47,6 +48,11 @@ WHERE a.finish_time >= :since AND coalesce(a.message, '') NOT LIKE 'Error%'
 
 def _hosts_in_service(facts: Facts) -> set[str]:
     return {name for name, host in facts.hosts.items() if host.up and host.enabled}
+
+
+def _is_expected(kind: str, reason: str) -> bool:
+    patterns = EXPECTED_FAILURES, ADDED_CARD_IS_GONE, EXPECTED_FAILURES_BY_KIND.get(kind)
+    return any(each.search(reason) for each in patterns if each)
 
 
 class Properties:
@@ -84,9 +90,7 @@ class Properties:
         self._usage.check(excused=self._something_failed())
         failures = set(self._cloud.sql("SELECT id, kind, instance_uuid, reason FROM builds WHERE state = 'failed'"))
         if not self._something_failed():
-            unexpected = [
-                each for each in failures - self._seen_failures if not EXPECTED_FAILURES.search(each[3] or "")
-            ]
+            unexpected = [each for each in failures - self._seen_failures if not _is_expected(each[1], each[3] or "")]
             if unexpected and not all(each.up for each in Facts(self._cloud).hosts.values()):
                 unexpected = [each for each in unexpected if not HOST_IS_DOWN.search(each[3] or "")]
             assert not unexpected, f"an operation failed although nothing is broken: {unexpected}"
@@ -115,8 +119,14 @@ class Properties:
         self._serving = _hosts_in_service(facts) if self._safe else set()
 
     def _has_own_cause(self, reservation: dict, facts: Facts) -> bool:
-        """Return whether its host or card is out of service, or a server that was resized in it has used up its disk."""
-        if not set(reservation["hosts"]) <= _hosts_in_service(facts) - self._admin.disabled_cards:
+        """Return whether only its places on a host or card that is out of service are missing.
+
+        The other excuse is that a server which was resized in this very reservation has used up its disk.
+        """
+        usable = _hosts_in_service(facts)
+        if FLAVORS[reservation["flavor"]["id"]].gpu:
+            usable -= self._admin.disabled_cards
+        if reservation["missing"] <= sum(host not in usable for host in reservation["hosts"]):
             return True
         resized = self._cloud.sql(_RESIZED_MEMBERS, id=reservation["id"], flavor=reservation["flavor"]["id"])
         return bool(resized) and "GiB of disk wanted" in reservation["risk"]
