@@ -159,7 +159,8 @@ def run_action(
     outcome = client.send("GET", f"{path}/os-instance-actions/{request_id}", {}, None, with_events)["instanceAction"]
     message = outcome["message"] or ""
     if message.startswith("Error"):
-        raise CliError(f"server {cell(server['name'])}: {message.removeprefix('Error: ')}")
+        rest = f" See `jetbridge explain {uuid}`" if message.endswith("...") else ""
+        raise CliError(f"server {cell(server['name'])}: {message.removeprefix('Error: ')}{rest}")
     if message:
         typer.echo(cell(message), err=True)
     elif wait and server.get("host") != before.get("host"):

@@ -13,10 +13,10 @@ GENERATED = gpu_flavor("GPU", (SIZE, 1))
 BROKEN = {"error": "injected failure"}
 
 
-def machines(*names, **failing):
+def machines(*names, failure=BROKEN, **failing):
     """``failing`` gives a host the hypervisor call that always fails there."""
     size = {"vcpus": SIZE.cpus, "memory_mb": SIZE.memory_gb * 1024, "disk_gb": SIZE.disk_gb}
-    simulated = {name: {"fail": {call: BROKEN}} for name, call in failing.items()}
+    simulated = {name: {"fail": {call: failure}} for name, call in failing.items()}
     return fleet(*(host(name, [gpu(1)], simulate=simulated.get(name, {}), **size) for name in names))
 
 

@@ -92,6 +92,23 @@ def test_a_start_that_fails_everywhere_ends_at_home_and_blames_no_host(team):
 
 
 @pytest.mark.slow
+def test_a_failed_start_is_explained_in_full_until_the_next_one_waits(team, capsys):
+    guest = team.released(patient := team.generated(WAIT))
+    error = "QEMU has ended. " * 20 + "This is the cause"
+    break_hosts(team, failure={"error": error}, **dict.fromkeys(HOSTS, "start_domain"))
+    assert run(["start", guest.id, *as_admin(team)]) == 1
+    assert f"... See `jetbridge explain {guest.id}`" in capsys.readouterr().err
+    verdicts = f"/jetbridge/v1/servers/{guest.id}/verdicts"
+    assert error in team.ok("GET", verdicts)["fault"]
+    break_hosts(team)
+    for host in HOSTS:
+        team.running(patient, on=host)
+    team.act(guest.id, "os-start")
+    team.wait_queued(guest.id)
+    assert team.ok("GET", verdicts)["fault"] is None
+
+
+@pytest.mark.slow
 def test_a_start_that_must_stay_tries_no_other_host(team):
     guest = team.released(team.generated())
     break_hosts(team, h1="start_domain")

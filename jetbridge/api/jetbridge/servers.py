@@ -142,7 +142,7 @@ def explanations(services: ServicesOf, key: str, context: ContextOf) -> Any:
         "name": server.display_name,
         "vm_state": server.vm_state.value,
         "host": server.host if policy.allowed(context, SHOW_HOST) else None,
-        "fault": fault.message if fault else None,
+        "fault": fault.whole_message if fault else None,
         "details": fault.details if fault and policy.allowed(context, SHOW_HOST) else None,
         "warnings": [*filter(None, [*waits, note]), *(f"flavor {server.flavor.name}: {text}" for text in warnings)],
         **guest,
@@ -154,11 +154,11 @@ def explanations(services: ServicesOf, key: str, context: ContextOf) -> Any:
 
 
 def _is_outdated(conn: Connection, server: Server, fault: Fault) -> bool:
-    """Return whether the server is in order, and its latest action has succeeded since the fault."""
+    """Return whether the server is in order, and an action that began after the fault is under way or has succeeded."""
     if server.vm_state is VmState.ERROR or server.paused_on_full_disk or server.deleted:
         return False
     return any(
-        each.start_time > fault.created_at and each.finish_time and not (each.message or "").startswith("Error")
+        each.start_time > fault.created_at and not (each.message or "").startswith("Error")
         for each in actions.of_server(conn, server.uuid, limit=1)
     )
 
