@@ -86,7 +86,10 @@ COMMANDS = {
 }
 _COMMAND = rf"({'|'.join(COMMANDS)}) ([0-9a-f-]{{36}})"
 _SUGGESTION = re.compile(rf"{_COMMAND}(?:` and then `{_COMMAND})?")
-_PROMISED = "promised to (a reservation|requests in the queue)|no host would have room for reservation"
+_PROMISED = (
+    "promised to (a reservation|requests in the queue)|no host would have room for reservation"
+    "|reservation .* cannot cover jetbridge:preemptible"
+)
 BAD_ARGUMENTS = {
     "resize": re.compile(f"No valid host|Quota exceeded|would not fit on any host|time limit|drive|{_PROMISED}"),
     "change-flavor": re.compile(
