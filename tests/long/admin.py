@@ -37,6 +37,10 @@ OCTETS = {"Content-Type": "application/octet-stream"}
 CLEANER = "/usr/local/bin/clean-device"
 FREE_BYTES = {"full disk": 0, "nearly full disk": MAX_DEFAULT_RESERVE - MIB}
 """On a nearly full disk, guests can still write, but nothing fits above the reserve."""
+_WAITING_MOVE_OF_A_DRAIN = """
+SELECT 1 FROM builds move JOIN builds drain ON drain.id = json_extract(move.details, '$.parent')
+WHERE move.step = 'wait' AND move.state = 'waiting' AND drain.kind = 'drain' AND drain.state IN ('running', 'queued')
+"""
 
 
 class Admin:
@@ -253,7 +257,9 @@ class Admin:
         self.slow_cleaners -= set(hosts)
 
     def hosts_left_slow(self):
-        """Speed up the cleaners that a start waits for, as after a restore. Return the hosts that are still slow."""
+        """Speed up the cleaners that a start or a drain waits for. Return the hosts that are still slow."""
+        if self.slow_cleaners and self.cloud.sql(_WAITING_MOVE_OF_A_DRAIN):
+            self.speed_up_cleaners()
         query = """
             SELECT b.host FROM builds b JOIN used_devices u USING (instance_uuid)
             WHERE b.state = 'running' AND u.clearance = 'before_start'
