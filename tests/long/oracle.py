@@ -38,7 +38,7 @@ class Request:
     @classmethod
     def of(cls, server: Server, *, without_gpus: bool = False, **more) -> Request:
         flavor = replace(server.flavor, gpu=0, vgpu=0, accelerator=0, hours=None) if without_gpus else server.flavor
-        flavor = replace(flavor, disk_gb=server.root_gb)  # it may have grown, and is 0 on a volume
+        flavor = replace(flavor, disk_gb=server.root_gb or 1)  # it may have grown; a boot volume needs space too
         return cls(
             flavor, server, server.group_uuid and (server.group_uuid, server.policy), without_gpus=without_gpus, **more
         )
