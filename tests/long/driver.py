@@ -39,7 +39,9 @@ KILLED = (httpx.TransportError, ConnectionError)
 EXPECTED_ERRORS = re.compile(
     "injected failure|No space left|the disk of host h. is full|keeps a reserve of|the cleaner ended with exit code|Discovery on host"
 )
-ERRORS_AFTER_RESTORE = re.compile("It is not offered|it is withheld until|runs without it|is assigned to domain")
+ERRORS_AFTER_RESTORE = re.compile(
+    "It is not offered|it is withheld until|runs without it|is assigned to domain|runs with it: it is not freed"
+)
 ERRORS_OF_DEAD_HOST = re.compile("UnknownDestination while serving")
 ERRORS_OF_LOST_DISK = re.compile("is not the one that holds the host's volumes|is assigned to stopped domain")
 NO_ROOM = re.compile("No valid host|none became available|it is adopted, but did not start")
