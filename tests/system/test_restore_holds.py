@@ -163,6 +163,16 @@ def test_a_volume_is_detached_from_a_host_that_is_forced_down_and_keeps_its_file
     check_agreement(cloud)
 
 
+def test_a_host_that_is_forced_down_but_runs_takes_a_detached_volume_from_its_guest(launch):
+    cloud = launch(hosts(1))
+    guest = Guest.boot(cloud, GPU)
+    volume = Volume.attached_with_marker(guest)
+    force_down(cloud, "h1")
+    volume.detach(guest).raise_for_status()
+    volume.wait("available")
+    check_attachments(cloud)
+
+
 def test_a_released_server_keeps_a_volume_from_after_the_backup(launch):
     cloud = launch(hosts(1))
     guest, volume = Guest.boot(cloud, GPU | RELEASE), Volume.create(cloud)

@@ -10,15 +10,15 @@ from pydantic import StringConstraints
 
 from jetbridge import limits
 from jetbridge.api import fields
-from jetbridge.api.agents import SOURCE, run_and_wait
+from jetbridge.api.agents import SOURCE, call_agent, run_and_wait
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.block_devices import attachable, boot_device, node_of
 from jetbridge.api.compute.servers import admit, find
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
-from jetbridge.db import block_devices, request_specs, servers
+from jetbridge.db import block_devices, request_specs, servers, services
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, Invalid, NotFound
+from jetbridge.errors import Conflict, Invalid, JetbridgeError, NotFound
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.block_device import BlockDevice, BlockDeviceState
 from jetbridge.model.operation import Operation
@@ -166,6 +166,8 @@ def take_from_stopped(call: Call, server_id: str, volume_id: str) -> None:
 
 
 def _detach(call: Call, server_id: str, volume_id: str, *, only_if_stopped: bool) -> None:
+    is_reachable = _answers_though_forced_down(call, server_id)
+
     def write(conn: Connection) -> Operation:
         found = find(call, server_id, conn)
         device = _device(found, volume_id)
@@ -182,7 +184,7 @@ def _detach(call: Call, server_id: str, volume_id: str, *, only_if_stopped: bool
                 return workflows.go_to(conn, server, each, details, SETTLE)
             if each.details.get("volume") == device.uuid:
                 raise Conflict(f"Volume {volume_id} has an unfinished {each.kind} (step {each.step}). Wait for it.")
-        if facts.host_is_forced_down:  # the guest counts as off, and is defined again before its next start
+        if facts.host_is_forced_down and not is_reachable:  # it counts as off, and is defined again at its next start
             block_devices.save(conn, device.detached(), *BlockDevice.RELEASE_FIELDS)
             servers.update(conn, server.uuid, stale_definition=True)
             return workflows.begin(conn, call.context, server, "detach-volume", step=SETTLE, volume=device.uuid)
@@ -191,6 +193,20 @@ def _detach(call: Call, server_id: str, volume_id: str, *, only_if_stopped: bool
 
     operation = call.services.database.write(write)
     run_and_wait(call, operation, may_fail=operation.details["cancelled"])
+
+
+def _answers_though_forced_down(call: Call, server_id: str) -> bool:
+    """An admin may force a host down without powering it off. Its guest could then go on writing to the volume."""
+    with call.services.database.read() as conn:
+        server = find(call, server_id, conn)
+        agent = services.computes(conn, [server.host]).get(server.host) if server.host else None
+    if agent is None or not agent.forced_down:
+        return False
+    try:
+        call_agent(call, server, "domain_xml", {"server_uuid": server.uuid}, timeout=5)
+    except JetbridgeError:
+        return False
+    return True
 
 
 def on_volume_extended(call: Call, server: Server, volume_id: str | None) -> bool:
