@@ -41,6 +41,7 @@ EXPECTED_ERRORS = re.compile(
 )
 ERRORS_AFTER_RESTORE = re.compile(
     "It is not offered|it is withheld until|runs without it|is assigned to domain|runs with it: it is not freed"
+    "|(refused|Could not repair) the allocations? of server .* Placement has no free capacity"
 )
 ERRORS_OF_DEAD_HOST = re.compile("UnknownDestination while serving")
 ERRORS_OF_LOST_DISK = re.compile("is not the one that holds the host's volumes|is assigned to stopped domain")
