@@ -38,6 +38,11 @@ _RESIZED_MEMBERS = """
 SELECT 1 FROM reservation_servers m JOIN instances i ON i.uuid = m.instance_uuid
 WHERE m.reservation_uuid = :id AND i.flavorid != :flavor AND i.deleted = 0
 """
+_CANCELLED_FOR_A_SERVER = """
+SELECT 1 FROM reservations r JOIN instances i ON i.uuid = json_extract(r.spec, '$.instance_uuid')
+WHERE r.cancelled AND r.pinned AND r.project_id = :project
+    AND i.flavorid = :flavor AND i.footprint = 'without_gpus' AND i.deleted = 0
+"""
 _STARTS = """
 SELECT i.flavorid FROM instance_actions a JOIN instances i ON i.uuid = a.instance_uuid
 WHERE a.finish_time >= :since AND coalesce(a.message, '') NOT LIKE 'Error%'
@@ -121,15 +126,18 @@ class Properties:
     def _has_own_cause(self, reservation: dict, facts: Facts) -> bool:
         """Return whether only its places on a host or card that is out of service are missing.
 
-        The other excuse is that a server which was resized in this very reservation has used up its disk.
+        Its own project may also use up its disk: by a resize in it, or by cancelling an earlier reservation whose
+        server would have carried on, and now runs without GPUs.
         """
         usable = _hosts_in_service(facts)
         if FLAVORS[reservation["flavor"]["id"]].gpu:
             usable -= self._admin.disabled_cards
         if reservation["missing"] <= sum(host not in usable for host in reservation["hosts"]):
             return True
-        resized = self._cloud.sql(_RESIZED_MEMBERS, id=reservation["id"], flavor=reservation["flavor"]["id"])
-        return bool(resized) and "GiB of disk wanted" in reservation["risk"]
+        flavor = reservation["flavor"]["id"]
+        resized = self._cloud.sql(_RESIZED_MEMBERS, id=reservation["id"], flavor=flavor)
+        cancelled = self._cloud.sql(_CANCELLED_FOR_A_SERVER, project=reservation["project_id"], flavor=flavor)
+        return bool(resized or cancelled) and "GiB of disk wanted" in reservation["risk"]
 
     def must_run(self, uuid: str, why: str, patience: Sequence[int] = REVIEWS) -> None:
         """Check that an accepted create, start or unshelve succeeds."""
