@@ -35,7 +35,7 @@ WHERE a.id > :seen AND a.user_id IN ('preemption', 'idle-limit') AND a.action IN
 """
 _NEW_UNCLEANED = "SELECT 1 FROM used_devices WHERE clearance = 'cleaner' AND instance_uuid IS NULL"
 _RESIZED_MEMBERS = """
-SELECT 1 FROM reservation_servers m JOIN instances i ON i.uuid = m.instance_uuid
+SELECT i.vm_state FROM reservation_servers m JOIN instances i ON i.uuid = m.instance_uuid
 WHERE m.reservation_uuid = :id AND i.flavorid != :flavor AND i.deleted = 0
 """
 _CANCELLED_FOR_A_SERVER = """
@@ -127,7 +127,7 @@ class Properties:
         """Return whether only its places on a host or card that is out of service are missing.
 
         Its own project may also use up its disk: by a resize in it, or by cancelling an earlier reservation whose
-        server would have carried on, and now runs without GPUs.
+        server would have carried on, and now runs without GPUs. An unconfirmed resize in it holds the old devices.
         """
         usable = _hosts_in_service(facts)
         if FLAVORS[reservation["flavor"]["id"]].gpu:
@@ -136,6 +136,8 @@ class Properties:
             return True
         flavor = reservation["flavor"]["id"]
         resized = self._cloud.sql(_RESIZED_MEMBERS, id=reservation["id"], flavor=flavor)
+        if reservation["missing"] <= sum(state == "resized" for (state,) in resized):
+            return True
         cancelled = self._cloud.sql(_CANCELLED_FOR_A_SERVER, project=reservation["project_id"], flavor=flavor)
         return bool(resized or cancelled) and "GiB of disk wanted" in reservation["risk"]
 
