@@ -16,6 +16,8 @@ from tests.system.usage import Usage
 REVIEWS = (11, 11)
 """The seconds that may pass before the queue must have acted. It reviews its plan every ten."""
 HAND_OVER = (*REVIEWS, 110)
+AFTER_A_REFUSAL = (*REVIEWS, 61)
+"""A jump of the clock ends the retries of a request on its promised host. The queue then avoids that host for a minute."""
 
 EXPECTED_FAILURES = re.compile("No valid host|cancelled|none became available|was deleted|restored")
 """Why any operation may fail although nothing is broken."""
@@ -32,6 +34,10 @@ _PREEMPTIONS = """
 SELECT a.id, a.instance_uuid, a.start_time, max(e.host), a.user_id FROM instance_actions a
 JOIN instance_actions_events e ON e.action_id = a.id
 WHERE a.id > :seen AND a.user_id IN ('preemption', 'idle-limit') AND a.action IN ('stop', 'release') GROUP BY a.id
+"""
+_RETRYING = """
+SELECT 1 FROM queue_entries q JOIN builds b ON b.id = q.operation_id
+WHERE q.compute_node_id IS NOT NULL AND b.state = 'waiting' AND b.step = 'wait'
 """
 _NEW_UNCLEANED = "SELECT 1 FROM used_devices WHERE clearance = 'cleaner' AND instance_uuid IS NULL"
 _RESIZED_MEMBERS = """
@@ -89,7 +95,8 @@ class Properties:
         return Oracle(facts, self._admin.healthy)
 
     def check(self) -> None:
-        self._insist(self._idle_devices, REVIEWS)
+        self._cloud.wait_quiet(self._admin.hosts_left_slow)
+        self._insist(self._idle_devices, AFTER_A_REFUSAL if self._cloud.sql(_RETRYING) else REVIEWS, wait=False)
         self._insist(self._vain_preemptions, HAND_OVER, wait=False)
         self._check_reservations()
         self._usage.check(excused=self._something_failed())
