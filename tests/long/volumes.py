@@ -105,11 +105,23 @@ class VolumeUser:
                 assert volume not in self._written, f"volume {volume} is gone"
                 self._detach("WHERE volume_id = :id", id=volume)
                 self._cloud.wait_quiet()
+                self._wait_released(volume)
                 blank = "SELECT id FROM volumes WHERE snapshot_of = :id AND folder_id IS NULL"
                 for (snapshot,) in self._cloud.sql(blank, id=volume):
                     self._delete(ADMIN, snapshot)
                     self._cloud.wait_quiet()
                 self._delete(ADMIN, volume)
+
+    def _wait_released(self, volume):
+        """If the backup is from the middle of a server's delete, the next periodic pass frees its volumes."""
+
+        def is_released():
+            return not self._cloud.sql("SELECT 1 FROM block_devices WHERE volume_id = :id", id=volume)
+
+        if not is_released():
+            self._cloud.hasten_passes()
+            self._cloud.until(is_released, f"volume {volume} is released")
+            self._cloud.wait_quiet()
 
     def writable(self):
         """Return (volume, host) for each file that a guest could be given."""
