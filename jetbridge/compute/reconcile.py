@@ -24,7 +24,7 @@ from jetbridge.compute import (
 from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.holders import orphaned_domains
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.compute.operations import interface
+from jetbridge.compute.operations import interface, volumes
 from jetbridge.compute.operations.power import differs, info_of, record_state
 from jetbridge.db import hosts
 from jetbridge.db.compute_nodes import ComputeNode
@@ -53,6 +53,7 @@ def reconcile(host: AgentHost, *, starting: bool = False) -> HostView | None:
         for repair in (
             _remove_orphaned_domains,
             interface.remove_marked_nics,
+            volumes.remove_detached,
             restored_guests.record_volumes,
             rescues.reconcile,
         ):

@@ -331,6 +331,11 @@ def set_keypair(conn: Connection, uuid: str, key: Mapping[str, str] | None) -> N
     update(conn, uuid, key_name=None if key is None else key["name"])
 
 
+def set_detached_volumes(conn: Connection, uuid: str, volume_ids: Sequence[str]) -> None:
+    stored = canonical(list(volume_ids)) if volume_ids else None
+    conn.execute(_UPDATE, {"of": uuid, "updated_at": utcnow(), "detached_volumes": stored})
+
+
 def set_login_offer(conn: Connection, uuid: str, offer: LoginOffer | None) -> None:
     conn.execute(_UPDATE, {"of": uuid, "updated_at": utcnow(), "login_offer": offer and canonical(offer.to_json())})
 
@@ -474,5 +479,6 @@ def _server(
         progress=row.progress or 0,
         login_offer=LoginOffer.from_json(decoded(row.login_offer)) if row.login_offer else None,
         lacks_login_hook=bool(row.lacks_login_hook),
+        detached_volumes=tuple(decoded(row.detached_volumes)) if row.detached_volumes else (),
         footprint=Footprint(row.footprint or Footprint.FULL),
     )

@@ -154,6 +154,7 @@ class Server:
     rescue_image: str | None = None
     login_offer: LoginOffer | None = None
     time_limit_seconds: int | None = None  # set by an administrator, beside that of its flavor
+    detached_volumes: tuple[str, ...] = ()  # while its host was down, so that its guest may still have them
 
     @property
     def listed_volumes(self) -> tuple[BlockDevice, ...]:

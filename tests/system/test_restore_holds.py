@@ -156,6 +156,7 @@ def test_a_volume_is_detached_from_a_host_that_is_forced_down_and_keeps_its_file
     cloud.reload(hosts(2))
     force_down(cloud, "h1", False)
     cloud.update_resources("h1")
+    check_attachments(cloud)  # or no other server could have the volume, and no drain could move it
     assert guest.do("os-start") == "ACTIVE"
     assert volume.id not in guest.xml
     assert read_data(volume.file) == volume.id

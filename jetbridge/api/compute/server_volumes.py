@@ -184,9 +184,10 @@ def _detach(call: Call, server_id: str, volume_id: str, *, only_if_stopped: bool
                 return workflows.go_to(conn, server, each, details, SETTLE)
             if each.details.get("volume") == device.uuid:
                 raise Conflict(f"Volume {volume_id} has an unfinished {each.kind} (step {each.step}). Wait for it.")
-        if facts.host_is_forced_down and not is_reachable:  # it counts as off, and is defined again at its next start
+        if facts.host_is_forced_down and not is_reachable:  # the guest counts as off, until its host returns
             block_devices.save(conn, device.detached(), *BlockDevice.RELEASE_FIELDS)
             servers.update(conn, server.uuid, stale_definition=True)
+            servers.set_detached_volumes(conn, server.uuid, [*server.detached_volumes, volume_id])
             return workflows.begin(conn, call.context, server, "detach-volume", step=SETTLE, volume=device.uuid)
         _require_stopped_for_sata(server, device, "detach")
         return workflows.begin(conn, call.context, server, "detach-volume", volume=device.uuid)

@@ -2,23 +2,30 @@
 
 from __future__ import annotations
 
+import logging
 import time
 from dataclasses import replace
+from functools import partial
 
-from jetbridge.compute import ownership, volumes
+from jetbridge.compute import ownership, store, volumes
+from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.hot_plug import attach_device
 from jetbridge.compute.operations import power
 from jetbridge.compute.operations.interface import POLL_SECONDS, UNPLUG_SECONDS
-from jetbridge.db import block_devices, operations
+from jetbridge.db import block_devices, operations, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict
 from jetbridge.model.block_device import BlockDevice, BlockDeviceState
+from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import IN_PROGRESS
 from jetbridge.model.space import GIB
 from jetbridge.steps.runner import Job
+from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest.volumes import hot_plug_xml, volumes_of
+
+logger = logging.getLogger(__name__)
 
 
 def plug(host: AgentHost, job: Job) -> None:
@@ -32,7 +39,7 @@ def plug(host: AgentHost, job: Job) -> None:
     volumes.require_exclusive(host, job.server.uuid, [device])
     volume = volumes.guest_volume(host, claim, device)
     if info and not device.boots and device.volume_id not in volumes_of(xml := host.connection.domain_xml(info.name)):
-        _detach(host, job, info.name, device, defined=True)  # a detach may have stopped halfway
+        _detach(host, job.context, info, device.volume_id, defined=True)  # a detach may have stopped halfway
         for element in hot_plug_xml(xml, volume):
             attach_device(host, job.context, job.server.uuid, info.name, element, what="its first volume")
     attached = replace(device, state=BlockDeviceState.ATTACHED)
@@ -45,7 +52,7 @@ def unplug(host: AgentHost, job: Job) -> None:
     if device is None:  # an earlier request has detached it
         return
     if info is not None:
-        _detach(host, job, info.name, device, defined=False)
+        _detach(host, job.context, info, device.volume_id, defined=False)
         deadline = time.monotonic() + UNPLUG_SECONDS
         while device.volume_id in volumes_of(host.connection.domain_xml(info.name)):  # a live detach returns early
             if time.monotonic() > deadline:
@@ -54,14 +61,38 @@ def unplug(host: AgentHost, job: Job) -> None:
                     " Retry, or stop the server first."
                 )
             time.sleep(POLL_SECONDS)
-        _detach(host, job, info.name, device, defined=True)
+        _detach(host, job.context, info, device.volume_id, defined=True)
     job.commit(lambda conn: block_devices.save(conn, device.detached(), *BlockDevice.RELEASE_FIELDS))
 
 
-def _detach(host: AgentHost, job: Job, domain: str, device: BlockDevice, *, defined: bool) -> None:
-    if disk := volumes_of(host.connection.domain_xml(domain, defined=defined)).get(str(device.volume_id)):
-        with host.hypervisor_span(job.context, "detach_device", job.server.uuid, domain=domain):
-            host.connection.detach_device(domain, disk, defined=defined)
+def remove_detached(host: AgentHost, view: HostView) -> bool:
+    """Take from the stopped guests the volumes that were detached while this host was down. Return whether any were.
+
+    A running guest keeps them: after a restore of the database, it may have got them back since.
+    """
+    removed = False
+    for uuid in sorted({uuid for uuid, each in view.servers.items() if each.detached_volumes} - view.busy):
+        with host.locks.try_hold(uuid) as free:
+            server = store.server(host, uuid) if free and not store.is_busy(host, uuid) else None
+            if server is None or server.compute_node_id != view.node.id:
+                continue
+            if (info := power.info_of(host, server)) is not None:
+                if info.state in RUNNING:
+                    continue
+                attached = {each.volume_id for each in server.listed_volumes}
+                for volume_id in sorted(set(server.detached_volumes) - attached):
+                    _detach(host, None, info, volume_id, defined=True)
+            host.database.write(partial(servers.set_detached_volumes, uuid=uuid, volume_ids=()))
+            removed = True
+    return removed
+
+
+def _detach(
+    host: AgentHost, context: RequestContext | None, info: DomainInfo, volume_id: str | None, *, defined: bool
+) -> None:
+    if disk := volumes_of(host.connection.domain_xml(info.name, defined=defined)).get(str(volume_id)):
+        with host.hypervisor_span(context, "detach_device", info.uuid, domain=info.name):
+            host.connection.detach_device(info.name, disk, defined=defined)
 
 
 def grow(host: AgentHost, job: Job) -> None:

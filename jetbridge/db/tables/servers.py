@@ -59,6 +59,7 @@ instances = Table(
     Column("login_offer", long_text()),
     Column("lacks_login_hook", Boolean),
     Column("time_limit_seconds", Integer),
+    Column("detached_volumes", long_text()),  # JSON: detached while the host was down; the guest may still have them
     *timestamps(),
     Index("ix_instances_project", "project_id", "deleted"),
     Index("ix_instances_created", "created_at", "id"),
