@@ -392,7 +392,8 @@ def test_a_server_whose_shelve_had_left_its_host_keeps_no_attachment_there(launc
     assert volume.read_in(guest) == volume.id
 
 
-def test_a_cancelled_build_keeps_no_accelerator_when_its_server_is_adopted_as_released(launch):
+@pytest.mark.parametrize("step", ["claim", "prepare"])
+def test_a_cancelled_build_keeps_no_accelerator_when_its_server_is_adopted_as_released(launch, step):
     cloud = launch(every_kind())
     prepare(cloud)
     backups = Backups(cloud)
@@ -400,7 +401,7 @@ def test_a_cancelled_build_keeps_no_accelerator_when_its_server_is_adopted_as_re
     guest = Guest.boot(cloud, KINDS["accelerator"] | RELEASE)
     backups.recording = False
     guest.do("os-stop")
-    restore(cloud, backups.at("prepare")[0])
+    restore(cloud, backups.at(step)[0])
     assert run(["adopt", "--yes", "--url", cloud.url]) == 0
     cloud.update_resources("h1")
     assert cloud.sql("SELECT instance_uuid FROM server_arqs") == []

@@ -214,7 +214,7 @@ class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders, ExchangesC
         requests.drop_orphaned_accelerators(
             self.host, view.node.hypervisor_hostname, view.claimants, frozenset(view.domains)
         )
-        requests.drop_unclaimed_accelerators(self.host, view.node.hypervisor_hostname, view.live.keys())
+        requests.drop_unclaimed_accelerators(self.host, view)
 
     def audit(self, view: HostView) -> Sequence[AuditFinding]:
         with self.host.database.read() as conn:

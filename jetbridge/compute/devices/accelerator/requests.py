@@ -13,6 +13,7 @@ from jetbridge.accelerator.inventory import identity_of
 from jetbridge.accelerator.ports import binding_profile
 from jetbridge.accelerator.profile import PROFILE
 from jetbridge.compute import store
+from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.devices.functions import device_reports
 from jetbridge.compute.holders import devices_of, unknown_holders
 from jetbridge.compute.host import AgentHost, log_fields
@@ -36,7 +37,7 @@ from jetbridge.errors import (
 )
 from jetbridge.model.accelerator import ArqState, AttachType, ServerArq, address_of
 from jetbridge.model.context import RequestContext
-from jetbridge.model.server import Server
+from jetbridge.model.server import Footprint, Server
 from jetbridge.pci.port import ACCELERATOR_VNICS
 from jetbridge.pci.used import Use, exposed_by, reported_use
 from jetbridge.virt.node_xml import mdev_name_of, mdev_xml, pci_node_name
@@ -115,23 +116,37 @@ def drop_orphaned_accelerators(host: AgentHost, node: str, placed: frozenset[str
     return dropped
 
 
-def drop_unclaimed_accelerators(host: AgentHost, node: str, live_claims: Collection[str | None]) -> None:
+def drop_unclaimed_accelerators(host: AgentHost, view: HostView) -> None:
     """Delete the ARQs whose claim a restore has forgotten, once their server is here again and no guest has them."""
     with host.database.read() as conn:
-        rows = server_arqs.of_host(conn, node)
-    for uuid in sorted({row.instance_uuid for row in rows if row.claim_uuid and row.claim_uuid not in live_claims}):
+        rows = server_arqs.of_host(conn, view.node.hypervisor_hostname)
+    suspects = {
+        row.instance_uuid
+        for row in rows
+        if _is_unclaimed(
+            row, view.live, None if row.instance_uuid in view.busy else view.servers.get(row.instance_uuid)
+        )
+    }
+    for uuid in sorted(suspects):
         with host.locks.try_hold(uuid) as free:
             if not free or store.is_busy(host, uuid) or not store.local_claims(host, uuid):
                 continue
             with host.database.read() as conn:
                 server = servers.get(conn, uuid, deleted_too=True)
-                known = {None, *(claim.uuid for claim in claims.of_server(conn, server))}
+                known = {claim.uuid for claim in claims.of_server(conn, server)}
                 own = server_arqs.of_server(conn, uuid)
             in_guests = devices_of(host, host.connection.domains())
-            if not any(row.claim_uuid in known or (row.mdev or row.address) in in_guests for row in own):
+            if all(_is_unclaimed(row, known, server) and (row.mdev or row.address) not in in_guests for row in own):
                 text = "Server %s holds accelerators of host %s without a claim: releasing them"
                 logger.warning(text, uuid, host.name, extra=log_fields(None, uuid))
                 drop_accelerators(host, None, uuid)
+
+
+def _is_unclaimed(row: ServerArq, claim_uuids: Collection[str | None], server: Server | None) -> bool:
+    """A build binds its ARQs before it claims. Such a row is left over if its server now runs or rests without devices."""
+    if row.claim_uuid is not None:
+        return row.claim_uuid not in claim_uuids
+    return not row.attach_info and server is not None and server.footprint is not Footprint.FULL
 
 
 # --- waiting ---
