@@ -41,8 +41,7 @@ class GroupNotes:
     def _write(self, server_uuid: str) -> bool:
         """Change only the network's part. After a restore, the rest of the note may be newer than the database."""
         host = self._host
-        with host.locks.try_hold(server_uuid) as free:
-            server = store.server(host, server_uuid) if free and not store.is_busy(host, server_uuid) else None
+        with store.idle_server(host, server_uuid) as server:
             if server is None or server.host != host.name:
                 return False
             with host.database.read() as conn:

@@ -23,8 +23,7 @@ def vacate_stopped(host: AgentHost, view: HostView) -> None:
     for claim, info in _released_domains(view):
         if info.state in RUNNING or devices_of(host, [info]).keys() <= host.functions_of(claim).keys():
             continue
-        with host.locks.try_hold(info.uuid) as free:
-            server = store.server(host, info.uuid) if free and not store.is_busy(host, info.uuid) else None
+        with store.idle_server(host, info.uuid) as server:
             if server is not None and server.is_released:
                 logger.warning(
                     "Domain %s of released server %s names devices that it gave back: removing them",

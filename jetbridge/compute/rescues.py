@@ -52,8 +52,7 @@ def reconcile(host: AgentHost, view: HostView) -> bool:
 
 
 def _reconcile(host: AgentHost, uuid: str) -> bool:
-    with host.locks.try_hold(uuid) as free:
-        server = store.server(host, uuid) if free and not store.is_busy(host, uuid) else None
+    with store.idle_server(host, uuid) as server:
         if server is None or server.task_state is not None or server.host != host.name:
             return False
         if (image := running_image(host, server)) is None:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from functools import wraps
 from typing import TypeVar
 
@@ -106,6 +106,13 @@ def current_claim(host: AgentHost, server_uuid: str) -> Claim:
 def is_busy(host: AgentHost, server_uuid: str) -> bool:
     with host.database.read() as conn:
         return any(each.state in IN_PROGRESS for each in operations.unfinished(conn, instance_uuid=server_uuid))
+
+
+@contextmanager
+def idle_server(host: AgentHost, server_uuid: str) -> Iterator[Server | None]:
+    """Lock the server without waiting, and yield its current row. Yield None if it is locked, busy or deleted."""
+    with host.locks.try_hold(server_uuid) as free:
+        yield server(host, server_uuid) if free and not is_busy(host, server_uuid) else None
 
 
 def is_busy_or_has_claim(host: AgentHost, server_uuid: str) -> bool:

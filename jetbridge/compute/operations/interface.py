@@ -223,8 +223,7 @@ def remove_marked_nics(host: AgentHost, view: HostView) -> bool:
     with host.database.read() as conn:
         with_pending_nics = interfaces.servers_with_pending_nics(conn)
     for uuid in sorted((with_pending_nics & view.servers.keys()) - view.busy):
-        with host.locks.try_hold(uuid) as free:
-            server = store.server(host, uuid) if free and not store.is_busy(host, uuid) else None
+        with store.idle_server(host, uuid) as server:
             if server is None or server.compute_node_id != view.node.id:
                 continue
             try:

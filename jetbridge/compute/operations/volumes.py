@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import logging
 import time
 from dataclasses import replace
 from functools import partial
@@ -24,8 +23,6 @@ from jetbridge.model.space import GIB
 from jetbridge.steps.runner import Job
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest.volumes import hot_plug_xml, volumes_of
-
-logger = logging.getLogger(__name__)
 
 
 def plug(host: AgentHost, job: Job) -> None:
@@ -72,8 +69,7 @@ def remove_detached(host: AgentHost, view: HostView) -> bool:
     """
     removed = False
     for uuid in sorted({uuid for uuid, each in view.servers.items() if each.detached_volumes} - view.busy):
-        with host.locks.try_hold(uuid) as free:
-            server = store.server(host, uuid) if free and not store.is_busy(host, uuid) else None
+        with store.idle_server(host, uuid) as server:
             if server is None or server.compute_node_id != view.node.id:
                 continue
             if (info := power.info_of(host, server)) is not None:
