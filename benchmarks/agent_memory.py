@@ -1,6 +1,7 @@
 """Resident memory of an idle `jetbridge compute`: on a joined host, and with the database and RabbitMQ.
 
 Both agents use the libvirt driver, on libvirt's built-in test hypervisor, and serve the same control plane.
+Beside them runs an idle `jetbridge up` with one simulated host, whose figure includes the process of Placement.
 """
 
 from __future__ import annotations
@@ -11,7 +12,7 @@ import time
 from pathlib import Path
 
 from benchmarks.measure import report
-from benchmarks.running import Client, agent_process, resident_mb
+from benchmarks.running import Client, agent_process, all_in_one, resident_mb
 from benchmarks.separate import separate_services
 from jetbridge.service.host_process import link_state_path
 
@@ -35,12 +36,14 @@ def main() -> None:
         with (
             agent_process(folder / "joined", *host_options(folder, "joined")) as joined,
             agent_process(folder / "database", *shared, *host_options(folder, "database")) as database,
+            all_in_one(1, "alias") as one_machine,
         ):
             time.sleep(options.seconds)
             if not (link := link_state_path(folder / "joined", "joined").read_text()).startswith("connected"):
                 raise SystemExit(f"The joined host is not connected: {link}")
             thin, full = resident_mb(joined), resident_mb(database)
-    report({"joined_mb": thin, "database_mb": full, "ratio": round(thin / full, 2)})
+            whole = round(sum(map(resident_mb, one_machine.pids.values())), 1)
+    report({"joined_mb": thin, "database_mb": full, "ratio": round(thin / full, 2), "one_machine_mb": whole})
 
 
 if __name__ == "__main__":
