@@ -6,6 +6,7 @@ compare an old heartbeat with the new time and find a host down.
 
 from __future__ import annotations
 
+import heapq
 import threading
 import time
 import weakref
@@ -54,6 +55,27 @@ def finish_tasks(service: AllInOne) -> None:
         with ticker._condition:
             unfinished &= ticker._tasks.keys()
             unfinished -= {task.name for due, _, task in ticker._waiting if due > time.monotonic()}
+        time.sleep(0.005)
+
+
+def postpone_passes(service: AllInOne) -> None:
+    """Let the periodic passes that are due or running end, and put the next ones a whole interval away.
+
+    A pass repairs the faults that a test plants, and takes samples that the test has not counted.
+    """
+    ticker, end = service.ticker, time.monotonic() + TASK_SECONDS
+    unfinished = {name for name in list(ticker._tasks) if name == "requests" or name.startswith("host ")}
+    while True:
+        with ticker._condition:
+            now = time.monotonic()
+            unfinished &= ticker._tasks.keys()
+            for index, (due, number, task) in enumerate(ticker._waiting):
+                if task.name in unfinished and ticker._tasks[task.name] is task and due > now:
+                    ticker._waiting[index] = (max(due, now + task.seconds), number, task)
+                    unfinished.remove(task.name)
+            heapq.heapify(ticker._waiting)
+        if not unfinished or now > end:
+            return
         time.sleep(0.005)
 
 

@@ -363,6 +363,7 @@ def running(folder: Path, content: Mapping[str, Any], settings: Settings | None 
     cloud.write_fleet(content)
     cloud.start()
     try:
+        clock.postpone_passes(cloud.service)  # with several hosts, the first pass comes within seconds
         yield cloud
     finally:
         cloud.stop()

@@ -14,7 +14,7 @@ import pytest
 from jetbridge.config.settings import Settings
 from tests.conftest import DatabaseServers
 from tests.servers.databases import SERVERS
-from tests.system import host_boundary
+from tests.system import clock, host_boundary
 from tests.system.cloud import ALL_IN_ONE, DEPLOYMENT, JOINED, SEPARATE, Cloud, running
 from tests.system.deployments import repeated_on
 from tests.system.separate import SeparateCloud
@@ -75,6 +75,13 @@ def _fail_on_boundary_violations(boundary_violations: list[str]) -> Iterator[Non
     yield
     found, boundary_violations[:] = set(boundary_violations), []
     assert not found, "\n".join(found)
+
+
+@pytest.fixture(autouse=True)
+def _postpone_passes_of_shared_clouds() -> None:
+    """A cloud that earlier tests have used can be a moment away from its next periodic pass."""
+    for service in list(clock.SERVICES):
+        clock.postpone_passes(service)
 
 
 @pytest.fixture
