@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from jetbridge.model.host_network import BRIDGE, tap_name
+from jetbridge.virt.routed.bridge import LIBVIRT_STATUS
 from lab.stock_host import reboot
 from tests.stock.server import CONFIG, SECONDS
 from tests.stock.test_stock_host import BOOTED, IGNORES_POWER_BUTTON, act
@@ -46,7 +47,10 @@ def reached_by(server, name, targets):
 
 
 def looked_up(server, name, wanted):
-    query = f"import dns.resolver; print(dns.resolver.resolve_at('{GATEWAY}', '{wanted}', lifetime=120)[0])"
+    query = (
+        "from dns.resolver import Resolver; resolver = Resolver(configure=False);"  # the machine has no name server
+        f" resolver.nameservers = ['{GATEWAY}']; print(resolver.resolve('{wanted}', lifetime=120)[0])"
+    )
     return server.shell(f'ip netns exec {name} /usr/lib/jetbridge/bin/python -c "{query}"').strip()
 
 
@@ -104,7 +108,8 @@ class TestRoutedNetwork:
         assert server.shell("ps -o user= -p $(systemctl show -P MainPID jetbridge-names)") == "nobody\n"
         assert "deny (routed)" in server.shell("ufw status verbose")
         findings = json.loads(server.shell("jetbridge doctor --json 2>/dev/null || true"))["findings"]
-        assert [each for each in findings if each["code"].startswith("network.")] == []
+        of_network = [(each["code"], each["severity"]) for each in findings if each["code"].startswith("network.")]
+        assert of_network == [("network.default-route", "info")]  # the lab's machines have none
 
     def test_the_rules_are_there_before_libvirt_after_a_reboot_without_the_service(self, server, nics):
         server.shell("systemctl disable jetbridge")
@@ -115,6 +120,8 @@ class TestRoutedNetwork:
         )
         assert 0 < ready < libvirt
         assert server.shell("systemctl is-active jetbridge jetbridge-helper || true").split() == ["inactive"] * 2
+        # libvirt reports that it is ready before it has started its networks.
+        server.until(lambda: server.host.attempt(f"test -e {LIBVIRT_STATUS}")[0] == 0, 300)
         self.set_up_namespaces(server, nics)
         self.assert_isolated(server, nics)
 
