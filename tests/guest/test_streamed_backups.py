@@ -80,6 +80,16 @@ def assert_holds(file, byte, disk_format="raw"):
     run("qemu-io", "-r", "--force-share", "-f", disk_format, "-c", f"read -P {byte} 0 {DATA_MB}M", file)
 
 
+def remove(copy):
+    """Delete a restored server and its volume. The volume folder has room for only a few."""
+    cloud, (volume,) = copy.cloud, Volume.of(copy)
+    cloud.delete(copy.id)
+    cloud.wait_gone(copy.id)
+    volume.wait("available")
+    cloud.client.delete(volume.url).raise_for_status()
+    cloud.until(lambda: cloud.client.get(volume.url).status_code == 404, "the volume is gone")
+
+
 @contextmanager
 def download(guest):
     with guest.cloud.client.stream("GET", f"{guest.cloud.url}{J}/servers/{guest.id}/archive?volumes=true") as response:
@@ -181,6 +191,7 @@ def test_a_restore_leaves_nothing_after_a_full_disk_or_a_kill(cloud, guest):
     assert (copy.wait_stable(), guest.wait_stable()) == ("ACTIVE", "ACTIVE")
     assert_holds(volume_file(cloud, Volume.of(copy)[0]), 1)
     run("qemu-img", "compare", "--force-share", copy.disk, guest.disk)
+    remove(copy)
 
 
 @pytest.mark.parametrize("is_known", [True, False], ids=["the saved server's image", "an image of its disk"])
@@ -195,7 +206,7 @@ def test_a_restored_server_has_an_image_to_be_rebuilt_from(cloud, guest, is_know
     image = cloud.show(copy.id)["image"]["id"]
     assert (image == cloud.show(guest.id)["image"]["id"]) == is_known
     assert copy.do("rebuild", {"imageRef": image}) == "ACTIVE"
-    cloud.client.delete(f"/servers/{copy.id}").raise_for_status()
+    remove(copy)
 
 
 def test_a_stopped_guest_gives_the_same_files_as_a_running_one(cloud, guest):
