@@ -161,7 +161,7 @@ def _require_idle(host: AgentHost, uuid: str) -> None:
 
 def _volume_request(host: AgentHost, volume_id: str) -> tuple[archive.Manifest, VolumeSource]:
     with host.database.read() as conn:
-        volume = volumes.peek(conn, volume_id)  # or a snapshot
+        volume = volumes.find(conn, volume_id)  # or a snapshot
     if volume is None:
         raise NotFound(noun="Volume", key=volume_id)
     path = volume_files.require_file(host, volume)
