@@ -12,6 +12,7 @@ from jetbridge.service.restore import restore_backup
 from tests.system.cloud import T4, T4_ALIAS, VF_CARD, fleet, gpu, host
 from tests.system.moves import Guest
 from tests.system.queues import PREEMPTIBLE
+from tests.system.restores import end_holds
 from tests.system.test_accelerators import ALIASES, CARD, SLICE, SRIOV_CARD, SRIOV_HOST, Accelerators, accelerator_host
 from tests.system.test_pool import Gates
 
@@ -261,9 +262,8 @@ def domain_of(cloud, guest):
     return next(name for name, each in cloud.domains("h1").items() if each["uuid"] == guest.id)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("model", ["alias", "accelerator"])
-def test_a_gpu_that_changed_hands_after_the_backup_is_cleaned_before_its_owner_starts(launch, cleaner, tmp_path, model):
+def restore_after_hand_over(launch, cleaner, tmp_path, model):
+    """Return the owner of the only GPU in the backup, and the server that has got it since."""
     options = {"cleaner": cleaner.command, **({} if model == "alias" else {"device_spec": []})}
     accelerator = {"device_spec": [] if model == "alias" else [{**T4, "type": "GPU"}]}
     cloud = launch(fleet(host("h1", [gpu(1)]), pci=options, accelerator=accelerator))
@@ -277,7 +277,30 @@ def test_a_gpu_that_changed_hands_after_the_backup_is_cleaned_before_its_owner_s
         wait_clean(cloud)
         return Guest.boot(cloud, specs)
 
-    other = restore_after(cloud, tmp_path, hand_over)
+    return owner, restore_after(cloud, tmp_path, hand_over)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("model", ["alias", "accelerator"])
+def test_an_adopted_owner_gets_its_gpu_back_clean(launch, cleaner, tmp_path, model):
+    owner, other = restore_after_hand_over(launch, cleaner, tmp_path, model)
+    cloud = owner.cloud
+    refusal = cloud.client.post(f"/servers/{owner.id}/action", json={"os-start": None})
+    assert "has changed since the backup" in refusal.text
+    assert run(["adopt", "--yes", "--url", cloud.url]) == 0
+    assert (owner.attempt("os-start"), other.wait_stable()) == ("SHUTOFF", "ACTIVE")
+    assert cleaner.calls == [ADDRESS]  # the adoption has restarted the other server
+    delete(cloud, cloud.show(other.id))
+    wait_clean(cloud)
+    assert (owner.attempt("os-start"), cleaner.calls) == ("ACTIVE", [ADDRESS] * 2)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("model", ["alias", "accelerator"])
+def test_a_gpu_that_changed_hands_after_the_backup_is_cleaned_before_its_owner_starts(launch, cleaner, tmp_path, model):
+    owner, other = restore_after_hand_over(launch, cleaner, tmp_path, model)
+    cloud = owner.cloud
+    end_holds(cloud)
     assert (owner.attempt("os-start"), cleaner.calls) == ("SHUTOFF", [])
     cloud.hypervisor("h1").destroy_domain(domain_of(cloud, other))
     (tmp_path / "works").unlink()
@@ -317,6 +340,7 @@ def test_a_drive_that_changed_hands_after_the_backup_waits_for_an_admin(launch, 
     cloud.hypervisor("h1").destroy_domain(name)
     cloud.hypervisor("h1").undefine_domain(name)
     if owner_is == "deleted":
+        end_holds(cloud)
         delete(cloud, cloud.show(owner.id))
     cloud.update_resources("h1")
     assert "may hold a guest's data" in str(unhealthy_devices(cloud)[address])
