@@ -87,7 +87,7 @@ def remove(copy):
     cloud.wait_gone(copy.id)
     volume.wait("available")
     cloud.client.delete(volume.url).raise_for_status()
-    cloud.until(lambda: cloud.client.get(volume.url).status_code == 404, "the volume is gone")
+    volume.wait("gone")
 
 
 @contextmanager
