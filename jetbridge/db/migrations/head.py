@@ -14,7 +14,7 @@ from jetbridge.db.tables import metadata
 
 T = TypeVar("T")
 
-HEAD = "0064"
+HEAD = "0065"
 """The newest revision in ``versions/``."""
 
 VERSION_TABLE = "alembic_version"
