@@ -8,163 +8,43 @@ from functools import cache
 from typing import Annotated, Any
 
 import typer
+from typer.core import TyperGroup
 
-from jetbridge.cli import (
-    adopt,
-    audit,
-    backup,
-    bind,
-    change_flavor,
-    database,
-    deadline,
-    devices,
-    disks,
-    doctor,
-    drives,
-    export,
-    flavors,
-    fleet,
-    helper,
-    images,
-    init,
-    inventory,
-    join,
-    journey,
-    lint,
-    load,
-    login,
-    network,
-    nova,
-    package,
-    queue,
-    quota,
-    repair,
-    reservations,
-    scan,
-    self_test,
-    serial_console,
-    servers,
-    services,
-    shares,
-    status,
-    tunnels,
-    turns,
-    uninstall,
-    up,
-    upgrade_hardware,
-    usage,
-    users,
-    vgpu,
-)
-from jetbridge.cli.backups.command import backups
-from jetbridge.cli.demo import command as demo
+from jetbridge.cli.commands import HELP_OPTIONS, LazyCommands
 from jetbridge.cli.failures import FAILURE, NOT_FOUND, USAGE, CliError
+from jetbridge.cli.overview import print_overview
 from jetbridge.errors import JetbridgeError
-
-_METAVARS = {"config_file": "FILE", "fleet": "FILE", "state_dir": "FOLDER", "listen": "ADDRESS"}
 
 INTERRUPTED = 130
 
+
+class _Root(TyperGroup):
+    def __init__(self, **arguments: Any) -> None:
+        super().__init__(**arguments)
+        self.commands = LazyCommands()  # type: ignore[assignment]  # nothing adds a command later
+
+    def list_commands(self, ctx: Any) -> list[str]:
+        return list(self.commands)
+
+    def format_help(self, ctx: Any, formatter: Any) -> None:
+        print_overview(ctx, everything=False)
+
+
 app = typer.Typer(
     name="jetbridge",
+    cls=_Root,
     no_args_is_help=True,
     rich_markup_mode="rich",
     pretty_exceptions_enable=False,
-    context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 120},
+    context_settings={"help_option_names": HELP_OPTIONS, "max_content_width": 120},
 )
-
-_RUN = "Run"
-_SEPARATE = "Run as separate services"
-_INSPECT = "Inspect"
-_DIAGNOSE = "Diagnose"
-_SHARE = "Share"
-_HARDWARE = "Hardware"
-
-app.command(rich_help_panel=_RUN)(init.init)
-app.command(rich_help_panel=_RUN)(up.up)
-app.command(rich_help_panel=_RUN)(join.join)
-app.command(rich_help_panel=_RUN)(init.files)
-app.command(rich_help_panel=_RUN)(helper.helper)
-app.command(rich_help_panel=_RUN)(demo.demo)
-
-
-def with_plain_metavars(command: Any, parent: Any = None) -> Any:
-    """Give each option of the command and its subcommands a plain placeholder.
-
-    By default the parser shows Python types, such as ``<list[Path]>`` and ``<bool>``.
-    """
-    context = command.context_class(command, parent=parent, **command.context_settings)
-    for parameter in (*command.params, command.get_help_option(context)):
-        if parameter is not None and parameter.param_type_name == "option" and parameter.metavar is None:
-            name = str(parameter.name)
-            parameter.metavar = "" if parameter.is_flag else _METAVARS.get(name, name.upper())
-    for subcommand in getattr(command, "commands", {}).values():
-        with_plain_metavars(subcommand, context)
-    return command
-
-
-for _service in (services.api, services.conductor, services.scheduler, services.compute, services.placement):
-    app.command(rich_help_panel=_SEPARATE)(_service)
-app.command(rich_help_panel=_INSPECT)(status.status)
-app.command(rich_help_panel=_INSPECT)(servers.servers)
-app.command(rich_help_panel=_INSPECT)(servers.explain)
-app.command(rich_help_panel=_INSPECT)(journey.journey)
-app.command(rich_help_panel=_INSPECT)(servers.xml)
-app.command(rich_help_panel=_INSPECT)(serial_console.console)
-app.command(rich_help_panel=_INSPECT, context_settings=tunnels.SSH_CONTEXT)(tunnels.ssh)
-app.command(rich_help_panel=_INSPECT)(tunnels.forward)
-app.command(rich_help_panel=_DIAGNOSE)(repair.rescue)
-app.command(rich_help_panel=_DIAGNOSE)(repair.unrescue)
-app.command(rich_help_panel=_DIAGNOSE)(repair.rekey)
-app.add_typer(devices.devices, name="devices", rich_help_panel=_INSPECT)
-app.command(rich_help_panel=_INSPECT)(inventory.pools)
-app.add_typer(inventory.host_commands, name="hosts", rich_help_panel=_INSPECT)
-app.command(rich_help_panel=_INSPECT)(audit.audit)
-app.command(rich_help_panel=_INSPECT)(database.sql)
-app.command(rich_help_panel=_DIAGNOSE)(lint.lint)
-app.command(rich_help_panel=_DIAGNOSE)(doctor.doctor)
-app.command(rich_help_panel=_DIAGNOSE)(self_test.self_test)
-app.add_typer(nova.nova, name="nova", rich_help_panel=_DIAGNOSE)
-app.command(rich_help_panel=_HARDWARE)(scan.scan)
-app.command(rich_help_panel=_HARDWARE)(bind.bind)
-app.add_typer(vgpu.vgpu, name="vgpu", rich_help_panel=_INSPECT)
-app.command(rich_help_panel=_SHARE)(quota.capacity)
-app.add_typer(quota.quota, name="quota", rich_help_panel=_SHARE)
-app.command(rich_help_panel=_SHARE)(usage.usage)
-app.command(rich_help_panel=_SHARE)(shares.shares)
-app.command(rich_help_panel=_SHARE)(deadline.deadline)
-app.command(rich_help_panel=_SHARE)(load.load)
-app.command(rich_help_panel=_SHARE)(turns.release)
-app.command(rich_help_panel=_SHARE)(turns.start)
-app.command(rich_help_panel=_SHARE)(turns.unshelve)
-app.command(rich_help_panel=_SHARE)(change_flavor.change_flavor)
-app.command(rich_help_panel=_SHARE)(drives.grow_disk)
-app.add_typer(drives.cd, name="cd", rich_help_panel=_SHARE)
-app.add_typer(reservations.reservation, name="reservation", rich_help_panel=_SHARE)
-app.command(rich_help_panel=_SHARE)(queue.queue)
-app.add_typer(network.network, name="network", rich_help_panel=_SHARE)
-app.add_typer(fleet.fleet, name="fleet", rich_help_panel=_HARDWARE)
-app.command(rich_help_panel=_RUN)(uninstall.uninstall)
-app.command(rich_help_panel=_RUN)(login.login)
-app.add_typer(images.image, name="image", rich_help_panel=_RUN)
-app.add_typer(flavors.flavor, name="flavor", rich_help_panel=_RUN)
-app.add_typer(users.user, name="user", rich_help_panel=_RUN)
-app.add_typer(backups, name="backups", rich_help_panel=_RUN)
-app.command(rich_help_panel=_RUN)(backup.backup)
-app.command(rich_help_panel=_RUN)(backup.restore)
-app.command(rich_help_panel=_RUN)(adopt.adopt)
-app.command(rich_help_panel=_RUN)(upgrade_hardware.upgrade_hardware)
-app.command(rich_help_panel=_RUN)(export.export)
-app.command("import", rich_help_panel=_RUN)(export.import_)
-app.add_typer(disks.disks, name="disks", rich_help_panel=_RUN)
-app.add_typer(package.package, name="package", hidden=True)
-app.add_typer(database.db, name="db", rich_help_panel=_RUN)
-app.command(rich_help_panel=_INSPECT)(status.version)
 
 
 def _print_version(wanted: bool) -> None:
     if wanted:
-        status.version()
+        from jetbridge.cli.status import version
+
+        version()
         raise typer.Exit
 
 
@@ -174,17 +54,23 @@ def root(
         bool, typer.Option("--version", help="Print the version.", is_eager=True, callback=_print_version)
     ] = False,
 ) -> None:
-    """Get a GPU, or any PCI device, into a virtual machine: from one line in a flavor to a <hostdev> in the guest.
+    """Get a GPU, or any PCI device, into a virtual machine.
 
-    [bold]First steps[/bold]
+    [bold]With an invitation[/bold]
 
-      jetbridge demo             watch a device travel into a (simulated) guest
+      jetbridge login        accept it
 
-      jetbridge scan             what this machine has, and how to configure it
+      jetbridge launch NAME  get a server with a GPU, or wait for one
 
-      jetbridge init             set up this machine
+      jetbridge ssh NAME     log in to the server
 
-      jetbridge up --fleet FILE  serve a simulated fleet; without: this machine
+    [bold]With a machine to set up[/bold]
+
+      jetbridge demo         watch a device travel into a simulated guest
+
+      jetbridge scan         see what this machine has
+
+      jetbridge init         set up this machine
 
     [bold]Exit codes[/bold]: 0 done, 1 failed, 2 usage, 3 not found, 4 no service answers.
     """
@@ -198,7 +84,7 @@ def main() -> None:
 @cache
 def _command() -> Any:
     """Build the parser once, for programs that run many commands."""
-    return with_plain_metavars(typer.main.get_command(app))
+    return typer.main.get_command(app)
 
 
 def run(arguments: list[str]) -> int:

@@ -62,7 +62,7 @@ def _prepare() -> ChildMain:
     for module in _OURS:
         import_module(module)
     with redirect_stdout(io.StringIO()):
-        jetbridge.cli.main.run(["--version"])  # builds the parser
+        jetbridge.cli.main.run(["help"])  # builds every parser
     programs = {"openstack": openstackclient.shell.main, "jetbridge": jetbridge.cli.main.run}
     for group in _COMMANDS:
         for command in entry_points(group=group):

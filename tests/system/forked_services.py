@@ -82,7 +82,7 @@ def _prepare() -> ChildMain:
     from jetbridge.cli.main import run as jetbridge
 
     with redirect_stdout(io.StringIO()):
-        jetbridge(["--version"])  # builds the parser
+        jetbridge(["help"])  # builds every parser
 
     def run(connection: socket.socket, text: str, files: list[int]) -> None:
         words, environment, folder = json.loads(text)
