@@ -16,6 +16,7 @@ from jetbridge.db.tables.guest_warnings import *
 from jetbridge.db.tables.hosts import *
 from jetbridge.db.tables.load import *
 from jetbridge.db.tables.networking import *
+from jetbridge.db.tables.notices import *
 from jetbridge.db.tables.operations import *
 from jetbridge.db.tables.queue import *
 from jetbridge.db.tables.reservations import *

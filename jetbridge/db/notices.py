@@ -1,0 +1,106 @@
+"""Stores notices. Record one in the transaction of the change that causes it."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from datetime import datetime
+from typing import Any
+
+import sqlalchemy as sa
+from sqlalchemy.engine import Connection
+
+from jetbridge.db.batches import batches
+from jetbridge.db.codec import canonical, decoded, from_row, to_row
+from jetbridge.db.tables import notices
+from jetbridge.model.notice import KEPT_FOR, KEPT_PER_RECIPIENT, Kind, Notice
+
+_n = notices.c
+_FOR_ADMINS = _n.project_id.is_(None)
+_IS_OPEN_FAULT = sa.and_(_FOR_ADMINS, _n.seen_at.is_not(None), _n.ended_at.is_(None))
+_OPEN_FAULTS = sa.select(notices).where(_IS_OPEN_FAULT).order_by(_n.id)
+_UNDISPATCHED = sa.select(notices).where(_n.dispatched == sa.false()).order_by(_n.id).limit(sa.bindparam("count"))
+
+
+def add(conn: Connection, notice: Notice) -> None:
+    """Store the notice, unless its event has one. Hold a lock on its subject."""
+    if not recorded(conn, [notice.event]):
+        row = to_row(notices, notice, kind=notice.kind.value, fields=canonical(notice.fields), dispatched=False)
+        del row["id"]
+        conn.execute(notices.insert(), row)
+
+
+def recorded(conn: Connection, events: Collection[str]) -> set[str]:
+    """Return those of the events that have a notice."""
+    queries = (sa.select(_n.event).where(_n.event.in_(batch)) for batch in batches(list(events)))
+    return {event for query in queries for event in conn.scalars(query)}
+
+
+def get(conn: Connection, ids: Collection[int]) -> list[Notice]:
+    """Return those of the notices that are still kept, the oldest first."""
+    queries = (sa.select(notices).where(_n.id.in_(batch)).order_by(_n.id) for batch in batches(sorted(ids)))
+    return [_notice(row) for query in queries for row in conn.execute(query)]
+
+
+def newest(conn: Connection, project_id: str, user_id: str | None, limit: int, *, admins: bool) -> list[Notice]:
+    """Return the notices of a user in a project, or with None of the whole project, and optionally the admins'."""
+    query = sa.select(notices).where(_addressed_to(project_id, user_id, admins)).order_by(_n.id.desc()).limit(limit)
+    return [_notice(row) for row in conn.execute(query)]
+
+
+def dismiss(conn: Connection, ids: Collection[int], project_id: str, user_id: str, *, admins: bool) -> None:
+    for batch in batches(sorted(ids)):
+        chosen = _n.id.in_(batch), _addressed_to(project_id, user_id, admins)
+        conn.execute(notices.update().where(*chosen).values(dismissed=True))
+
+
+def undispatched(conn: Connection, limit: int) -> list[Notice]:
+    """Return the oldest notices that have not been queued for sending."""
+    return [_notice(row) for row in conn.execute(_UNDISPATCHED, {"count": limit})]
+
+
+def mark_dispatched(conn: Connection, ids: Collection[int] | None = None) -> None:
+    """Mark these notices, or all."""
+    if ids is None:
+        conn.execute(notices.update().where(_n.dispatched == sa.false()).values(dispatched=True))
+    else:
+        _update(conn, ids, dispatched=True)
+
+
+def open_faults(conn: Connection) -> list[Notice]:
+    """Return the admins' notices about faults whose end has not been announced."""
+    return [_notice(row) for row in conn.execute(_OPEN_FAULTS)]
+
+
+def mark_seen(conn: Connection, ids: Collection[int], now: datetime) -> None:
+    _update(conn, ids, seen_at=now)
+
+
+def mark_ended(conn: Connection, ids: Collection[int], now: datetime) -> None:
+    _update(conn, ids, ended_at=now)
+
+
+def purge(conn: Connection, now: datetime) -> None:
+    """Delete old notices, and each recipient's surplus. One whose cause lasts stays, or it would be recorded again."""
+    is_over = sa.and_(~_IS_OPEN_FAULT, sa.or_(_n.due_at.is_(None), _n.due_at <= now))
+    conn.execute(notices.delete().where(is_over, _n.created_at < now - KEPT_FOR))
+    recipients = sa.select(_n.project_id, _n.user_id).group_by(_n.project_id, _n.user_id)
+    for project_id, user_id in conn.execute(recipients.having(sa.func.count() > KEPT_PER_RECIPIENT)).all():
+        theirs = _n.project_id == project_id, _n.user_id == user_id
+        surplus = sa.select(_n.id).where(*theirs).order_by(_n.id.desc()).offset(KEPT_PER_RECIPIENT).limit(1)
+        conn.execute(notices.delete().where(*theirs, is_over, _n.id <= (conn.scalar(surplus) or 0)))
+
+
+def _addressed_to(project_id: str, user_id: str | None, admins: bool) -> sa.ColumnElement[bool]:
+    condition = _n.project_id == project_id
+    if user_id is not None:
+        condition = sa.and_(condition, _n.user_id == user_id)
+    return sa.or_(condition, _FOR_ADMINS) if admins else condition
+
+
+def _update(conn: Connection, ids: Collection[int], **values: Any) -> None:
+    for batch in batches(sorted(ids)):
+        conn.execute(notices.update().where(_n.id.in_(batch)).values(**values))
+
+
+def _notice(row: Any) -> Notice:
+    return from_row(Notice, row, kind=Kind(row.kind), fields=decoded(row.fields))
