@@ -17,6 +17,7 @@ from jetbridge.cli.failures import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, CliEr
 from jetbridge.cli.options import clouds_to_query, selected_cloud, state_dir_or_default
 from jetbridge.cli.output import warn
 from jetbridge.cli.proxies import proxy_for
+from jetbridge.cli.sentences import refusal
 
 if TYPE_CHECKING:
     import ssl
@@ -221,7 +222,7 @@ class Client:
             raise CliError(f"{self.base} refused the credentials, {hint}: {message.rstrip('.')}{fix}", FAILURE)
         if response.status_code == 404:
             raise CliError(message + _list_command_hint(message), NOT_FOUND)
-        raise CliError(message, FAILURE)
+        raise refusal(message, _sentence(body))
 
     def _proxy_error(self, error: Exception) -> CliError:
         return CliError(
@@ -259,6 +260,13 @@ def _message(body: Any) -> str | None:
         if isinstance(value, Mapping) and isinstance(value.get("message"), str):
             return str(value["message"])
     return None
+
+
+def _sentence(body: Any) -> Mapping[str, Any] | None:
+    """Extract the sentence from an error body. It stands beside the message."""
+    errors = (body, *body.values()) if isinstance(body, Mapping) else ()
+    found = (each.get("sentence") or each.get("jetbridge:sentence") for each in errors if isinstance(each, Mapping))
+    return next(filter(None, found), None)
 
 
 def installed_service_advice(url: str, root: Path = Path("/")) -> str | None:

@@ -16,6 +16,11 @@ class Eviction(enum.StrEnum):
     PREEMPTION = "preemption"
     IDLE = "idle-limit"
 
+    @property
+    def code(self) -> str:
+        """The code of the sentence that tells the owner of the stop."""
+        return _CODES[self]
+
     def shelves(self, server: Server) -> bool:
         """Return whether the server is shelved. Otherwise it is released, and keeps its disks on its host.
 
@@ -23,6 +28,13 @@ class Eviction(enum.StrEnum):
         """
         return self is Eviction.TIME_LIMIT and not releases_on_stop(server.flavor) and not server.time_limit_seconds
 
+
+_CODES = {
+    Eviction.TIME_LIMIT: "stopped.time_limit",
+    Eviction.RESERVATION: "stopped.reservation_end",
+    Eviction.PREEMPTION: "stopped.preempted",
+    Eviction.IDLE: "stopped.idle",
+}
 
 CAUSES = {
     Eviction.TIME_LIMIT: "has reached its time limit",

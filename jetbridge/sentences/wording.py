@@ -1,0 +1,236 @@
+"""The words of the sentences about refusals, waits, stops and failures. ``template.py`` has the syntax.
+
+A template begins with a literal word, and has no full stop. It names no host, filter, UUID or other project. It says
+"the server", because the reader sees the name beside it.
+"""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+
+class Words(NamedTuple):
+    template: str
+    remedy: str | None = None
+
+
+class Remedy(NamedTuple):
+    advice: str
+    command: str | None = None
+
+
+_UNTIL = "[ until about {until:time}|, and no end is known]"
+_OWN_HOST = "[ on the server's own host{own_host:if}]"
+_AT = "[ at {at:time}]"
+_FAILED = "[The server could not be {action:done}|The request failed]"
+
+_SHORTAGES = {
+    "busy.gpu": Words(
+        "[Too few of the {gpu} are free for a server with {count}|Every {gpu}{several:if} is in use|The {gpu} is in use"
+        "|What the server needs is in use]"
+        f"{_OWN_HOST}{_UNTIL}",
+        "retry",
+    ),
+    "busy.host": Words(
+        f"[The {{gpu}} is free, but the memory, CPUs or disk space of its host are in use"
+        f"|The memory, CPUs or disk space that the server needs are in use]{_UNTIL}",
+        "retry",
+    ),
+    "busy.reserved": Words(f"[The {{gpu}} is|The free memory and CPUs are] reserved{_UNTIL}", "retry"),
+    "busy.queue": Words(f"Other requests in the queue come first[ for the {{gpu}}]{_UNTIL}", "retry"),
+    "busy.hand_over": Words("Another server is handing over[ the {gpu}][ until about {until:time}]", "retry"),
+    "busy.idle": Words(
+        "An idle server holds [the {gpu}|its place][ until about {until:time}], unless it is used again", "retry"
+    ),
+    "busy.own_host": Words(
+        "Its own host is free sooner than its disks could be moved[, at about {until:time}]", "retry"
+    ),
+    "busy.group": Words(f"No host has room for all servers of its group{_UNTIL}", "retry"),
+    "busy.some": Words("Only {fitting} of the {servers} servers would fit now", "fewer"),
+    "busy.promised": Words("What is free has been promised to a reservation or to a request in the queue", "retry"),
+    "busy.other": Words("No host has room for the server now", "retry"),
+    "unavailable.gpu": Words(
+        f"The {{gpu}} is out of service{_OWN_HOST}, until an administrator returns it", "ask_admin"
+    ),
+    "unavailable.host_down": Words(
+        "[The server's host{own_host:if}|The host with the {gpu}|The host that the server needs] is down", "ask_admin"
+    ),
+    "unavailable.maintenance": Words(
+        "[The server's host{own_host:if}|The host with the {gpu}|The host that the server needs] is closed for maintenance",
+        "ask_admin",
+    ),
+    "unavailable.service": Words("A part of the service is not available now", "retry"),
+    "never.no_gpu": Words("No {gpu} is offered [on the server's own host{own_host:if}|here]", "other_flavor"),
+    "never.too_few_gpus": Words(
+        "The server needs {count} of the {gpu}, and no host for it has more than {most}", "other_flavor"
+    ),
+    "never.size": Words(
+        "No host[ with the {gpu}] has as much memory or as many CPUs as the flavor needs", "other_flavor"
+    ),
+    "never.invalid": Words("The flavor cannot be used as it is, or not with this image", "other_flavor"),
+    "never.other": Words(
+        "No host can run a server with this flavor and these settings, even when it is empty", "other_flavor"
+    ),
+}
+
+_LIMITS = {
+    "quota.used": Words(
+        "[Your own quota{own:if}|The project's quota] for {resource} is {limit}, with {used} in use,"
+        " and this needs {requested} more",
+        "free_quota",
+    ),
+    "quota.too_small": Words(
+        "[Your own quota{own:if}|The project's quota] for {resource} is {limit}, and this needs {requested}",
+        "ask_admin",
+    ),
+    "quota.objects": Words("The limit of {limit} {objects} is reached", "free_quota"),
+    "quota.share": Words("The project already has its share of {objects}", "retry"),
+    "queue.too_long": Words("A request of this flavor can wait for at most {longest}", "shorter"),
+    "queue.closed": Words("Requests of this flavor may not wait in the queue", "no_wait"),
+    "queue.expired": Words(f"The server's wait in the queue ended{_AT}, before its turn came", "start"),
+    "queue.cancelled": Words(f"The server's request was cancelled{_AT}", "start"),
+}
+
+_WAITS = {
+    "waiting.queue": Words(
+        "The server is [number {position} ]in the queue[: {cause:clause}][, but it waits only until {expires:time}]",
+        "wait",
+    ),
+    "waiting.preempted": Words(
+        "The server gave way to a request with priority, and is [number {position} ]in the queue[: {cause:clause}]",
+        "wait",
+    ),
+    "waiting.moving": Words("The server is moving to a host with room for it[, until about {until:time}]", "wait"),
+    "waiting.starting": Words("The server's turn has come", "wait"),
+}
+
+_REFUSALS = {
+    "refused.policy": Words("Your role does not allow this", "ask_admin"),
+    "refused.locked": Words("[An administrator has locked the server{by_admin:if}|The server is locked]"),
+    "refused.state": Words(
+        "[The server cannot be {action:done}|This cannot be done] while [it{action:if}|the server] is {state}"
+    ),
+    "refused.already": Words("The server is already {state}"),
+    "refused.busy": Words("The server is busy with an earlier request", "retry"),
+    "refused.waiting": Words("The server is waiting for its turn in the queue"),
+    "refused.not_waiting": Words("The server has no wait that can be cancelled"),
+    "refused.never_ran": Words("The server was never created, so it has no disk"),
+    "refused.not_released": Words("The server must first give back its GPUs, CPUs and memory"),
+    "refused.restore_hold": Words(
+        "The server is on hold after a restore, because it may have newer data than the backup", "ask_admin"
+    ),
+    "refused.turn_over": Words("The server's turn is over, and it is about to be stopped", "retry"),
+    "refused.unsuitable": Words("This cannot be done with this server"),
+    "refused.extension": Words(
+        "[The time limit can be extended by at most {longest}|The time limit cannot be extended any further]",
+        "ask_admin",
+    ),
+    "refused.extension_promised": Words("Others have been promised the server's place from {at:time}"),
+    "refused.reservation": Words(
+        "The [{gpu}|flavor] cannot be reserved for that time[, but it can from {earliest:time}]"
+    ),
+    "refused.other": Words("This request was refused"),
+}
+
+_STOPS = {
+    "stopped.time_limit": Words(f"The server was stopped{_AT}, because its time limit was reached", "start"),
+    "stopped.idle": Words(f"The server was stopped{_AT}, because it was idle", "start"),
+    "stopped.preempted": Words(f"The server was stopped{_AT}, to give way to a request with priority", "start"),
+    "stopped.reservation_end": Words(f"The server was stopped{_AT}, because its reservation ended", "start"),
+    "stopped.admin": Words(f"An administrator [paused{{paused:if}}|stopped] the server{_AT}", "start"),
+    "stopped.colleague": Words(f"Another member of the project [paused{{paused:if}}|stopped] the server{_AT}", "start"),
+    "stopped.guest": Words(f"The server was shut down from inside{_AT}", "start"),
+    "stopped.crashed": Words("The server's operating system crashed", "start"),
+    "stopped.unasked": Words("The server was shut down from inside, or its host was restarted", "start"),
+    "stopped.full_disk": Words(
+        "The server is paused because its host's disk is full, and continues by itself when there is space", "ask_admin"
+    ),
+}
+
+_FAILURES = {
+    "failed.no_room": Words(f"{_FAILED}{_AT}, because no host had room for it"),
+    "failed.host": Words(f"{_FAILED}{_AT}, because of a fault on its host", "ask_admin"),
+    "failed.device": Words(f"{_FAILED}{_AT}, because one of its devices is missing or was replaced", "ask_admin"),
+    "failed.service": Words(f"{_FAILED}{_AT}, because a part of the service did not answer", "retry"),
+    "failed.restore": Words(f"{_FAILED}, because the service was restored from a backup meanwhile"),
+    "failed.other": Words(f"{_FAILED}{_AT}"),
+    "failed.server": Words("The server is in an error state", "ask_admin"),
+}
+
+WORDS = {**_SHORTAGES, **_LIMITS, **_WAITS, **_REFUSALS, **_STOPS, **_FAILURES}
+
+FAMILIES = {
+    "busy": "What the server needs is in use",
+    "unavailable": "What the server needs is out of service",
+    "never": "No host can run this server",
+    "quota": "A limit is reached",
+    "queue": "The request is not in the queue",
+    "waiting": "The server is waiting",
+    "refused": "This request was refused",
+    "stopped": "The server was stopped",
+    "failed": "The request failed",
+}
+"""The words for a code that this release does not know."""
+
+UNKNOWN = "Something has happened that this release cannot describe"
+
+REMEDIES = {
+    "queue": Remedy(
+        "You can join the queue.",
+        "jetbridge [unshelve{shelved:if}|start] {server:argument}[ --without-gpus{without_gpus:if}] --queue {wait}",
+    ),
+    "wait": Remedy("It starts by itself."),
+    "cancel": Remedy("You can leave the queue.", "jetbridge queue --cancel {server:argument}"),
+    "free_own": Remedy(
+        "Your project's stopped server {holder} is in the way, and you can release it.",
+        "jetbridge release {holder:argument}",
+    ),
+    "start": Remedy("You can start it again.", "jetbridge start {server:argument}"),
+    "start_without_gpus": Remedy(
+        "You can start the server without its GPUs.", "jetbridge start {server:argument} --without-gpus"
+    ),
+    "unshelve": Remedy("You can start it again.", "jetbridge unshelve {server:argument}"),
+    "unpause": Remedy("You can unpause it.", "openstack server unpause {server:argument}"),
+    "unrescue": Remedy("You can end the rescue.", "openstack server unrescue {server:argument}"),
+    "unlock": Remedy("You can unlock it.", "openstack server unlock {server:argument}"),
+    "reboot": Remedy("You can try a hard reboot.", "openstack server reboot --hard {server:argument}"),
+    "stop": Remedy("Stop it first.", "jetbridge stop {server:argument}"),
+    "release": Remedy("You can release it.", "jetbridge release {server:argument}"),
+    "delete": Remedy("You can delete it.", "jetbridge delete {server:argument}"),
+    "recreate": Remedy(
+        "This server cannot be used: delete it, and then launch a new one"
+        "[ that joins the queue{wait:if}| with another flavor{never_fits:if}].",
+        "jetbridge delete {server:argument}",
+    ),
+    "extend": Remedy(
+        "You can extend its time limit.", "jetbridge deadline {server:argument} --extend [{extension}|1h]"
+    ),
+    "keep": Remedy("Use it, or ask to keep it.", "jetbridge load {server:argument} --postpone 8h"),
+    "other_flavor": Remedy("Choose another flavor, or ask an administrator."),
+    "fewer": Remedy("Ask for fewer servers."),
+    "shorter": Remedy("Ask for a shorter time."),
+    "no_wait": Remedy("Ask again without a wait."),
+    "free_quota": Remedy("Free some, or ask an administrator for more."),
+    "retry": Remedy("Try again later."),
+    "ask_admin": Remedy("Ask an administrator."),
+}
+
+PARTICIPLES = {
+    "create": "created",
+    "start": "started",
+    "stop": "stopped",
+    "release": "released",
+    "reboot": "rebooted",
+    "pause": "paused",
+    "unpause": "unpaused",
+    "shelve": "shelved",
+    "unshelve": "unshelved",
+    "resize": "resized",
+    "migrate": "moved",
+    "evacuate": "moved",
+    "rebuild": "rebuilt",
+    "rescue": "rescued",
+    "export": "exported",
+    "delete": "deleted",
+}
+"""By the name of the action in a server's history."""
