@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
@@ -11,11 +11,13 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
+from jetbridge.db.batches import batches
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import from_row
 from jetbridge.db.paging import Page, scan
 from jetbridge.db.tables import instance_actions, instance_actions_events
 from jetbridge.errors import Invalid, NotFound
+from jetbridge.model.failure import OTHER_FAILURE
 from jetbridge.model.workflow import DELETE_EVENT
 
 _a = instance_actions.c
@@ -52,7 +54,10 @@ _ACTIONS = sa.select(instance_actions, _LAST_EVENT_TIME.label("last_event_at")).
 
 @dataclass(frozen=True)
 class Action:
-    """``message`` is set when it failed ("Error"); ``updated_at`` is when it or one of its events last changed."""
+    """``failure`` is the code of its sentence if it has failed. ``message`` then begins with "Error", and else is a note.
+
+    ``updated_at`` is when it or one of its events last changed.
+    """
 
     id: int
     instance_uuid: str
@@ -64,6 +69,8 @@ class Action:
     finish_time: datetime | None
     message: str | None
     updated_at: datetime | None
+    failure: str | None = None
+    by_admin: bool | None = None
 
 
 @dataclass(frozen=True)
@@ -87,6 +94,7 @@ def start(
     user_id: str | None = None,
     project_id: str | None = None,
     now: datetime | None = None,
+    by_admin: bool | None = None,
 ) -> int:
     """Record the start of an action, such as create or reboot, and return its id."""
     at = now or utcnow()
@@ -96,6 +104,7 @@ def start(
         "request_id": request_id,
         "user_id": user_id,
         "project_id": project_id,
+        "by_admin": by_admin,
         "start_time": at,
         "created_at": at,
         "updated_at": at,
@@ -107,13 +116,22 @@ def start(
 
 
 def finish(
-    conn: Connection, instance_uuid: str, request_id: str, *, error: str | None = None, now: datetime | None = None
+    conn: Connection,
+    instance_uuid: str,
+    request_id: str,
+    *,
+    error: str | None = None,
+    now: datetime | None = None,
+    failure: str = OTHER_FAILURE,
 ) -> None:
-    """Finish the request's action on a server, as failed if ``error`` is given. A finished action is left unchanged."""
+    """Finish the request's action on a server, with the code ``failure`` if ``error`` is given.
+
+    A finished action is left unchanged.
+    """
     at = now or utcnow()
     values: dict[str, Any] = {"finish_time": at, "updated_at": at}
     if error is not None:
-        values["message"] = "Error"
+        values |= {"message": "Error", "failure": failure}
     conn.execute(_END, {"server": instance_uuid, "request": request_id, **values})
 
 
@@ -131,7 +149,7 @@ def finish_all(conn: Connection, instance_uuid: str, *, error: str | None = None
         conn.execute(_END_EVENTS_BY_DELETE, {"server": instance_uuid, "finish_time": at})
     else:
         conn.execute(_END_EVENTS, {"server": instance_uuid, "finish_time": at, "result": "Error", "details": error})
-        values["message"] = "Error"
+        values |= {"message": "Error", "failure": OTHER_FAILURE}
     conn.execute(_END_ALL, {"server": instance_uuid, **values})
 
 
@@ -168,6 +186,17 @@ def of_server(conn: Connection, instance_uuid: str, *, limit: int | None = None)
     """Return the server's actions, newest first."""
     query = _ACTIONS.where(_a.instance_uuid == instance_uuid)
     return tuple(_action(row) for row in conn.execute(query if limit is None else query.limit(limit)))
+
+
+def latest(conn: Connection, instance_uuids: Sequence[str], names: Collection[str]) -> dict[str, Action]:
+    """Return each server's newest action with one of these names."""
+    found = {}
+    for batch in batches(instance_uuids):
+        wanted = _a.instance_uuid.in_(batch), _a.action.in_(sorted(names))
+        newest = sa.select(sa.func.max(_a.id)).where(*wanted).group_by(_a.instance_uuid)
+        for row in conn.execute(sa.select(instance_actions).where(_a.id.in_(newest))):
+            found[row.instance_uuid] = from_row(Action, row)
+    return found
 
 
 def after_marker(conn: Connection, instance_uuid: str, page: Page) -> Iterator[Action]:

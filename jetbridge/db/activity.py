@@ -17,7 +17,7 @@ _a, _i, _s = instance_actions.c, instances.c, spans.c
 _OUTCOME = sa.case(
     (_a.finish_time.is_(None), RUNNING),
     (sa.and_(_a.action == "create", _i.launched_at.is_not(None)), SUCCEEDED),  # possibly on a second host
-    (sa.or_(_a.action == "create", _a.message.startswith("Error")), FAILED),  # another message is a note
+    (sa.or_(_a.action == "create", _a.failure.is_not(None)), FAILED),
     else_=SUCCEEDED,
 )
 _REQUESTS = sa.select(

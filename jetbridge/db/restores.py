@@ -13,12 +13,12 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.operations import IS_BUILD
 from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.claim import Claim
+from jetbridge.model.failure import RESTORED
 from jetbridge.model.image import ImageStatus
 from jetbridge.pci import device as device_states
 from jetbridge.pci.used import suspected
 
-CANCELLED = "DatabaseRestored"
-"""The ``error_code`` of an operation that a restore has cancelled."""
+CANCELLED = RESTORED
 
 _b, _i, _images = tables.builds.c, tables.instances.c, tables.images.c
 

@@ -24,6 +24,7 @@ from jetbridge.errors import Conflict, HypervisorError, JetbridgeError, ServerNo
 from jetbridge.model import states
 from jetbridge.model.admission import obstacle
 from jetbridge.model.context import RequestContext
+from jetbridge.model.failure import failure_code, state_after_failure
 from jetbridge.model.needs import Overlap
 from jetbridge.model.operation import UNFINISHED, Operation
 from jetbridge.model.server import Server, VmState
@@ -139,7 +140,15 @@ def _start_action(
     workflow, uuid = WORKFLOWS[operation.kind], server.uuid
     if transition.task is not None and transition is not states.CREATE:  # a new server has its task already
         servers.transition(conn, uuid, transition)
-    actions.start(conn, uuid, transition.name, context.request_id, user_id=context.user, project_id=context.project)
+    actions.start(
+        conn,
+        uuid,
+        transition.name,
+        context.request_id,
+        user_id=context.user,
+        project_id=context.project,
+        by_admin=context.is_admin,
+    )
     event = workflow.event or f"compute_{transition.name}"
     actions.start_event(conn, uuid, context.request_id, event, host=None if workflow.long else server.host)
     details = replace(Details(**operation.details), error=None, error_code=None, has_token=bool(context.token))
@@ -187,6 +196,8 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
         return
     details, uuid = Details(**operation.details), server.uuid
     request_id, error, note = details.context["request_id"], details.error, None
+    if error is not None:
+        result = state_after_failure(details, result)
     changes: servers.Changes = {"launched_at": utcnow()} if result is states.BUILT else {"progress": 0}
     # An operation that was replaced or never ran must not hide the fault of a server in ERROR.
     is_fault = details.error_code is not None or result is not states.TASK_ENDED
@@ -201,7 +212,7 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
     elif details.disk_left_behind:
         note = "The local disk could not follow, so the server was rebuilt from its image. The old disk stays on the old host."
     actions.finish_events(conn, uuid, request_id, failed=error is not None, details=error or note)
-    actions.finish(conn, uuid, request_id, error=error)
+    actions.finish(conn, uuid, request_id, error=error, failure=failure_code(workflow_of(operation), details))
     if note is not None:
         actions.set_message(conn, uuid, request_id, note)
 

@@ -1,6 +1,6 @@
 """Tables for operations and their history, and for named locks and commit tokens."""
 
-from sqlalchemy import BigInteger, Column, Double, Index, Integer, Table
+from sqlalchemy import BigInteger, Boolean, Column, Double, Index, Integer, Table
 
 from jetbridge.db.tables.base import metadata, timestamps
 from jetbridge.db.types import long_text, moment, short_text
@@ -48,6 +48,8 @@ instance_actions = Table(
     Column("finish_time", moment()),
     Column("message", short_text(255)),
     *timestamps(),
+    Column("failure", short_text(64)),  # the code of its sentence, if it has failed
+    Column("by_admin", Boolean),  # None for an action that starts no workflow, or is of an earlier release
     Index("ix_instance_actions_ended", "action", "finish_time"),
 )
 

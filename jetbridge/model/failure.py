@@ -1,0 +1,44 @@
+"""Decides what a failed operation leaves: the code of its sentence, and the server's state. Pure."""
+
+from __future__ import annotations
+
+from jetbridge import errors
+from jetbridge.model import states
+from jetbridge.model.server import VmState
+from jetbridge.model.workflow import Details, Workflow
+
+OTHER_FAILURE = "failed.other"
+NO_ROOM = "failed.no_room"
+RESTORED = "DatabaseRestored"
+"""The ``error_code`` of an operation that a restore has cancelled."""
+
+_BY_ERROR = (
+    (errors.WaitEnded, "queue.expired"),
+    (errors.DeviceIdentityMismatch, "failed.device"),
+    ((errors.HypervisorError, errors.MaxRetriesExceeded, errors.PciDeviceDetachFailed), "failed.host"),
+    ((errors.NoValidHost, errors.ComputeResourcesUnavailable, errors.PlacementConflict, errors.Promised), NO_ROOM),
+    (errors.ServiceUnavailable, "failed.service"),
+)
+
+
+def failure_code(workflow: Workflow, details: Details) -> str:
+    """Return the code of the sentence about an operation that has failed."""
+    if details.error_code == RESTORED:
+        return "failed.restore"
+    if details.cancelled:
+        return "queue.cancelled"
+    error_class = getattr(errors, details.error_code or "", Exception)
+    code = next((code for classes, code in _BY_ERROR if issubclass(error_class, classes)), OTHER_FAILURE)
+    # The scheduler then has no other host left, but a lack of room is not the cause.
+    has_failed_on_a_host = details.failed_starts or (workflow.creates and details.failed_hosts)
+    return "failed.host" if code == NO_ROOM and has_failed_on_a_host else code
+
+
+def state_after_failure(details: Details, result: states.Transition | None) -> states.Transition | None:
+    """Return ERROR for a reboot that leaves the guest off. Clients wait for ACTIVE or ERROR, and else for ever."""
+    is_withdrawn = details.cancelled or details.error_code == RESTORED
+    if details.action != states.HARD_REBOOT.name or is_withdrawn:
+        return result
+    if result is None or result.vm_state is not VmState.STOPPED:
+        return result
+    return states.to_state(VmState.ERROR, result.power_state)
