@@ -164,6 +164,7 @@ NEED_PASSWORD = frozenset(
         *("identity:create_user", "identity:update_user", "identity:delete_user", "identity:change_password"),
         *("identity:create_application_credential", "identity:delete_application_credential"),
         *("jetbridge:hosts:token", "jetbridge:hosts:revoke"),
+        *("jetbridge:email:update", "jetbridge:channels:update"),
     )
 )
 """No policy file grants these to an application credential. They would give it access that outlasts it."""
@@ -175,6 +176,11 @@ JETBRIDGE: Mapping[str, str] = {
     "jetbridge:servers:import:other_project": ADMIN,
     "jetbridge:backups:list": READER,
     **_each("jetbridge:backups:", ADMIN, "save", "restore"),
+    "jetbridge:notices:list": READER,
+    "jetbridge:notices:dismiss": MEMBER,
+    "jetbridge:notices:faults": ADMIN,
+    **_each("jetbridge:email:", READER, "show", "update"),
+    **_each("jetbridge:channels:", ADMIN, "list", "update"),
     "jetbridge:queue:list": READER,
     "jetbridge:queue:cancel": MEMBER,
     **_each("jetbridge:hosts:", ADMIN, "token", "revoke"),
