@@ -14,8 +14,10 @@ from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.device_names import DeviceNames
 from jetbridge.db import flavors, queue, request_specs
 from jetbridge.errors import JetbridgeError
+from jetbridge.model.idle import idle_limit
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.waiting import longest_wait, wait_seconds
+from jetbridge.model.time_limit import limit_seconds
+from jetbridge.model.waiting import is_preemptible, longest_wait, wait_seconds
 from jetbridge.products import product_name
 from jetbridge.quota import demand, resources
 from jetbridge.quota.checks import Headroom
@@ -28,6 +30,8 @@ def capacity(call: ComputeCall) -> Any:
     """Show how many servers of each of the ``flavors`` the caller can start.
 
     With ``waits``, a request waits for devices unasked. It can ask to wait for up to ``max_wait_seconds``.
+    ``time_limit_seconds`` and ``idle_limit_seconds`` are null without such a limit. A ``preemptible`` server gives up its
+    devices when another needs them.
     """
     with call.services.database.read() as conn:
         project = call.context.project_scope
@@ -38,6 +42,7 @@ def capacity(call: ComputeCall) -> Any:
     views: dict[str, dict[str, Any]] = {}
     specs = []
     for flavor in sorted(visible, key=lambda flavor: flavor.name):
+        idle = idle_limit(flavor)
         view = views[flavor.flavorid] = {
             "id": flavor.flavorid,
             "name": flavor.name,
@@ -45,6 +50,9 @@ def capacity(call: ComputeCall) -> Any:
             "memory_mb": flavor.memory_mb,
             "waits": wait_seconds(flavor) > 0,
             "max_wait_seconds": longest_wait(flavor, call.services.settings.queue_max_wait_hours),
+            "time_limit_seconds": limit_seconds(flavor),
+            "idle_limit_seconds": int(idle.total_seconds()) if idle else None,
+            "preemptible": is_preemptible(flavor),
         }
         try:
             specs.append(request_for(call, flavor))
