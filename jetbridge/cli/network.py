@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from ipaddress import IPv4Address
 from typing import Annotated, Any
 
 import typer
@@ -17,7 +18,7 @@ from jetbridge.reasons import some
 
 network = typer.Typer(no_args_is_help=True, help="Manage the routed network: floating IPs, and what guests may reach.")
 
-Range = Annotated[str, typer.Argument(metavar="ADDRESSES", help="One address, or a range as FIRST-LAST.")]
+Range = Annotated[str, typer.Argument(metavar="ADDRESSES", help="One address, or a range such as 192.0.2.200-219.")]
 Target = Annotated[
     str,
     typer.Argument(
@@ -276,8 +277,15 @@ def _warn_of_outdated_hosts(found: Mapping[str, Any]) -> None:
 
 
 def _range(text: str) -> dict[str, str]:
-    first, _, last = text.partition("-")
-    return {"first": first, "last": last or first}
+    """Parse one address or a range. Its end may leave out the leading numbers, as in 10.0.0.200-219."""
+    first, is_range, last = (part.strip() for part in text.partition("-"))
+    start, end = first.split("."), (last if is_range else first).split(".")
+    last = ".".join(start[: -len(end)] + end)
+    try:
+        return {"first": str(IPv4Address(first)), "last": str(IPv4Address(last))}
+    except ValueError:
+        examples = "192.0.2.200, 192.0.2.200-192.0.2.219 or 192.0.2.200-219"
+        raise CliError(f"{text!r} is not an IPv4 address or a range. Write {examples}", USAGE) from None
 
 
 def _service(text: str) -> dict[str, Any]:
