@@ -1,11 +1,18 @@
-"""Formats the state of a server's GPUs, and the warnings about its guest."""
+"""Formats the state of a server's GPUs and recipes, and the warnings about its guest."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import Any
 
-_STYLES = {"ready": "green", "unknown": "dim", "no_driver": "yellow", "unusable": "red"}
+_STYLES = {
+    "ready": "green",
+    "unknown": "dim",
+    "no_driver": "yellow",
+    "unusable": "red",
+    "done": "green",
+    "failed": "red",
+}
 
 
 def state_label(server: Mapping[str, Any]) -> str | None:
@@ -14,10 +21,11 @@ def state_label(server: Mapping[str, Any]) -> str | None:
 
 
 def notices(server: Mapping[str, Any]) -> list[str]:
-    """Return what a list of servers says below its table: the server's worst GPU fault, and its warnings."""
-    found = [each["message"] for each in server.get("guest_warnings", ())]
+    """Return what a list of servers says below its table: the worst GPU fault, failed recipes, and warnings."""
+    failed = [each for each in server.get("recipes", ()) if each["state"] == "failed"]
+    found = [each["message"] for each in (*failed, *server.get("guest_warnings", ()))]
     state = server.get("gpu_state")
-    if state and state["state"] in ("no_driver", "unusable"):
+    if state and state["state"] in ("no_driver", "unusable") and state["message"] not in found:
         affected = [each for each in state["gpus"] if each["code"] == state["code"]]
         subject = f"{len(affected)} of {len(state['gpus'])} GPUs" if len(state["gpus"]) > 1 else "GPU"
         found.insert(0, f"{subject}: {_label(state)}. {state['message']}")
@@ -31,7 +39,7 @@ def is_unexplained(server: Mapping[str, Any]) -> bool:
 
 
 def explanation_lines(server: Mapping[str, Any]) -> list[tuple[str, str]]:
-    """Format each GPU and each warning as (line, style) pairs. GPUs with the same next step share it."""
+    """Format each GPU, recipe and warning as (line, style) pairs. GPUs with the same next step share it."""
     by_message: dict[str, list[Mapping[str, Any]]] = {}
     for gpu in (server.get("gpu_state") or {}).get("gpus", ()):
         by_message.setdefault(gpu["message"], []).append(gpu)
@@ -40,6 +48,10 @@ def explanation_lines(server: Mapping[str, Any]) -> list[tuple[str, str]]:
         lines += [(f"GPU {_name(each)}: {_label(each)}", _STYLES.get(each["state"], "")) for each in gpus]
         if gpus[0]["state"] != "ready":
             lines.append((f"  {message}", "cyan"))
+    for recipe in server.get("recipes", ()):
+        lines.append((f"recipe {recipe['name']}: {_label(recipe)}", _STYLES.get(recipe["state"], "")))
+        if recipe["state"] != "done" and recipe["message"] not in by_message:
+            lines.append((f"  {recipe['message']}", "cyan"))
     return lines + [(f"warning: {each['message']}", "yellow") for each in server.get("guest_warnings", ())]
 
 

@@ -20,6 +20,7 @@ from jetbridge.compute import (
     ownership,
     quarantine,
     queries,
+    recipes,
     restored_guests,
     space,
     store,
@@ -102,6 +103,7 @@ class ComputeAgent:
         self._unrecorded_stops: set[str] = set()  # domains that stopped while their server was busy
         self._waiting_events: set[tuple[str, str]] = set()
         self._next_scan = 0.0
+        self._console_watch = object()
         self._retired = False
 
     def start(self, dead_owners: Collection[str] = (), *, replaces_agent: bool = False) -> resume.Failed:
@@ -138,11 +140,16 @@ class ComputeAgent:
         if not self._retired and full_disk.check_paused_guests(self.host, resume=may_resume):
             self._run_later(f"full disk of {self.host.name}", full_disk.CHECK_SECONDS, self._check_paused_guests)
 
-    def _check_logins(self) -> None:
+    def _watch_consoles(self, watch: object = None) -> None:
+        """Read the consoles of booting guests until all have reported. A new watch replaces the one under way."""
+        if watch is None:
+            watch = self._console_watch = object()
+        if self._retired or watch is not self._console_watch:
+            return
         with self.host.database.read() as conn:
             placed = servers.of_host(conn, self.host.name)
-        if not self._retired and logins.check(self.host, placed):
-            self._run_later(f"new logins on {self.host.name}", logins.CHECK_SECONDS, self._check_logins)
+        if logins.check(self.host, placed) | recipes.check(self.host, placed, only_awaited=True):
+            self._run_later(f"consoles on {self.host.name}", logins.CHECK_SECONDS, partial(self._watch_consoles, watch))
 
     def _run_start_checks(self) -> None:
         self._checks.run()
@@ -406,7 +413,7 @@ class ComputeAgent:
         work = {
             FollowUp.INVENTORY: self._refresh_inventory,
             FollowUp.CLEAN: self._start_cleaning,
-            FollowUp.LOGINS: self._check_logins,
+            FollowUp.CONSOLES: self._watch_consoles,
             FollowUp.REPORT: self._report_providers,
         }
         for follow_up, run in work.items():

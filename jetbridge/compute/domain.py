@@ -22,6 +22,7 @@ from jetbridge.compute import (
     node_preference,
     ownership,
     quarantine,
+    recipes,
     rom_files,
     root_disk,
     shares,
@@ -52,10 +53,11 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.model.hardware_version import TUNED
 from jetbridge.model.load import reports_load
+from jetbridge.model.recipes import RECIPES_KEY
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.share import requested_shares
 from jetbridge.numa.preference import NodePreference
-from jetbridge.virt import boot_hook, load_reporter, login_script
+from jetbridge.virt import boot_hook, load_reporter, login_script, recipe_script
 from jetbridge.virt.capabilities import machine_types, parse_cpu_set
 from jetbridge.virt.config_drive import config_drive_files
 from jetbridge.virt.connection import DiskRequest
@@ -108,13 +110,13 @@ def _provide_scratch_disks(host: AgentHost, claim: Claim) -> None:
 
 
 def wants_config_drive(server: Server) -> bool:
-    return bool(
+    return recipes.concern(server) or bool(
         server.config_drive or server.user_data or server.key_name or server.admin_password or server.login_offer
     )
 
 
 def make_config_drive(host: AgentHost, context: RequestContext, server: Server) -> None:
-    """Create the config drive if the server requests one or has a key, a password or user data.
+    """Create the config drive if the server requests one or has a key, a password, user data or recipes.
 
     There is no metadata service, so the drive is the only way to deliver these.
     """
@@ -130,7 +132,7 @@ def make_config_drive(host: AgentHost, context: RequestContext, server: Server) 
 def config_drive_contents(
     host: AgentHost, server: Server, key: Mapping[str, str] | None, properties: Mapping[str, str] | None = None
 ) -> dict[str, bytes]:
-    """Return the drive's files. ``properties`` are those of the image that boots, by default the server's."""
+    """Return the drive's files. ``properties`` are those of a rescue image, whose system runs no recipes."""
     with host.database.read() as conn:
         spec = request_specs.get(conn, server.uuid)
         share_names = requested_shares(spec.hints)
@@ -150,22 +152,44 @@ def config_drive_contents(
             load_reporter.BOOT_PART if reports_load(server.flavor) else "",
         ],
     )
-    if server.login_offer is None:
-        return dict(files)
     admin_user = (spec.image_properties if properties is None else properties).get("os_admin_user", "")
-    return {**files, login_script.PATH: login_script.login_script(server.login_offer, admin_user)}
+    scripts = {}
+    if server.login_offer is not None:
+        scripts[login_script.PATH] = login_script.login_script(server.login_offer, admin_user)
+    if RECIPES_KEY in server.metadata and properties is None:
+        scripts[recipe_script.PATH] = recipes.script(host, server, admin_user)
+        scripts[login_script.PATH] = recipe_script.STARTER + scripts.get(login_script.PATH, b"")
+    return {**files, **scripts}
+
+
+def _renew_config_drive(
+    host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]
+) -> None:
+    """Write the config drive of a stopped guest again, which may not have one yet."""
+    server = claim.server
+    ownership.require_folder(host, server)
+    make_config_drive(host, context, server)
+    previous = host.connection.domain_xml(ownership.own_domain(host, server), defined=True)
+    if str(host.connection.disks.paths(server.folder).config_drive) not in previous:
+        manual_edits.report_losses(host, context, claim)
+        define_domain(host, context, claim, drivers, previous=previous)
+
+
+def _deliver_recipes(host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]) -> None:
+    """Give the guest its present recipes. It can start without, and then runs those of its previous start."""
+    try:
+        if claim.server.launched_at is not None:
+            _renew_config_drive(host, context, claim, drivers)
+    except JetbridgeError as error:
+        uuid = claim.server.uuid
+        logger.warning("Could not renew the recipes of server %s: %s", uuid, error, extra=log_fields(context, uuid))
+    recipes.record_start(host, claim.server)
 
 
 def _deliver_login(host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]) -> bool:
-    """Put the server's pending offer on its config drive, which it may not have yet. The guest can start without."""
-    server = claim.server
+    """Put the server's pending offer on its config drive. The guest can start without."""
     try:
-        ownership.require_folder(host, server)
-        make_config_drive(host, context, server)
-        previous = host.connection.domain_xml(ownership.own_domain(host, server), defined=True)
-        if str(host.connection.disks.paths(server.folder).config_drive) not in previous:
-            manual_edits.report_losses(host, context, claim)
-            define_domain(host, context, claim, drivers, previous=previous)
+        _renew_config_drive(host, context, claim, drivers)
     except JetbridgeError as error:
         text = f"The guest was started without its new login: {error.message.rstrip('.')}. Each start tries again."
         guest_warnings.record(host, context, claim, "login", [GuestWarning("login-not-delivered", text)])
@@ -301,6 +325,8 @@ def start_domain(
     if claim.server.login_offer is not None and claim.server.login_offer.is_pending:
         delivered = instead is None and _deliver_login(host, context, claim, drivers)
         logins.record_start(host, claim.server, delivered=delivered)
+    if instead is None and recipes.concern(claim.server):
+        _deliver_recipes(host, context, claim, drivers)
     xml = instead() if instead else None
     volumes.require_exclusive(host, claim.server.uuid, claim.server.attached_volumes)
     # The parent of an mdev stays on its host driver.

@@ -28,7 +28,7 @@ def record_start(host: AgentHost, server: Server, *, delivered: bool) -> None:
     if offer != server.login_offer:
         _store(host, server.uuid, offer)
     if delivered:
-        host.follow_ups.add(FollowUp.LOGINS)
+        host.follow_ups.add(FollowUp.CONSOLES)
 
 
 def check(host: AgentHost, placed: Iterable[Server]) -> bool:

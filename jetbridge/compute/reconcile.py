@@ -15,6 +15,7 @@ from jetbridge.compute import (
     logins,
     mobility,
     ownership,
+    recipes,
     released_guests,
     rescues,
     restored_guests,
@@ -63,6 +64,7 @@ def reconcile(host: AgentHost, *, starting: bool = False) -> HostView | None:
             _remove_partial_copies(host, view)
         _sync_power_states(host, view)
         logins.check(host, view.servers.values())
+        recipes.check(host, view.servers.values())
         released_guests.vacate_stopped(host, view)
         mobility.measure_released(host, view)
         _mark_folders_in_service(host, view)

@@ -38,6 +38,7 @@ from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.claim import Role
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.login_offer import LoginOffer
+from jetbridge.model.recipe_report import RecipeReport
 from jetbridge.model.server import Footprint, NetworkRequest, PowerState, Server, TaskState, VmState
 from jetbridge.model.states import BUILD, DELETED, Transition
 from jetbridge.numa.topology import GuestTopology
@@ -340,6 +341,10 @@ def set_login_offer(conn: Connection, uuid: str, offer: LoginOffer | None) -> No
     conn.execute(_UPDATE, {"of": uuid, "updated_at": utcnow(), "login_offer": offer and canonical(offer.to_json())})
 
 
+def set_recipe_report(conn: Connection, uuid: str, report: RecipeReport | None) -> None:
+    conn.execute(_UPDATE, {"of": uuid, "updated_at": utcnow(), "recipe_report": report and canonical(report.to_json())})
+
+
 def set_flavor(conn: Connection, uuid: str, flavor: Flavor) -> None:
     conn.execute(_UPDATE_EXTRA, {"of": uuid, "flavor": canonical(flavor_to_json(flavor))})
     conn.execute(instances.update().where(_t.uuid == uuid).values(_flavor_columns(flavor)))
@@ -478,6 +483,7 @@ def _server(
         paused_on_full_disk=bool(row.paused_on_full_disk) and row.power_state == PowerState.PAUSED and not row.deleted,
         progress=row.progress or 0,
         login_offer=LoginOffer.from_json(decoded(row.login_offer)) if row.login_offer else None,
+        recipe_report=RecipeReport.from_json(decoded(row.recipe_report)) if row.recipe_report else None,
         lacks_login_hook=bool(row.lacks_login_hook),
         detached_volumes=tuple(decoded(row.detached_volumes)) if row.detached_volumes else (),
         footprint=Footprint(row.footprint or Footprint.FULL),

@@ -10,12 +10,15 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from jetbridge.errors import Invalid
+from jetbridge.model import recipes
 from jetbridge.model.backup import BACKUP_KEY
 from jetbridge.model.server import Server
 from jetbridge.pci.parsing import lenient_bool, nearest, strict_bool
 
 STAY_KEY = "jetbridge:stay_on_host"
 """The flavor key, and the key in a server's metadata, that keeps every start on the server's own host."""
+
+_PROPERTIES = (STAY_KEY, BACKUP_KEY, recipes.RECIPES_KEY, recipes.LICENCE_KEY)
 
 DEFAULT_COPY_RATE = 100_000_000
 """The bytes per second that are assumed until a copy has been measured. Gigabit Ethernet reaches about that."""
@@ -51,13 +54,16 @@ def asks_to_stay(server: Server) -> bool:
 
 def check_stay_property(metadata: Mapping[str, str]) -> None:
     """Raise ``Invalid`` for a server property that is meant as one of Jetbridge's switches, but would have no effect."""
+    recipes.check_properties(metadata)
     for key, value in metadata.items():
         if key in (STAY_KEY, BACKUP_KEY):
             try:
                 strict_bool(value)
             except ValueError:
                 raise Invalid(f"The property {key} cannot be {value!r}. Use true or false.") from None
-        elif key.lower().startswith("jetbridge:") and (meant := nearest(key, [STAY_KEY, BACKUP_KEY], cutoff=0.85)):
+        elif key in _PROPERTIES:
+            continue
+        elif key.lower().startswith("jetbridge:") and (meant := nearest(key, _PROPERTIES, cutoff=0.85)):
             raise Invalid(f"The property {key} has no effect. Did you mean {meant}?")
 
 

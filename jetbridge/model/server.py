@@ -13,6 +13,7 @@ from jetbridge.model.flavor import Flavor
 from jetbridge.model.hardware_version import ORIGINAL
 from jetbridge.model.login_offer import LoginOffer
 from jetbridge.model.network import Plug
+from jetbridge.model.recipe_report import RecipeReport
 from jetbridge.pci.port import VnicType
 
 FULL_DISK = "The guest is paused because its host's disk is full. It resumes by itself when space is freed."
@@ -155,6 +156,7 @@ class Server:
     login_offer: LoginOffer | None = None
     time_limit_seconds: int | None = None  # set by an administrator, beside that of its flavor
     detached_volumes: tuple[str, ...] = ()  # while its host was down, so that its guest may still have them
+    recipe_report: RecipeReport | None = None
 
     @property
     def listed_volumes(self) -> tuple[BlockDevice, ...]:

@@ -23,6 +23,14 @@ rmdir "$folder"
 """
 """The part of the boot hook."""
 
+DEFAULT_USER = r"""
+default_user() {
+    cat "$root"/etc/cloud/cloud.cfg "$root"/etc/cloud/cloud.cfg.d/*.cfg 2>/dev/null | tr -d "\"'" |
+        awk '$1 == "default_user:" { inside = 1 } inside && $1 == "name:" { name = $2; inside = 0 } END { print name }'
+}
+"""
+"""A shell function that prints the name of cloud-init's default user."""
+
 _APPLY = r"""
 applied=$root/var/lib/jetbridge-logins/$id
 instance=$root/var/lib/cloud/instance
@@ -35,11 +43,6 @@ elif [ ! -e "$instance/sem/config_scripts_user" ]; then
     mkdir -p "$instance/scripts" && install -m 700 "$0" "$late"
     exit
 fi
-
-default_user() {
-    cat "$root"/etc/cloud/cloud.cfg "$root"/etc/cloud/cloud.cfg.d/*.cfg 2>/dev/null | tr -d "\"'" |
-        awk '$1 == "default_user:" { inside = 1 } inside && $1 == "name:" { name = $2; inside = 0 } END { print name }'
-}
 
 # Runs a function for each account that has a home folder of its own. Stops if it fails.
 each_account() {
@@ -196,5 +199,5 @@ def login_script(offer: LoginOffer, admin_user: str, root: str = "") -> bytes:
         "known": "\n".join((*offer.remove, *offer.earlier, *key_data(*offer.add))),
         "expected": "\n".join((*offer.earlier, *key_data(*offer.add))),
     }
-    lines = ["#!/bin/sh", *(f"{name}={shlex.quote(value)}" for name, value in variables.items()), _APPLY]
+    lines = ["#!/bin/sh", *(f"{name}={shlex.quote(value)}" for name, value in variables.items()), DEFAULT_USER, _APPLY]
     return "\n".join(lines).encode()

@@ -159,7 +159,7 @@ def test_ssh_gets_the_login_the_options_and_the_tunnel(teams):
     assert "secret" not in settings
     assert "user root" in ssh("root@vm", "-G").stdout.splitlines()
     refused = ssh("vm", "true")
-    assert (refused.returncode, "Nothing listens on port 22" in refused.stderr) == (255, True)
+    assert (refused.returncode, "A simulated guest has no shell." in refused.stderr) == (255, True)
 
 
 @on_both_deployments

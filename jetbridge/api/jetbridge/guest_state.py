@@ -1,4 +1,4 @@
-"""The fields of a server's view that say whether its GPUs work, and what else its owner should know of its guest."""
+"""The fields of a server's view that say whether its guest is ready and its GPUs work, and what else its owner should know."""
 
 from __future__ import annotations
 
@@ -11,47 +11,42 @@ from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.db import guest_warnings, load, server_gpus
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.model import gpu_state
+from jetbridge.model import gpu_state, readiness
 from jetbridge.model.context import RequestContext
 from jetbridge.model.gpu_report import MAX_SILENCE, ReportedGpu, gpus_in
 from jetbridge.model.gpu_state import GpuStatus, HeldGpu
 from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.recipes import RECIPES
 from jetbridge.model.server import Footprint, PowerState, Server
 from jetbridge.products import product_name
 
 
 def guest_states(conn: Connection, context: RequestContext, servers: Sequence[Server]) -> dict[str, dict[str, Any]]:
-    """Return the fields ``gpu_state`` and ``guest_warnings`` of each server's view."""
+    """Return the fields ``gpu_state``, ``recipes``, ``readiness`` and ``guest_warnings`` of each server's view."""
     uuids, now = [each.uuid for each in servers], utcnow()
     held, reports = server_gpus.of_servers(conn, uuids), load.stored(conn, uuids)
     stored = guest_warnings.of_servers(conn, uuids)
     warnings = {each.uuid: _warnings(each, stored.get(each.uuid, ()), held[each.uuid].lost) for each in servers}
     shown = _visible_warnings(conn, context, warnings)
     return {
-        each.uuid: {
-            "gpu_state": _gpu_state(each, held[each.uuid].gpus, reports.get(each.uuid), now),
-            "guest_warnings": shown[each.uuid],
-        }
+        each.uuid: _state(each, held[each.uuid].gpus, reports.get(each.uuid), now)
+        | {"guest_warnings": shown[each.uuid]}
         for each in servers
     }
 
 
-def _gpu_state(
-    server: Server, held: Sequence[HeldGpu], latest: load.Latest | None, now: datetime
-) -> dict[str, Any] | None:
-    """Return None for a server without GPUs. The server's state is that of its worst GPU."""
+def _state(server: Server, held: Sequence[HeldGpu], latest: load.Latest | None, now: datetime) -> dict[str, Any]:
     if latest is None or not _is_current(server, latest, now):
         latest = load.Latest(now, now)
     reported = gpus_in(latest.gpu_report) if latest.gpu_report else None
-    found = gpu_state.statuses(server, held, reported, has_load=latest.load.gpu is not None)
-    if not found:
-        return None
-    worst = gpu_state.worst(found)
+    recipes = readiness.recipe_statuses(server, now)
+    gpus = gpu_state.statuses(server, held, reported, has_load=latest.load.gpu is not None)
+    gpus = [readiness.with_driver_recipe(server, each, recipes, latest.sampled_at) for each in gpus]
+    worst = gpu_state.worst(gpus) if gpus else None
     return {
-        "state": worst.state.value,
-        "code": worst.code,
-        "message": worst.message,
-        "gpus": [_gpu_view(each) for each in found],
+        "gpu_state": worst and {**_verdict(worst), "gpus": [_gpu_view(each) for each in gpus]},
+        "recipes": [{"name": name, "title": RECIPES[name].title, **each._asdict()} for name, each in recipes.items()],
+        "readiness": readiness.readiness(server, recipes, worst, now)._asdict(),
     }
 
 
@@ -67,8 +62,11 @@ def _gpu_view(status: GpuStatus) -> dict[str, Any]:
         name, address, driver = product_name(gpu.vendor_id, gpu.product_id), gpu.address, gpu.driver
     else:
         name, address, driver = gpu.name, None, None
-    verdict = {"state": status.state.value, "code": status.code, "message": status.message}
-    return {"product_name": name, "guest_address": address, "driver": driver, **verdict}
+    return {"product_name": name, "guest_address": address, "driver": driver, **_verdict(status)}
+
+
+def _verdict(status: GpuStatus) -> dict[str, Any]:
+    return {"state": status.state.value, "code": status.code, "message": status.message}
 
 
 def _warnings(server: Server, stored: Sequence[GuestWarning], lost: Sequence[str]) -> list[GuestWarning]:

@@ -42,7 +42,7 @@ class FollowUp(enum.Enum):
 
     INVENTORY = enum.auto()  # and its report
     CLEAN = enum.auto()
-    LOGINS = enum.auto()  # watch for guests to confirm a new key or password
+    CONSOLES = enum.auto()  # watch for guests to confirm a new login, or to report on their recipes
     REPORT = enum.auto()
     REFRESH = enum.auto()  # an inventory and its report, which the operation waits for
 

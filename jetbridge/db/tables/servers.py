@@ -60,6 +60,7 @@ instances = Table(
     Column("lacks_login_hook", Boolean),
     Column("time_limit_seconds", Integer),
     Column("detached_volumes", long_text()),  # JSON: detached while the host was down; the guest may still have them
+    Column("recipe_report", long_text()),  # JSON: what the guest has said about its recipes since its last start
     *timestamps(),
     Index("ix_instances_project", "project_id", "deleted"),
     Index("ix_instances_created", "created_at", "id"),

@@ -1,0 +1,78 @@
+"""What a guest has said about its recipes on its serial console since its last start. Pure.
+
+The guest can print anything. Only a short line of a fixed form counts, and it is only ever shown.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import asdict, dataclass, field, replace
+from datetime import datetime, timedelta
+from typing import Any
+
+from jetbridge.model.login_name import plain_name
+from jetbridge.model.login_offer import CLOUD_INIT_FINISHED
+from jetbridge.model.recipes import RECIPES
+
+PREFIX = "jetbridge-recipes:"
+BOOT = "boot"
+"""Is reported like a recipe: ``waiting`` until cloud-init has ended, and then ``done``."""
+UNFINISHED = ("waiting", "running", "rebooting")
+GOOD = ("done", "no-gpu", "driver-removed")
+
+FIRST_LINE_WITHIN = timedelta(minutes=20)
+NEXT_LINE_WITHIN = timedelta(hours=1)
+
+_LINE = re.compile(rf"{PREFIX}((?: [a-z-]{{1,32}}=[\w.-]{{1,32}}){{1,8}});".encode())
+_LOGIN_PROMPT = b" login: "
+
+
+@dataclass(frozen=True)
+class RecipeReport:
+    """``delivered`` names the recipes that the guest was started with. ``results`` has a code for each that it named.
+
+    ``changed_at`` is the time of the start, or of the last new line. ``is_silent`` says that the guest has booted
+    without a line. ``login_name`` may be from an earlier start.
+    """
+
+    changed_at: datetime
+    delivered: tuple[str, ...] = ()
+    results: Mapping[str, str] = field(default_factory=dict)
+    is_silent: bool = False
+    login_name: str | None = None
+
+    def is_awaited(self, now: datetime) -> bool:
+        """Return whether the guest is expected to send another line soon."""
+        if not self.results:
+            return not self.is_silent and now - self.changed_at < FIRST_LINE_WITHIN
+        return any(code in UNFINISHED for code in self.results.values()) and now - self.changed_at < NEXT_LINE_WITHIN
+
+    def may_change(self, wanted: tuple[str, ...], now: datetime) -> bool:
+        """Return whether the console is worth reading. The owner can run a failed or a new recipe at any time."""
+        if not self.results:
+            return now - self.changed_at < NEXT_LINE_WITHIN
+        return any(self.results.get(name) not in GOOD for name in (BOOT, *wanted))
+
+    def to_json(self) -> dict[str, Any]:
+        return {**asdict(self), "changed_at": self.changed_at.isoformat()}
+
+    @classmethod
+    def from_json(cls, value: Mapping[str, Any]) -> RecipeReport:
+        typed = {"changed_at": datetime.fromisoformat(value["changed_at"]), "delivered": tuple(value["delivered"])}
+        return cls(**{**value, **typed})
+
+
+def after_reading(report: RecipeReport, console: bytes, now: datetime) -> RecipeReport:
+    """Return the report as it stands after this console output. Each line has all results, so the last one counts."""
+    lines = _LINE.findall(console)
+    if not lines:
+        # The boot hook prints its first line before either of these.
+        has_booted = _LOGIN_PROMPT in console or CLOUD_INIT_FINISHED.search(console) is not None
+        return replace(report, is_silent=has_booted and not report.results)
+    said = dict(word.split("=") for word in lines[-1].decode().split())
+    results = {name: said[name] for name in (BOOT, *RECIPES) if name in said}
+    read = replace(
+        report, results=results, is_silent=False, login_name=plain_name(said.get("login")) or report.login_name
+    )
+    return report if read == report else replace(read, changed_at=now)
