@@ -14,8 +14,8 @@ def boot(cloud, recipes, specs=None, properties=None, **more):
     return guest
 
 
-def drive_files(guest, name="disk.config"):
-    stored = json.loads(guest.disk.with_name(name).read_text())["files"]
+def drive_files(guest):
+    stored = json.loads(guest.disk.with_name("disk.config").read_text())["files"]
     return {path: base64.b64decode(content) for path, content in stored.items()}
 
 

@@ -108,8 +108,8 @@ def test_a_rescue_system_runs_no_recipes(cloud):
     guest = boot(cloud, BOTH)
     guest.do("rescue", {})
     assert view(guest)["readiness"]["code"] == "rescued"
-    (drive,) = (path for path in guest.disk.parent.glob("*/*") if b"meta_data.json" in path.read_bytes())
-    assert "jetbridge/recipes.sh" not in drive.read_text()
+    assert guest.disk.parent.name == "rescue"
+    assert script_of(guest) == ""
 
 
 @pytest.mark.parametrize(

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from jetbridge.api.services import ApiServices
+from jetbridge.db import request_specs
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.context import RequestContext
 from jetbridge.model.login_name import of_name, of_properties
@@ -14,15 +15,14 @@ _MAX_IMAGES = 4
 """How many snapshots of snapshots are followed to their first image."""
 
 
-def login_name(
-    services: ApiServices, context: RequestContext, server: Server, properties: Mapping[str, str]
-) -> str | None:
-    """``properties`` are those that the server's image had when the server was built."""
+def login_name(services: ApiServices, context: RequestContext, server: Server) -> str | None:
     if server.rescue_image is not None:
         return _of_image(services, context, server.rescue_image, {})
     if server.recipe_report is not None and server.recipe_report.login_name is not None:
         return server.recipe_report.login_name
-    return _of_image(services, context, server.image_ref, properties)
+    with services.database.read() as conn:
+        recorded = request_specs.get(conn, server.uuid).image_properties
+    return _of_image(services, context, server.image_ref, recorded)
 
 
 def _of_image(
