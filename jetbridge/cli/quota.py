@@ -85,7 +85,12 @@ def capacity(
     user: User = None,
     password: Password = None,
 ) -> None:
-    """Show how many more servers of each flavor you can start.
+    """Show the GPUs, and how many are free for you.
+
+    Each row is a flavor: a size of server, with its GPUs. CAN START is the
+    number of such servers that you could start now. If it is 0, a launch
+    joins the queue. The last column has the option for `jetbridge launch`
+    and `jetbridge change-flavor`.
 
     The count respects your quota and the hosts that your project can use.
     It includes what preemption would free, but no promised or reserved devices.
@@ -99,6 +104,7 @@ def capacity(
     """
     from jetbridge.cli.client import connect
     from jetbridge.cli.output import cell, note, print_json, print_table
+    from jetbridge.model.launch import option_for
     from jetbridge.reasons import counted
 
     flavors = connect(url, state_dir, user, password).get("/jetbridge/v1/capacity")["flavors"]
@@ -106,9 +112,17 @@ def capacity(
         print_json(flavors)
         return
     fields = "vcpus", "memory_mb", "fits", "limited_by"
-    rows = ([each["name"], each.get("models", each["devices"]), *(each[field] for field in fields)] for each in flavors)
-    columns = "FLAVOR", "DEVICES", "VCPUS", "RAM (MiB)", "CAN START", "LIMITED BY"
-    print_table(columns, rows, empty="no flavors: an admin creates them with `openstack flavor create`")
+    rows = (
+        [
+            each["name"],
+            each.get("models", each["devices"]),
+            *(each[field] for field in fields),
+            option_for(each, flavors) if "gpus" in each else None,
+        ]
+        for each in flavors
+    )
+    columns = "FLAVOR", "DEVICES", "VCPUS", "RAM (MiB)", "CAN START", "LIMITED BY", "CHOOSE WITH"
+    print_table(columns, rows, empty="no flavors: an admin creates them with `jetbridge flavor generate`")
     for flavor in flavors:
         if flavor["reason"]:
             note(cell(f"{flavor['name']}: {flavor['reason']}"))

@@ -11,9 +11,11 @@ from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.call import ComputeCall
 from jetbridge.api.compute.flavor_request import request_for
 from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.jetbridge.built_in_aliases import gpu_models
 from jetbridge.api.jetbridge.device_names import DeviceNames
 from jetbridge.db import flavors, queue, request_specs
 from jetbridge.errors import JetbridgeError
+from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.idle import idle_limit
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.time_limit import limit_seconds
@@ -31,13 +33,14 @@ def capacity(call: ComputeCall) -> Any:
 
     With ``waits``, a request waits for devices unasked. It can ask to wait for up to ``max_wait_seconds``.
     ``time_limit_seconds`` and ``idle_limit_seconds`` are null without such a limit. A ``preemptible`` server gives up its
-    devices when another needs them.
+    devices when another needs them. ``gpus`` counts those of its ``models`` that are GPUs, vGPUs or accelerators of the
+    fleet. ``gpu_vendors`` has their PCI vendor IDs, and is empty if those are not all known.
     """
     with call.services.database.read() as conn:
         project = call.context.project_scope
         visible = flavors.find(conn, is_public=None, project_id=project, include_disabled=False)
         headroom = call.services.quotas.headroom(conn, call.context.project, call.context.user)
-        names = DeviceNames.read(conn)
+        names, gpu_ids = DeviceNames.read(conn), gpu_models(conn)
         moving = [requested_devices(each.spec) for each in queue.listing(conn) if each.moving_to]
     views: dict[str, dict[str, Any]] = {}
     specs = []
@@ -53,6 +56,10 @@ def capacity(call: ComputeCall) -> Any:
             "time_limit_seconds": limit_seconds(flavor),
             "idle_limit_seconds": int(idle.total_seconds()) if idle else None,
             "preemptible": is_preemptible(flavor),
+            "releases_on_stop": releases_on_stop(flavor),
+            "disk_gb": flavor.root_gb,
+            "gpus": {},
+            "gpu_vendors": [],
         }
         try:
             specs.append(request_for(call, flavor))
@@ -66,6 +73,8 @@ def capacity(call: ComputeCall) -> Any:
             devices=requested_devices(spec),
             moving=sum(not each.keys().isdisjoint(requested_devices(spec)) for each in moving),
             models=names.of_spec(spec),
+            gpus=names.gpus_of(spec, gpu_ids),
+            gpu_vendors=names.gpu_vendors(spec, gpu_ids),
             **_within_quota(result["fits"], spec, headroom),
         )
     for view in views.values():

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 
 from jetbridge.db import kinds, quota_usage
@@ -34,6 +34,22 @@ class DeviceNames:
             devices[self.of_alias(request, spec.groups)] += request.count
         of_aliases = [group for request in spec.pci_requests for group in groups_of(request, spec.groups)]
         return dict(devices + self.of_groups(group for group in spec.groups if group not in of_aliases))
+
+    def gpus_of(self, spec: RequestSpec, gpu_ids: Collection[tuple[str, str]]) -> dict[str, int]:
+        """Like ``of_spec``, but count only the GPUs, vGPUs and accelerators that the fleet has."""
+        gpus: Counter[str] = Counter()
+        for request in spec.pci_requests:
+            if any(pool.kind[:2] in gpu_ids for pool in demand.candidates(request, self.pools, spec.groups)):
+                gpus[self.of_alias(request, spec.groups)] += request.count
+        offered = {each.resource_class for each in self.models}
+        return dict(gpus + self.of_groups(group for group in spec.groups if offered & group.resources.keys()))
+
+    def gpu_vendors(self, spec: RequestSpec, gpu_ids: Collection[tuple[str, str]]) -> list[str]:
+        """Return the vendors whose GPUs a request can get. Those of a vGPU or an accelerator are not known here."""
+        if demand.of_groups(spec):
+            return []
+        pools = (pool for request in spec.pci_requests for pool in demand.candidates(request, self.pools, spec.groups))
+        return sorted({pool.vendor_id for pool in pools if pool.kind[:2] in gpu_ids})
 
     def of_alias(self, request: PciRequest, groups: Iterable[RequestGroup] = ()) -> str:
         """Name the fleet's matching products, or else the products that the alias lists, or else the alias."""

@@ -1,0 +1,199 @@
+"""Chooses the flavor, image and network of a launch, for the commands and the web console. Pure.
+
+The arguments are the rows of ``/jetbridge/v1/launch-options``. Each function raises ``NoChoice`` if the user must decide.
+"""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
+from typing import Any, NamedTuple
+
+from jetbridge.errors import Invalid
+
+Row = Mapping[str, Any]
+
+DEFAULT_TAG = "default"
+"""Marks the image that a launch takes if there are several."""
+MAX_LISTED = 20
+
+
+class NoChoice(Invalid):
+    """The message lists the options that the user can give."""
+
+
+class GpuRequest(NamedTuple):
+    """None stands for the only model, and for the fewest GPUs."""
+
+    model: str | None = None
+    number: int | None = None
+
+    @classmethod
+    def parse(cls, text: str) -> GpuRequest:
+        """Read MODEL, MODEL:COUNT, COUNT or none. A longer number, such as 4090, is a model."""
+        text = text.strip()
+        if text.lower() == "none":
+            return cls(number=0)
+        if re.fullmatch("[0-9]{1,2}", text):
+            return cls(number=int(text))
+        if counted := re.fullmatch("(.+):([0-9]{1,3})", text):
+            return cls(counted[1], int(counted[2]))
+        return cls(text)
+
+
+def option_for(flavor: Row, flavors: Sequence[Row]) -> str:
+    """Return the option that chooses this flavor: by its GPUs if that is enough, and else by its name."""
+    if flavor["gpus"]:
+        with suppress(NoChoice):
+            if choose_flavor(flavors, GpuRequest.parse(_gpu_option(flavor))) is flavor:
+                return f"--gpu {_gpu_option(flavor)}"
+    return f"--flavor {shlex.quote(flavor['name'])}"
+
+
+def choose_flavor(flavors: Sequence[Row], wanted: GpuRequest | None = None) -> Row:
+    model, number = wanted or GpuRequest()
+    usable = [each for each in flavors if each["limited_by"] != "flavor"]
+    if not usable:
+        raise NoChoice("there is no flavor, which is a size for servers. An admin runs `jetbridge flavor generate`")
+    with_gpus = [each for each in usable if each["gpus"]]
+    if number == 0:
+        return _only_size([each for each in usable if not each["devices"]])
+    if not with_gpus and wanted is None:
+        return _only_size(usable)
+    if not with_gpus:
+        raise NoChoice("no flavor has a GPU. Leave out --gpu, or ask an admin to run `jetbridge flavor generate`")
+    of_model = with_gpus if model is None else _of_model(with_gpus, model)
+    if not of_model:
+        raise _gpu_choices(f"there is no GPU named {model!r}", with_gpus)
+    matching = [each for each in of_model if number in (None, _count(each))]
+    if not matching:
+        raise _gpu_choices(f"no flavor has {number} of these GPUs, and only an admin can add one", with_gpus)
+    if len({_model(each) for each in matching}) > 1:
+        raise _gpu_choices("there are several GPU models", matching)
+    return min(matching, key=lambda each: (_count(each), _preference(each)))
+
+
+def choose_image(images: Sequence[Row]) -> Row:
+    """Choose among the operating systems. The built-in test image counts only if there is no other."""
+    offered = [each for each in images if not each["iso"]]
+    tagged = [each for each in offered if DEFAULT_TAG in each["tags"]]
+    systems = [each for each in offered if not each["builtin"]]
+    candidates = tagged or [each for each in systems if not each["snapshot"]] or systems or offered
+    if not candidates:
+        raise NoChoice("there is no image with an operating system. An admin adds one with `jetbridge image add`")
+    if len(candidates) > 1:
+        raise _named_choices("there are several images", "--image", systems, images)
+    return candidates[0]
+
+
+def choose_network(networks: Sequence[Row]) -> Row | None:
+    """Return None if there is no network."""
+    routed = [each for each in networks if each["routed"]]
+    candidates = routed or [each for each in networks if each["name"] == "default"] or networks
+    if len(candidates) > 1:
+        raise _named_choices("there are several networks", "--network", networks, networks)
+    return candidates[0] if candidates else None
+
+
+def named(rows: Sequence[Row], key: str, noun: str) -> Row:
+    """Return the flavor, image or network that has this id, or else this name."""
+    found = [each for each in rows if each["id"] == key] or [each for each in rows if each["name"] == key]
+    if not rows:
+        raise NoChoice(f"there is no {noun} {key!r}, nor any other. Ask an admin to add one")
+    if not found:
+        raise _named_choices(f"there is no {noun} {key!r}", f"--{noun}", rows, rows)
+    if len(found) > 1:
+        raise _named_choices(f"several {noun}s are named {key!r}", f"--{noun}", found, rows)
+    return found[0]
+
+
+def size_of(flavor: Row) -> str:
+    """Describe a flavor, as in "1 x Tesla T4, 12 CPUs, 51 GiB of memory, 100 GiB of disk"."""
+    parts = [f"{count} x {model}" for model, count in flavor["models"].items()]
+    parts.append("1 CPU" if flavor["vcpus"] == 1 else f"{flavor['vcpus']} CPUs")
+    parts.append(f"{round(flavor['memory_mb'] / 1024, 1):g} GiB of memory")
+    if flavor["disk_gb"]:
+        parts.append(f"{flavor['disk_gb']} GiB of disk")
+    return ", ".join(parts)
+
+
+def _preference(flavor: Row) -> tuple[Any, ...]:
+    """Generated flavors release on stop, so they come before smaller ones that an admin made for a test."""
+    size = flavor["vcpus"], flavor["memory_mb"], flavor["disk_gb"]
+    other_devices = sum(flavor["models"].values()) - _count(flavor)
+    return flavor["preemptible"], other_devices, not flavor["fits"], not flavor["releases_on_stop"], size
+
+
+def _only_size(flavors: Sequence[Row]) -> Row:
+    if not flavors:
+        raise NoChoice(
+            "every flavor has a GPU. Ask an admin for one without, or start a stopped server with"
+            " `jetbridge start --without-gpus NAME`"
+        )
+    if len(flavors) > 1:
+        raise _choices(
+            "there are several sizes", {f"--flavor {shlex.quote(one['name'])}": size_of(one) for one in flavors}
+        )
+    return flavors[0]
+
+
+def _of_model(flavors: Sequence[Row], text: str) -> list[Row]:
+    """Match whole words, so that a10 is no A100, and rtx4090 is a GeForce RTX 4090. A whole name matches only itself."""
+    wanted = "".join(_words(text)).lower()
+    exact = [each for each in flavors if "".join(_words(_model(each))).lower() == wanted]
+    return exact or [each for each in flavors if wanted in _phrases(_words(_model(each).lower()))]
+
+
+def _phrases(words: Sequence[str]) -> set[str]:
+    return {"".join(words[start:end]) for start in range(len(words)) for end in range(start + 1, len(words) + 1)}
+
+
+def _words(text: str) -> list[str]:
+    return re.findall("[A-Za-z0-9]+", text)
+
+
+def _gpu_option(flavor: Row) -> str:
+    """Name a flavor's GPUs as --gpu does, as in Tesla-T4:2."""
+    model = "-".join(_words(_model(flavor)))
+    return model if _count(flavor) == 1 else f"{model}:{_count(flavor)}"
+
+
+def _model(flavor: Row) -> str:
+    return " and ".join(sorted(flavor["gpus"]))
+
+
+def _count(flavor: Row) -> int:
+    return int(sum(flavor["gpus"].values()))
+
+
+def _gpu_choices(problem: str, flavors: Iterable[Row]) -> NoChoice:
+    lines: dict[str, str] = {}
+    for each in sorted(flavors, key=lambda each: (_model(each), _count(each), _preference(each))):
+        state = "free now" if each["fits"] else "not free now"
+        lines.setdefault(f"--gpu {_gpu_option(each)}", f"{size_of(each)} ({state})")
+    return _choices(problem, lines)
+
+
+def _named_choices(problem: str, option: str, listed: Sequence[Row], every: Sequence[Row]) -> NoChoice:
+    """List each row by its name, or by its id if the name does not identify it."""
+    uses = Counter(each["name"] for each in every)
+    lines = {}
+    for each in listed:
+        if each["name"] and uses[each["name"]] == 1:
+            lines[f"{option} {shlex.quote(each['name'])}"] = ""
+        else:
+            lines[f"{option} {each['id']}"] = each["name"] or ""
+    return _choices(problem, lines)
+
+
+def _choices(problem: str, remarks: Mapping[str, str]) -> NoChoice:
+    shown = list(remarks)[:MAX_LISTED]
+    width = max(map(len, shown))
+    lines = [f"  {option:{width}}  {remarks[option]}".rstrip() for option in shown]
+    if len(remarks) > MAX_LISTED:
+        lines.append(f"  and {len(remarks) - MAX_LISTED} more")
+    printable = ("".join(each if each.isprintable() else " " for each in line) for line in lines)
+    return NoChoice("\n".join([f"{problem}. Choose one of these options:", *printable]))
