@@ -19,7 +19,7 @@ import typer
 from jetbridge.cli.client import Client
 from jetbridge.cli.clouds import DEFAULT_CLOUD, SYSTEM_CLOUDS
 from jetbridge.cli.failures import FAILURE, NOT_FOUND, USAGE, CliError
-from jetbridge.cli.options import Json
+from jetbridge.cli.options import Json, clouds_to_query, selected_cloud
 from jetbridge.cli.output import note, print_json, warn
 from jetbridge.cli.own_clouds import OwnClouds
 from jetbridge.cli.prompts import read_password, read_pasted
@@ -49,9 +49,16 @@ def login(
         bool, typer.Option("--password-stdin", help="Read the password from standard input.")
     ] = False,
     as_json: Json = False,
+    fingerprint: Annotated[
+        str | None,
+        typer.Option(
+            help="With an address, the certificate authority to trust, as the web console's Connect shows it."
+        ),
+    ] = None,
 ) -> None:
-    """Accept an invitation, and add the service to ~/.config/openstack/clouds.yaml.
+    """Accept your invitation, or log in on another computer.
 
+    It adds the service to ~/.config/openstack/clouds.yaml, where the other commands find it.
     The entry trusts only that installation's certificate authority, and also works with `openstack`.
     Choose a password at the prompt; the web console needs it too. Without a terminal, one is generated.
 
@@ -68,10 +75,11 @@ def login(
     clouds = OwnClouds.find()
     entries = clouds.entries()  # fails before the invitation is used up
     base, invitation = _parse_target(target) if target and target != "-" else read_pasted("Invitation", _parse_target)
-    stored_entry = {} if invitation else _mapping(entries.get(cloud or DEFAULT_CLOUD))
+    pinned = _fingerprint(base, invitation, fingerprint)
+    stored_entry = {} if invitation or pinned else _mapping(entries.get(cloud or DEFAULT_CLOUD))
     if base.startswith("http:") and not is_loopback(urlsplit(base).hostname or ""):
         warn(f"{base} has no TLS, so your password crosses the network unencrypted")
-    ca_file = _pinned_authority(invitation, clouds) if invitation else stored_entry.get("cacert")
+    ca_file = _pinned_authority(base, pinned, clouds) if pinned else stored_entry.get("cacert")
     with closing(Client(base, verify=ca_file or os.environ.get("OS_CACERT") or True)) as client:
         if invitation and not user:
             name, project, password = _redeem(client, invitation, password_stdin)
@@ -90,7 +98,29 @@ def login(
         print_json({"cloud": cloud_name, "file": str(clouds.path), "url": base, "user": name, "project": project})
         return
     typer.echo(f"logged in as {name} of project {project}; the cloud {cloud_name} is in {clouds.path}")
-    typer.echo(f"The web console is at {base}/ui/. For the commands, run:\n  export OS_CLOUD={shlex.quote(cloud_name)}")
+    typer.echo(f"The web console is at {base}/ui/.")
+    if _is_selected(cloud_name, clouds):
+        typer.echo("Next, create a server with a GPU:")
+    else:
+        typer.echo(
+            f"Next, select this service, and create a server with a GPU:\n  export OS_CLOUD={shlex.quote(cloud_name)}"
+        )
+    typer.echo("  jetbridge launch NAME")
+
+
+def _is_selected(cloud_name: str, clouds: OwnClouds) -> bool:
+    """Return whether the other commands use this entry without any setting."""
+    return selected_cloud(None) == cloud_name and clouds_to_query(None).resolve() == clouds.path.resolve()
+
+
+def _fingerprint(base: str, invitation: Invitation | None, given: str | None) -> str | None:
+    if given is None:
+        return invitation.fingerprint if invitation else None
+    if invitation or not base.startswith("https:"):
+        raise CliError("--fingerprint goes with an address that starts with https://, not with an invitation", USAGE)
+    if not re.fullmatch("[a-z2-7]{52}", given):
+        raise CliError(f"invalid --fingerprint {given!r}: copy all of its 52 letters and digits", USAGE)
+    return given
 
 
 def _parse_target(text: str) -> tuple[str, Invitation | None]:
@@ -104,20 +134,18 @@ def _parse_target(text: str) -> tuple[str, Invitation | None]:
     return invitation.base_url, invitation
 
 
-def _pinned_authority(invitation: Invitation, clouds: OwnClouds) -> str | None:
-    """Fetch the service's authority, and store it if it is the one that the invitation names. No secret is sent."""
+def _pinned_authority(base: str, fingerprint: str, clouds: OwnClouds) -> str:
+    """Fetch the service's authority, and store it if it has this fingerprint. No secret is sent."""
     from jetbridge.identity.invitation import fingerprint_of
 
-    if invitation.fingerprint is None:
-        return None
-    with closing(Client(invitation.base_url, verify=False)) as unverified:
+    with closing(Client(base, verify=False)) as unverified:
         pem = _mapping(unverified.get("/jetbridge/v1/authority")).get("certificates")
-    if not isinstance(pem, str) or fingerprint_of(pem) != invitation.fingerprint:
+    if not isinstance(pem, str) or fingerprint_of(pem) != fingerprint:
         raise CliError(
-            f"{invitation.base_url} does not have the certificate authority that the invitation names. The invitation"
-            " was not sent. Another machine may be answering at this address: tell your administrator"
+            f"{base} does not have the certificate authority that the invitation or --fingerprint names. Your"
+            " secret was not sent. Another machine may be answering at this address: tell your administrator"
         )
-    return str(clouds.write_beside(f"jetbridge-{invitation.fingerprint[:16]}.pem", pem))
+    return str(clouds.write_beside(f"jetbridge-{fingerprint[:16]}.pem", pem))
 
 
 def _redeem(client: Client, invitation: Invitation, from_stdin: bool) -> tuple[str, str, str]:

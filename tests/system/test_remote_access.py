@@ -122,6 +122,24 @@ def test_a_failed_login_does_not_use_up_the_invitation(clouds, jetbridge, as_roo
     assert connect(None, None).trust().cert_store_stats()["x509"] == 1
 
 
+def test_login_names_the_next_command_and_a_variable_only_if_it_is_needed(jetbridge, as_root):
+    first = jetbridge("login", as_root("add", "fay", "--invite"))
+    assert "jetbridge launch NAME" in first
+    assert "OS_CLOUD" not in first
+    assert "export OS_CLOUD=jetbridge-2" in jetbridge("login", as_root("add", "gus", "--invite"))
+
+
+def test_a_fingerprint_replaces_the_used_invitation_on_another_computer(machine, clouds, jetbridge, as_root):
+    invitation = as_root("add", "hal", "--invite")
+    jetbridge("login", invitation, "--password-stdin", typed="chosen secret\n")
+    clouds.unlink()
+    command = ["login", machine.url, "--user", "hal", "--fingerprint"]
+    assert "was not sent" in jetbridge(*command, "a" * 52, typed="chosen secret\n", code=1)
+    assert "52 letters" in jetbridge(*command, invitation[-51:], code=2)
+    jetbridge(*command, invitation[-52:], typed="chosen secret\n")
+    assert jetbridge("queue", "--json") == "[]\n"
+
+
 def test_a_second_computer_is_told_how_to_follow_a_new_password(machine, clouds, jetbridge, as_root):
     invitation = as_root("add", "eve", "--invite")
     assert "needs your invitation" in jetbridge("login", machine.url, code=2)
