@@ -56,6 +56,7 @@ MOVED = {
     "jetbridge.cli.demo_placement": "jetbridge.cli.demo.placement",
     "jetbridge.cli.demo_story": "jetbridge.cli.demo.passthrough",
     "jetbridge.cli.demo_vgpu": "jetbridge.cli.demo.vgpu",
+    "jetbridge.cli.download": "jetbridge.cli.transport",
     "jetbridge.cli.dry_run": "jetbridge.cli.servers",
     "jetbridge.cli.help": "jetbridge.cli.main",
     "jetbridge.compute.accelerator_source": "jetbridge.compute.devices.accelerator.providers",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -22,7 +23,7 @@ from jetbridge.cli.sentences import refusal
 if TYPE_CHECKING:
     import ssl
 
-    import httpx
+    from jetbridge.cli.transport import Transport
 
 DEFAULT_URL = "http://127.0.0.1:8774"
 TIMEOUT_SECONDS = 70.0
@@ -52,12 +53,15 @@ class Client:
     from_catalog: bool = False
     """``base`` is a guess from the cloud's auth_url. If it is wrong, the catalog has the address."""
 
-    def trust(self) -> ssl.SSLContext | bool:
-        """Return the ``verify`` argument for httpx: a TLS context with the trusted CAs, or False to skip the check."""
+    def trust(self) -> ssl.SSLContext:
+        """Return a TLS context with the trusted CAs, or one that checks nothing."""
         import ssl
 
         if self.verify is False:
-            return False
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+            context.check_hostname = False
+            context.verify_mode = ssl.CERT_NONE
+            return context
         try:
             return ssl.create_default_context(cafile=None if self.verify is True else Path(self.verify).expanduser())
         except OSError as error:
@@ -76,9 +80,7 @@ class Client:
         return "Use the certificate's name, and give its authority in OS_CACERT"
 
     def websocket_tls(self) -> ssl.SSLContext | None:
-        import httpx
-
-        return httpx.create_ssl_context(self.trust()) if self.base.startswith("https:") else None
+        return self.trust() if self.base.startswith("https:") else None
 
     def log_in(self, keystone_url: str | None = None) -> None:
         """Get a Keystone token, and reconnect with it. The address may change to the one in the catalog."""
@@ -90,18 +92,11 @@ class Client:
         self._http.headers["X-Auth-Token"] = token
 
     @cached_property
-    def _http(self) -> httpx.Client:
-        import httpx
+    def _http(self) -> Transport:
+        from jetbridge.cli.transport import Transport
 
-        parts = urlsplit(self.base)
-        return httpx.Client(
-            base_url=self.base,
-            auth=(self.user, self.password or "") if self.user else None,
-            timeout=self.seconds,
-            proxy=proxy_for(self.base),
-            trust_env=False,
-            verify=parts.scheme != "http" and self.trust(),  # certificates take a while to load
-        )
+        credentials = (self.user, self.password or "") if self.user else None
+        return Transport(self.base, credentials, self.trust() if urlsplit(self.base).scheme == "https" else None)
 
     def close(self) -> None:
         if "_http" in self.__dict__:
@@ -136,15 +131,17 @@ class Client:
         content: bytes | Iterable[bytes] | None = None,
     ) -> Any:
         """``content`` replaces a JSON body. An iterator is sent only once, so log in first. Raises ``CliError``."""
-        import httpx
+        import httpcore
 
+        from jetbridge.cli.transport import ERRORS
+
+        if content is None and body is not None:
+            content, headers = json.dumps(body).encode(), {"Content-Type": "application/json", **(headers or {})}
         try:
-            response = self._http.request(
-                method, path, params=dict(parameters), json=body, headers=headers, content=content, timeout=self.seconds
-            )
-        except httpx.ProxyError as error:
+            response = self._http.request(method, path, parameters, headers or {}, content, self.seconds)
+        except httpcore.ProxyError as error:
             raise self._proxy_error(error) from None
-        except httpx.ConnectError as error:
+        except httpcore.ConnectError as error:
             if "SSL" not in str(error) and proxy_for(self.base):
                 raise self._proxy_error(error) from None
             if "certificate has expired" in str(error):
@@ -173,11 +170,11 @@ class Client:
                 f"nothing listens at {self.base}{default_note}: start it with {START_COMMANDS}{more_advice}",
                 UNREACHABLE,
             ) from None
-        except httpx.TimeoutException:
+        except httpcore.TimeoutException:
             raise CliError(f"{self.base} did not answer within {self.seconds:.0f} s", UNREACHABLE) from None
-        except (httpx.InvalidURL, httpx.UnsupportedProtocol, ValueError):
+        except ValueError:
             raise CliError(f"{self.base!r} is not an address: write --url http://HOST:PORT", USAGE) from None
-        except httpx.TransportError as error:
+        except ERRORS as error:
             fix = " If it has TLS, give `jetbridge login` a new invitation, or use https:// in clouds.yaml or --url."
             fix = fix if self.base.startswith("http:") else ""
             raise CliError(f"{self.base} did not return a valid HTTP response: {error}{fix}", UNREACHABLE) from None
@@ -190,16 +187,14 @@ class Client:
     @contextmanager
     def downloading(self, path: str) -> Iterator[tuple[int, Iterator[bytes]]]:
         """Yield the size and data of the body at ``path``, after an earlier request has logged in. Raises ``CliError``."""
-        import httpx
-
-        from jetbridge.cli.download import fetch
+        from jetbridge.cli.transport import ERRORS
 
         try:
-            with fetch(self._http, path, self.seconds, self.websocket_tls()) as (response, chunks):
+            with self._http.download(path, self.seconds) as (response, chunks):
                 if response.status_code != 200:
                     self._parse_response(response)
                 yield int(response.headers.get("content-length", 0)), chunks
-        except httpx.TransportError as error:
+        except ERRORS as error:
             raise CliError(f"the download from {self.base} was interrupted: {error}", FAILURE) from None
 
     def _parse_response(self, response: Any) -> Any:

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import importlib.util
 import ipaddress
+import os
 import re
+import sys
 from contextlib import suppress
 from urllib.parse import urlsplit
 
@@ -20,7 +22,7 @@ def proxy_for(url: str) -> str | None:
     """
     url = re.sub("^ws", "http", url)
     host = urlsplit(url).hostname or ""
-    if is_local(host):
+    if is_local(host) or not _may_have_proxy():
         return None
     from requests.utils import get_environ_proxies, select_proxy
 
@@ -41,6 +43,11 @@ def proxy_for(url: str) -> str | None:
             USAGE,
         )
     return proxy if re.search(r":\d+$", proxy) else f"{proxy}:1080"
+
+
+def _may_have_proxy() -> bool:
+    """Save the slow import of requests. On macOS and Windows, the system's settings can name a proxy too."""
+    return sys.platform != "linux" or any(name.lower().endswith("_proxy") for name in os.environ)
 
 
 def is_local(host: str) -> bool:

@@ -65,9 +65,7 @@ def console(
 
 
 def _tls(client: Client, address: str) -> SSLContext | None:
-    import httpx
-
-    return httpx.create_ssl_context(client.trust()) if address.startswith("wss:") else None
+    return client.trust() if address.startswith("wss:") else None
 
 
 def _relay(socket: ClientConnection) -> None:

@@ -24,6 +24,7 @@ _OURS = (
     "jetbridge.cli.client",
     "jetbridge.cli.configuration",
     "jetbridge.cli.output",
+    "jetbridge.cli.transport",
     "jetbridge.db.sql",
     "lxml.etree",
 )

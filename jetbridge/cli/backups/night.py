@@ -12,9 +12,8 @@ from itertools import chain
 from pathlib import Path
 from typing import Any
 
-import httpx
-
 from jetbridge import archive
+from jetbridge.cli import transport
 from jetbridge.cli.backups.checks import Checks
 from jetbridge.cli.backups.process import ResticError, Stalled
 from jetbridge.cli.backups.reports import BACKUPS as BACKUPS
@@ -225,7 +224,7 @@ class Night:
         """A download can only break off, so ask the host why it did."""
         try:
             yield from chunks
-        except httpx.TransportError:
+        except transport.ERRORS:
             cause = None
             with suppress(CliError):
                 cause = describe().get("interruption")
