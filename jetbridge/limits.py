@@ -82,3 +82,7 @@ HOST_VOLUMES = Limit("volumes and snapshots that a host checks against the datab
 HOST_REPLY_BYTES = Limit("bytes per reply of a joined host, apart from firmware state", 16 << 20)
 HOST_BULK_BYTES = Limit("bytes per call to a joined host, and per reply with firmware state", 96 << 20)
 HOST_REPLY_ITEMS = Limit("devices, guests or folders per reply of a joined host", 10_000)
+CHANNELS = Limit("mail and chat channels", 100)
+CHANNEL_PROJECTS = Limit("projects per chat channel", 1000)
+CHANNEL_SECRET = Limit("characters per chat URL, mail server or its login", 4096)
+CONFIRMATIONS = Limit("confirmation codes for e-mail addresses per user and day", 5)
