@@ -30,7 +30,7 @@ from jetbridge.placement.client import PlacementClient
 from jetbridge.quota.checks import Quotas
 from jetbridge.rpc import payloads
 from jetbridge.rpc.bus import Bus
-from jetbridge.steps import evictions, waiting, workflows
+from jetbridge.steps import evictions, notice_events, waiting, workflows
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.observer import Observer
 from jetbridge.steps.runner import Job, Runner
@@ -125,6 +125,7 @@ class Conductor:
         orphans.delete_allocations(database, self.placement)
         if not starting:
             self.enforce_deadlines()
+            notice_events.announce_reservations(database)
 
     def enforce_deadlines(self) -> None:
         """Release or shelve the servers whose reservation or time limit has ended."""

@@ -37,8 +37,7 @@ class FleetHealth:
 
 
 def read(conn: Connection, heartbeat_cutoff: datetime) -> FleetHealth:
-    agents = sa.select(_s.host).where(_s.binary == COMPUTE, alive_since(heartbeat_cutoff))
-    exists, is_up = _n.deleted == 0, _n.host.in_(agents)
+    exists, is_up = _n.deleted == 0, _is_up(heartbeat_cutoff)
     hosts, up, reported = conn.execute(
         sa.select(sa.func.count(), _count(is_up), _count(_n.reported)).where(exists)
     ).one()
@@ -55,7 +54,6 @@ def read(conn: Connection, heartbeat_cutoff: datetime) -> FleetHealth:
     probe_errors = sa.select(_n.host, _n.probe_error).where(exists, _n.probe_error.is_not(None))
     helper_problems = sa.select(_n.host, _n.helper_problem).where(exists, is_up, _n.helper_problem.is_not(None))
     network_problems = sa.select(_n.host, _n.network_problem).where(exists, is_up, _n.network_problem.is_not(None))
-    down_hosts = sa.select(_n.host).where(exists, ~is_up).order_by(_n.host).limit(NAMED_HOSTS)
     return FleetHealth(
         hosts=hosts,
         up=up,
@@ -67,17 +65,25 @@ def read(conn: Connection, heartbeat_cutoff: datetime) -> FleetHealth:
         probe_errors=dict(conn.execute(probe_errors.order_by(_n.id)).all()),
         helper_problems=dict(conn.execute(helper_problems.order_by(_n.id)).all()),
         network_problems=dict(conn.execute(network_problems.order_by(_n.id)).all()),
-        down_hosts=list(conn.scalars(down_hosts)) if up < hosts else [],
+        down_hosts=down_hosts(conn, heartbeat_cutoff, NAMED_HOSTS) if up < hosts else [],
     )
 
 
+def down_hosts(conn: Connection, heartbeat_cutoff: datetime, limit: int | None = None) -> list[str]:
+    query = sa.select(_n.host).where(_n.deleted == 0, ~_is_up(heartbeat_cutoff))
+    return list(conn.scalars(query.order_by(_n.host).limit(limit)))
+
+
 def all_up(conn: Connection, now: datetime, down_seconds: float) -> bool:
-    agents = sa.select(_s.host).where(_s.binary == COMPUTE, alive_since(now - timedelta(seconds=down_seconds)))
-    return conn.scalar(sa.select(_n.id).where(_n.deleted == 0, _n.host.not_in(agents)).limit(1)) is None
+    return not down_hosts(conn, now - timedelta(seconds=down_seconds), 1)
 
 
 def host_names(conn: Connection) -> list[str]:
     return list(conn.execute(sa.select(_n.host).where(_n.deleted == 0)).scalars())
+
+
+def _is_up(heartbeat_cutoff: datetime) -> sa.ColumnElement[bool]:
+    return _n.host.in_(sa.select(_s.host).where(_s.binary == COMPUTE, alive_since(heartbeat_cutoff)))
 
 
 def _count(condition: sa.ColumnElement[bool]) -> sa.ColumnElement[int]:

@@ -9,16 +9,23 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db.batches import batches
+from jetbridge.db.batches import LookupQuery, batches, one_of
 from jetbridge.db.codec import canonical, decoded, from_row, to_row
-from jetbridge.db.tables import notices
-from jetbridge.model.notice import KEPT_FOR, KEPT_PER_RECIPIENT, Kind, Notice
+from jetbridge.db.tables import instance_actions, notices
+from jetbridge.model.eviction import Eviction
+from jetbridge.model.notice import KEPT_FOR, KEPT_PER_RECIPIENT, LASTING, Kind, Notice
 
-_n = notices.c
+_n, _a = notices.c, instance_actions.c
 _FOR_ADMINS = _n.project_id.is_(None)
 _IS_OPEN_FAULT = sa.and_(_FOR_ADMINS, _n.seen_at.is_not(None), _n.ended_at.is_(None))
 _OPEN_FAULTS = sa.select(notices).where(_IS_OPEN_FAULT).order_by(_n.id)
 _UNDISPATCHED = sa.select(notices).where(_n.dispatched == sa.false()).order_by(_n.id).limit(sa.bindparam("count"))
+_LAST_REQUESTS = LookupQuery(
+    sa.select(_a.instance_uuid, sa.func.max(_a.start_time).label("start_time"))
+    .where(~one_of(_a.user_id, Eviction))
+    .group_by(_a.instance_uuid),
+    _a.instance_uuid,
+)
 
 
 def add(conn: Connection, notice: Notice) -> None:
@@ -41,10 +48,22 @@ def get(conn: Connection, ids: Collection[int]) -> list[Notice]:
     return [_notice(row) for query in queries for row in conn.execute(query)]
 
 
-def newest(conn: Connection, project_id: str, user_id: str | None, limit: int, *, admins: bool) -> list[Notice]:
-    """Return the notices of a user in a project, or with None of the whole project, and optionally the admins'."""
-    query = sa.select(notices).where(_addressed_to(project_id, user_id, admins)).order_by(_n.id.desc()).limit(limit)
-    return [_notice(row) for row in conn.execute(query)]
+def newest(
+    conn: Connection, project_id: str, user_id: str | None, limit: int, *, admins: bool, since: datetime | None = None
+) -> list[Notice]:
+    """Return the notices of a user in a project, or with None of the whole project, and optionally the admins'.
+
+    ``since`` leaves out the earlier notices of events, but none whose cause may last.
+    """
+    query = sa.select(notices).where(_addressed_to(project_id, user_id, admins))
+    if since is not None:
+        query = query.where(sa.or_(_n.created_at >= since, one_of(_n.kind, LASTING), _IS_OPEN_FAULT))
+    return [_notice(row) for row in conn.execute(query.order_by(_n.id.desc()).limit(limit))]
+
+
+def last_requests(conn: Connection, server_uuids: Collection[str]) -> dict[str, datetime]:
+    """Return when a user last asked for an action on each server."""
+    return {row.instance_uuid: row.start_time for row in _LAST_REQUESTS.among(conn, list(server_uuids))}
 
 
 def dismiss(conn: Connection, ids: Collection[int], project_id: str, user_id: str, *, admins: bool) -> None:
@@ -71,8 +90,8 @@ def open_faults(conn: Connection) -> list[Notice]:
     return [_notice(row) for row in conn.execute(_OPEN_FAULTS)]
 
 
-def mark_seen(conn: Connection, ids: Collection[int], now: datetime) -> None:
-    _update(conn, ids, seen_at=now)
+def mark_seen(conn: Connection, ids: Collection[int], time: datetime) -> None:
+    _update(conn, ids, seen_at=time)
 
 
 def mark_ended(conn: Connection, ids: Collection[int], now: datetime) -> None:

@@ -94,6 +94,7 @@ def _purge(batch: Sequence[str], conn: Connection, *, dry_run: bool) -> tuple[in
     for table, condition in (
         (instance_actions_events, instance_actions_events.c.action_id.in_(actions)),
         *((table, table.c.instance_uuid.in_(uuids)) for table in _PURGED_TABLES),
+        (tables.notices, tables.notices.c.subject.in_(uuids)),
         (instance_extra, instance_extra.c.instance_uuid.in_(never_ran)),
         (instances, _i.uuid.in_(never_ran)),
     ):

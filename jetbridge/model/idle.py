@@ -71,5 +71,9 @@ def needs_warning(idleness: Idleness, flavor: Flavor) -> bool:
 
 
 def warned(idleness: Idleness, flavor: Flavor, now: datetime) -> Idleness:
+    return idleness._replace(release_at=release_time(flavor, now))
+
+
+def release_time(flavor: Flavor, warned_at: datetime) -> datetime:
     seconds = parse_duration(flavor.extra_specs.get(WARNING_KEY, ""))
-    return idleness._replace(release_at=now + (timedelta(seconds=seconds) if seconds else DEFAULT_WARNING))
+    return warned_at + (timedelta(seconds=seconds) if seconds else DEFAULT_WARNING)

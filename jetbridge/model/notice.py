@@ -10,6 +10,9 @@ from datetime import datetime, timedelta
 from typing import Any
 from urllib.parse import quote
 
+from jetbridge.model.server import Server
+from jetbridge.sentences import Sentence
+
 
 class Kind(enum.StrEnum):
     STARTED = "started"
@@ -28,10 +31,29 @@ class Kind(enum.StrEnum):
 
 OF_SERVERS = (Kind.STARTED, Kind.WAIT_FAILED, Kind.STOP_WARNING, Kind.STOPPED)
 OF_RESERVATIONS = (Kind.RESERVATION_BEGUN, Kind.RESERVATION_AT_RISK)
+LASTING = (Kind.STOP_WARNING, Kind.RESERVATION_AT_RISK)
+"""The owners' notices that describe a state. The others report an event."""
 
 KEPT_FOR = timedelta(days=30)
 KEPT_PER_RECIPIENT = 500
 """The admins count as one recipient."""
+NEWS_FOR = timedelta(days=3)
+"""How long a past event is shown unasked: over a weekend."""
+
+MIN_LEAD, MAX_LEAD = timedelta(minutes=5), timedelta(hours=1)
+"""A warning precedes its stop by a quarter of the turn, within these bounds."""
+
+FAULT_CHECK_SECONDS = {
+    Kind.HOST_DOWN: 60,
+    Kind.CARD_QUARANTINED: 60,
+    Kind.DISK_LOW: 60,
+    Kind.CERTIFICATE_EXPIRING: 60,
+    Kind.BACKUP_FAILED: 300,  # this check reads all servers
+}
+FAULT_ENDS_AFTER = timedelta(minutes=30)
+"""A fault that returns sooner is still the same one."""
+NEVER_SEEN = datetime(1970, 1, 1)
+"""The ``seen_at`` of a restored fault. Unless it is seen again, it ends without a notice, which it may have had."""
 
 _TITLES = {
     Kind.STARTED: "Server {} has started",
@@ -43,7 +65,7 @@ _TITLES = {
     Kind.HOST_DOWN: "Host {} is down",
     Kind.CARD_QUARANTINED: "Card {} is quarantined",
     Kind.BACKUP_FAILED: "The nightly backup has failed",
-    Kind.DISK_LOW: "The disk for {} is nearly full",
+    Kind.DISK_LOW: "A disk of {} is nearly full",
     Kind.CERTIFICATE_EXPIRING: "The certificate of {} must be renewed",
     Kind.RESOLVED: "Resolved: {}",
 }
@@ -74,6 +96,10 @@ class Notice:
     id: int = 0
 
     @property
+    def sentence(self) -> Sentence:
+        return Sentence(self.code, self.fields)
+
+    @property
     def title(self) -> str:
         return _TITLES[self.kind].format(" ".join(self.name.split()))
 
@@ -95,6 +121,19 @@ class Notice:
 
     def link(self, public_endpoint: str | None) -> str | None:
         return public_endpoint.rstrip("/") + self.path if public_endpoint else None
+
+
+def for_owner(server: Server, kind: Kind, sentence: Sentence, now: datetime, *occasion: object) -> Notice:
+    """Return a notice about a server. ``occasion`` tells it from the server's other notices of this kind."""
+    fields = sentence.with_fields(server=server.display_name or server.uuid).fields
+    event = event_of(kind, server.uuid, *occasion)
+    name = str(fields["server"])
+    return Notice(event, kind, server.uuid, name, sentence.code, fields, now, server.project_id, server.user_id)
+
+
+def is_warning_due(start: datetime, stop: datetime, now: datetime, min_lead: timedelta) -> bool:
+    """Return whether it is time to warn of the end of a turn."""
+    return stop - now <= max(min((stop - start) / 4, MAX_LEAD), MIN_LEAD, min_lead)
 
 
 def event_of(*parts: object) -> str:

@@ -27,6 +27,7 @@ from jetbridge.db import (
     commits,
     guest_warnings,
     load,
+    notices,
     operations,
     queue,
     restore_holds,
@@ -428,6 +429,7 @@ class Process:
             queue.purge(conn)
             load.purge(conn, utcnow())
             guest_warnings.purge(conn)
+            notices.purge(conn, utcnow())
             operations.purge(conn, cutoff)
             spans.purge(conn, cutoff)
             commits.purge(conn, utcnow() - timedelta(seconds=HOUR))

@@ -30,7 +30,7 @@ from jetbridge.model.waiting import is_preemptible
 from jetbridge.model.workflow import ACTIONS
 from jetbridge.quota.checks import Quotas
 from jetbridge.rpc.bus import Bus
-from jetbridge.steps import admission, idle_servers, turn_rules, turns, workflows
+from jetbridge.steps import admission, idle_servers, notice_events, stop_warnings, turn_rules, turns, workflows
 from jetbridge.steps.runner import Job
 
 logger = logging.getLogger(__name__)
@@ -98,11 +98,15 @@ def release_idle(conn: Connection, server_uuids: Sequence[str], settings: Settin
 
 
 def evict_overdue(database: Database, bus: Bus, settings: Settings, source: str, now: datetime | None = None) -> None:
-    """Evict the servers whose reservation, time limit or idle warning has ended by ``now``. A later call retries."""
+    """Evict the servers whose reservation, time limit or idle warning has ended by ``now``, and warn the next ones.
+
+    A later call retries.
+    """
     now = now or utcnow()
     with database.read() as conn:
-        due = [uuid for uuid, end in reservation_members.end_times(conn, now).items() if end <= now]
-        due += [server.uuid for server, timer in time_limits.running(conn) if _has_expired(conn, server, timer, now)]
+        members, timers = reservation_members.read(conn, now), time_limits.running(conn)
+        due = [uuid for uuid, member in members.items() if member.until <= now]
+        due += [server.uuid for server, timer in timers if _has_expired(conn, server, timer, now)]
         idle = servers.get_many(conn, idle_servers.due(conn, now))
         due += [uuid for uuid, server in idle.items() if releases_always(server.flavor)]
     for uuid in dict.fromkeys(due):
@@ -113,6 +117,7 @@ def evict_overdue(database: Database, bus: Bus, settings: Settings, source: str,
             continue
         if operation is not None:
             workflows.announce(bus, RequestContext.from_message(operation.details["context"]), operation, source)
+    stop_warnings.record_due(database, timers, members, now, settings.update_resources_interval)
 
 
 def requeue(quotas: Quotas, settings: Settings, job: Job) -> None:
@@ -136,6 +141,7 @@ def requeue(quotas: Quotas, settings: Settings, job: Job) -> None:
         except (Conflict, OverQuota) as error:
             message = f"Not returned to the queue. {error.message}"
             actions.set_message(conn, server.uuid, job.context.request_id, message)
+            notice_events.not_requeued(conn, server, job.context.request_id)
             return None
 
     if operation := job.database.write(write):

@@ -5,11 +5,13 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 from uuid import uuid4
 
-from jetbridge.db import actions, load, reservation_members, reservations
+from jetbridge.db import actions, load, notices, reservation_members, reservations
 from jetbridge.db.connection import Connection
 from jetbridge.model.eviction import Eviction
-from jetbridge.model.idle import WARNING_ACTION
+from jetbridge.model.idle import WARNING_ACTION, release_time
 from jetbridge.model.server import Server
+from jetbridge.sentences import Sentence
+from jetbridge.steps import stop_warnings
 
 MAX_SAMPLE_AGE = timedelta(minutes=15)
 """No server is released on an older sample, however rare its host's passes are."""
@@ -18,12 +20,14 @@ _NEXT_SAMPLE = timedelta(minutes=1)
 
 
 def warn(conn: Connection, server: Server, now: datetime) -> bool:
-    """Put the warning into the server's action history, unless the server is exempt. Return whether it is warned."""
+    """Record the warning as an action and a notice, unless the server is exempt. Return whether it is warned."""
     if server.uuid in reserved(conn, now):
         return False
     request_id, user = f"req-{uuid4()}", Eviction.IDLE.value
     actions.start(conn, server.uuid, WARNING_ACTION, request_id, user_id=user, project_id=server.project_id, now=now)
     actions.finish(conn, server.uuid, request_id, now=now)
+    release_at = release_time(server.flavor, now)
+    notices.add(conn, stop_warnings.warning(server, Sentence(stop_warnings.IDLE), release_at, now))
     return True
 
 

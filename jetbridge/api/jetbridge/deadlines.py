@@ -31,6 +31,7 @@ from jetbridge.model.time_limit import (
     parse_duration,
 )
 from jetbridge.steps.admission import reservation_end
+from jetbridge.steps.stop_warnings import warn_of_time_limit
 
 EXTEND = "jetbridge:servers:extend"
 
@@ -94,6 +95,7 @@ def set_limit(key: str, body: OwnLimit, call: ComputeCall) -> Any:
             time_limits.end(conn, uuid)
         else:
             time_limits.save(conn, uuid, timer)
+            warn_of_time_limit(conn, replace(server, time_limit_seconds=seconds), now)
         actions.start(
             conn, uuid, "set_time_limit", context.request_id, user_id=context.user, project_id=context.project
         )

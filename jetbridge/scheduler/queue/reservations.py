@@ -30,6 +30,7 @@ from jetbridge.quota.resources import Allowance
 from jetbridge.rpc import payloads, replies
 from jetbridge.scheduler.queue.reader import RELEASING_OPERATIONS, StateReader, to_policy
 from jetbridge.scheduler.queue.view import QueueView
+from jetbridge.steps import notice_events
 
 logger = logging.getLogger(__name__)
 
@@ -196,6 +197,8 @@ def _review(conn: Connection, view: QueueView) -> None:
 def _store_review(conn: Connection, state: State) -> None:
     moved, chains = _changes(conn, state)
     for uuid, found in moved.items():
+        if found.missing:
+            notice_events.reservation_at_risk(conn, uuid, state.now)
         reservations.place(conn, uuid, found.hosts, found.missing, found.reason, state.now)
         if found.missing:
             logger.warning("Reservation %s is at risk: no host has room for %d of its servers", uuid, found.missing)

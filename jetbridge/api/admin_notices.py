@@ -1,0 +1,142 @@
+"""Tells admins of the faults that ``status`` shows: once when each begins, and once when it has ended.
+
+Each API process checks what it can see, and marks the faults that it finds. A fault that none has found for a while has
+ended. So one that flaps stays the same fault, and no process ends another's.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Collection, Iterator, Mapping
+from dataclasses import dataclass, field
+from datetime import UTC, datetime, timedelta
+from functools import partial
+from typing import NamedTuple
+
+from jetbridge.api.jetbridge import backups, space
+from jetbridge.api.services import ApiServices
+from jetbridge.db import device_health, fleet_health, locks, notices
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.model.notice import FAULT_CHECK_SECONDS, FAULT_ENDS_AFTER, NEVER_SEEN, Kind, Notice, event_of
+from jetbridge.pci.device import Condition
+from jetbridge.sentences import Sentence
+from jetbridge.steps.notice_events import LOCK
+
+MAX_OPEN_PER_KIND = 100
+"""A power cut in a large fleet gives no more notices than this."""
+
+
+class Fault(NamedTuple):
+    """``name`` tells it from the other faults of its kind."""
+
+    name: str
+    sentence: Sentence
+
+
+@dataclass
+class FaultWatch:
+    """``machine`` is the name of the one on which this API runs."""
+
+    services: ApiServices
+    machine: str
+    _down_before: set[str] = field(default_factory=set)
+
+    def tasks(self) -> Iterator[tuple[str, float, Callable[[], None]]]:
+        """Yield the name, the interval and the function of each periodic task."""
+        for seconds in sorted(set(FAULT_CHECK_SECONDS.values())):
+            kinds = [kind for kind, interval in FAULT_CHECK_SECONDS.items() if interval == seconds]
+            yield f"faults every {seconds} s", seconds, partial(self.check, kinds)
+
+    def check(self, kinds: Collection[Kind]) -> None:
+        """Look for faults of these kinds. While there are none, this writes nothing."""
+        finders = {
+            Kind.HOST_DOWN: self._down_hosts,
+            Kind.CARD_QUARANTINED: self._quarantined_cards,
+            Kind.DISK_LOW: self._low_disks,
+            Kind.CERTIFICATE_EXPIRING: self._expiring_certificate,
+            Kind.BACKUP_FAILED: self._failed_backup,
+        }
+        now = utcnow()
+        with self.services.database.read() as conn:
+            found = {kind: list(finders[kind](conn)) for kind in kinds}
+            has_open = any(each.kind in kinds for each in notices.open_faults(conn))
+        if has_open or any(found.values()):
+            self.services.database.write(partial(_record, found, now))
+
+    def _down_hosts(self, conn: Connection) -> Iterator[Fault]:
+        """Yield the hosts that were down in the last check too. A restart of an agent or of the service is no fault."""
+        cutoff = utcnow() - timedelta(seconds=self.services.settings.service_down_time)
+        before, self._down_before = self._down_before, set(fleet_health.down_hosts(conn, cutoff))
+        for host in sorted(before & self._down_before):
+            yield Fault(host, Sentence.of("fault.host_down", host=host))
+
+    def _quarantined_cards(self, conn: Connection) -> Iterator[Fault]:
+        """A card's other functions inherit its problem, so only the first address with each problem counts."""
+        seen = set()
+        for host, address, problem in device_health.listing(conn):
+            if problem.condition == Condition.QUARANTINED and (host, problem) not in seen:
+                seen.add((host, problem))
+                fields = {"host": host, "address": address, "detail": problem.text.rstrip(".")}
+                yield Fault(f"{address} of {host}", Sentence("fault.card_quarantined", fields))
+
+    def _low_disks(self, conn: Connection) -> Iterator[Fault]:
+        """Yield one fault for each machine, because its guests, images and database often share a file system."""
+        seen = set()
+        for each in (*space.of_hosts(conn), *space.of_api(self.services)):
+            if each.space.is_low and (machine := each.host or self.machine) not in seen:
+                seen.add(machine)
+                sentence = Sentence.of("fault.disk_low", machine=machine, detail=str(each.space))
+                yield Fault(machine, sentence.with_fields(host=each.host or None))
+
+    def _expiring_certificate(self, conn: Connection) -> Iterator[Fault]:
+        if (expiry := self.services.certificate_expiry()) and expiry.problem(datetime.now(UTC)):
+            fields = {"machine": self.machine, "file": expiry.file, "fix": expiry.FIX}
+            at = expiry.time.astimezone(UTC).replace(tzinfo=None)
+            yield Fault(self.machine, Sentence("fault.certificate_expiring", fields).with_fields(at=at))
+
+    def _failed_backup(self, conn: Connection) -> Iterator[Fault]:
+        summary = backups.summary(conn, self.services.backup_notes)
+        failed, repository = summary["failed"]["first"], summary["repository"]
+        errors = (
+            summary["night_error"],
+            repository["damage"],
+            failed[0]["error"] if failed else None,
+            repository["check_error"],
+            repository["retention_error"],
+        )
+        error = next(filter(None, errors), None) if summary["enabled"] else None
+        if error:
+            yield Fault("backup", Sentence.of("fault.backup_failed", detail=" ".join(error.split()).rstrip(".")))
+        elif summary["overdue"]["count"]:
+            yield Fault("backup", Sentence.of("fault.backup_missed", hours=summary["recent_hours"]))
+
+
+def _record(found: Mapping[Kind, list[Fault]], now: datetime, conn: Connection) -> None:
+    locks.acquire(conn, LOCK)
+    known = {(each.kind, each.name): each for each in notices.open_faults(conn) if each.kind in found}
+    counts, seen = Counter(kind for kind, _ in known), []
+    for kind, faults in found.items():
+        for fault in faults:
+            if notice := known.pop((kind, fault.name), None):
+                seen.append(notice.id)
+            elif counts[kind] < MAX_OPEN_PER_KIND:
+                counts[kind] += 1
+                notices.add(conn, _beginning(kind, fault, now))
+    notices.mark_seen(conn, seen, now)
+    ended = [each for each in known.values() if each.seen_at and now - each.seen_at >= FAULT_ENDS_AFTER]
+    notices.mark_ended(conn, [each.id for each in ended], now)
+    for each in ended:
+        if each.seen_at != NEVER_SEEN:
+            notices.add(conn, _end(each, now))
+
+
+def _beginning(kind: Kind, fault: Fault, now: datetime) -> Notice:
+    subject, sentence = f"{kind} {fault.name}", fault.sentence
+    return Notice(event_of(subject, now), kind, subject, fault.name, sentence.code, sentence.fields, now, seen_at=now)
+
+
+def _end(fault: Notice, now: datetime) -> Notice:
+    sentence = Sentence(f"resolved.{fault.kind}", fault.fields).with_fields(since=fault.created_at, until=fault.seen_at)
+    event = event_of(Kind.RESOLVED, fault.event)
+    return Notice(event, Kind.RESOLVED, fault.subject, fault.title, sentence.code, sentence.fields, now)

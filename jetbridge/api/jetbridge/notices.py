@@ -1,0 +1,85 @@
+"""/jetbridge/v1/notices: what the caller has been told about their servers and reservations, and admins about faults."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+from fastapi import APIRouter, Query
+from pydantic import Field
+
+from jetbridge.api.call import ComputeCall
+from jetbridge.api.compute.server_views import timestamp
+from jetbridge.api.fields import MAX_INT, Body
+from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.policy import needs
+from jetbridge.db import notices
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.model.notice import NEWS_FOR, OF_RESERVATIONS, OF_SERVERS, Kind, Notice
+from jetbridge.steps import notice_truth
+
+MAX_LISTED = 1000
+FAULTS = "jetbridge:notices:faults"
+_GOOD_NEWS = (Kind.STARTED, Kind.RESERVATION_BEGUN, Kind.RESOLVED)
+
+
+class Dismissal(Body):
+    ids: Annotated[tuple[Annotated[int, Field(strict=True, ge=1, le=MAX_INT)], ...], Field(max_length=MAX_LISTED)]
+
+
+router = APIRouter(prefix=f"{PREFIX}/notices")
+
+
+@router.get("", dependencies=[needs("jetbridge:notices:list")])
+def index(
+    call: ComputeCall,
+    current: bool = False,
+    project: bool = False,
+    limit: Annotated[int, Query(ge=1, le=MAX_LISTED)] = MAX_LISTED,
+) -> Any:
+    """List the caller's ``notices`` in their present project, the newest first. An admin also gets those about faults.
+
+    ``current`` keeps only those that need attention now. ``project`` adds those of the project's other members.
+    """
+    context, now = call.context, utcnow()
+    user, since = None if project else context.user, now - NEWS_FOR if current else None
+    with call.services.database.read() as conn:
+        found = notices.newest(conn, context.project, user, MAX_LISTED, admins=call.allowed(FAULTS), since=since)
+        current_ids = {each.id for each in notice_truth.current(conn, found, now)}
+    listed = [each for each in found if each.id in current_ids or not current][:limit]
+    endpoint = call.services.settings.api_public_endpoint
+    return {"notices": [_view(each, endpoint, is_current=each.id in current_ids) for each in listed]}
+
+
+@router.post("/dismiss", status_code=204, dependencies=[needs("jetbridge:notices:dismiss")])
+def dismiss(body: Dismissal, call: ComputeCall) -> None:
+    """Make the caller's notices with these ``ids`` no longer current. Other ids are ignored.
+
+    A notice about a fault is dismissed for all admins.
+    """
+    context, admins = call.context, call.allowed(FAULTS)
+
+    def write(conn: Connection) -> None:
+        notices.dismiss(conn, body.ids, context.project, context.user, admins=admins)
+
+    call.services.database.write(write)
+
+
+def _view(notice: Notice, public_endpoint: str | None, *, is_current: bool) -> dict[str, Any]:
+    return {
+        "id": notice.id,
+        "kind": notice.kind.value,
+        "level": "info" if notice.kind in _GOOD_NEWS else "warning",
+        "title": notice.title,
+        "name": notice.name,
+        "server_id": notice.subject if notice.kind in OF_SERVERS else None,
+        "reservation_id": notice.subject if notice.kind in OF_RESERVATIONS else None,
+        "user_id": notice.user_id,
+        "for_admins": notice.project_id is None,
+        "sentence": notice.sentence.view(),
+        "created_at": timestamp(notice.created_at),
+        "due_at": timestamp(notice.due_at),
+        "current": is_current,
+        "path": notice.path,
+        "link": notice.link(public_endpoint),
+    }

@@ -1,0 +1,101 @@
+"""Warns the owners of servers before a time limit or the end of a reservation. ``idle_servers.py`` warns of idleness."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime, timedelta
+from functools import partial
+
+from jetbridge.db import notices, reservation_members, servers, time_limits
+from jetbridge.db.connection import Connection
+from jetbridge.db.engine import Database
+from jetbridge.db.reservation_members import Membership
+from jetbridge.model.notice import Kind, Notice, for_owner, is_warning_due
+from jetbridge.model.server import Footprint, Server
+from jetbridge.model.time_limit import Timer, format_duration
+from jetbridge.sentences import Sentence
+
+TIME_LIMIT, RESERVATION_END, IDLE = "soon.time_limit", "soon.reservation_end", "soon.idle"
+SUGGESTED_EXTENSION_SECONDS = 3600
+
+
+def warning(server: Server, sentence: Sentence, stop: datetime, now: datetime) -> Notice:
+    """Return the warning of one stop. A postponed stop is another event."""
+    notice = for_owner(server, Kind.STOP_WARNING, sentence.with_fields(at=stop), now, sentence.code, stop)
+    return replace(notice, due_at=stop)
+
+
+def holds_gpus(server: Server) -> bool:
+    return not server.deleted and server.host is not None and server.footprint is Footprint.FULL
+
+
+def warn_of_time_limit(conn: Connection, server: Server, now: datetime) -> None:
+    """Warn now if a time limit that has just begun or changed may end before the periodic pass sees it."""
+    if notice := _of_time_limit(server, time_limits.of_server(conn, server), now):
+        notices.add(conn, notice)
+
+
+def record_due(
+    database: Database,
+    timers: Sequence[tuple[Server, Timer]],
+    members: Mapping[str, Membership],
+    now: datetime,
+    pass_seconds: float,
+) -> None:
+    """Record the warnings that are due. Without any, this reads nothing."""
+    min_lead = 2 * timedelta(seconds=pass_seconds)
+    found = [_of_time_limit(server, timer, now, min_lead) for server, timer in timers]
+    ending = {uuid: each for uuid, each in members.items() if _ends_soon(each, now, min_lead)}
+    if not (ending or any(found)):
+        return
+    with database.read() as conn:
+        for uuid, server in servers.get_many(conn, ending).items():
+            found.append(_of_reservation(server, ending[uuid], now))
+        due = [each for each in found if each and each.due_at and each.due_at > now]
+        recorded = notices.recorded(conn, [each.event for each in due])
+    for notice in due:
+        if notice.event not in recorded:
+            database.write(partial(_add, notice))
+
+
+def stands(conn: Connection, notice: Notice, server: Server, now: datetime) -> bool:
+    """Return whether the server is still to be stopped at the time limit or the reservation's end of this warning."""
+    if notice.due_at is None or notice.due_at <= now:
+        return False
+    if notice.code == TIME_LIMIT:
+        timer = time_limits.of_server(conn, server)
+        stop = timer.deadline(server.flavor) if timer else None
+    else:
+        stop = reservation_members.end_times(conn, now, server.uuid).get(server.uuid) if holds_gpus(server) else None
+    return stop == notice.due_at
+
+
+def _add(notice: Notice, conn: Connection) -> None:
+    server = servers.get_many(conn, [notice.subject]).get(notice.subject)  # the lock excludes other conductors
+    if server is not None and stands(conn, notice, server, notice.created_at):
+        notices.add(conn, notice)
+
+
+def _of_time_limit(
+    server: Server, timer: Timer | None, now: datetime, min_lead: timedelta = timedelta(0)
+) -> Notice | None:
+    if timer is None or (stop := timer.deadline(server.flavor)) is None:
+        return None
+    if not is_warning_due(timer.started_at, stop, now, min_lead):
+        return None
+    if seconds := min(timer.extendable_seconds(server.flavor), SUGGESTED_EXTENSION_SECONDS):
+        return warning(server, Sentence.of(TIME_LIMIT, remedy="extend", extension=format_duration(seconds)), stop, now)
+    return warning(server, Sentence.of(TIME_LIMIT, remedy="ask_extension"), stop, now)
+
+
+def _ends_soon(member: Membership, now: datetime, min_lead: timedelta) -> bool:
+    return member.until > now and is_warning_due(member.since or now, member.until, now, min_lead)
+
+
+def _of_reservation(server: Server, member: Membership, now: datetime) -> Notice | None:
+    if not holds_gpus(server):
+        return None
+    # The server runs until the end of the last reservation that it carries on into.
+    sentence = Sentence.of(RESERVATION_END, remedy="extend_reservation", reservation_id=member.chain[-1])
+    return warning(server, sentence, member.until, now)
