@@ -5,12 +5,15 @@ from __future__ import annotations
 from dataclasses import asdict
 from typing import Annotated, Any, Literal
 
-from fastapi import APIRouter, Query
+from fastapi import APIRouter, Query, Response
 
 from jetbridge import __version__
 from jetbridge.api import policy
-from jetbridge.api.call import ContextOf, ServicesOf
-from jetbridge.api.console import flavor_devices, fleet, journeys
+from jetbridge.api.call import ComputeCall, ContextOf, ServicesOf
+from jetbridge.api.compute.server_views import timestamp
+from jetbridge.api.compute.servers import find
+from jetbridge.api.console import client_wheel, flavor_devices, fleet, journeys
+from jetbridge.api.console.revision import revision_of
 from jetbridge.api.host_names import SHOW_HOST
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.guest_state import guest_states
@@ -18,11 +21,16 @@ from jetbridge.api.jetbridge.load import summaries
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
 from jetbridge.config.volume_options import uses_cinder
-from jetbridge.db import activity, holdings, routed
+from jetbridge.db import activity, holdings, reservation_members, routed, time_limits
 from jetbridge.db import servers as server_rows
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.identity.invitation import authority_pem, fingerprint_of
 from jetbridge.image.store import TINY_ID
 from jetbridge.model.image import ImageStatus, Visibility
 from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.server import Server
+from jetbridge.model.time_limit import has_limit
 from jetbridge.network.ports import visible_networks
 
 PAGE = 25
@@ -56,6 +64,33 @@ def session(services: ServicesOf, names: NamesOf, context: ContextOf) -> Any:
             "users": services.settings.auth_strategy == "http_basic",
         },
     }
+
+
+@router.get("/client")
+def client(services: ServicesOf) -> Any:
+    """Show what a member needs to install the ``jetbridge`` command and to log in with it."""
+    settings = services.settings
+    authority = settings.api_ssl_ca_file
+    return {
+        "wheel": client_wheel.file_name(),
+        "url": settings.api_public_endpoint,
+        "fingerprint": fingerprint_of(authority_pem(authority)) if authority else None,
+        "auth_strategy": settings.auth_strategy,
+    }
+
+
+@router.get("/client/wheel")
+def wheel(_: ContextOf) -> Response:
+    """Download the service's own version of the package, to install with pip."""
+    headers = {"Content-Disposition": f'attachment; filename="{client_wheel.file_name()}"'}
+    return Response(client_wheel.content(), media_type="application/octet-stream", headers=headers)
+
+
+@router.get("/servers/{server_id}/revision", dependencies=[needs("os_compute_api:servers:show")])
+def revision(server_id: str, call: ComputeCall) -> Any:
+    """Show a ``revision`` that changes when the server's page has to be loaded again."""
+    with call.services.database.read() as conn:
+        return {"revision": revision_of(conn, call.context, find(call, server_id, conn))}
 
 
 # The browser cannot reach an external Glance or Neutron, so the API lists their objects for it.
@@ -131,12 +166,26 @@ def held(services: ServicesOf, context: ContextOf, servers: Annotated[str, Query
 
 @router.get("/loads", dependencies=[needs("jetbridge:servers:show")])
 def loads(services: ServicesOf, context: ContextOf, servers: Annotated[str, Query(max_length=4000)] = "") -> Any:
-    """Show the recent load of the given servers."""
+    """Show the recent load and the deadline of the given servers."""
     with services.database.read() as conn:
         found = server_rows.get_many(conn, servers.split(",")).values()
         visible = [each for each in found if context.sees(each.project_id)]
         figures, states = summaries(conn, visible), guest_states(conn, context, visible)
-    return {"loads": {uuid: figures[uuid] | states[uuid] for uuid in figures}}
+        deadlines = _deadlines(conn, visible)
+    return {"loads": {uuid: figures[uuid] | states[uuid] | {"deadline": deadlines[uuid]} for uuid in figures}}
+
+
+def _deadlines(conn: Connection, servers: list[Server]) -> dict[str, str | None]:
+    """Return when a time limit or the end of a reservation stops each server."""
+    reserved_until = reservation_members.end_times(conn, utcnow())
+    found = {}
+    for server in servers:
+        timer = time_limits.of_server(conn, server) if has_limit(server) else None
+        ends = [timer.deadline(server.flavor) if timer else None]
+        if server.uuid in reserved_until and server.host and not server.is_released:
+            ends.append(max(reserved_until[server.uuid], utcnow()))
+        found[server.uuid] = timestamp(min(filter(None, ends), default=None))
+    return found
 
 
 @router.get("/journeys", dependencies=_JOURNEY)

@@ -1,17 +1,18 @@
-"""Serves the console's static files at /ui/. They hold no data, so they need no authentication."""
+"""Serves the console's static files at /ui/, and the manual. They hold no data, so they need no authentication."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
+from starlette.concurrency import run_in_threadpool
 from starlette.datastructures import Headers
 from starlette.exceptions import HTTPException
-from starlette.responses import JSONResponse, PlainTextResponse, RedirectResponse, Response
+from starlette.responses import HTMLResponse, JSONResponse, PlainTextResponse, RedirectResponse, Response
 from starlette.staticfiles import StaticFiles
 from starlette.types import ASGIApp, Receive, Scope, Send
 from xstatic.pkg import termjs
 
-from jetbridge.api.console import downloads
+from jetbridge.api.console import downloads, manual
 
 HEADERS = {
     "Content-Security-Policy": (
@@ -24,6 +25,7 @@ HEADERS = {
     "X-Content-Type-Options": "nosniff",
     "Cache-Control": "no-cache",  # browsers revalidate, so an upgrade never mixes two versions
 }
+MANUAL = "manual/"
 GUEST_PAGE = "guest.html"
 GUEST_POLICY = {
     # term.js writes style elements and escaped markup, and noVNC draws images from data URLs. The console shows this page in a frame.
@@ -42,6 +44,7 @@ class ConsoleSite:
         self._auth_strategy = auth_strategy
         self._files = StaticFiles(directory=Path(__file__).with_name("static"))
         self._terminal = StaticFiles(directory=termjs.BASE_DIR)
+        self._manual = StaticFiles(directory=manual.FOLDER, check_dir=False)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         path = scope["path"] if scope["type"] == "http" else ""
@@ -60,6 +63,13 @@ class ConsoleSite:
         if name == "config.json":
             return JSONResponse({"auth_strategy": self._auth_strategy})
         try:
+            if name.startswith(MANUAL):
+                return await self._manual_file(name.removeprefix(MANUAL) or "index.md", scope)
             return await (self._terminal if name == "term.js" else self._files).get_response(name, scope)
         except HTTPException as error:
             return PlainTextResponse(f"{error.detail}. The console is at /ui/", error.status_code)
+
+    async def _manual_file(self, name: str, scope: Scope) -> Response:
+        if manual.is_page(name):
+            return HTMLResponse(await run_in_threadpool(manual.page, name))
+        return await self._manual.get_response(name, scope)
