@@ -80,7 +80,8 @@ class MemoryTokens:
 
 
 class Authenticator:
-    """``users`` is a fixed set of users, a password file that is reloaded when it changes, or None: every caller is admin.
+    """``users`` is a fixed set of users, a password file that is reloaded when it changes, or None: every caller is
+    ``open_as``.
 
     Correct passwords are cached by a keyed hash, because bcrypt is slow by design.
     """
@@ -92,7 +93,9 @@ class Authenticator:
         policy: Callable[[], Policy] = default_policy,
         keystone: Keystone | None = None,
         throttle: LoginThrottle | None = None,
+        open_as: Principal = ADMIN,
     ) -> None:
+        self.open_as = open_as
         self.password_file = users.absolute() if isinstance(users, Path) else None
         self._users = WatchedFile(users, read_password_file) if isinstance(users, Path) else users
         self.clock = clock
@@ -158,12 +161,12 @@ class Authenticator:
 
     def principals(self) -> tuple[Principal, ...]:
         users = self.users
-        return (ADMIN,) if users is None else tuple(entry.principal for entry in users.values())
+        return (self.open_as,) if users is None else tuple(entry.principal for entry in users.values())
 
     def cached_principal(self, user: str, password: str) -> Principal | None:
         """Return the user if this password is cached as correct. Does not run bcrypt."""
         if (users := self.users) is None:
-            return ADMIN
+            return self.open_as
         if user not in users:
             return None
         key = self._cache_key(users[user], password)
@@ -200,7 +203,7 @@ class Authenticator:
     def check_application_credential(self, wanted: Mapping[str, str], secret: str, client: str) -> Principal:
         """Check the secret of the credential that has the ``wanted`` field values. Raises as ``check_password`` does."""
         if self.open_to_all:
-            return ADMIN
+            return self.open_as
         subject = _digest(json.dumps(wanted))
         self.throttle.admit(client, subject)
         found = self._application_credential(**wanted)
@@ -246,7 +249,7 @@ class Authenticator:
     def check_token(self, token: str) -> tuple[Principal, float]:
         """Return the token's user, with the user's current roles, and its expiry. Raises ``Unauthorized``."""
         if self.open_to_all:
-            return ADMIN, self.clock() + TOKEN_SECONDS
+            return self.open_as, self.clock() + TOKEN_SECONDS
         stored = self._chain(token)[0]
         if stored.credential.startswith(LOGIN_PREFIX):
             return self._delegated(stored.credential), stored.expires
@@ -273,7 +276,7 @@ class Authenticator:
         Raises ``Unauthorized`` after a removal or a new password, or once a Keystone token is invalid.
         """
         if self.open_to_all:
-            return ADMIN
+            return self.open_as
         if self.keystone:
             return self.keystone.identify("POST", route, {"x-auth-token": credential})
         if credential.startswith(LOGIN_PREFIX):

@@ -130,7 +130,7 @@ class AuthenticationMiddleware:
     async def _principal(self, request: HTTPConnection) -> Principal:
         authenticator, headers = self.authenticator, request.headers
         if authenticator.open_to_all:
-            return ADMIN
+            return authenticator.open_as
         if authenticator.keystone:
             method = request.scope.get("method", "GET")
             return await to_thread.run_sync(authenticator.keystone.identify, method, request.scope["path"], headers)

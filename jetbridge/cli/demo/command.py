@@ -38,7 +38,11 @@ def demo(
     ] = None,
     as_json: Json = False,
     serve: Annotated[
-        bool, typer.Option("--serve", help="Keep a fleet with example servers running, for the web console.")
+        bool,
+        typer.Option(
+            "--serve",
+            help="Keep a fleet with example servers running, for the web console as an admin and as a member.",
+        ),
     ] = False,
     port: Annotated[
         int | None,

@@ -13,7 +13,10 @@ from functools import partial
 from pathlib import Path
 
 import typer
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
+from jetbridge.api.app import create_app
 from jetbridge.cli.client import Client
 from jetbridge.cli.demo.fleet_options import with_options
 from jetbridge.cli.demo.load import store_example_day, training
@@ -24,11 +27,16 @@ from jetbridge.cli.output import note, print_json
 from jetbridge.cli.stop_signal import StopSignal
 from jetbridge.config.fleet import Fleet, load_fleet
 from jetbridge.config.settings import Settings
+from jetbridge.identity.authenticator import Authenticator
+from jetbridge.identity.users import Principal
 from jetbridge.service.allinone import AllInOne
+from jetbridge.service.http import HttpServer
 
 FLEET = Path(__file__).with_name("served-fleet.yaml")
 BLOCK_STORAGE = "/volume/v3"
 ALIAS = "pci_passthrough:alias"
+KEY = "example"
+MEMBER = Principal("member", "member", "research", "research", frozenset({"member", "reader"}))
 
 
 @dataclass(frozen=True)
@@ -63,20 +71,24 @@ def serve(port: int, *, as_json: bool) -> None:
     """Serve the example fleet until SIGTERM or Ctrl-C."""
     stop = StopSignal()
     note("starting a simulated fleet")
-    with tempfile.TemporaryDirectory(prefix="jetbridge-demo-") as folder, example_cloud(Path(folder), port) as url:
+    with tempfile.TemporaryDirectory(prefix="jetbridge-demo-") as folder, example_cloud(Path(folder), port) as urls:
+        url, member_url = urls
         if as_json:
-            print_json({"url": url, "console": f"{url}/ui/", "state_dir": folder})
+            print_json(
+                {"url": url, "console": f"{url}/ui/", "state_dir": folder, "member_console": f"{member_url}/ui/"}
+            )
             typer.echo(nl=False)  # flushes the output for a program that waits for it
         else:
             typer.echo(f"export OS_CLIENT_CONFIG_FILE={shlex.quote(f'{folder}/clouds.yaml')} OS_CLOUD=jetbridge")
             typer.echo(f"console {url}/ui/")
+            typer.echo(f"as a member {member_url}/ui/")
         note("Ctrl-C stops the demo and deletes its state")
         stop.wait()
 
 
 @contextmanager
-def example_cloud(folder: Path, port: int = 0) -> Iterator[str]:
-    """Boot the example servers and yield the API's URL. Raises ``CliError``.
+def example_cloud(folder: Path, port: int = 0) -> Iterator[tuple[str, str]]:
+    """Boot the example servers, and yield the API's URLs for the admin and for a member. Raises ``CliError``.
 
     ``pci_in_placement`` applies to every alias, so the first server boots before a restart enables it.
     """
@@ -84,17 +96,20 @@ def example_cloud(folder: Path, port: int = 0) -> Iterator[str]:
     with _running(fleet, folder, port) as (client, _):
         client.post("/accelerator/v2/device_profiles", [{"name": "v100", "groups": [{"resources:PGPU": "1"}]}])
         _boot(client, BY_ALIAS)
-    with _running(with_options(fleet, PCI_IN_PLACEMENT_OPTIONS), folder, port) as (client, service):
+    with (
+        _running(with_options(fleet, PCI_IN_PLACEMENT_OPTIONS), folder, port) as (client, service),
+        _as_member(service) as member,
+    ):
         _wait(
             lambda: all(each["rp_uuid"] for each in client.get(f"{JETBRIDGE_API}/devices")["devices"]),
             "the PCI providers",
         )
         servers = {example.server: _boot(client, example) for example in WITH_PLACEMENT}
-        _take_turns(client)
+        _take_turns(client, member)
         _attach_volume(client, servers["training"])
         _reserve(client, BY_ALIAS.flavor)
         with _example_load(client, service, servers[TRAINING.server]):
-            yield client.base
+            yield client.base, member.base
 
 
 @contextmanager
@@ -109,14 +124,34 @@ def _running(fleet: Fleet, folder: Path, port: int) -> Iterator[tuple[Client, Al
         service.stop()
 
 
-def _take_turns(client: Client) -> None:
+@contextmanager
+def _as_member(service: AllInOne) -> Iterator[Client]:
+    """Serve the API on a second port, where every caller is ``MEMBER``."""
+    assert service.app is not None
+    server = HttpServer("127.0.0.1", 0)
+    try:
+        server.start(create_app(service.app.state.services, Authenticator(open_as=MEMBER)))
+        with closing(Client(server.base_url)) as client:
+            yield client
+    finally:
+        server.stop()
+
+
+def _take_turns(client: Client, member: Client) -> None:
     client.post(f"{JETBRIDGE_API}/flavor-proposals", None)
     rules = client.send("PATCH", f"{JETBRIDGE_API}/flavors/{GENERATED}/rules", {}, {"time_limit": "8h", "wait": "7d"})
+    member.post(f"{COMPUTE}/os-keypairs", {"keypair": {"name": KEY, "public_key": _example_key()}})
     for example in TAKING_TURNS:
-        _boot(client, replace(example, flavor=rules["flavor"]["id"]))
+        _boot(member, replace(example, flavor=rules["flavor"]["id"]), key_name=KEY)
 
 
-def _boot(client: Client, example: Example) -> str:
+def _example_key() -> str:
+    """Return a public key whose private half is dropped. A simulated guest has no SSH server."""
+    key = Ed25519PrivateKey.generate().public_key()
+    return key.public_bytes(Encoding.OpenSSH, PublicFormat.OpenSSH).decode()
+
+
+def _boot(client: Client, example: Example, **more: str) -> str:
     """Create the example's server, wait until it has been built or is in the queue, and return its ID."""
     if client.get_or_none(f"{COMPUTE}/flavors/{example.flavor}", "flavor") is None:
         sizes = {"vcpus": example.vcpus, "ram": example.vcpus * 4096, "disk": 20}
@@ -128,6 +163,7 @@ def _boot(client: Client, example: Example) -> str:
         "flavorRef": example.flavor,
         "imageRef": client.get("/image/v2/images", name="tiny")["images"][0]["id"],
         "networks": "auto",
+        **more,
     }
     uuid: str = client.post(f"{COMPUTE}/servers", {"server": body}, version="2.37")["server"]["id"]
     path = f"{COMPUTE}/servers/{uuid}"
