@@ -18,6 +18,7 @@ from jetbridge.api.host_names import SHOW_HOST, visible_faults
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.guest_state import guest_states
 from jetbridge.api.jetbridge.load import summaries
+from jetbridge.api.jetbridge.login_name import login_name
 from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.jetbridge.views import journey_view, server_view, verdict_view
 from jetbridge.api.policy import needs
@@ -90,6 +91,10 @@ def show(services: ServicesOf, key: str, context: ContextOf, names: NamesOf) -> 
     ``message`` with the next step. Its own ``state``, ``code`` and ``message`` are those of the worst GPU.
     ``guest_warnings`` each have a ``code`` and a ``message``.
 
+    ``readiness`` has a ``state`` (``off``, ``starting``, ``installing``, ``ready``, ``failed`` or ``unknown``), a
+    ``code`` and a ``message``. So has each of the ``recipes``, whose states are ``pending``, ``running``, ``done``,
+    ``skipped``, ``failed`` and ``not_run``. ``login_name`` is the account for SSH, or null if nothing names it.
+
     ``login`` has the last offer's ``state`` (``offered``, ``applied`` or ``not_taken``), its ``message``, the
     ``accounts`` in which sshd accepts the new key or else the ``problem``, and the number of ``unknown_keys`` that the
     guest has kept. The server's ``key_name`` changes when the offer is applied.
@@ -97,7 +102,8 @@ def show(services: ServicesOf, key: str, context: ContextOf, names: NamesOf) -> 
     server = find_server(services, context, key)
     with services.database.read() as conn:
         firmware = server_firmware(conn, server)
-    return {"server": views(services, context, names, [server])[0] | {"firmware": firmware}}
+    own = {"firmware": firmware, "login_name": login_name(services, context, server)}
+    return {"server": views(services, context, names, [server])[0] | own}
 
 
 @router.get("/{key}/xml", dependencies=[needs("jetbridge:servers:xml")])
