@@ -48,13 +48,21 @@ router = APIRouter(prefix=PREFIX)
 
 
 @router.get("/deadlines", dependencies=[needs("jetbridge:servers:list")])
-def index(call: ComputeCall) -> Any:
-    """List the ``deadlines`` of the servers that the caller sees, the earliest first."""
+def index(call: ComputeCall, reserved: bool = False) -> Any:
+    """List the ``deadlines`` of the servers that the caller sees, the earliest first.
+
+    With ``reserved``, the servers that have only a ``reservation_end`` follow.
+    """
     with call.services.database.read() as conn:
         ends = reservation_members.end_times(conn, utcnow())
         running = time_limits.running(conn, call.context.project_scope)
         views = [_view(server, timer, ends.get(server.uuid)) for server, timer in running]
-    return {"deadlines": sorted((view for view in views if view["deadline"]), key=lambda view: view["deadline"])}
+        views = sorted((view for view in views if view["deadline"]), key=lambda view: view["deadline"])
+        if reserved:
+            for server in servers.get_many(conn, ends.keys() - {view["id"] for view in views}).values():
+                if call.context.sees(server.project_id) and server.host and not server.is_released:
+                    views.append(_view(server, None, ends[server.uuid]))
+    return {"deadlines": views}
 
 
 @router.get("/servers/{key}/deadline", dependencies=[needs("jetbridge:servers:show")])
