@@ -29,6 +29,7 @@ PANELS = (
             "start": "turns:start",
             "deadline": "deadline:deadline",
             "change-flavor": "change_flavor:change_flavor",
+            "notices": "notices:app",
         },
     ),
     Panel(
