@@ -2,6 +2,7 @@
 
 ratio_cpu: Nova's CPU for a boot and its delete divided by ours, both with 10 hosts and including Placement.
 ratio_hosts: our CPU for a boot and its delete with --hosts divided by that with 10 hosts.
+ratio_commit: with --against, our CPU for a boot and its delete divided by that of the earlier commit.
 """
 
 from __future__ import annotations
@@ -11,9 +12,11 @@ import json
 import statistics
 import subprocess
 import sys
+import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import nullcontext
+from contextlib import ExitStack, nullcontext
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -22,11 +25,13 @@ from benchmarks.profiled import profiled
 from benchmarks.running import GPUS, HERE, MODES, Client, Service, all_in_one
 from benchmarks.separate import separate_services
 from tests.peer.process import PYTHON as NOVA_PYTHON
+from tests.system.released_agents import unpack
 
 PARTS = (0.5, 0.75, 1.1)
 """Fractions of --rate."""
 SMALL_FLEET = 10
 NOVA_BOOTS = 12
+ROUNDS = 7
 WINDOW_SECONDS = 5.0
 IDLE_CPU = 0.15
 """Placement counts as idle below this fraction of a core."""
@@ -123,6 +128,24 @@ def cpu_ms(figures: dict[str, Any]) -> float:
     return round(statistics.fmean(each, [rate["boots"] for rate in rates]), 1)
 
 
+def beside_commit(commit: str, hosts: int, mode: str, rate: float, seconds: float) -> dict[str, Any]:
+    """Alternate rounds of boots between a service of the commit and one of this checkout. Return the medians."""
+    with tempfile.TemporaryDirectory() as folder, ExitStack() as stack:
+        boots = []
+        for source in (unpack(commit, Path(folder)), HERE):
+            service = stack.enter_context(all_in_one(hosts, mode, source=source))
+            client = Client(service.url)
+            client.await_reports()
+            boots.append(partial(at_rate, service, client.flavor(1, mode), client.image(), rate, seconds))
+        rounds = [[cpu_ms({"rates": [each()]}) for each in boots] for _ in range(1 + ROUNDS)]
+    del rounds[0]  # the first boots import and compile code
+    return {
+        "commit_cpu_ms": statistics.median(earlier for earlier, _ in rounds),
+        "cpu_ms": statistics.median(ours for _, ours in rounds),
+        "ratio_commit": round(statistics.median(ours / earlier for earlier, ours in rounds), 2),
+    }
+
+
 def nova_cpu_ms(work: str, mode: str, hosts: int, count: int) -> float:
     command = [NOVA_PYTHON, "-m", "benchmarks.nova_boot", work, mode, str(hosts), str(count)]
     done = subprocess.run(command, capture_output=True, text=True, cwd=HERE)
@@ -144,7 +167,13 @@ def main() -> None:
     parser.add_argument("--profile", type=Path, help="Write where the service's time went to this file.")
     parser.add_argument("--rate", type=float, default=8, help="Boots per second.")
     parser.add_argument("--kept", type=Path, help="Keep the state folders here, so that later runs start quickly.")
+    parser.add_argument("--against", metavar="COMMIT", help="Only compare the CPU time with an earlier commit's.")
     options = parser.parse_args()
+    if options.against:
+        if options.separate or options.database or options.profile or options.kept:
+            parser.error("--against takes only --hosts, --mode, --rate and --seconds")
+        report(beside_commit(options.against, options.hosts, options.mode, options.rate, options.seconds))
+        return
     if options.separate and options.profile:
         parser.error("--profile looks into one process: leave out --separate")
 
