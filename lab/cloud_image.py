@@ -10,20 +10,26 @@ from lab.cache import LAB, built, fingerprint, run
 USER = "debian"
 """The account that receives the server's SSH key."""
 _ROOT_OFFSET = 17 << 20  # as in linux/pack
+BOOTSTRAP = LAB / "linux/bootstrap"
+
+
+def debian_root() -> Path:
+    """Return the folder from which the images are packed."""
+
+    def install(folder: Path) -> None:
+        run(["unshare", "--mount", BOOTSTRAP, folder / "root"])
+
+    return built("debian-root", fingerprint([BOOTSTRAP]), install) / "root"
 
 
 def cloud_image(kernel: Literal["cloud", "generic"] = "cloud", firmware: Literal["bios", "uefi"] = "bios") -> Path:
     """Return a qcow2 image. A UEFI image has no BIOS boot code, and the cloud kernel has no SATA driver."""
-    bootstrap, pack = LAB / "linux/bootstrap", LAB / "linux/pack"
-
-    def install(folder: Path) -> None:
-        run(["unshare", "--mount", bootstrap, folder / "root"])
+    pack = LAB / "linux/pack"
 
     def build(folder: Path) -> None:
-        root = built("debian-root", fingerprint([bootstrap]), install) / "root"
-        run([pack, root, kernel, firmware], cwd=folder)
+        run([pack, debian_root(), kernel, firmware], cwd=folder)
 
-    return built(f"debian-{kernel}-{firmware}", fingerprint([bootstrap, pack]), build) / "debian.qcow2"
+    return built(f"debian-{kernel}-{firmware}", fingerprint([BOOTSTRAP, pack]), build) / "debian.qcow2"
 
 
 def snapshot_image(folder: Path, hostname: str) -> Path:

@@ -16,7 +16,7 @@ def unpack(codename: str, packages: Sequence[str], folder: Path) -> None:
     # apt gets package lists of its own, so that this machine's stay as they are.
     state = folder / "apt"
     (state / "lists/partial").mkdir(parents=True)
-    (state / "sources.list").write_text(f"deb [signed-by={_KEYRING}] {_mirror()} {codename} main\n")
+    (state / "sources.list").write_text(f"deb [signed-by={_KEYRING}] {mirror()} {codename} main\n")
     options = {
         "Dir::Etc::SourceList": state / "sources.list",
         "Dir::Etc::SourceParts": "-",
@@ -33,7 +33,7 @@ def unpack(codename: str, packages: Sequence[str], folder: Path) -> None:
     shutil.rmtree(state)
 
 
-def _mirror() -> str:
+def mirror() -> str:
     mirrors = run(["apt-get", "indextargets", "--format", "$(REPO_URI)", "Origin: Debian", "Label: Debian"]).split()
     if not mirrors:
         raise LabError("apt knows no Debian mirror: run `apt-get update`")
