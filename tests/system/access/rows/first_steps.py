@@ -1,6 +1,7 @@
 from tests.system.access.table import ADMIN, ANY_USER, WRITE, J, Row
 
 ROWS = [
+    Row(f"GET {J}/recipes", ANY_USER),
     Row(f"GET {J}/launch-options", ANY_USER),
     Row(f"GET {J}/flavor-proposals", ADMIN),
     Row(f"POST {J}/flavor-proposals", ADMIN),
