@@ -1,4 +1,4 @@
-"""HTTP within the simulation: a request of httpx or requests is a call of the application that serves its port."""
+"""HTTP within the simulation: a request of httpx, httpcore or requests is a call of the application that serves its port."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from typing import TypeVar
 
 import anyio.from_thread
 import anyio.to_thread
+import httpcore
 import httpx
 import requests.adapters
 
@@ -114,6 +115,15 @@ def _send_for_httpx(transport: httpx.HTTPTransport, request: httpx.Request) -> h
         raise httpx.ConnectError(str(error)) from error
 
 
+def _send_for_httpcore(pool: httpcore.ConnectionPool, request: httpcore.Request) -> httpcore.Response:
+    url, content = bytes(request.url).decode(), b"".join(request.stream)
+    try:
+        reply = _exchange(httpx.Request(request.method.decode(), url, headers=request.headers, content=content))
+    except ConnectionError as error:
+        raise httpcore.ConnectError(str(error)) from error
+    return httpcore.Response(reply.status_code, headers=reply.headers.raw, content=reply.content)
+
+
 def _send_for_requests(adapter, request: requests.PreparedRequest, **options) -> requests.Response:
     try:
         reply = _exchange(httpx.Request(request.method, request.url, headers=request.headers, content=request.body))
@@ -142,6 +152,7 @@ def _run_from_request_thread(function, *arguments):
 
 def install() -> None:
     httpx.HTTPTransport.handle_request = _send_for_httpx
+    httpcore.ConnectionPool.handle_request = _send_for_httpcore
     requests.adapters.HTTPAdapter.send = _send_for_requests
     anyio.to_thread.run_sync = _run_in_request_thread
     anyio.from_thread.run = _run_from_request_thread
