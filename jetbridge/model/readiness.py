@@ -87,6 +87,7 @@ _FAILURES = {
         " To try again, {retry}."
     ),
 }
+CODES = frozenset({*_RESULTS, *_FAILURES})
 
 _OFF = Status("off", "not-running", "The server is not running.")
 _RESCUED = Status("off", "rescued", "The server runs a rescue system.")
@@ -157,7 +158,7 @@ def _result(server: Server, name: str, now: datetime) -> str:
         return "next-start"
     code = report.results.get(name, "waiting")
     if code not in UNFINISHED:
-        return code if code in _RESULTS or code in _FAILURES else "install-failed"
+        return code if code in CODES else "install-failed"
     if report.is_silent:
         return "recipes-not-run"
     if not _is_running(server):

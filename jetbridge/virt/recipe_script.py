@@ -98,19 +98,24 @@ start_jupyter() {
         --allow-root --ip=127.0.0.1 --port="$jupyter_port" --ServerApp.port_retries=0
 }
 
+fail_to_start() {
+    systemctl stop "$jupyter_unit"
+    rm -f "$root$token"
+    finish start-failed
+}
+
 recipe_jupyter() {
     environment=$root/opt/jetbridge-jupyter
     mkdir -p "$environment"
     [ "$(stat -c %U "$environment")" = "$login" ] || chown -R "$login:" "$environment"
     [ -x "$environment/bin/jupyter-lab" ] || install_jupyter
-    systemctl is-active --quiet "$jupyter_unit" || start_jupyter || finish start-failed
+    systemctl is-active --quiet "$jupyter_unit" || start_jupyter || fail_to_start
     for _ in $(seq 450); do
         ! grep -q " 0100007F:$(printf %04X "$jupyter_port") 00000000:0000 0A " "$root/proc/net/tcp" || finish done
         [ "$(systemctl show --value -p NRestarts "$jupyter_unit")" -lt 3 ] || break
         sleep 2
     done
-    systemctl stop "$jupyter_unit"
-    finish start-failed
+    fail_to_start
 }
 """
 

@@ -1,0 +1,94 @@
+"""A folder that stands for a guest's root, in which a shell runs the recipe script against stand-in programs."""
+
+import subprocess
+from datetime import datetime
+
+from jetbridge.model.recipe_report import RecipeReport, after_reading
+from jetbridge.virt.recipe_script import recipe_script
+
+A100, V100, K80, RTX_5090 = (("0x10de", product) for product in ("0x20b0", "0x1db4", "0x102d", "0x2b85"))
+RADEON, ARC = ("0x1002", "0x744c"), ("0x8086", "0x56a0")
+CARD = "sys/bus/pci/devices/0000:05:00.0"
+KERNEL = "6.1.0-9-amd64"
+
+_PROGRAMS = {
+    "uname": "cat kernel",
+    "apt-cache": 'sed -n "s/^$2 /  Candidate: /p" offered',
+    "apt-get": 'case "$*" in *install*) ;; *) exit ;; esac; [ ! -e apt-error ] || { cat apt-error; exit 100; }; printf "%s\\n" "$@" >>installed',
+    "dpkg": '[ "$1" != --print-architecture ] || echo amd64',
+    "dpkg-query": 'for last; do :; done; grep -qx "$last" installed && echo installed',
+    "modinfo": "grep -q 'nvidia.*dkms' installed",
+    "modprobe": f"""case $1 in
+        -r) [ ! -e busy ] && rm {CARD}/driver ;;
+        -R) [ ! -e unknown-card ] ;;
+        *) [ ! -e load-error ] || {{ cat load-error; exit 1; }}
+           [ -L {CARD}/driver ] || {{ grep -qE 'dkms|firmware' installed && ln -s "../$1" {CARD}/driver; }} ;;
+        esac""",
+    "nvidia-smi": f'[ "$(readlink {CARD}/driver)" = ../nvidia ]',
+    "dmesg": "cat kernel-log",
+    "loginctl": "cat sessions",
+    "systemctl": "",
+    "systemd-run": "",
+    "usermod": "",
+    "sync": "",
+}
+
+
+class Guest:
+    """``calls`` has the command line of each stand-in that ran."""
+
+    def __init__(self, root, card=None, distribution="debian"):
+        self.root = root
+        for name, body in _PROGRAMS.items():
+            self.write(f"programs/{name}", f'#!/bin/sh\ncd {root}\necho {name} "$@" >>calls\n{body}\n').chmod(0o755)
+        (root / "bin").mkdir()
+        for name in _PROGRAMS.keys() - {"nvidia-smi"}:
+            (root / "bin" / name).symlink_to(root / "programs" / name)
+        # apt installs nvidia-smi.
+        with (root / "programs/apt-get").open("a") as apt:
+            apt.write("! grep -qx nvidia-smi installed || ln -sf ../programs/nvidia-smi bin\n")
+        empty = ("calls", "installed", "kernel-log", "sessions", "dev/ttyS0", "run/cloud-init/result.json", "var/log/x")
+        for name in (*empty, "run/systemd/system/x"):
+            self.write(name, "")
+        self.write("etc/os-release", f"ID={distribution}\nVERSION_CODENAME=bookworm\n")
+        self.write("etc/passwd", "root:x:0:0::/root:/bin/sh\ndebian:x:1000:1000::/home/debian:/bin/sh\n")
+        self.write("etc/cloud/cloud.cfg", "system_info:\n  default_user:\n    name: debian\n")
+        self.write("kernel", KERNEL)
+        self.offer("550.163.01-2")
+        self.insert(card or ("0x1af4", "0x1050"))
+
+    def write(self, name, text):
+        (path := self.root / name).parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text)
+        return path
+
+    def read(self, name):
+        return (self.root / name).read_text()
+
+    def offer(self, version, kernel=KERNEL):
+        names = "nvidia-kernel-dkms nvidia-open-kernel-dkms nvidia-smi libcuda1 linux-headers-amd64 linux-image-amd64"
+        names += f" linux-headers-{kernel} firmware-amd-graphics firmware-misc-nonfree"
+        self.write("offered", "".join(f"{name} {version}\n" for name in names.split()))
+
+    def insert(self, card, driver=None):
+        for name, text in {"vendor": card[0], "device": card[1], "class": "0x030000", "modalias": "pci:v0"}.items():
+            self.write(f"{CARD}/{name}", f"{text}\n")
+        (self.root / CARD / "driver").unlink(missing_ok=True)
+        if driver:
+            (self.root / CARD / "driver").symlink_to(f"../{driver}")
+
+    def run(self, *arguments, chosen=("gpu-driver",), **options):
+        """Run the script, and return its report as the host reads it."""
+        self.write("calls", "")
+        script = self.write("recipes.sh", recipe_script(chosen, root=str(self.root), **options).decode())
+        subprocess.run(["sh", script, *arguments], env={"PATH": f"{self.root}/bin:/usr/bin"}, capture_output=True)
+        now = datetime(2027, 1, 1)
+        return after_reading(RecipeReport(now), (self.root / "dev/ttyS0").read_bytes(), now)
+
+    def boot(self, *, accepts_nvidia=True, **options):
+        """Return the result of the driver's recipe."""
+        return self.run("boot", accepts_nvidia=accepts_nvidia, **options).results["gpu-driver"]
+
+    @property
+    def installed(self):
+        return {line for line in self.read("installed").split() if line.startswith(("nvidia", "linux", "firmware"))}
