@@ -50,3 +50,8 @@ def confirm(yes: bool, otherwise: str, question: str = "Continue?") -> None:
     if not yes and not typer.confirm(f"\n{question}"):
         note(otherwise)
         raise typer.Exit(1)
+
+
+def agrees(question: str, yes: bool = False) -> bool:
+    """Ask about a harmless step. The answer is yes with ``yes``, or without a terminal."""
+    return yes or not sys.stdin.isatty() or typer.confirm(question, default=True, err=True)

@@ -13,6 +13,7 @@ from jetbridge.cli.failures import USAGE, CliError
 from jetbridge.cli.images import image_id_of
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 from jetbridge.cli.servers import Server
+from jetbridge.cli.ssh_keys import KeyFile, KeyName, read_public_key
 from jetbridge.cli.turns import NoWait, run_action
 
 if TYPE_CHECKING:
@@ -20,8 +21,6 @@ if TYPE_CHECKING:
 
 POLL_SECONDS = 1.0
 
-KeyName = Annotated[str | None, typer.Option(metavar="NAME", help="One of your key pairs.")]
-KeyFile = Annotated[Path | None, typer.Option(metavar="FILE", help="A public key, such as ~/.ssh/id_ed25519.pub.")]
 SetPassword = Annotated[
     bool, typer.Option("--set-password", help="Ask for a password for root, or for the image's os_admin_user.")
 ]
@@ -169,20 +168,7 @@ def _login(key_name: str | None, key_file: Path | None, set_password: bool) -> d
         raise CliError("give either --key-name or --key-file", USAGE)
     body = {
         "key_name": key_name,
-        "public_key": _public_key(key_file) if key_file else None,
+        "public_key": read_public_key(key_file) if key_file else None,
         "adminPass": read_password("The guest's new password", new=True) if set_password else None,
     }
     return {name: value for name, value in body.items() if value is not None}
-
-
-def _public_key(file: Path) -> str:
-    from jetbridge.limits import OFFERED_KEY
-
-    try:
-        with file.open(encoding="utf-8-sig", errors="replace") as stream:
-            text = stream.read(OFFERED_KEY.maximum + 1)
-    except OSError as error:
-        raise CliError(f"cannot read --key-file {file}: {error.strerror}", USAGE) from None
-    if not text.lstrip().startswith(("ssh-", "ecdsa-", "sk-")):  # it may be a private key
-        raise CliError(f"{file} is not an SSH public key, so it was not sent. Use the file that ends in .pub", USAGE)
-    return text

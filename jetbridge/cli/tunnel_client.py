@@ -70,6 +70,18 @@ class Tunnel:
         )
 
 
+async def read_greeting(tunnel: Tunnel, seconds: float = 10.0) -> bytes:
+    """Return the first bytes that the guest sends by itself, or none if it stays silent."""
+    remote = await tunnel.open()
+    try:
+        async with asyncio.timeout(seconds):
+            return await remote.recv(decode=False)
+    except (ConnectionClosed, TimeoutError):
+        return b""
+    finally:
+        await _close(remote)
+
+
 async def carry_socket(tunnel: Tunnel, local: socket.socket) -> None:
     remote = await tunnel.open()
     local.setblocking(False)

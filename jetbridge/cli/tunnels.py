@@ -5,11 +5,13 @@ from __future__ import annotations
 import os
 import shlex
 import sys
+from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, Any, NamedTuple
 
 import typer
 
+from jetbridge.cli import completion, own_servers
 from jetbridge.cli.failures import USAGE, CliError
 from jetbridge.cli.options import Password, ServiceStateDir, Url, User
 from jetbridge.cli.servers import Server
@@ -22,11 +24,24 @@ if TYPE_CHECKING:
 
 SUFFIX = ".jetbridge"
 """Marks a server's name as a host name for OpenSSH."""
-SSH_CONTEXT = {"ignore_unknown_options": True}
+SSH_FAILED = 255
+
+
+class SshCommand(NamedTuple):
+    """``argv`` ends with the destination. ``server`` is the server's view."""
+
+    argv: list[str]
+    environment: dict[str, str]
+    server: Any
 
 
 def ssh(
-    server: Annotated[str | None, typer.Argument(metavar="[LOGIN@]SERVER", help="Name or id.")] = None,
+    server: Annotated[
+        str | None,
+        typer.Argument(
+            metavar="[LOGIN@]SERVER", help="A server of your project, or an id.", autocompletion=completion.servers
+        ),
+    ] = None,
     arguments: Annotated[
         list[str] | None, typer.Argument(metavar="[-- SSH ARGUMENTS]", help="Options of ssh, and a command.")
     ] = None,
@@ -41,22 +56,20 @@ def ssh(
     user: User = None,
     password: Password = None,
 ) -> None:
-    """Log in to a server with SSH, through the API.
+    """Open a shell in a server.
 
-    It works wherever the API is reachable. LOGIN defaults to the image's
-    property os_admin_user. The exit code is that of ssh.
+    The connection goes through the service, so it works wherever you can log
+    in. It finds the login name and your key by itself, and waits for a server
+    that is still booting. The exit code is that of ssh.
 
     [bold]Examples[/bold]
 
-      jetbridge ssh debian@train
+      jetbridge ssh train
 
-      jetbridge ssh debian@train -- -i ~/.ssh/gpu nvidia-smi
+      jetbridge ssh train -- nvidia-smi
 
-      jetbridge ssh --config >> ~/.ssh/config
+      jetbridge ssh --config >> ~/.ssh/config   # for scp, rsync and editors
     """
-    from jetbridge.cli.client import connect, segment
-
-    options = {"--url": url, "--state-dir": state_dir and state_dir.absolute(), "--user": user}
     if config:
         # An editor that the desktop starts does not have this shell's variables.
         file = os.environ.get("OS_CLIENT_CONFIG_FILE")
@@ -65,45 +78,92 @@ def ssh(
             "OS_CLIENT_CONFIG_FILE": file and Path(file).absolute(),
         }
         variables = [f"{name}={value}" for name, value in cloud_variables.items() if value]
-        command = _proxy_command(options, ["env", *variables] if variables else [])
+        command = _proxy_command(url, state_dir, user, ["env", *variables] if variables else [])
         print(f"\nHost *{SUFFIX}\n    ProxyCommand {command} '%n' %p")
         return
     if not server or server.startswith("-"):
-        raise CliError("name the server first, as in `jetbridge ssh debian@train -- -i KEY`", USAGE)
+        raise CliError("name the server first, as in `jetbridge ssh train -- -i KEY`", USAGE)
+    argv, environment, _ = ssh_command(server, url, state_dir, user, password, arguments or ())
+    os.execvpe("ssh", [*argv, *(arguments or ())], environment)
+
+
+def ssh_command(
+    server: str,
+    url: str | None,
+    state_dir: Path | None,
+    user: str | None,
+    password: str | None,
+    arguments: Sequence[str] = (),
+) -> SshCommand:
+    """Return the command that logs in to [LOGIN@]SERVER. It sets nothing that the user's ``arguments`` set."""
+    import shutil
+    from contextlib import closing
+
+    from jetbridge.cli.client import connect
+    from jetbridge.cli.watch import SSH_SECONDS, until_ssh_answers
+
+    def is_given(option: str) -> bool:
+        return any(each.startswith(option) for each in arguments)
+
+    if not shutil.which("ssh"):
+        raise CliError("ssh is not installed. Install OpenSSH's client")
     login, _, name = server.rpartition("@")
-    client = connect(url, state_dir, user, password)
-    found = client.get(f"/jetbridge/v1/servers/{segment(name)}/verdicts")
-    uuid = found["server"]
-    # The host key is stored under the server's id, because names and addresses are reused.
-    command_line = ["ssh", "-o", f"ProxyCommand={_proxy_command(options, [])} %h %p"]
+    with closing(connect(url, state_dir, user, password)) as client:
+        found = own_servers.find(client, name)
+        _require_running(found, name)
+        identities = [] if is_given("-i") else _identities(client, found["id"])
+        # The host key is stored under the server's id, because names and addresses are reused.
+        destination = f"{found['id']}{SUFFIX}"
+        settings = _ssh_settings(destination, arguments)
+        if found.get("readiness", {}).get("state") == "starting" and "port 22" in settings:
+            until_ssh_answers(client, found["id"], SSH_SECONDS, only_while_booting=True)
+    argv = ["ssh", "-o", f"ProxyCommand={_proxy_command(url, state_dir, user, [])} %h %p"]
     if found["vm_state"] == "rescued":  # each rescue system has a new host key, and the tunnel identifies the server
-        command_line += ["-o", f"UserKnownHostsFile={os.devnull}", "-o", "StrictHostKeyChecking=no"]
+        argv += ["-o", f"UserKnownHostsFile={os.devnull}", "-o", "StrictHostKeyChecking=no"]
+    elif "stricthostkeychecking ask" in settings:  # the user could not check a new key; a changed one is still refused
+        argv += ["-o", "StrictHostKeyChecking=accept-new"]
     if login:
-        command_line += ["-l", login]
-    elif not any(each.startswith("-l") for each in arguments or ()) and (default_login := _image_login(client, uuid)):
-        command_line += ["-l", default_login]
+        argv += ["-l", login]
+    elif found.get("login_name") and not is_given("-l"):
+        argv += ["-l", found["login_name"]]
+    for identity in identities:
+        argv += ["-i", str(identity)]
     environment = {**os.environ, **({"JETBRIDGE_PASSWORD": password} if password else {})}
-    try:
-        os.execvpe("ssh", [*command_line, f"{uuid}{SUFFIX}", *(arguments or ())], environment)
-    except FileNotFoundError:
-        raise CliError("ssh is not installed. Install OpenSSH's client") from None
+    return SshCommand([*argv, destination], environment, found)
 
 
-def _proxy_command(options: dict[str, str | Path | None], prefix: list[str]) -> str:
+def _require_running(server: Any, key: str) -> None:
+    from jetbridge.cli.listing import state_and_next_step
+
+    if server["vm_state"] in ("building", "stopped", "shelved_offloaded"):
+        raise CliError(state_and_next_step(server, key), SSH_FAILED)
+
+
+def _identities(client: Client, uuid: str) -> list[Path]:
+    """Return the file of the server's key, if it is in ~/.ssh. With -i, ssh would skip its default files, so they follow."""
+    from jetbridge.cli import ssh_keys
+    from jetbridge.cli.client import segment
+
+    name = own_servers.details(client, uuid)["key_name"]
+    pair = name and client.get_or_none(f"{ssh_keys.KEY_PAIRS}/{segment(name)}", "keypair")
+    identity = pair and ssh_keys.identity_of(pair["public_key"])
+    return list(dict.fromkeys([identity, *ssh_keys.default_identities()])) if identity else []
+
+
+def _ssh_settings(destination: str, arguments: Sequence[str]) -> list[str]:
+    """Return the lines of what the user's configuration and arguments set."""
+    import subprocess
+
+    command = ["ssh", "-G", destination, *arguments]
+    done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, errors="replace", check=False)
+    return done.stdout.splitlines()
+
+
+def _proxy_command(url: str | None, state_dir: Path | None, user: str | None, prefix: list[str]) -> str:
+    options = {"--url": url, "--state-dir": state_dir and state_dir.absolute(), "--user": user}
     given = [word for name, value in options.items() if value for word in (name, str(value))]
     words = [*prefix, sys.executable, "-P", "-m", "jetbridge.cli.main", "forward", *given, "--stdio"]
     return shlex.join(words).replace("%", "%%")
-
-
-def _image_login(client: Client, uuid: str) -> str | None:
-    """Return the image's default login. Accept only a plain account name, because another project may own the image."""
-    import re
-
-    server = client.get(f"/jetbridge/v1/servers/{uuid}")["server"]
-    image = server.get("rescue_image_id") or server["image_id"]
-    found = client.get_or_none(f"/compute/v2.1/images/{image}", "image") if image else None
-    login = found["metadata"].get("os_admin_user", "") if found else ""
-    return login if re.fullmatch(r"\w[\w.-]*", login) else None
 
 
 def forward(
@@ -138,7 +198,9 @@ def forward(
 
     if stdio and local_port is not None:
         raise CliError("--stdio listens on no port: leave out --local-port", USAGE)
-    tunnel = Tunnel(connect(url, state_dir, user, password), server.removesuffix(SUFFIX) if stdio else server, port)
+    client = connect(url, state_dir, user, password)
+    key = server.removesuffix(SUFFIX) if stdio else server
+    tunnel = Tunnel(client, own_servers.preferring_own(client, key), port)
     if stdio:
         uvloop.run(carry_stdio(tunnel))
     else:
