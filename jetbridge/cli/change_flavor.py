@@ -3,46 +3,59 @@
 from __future__ import annotations
 
 from typing import Annotated
-from urllib.parse import quote
 
 import typer
 
+from jetbridge.cli import own_servers
+from jetbridge.cli.failures import USAGE, CliError
+from jetbridge.cli.launch_choices import Choices, Gpu
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 from jetbridge.cli.servers import Server
 
 
 def change_flavor(
     server: Server,
-    flavor: Annotated[str, typer.Argument(help="Name or id of the new flavor.", show_default=False)],
+    flavor: Annotated[
+        str | None, typer.Argument(help="In place of --gpu, a size from `jetbridge capacity`.", show_default=False)
+    ] = None,
     as_json: Json = False,
     url: Url = None,
     state_dir: ServiceStateDir = None,
     user: User = None,
     password: Password = None,
+    gpu: Gpu = None,
 ) -> None:
-    """Give a released server another flavor, without copying its disks.
+    """Change the GPUs of a stopped server.
 
-    Its next start claims the new GPUs, CPUs and memory, and grows its disks
-    if the flavor's are larger. Disks never shrink again.
+    It keeps its files. Its next start claims the new GPUs, with their share of
+    CPUs and memory, and grows its disks if they come with larger ones. Disks
+    never shrink again.
 
     [bold]Examples[/bold]
 
-      openstack server stop train
+      jetbridge stop train
 
-      jetbridge change-flavor train gpu-4
+      jetbridge change-flavor train --gpu A100:4
 
       jetbridge start train
     """
     from jetbridge.cli.client import connect
     from jetbridge.cli.flavors import find_flavor
     from jetbridge.cli.output import cell, print_json
+    from jetbridge.model.launch import size_of
 
+    if gpu is None and flavor is None:
+        raise CliError("name the new GPUs, as in --gpu A100:2. `jetbridge capacity` lists them", USAGE)
     client = connect(url, state_dir, user, password)
-    found = client.get(f"/jetbridge/v1/servers/{quote(server, safe='')}")["server"]
-    new = find_flavor(client, flavor, exit_code=1)
+    found = own_servers.show(client, own_servers.preferring_own(client, server))
+    if gpu is None:
+        new, size = find_flavor(client, str(flavor), exit_code=1), ""
+    else:
+        new = Choices(client).flavor(gpu, flavor)
+        size = f": {cell(size_of(new))}"
     action = {"jetbridge:changeFlavor": {"flavorRef": new["id"]}}
     client.post(f"/compute/v2.1/servers/{found['id']}/action", action)
     if as_json:
         print_json(client.get(f"/jetbridge/v1/servers/{found['id']}")["server"])
     else:
-        typer.echo(f"Server {cell(found['name'])} has flavor {cell(new['name'])} from its next start.")
+        typer.echo(f"Server {cell(found['name'])} has flavor {cell(new['name'])} from its next start{size}.")

@@ -24,15 +24,13 @@ def deadline(
     user: User = None,
     password: Password = None,
 ) -> None:
-    """Show, set or extend the time until a server is shelved or released.
+    """Show or extend the time until a server is stopped.
 
-    The flavor property jetbridge:time_limit sets the time. At the deadline
-    the server releases its devices and keeps its disk. Resume it with
-    `openstack server unshelve`, or with `openstack server start` if its
-    flavor has jetbridge:release_on_stop=true.
+    An admin can limit each turn, with `jetbridge flavor rules`. At the deadline
+    the server is shut down, gives back its GPUs and keeps its files.
+    `jetbridge start` begins a new turn. Times are in UTC.
 
-    A limit from --limit also applies to each later period, with any flavor.
-    At its end the server is released, and `openstack server start` resumes it.
+    A limit from --limit also applies to each later turn, with any flavor.
 
     [bold]Examples[/bold]
 
@@ -44,6 +42,7 @@ def deadline(
     """
     from jetbridge.cli.client import connect
     from jetbridge.cli.output import note, print_json, print_table
+    from jetbridge.cli.own_servers import preferring_own
     from jetbridge.model.time_limit import format_duration
 
     if extend is not None and not server:
@@ -52,7 +51,7 @@ def deadline(
         raise CliError("--limit needs a server and no --extend, as in `jetbridge deadline train --limit 2d`", USAGE)
     client = connect(url, state_dir, user, password)
     if server:
-        path = f"/jetbridge/v1/servers/{quote(server, safe='')}/deadline"
+        path = f"/jetbridge/v1/servers/{quote(preferring_own(client, server), safe='')}/deadline"
         if limit is not None:
             found = [client.send("PUT", path, {}, {"limit": None if limit.strip().lower() == "none" else limit})]
         else:

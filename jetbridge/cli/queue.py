@@ -21,15 +21,15 @@ def queue(
     user: User = None,
     password: Password = None,
 ) -> None:
-    """List the requests that wait for devices, or cancel one.
+    """List the requests that wait for a GPU, or cancel one.
 
-    A request waits if it asks to: `openstack server create --hint wait=2h`,
-    `jetbridge start --queue 2h` or `jetbridge unshelve --queue 2h`. With the
-    flavor property jetbridge:wait, it waits unasked.
+    A request waits if it asks to: `jetbridge launch`, `jetbridge start --queue 2h`
+    or `openstack server create --hint wait=2h`. With the flavor property
+    jetbridge:wait, it waits unasked.
 
     A start can also be cancelled while it copies its server
     to another host. After a cancel, a stopped or shelved server stays so.
-    A new server becomes ERROR: delete it. `jetbridge explain SERVER` says
+    A new server cannot be used: `jetbridge delete` it. `jetbridge explain SERVER` says
     which servers hold the devices, and whether they are stopped.
 
     [bold]Examples[/bold]
@@ -40,10 +40,12 @@ def queue(
     """
     from jetbridge.cli.client import connect, segment
     from jetbridge.cli.output import cell, note, print_json, print_table
+    from jetbridge.cli.own_servers import preferring_own
+    from jetbridge.cli.sentences import said
 
     client = connect(url, state_dir, user, password)
     if cancel is not None:
-        client.send("DELETE", f"/jetbridge/v1/queue/{segment(cancel)}", {})
+        client.send("DELETE", f"/jetbridge/v1/queue/{segment(preferring_own(client, cancel))}", {})
         if as_json:
             print_json({"cancelled": cancel})
         else:
@@ -72,5 +74,7 @@ def queue(
     scope = " in your project; other projects' requests are not listed" if reply.get("project_id") else ""
     print_table(COLUMNS, rows, empty=f"no request waits for devices{scope}")
     for one in found:
+        if sentence := said(one.get("sentence"), advice=False):
+            note(f"server {cell(one['server_name'])}: {sentence}")
         if one["expected_start"] and one["expires_at"] and one["expires_at"] < one["expected_start"]:
             note(f"server {cell(one['server_name'])} stops waiting before its turn, unless devices become free early")

@@ -1,33 +1,106 @@
-"""jetbridge release, start and unshelve: free a stopped server's GPUs, and claim them again."""
+"""jetbridge stop, release, start and unshelve: give back a server's GPUs, and claim them again."""
 
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
-from functools import partial
 from typing import TYPE_CHECKING, Annotated, Any
-from urllib.parse import quote
 
 import typer
 
+from jetbridge.cli import own_servers, watch
 from jetbridge.cli.failures import CliError
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.output import cell, note, print_json, warn
+from jetbridge.cli.sentences import failure, local_time
 from jetbridge.cli.servers import Server
 
 if TYPE_CHECKING:
     from jetbridge.cli.client import Client
 
-POLL_SECONDS = 0.3
-MOVING = ("waiting", "running")
-"""The values of a server's ``copy`` while its disks go to another host."""
+SHELVED = "shelved_offloaded"
 
 NoWait = Annotated[bool, typer.Option("--no-wait", help="Return as soon as the request is accepted.")]
 Queue = Annotated[
     str | None,
     typer.Option(
-        metavar="DURATION", help="If the devices are busy, wait in the queue this long, such as 2h. 0 fails at once."
+        metavar="DURATION", help="If the GPU is busy, wait in the queue this long, such as 2h. 0 fails at once."
     ),
 ]
+
+
+def stop(
+    name: own_servers.Name,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Shut a server down and give back its GPU.
+
+    Its files stay, and `jetbridge start` brings it back. Programs that run in
+    it are ended. If the server waits for a start, it leaves the queue.
+
+    [bold]Examples[/bold]
+
+      jetbridge stop train
+    """
+    from jetbridge.cli.client import connect
+
+    client = connect(url, state_dir, user, password)
+    server = _out_of_the_queue(client, own_servers.find(client, name), name)
+    uuid, gpus = server["id"], own_servers.gpus_of(server)
+    held = cell(gpus) or "CPUs and memory"
+    reserved_until = client.get(f"/jetbridge/v1/servers/{uuid}/deadline")["reservation_end"]
+    if server["vm_state"] not in ("stopped", SHELVED):
+        patience = (
+            "The server is shutting down. If you press Ctrl-C, repeat this command to be sure that its GPU is free."
+        )
+        server = run_action(client, uuid, {"os-stop": None}, None, patience=patience)
+    elif not _holds_resources(server):
+        held = ""
+    if _holds_resources(server):
+        try:
+            server = run_action(client, uuid, {"jetbridge:release": None}, None)
+        except CliError as error:
+            warn(f"the server still holds its {held}, so others cannot use that: {error.text}")
+    if as_json:
+        print_json(server)
+        return
+    if _holds_resources(server):
+        result = "is stopped"
+    else:
+        result = f"is stopped, and has given back its {held}" if held else "is stopped, and holds no GPU"
+    typer.echo(f"Server {cell(server['name'])} {result}.")
+    typer.echo(f"Its files stay. `{own_servers.command_for('start', name)}` brings it back.")
+    if reserved_until:
+        note(f"its reservation keeps that place for your project until {local_time(reserved_until)}")
+
+
+def _holds_resources(server: Any) -> bool:
+    return bool(server["vm_state"] != SHELVED and server["footprint"] != "disks_only")
+
+
+def _out_of_the_queue(client: Client, server: Any, key: str) -> Any:
+    """Cancel the server's waiting start, and return its view when no request is under way."""
+    polled, began = watch.views(client, server["id"]), time.monotonic()
+    told = False
+    while server["task_state"] is not None:
+        entry = watch.queue_entry(client, server["id"])
+        if entry and server["vm_state"] == "building":
+            raise CliError(
+                f"server {cell(server['name'])} waits for its first start, and holds no GPU yet."
+                f" `{own_servers.command_for('delete', key)}` takes it out of the queue"
+            )
+        if entry and entry["cancellable"]:
+            client.send("DELETE", f"/jetbridge/v1/queue/{server['id']}", {})
+            watch.tell("The server has left the queue.")
+            return watch.until_settled(client, server["id"], "Its start is being cancelled.")
+        if not told and time.monotonic() - began > watch.PATIENCE_SECONDS:
+            told = True
+            watch.tell("The server is busy with an earlier request, and is stopped after that.")
+        server = next(polled)
+    return server
 
 
 def release(
@@ -43,24 +116,23 @@ def release(
 
     It keeps its disks, addresses, TPM and passed drives. The next start claims
     equivalent devices. A flavor with jetbridge:release_on_stop=true does this
-    at every stop.
+    at every stop, and `jetbridge stop` does it with any flavor.
 
     [bold]Examples[/bold]
-
-      openstack server stop train
 
       jetbridge release train
     """
     from jetbridge.cli.client import connect
 
     client = connect(url, state_dir, user, password)
-    run_action(client, server, {"jetbridge:release": None}, "is released", wait=not no_wait, as_json=as_json)
+    key = own_servers.preferring_own(client, server)
+    run_action(client, key, {"jetbridge:release": None}, "is released", wait=not no_wait, as_json=as_json)
 
 
 def start(
     server: Server,
     without_gpus: Annotated[
-        bool, typer.Option("--without-gpus", help="Claim only CPUs and memory. The server must be released.")
+        bool, typer.Option("--without-gpus", help="Start without a GPU, as to fetch files while it is busy.")
     ] = False,
     stay: Annotated[bool, typer.Option("--stay", help="Start only on the server's own host.")] = False,
     no_wait: NoWait = False,
@@ -71,34 +143,38 @@ def start(
     password: Password = None,
     queue: Queue = None,
 ) -> None:
-    """Start a stopped server, with or without its GPUs, and wait for the result.
+    """Start a stopped server again, with its files.
 
-    If its own host has no room, a released server moves to another one with
-    its disks. `jetbridge queue --cancel SERVER` cancels that. The property
-    jetbridge:stay_on_host=true keeps a server on its host at every start.
-
-    If all GPUs are busy, the start fails, unless --queue or the flavor's
-    jetbridge:wait lets it wait for its turn.
+    If its GPU is busy, the start is refused. Add --queue to wait for your
+    turn; an admin can make that the default. `jetbridge stop` leaves the queue.
+    Once the server runs, `jetbridge ssh` gets you in.
 
     Without its GPUs, a server can copy files while another one has the card.
     After the next stop, a normal start claims the GPUs again.
+
+    If its own host has no room, the server moves to another one with its
+    disks, unless you add --stay or it has the property jetbridge:stay_on_host=true.
 
     [bold]Examples[/bold]
 
       jetbridge start train
 
-      jetbridge start train --queue 2d --no-wait
+      jetbridge start train --queue 2d
 
       jetbridge start train --without-gpus
     """
     from jetbridge.cli.client import connect
 
+    client = connect(url, state_dir, user, password)
+    found = own_servers.show(client, own_servers.preferring_own(client, server))
     action: dict[str, Any] = {"jetbridge:startWithoutGpus" if without_gpus else "os-start": None}
-    if queue is not None:
+    if found["vm_state"] == SHELVED and not without_gpus and not stay:
+        action = {"jetbridge:unshelve": {"wait": queue}}
+    elif queue is not None:
         action = {"jetbridge:start": {"without_gpus": without_gpus, "stay": stay, "wait": queue}}
     elif stay:
         action = {"jetbridge:startOnHost": {"without_gpus": without_gpus}}
-    run_action(connect(url, state_dir, user, password), server, action, "runs", wait=not no_wait, as_json=as_json)
+    run_action(client, found["id"], action, "runs", wait=not no_wait, as_json=as_json)
 
 
 def unshelve(
@@ -120,7 +196,7 @@ def unshelve(
     from jetbridge.cli.client import connect
 
     client, action = connect(url, state_dir, user, password), {"jetbridge:unshelve": {"wait": queue}}
-    run_action(client, server, action, "runs", wait=not no_wait, as_json=as_json)
+    run_action(client, own_servers.preferring_own(client, server), action, "runs", wait=not no_wait, as_json=as_json)
 
 
 def run_action(
@@ -131,37 +207,29 @@ def run_action(
     *,
     wait: bool = True,
     as_json: bool = False,
-    patience: str = "Still waiting. Ctrl-C does not cancel the request; `jetbridge queue` shows waits.",
-) -> None:
-    """Send ``action`` to the server whose name or id is ``key``.
+    patience: str = "Still waiting. Ctrl-C does not cancel the request; `jetbridge list` shows its state.",
+) -> Any:
+    """Send ``action`` to the server whose name or id is ``key``, and return its view.
 
     ``result`` completes the message "Server NAME ...". ``patience`` is shown if that takes a while.
     """
-    from jetbridge.cli.output import cell, print_json
     from jetbridge.model.workflow import MOVE_EVENT
 
-    def show(key: str) -> Any:
-        return client.get(f"/jetbridge/v1/servers/{quote(key, safe='')}")["server"]
-
-    before = show(key)
+    before = own_servers.show(client, key)
     uuid = before["id"]
     path = f"/compute/v2.1/servers/{uuid}"
     client.post(f"{path}/action", action)
     request_id = client.get(f"{path}/os-instance-actions")["instanceActions"][0]["request_id"]
-    polls = 0
-    while (server := show(uuid))["task_state"] is not None and wait:
-        if server.get("copy") in MOVING:
-            _follow_copy(partial(show, uuid), server)
-        elif (polls := polls + 1) == 10:
-            typer.echo(patience, err=True)
-        time.sleep(POLL_SECONDS)
+    try:
+        server = watch.until_settled(client, uuid, patience) if wait else own_servers.show(client, uuid)
+    except KeyboardInterrupt:
+        typer.echo("\nThe request stays, and keeps any place in the queue. `jetbridge list` shows its state.", err=True)
+        raise
     with_events = {"OpenStack-API-Version": "compute 2.51"}  # a member sees no events before that version
     outcome = client.send("GET", f"{path}/os-instance-actions/{request_id}", {}, None, with_events)["instanceAction"]
-    message = outcome["message"] or ""
-    if message.startswith("Error"):
-        rest = f" See `jetbridge explain {uuid}`" if message.endswith("...") else ""
-        raise CliError(f"server {cell(server['name'])}: {message.removeprefix('Error: ')}{rest}")
-    if message:
+    if error := failure(outcome):
+        raise error
+    if message := outcome["message"]:
         typer.echo(cell(message), err=True)
     elif wait and server.get("host") != before.get("host"):
         typer.echo(f"The server moved from host {cell(before['host'])} to {cell(server['host'])}.", err=True)
@@ -173,15 +241,4 @@ def run_action(
         if server["vm_state"] == "active" and server.get("footprint") == "without_gpus":
             result += " without its GPUs"
         typer.echo(f"Server {cell(server['name'])} {result}." if wait else "The request is accepted.")
-
-
-def _follow_copy(show: Callable[[], Any], server: Any) -> None:
-    """Show the progress of a start that moves its server, until the copy has ended."""
-    from jetbridge.cli.transfer import bar
-
-    cancel = f"jetbridge queue --cancel {server['id']}"
-    typer.echo(f"The server is moving to a host with free devices. Ctrl-C does not stop it; `{cancel}` does.", err=True)
-    with bar("Copying its disks", 100) as advance:
-        while (server := show())["copy"] in MOVING:
-            advance(server["progress"])
-            time.sleep(POLL_SECONDS)
+    return server
