@@ -22,6 +22,7 @@ from jetbridge.model.host_state import NO_INSTANCES, DeviceInventory
 from jetbridge.model.request_group import OWNER_TRAIT
 from jetbridge.pci.device import OWNED, Condition
 from jetbridge.pci.problem import DISABLED, problem_from_text
+from jetbridge.pci.used import is_drive
 from jetbridge.products import product_name
 
 FREE, USED, BLOCKED, CLEANING, FAULTY, OFFLINE = STATES = ("free", "used", "blocked", "cleaning", "faulty", "offline")
@@ -129,13 +130,14 @@ class _Pci(DeviceKind):
 
     def of_servers(self, conn: Connection, uuids: Collection[str]) -> Iterator[tuple[str, dict[str, Any]]]:
         shown = _d.address, _d.vendor_id, _d.product_id, _d.dev_type, _d.numa_node, _d.status, _d.request_id
-        query = sa.select(_d.instance_uuid, *shown).where(_d.instance_uuid.in_(uuids), _d.deleted == 0)
+        query = sa.select(_d.instance_uuid, _d.extra_info, *shown).where(_d.instance_uuid.in_(uuids), _d.deleted == 0)
         for row in conn.execute(query.order_by(_d.compute_node_id, _d.address)):
             view = {
                 **row._asdict(),
                 "product_name": product_name(row.vendor_id, row.product_id),
                 "held_as": row.address,
             }
+            view["is_drive"] = is_drive(decoded(view.pop("extra_info")).get("class"))
             yield view.pop("instance_uuid"), view
 
     def counts(self, conn: Connection, only: int | None) -> Iterator[tuple[int, DeviceGroup, int]]:
