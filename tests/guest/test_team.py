@@ -7,31 +7,16 @@ import pytest
 from lab.cache import LabError
 from lab.cloud_image import cloud_image
 from tests.guest.installed import Machine
+from tests.guest.members import NETWORK, Laptop
 from tests.stock.server import CONFIG
 
 pytestmark = pytest.mark.timeout(2400)
 
-NETWORK = """ip netns add laptop; ip link add office type veth peer name eth0 netns laptop
-ip address add 10.8.0.1/24 dev office; ip link set office up
-ip -n laptop address add 10.8.0.2/24 dev eth0; ip -n laptop link set eth0 up; ip -n laptop link set lo up"""
 USER_DATA = """#cloud-config
 mounts: [[tmpfs, /scratch, tmpfs, defaults]]
 bootcmd: [touch /run/own-bootcmd]
 runcmd: [systemd-run python3 -m http.server -d /shares/set 8000]
 """
-
-
-class Laptop:
-    def __init__(self, machine, user, project):
-        self.machine, self.home = machine, f"{machine.host.folder}/{user}"
-        invitation = machine.shell(f"mkdir {self.home}; jetbridge user add {user} --project {project} --invite")
-        self.run(f"jetbridge login {shlex.quote(invitation.strip())}")
-
-    def run(self, script):
-        environment = f"HOME={self.home} PATH=/opt/jetbridge/bin:/usr/bin OS_CLOUD=jetbridge"
-        return self.machine.host.run(
-            f"ip netns exec laptop env -C {self.home} {environment} bash -ec {shlex.quote(script)}"
-        )
 
 
 @pytest.fixture(scope="module")
@@ -59,19 +44,21 @@ def service_log(machine):
 
 @pytest.fixture(scope="module")
 def ann(machine):
-    return Laptop(machine, "ann", "vision")
+    return Laptop(machine, "ann", "vision").log_in()
 
 
 @pytest.fixture(scope="module")
 def key(ann):
-    ann.run("ssh-keygen -q -t ed25519 -N '' -f key; openstack keypair create --public-key key.pub key")
+    ann.run(
+        "ssh-keygen -q -t ed25519 -N '' -f key; openstack --os-cloud jetbridge keypair create --public-key key.pub key"
+    )
 
 
 @pytest.fixture(scope="module")
 def vm(machine, ann, key):
     uuid = ann.run(
         f"""echo {shlex.quote(USER_DATA)} >user-data
-        openstack server create vm --flavor lab --image debian --key-name key --network default --hint share=set \
+        openstack --os-cloud jetbridge server create vm --flavor lab --image debian --key-name key --network default --hint share=set \
             --user-data user-data --wait -f value -c id"""
     ).strip()
     machine.until(lambda: "finished at" in machine.host.run("cat /var/lib/jetbridge/instances/*/console.log"), 1500)
@@ -116,13 +103,14 @@ def test_cloud_init_mounts_a_share_that_was_added_after_the_first_boot(machine, 
             "cat $(ls -d /var/lib/jetbridge/instances/inst* | tail -n 1)/console.log"
         )
 
-    ann.run("openstack server create later --flavor lab --image debian --key-name key --network default --wait")
+    server = "openstack --os-cloud jetbridge server"
+    ann.run(f"{server} create later --flavor lab --image debian --key-name key --network default --wait")
     machine.until(has_booted, 1500)
-    ann.run("jetbridge shares later --add set; jetbridge grow-disk later +1; openstack server reboot --wait later")
+    ann.run(f"jetbridge shares later --add set; jetbridge grow-disk later +1; {server} reboot --wait later")
     machine.until(has_booted, 1500)
     output = ssh(ann, "cat /shares/set/index.html; df --output=size -BG /", "later")
     assert output.split() == ["page", "1G-blocks", "6G"]
-    ann.run("openstack server delete --wait later")
+    ann.run("jetbridge delete later --yes")
 
 
 def test_forward_fetches_a_page(machine, ann, vm):
@@ -133,7 +121,7 @@ def test_forward_fetches_a_page(machine, ann, vm):
 
 def test_another_project_is_refused(machine, vm):
     with pytest.raises(LabError, match="could not be found"):
-        Laptop(machine, "bo", "speech").run(f"jetbridge forward --stdio {vm} 22")
+        Laptop(machine, "bo", "speech").log_in().run(f"jetbridge forward --stdio {vm} 22")
 
 
 def test_removing_the_user_ends_an_open_tunnel(machine, ann, vm):
