@@ -6,18 +6,22 @@ an API caller sees when the error reaches one synchronously (docs/reference/erro
 
 from __future__ import annotations
 
-from typing import Any, ClassVar
+from typing import Any, ClassVar, Self
+
+from jetbridge.sentences import Sentence
 
 
 class JetbridgeError(Exception):
     """Base of all errors.
 
     Built from keyword arguments that fill ``template``, or from one ready message:
-    ``PciInvalidAlias(reason="...")`` or ``JetbridgeError("text")``.
+    ``PciInvalidAlias(reason="...")`` or ``JetbridgeError("text")``. A refusal that a member can meet also has a
+    plain ``sentence``, of which the message is the detail.
     """
 
     template: ClassVar[str] = "An unknown error occurred."
     http_status: ClassVar[int] = 500
+    sentence: Sentence | None = None
 
     def __init__(self, message: str | None = None, **facts: Any) -> None:
         self.facts = facts
@@ -28,6 +32,10 @@ class JetbridgeError(Exception):
     def code(self) -> str:
         """Stable name of the kind of error, for scripts and messages between services."""
         return type(self).__name__
+
+    def with_sentence(self, code: str, **fields: Any) -> Self:
+        self.sentence = Sentence.of(code, **fields)
+        return self
 
 
 def error_text(error: Exception) -> str:

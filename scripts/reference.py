@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from datetime import datetime
 from pathlib import Path
 from typing import Any
 
@@ -21,6 +23,9 @@ from jetbridge.db.tables import metadata
 from jetbridge.extra_specs.key import Effect, Key
 from jetbridge.extra_specs.table import KEYS
 from jetbridge.policy.rules import RULES
+from jetbridge.sentences import Sentence
+from jetbridge.sentences.sentence import WORDS
+from jetbridge.sentences.wording import REMEDIES
 
 FOLDER = Path(__file__).parents[1] / "docs" / "reference"
 ROUTE_SECTIONS = ("Servers", "Reservations", "Hosts", "Network", "Users", "Backups", "Console")
@@ -70,6 +75,44 @@ def error_codes() -> Iterator[str]:
     }
     rows = sorted((f"`{kind.__name__}`", kind.http_status, kind.template) for kind in kinds)
     yield table(("Code", "HTTP", "Message"), rows)
+    yield from sentences()
+
+
+SENTENCES = """\
+A refusal, a wait, a stop or a failure also has a plain sentence. The commands and the console show it first, and the message as its detail.
+Bad input and an unknown name have only their message.
+
+| Where | Field |
+| --- | --- |
+| A server, its verdicts, an entry of the queue, the dry run and a refusal, all under `/jetbridge/v1` | `sentence`. It is null if there is nothing to explain |
+| A refusal of the Compute, Block Storage, Network or Image API | `jetbridge:sentence`, beside `message` |
+| An entry of `os-instance-actions` that failed, or that stopped a server without its owner | `jetbridge:sentence`. A failed one also has `jetbridge:failed` |
+| `allowed-actions` | `sentences`, by withheld action |"""
+
+SENTENCE_FIELDS = """\
+`text` has the times in UTC. To show local times, join `parts` and add `advice`. The commands and the console do that.
+`remedy` is the code of the advice, and `command` follows it. All three may be null. Later releases add codes, so treat an unknown one by its family, the part before the dot.
+
+In the tables, `{name}` is one of the `fields`. `[first|second]` is the first alternative whose fields are present, or nothing. `{name:if}` only requires its field."""
+
+
+def _literal(template: str) -> str:
+    """Escape the brackets, of which two pairs in a row would be a link."""
+    return template.replace("[", "\\[")
+
+
+def sentences() -> Iterator[str]:
+    yield "## Sentences"
+    yield SENTENCES
+    until = datetime(2031, 3, 4, 18, 0)
+    example = Sentence.of("busy.gpu", gpu="A100", until=until, remedy="queue", wait="2d", server="train").view()
+    lines = ",\n".join(f"  {json.dumps(name)}: {json.dumps(value)}" for name, value in example.items())
+    yield f"```json\n{{\n{lines}\n}}\n```"
+    yield SENTENCE_FIELDS
+    words = ((f"`{code}`", each.template, each.remedy or "") for code, each in sorted(WORDS.items()))
+    yield table(("Code", "Words", "Usual remedy"), ((code, _literal(text), remedy) for code, text, remedy in words))
+    remedies = ((f"`{code}`", *(_literal(text or "") for text in each)) for code, each in sorted(REMEDIES.items()))
+    yield table(("Remedy", "Advice", "Command"), remedies)
 
 
 def command_sections(name: str, command: Any) -> Iterator[str]:

@@ -55,10 +55,14 @@ _CAPACITY_RULES = ("cpu", "ram", "numa", "pci.numa", "placement.conflict")
 
 
 class Advice(NamedTuple):
-    """``max_wait_seconds`` is the wait for which the refused request can ask, or 0 if the queue would not take it."""
+    """``max_wait_seconds`` is the wait for which the refused request can ask, or 0 if the queue would not take it.
+
+    ``holder`` is a stopped server of the request's project that the caller can release, so that the request starts.
+    """
 
     text: str = ""
     max_wait_seconds: int = 0
+    holder: str | None = None
 
 
 class _Holder(NamedTuple):
@@ -94,12 +98,14 @@ def advice(
         sentences = [_own_reservation(conn, spec)] if "promised.reservation" in rules else []
         holders = _holders(conn, context, found, services.settings.service_down_time)
         longest = longest_wait(waiting.with_present_key(conn, spec.full_flavor), services.settings.queue_max_wait_hours)
-    told, can_wait = _tried_sentences(services, context, spec, excluded, holders)
-    sentences += told
+    proven, can_wait = _tried(services, context, spec, excluded, holders)
+    sentences += _sentences(context, proven)
+    own = (each.server for each in proven if each.release and each.server.project_id == spec.project_id)
+    holder = next((each.display_name for each in own if _is_stopped(each) and context.sees(each.project_id)), None)
     if how_to_wait and can_wait and longest:
         sentences.append(f"To wait in the queue, {how_to_wait.format(duration=format_duration(longest))}.")
-        return Advice(" ".join(filter(None, sentences)), longest)
-    return Advice(" ".join(filter(None, sentences)))
+        return Advice(" ".join(filter(None, sentences)), longest, holder)
+    return Advice(" ".join(filter(None, sentences)), holder=holder)
 
 
 def _own_reservation(conn: Connection, spec: RequestSpec) -> str:
@@ -124,7 +130,7 @@ def advice_while_waiting(
     with services.database.read() as conn:
         found = _competitors(conn, context, spec, of_devices=True)
         holders = _holders(conn, context, found, services.settings.service_down_time)
-    return " ".join(_tried_sentences(services, context, spec, excluded, holders)[0]) if holders else ""
+    return " ".join(_sentences(context, _tried(services, context, spec, excluded, holders)[0])) if holders else ""
 
 
 def with_advice(services: ApiServices, context: RequestContext, server: Server, fault: Fault) -> Fault:
@@ -190,14 +196,14 @@ def _with_commands(conn: Connection, context: RequestContext, holder: _Holder, d
     return holder
 
 
-def _tried_sentences(
+def _tried(
     services: ApiServices,
     context: RequestContext,
     spec: RequestSpec,
     excluded: Sequence[str],
     holders: Sequence[_Holder],
-) -> tuple[list[str], bool]:
-    """Return the sentences about the holders, and whether the queue would take the request."""
+) -> tuple[list[_Holder], bool]:
+    """Return the holders with only the commands that let the request start, and whether the queue would take the request."""
     nothing: Freed = {"released": [], "shelved": []}
     trials = [
         nothing,
@@ -220,7 +226,7 @@ def _tried_sentences(
         )
         for each in holders
     ]
-    return list(_sentences(context, proven)), reply["can_wait"]
+    return proven, reply["can_wait"]
 
 
 def _released(holder: _Holder) -> Freed:

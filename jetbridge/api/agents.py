@@ -9,7 +9,7 @@ from functools import partial
 from jetbridge.api.call import Call
 from jetbridge.api.host_names import hidden_hosts, redact_host_in_errors, redact_hosts
 from jetbridge.db import operations as operation_rows
-from jetbridge.errors import Conflict, JetbridgeError
+from jetbridge.errors import Conflict, JetbridgeError, UnknownDestination
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import Details
@@ -34,6 +34,8 @@ def send_operations(call: Call, operations: Sequence[Operation]) -> None:
     error = workflows.announce(call.services.bus, call.context, operations[0], SOURCE)
     if error is not None:
         cancel_unsent(call, operations, error)
+        if operations[0].host and isinstance(error, UnknownDestination):
+            error.with_sentence("unavailable.host_down", own_host=True)
         with redact_host_in_errors(call.context, operations[0].host):
             raise error
     for operation in operations[1:]:  # the first schedules the others, unless they may wait in the queue

@@ -15,9 +15,27 @@ from starlette.routing import Match
 
 from jetbridge.api.faults import fault, retry_after
 from jetbridge.api.validation import describe_validation
-from jetbridge.errors import JetbridgeError
+from jetbridge.errors import (
+    ComputeResourcesUnavailable,
+    Conflict,
+    Forbidden,
+    JetbridgeError,
+    LimitReached,
+    NoValidHost,
+    ProjectShareUsed,
+    Promised,
+    ServiceUnavailable,
+)
+from jetbridge.sentences import Sentence
 
 logger = logging.getLogger(__name__)
+
+_SENTENCES = (
+    (Promised, "busy.promised"),
+    ((ComputeResourcesUnavailable, NoValidHost), "busy.other"),
+    (ServiceUnavailable, "unavailable.service"),
+    ((Conflict, Forbidden), "refused.other"),
+)
 
 
 def from_error(path: str, error: JetbridgeError) -> JSONResponse:
@@ -25,7 +43,19 @@ def from_error(path: str, error: JetbridgeError) -> JSONResponse:
         # A 503 means that a dependency is unavailable. Its message says so, and a traceback would add nothing.
         unexpected = error if error.http_status == 500 else None
         logger.error("%s while serving %s: %s", error.code, path, error.message, exc_info=unexpected)
-    return fault(path, error.http_status, error.message, code=error.code, headers=retry_after(error))
+    headers, sentence = retry_after(error), sentence_of(error)
+    return fault(path, error.http_status, error.message, code=error.code, headers=headers, sentence=sentence)
+
+
+def sentence_of(error: JetbridgeError) -> Sentence | None:
+    """Return the sentence of a refusal. Bad input, an unknown name and an internal error have only their message."""
+    if error.sentence is not None:
+        return error.sentence
+    if isinstance(error, LimitReached):
+        return Sentence.of("quota.objects", objects=error.facts.get("objects"), limit=error.facts.get("limit"))
+    if isinstance(error, ProjectShareUsed):
+        return Sentence.of("quota.share", objects=error.facts.get("objects"))
+    return next((Sentence.of(code) for classes, code in _SENTENCES if isinstance(error, classes)), None)
 
 
 def install(app: FastAPI) -> None:

@@ -12,6 +12,7 @@ from typing import Any
 from starlette.responses import JSONResponse
 
 from jetbridge.errors import JetbridgeError, TooManyLogins
+from jetbridge.sentences import Sentence
 
 COMPUTE_NAMES = {
     400: "badRequest",
@@ -67,17 +68,30 @@ SHAPES: Mapping[str, Callable[[int, str, str], dict[str, Any]]] = {
     "/image": _image,
     "/accelerator": _accelerator,
 }
+_SENTENCE_FIELDS = {
+    "/jetbridge": "sentence",
+    **dict.fromkeys(("/compute", "/volume", "/network", "/image"), "jetbridge:sentence"),
+}
 
 
 def fault(
-    path: str, status: int, message: str, *, code: str | None = None, headers: Mapping[str, str] | None = None
+    path: str,
+    status: int,
+    message: str,
+    *,
+    code: str | None = None,
+    headers: Mapping[str, str] | None = None,
+    sentence: Sentence | None = None,
 ) -> JSONResponse:
     """Build an error response in the format of the API that serves ``path``.
 
-    ``code`` names the kind of error, in the formats that have a field for it.
+    ``code`` names the kind of error, in the formats that have a field for it. The ``sentence`` stands beside the message.
     """
     prefix = "/" + path.lstrip("/").partition("/")[0]
     body = SHAPES.get(prefix, _plain)(status, code or COMPUTE_NAMES.get(status, "error"), printable(message))
+    if sentence is not None and prefix in _SENTENCE_FIELDS:
+        beside_message = body if "message" in body else next(iter(body.values()))
+        beside_message[_SENTENCE_FIELDS[prefix]] = sentence.view()
     return JSONResponse(body, status_code=status, headers=dict(headers) if headers else None)
 
 

@@ -16,6 +16,7 @@ from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 from jetbridge.cli.output import cell, note, print_json, print_table, warn
 from jetbridge.cli.prompts import confirm
 from jetbridge.cli.recovery import PATH
+from jetbridge.cli.sentences import failure
 from jetbridge.reasons import counted
 
 if TYPE_CHECKING:
@@ -210,9 +211,8 @@ class _Adoption:
                 note(f"server {cell(item['name'])} waits in the queue")
                 return
             time.sleep(POLL_SECONDS / 5)
-        message = self.client.get(f"{path}/os-instance-actions")["instanceActions"][0]["message"] or ""
-        if message.startswith("Error"):
-            raise CliError(message.removeprefix("Error: "))
+        if error := failure(self.client.get(f"{path}/os-instance-actions")["instanceActions"][0]):
+            raise error
 
     def _server(self, item: Item) -> Any:
         return self.client.get(f"/jetbridge/v1/servers/{item['id']}")["server"]

@@ -16,6 +16,7 @@ from jetbridge.cli.client import Client, connect, segment
 from jetbridge.cli.failures import FAILURE, NOT_FOUND, USAGE, CliError
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 from jetbridge.cli.output import cell, note, print_json, print_table, warn
+from jetbridge.cli.sentences import failure
 from jetbridge.reasons import counted
 
 COMPUTE = "/compute/v2.1"
@@ -212,9 +213,8 @@ def wait_for_action(client: Client, server_id: str, name: str, show: Callable[[i
         show(server.get("progress", 0))
         time.sleep(POLL_SECONDS)
     history = client.get(f"{path}/os-instance-actions")["instanceActions"]
-    message = next(each["message"] or "" for each in history if each["action"] == name)
-    if message.startswith("Error"):
-        raise CliError(message.removeprefix("Error: "), FAILURE)
+    if error := failure(next(each for each in history if each["action"] == name)):
+        raise error
 
 
 @contextmanager

@@ -14,6 +14,7 @@ from jetbridge.cli.findings import exit_on_error, print_findings
 from jetbridge.cli.load import age, figure, idle_notice
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 from jetbridge.cli.output import cell, note, print_json, warn
+from jetbridge.cli.sentences import said
 from jetbridge.findings import Finding
 from jetbridge.reasons import NOT_CHECKED_IN_PLACEMENT, OTHER_DEVICES, counted
 
@@ -46,9 +47,11 @@ def servers(
       jetbridge servers --json | jq -r '.[] | select(.vm_state == "error") | .fault'
     """
     from jetbridge.cli.client import connect
+    from jetbridge.cli.notices import print_current
     from jetbridge.cli.output import print_json, print_table
 
-    found = connect(url, state_dir, user, password).get("/jetbridge/v1/servers")["servers"]
+    client = connect(url, state_dir, user, password)
+    found = client.get("/jetbridge/v1/servers")["servers"]
     if as_json:
         print_json(found)
         return
@@ -71,13 +74,19 @@ def servers(
         for each in found
     ]
     print_table((*columns, "GPU-STATE"), rows, empty="there are no servers: make one with `openstack server create`")
+    explained = set()
     for each in found:
+        if sentence := each.get("sentence"):
+            note(f"{cell(each['name'])}: {said(sentence)}")
+            explained.add((each["id"], sentence["code"]))
         if each.get("idle", {}).get("release_at"):
             warn(cell(idle_notice(each)))
+            explained.add((each["id"], "soon.idle"))
         for text in guest_state.notices(each):
             warn(cell(text))
     if any(map(guest_state.is_unexplained, found)):
         note("`jetbridge explain SERVER` says why a GPU state is unknown")
+    print_current(client, explained)
 
 
 def _task(server: Mapping[str, Any]) -> str | None:
@@ -176,7 +185,8 @@ def explain(
 def explanation(result: Mapping[str, Any]) -> Sequence[tuple[str, str]]:
     """Format the explanation as (line, style) pairs."""
     place = f" on {result['host']}" if result.get("host") else ""
-    lines = [(f"{result['name']} ({result['server']}): {result['vm_state']}{place}", "bold")]
+    lines = [(said(result["sentence"]), "bold")] if result.get("sentence") else []
+    lines.append((f"{result['name']} ({result['server']}): {result['vm_state']}{place}", "bold"))
     if result["fault"]:
         lines.append((f"fault: {result.get('details') or result['fault']}", "red"))  # the details are the whole message
     lines += guest_state.explanation_lines(result)
@@ -236,6 +246,8 @@ def show_dry_run(result: Mapping[str, Any], *, as_json: bool) -> None:
     if as_json:
         print_json(result)
     else:
+        if sentence := said(result.get("sentence")):
+            print(sentence)
         if result["fits"]:
             print(cell(result["summary"]))
             for each in result["placements"][:MAX_HOSTS_SHOWN]:

@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any
 
 import sqlalchemy as sa
 
 from jetbridge.db import lost_disks, services
+from jetbridge.db.batches import LookupQuery
 from jetbridge.db.connection import Connection
 from jetbridge.db.tables import compute_nodes, instances, restored_servers, unreported_hosts
+from jetbridge.model.disk import UnusedDisk
 from jetbridge.model.restore_hold import Evidence, GuestReport, Hold, hold_of
 from jetbridge.model.server import Server
 
 _t, _i, _n = restored_servers.c, instances.c, compute_nodes.c
 _OF_SERVER = sa.select(restored_servers).where(_t.instance_uuid == sa.bindparam("uuid"))
+_OF_SERVERS = LookupQuery(sa.select(restored_servers), _t.instance_uuid)
 _UNREPORTED = (
     sa.select(_n.host)
     .join_from(unreported_hosts, compute_nodes, _n.id == unreported_hosts.c.compute_node_id)
@@ -33,10 +37,28 @@ def begin(conn: Connection) -> None:
 def of_server(conn: Connection, server: Server) -> Hold | None:
     if (row := conn.execute(_OF_SERVER, {"uuid": server.uuid}).first()) is None:
         return None
-    disks, unreported = lost_disks.of_server(conn, server.uuid), set(conn.execute(_UNREPORTED).scalars())
-    forced_down = _forced_down(conn, unreported.union(filter(None, (server.host, *(disk.host for disk in disks)))))
-    evidence = Evidence(GuestReport(row.guest), row.has_shelved_image, disks, unreported - forced_down, forced_down)
-    return hold_of(server, evidence)
+    return _holds(conn, [(server, row)], lost_disks.of_server(conn, server.uuid)).get(server.uuid)
+
+
+def of_servers(conn: Connection, servers: Sequence[Server]) -> dict[str, Hold]:
+    """Like ``of_server`` for a list, by UUID."""
+    by_uuid = {server.uuid: server for server in servers}
+    restored = [(by_uuid[row.instance_uuid], row) for row in _OF_SERVERS.among(conn, list(by_uuid))]
+    return _holds(conn, restored, lost_disks.listing(conn)) if restored else {}
+
+
+def _holds(
+    conn: Connection, restored: Sequence[tuple[Server, sa.Row[Any]]], disks: Sequence[UnusedDisk]
+) -> dict[str, Hold]:
+    unreported = set(conn.execute(_UNREPORTED).scalars())
+    hosts = (*(server.host for server, _ in restored), *(disk.host for disk in disks))
+    forced_down, holds = _forced_down(conn, unreported.union(filter(None, hosts))), {}
+    for server, row in restored:
+        own = [disk for disk in disks if disk.server == server.uuid]
+        evidence = Evidence(GuestReport(row.guest), row.has_shelved_image, own, unreported - forced_down, forced_down)
+        if hold := hold_of(server, evidence):
+            holds[server.uuid] = hold
+    return holds
 
 
 def is_from_backup(conn: Connection, server_uuid: str) -> bool:

@@ -16,6 +16,7 @@ from jetbridge.model.needs import Condition, Host, Overdue, Overlap
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Footprint, Server, VmState
 from jetbridge.model.workflow import ACTIONS, FETCH_VOLUMES, WORKFLOWS, Action, Site
+from jetbridge.sentences import Sentence
 
 
 @dataclass(frozen=True)
@@ -61,12 +62,26 @@ def depends_on_image(action: Action) -> bool:
 def refusal(action: Action, facts: Facts, caller: Caller) -> JetbridgeError | None:
     """Return the error with which the action is refused, or None. Its advice names only what the caller may do."""
     error, remedies = next(_objections(action, facts, caller), (None, ()))
-    if error is not None:
-        usable = (text for name, text in remedies if is_offered(name, facts, caller))
-        if remedy := next(usable, None):
-            error.message = f"{error.message.rstrip('.')}. {remedy.format(uuid=facts.server.uuid)}"
-            error.args = (error.message,)
+    if error is None:
+        return None
+    sentence = error.sentence or Sentence.of("refused.unsuitable")
+    name, text = next((each for each in remedies if is_offered(each[0], facts, caller)), (None, None))
+    if text is not None:
+        error.message = f"{error.message.rstrip('.')}. {text.format(uuid=facts.server.uuid)}"
+        error.args = (error.message,)
+    if name in _REMEDY_OF_ACTION:
+        error.sentence = sentence.with_fields(remedy=_REMEDY_OF_ACTION[name], server=facts.server.display_name)
+    else:
+        error.sentence = followable(sentence, facts, caller)
     return error
+
+
+def followable(sentence: Sentence, facts: Facts, caller: Caller) -> Sentence:
+    """Return a sentence about the server, without its advice if this caller could not follow that."""
+    name = _ACTION_OF_REMEDY.get(sentence.remedy or "")
+    is_futile = name is not None and not is_offered(name, facts, caller)
+    is_futile |= sentence.remedy == "ask_admin" and caller.is_admin
+    return sentence.with_fields(server=facts.server.display_name, remedy="" if is_futile else None)
 
 
 def is_offered(name: str, facts: Facts, caller: Caller) -> bool:
@@ -77,9 +92,14 @@ def is_offered(name: str, facts: Facts, caller: Caller) -> bool:
 
 def reason_to_withhold(name: str, facts: Facts, caller: Caller) -> str | None:
     """Return why ``is_offered`` is false, or None."""
+    error = withholding(name, facts, caller)
+    return error.message if error else None
+
+
+def withholding(name: str, facts: Facts, caller: Caller) -> JetbridgeError | None:
+    """Like ``reason_to_withhold``, as an error with its sentence."""
     action = resolve(name, facts.server)
-    error = refusal(action, facts, caller)
-    return error.message if error else _futility(action, facts)
+    return refusal(action, facts, caller) or _futility(action, facts)
 
 
 def under_way(action: Action, facts: Facts) -> Operation | None:
@@ -111,14 +131,43 @@ def obstacle(overlap: Overlap, server: Server, unfinished: Sequence[Operation]) 
             if operation.step == FETCH_VOLUMES:
                 fix = "A volume is being copied to its host: `jetbridge servers` shows the progress"
                 fix += ". Wait for it, or detach that volume" if is_device_change else ""
-            return Conflict(
-                f"Instance {server.uuid} has an unfinished {operation.kind} (step {operation.step}). {fix}."
-            )
+            text = f"Instance {server.uuid} has an unfinished {operation.kind} (step {operation.step}). {fix}."
+            return Conflict(text).with_sentence("refused.waiting" if _site(operation) is Site.QUEUE else "refused.busy")
     return None
 
 
 _Remedies = Sequence[tuple[str, str]]
 """Actions that would remove an objection, best first, each with the sentence that suggests it."""
+
+_REMEDY_OF_ACTION = {
+    **{name: name for name in ("start", "stop", "release", "cancel", "delete", "unpause", "unshelve", "unrescue")},
+    "hard-reboot": "reboot",
+}
+"""The codes of the remedies in a sentence."""
+_ACTION_OF_REMEDY = {remedy: name for name, remedy in _REMEDY_OF_ACTION.items()} | {"recreate": "delete"}
+_UNLOCK_RULE = "os_compute_api:os-lock-server:unlock"
+_STATE_WORDS = {
+    VmState.BUILDING: "being created",
+    VmState.ACTIVE: "running",
+    VmState.ERROR: "in an error state",
+    VmState.RESIZED: "waiting for its move or resize to be confirmed",
+    VmState.RESCUED: "running its rescue system",
+    VmState.SHELVED_OFFLOADED: "shelved",
+}
+_GOALS = {
+    states.START.name: VmState.ACTIVE,
+    states.STOP.name: VmState.STOPPED,
+    states.PAUSE.name: VmState.PAUSED,
+    states.SHELVE.name: VmState.SHELVED_OFFLOADED,
+}
+_CONDITION_SENTENCES: dict[Condition, Sentence] = {
+    conditions.has_run: Sentence.of("refused.never_ran", remedy="delete"),
+    conditions.is_not_running: Sentence.of("refused.state", state="running"),
+    conditions.is_not_shelved: Sentence.of("refused.state", state="shelved"),
+    conditions.is_not_released: Sentence.of("refused.already", state="released"),
+    conditions.is_released: Sentence.of("refused.not_released"),
+    conditions.lacks_gpus: Sentence.of("refused.not_released"),
+}
 
 _WAITING = {Site.USER: "Confirm or revert it", Site.QUEUE: "It waits for devices: see `jetbridge queue`"}
 _CANCEL = ("cancel", "Cancel that with `jetbridge queue --cancel {uuid}`.")
@@ -152,21 +201,25 @@ def _objections(action: Action, facts: Facts, caller: Caller) -> Iterator[tuple[
     server, needs = facts.server, action.needs
     instance = f"Instance {server.uuid}"
     if needs.rule is not None and not caller.allows(needs.rule):
-        yield Forbidden(f"Policy doesn't allow {needs.rule} to be performed."), ()
+        yield Forbidden(f"Policy doesn't allow {needs.rule} to be performed.").with_sentence("refused.policy"), ()
     if needs.unlocked and server.locked and not caller.is_admin:
         fix = "an administrator must unlock it first" if facts.locked_by_admin else "unlock it first"
-        yield Conflict(f"{instance} is locked: {fix}."), ()
+        remedy = "unlock" if caller.allows(_UNLOCK_RULE) and not facts.locked_by_admin else "ask_admin"
+        locked = Conflict(f"{instance} is locked: {fix}.")
+        yield locked.with_sentence("refused.locked", by_admin=facts.locked_by_admin, remedy=remedy), ()
     if under_way(action, facts):
         return
     if needs.host is Host.TRIED and server.host is None and server.vm_state is VmState.ERROR:
-        yield Conflict(f"{instance} was never placed on a host: it can only be deleted."), ()
+        unplaced = Conflict(f"{instance} was never placed on a host: it can only be deleted.")
+        yield unplaced.with_sentence("refused.never_ran", remedy="delete"), ()
     if action.cancels and cancellable(facts) is None:
         text = "does not wait for devices. `jetbridge queue` lists those that do."
         if _waits_for_devices(facts):
             text = "waits only until preempted servers have stopped. That cannot be cancelled."
-        yield Conflict(f"Server {server.display_name} {text}"), ()
+        yield Conflict(f"Server {server.display_name} {text}").with_sentence("refused.not_waiting"), ()
     if facts.hold and (action.transition in restore_hold.REFUSED or caller is SERVICE):
-        yield Conflict(facts.hold.reason(server.uuid, is_admin=caller.is_admin)), ()
+        held = Conflict(facts.hold.reason(server.uuid, is_admin=caller.is_admin))
+        yield held.with_sentence("refused.restore_hold"), ()
     yield from _state_objections(action, facts)
     if needs.root_disk is not None and server.flavor.volume_backed:
         yield Invalid(f"{instance} boots from a volume, which {needs.root_disk}."), ()
@@ -181,13 +234,19 @@ def _objections(action: Action, facts: Facts, caller: Caller) -> Iterator[tuple[
     yield from _eviction_objections(needs.overdue, facts, caller)
     for condition in needs.conditions:
         if unmet := condition(server):
-            yield Conflict(f"{instance} {unmet}"), _BY_CONDITION.get(condition, ())
+            yield _unmet(condition, f"{instance} {unmet}"), _BY_CONDITION.get(condition, ())
     yield from _host_objections(needs.host, facts)
     if needs.quiet_disk and facts.needs_quiesce and server.vm_state is not VmState.STOPPED:
         cause = "has os_require_quiesce, and Jetbridge cannot freeze a running guest's file systems"
         yield Conflict(f"The image of server {server.uuid} {cause}."), [_STOP]
     if error := obstacle(needs.overlap, server, facts.unfinished):
         yield error, [_leave_queue(server)]
+
+
+def _unmet(condition: Condition, message: str) -> Conflict:
+    error = Conflict(message)
+    error.sentence = _CONDITION_SENTENCES.get(condition, Sentence.of("refused.unsuitable"))
+    return error
 
 
 def _has_lost_boot_volume(facts: Facts) -> bool:
@@ -227,7 +286,25 @@ def _state_objections(action: Action, facts: Facts) -> Iterator[tuple[JetbridgeE
             error.message += ". It runs without its GPUs."
             remedies = [("stop", "To claim them, run `openstack server stop {uuid}` and start it again.")]
         error.args = (error.message,)
+        error.sentence = _state_sentence(action.transition, facts)
         yield error, remedies
+
+
+def _state_sentence(transition: states.Transition, facts: Facts) -> Sentence:
+    server = facts.server
+    if _waits_for_devices(facts):
+        return Sentence.of("refused.waiting")
+    if server.task_state is not None:
+        return Sentence.of("refused.busy")
+    if server.launched_at is None and server.vm_state is VmState.ERROR:
+        return Sentence.of("refused.never_ran", remedy="delete")
+    state = _STATE_WORDS.get(server.vm_state, server.vm_state.value)
+    if server.vm_state is VmState.ACTIVE and server.footprint is Footprint.WITHOUT_GPUS:
+        state = "running without its GPUs"
+    if _GOALS.get(transition.name) is server.vm_state:
+        return Sentence.of("refused.already", state=state)
+    is_stopped = server.vm_state is VmState.STOPPED and VmState.ACTIVE in transition.vm_states
+    return Sentence.of("refused.state", action=transition.name, state=state, remedy="start" if is_stopped else None)
 
 
 def _delay(facts: Facts) -> str | None:
@@ -250,9 +327,10 @@ def _eviction_objections(overdue: Overdue, facts: Facts, caller: Caller) -> Iter
         return
     subject = f"Instance {facts.server.uuid} {CAUSES[facts.eviction]}"
     if not facts.eviction.shelves(facts.server):
-        yield Conflict(f"{subject} and will be released. Retry after that."), ()
+        yield Conflict(f"{subject} and will be released. Retry after that.").with_sentence("refused.turn_over"), ()
     elif overdue is not Overdue.IF_SHELVED:
-        yield Conflict(f"{subject} and will be shelved. Unshelve it then for a new period."), ()
+        text = f"{subject} and will be shelved. Unshelve it then for a new period."
+        yield Conflict(text).with_sentence("refused.turn_over"), ()
 
 
 def _host_objections(need: Host, facts: Facts) -> Iterator[tuple[JetbridgeError, _Remedies]]:
@@ -260,7 +338,7 @@ def _host_objections(need: Host, facts: Facts) -> Iterator[tuple[JetbridgeError,
     if need is Host.UP_OR_FORCED_DOWN:
         need = Host.ANY if facts.host_is_forced_down else Host.UP
     if (need is Host.UP and not facts.host_is_up) or (need is Host.OTHER_UP and not facts.other_host_is_up):
-        yield Conflict(_host_is_down(facts.server)), ()
+        yield _host_is_down(facts.server), ()
     elif need is Host.FORCED_DOWN and host is not None and not facts.host_is_forced_down:
         text = (
             f"Compute service of {host} is still in use. Power the host off, so that the server cannot run twice, and"
@@ -274,21 +352,23 @@ def _host_objections(need: Host, facts: Facts) -> Iterator[tuple[JetbridgeError,
                 f"Instance {server.uuid} has the local volume {volume.volume_id} on a host that is down. Retry when that"
                 " is back. If `jetbridge disks` lists an earlier copy of the volume, an administrator can recover that."
             )
-            yield Conflict(text), ()
+            yield Conflict(text).with_sentence("unavailable.host_down", own_host=True), ()
 
 
-def _futility(action: Action, facts: Facts) -> str | None:
+def _futility(action: Action, facts: Facts) -> Conflict | None:
     """Return why an action that would be admitted is of no use."""
     if action.needs.host is Host.TRIED and not facts.host_is_up:
         return _host_is_down(facts.server)
     if (operation := under_way(action, facts)) and WORKFLOWS[operation.kind].may_wait:
-        return f"Instance {facts.server.uuid} is already being started. See `jetbridge queue`."
+        started = Conflict(f"Instance {facts.server.uuid} is already being started. See `jetbridge queue`.")
+        return started.with_sentence("refused.already", state="being started")
     text = action.needs.helps(facts.server)
-    return text and f"Instance {facts.server.uuid} {text}"
+    return _unmet(action.needs.helps, f"Instance {facts.server.uuid} {text}") if text else None
 
 
-def _host_is_down(server: Server) -> str:
-    return f"The host with the disk of instance {server.uuid} is down. Retry when it is back."
+def _host_is_down(server: Server) -> Conflict:
+    error = Conflict(f"The host with the disk of instance {server.uuid} is down. Retry when it is back.")
+    return error.with_sentence("unavailable.host_down", own_host=True)
 
 
 def _waits_for_devices(facts: Facts) -> bool:

@@ -7,6 +7,9 @@ import enum
 from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.server import Server
 
+GUEST_USER = "guest"
+"""The user ID of the action that follows when a guest powers itself off."""
+
 
 class Eviction(enum.StrEnum):
     """Each value is the user ID in the server's action history, which shows the owner why the server was stopped."""

@@ -52,7 +52,10 @@ def requested_wait(flavor: Flavor, text: str, max_hours: int, field: str = "wait
         fix = f"give 0, or a duration such as 90m of at most {format_duration(longest)}, {source}"
     else:
         fix = f"an administrator has forbidden waiting, with {source}. Leave it out"
-    raise Invalid(f"Invalid {field}={text[:40]!r}: {fix}.")
+    error = Invalid(f"Invalid {field}={text[:40]!r}: {fix}.")
+    if not longest:
+        raise error.with_sentence("queue.closed")
+    raise error if seconds is None else error.with_sentence("queue.too_long", longest=format_duration(longest))
 
 
 def is_preemptible(flavor: Flavor) -> bool:

@@ -116,5 +116,6 @@ def require(context: RequestContext, rule: str, project: str | None = None, user
         raise Forbidden(f"Policy doesn't allow {rule} with an application credential. Log in with a password.")
     for role in ("reader", "member", "admin", "service"):
         if allowed(replace(context, roles=context.roles | {role}), rule, project, user):
-            raise Forbidden(f"Policy doesn't allow {rule} to be performed: it needs the role {role}.")
-    raise Forbidden(f"Policy doesn't allow {rule} to be performed.")
+            error = Forbidden(f"Policy doesn't allow {rule} to be performed: it needs the role {role}.")
+            raise error.with_sentence("refused.policy")
+    raise Forbidden(f"Policy doesn't allow {rule} to be performed.").with_sentence("refused.policy")

@@ -1,12 +1,15 @@
-"""The resources that a quota can limit, and the comparison of a request with the limits. Pure."""
+"""The resources that a quota can limit, and the comparison of a request with the limits."""
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 from jetbridge.errors import OverQuota
+from jetbridge.products import product_name
+from jetbridge.sentences import Sentence
 
 UNLIMITED = -1
 
@@ -27,6 +30,29 @@ NETWORK_RESOURCES = (FLOATING_IP, SECURITY_GROUP, SECURITY_GROUP_RULE, PORT, NET
 IN_MIB = frozenset({RAM, IMAGE_SIZE})
 
 Amounts = Mapping[str, int]
+
+_UNITS = {**dict.fromkeys(IN_MIB, " MiB"), **dict.fromkeys((DISK_GROWTH, GIGABYTES, PER_VOLUME_GIGABYTES), " GiB")}
+_NOUNS = {
+    INSTANCES: "servers",
+    CORES: "CPUs",
+    RAM: "memory",
+    METADATA_ITEMS: "a server's properties",
+    IMAGE_SIZE: "images",
+    DISK_GROWTH: "larger disks",
+    GIGABYTES: "volume space",
+    PER_VOLUME_GIGABYTES: "the size of one volume",
+    FLOATING_IP: "floating IPs",
+    **{name: f"{name.replace('_', ' ')}s" for name in (NETWORK, SUBNET, PORT, SECURITY_GROUP, SECURITY_GROUP_RULE)},
+}
+"""The resources whose own name does not suit a sentence."""
+_BY_IDS = re.compile("CUSTOM_PCI_([0-9A-F]{4})_([0-9A-F]{4})")
+
+
+def label_of(resource: str) -> str:
+    """Name a resource for a member: ``CUSTOM_PCI_10DE_1EB8`` is "Tesla T4", and ``CUSTOM_A100`` is "A100"."""
+    if ids := _BY_IDS.fullmatch(resource):
+        return product_name(ids[1].lower(), ids[2].lower())
+    return "vGPU" if resource == "VGPU" else resource.removeprefix("CUSTOM_").replace("_", " ")
 
 
 def is_device_class(resource: str) -> bool:
@@ -51,6 +77,17 @@ class Allowance:
     def left(self) -> int:
         return max(self.limit - self.used, 0)
 
+    def sentence(self, requested: int) -> Sentence:
+        unit = _UNITS.get(self.resource, "")
+        return Sentence.of(
+            "quota.too_small" if requested > self.limit else "quota.used",
+            resource=_NOUNS.get(self.resource) or label_of(self.resource),
+            limit=f"{self.limit}{unit}",
+            used=f"{self.used}{unit}",
+            requested=f"{requested}{unit}",
+            own=self.owner == "user",
+        )
+
     def describe(self, requested: int) -> str:
         unit = " MiB" if self.resource in IN_MIB else " GiB" if self.resource == DISK_GROWTH else ""
         return (
@@ -66,8 +103,14 @@ def max_fitting_count(allowances: Iterable[Allowance], each: Amounts) -> int | N
 
 def refusal(allowances: Iterable[Allowance], each: Amounts, count: int = 1) -> OverQuota | None:
     """Return the error for ``count`` such requests, naming every limit that they exceed."""
-    exceeded = [one.describe(total) for one in allowances if (total := count * each.get(one.resource, 0)) > one.left]
-    return OverQuota(limits="; ".join(exceeded)) if exceeded else None
+    exceeded = [(one, total) for one in allowances if (total := count * each.get(one.resource, 0)) > one.left]
+    if not exceeded:
+        return None
+    error = OverQuota(limits="; ".join(one.describe(total) for one, total in exceeded))
+    # A limit that can never be met matters most, and then the GPUs, which the CPUs and memory only follow.
+    worst, total = max(exceeded, key=lambda pair: (pair[1] > pair[0].limit, is_device_class(pair[0].resource)))
+    error.sentence = worst.sentence(total)
+    return error
 
 
 def require(allowances: Iterable[Allowance], each: Amounts, count: int = 1) -> None:

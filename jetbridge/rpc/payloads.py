@@ -225,6 +225,10 @@ class TryRemedies(TypedDict):
     trials: list[Freed]
 
 
+class FindShortages(RequestSpecs):
+    exclude_hosts: list[str]
+
+
 class ReloadFleet(TypedDict):
     check_only: NotRequired[bool]
 
@@ -247,6 +251,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "select_move": Method(SelectMove, replies.MoveDestination),
         "check_move": Method(CheckMove, replies.MoveCheck),
         "try_remedies": Method(TryRemedies, replies.Remedies),
+        "find_shortages": Method(FindShortages, replies.Shortages),
         "dry_run": Method(DryRunRequest, replies.DryRun),
         "plan_drain": Method(PlanDrain, replies.DrainPlan),
         "count_capacity": Method(RequestSpecs, replies.Capacity),

@@ -54,11 +54,22 @@ class Capacity(TypedDict):
     capacity: list[FlavorCapacity]
 
 
+class Shortage(TypedDict):
+    code: str  # of a sentence
+    fields: dict[str, Any]
+    need: int  # the index of the scarce PCI request. A higher one means the vGPUs and accelerators
+
+
+class Shortages(TypedDict):
+    shortages: list[Shortage | None]  # for each request spec. None: the queue would start it now
+
+
 class QueuePlace(TypedDict):
     server: str
     reason: str
     expected_start: str | None  # ISO 8601, UTC
     moves: NotRequired[bool]  # its disks would be copied to another host first
+    shortage: NotRequired[Shortage | None]
 
 
 class QueueForecast(TypedDict):

@@ -10,6 +10,7 @@ from typing import Any
 from jetbridge.errors import Invalid, JetbridgeError
 from jetbridge.model.context import RequestContext
 from jetbridge.rpc.messages import plain_message
+from jetbridge.sentences import Sentence
 
 
 @dataclass(frozen=True)
@@ -49,7 +50,10 @@ def encode_reply(payload: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def encode_error(error: JetbridgeError) -> dict[str, Any]:
-    return {"error": {"code": error.code, "message": error.message, "facts": _plain_facts(error.facts)}}
+    encoded: dict[str, Any] = {"code": error.code, "message": error.message, "facts": _plain_facts(error.facts)}
+    if error.sentence is not None:
+        encoded["sentence"] = {"code": error.sentence.code, "fields": dict(error.sentence.fields)}
+    return {"error": encoded}
 
 
 def decode_reply(reply: Any) -> dict[str, Any]:
@@ -66,6 +70,8 @@ def decode_error(encoded: Mapping[str, Any]) -> JetbridgeError:
     error_class = _error_classes().get(str(encoded["code"]), JetbridgeError)
     error = error_class(str(encoded["message"]))
     error.facts = dict(encoded["facts"])
+    if sentence := encoded.get("sentence"):
+        error.sentence = Sentence(sentence["code"], sentence["fields"])
     return error
 
 

@@ -54,6 +54,7 @@ from jetbridge.scheduler.queue.remedy_trials import try_remedies
 from jetbridge.scheduler.queue.reservations import Reservations
 from jetbridge.scheduler.queue.service import QueueService
 from jetbridge.scheduler.queue.shapes import ShapeBuilder
+from jetbridge.scheduler.queue.shortage import find_shortages
 from jetbridge.scheduler.select import HostLimits, Outcome, SelectionOptions
 from jetbridge.scheduler.snapshot import SnapshotCache
 from jetbridge.scheduler.weighers import WeigherOptions
@@ -122,6 +123,7 @@ class SchedulerManager:
             "select_move": self.handle_select_move,
             "check_move": self.handle_check_move,
             "try_remedies": partial(try_remedies, self._reader),
+            "find_shortages": partial(find_shortages, self._reader),
             "check_image": self.handle_check_image,
             "describe_filters": self.handle_describe_filters,
             "dry_run": self.handle_dry_run,

@@ -22,6 +22,7 @@ class Remedy(NamedTuple):
 _UNTIL = "[ until about {until:time}|, and no end is known]"
 _OWN_HOST = "[ on the server's own host{own_host:if}]"
 _AT = "[ at {at:time}]"
+_STOPPED = "[paused the{paused:if}|released the stopped{released:if}|stopped the]"
 _FAILED = "[The server could not be {action:done}|The request failed]"
 
 _SHORTAGES = {
@@ -65,12 +66,11 @@ _SHORTAGES = {
         "The server needs {count} of the {gpu}, and no host for it has more than {most}", "other_flavor"
     ),
     "never.size": Words(
-        "No host[ with the {gpu}] has as much memory or as many CPUs as the flavor needs", "other_flavor"
+        "No host[ with the {gpu}] has enough memory, CPUs and disk space for this flavor", "other_flavor"
     ),
+    "never.no_other_host": Words("No other host can run the server"),
     "never.invalid": Words("The flavor cannot be used as it is, or not with this image", "other_flavor"),
-    "never.other": Words(
-        "No host can run a server with this flavor and these settings, even when it is empty", "other_flavor"
-    ),
+    "never.other": Words("No host can run a server with this flavor and these settings", "other_flavor"),
 }
 
 _LIMITS = {
@@ -108,7 +108,7 @@ _REFUSALS = {
     "refused.policy": Words("Your role does not allow this", "ask_admin"),
     "refused.locked": Words("[An administrator has locked the server{by_admin:if}|The server is locked]"),
     "refused.state": Words(
-        "[The server cannot be {action:done}|This cannot be done] while [it{action:if}|the server] is {state}"
+        "[The server cannot be {action:done} while it|This cannot be done while the server] is {state}"
     ),
     "refused.already": Words("The server is already {state}"),
     "refused.busy": Words("The server is busy with an earlier request", "retry"),
@@ -125,10 +125,8 @@ _REFUSALS = {
         "[The time limit can be extended by at most {longest}|The time limit cannot be extended any further]",
         "ask_admin",
     ),
-    "refused.extension_promised": Words("Others have been promised the server's place from {at:time}"),
-    "refused.reservation": Words(
-        "The [{gpu}|flavor] cannot be reserved for that time[, but it can from {earliest:time}]"
-    ),
+    "refused.extension_promised": Words("It cannot last beyond {at:time}, because others have been promised its place"),
+    "refused.reservation": Words("These servers cannot be reserved for that time[, but they can from {earliest:time}]"),
     "refused.other": Words("This request was refused"),
 }
 
@@ -137,8 +135,8 @@ _STOPS = {
     "stopped.idle": Words(f"The server was stopped{_AT}, because it was idle", "start"),
     "stopped.preempted": Words(f"The server was stopped{_AT}, to give way to a request with priority", "start"),
     "stopped.reservation_end": Words(f"The server was stopped{_AT}, because its reservation ended", "start"),
-    "stopped.admin": Words(f"An administrator [paused{{paused:if}}|stopped] the server{_AT}", "start"),
-    "stopped.colleague": Words(f"Another member of the project [paused{{paused:if}}|stopped] the server{_AT}", "start"),
+    "stopped.admin": Words(f"An administrator {_STOPPED} server{_AT}", "start"),
+    "stopped.colleague": Words(f"Another member of the project {_STOPPED} server{_AT}", "start"),
     "stopped.guest": Words(f"The server was shut down from inside{_AT}", "start"),
     "stopped.crashed": Words("The server's operating system crashed", "start"),
     "stopped.unasked": Words("The server was shut down from inside, or its host was restarted", "start"),
@@ -176,7 +174,7 @@ UNKNOWN = "Something has happened that this release cannot describe"
 
 REMEDIES = {
     "queue": Remedy(
-        "You can join the queue.",
+        "[The server will wait in the queue.{unasked:if}|You can join the queue.]",
         "jetbridge [unshelve{shelved:if}|start] {server:argument}[ --without-gpus{without_gpus:if}] --queue {wait}",
     ),
     "wait": Remedy("It starts by itself."),
@@ -199,13 +197,17 @@ REMEDIES = {
     "delete": Remedy("You can delete it.", "jetbridge delete {server:argument}"),
     "recreate": Remedy(
         "This server cannot be used: delete it, and then launch a new one"
-        "[ that joins the queue{wait:if}| with another flavor{never_fits:if}].",
+        "[ that joins the queue{wait:if}| with another flavor{never_fits:if}| later].",
         "jetbridge delete {server:argument}",
     ),
     "extend": Remedy(
         "You can extend its time limit.", "jetbridge deadline {server:argument} --extend [{extension}|1h]"
     ),
     "keep": Remedy("Use it, or ask to keep it.", "jetbridge load {server:argument} --postpone 8h"),
+    "ask_extension": Remedy("Save your work, or ask an administrator for more time."),
+    "extend_reservation": Remedy(
+        "Save your work, or extend the reservation.", "jetbridge reservation change --extend 1h {reservation_id}"
+    ),
     "other_flavor": Remedy("Choose another flavor, or ask an administrator."),
     "fewer": Remedy("Ask for fewer servers."),
     "shorter": Remedy("Ask for a shorter time."),

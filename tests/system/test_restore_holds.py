@@ -34,6 +34,11 @@ def test_a_changed_server_waits_for_its_adoption_and_the_others_do_not(launch, a
         "start"
         not in cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{moved.id}/allowed-actions").json()["actions"]
     )
+    listed = {
+        each["id"]: each["sentence"] for each in cloud.client.get(f"{cloud.url}/jetbridge/v1/servers").json()["servers"]
+    }
+    assert listed[moved.id]["code"] == "refused.restore_hold"
+    assert listed[unchanged.id] is None
     assert unchanged.do("os-start") == "ACTIVE"
     remove(deleted)
     adopt(cloud, "--yes")

@@ -124,7 +124,7 @@ def test_a_start_that_needs_an_operators_fix_is_not_retried(launch: Launch) -> N
     cloud = launch(driven_by("vfio-pci"))
     server_id = boot(cloud)
     cloud.reload(driven_by("snd_hda_intel"))
-    assert run_action(cloud, server_id, "reboot", HARD)["status"] == "SHUTOFF"
+    assert run_action(cloud, server_id, "reboot", HARD)["status"] == "ERROR"
     assert start_results(cloud) == [True, False]
     [event] = last_action(cloud, server_id)["events"]
     assert "also holds 0000:01:00.1 [10de:10f0] on driver snd_hda_intel" in event["details"]

@@ -8,8 +8,9 @@ from __future__ import annotations
 import logging
 from collections.abc import Sequence
 
+from jetbridge.api import shortages
 from jetbridge.api.admin_commands import hide_admin_commands
-from jetbridge.api.advice import advice
+from jetbridge.api.advice import Advice, advice
 from jetbridge.api.call import Call
 from jetbridge.api.compute.servers import SOURCE
 from jetbridge.api.host_names import hidden_hosts, redact_hosts
@@ -19,8 +20,10 @@ from jetbridge.model import states
 from jetbridge.model.needs import Quota
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
+from jetbridge.model.time_limit import format_duration
 from jetbridge.model.workflow import CONFINED_BY_QUOTA, Action
 from jetbridge.rpc.replies import MoveCheck
+from jetbridge.sentences import Sentence
 from jetbridge.steps import waiting
 
 logger = logging.getLogger(__name__)
@@ -66,7 +69,25 @@ def require_fit(call: Call, server: Server, action: Action, spec: RequestSpec, *
     sentences = [f"Cannot '{workflow.transition.name}' instance {server.uuid}.", f"{refusal.rstrip('.')}.", told.text]
     if action.needs.quota is Quota.SECOND_HOST_OR_STAY and spec.force_host is not None:
         sentences.insert(1, CONFINED_BY_QUOTA)
-    raise DoesNotFit(" ".join(filter(None, sentences)), refusal, reply["rules"], told.max_wait_seconds)
+    error = DoesNotFit(" ".join(filter(None, sentences)), refusal, reply["rules"], told.max_wait_seconds)
+    (shortage,) = shortages.find(call.services, context, [spec], excluded)
+    error.sentence = _with_remedy(shortage or shortages.NO_ROOM, server, action, told)
+    raise error
+
+
+def _with_remedy(shortage: Sentence, server: Server, action: Action, told: Advice) -> Sentence:
+    """Add the best of the remedies that the scheduler has tried."""
+    sentence = shortage.with_fields(server=server.display_name)
+    if shortage.family != "busy":
+        return sentence
+    if told.max_wait_seconds:
+        sentence = sentence.with_fields(
+            remedy="queue",
+            wait=format_duration(told.max_wait_seconds),
+            shelved=action.workflow.transition is states.UNSHELVE,
+            without_gpus=action.without_gpus,
+        )
+    return sentence.with_fields(remedy="free_own", holder=told.holder) if told.holder else sentence
 
 
 def _check(call: Call, server: Server, action: Action, spec: RequestSpec, *, may_wait: bool) -> MoveCheck:

@@ -10,6 +10,7 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Query, Request
 
+from jetbridge.api import server_sentences
 from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_views import host_id, microseconds
@@ -50,17 +51,20 @@ def index(
 ) -> dict[str, Any]:
     refuse_unknown(call, request.query_params, {"limit", "marker", "changes-since", "changes-before"})
     with call.services.database.read() as conn:
-        uuid = _server(call, conn, server_id).uuid
+        server = _server(call, conn, server_id)
+        uuid = server.uuid
         if not call.at_least(PAGES_SINCE):
             return {
-                "instanceActions": [_action(call, each) for each in _redacted(call, conn, db.of_server(conn, uuid))]
+                "instanceActions": [
+                    _action(call, server, each) for each in _redacted(call, conn, db.of_server(conn, uuid))
+                ]
             }
         since = parse_time("changes-since", listing.changes_since)
         before = parse_time("changes-before", listing.changes_before)
         page = page_of(listing, {})
         found = (each for each in db.after_marker(conn, uuid, page) if _touched_within(each, since, before))
         items, more = split_page(_redacted(call, conn, list(islice(found, page.limit))), page)
-    content: dict[str, Any] = {"instanceActions": [_action(call, action) for action in items]}
+    content: dict[str, Any] = {"instanceActions": [_action(call, server, action) for action in items]}
     if more:
         path = f"/servers/{server_id}/os-instance-actions"
         content["links"] = next_link(request, call, path, items[-1].request_id)
@@ -94,14 +98,14 @@ def show(server_id: str, request_id: str, call: ComputeCall) -> dict[str, Any]:
         except NotFound:
             raise NotFound(f"Action {request_id} not found on server {server_id}.") from None
         (action,) = _redacted(call, conn, [action])
-    view = _action(call, action)
+    view = _action(call, server, action)
     if call.allowed("os_compute_api:os-instance-actions:events") or call.at_least(EVENTS_FOR_ALL_SINCE):
         view["events"] = [_event(call, server, event) for event in events]
     return {"instanceAction": view}
 
 
-def _action(call: Call, action: Action) -> dict[str, Any]:
-    return call.shape(
+def _action(call: Call, server: Server, action: Action) -> dict[str, Any]:
+    view = call.shape(
         "action",
         {
             "action": action.action,
@@ -114,6 +118,11 @@ def _action(call: Call, action: Action) -> dict[str, Any]:
             "updated_at": microseconds(action.updated_at),
         },
     )
+    if sentence := server_sentences.of_action(action, server):  # strict clients see no new field on other actions
+        view["jetbridge:sentence"] = sentence.with_fields(remedy="").view()  # advice is about the present state
+    if action.failure is not None:
+        view["jetbridge:failed"] = True
+    return view
 
 
 def _event(call: Call, server: Server, event: ActionEvent) -> dict[str, Any]:

@@ -145,4 +145,6 @@ def _require_eventual_start(call: Call, server: Server, spec: RequestSpec) -> No
         require_fit(call, server, resolve("start", server), start, may_wait=True)
     except DoesNotFit as error:
         refused = f"Server {server.uuid} could never start with flavor {start.flavor.name}."
-        raise Conflict(f"{refused} {error.refusal.rstrip('.')}.") from error
+        conflict = Conflict(f"{refused} {error.refusal.rstrip('.')}.")
+        conflict.sentence = error.sentence
+        raise conflict from error

@@ -137,7 +137,7 @@ def _image(call: Call, server: Server, image_id: str | None) -> Image:
             return boot_image(call, own, server.flavor)
         reason = "It was not made from an image."
     except (Invalid, NotFound) as error:
-        reason = error.message.partition(": give")[0].rstrip(".") + "."
+        reason = error.facts.get("cause") or f"{error.message.rstrip('.')}."
     raise Invalid(
         f"Instance {server.uuid} cannot be rescued from its own image. {reason} Name an image or ISO with --image"
         " (rescue_image_ref)."

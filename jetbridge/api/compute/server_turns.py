@@ -115,7 +115,7 @@ def check_start(call: Call, server_id: str, name: str, *, stay: bool = False, wa
             raise Conflict(
                 f"Instance {server.uuid} is already being started, with another wait. To change that, first cancel it"
                 f" with `jetbridge queue --cancel {server.uuid}`, which gives up its place."
-            )
+            ).with_sentence("refused.waiting", remedy="cancel", server=server.display_name)
         if earlier or not action.claims:
             return
         spec = spec_with(_within_quota(call, conn, server, action, stay=stay), server.flavor)
@@ -129,6 +129,8 @@ def check_start(call: Call, server_id: str, name: str, *, stay: bool = False, wa
             error.message += f" Another host has room. To start it there: {command}."
         if not action.without_gpus and spec.pins_memory and _starts_without_gpus(call, server.uuid):
             error.message += f" To start it without its GPUs: `jetbridge start --without-gpus {server.uuid}`."
+            if error.sentence and error.sentence.remedy not in ("queue", "free_own"):
+                error.sentence = error.sentence.with_fields(remedy="start_without_gpus")
         raise
 
 

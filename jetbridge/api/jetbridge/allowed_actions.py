@@ -18,13 +18,15 @@ from jetbridge.api.compute.server_rescue import check_rescue
 from jetbridge.api.compute.server_turns import check_start
 from jetbridge.api.compute.server_workflows import check_claim, load_for_workflow, next_spec
 from jetbridge.api.compute.servers import find
+from jetbridge.api.errors import sentence_of
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.exports import check_export
 from jetbridge.errors import Forbidden, JetbridgeError, OverQuota
-from jetbridge.model.admission import reason_to_withhold, resolve
+from jetbridge.model.admission import resolve, withholding
 from jetbridge.model.server import Server
 from jetbridge.model.turn_rules import spec_with
 from jetbridge.quota import disk_growth
+from jetbridge.sentences import Sentence
 from jetbridge.steps import admission, turn_rules
 
 Check = Callable[[Call, Server, str], None]
@@ -97,7 +99,8 @@ def allowed_actions(server_id: str, call: ComputeCall) -> Any:
     """List the ``actions`` that this caller can use now, and why each other one is ``withheld``.
 
     ``lacking_resources`` names the withheld actions that the server's state admits. ``can_wait`` has those of them
-    that are accepted if they ask to wait, each with its longest wait in seconds.
+    that are accepted if they ask to wait, each with its longest wait in seconds. ``sentences`` has the plain sentence
+    of each withheld action.
     """
     with call.services.database.read() as conn:
         server = find(call, server_id, conn)
@@ -105,16 +108,24 @@ def allowed_actions(server_id: str, call: ComputeCall) -> Any:
     caller, withheld, lacking = admission.caller_of(call.context, server), {}, []
     can_wait = {}
     for name, check in LISTED.items():
-        if reason := reason_to_withhold(name, facts, caller):
-            withheld[name] = reason
+        if objection := withholding(name, facts, caller):
+            withheld[name] = objection
         elif check is not None:
             try:
                 check(call, server, name)
             except JetbridgeError as error:
-                withheld[name] = error.message
+                withheld[name] = error
                 if isinstance(error, OverQuota) or not isinstance(error, Forbidden):
                     lacking.append(name)
                 if isinstance(error, DoesNotFit) and error.max_wait_seconds and name in _ASK_TO_WAIT:
                     can_wait[name] = error.max_wait_seconds
     actions = [name for name in LISTED if name not in withheld]
-    return {"actions": actions, "withheld": withheld, "lacking_resources": lacking, "can_wait": can_wait}
+    return {
+        "actions": actions,
+        "withheld": {name: error.message for name, error in withheld.items()},
+        "lacking_resources": lacking,
+        "can_wait": can_wait,
+        "sentences": {
+            name: (sentence_of(error) or Sentence.of("refused.other")).view() for name, error in withheld.items()
+        },
+    }

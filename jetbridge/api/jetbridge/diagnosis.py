@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Query
 
+from jetbridge.api import shortages
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.flavor_request import request_for
 from jetbridge.api.compute.server_images import boot_image, sized_for
@@ -14,16 +16,21 @@ from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.hosts import SCAN_SECONDS
 from jetbridge.api.policy import needs
 from jetbridge.db import compute_nodes, flavors, request_specs
-from jetbridge.errors import Invalid, JetbridgeError, NotFound
+from jetbridge.errors import Invalid, JetbridgeError, NotFound, OverQuota
 from jetbridge.findings import ERROR, Finding
 from jetbridge.limits import SERVERS
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.time_limit import format_duration
+from jetbridge.model.waiting import longest_wait, wait_seconds
 from jetbridge.pci.parsing import nearest
 from jetbridge.quota import demand, resources
 from jetbridge.reasons import counted
+from jetbridge.sentences import Sentence
 
 router = APIRouter(prefix=PREFIX)
+
+_INVALID = "request.invalid"
 
 
 @router.get("/dry-run", dependencies=[needs("jetbridge:servers:explain")])
@@ -36,13 +43,36 @@ def dry_run(
 ) -> Any:
     """Find the hosts for ``count`` servers of a flavor without creating any.
 
-    ``fits`` says whether all of them would start.
+    ``fits`` says whether all of them would start. If not, ``sentence`` says why. ``max_wait_seconds`` is the wait
+    for which the request can ask, or 0 if the queue would not take it. With ``waits``, it waits unasked.
     """
     found = find_flavor(call, flavor)
-    result = try_schedule(call, found, _find_image(call, image) if image else None, count, availability_zone or None)
+    image_id, zone = _find_image(call, image) if image else None, availability_zone or None
+    result = try_schedule(call, found, image_id, count, zone)
     error = next((each["cause"] for each in result["findings"] if each["severity"] == ERROR), None)
     summary = f"Does not fit: {error}." if error else f"{counted(count, 'server')} of {found.name} would fit now."
+    sentence = _obstacle(call, found, image_id, zone, count, result) if error else None
+    can_wait = sentence is None or sentence.family in ("busy", "unavailable")
+    longest = longest_wait(found, call.services.settings.queue_max_wait_hours) if can_wait else 0
+    waits = can_wait and wait_seconds(found) > 0
+    if sentence and sentence.family == "busy" and longest:
+        sentence = sentence.with_fields(remedy="queue", wait=format_duration(longest), unasked=waits)
+    result |= {"sentence": sentence.view() if sentence else None, "max_wait_seconds": longest, "waits": waits}
     return {"dry_run": {"flavor": found.name, "count": count, "fits": not error, "summary": summary, **result}}
+
+
+def _obstacle(
+    call: Call, flavor: Flavor, image_id: str | None, zone: str | None, count: int, result: Mapping[str, Any]
+) -> Sentence:
+    """Return the sentence of a dry run that has failed."""
+    if any(each["code"] == _INVALID for each in result["findings"]):
+        return Sentence.of("never.invalid")
+    spec = replace(_request(call, flavor, image_id), availability_zone=zone)
+    if (error := _quota_refusal(call, spec, count)) and error.sentence:
+        return error.sentence
+    if result["placeable"]:
+        return Sentence.of("busy.some", fitting=result["placeable"], servers=count)
+    return shortages.find(call.services, call.context, [spec])[0] or shortages.NO_ROOM
 
 
 @router.get("/hosts/{host}/doctor", dependencies=[needs("jetbridge:hosts:scan")])
@@ -86,15 +116,12 @@ def _call_agent(call: Call, host: str, method: str, **payload: str) -> Any:
 
 def try_schedule(call: Call, flavor: Flavor, image_id: str | None, count: int, zone: str | None) -> dict[str, Any]:
     try:
-        image = boot_image(call, image_id, flavor) if image_id else None
-        spec = request_for(call, sized_for(flavor, image) if image else flavor, image)
+        spec = _request(call, flavor, image_id)
     except JetbridgeError as error:
         if error.http_status >= 500:
             raise
         cause, _, fix = error.message.rstrip(".").partition(". ")
-        finding = Finding(
-            "request.invalid", ERROR, f"flavor {flavor.name}", cause, fix or "correct the flavor or image"
-        )
+        finding = Finding(_INVALID, ERROR, f"flavor {flavor.name}", cause, fix or "correct the flavor or image")
         return {"placeable": 0, "placements": [], "findings": [finding.to_message()]}
     payload = {
         "spec": request_specs.to_json(replace(spec, availability_zone=zone)),
@@ -105,11 +132,19 @@ def try_schedule(call: Call, flavor: Flavor, image_id: str | None, count: int, z
     return {**result, "findings": [*_quota_findings(call, spec, count), *result["findings"]]}
 
 
-def _quota_findings(call: Call, spec: RequestSpec, count: int) -> list[Any]:
+def _request(call: Call, flavor: Flavor, image_id: str | None) -> RequestSpec:
+    image = boot_image(call, image_id, flavor) if image_id else None
+    return request_for(call, sized_for(flavor, image) if image else flavor, image)
+
+
+def _quota_refusal(call: Call, spec: RequestSpec, count: int) -> OverQuota | None:
     with call.services.database.read() as conn:
         headroom = call.services.quotas.headroom(conn, call.context.project, call.context.user)
-    error = resources.refusal(headroom.allowances, demand.of_server(spec, headroom.kinds), count)
-    if error is None:
+    return resources.refusal(headroom.allowances, demand.of_server(spec, headroom.kinds), count)
+
+
+def _quota_findings(call: Call, spec: RequestSpec, count: int) -> list[Any]:
+    if (error := _quota_refusal(call, spec, count)) is None:
         return []
     cause, fix = f"quota exceeded for {error.facts['limits']}", "release some, or ask an admin to raise the limit"
     return [Finding("request.quota", ERROR, f"project {call.context.project}", cause, fix).to_message()]

@@ -8,11 +8,13 @@ from typing import Any
 
 from fastapi import APIRouter, Response
 
+from jetbridge.api import server_sentences
 from jetbridge.api.call import ComputeCall
 from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.compute.servers import SOURCE, admit
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.capacity import requested_devices
+from jetbridge.api.jetbridge.device_names import DeviceNames
 from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.policy import needs
 from jetbridge.db import mobility, queue, servers
@@ -22,6 +24,7 @@ from jetbridge.db.queue import QueuedRequest
 from jetbridge.model.admission import cancellable
 from jetbridge.model.operation import Operation
 from jetbridge.rpc.replies import QueuePlace
+from jetbridge.sentences import Sentence
 from jetbridge.steps import waiting, workflows
 
 router = APIRouter(prefix=f"{PREFIX}/queue")
@@ -29,14 +32,18 @@ router = APIRouter(prefix=f"{PREFIX}/queue")
 
 @router.get("", dependencies=[needs("jetbridge:queue:list")])
 def index(call: ComputeCall, names: NamesOf) -> Any:
-    """List the waiting requests by ``position``. ``project_id`` is the listed project, or null for all projects."""
+    """List the waiting requests by ``position``. ``project_id`` is the listed project, or null for all projects.
+
+    Each has a plain ``sentence``, of which its ``reason`` is the detail.
+    """
     with call.services.database.read() as conn:
         listed = queue.listing(conn, call.context.project_scope)
         arrivals = {each.spec.instance_uuid: _arrival(conn, each) for each in listed if each.moving_to}
-    reply = call.services.bus.call(call.context, "scheduler", "forecast_queue", {}, source=SOURCE) if listed else {}
-    positions = {each["server"]: (number, each) for number, each in enumerate(reply.get("waiting", ()), start=1)}
+        models = DeviceNames.read(conn) if listed else DeviceNames((), frozenset())
+    positions = server_sentences.forecast(call.services, call.context) if listed else {}
     views = [
         _view(each, names, *positions.get(each.spec.instance_uuid, (None, None)))
+        | {"sentence": server_sentences.of_request(each, positions, models).view()}
         | arrivals.get(each.spec.instance_uuid, {})
         for each in listed
     ]
@@ -62,9 +69,15 @@ def _arrival(conn: Connection, listed: QueuedRequest) -> dict[str, Any]:
     """Return the fields of a start whose disks are being copied to another host."""
     server, target = servers.get(conn, listed.spec.instance_uuid, deleted_too=True), str(listed.moving_to)
     seconds = mobility.copy_seconds(conn, server, [target])[target] * (1 - server.progress / 100)
-    expected = timestamp(utcnow() + timedelta(seconds=ceil(seconds)))
+    expected = utcnow() + timedelta(seconds=ceil(seconds))
     reason = f"it is moving to another host ({server.progress}% copied)"
-    return {"moves": True, "reason": reason, "expected_start": expected, "expires_at": None}
+    return {
+        "moves": True,
+        "reason": reason,
+        "expected_start": timestamp(expected),
+        "expires_at": None,
+        "sentence": Sentence.of("waiting.moving", until=expected).view(),
+    }
 
 
 def _view(listed: QueuedRequest, names: Names, position: int | None, place: QueuePlace | None) -> dict[str, Any]:

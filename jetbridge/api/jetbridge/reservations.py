@@ -33,6 +33,7 @@ from jetbridge.model.time_limit import DURATION_SYNTAX, MAX_SECONDS, format_dura
 from jetbridge.model.times import read_time
 from jetbridge.model.waiting import PREEMPTIBLE_KEY, is_preemptible
 from jetbridge.quota import demand, reserved
+from jetbridge.sentences import Sentence
 from jetbridge.steps import evictions
 
 RULE = "jetbridge:reservations:"
@@ -280,7 +281,13 @@ def _refused_extension(found: Reservation, end: datetime, latest: datetime) -> R
         f"Cannot extend reservation {found.name or found.id} until {timestamp(end)}: its resources are promised to the"
         f" queue or to another reservation. {rest}"
     )
-    body = {"code": error.code, "status": error.http_status, "message": error.message, "latest": timestamp(latest)}
+    body: dict[str, Any] = {
+        "code": error.code,
+        "status": error.http_status,
+        "message": error.message,
+        "latest": timestamp(latest),
+    }
+    body["sentence"] = Sentence.of("refused.extension_promised", at=max(latest, found.end)).view()
     return JSONResponse({"error": body}, error.http_status)
 
 
@@ -314,7 +321,13 @@ def _refusal(call: Call, new: NewReservation, spec: RequestSpec, start: datetime
             reason += " Only an admin can reserve that far ahead."
     what = f"{new.count} server{'s' * (new.count > 1)} of flavor {spec.flavor.name}"
     error = ReservationRefused(what=what, start=timestamp(start), duration=new.duration, reason=reason)
-    body = {"code": error.code, "status": error.http_status, "message": error.message, "earliest": timestamp(earliest)}
+    body: dict[str, Any] = {
+        "code": error.code,
+        "status": error.http_status,
+        "message": error.message,
+        "earliest": timestamp(earliest),
+    }
+    body["sentence"] = Sentence.of("refused.reservation", earliest=earliest).view()
     return JSONResponse({"error": body}, error.http_status)
 
 

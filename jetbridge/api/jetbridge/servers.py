@@ -7,7 +7,7 @@ from typing import Any
 
 from fastapi import APIRouter
 
-from jetbridge.api import policy
+from jetbridge.api import policy, server_sentences
 from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.advice import advice_while_waiting, with_advice
 from jetbridge.api.call import ContextOf, ServicesOf
@@ -52,6 +52,7 @@ def views(services: ApiServices, context: RequestContext, names: Names, found: l
         loads, guests = summaries(conn, found), guest_states(conn, context, found)
     if len(failed) == 1:  # a list would ask the scheduler for each failed server
         reasons = {uuid: with_advice(services, context, failed[0], fault) for uuid, fault in reasons.items()}
+    sentences = server_sentences.of_servers(services, context, found)
     copies = {each.instance_uuid: _COPY_STATES[each.step] for each in unfinished if each.step in _COPY_STATES}
     return [
         server_view(
@@ -61,6 +62,7 @@ def views(services: ApiServices, context: RequestContext, names: Names, found: l
             admin=policy.allowed(context, SHOW_HOST),
         )
         | {"copy": copies.get(server.uuid), **loads[server.uuid], **guests[server.uuid]}
+        | {"sentence": sentences[server.uuid].view() if server.uuid in sentences else None}
         | {"user_id": server.user_id, "user": names.users.get(server.user_id, server.user_id)}
         | {"project": names.projects.get(server.project_id, server.project_id)}
         for server in found
@@ -72,7 +74,7 @@ def index(services: ServicesOf, context: ContextOf, names: NamesOf, host: str | 
     """List the ``servers`` with their devices.
 
     ``copy`` is ``waiting`` or ``running`` for a copy of the server's disks, ``volumes`` for one of a volume, or null.
-    ``progress`` is the percentage.
+    ``progress`` is the percentage. ``sentence`` says why a server waits, is stopped or has failed, and is null otherwise.
     """
     project = context.project_scope
     if host is not None:
@@ -123,7 +125,7 @@ def xml(services: ServicesOf, key: str, context: ContextOf) -> Any:
 def explanations(services: ServicesOf, key: str, context: ContextOf) -> Any:
     """Show the ``verdicts`` of the filters for each attempt to schedule a server, with its ``fault`` and ``warnings``.
 
-    ``gpu_state`` and ``guest_warnings`` are as in the server's view.
+    ``sentence``, ``gpu_state`` and ``guest_warnings`` are as in the server's view.
     """
     server = find_server(services, context, key, deleted_too=True)
     with services.database.read() as conn:
@@ -140,6 +142,7 @@ def explanations(services: ServicesOf, key: str, context: ContextOf) -> Any:
         note = confinement(conn, server, services.settings) if server.is_released and not server.deleted else None
         guest = guest_states(conn, context, [server])[server.uuid]
     fault = with_advice(services, context, server, fault) if fault else None
+    sentence = server_sentences.of_servers(services, context, [server]).get(server.uuid)
     waits = []
     if queued is not None:
         waits = ["it waits for devices: see `jetbridge queue`", advice_while_waiting(services, context, *queued)]
@@ -148,6 +151,7 @@ def explanations(services: ServicesOf, key: str, context: ContextOf) -> Any:
         "name": server.display_name,
         "vm_state": server.vm_state.value,
         "host": server.host if policy.allowed(context, SHOW_HOST) else None,
+        "sentence": sentence.view() if sentence else None,
         "fault": fault.whole_message if fault else None,
         "details": fault.details if fault and policy.allowed(context, SHOW_HOST) else None,
         "warnings": [*filter(None, [*waits, note]), *(f"flavor {server.flavor.name}: {text}" for text in warnings)],
@@ -164,7 +168,7 @@ def _is_outdated(conn: Connection, server: Server, fault: Fault) -> bool:
     if server.vm_state is VmState.ERROR or server.paused_on_full_disk or server.deleted:
         return False
     return any(
-        each.start_time > fault.created_at and not (each.message or "").startswith("Error")
+        each.start_time > fault.created_at and each.failure is None
         for each in actions.of_server(conn, server.uuid, limit=1)
     )
 

@@ -21,6 +21,7 @@ from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model import states
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
+from jetbridge.model.eviction import GUEST_USER
 from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.model.operation import Operation
@@ -31,9 +32,6 @@ from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest import parse_domain
 
 logger = logging.getLogger(__name__)
-
-GUEST_USER = "guest"
-"""The user ID of the action that follows when a guest powers itself off."""
 
 START_TRIES = 2
 """Start attempts for a guest that has run before. Its previous QEMU process may still hold its devices."""

@@ -199,5 +199,4 @@ def _combined_error(failure: str, error: JetbridgeError) -> JetbridgeError:
     """Combine a host's failure with the scheduler's refusal. The failure comes first, because a fault is truncated."""
     if not isinstance(error, NoValidHost):
         return JetbridgeError(f"{error.message} Last failure: {failure}")
-    others = error.message.removeprefix(NoValidHost.template.format(reason=""))
-    return NoValidHost(reason=f"Last failure: {failure}. Then: {others}")
+    return NoValidHost(reason=f"Last failure: {failure}. Then: {error.facts.get('reason', error.message)}")

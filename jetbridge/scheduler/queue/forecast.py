@@ -9,6 +9,7 @@ from jetbridge.queueing.decisions import Cause, Wait
 from jetbridge.rpc import replies
 from jetbridge.scheduler.devices import DeviceMatcher
 from jetbridge.scheduler.filters.guest import refusal_if_empty
+from jetbridge.scheduler.queue.shortage import Shortages
 from jetbridge.scheduler.queue.view import QueueView, RequestKind
 
 REASONS = {
@@ -29,6 +30,7 @@ REASONS = {
 def queue_positions(view: QueueView) -> list[replies.QueuePlace]:
     """Return the requests that cannot start now, in the order of the queue."""
     requests = {each.server: each for each in view.state.waiting}
+    shortages = Shortages(view)
     unusable = cache(lambda shape: _why_free_devices_are_unusable(view, view.kinds[shape]))
 
     def reason(server: str, wait: Wait) -> str:
@@ -42,6 +44,7 @@ def queue_positions(view: QueueView) -> list[replies.QueuePlace]:
             "reason": reason(server, wait),
             "expected_start": wait.expected.isoformat() if wait.expected else None,
             "moves": wait.host is not None and requests[server].moves_to(wait.host),
+            "shortage": shortages.of(view.kinds[view.entries[server].shape], requests[server], wait),
         }
         for server, wait in sorted(policy.forecast(view.state).items(), key=lambda item: item[1].position)
     ]

@@ -1,0 +1,194 @@
+"""Finds the sentence that says why a server waits, is stopped or has failed, with advice that its reader can follow.
+
+A list costs the same few statements whatever its length, and none if all its servers just run. The functions that take
+``services`` ask the scheduler, so call them outside any transaction.
+"""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Hashable, Mapping, Sequence
+from datetime import datetime
+
+from jetbridge.api import shortages
+from jetbridge.api.jetbridge.device_names import DeviceNames
+from jetbridge.api.services import ApiServices
+from jetbridge.db import actions, queue, request_specs, restore_holds
+from jetbridge.db import services as agents
+from jetbridge.db.actions import Action
+from jetbridge.db.clock import utcnow
+from jetbridge.db.queue import QueuedRequest
+from jetbridge.errors import JetbridgeError
+from jetbridge.model import states
+from jetbridge.model.admission import Facts, followable
+from jetbridge.model.context import RequestContext
+from jetbridge.model.eviction import GUEST_USER, Eviction
+from jetbridge.model.failure import NO_ROOM
+from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import PowerState, Server, VmState
+from jetbridge.model.time_limit import format_duration
+from jetbridge.model.waiting import longest_wait
+from jetbridge.rpc.replies import QueuePlace
+from jetbridge.sentences import Sentence
+from jetbridge.steps import admission, waiting
+
+logger = logging.getLogger(__name__)
+
+MAX_KINDS = 5
+"""Of the refused creates in a list, this many kinds are told what they lack now. Each kind plans the whole queue."""
+
+_STOPS = {each.name for each in (states.STOP, states.STOP_AND_RELEASE, states.SHELVE, states.PAUSE)}
+_STARTS = {each.name for each in (states.CREATE, states.START, states.HARD_REBOOT, states.UNSHELVE, states.UNPAUSE)}
+_OTHERS = (states.RESIZE, states.MIGRATE, states.EVACUATE, states.REBUILD, states.RECOVER, states.RESCUE, states.DELETE)
+_DECIDING_ACTIONS = {*_STOPS, *_STARTS, *(each.name for each in _OTHERS)}
+"""The actions that can leave a server in another state."""
+
+_WAY_BACK = {
+    VmState.STOPPED: "start",
+    VmState.SHELVED_OFFLOADED: "unshelve",
+    VmState.PAUSED: "unpause",
+    VmState.ERROR: "reboot",
+}
+"""The states in which a server does not run, each with the remedy that makes it run."""
+
+_FORCED_STOPS = {GUEST_USER: "stopped.guest", **{each.value: each.code for each in Eviction}}
+
+Places = Mapping[str, tuple[int, QueuePlace]]
+"""The position and forecast of each waiting request, by server."""
+
+
+def of_servers(services: ApiServices, context: RequestContext, servers: Sequence[Server]) -> dict[str, Sentence]:
+    """Return the sentences by UUID. A server that runs has none, and neither has one that its owner has stopped."""
+    busy = {each.uuid for each in servers if each.task_state is not None and not each.deleted}
+    resting = [each for each in servers if each.task_state is None and each.vm_state in _WAY_BACK]
+    found = _of_busy_servers(services, context, busy) if busy else {}
+    return found | (_of_resting_servers(services, context, resting) if resting else {})
+
+
+def of_action(action: Action, server: Server) -> Sentence | None:
+    """Return why an action failed, or why it stopped the server if its owner did not ask for that."""
+    if action.failure is not None:
+        return Sentence.of(action.failure, action=action.action, at=action.finish_time)
+    if action.action not in _STOPS or action.user_id == server.user_id:
+        return None
+    if action.user_id in _FORCED_STOPS and action.by_admin is not False:  # a member may have such a name
+        code = _FORCED_STOPS[action.user_id]
+    else:
+        code = "stopped.admin" if action.by_admin or action.project_id != server.project_id else "stopped.colleague"
+    paused, released = action.action == states.PAUSE.name, action.action == states.STOP_AND_RELEASE.name
+    return Sentence.of(code, at=action.start_time, paused=paused, released=released)
+
+
+def of_request(listed: QueuedRequest, places: Places, names: DeviceNames) -> Sentence:
+    """Return the sentence about a request in the queue. One without a place has had its turn."""
+    if listed.moving_to:
+        return Sentence.of("waiting.moving")
+    if listed.spec.instance_uuid not in places:
+        return Sentence.of("waiting.starting")
+    position, place = places[listed.spec.instance_uuid]
+    sentence = Sentence.of("waiting.preempted" if listed.preempted else "waiting.queue", position=position)
+    if (shortage := place.get("shortage")) is None:
+        return sentence
+    cause, expected = shortages.named(shortage, listed.spec, names), place["expected_start"]
+    gives_up = listed.expires_at and expected and listed.expires_at < datetime.fromisoformat(expected)
+    sentence = sentence.with_fields(**cause.fields, cause=cause.code, expires=listed.expires_at if gives_up else None)
+    return sentence.with_fields(remedy="") if gives_up or cause.family == "never" else sentence
+
+
+def forecast(services: ApiServices, context: RequestContext, timeout: float = 60.0) -> Places:
+    reply = services.bus.call(context, "scheduler", "forecast_queue", {}, source="api", timeout=timeout)
+    return {each["server"]: (number, each) for number, each in enumerate(reply["waiting"], start=1)}
+
+
+def _of_busy_servers(services: ApiServices, context: RequestContext, uuids: set[str]) -> dict[str, Sentence]:
+    with services.database.read() as conn:
+        listed = [each for each in queue.listing(conn, context.project_scope) if each.spec.instance_uuid in uuids]
+        if not listed:
+            return {}
+        names = DeviceNames.read(conn)
+    try:
+        places = forecast(services, context, shortages.TIMEOUT_SECONDS)
+    except JetbridgeError as error:
+        logger.warning("[%s] Could not forecast the queue: %s", context.request_id, error)
+        return {each.spec.instance_uuid: Sentence.of("waiting.queue") for each in listed}
+    return {each.spec.instance_uuid: of_request(each, places, names) for each in listed}
+
+
+def _of_resting_servers(services: ApiServices, context: RequestContext, servers: list[Server]) -> dict[str, Sentence]:
+    with services.database.read() as conn:
+        latest = actions.latest(conn, [each.uuid for each in servers], _DECIDING_ACTIONS)
+        hosts = agents.computes(conn, {each.host for each in servers if each.host})
+        holds = restore_holds.of_servers(conn, servers)
+    up = {None, *(name for name, each in hosts.items() if each.is_alive(utcnow(), services.settings.service_down_time))}
+    facts = {each.uuid: Facts(each, host_is_up=each.host in up, hold=holds.get(each.uuid)) for each in servers}
+    causes = {uuid: _cause(each, latest.get(uuid)) for uuid, each in facts.items()}
+    refused = [each for each in servers if each.launched_at is None and _has_code(causes[each.uuid], NO_ROOM)]
+    causes |= _present_shortages(services, context, refused) if refused else {}
+    return {uuid: _with_advice(cause, context, facts[uuid]) for uuid, cause in causes.items() if cause is not None}
+
+
+def _has_code(sentence: Sentence | None, code: str) -> bool:
+    return sentence is not None and sentence.code == code
+
+
+def _cause(facts: Facts, action: Action | None) -> Sentence | None:
+    """Return why a server does not run, given the last action that could change its state."""
+    server = facts.server
+    if not facts.host_is_up and server.launched_at is not None:
+        return Sentence.of("unavailable.host_down", own_host=True)
+    if facts.hold is not None:
+        return Sentence.of("refused.restore_hold")
+    if server.paused_on_full_disk:
+        return Sentence.of("stopped.full_disk")
+    if action is not None and action.failure is not None:
+        return of_action(action, server)
+    if server.vm_state is VmState.ERROR:
+        return Sentence.of("failed.server")
+    if server.power_state is PowerState.CRASHED:
+        return Sentence.of("stopped.crashed")
+    if action is None:
+        return None
+    if action.action in _STARTS and server.vm_state is VmState.STOPPED:
+        return Sentence.of("stopped.unasked")
+    return of_action(action, server)
+
+
+def _with_advice(cause: Sentence, context: RequestContext, facts: Facts) -> Sentence:
+    server = facts.server
+    if server.launched_at is None and facts.hold is None:
+        cause = cause.with_fields(remedy="recreate")
+    elif cause.fields.get("action") == states.DELETE.name:
+        cause = cause.with_fields(remedy="delete")
+    elif cause.remedy != "ask_admin" or cause.family == "failed":
+        cause = cause.with_fields(remedy=_WAY_BACK[server.vm_state])
+    return followable(cause, facts, admission.caller_of(context, server))
+
+
+def _present_shortages(services: ApiServices, context: RequestContext, servers: list[Server]) -> dict[str, Sentence]:
+    """Return what the refused creates lack now, and so what a new request would meet."""
+    with services.database.read() as conn:
+        specs = request_specs.get_many(conn, [each.uuid for each in servers])
+        kinds = dict(list({_kind(spec): spec for spec in specs.values()}.items())[:MAX_KINDS])
+        present = [waiting.with_present_key(conn, spec.flavor) for spec in kinds.values()]
+    by_kind = {}
+    for kind, flavor, found in zip(
+        kinds, present, shortages.find(services, context, list(kinds.values())), strict=True
+    ):
+        if found is not None:
+            longest = longest_wait(flavor, services.settings.queue_max_wait_hours) if found.family == "busy" else 0
+            wait = format_duration(longest) if longest else None
+            by_kind[kind] = found.with_fields(wait=wait, never_fits=found.family == "never")
+    return {uuid: by_kind[_kind(spec)] for uuid, spec in specs.items() if _kind(spec) in by_kind}
+
+
+def _kind(spec: RequestSpec) -> Hashable:
+    hints = tuple(sorted(spec.hints.items()))
+    return (
+        spec.project_id,
+        spec.flavor.id,
+        spec.image_ref,
+        spec.availability_zone,
+        spec.force_host,
+        spec.networks,
+        hints,
+    )
