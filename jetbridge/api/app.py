@@ -28,10 +28,12 @@ from jetbridge.api.jetbridge import (
     backups,
     capacity,
     cds,
+    channels,
     deadlines,
     diagnosis,
     disks,
     drain,
+    email,
     exports,
     flavor_proposals,
     flavor_rules,
@@ -113,6 +115,8 @@ _OWN_MODULES = (
     routed_network,
     network_adoption,
     tunnels,
+    channels,
+    email,
     metrics,
 )
 

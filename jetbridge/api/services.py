@@ -63,6 +63,7 @@ class ApiServices:
     glance: ImageClient | None = None
     """None if the embedded image store is used."""
     backup_notes: BackupNotes | None = None
+    channels_changed: Callable[[], None] = lambda: None
 
     @property
     def image_catalog(self) -> ImageCatalog:

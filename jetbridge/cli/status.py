@@ -8,6 +8,7 @@ from typing import Any
 import typer
 
 from jetbridge import __version__
+from jetbridge.cli.channels import problems
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 from jetbridge.cli.output import cell, console, print_json
 from jetbridge.model.way_out import outdated_agents
@@ -43,7 +44,8 @@ def status(
     """Show the service's health.
 
     Reports hosts up and down, services by version, Placement, devices and
-    servers by state, running drains, backups, and failed device discovery.
+    servers by state, running drains, backups, channels for notices, and failed
+    device discovery.
 
     [bold]Examples[/bold]
 
@@ -70,6 +72,7 @@ def status(
         _servers,
         _space,
         _backups,
+        _channels,
         _settings,
         _problems,
     ):
@@ -200,6 +203,14 @@ def _backups(report: Report) -> Lines:
     for step in ("check", "retention"):
         if error := repository.get(f"{step}_error"):
             yield f"backups  the last {step} failed: {cell(error)}", "yellow"
+
+
+def _channels(report: Report) -> Lines:
+    for each in report.get("channels", ()):
+        waiting = f", {each['waiting']} waiting" if each["waiting"] else ""
+        found = "; ".join(problems(each))
+        style = "red" if each["error"] else "yellow" if found else None
+        yield f"notices  {each['name']}{waiting}: {found or 'ok'}", style
 
 
 def _settings(report: Report) -> Lines:

@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from jetbridge import limits
-from jetbridge.db import application_credentials, queue_users
+from jetbridge.db import application_credentials, mailboxes, queue_users
 from jetbridge.db import users as rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -277,6 +277,8 @@ def _save(
     for user_id, old in stored.logins.items():
         if user_id not in after.logins or after.logins[user_id].project_id != old.project_id:
             queue_users.cancel_requests(conn, user_id, old.project_id, utcnow())
+        if user_id not in after.logins:
+            mailboxes.remove(conn, user_id)  # a new user of that name gets the same id
     for name, line in lines.items():
         if (key := endings.password_key(line)) in stored.ended and key not in after.ended:
             logger.warning("The password file has given user %a a password back that had ended", name)

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import Any
+from urllib.parse import quote, urlencode
 
 import requests
-from keystoneauth1 import access, exceptions, loading, session
+from keystoneauth1 import access, exceptions, identity, loading, session
 from oslo_config import cfg
 
 from jetbridge.config.settings import Settings
@@ -49,6 +50,7 @@ class Keystone:
         self.url = public_url(settings)
         self._root = settings.keystone_authtoken_auth_url.rstrip("/").removesuffix("/v3")
         self._session = session.Session(verify=verify(settings, GROUP), timeout=TIMEOUT_SECONDS)
+        self._service_user = identity.Password(**{name: getattr(settings, f"{GROUP}_{name}") for name in CREDENTIALS})
         conf = cfg.ConfigOpts()
         conf([], project="jetbridge", default_config_files=[], default_config_dirs=[], use_env=False)
         for group, options in auth_token.list_opts():
@@ -99,6 +101,30 @@ class Keystone:
             return self._session.request(url, method, json=body, headers=tokens, raise_exc=False, log=False)
         except exceptions.ClientException as error:
             raise self._unavailable(error) from error
+
+    def roles_by_project(self, user_id: str) -> dict[str, frozenset[str]]:
+        """Return a user's present roles, or none for a disabled or deleted user. Raises ``ServiceUnavailable``."""
+        user = self._get(f"users/{quote(user_id, safe='')}")
+        if user is None or not user["user"].get("enabled", True):
+            return {}
+        query = urlencode({"user.id": user_id, "effective": "true", "include_names": "true"})
+        roles: dict[str, frozenset[str]] = {}
+        for each in (self._get(f"role_assignments?{query}") or {}).get("role_assignments", ()):
+            if project := each["scope"].get("project"):
+                roles[project["id"]] = roles.get(project["id"], frozenset()) | {each["role"]["name"].lower()}
+        return roles
+
+    def _get(self, path: str) -> Any:
+        """Ask as the service user. Return None if Keystone does not have the object."""
+        try:
+            response = self._session.get(f"{self._root}/v3/{path}", auth=self._service_user, raise_exc=False, log=False)
+        except exceptions.ClientException as error:
+            raise self._unavailable(error) from error
+        if response.status_code == 403:
+            raise self._unavailable("the service user may not read users and their roles. Give it the role admin")
+        if response.status_code not in (200, 404):
+            raise self._unavailable(f"it answered {response.status_code}")
+        return response.json() if response.ok else None
 
     def _unavailable(self, cause: object) -> ServiceUnavailable:
         return ServiceUnavailable(reason=f"Keystone at {self._root} failed: {cause}. Check Keystone and [{GROUP}]")

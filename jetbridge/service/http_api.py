@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable
 
+from jetbridge.api.admin_notices import FaultWatch
 from jetbridge.api.app import create_app
 from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.api.services import ApiServices
@@ -16,6 +17,7 @@ from jetbridge.pci.request import AliasTable
 from jetbridge.service import operator_files
 from jetbridge.service.http import HttpServer
 from jetbridge.service.process import HOUR, Process, new_id
+from jetbridge.service.sending import Sending
 from jetbridge.service.statedir import write_clouds
 from jetbridge.sessions import is_configured
 
@@ -41,6 +43,7 @@ def start_http_api(
     settings = process.settings
     # [glance] may also name our own Image API, for hosts that do not share the image folder.
     glance = is_configured(settings, GLANCE) and not process.is_own_url(settings.glance_endpoint_override, server.port)
+    sending = Sending(process, authenticator)
     app = create_app(
         ApiServices(
             database=process.database,
@@ -60,12 +63,17 @@ def start_http_api(
             certificate_expiry=lambda: server.expiry,
             flush_spans=process.tracing.flush,
             backup_notes=BackupNotes(process.state.path),
+            channels_changed=sending.review,
         ),
         authenticator,
     )
+    on_stop(sending.outbox.stop)
+    sending.start()
     on_stop(server.stop)
     server.start(app, settings)
     process.app = app
+    for name, seconds, check in FaultWatch(app.state.services, process.host_name).tasks():
+        process.ticker.add(name, seconds, check)
     process.on_hangup += [authenticator.principals, authenticator.policy, server.reload_certificate]
     if authenticator.password_file:
         process.ticker.add("password file", PASSWORD_FILE_SECONDS, authenticator.notice_edits)

@@ -67,7 +67,7 @@ def refuse_served(
             if (hosts is None or row.host in hosts)
             and row.owner not in (None, owner)
             and row.is_alive(now, service_down_time)
-            and not _exited_locally(str(row.owner))
+            and not exited_locally(str(row.owner))
         }
 
     initial = others()
@@ -86,7 +86,7 @@ def refuse_served(
             return
 
 
-def _exited_locally(owner: str) -> bool:
+def exited_locally(owner: str) -> bool:
     """Return whether ``owner`` was a process on this machine that has exited."""
     machine, _, rest = owner.partition(":")
     pid = rest.partition(":")[0]

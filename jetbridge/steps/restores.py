@@ -13,6 +13,7 @@ from dataclasses import replace
 from jetbridge.db import (
     block_devices,
     claims,
+    deliveries,
     load,
     operations,
     restore_holds,
@@ -30,7 +31,7 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server
 from jetbridge.model.volume import VolumeStatus
 from jetbridge.model.workflow import END, UPDATE_ALLOCATION, WORKFLOWS, Details, ImageRole, Site, Workflow, is_deleting
-from jetbridge.steps import workflows
+from jetbridge.steps import notice_events, workflows
 
 logger = logging.getLogger(__name__)
 
@@ -41,6 +42,8 @@ _ALLOCATION_STEPS = ("finish", "finish-start", UPDATE_ALLOCATION)
 
 def record_restore(conn: Connection) -> int:
     """Prepare a restored database, before any service uses it. Return the number of cancelled operations."""
+    notice_events.before_restore(conn)
+    deliveries.drop_all(conn)  # they may have been sent since the backup
     used_devices.record_restore(conn)
     restore_holds.begin(conn)
     load.forget_idleness(conn)  # a server may have been used, or its release postponed, since the backup

@@ -11,7 +11,7 @@ from fastapi import APIRouter
 
 from jetbridge import __version__
 from jetbridge.api.call import ContextOf, ServicesOf
-from jetbridge.api.jetbridge import backups, drain, joining, network, space
+from jetbridge.api.jetbridge import backups, channels, drain, joining, network, space
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
@@ -53,6 +53,7 @@ def status(services: ServicesOf, context: ContextOf) -> Any:
         unenforced = network.outdated_hosts(conn)
         disks = space.summary(services, conn)
         nightly = backups.summary(conn, services.backup_notes)
+        sending = channels.summary(conn)
         blamed = host_failures.listing(conn, now)
         suspects = device_health.suspects(conn)
         states = servers.counts_by_state(conn)
@@ -77,6 +78,7 @@ def status(services: ServicesOf, context: ContextOf) -> Any:
         "links": links,
         "space": disks,
         "backups": nightly,
+        "channels": sending,
         "drains": drains,
         "paused_on_full_disk": fleet.paused_on_full_disk,
         "report_errors": fleet.report_errors,

@@ -14,7 +14,7 @@ from jetbridge.api.console.journey_hops import operation_of, service_of
 from jetbridge.api.jetbridge import backups, space
 from jetbridge.api.metrics.load import LoadMetrics
 from jetbridge.api.services import ApiServices
-from jetbridge.db import activity, host_audits, inventory, queue, servers, verdicts
+from jetbridge.db import activity, channels, deliveries, host_audits, inventory, queue, servers, verdicts
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.model.backup import Kind
@@ -61,6 +61,8 @@ class Metrics:
         self._unsaved = Gauge("backups_overdue", "What lacks a recent nightly backup.", ("kind",), **common)
         self._failed_backups = Gauge("backups_failed", "What the last night failed to save.", ("kind",), **common)
         self._repository = Gauge("backup_repository_problems", "1 for each present problem.", ("problem",), **common)
+        self._unsent = Gauge("notices_waiting", "Notices that wait to be sent.", ("channel",), **common)
+        self._failing = Gauge("notice_channel_failing", "1 while a channel cannot send.", ("channel",), **common)
         self._queued = Gauge("queue_length", "Requests that wait for devices.", **common)
         self._oldest = Gauge("queue_oldest_seconds", "How long the oldest request has waited.", **common)
         self._waits = Histogram(
@@ -84,6 +86,7 @@ class Metrics:
             self._report_queue(conn, now)
             self._load.report(conn, now)
             self._report_backups(conn)
+            self._report_channels(conn)
             self._count_boots(conn, now)
             self._time_stages(conn)
         self._devices.clear()
@@ -129,6 +132,13 @@ class Metrics:
         problems = {"damage": state.damage, "check": state.check_error, "retention": state.retention_error}
         for problem, text in problems.items():
             self._repository.labels(problem).set(text is not None)
+
+    def _report_channels(self, conn: Connection) -> None:
+        self._unsent.clear()
+        self._failing.clear()
+        for each in channels.listing(conn):
+            self._unsent.labels(each.name).set(deliveries.backlog(conn, each.name).waiting)
+            self._failing.labels(each.name).set(each.error is not None)
 
     def _count_boots(self, conn: Connection, now: datetime) -> None:
         boots = activity.boots_since(conn, max(self._started, self._scraped - OVERLAP))

@@ -21,5 +21,6 @@ from jetbridge.db.tables.operations import *
 from jetbridge.db.tables.queue import *
 from jetbridge.db.tables.reservations import *
 from jetbridge.db.tables.restore_holds import *
+from jetbridge.db.tables.sending import *
 from jetbridge.db.tables.servers import *
 from jetbridge.db.tables.volumes import *

@@ -1,0 +1,324 @@
+"""Notices reach a real mail server and a webhook."""
+
+import subprocess
+import sys
+import threading
+from dataclasses import replace
+
+import pytest
+
+from jetbridge.db import notices
+from jetbridge.db.clock import utcnow
+from jetbridge.identity.authenticator import Authenticator
+from jetbridge.model.notice import Kind, Notice
+from jetbridge.sending.members import Members
+from jetbridge.sending.outbox import Outbox
+from tests.servers.mail import MailServer, Webhook
+from tests.system.cloud import fleet, gpu, host, running
+from tests.system.conftest import on_every_database
+from tests.system.queues import RELEASE, WAIT, gpus, limit
+from tests.system.reservations import in_hours, reservation_settings
+from tests.system.restores import back_up, restore
+from tests.system.sending import CHANNELS, EMAIL, SHORT_TURN, Sending, address_of
+
+pytestmark = pytest.mark.all_in_one
+
+FLEET = fleet(host("h1", [gpu(1), gpu(2), gpu(3)]))
+
+
+@pytest.fixture(scope="module")
+def shared(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("sending")
+    with running(
+        folder, FLEET, replace(reservation_settings(folder), api_public_endpoint="https://gpu.example")
+    ) as cloud:
+        yield Sending(cloud)
+
+
+@pytest.fixture
+def site(shared):
+    yield shared
+    shared.forget_sending()
+
+
+@pytest.fixture
+def mail():
+    with MailServer() as server:
+        yield server
+
+
+@pytest.fixture
+def webhook():
+    with Webhook() as server:
+        yield server
+
+
+def subjects(mail, user="ana"):
+    return [each["Subject"] for each in mail.having("", to=address_of(user))]
+
+
+def titles(webhook):
+    return [each["title"] for each in webhook.messages]
+
+
+def test_a_warning_arrives_before_the_stop_of_a_short_turn(site, mail, webhook):
+    site.add_mail(mail, "ana")
+    site.add_chat(webhook)
+    server = site.run(site.flavor(SHORT_TURN | limit("1m")), name="train")
+    warning, posted = mail.wait("will be stopped soon"), webhook.wait("will be stopped soon")
+    assert site.status(server) == "ACTIVE"
+    assert "jetbridge deadline train --extend 1h" in warning.get_content()
+    assert f"https://gpu.example/ui/#/servers/{server}" in warning.get_content()
+    assert (posted["title"], posted["type"]) == ("Server train will be stopped soon (owner: ana)", "warning")
+    site.pass_time(minutes=2)
+    site.wait_released(server)
+    site.settle()
+    assert subjects(mail) == ["Server train will be stopped soon", "Server train was stopped"]
+
+
+def test_each_notice_goes_only_to_its_owner_and_to_the_chats_of_its_project(site, mail, webhook):
+    site.add_mail(mail, "ana", "ali", "bo", "admin")
+    site.add_chat(webhook)
+    with Webhook() as admins:
+        site.add_chat(admins, "ops", (), for_admins=True)
+        site.warned("hers")
+        site.warned("his", "bo")
+        site.settle()
+    assert sorted((each.recipients, each["Subject"].split()[1]) for each in mail.messages) == [
+        (["ana@example.org"], "hers"),
+        (["bo@example.org"], "his"),
+    ]
+    assert titles(webhook) == ["Server hers will be stopped soon (owner: ana)"]
+    assert admins.messages == []
+
+
+def test_setting_up_sends_no_backlog(site, mail, webhook):
+    site.warned("earlier")
+    site.add_chat(webhook)
+    site.add_mail(mail, "ana")
+    site.settle()
+    assert (mail.messages, webhook.messages) == ([], [])
+
+
+def test_after_an_hours_outage_every_notice_that_still_matters_arrives(site, mail):
+    site.add_mail(mail, "ana")
+    mail.stop()
+    stopped, deleted = site.warned("stopped"), site.warned("deleted")
+    site.run(site.flavor(gpus(1) | RELEASE | limit("70m")), name="due")
+    site.wait_failing()
+    site.remove(deleted)
+    for _ in range(4):
+        site.pass_time(minutes=15)
+    site.wait_released(stopped)
+    mail.start()
+    site.pass_time(minutes=2)
+    site.settle()
+    assert subjects(mail) == ["Server stopped was stopped", "Server due will be stopped soon"]
+    assert site.channel()["error"] is None
+
+
+def test_a_warning_is_not_sent_after_an_extension(site, mail):
+    site.add_mail(mail, "ana")
+    mail.stop()
+    server = site.warned("train")
+    site.wait_failing()
+    site.ok("POST", f"/jetbridge/v1/servers/{server}/deadline", {"extend": "8h"}, "ana")
+    mail.start()
+    site.settle()
+    assert mail.messages == []
+
+
+def test_what_waits_is_dropped_for_a_user_who_left_or_turned_mail_off_and_for_a_project_that_left_a_chat(
+    site, mail, webhook
+):
+    site.add_mail(mail, "ana", "ali", "bo")
+    site.add_chat(webhook)
+    mail.stop()
+    webhook.status = 503
+    for user in ("ana", "ali", "bo"):
+        site.warned(f"of-{user}", user)
+    site.until_sent(lambda: (site.channel()["waiting"], site.channel("chat")["waiting"]) == (3, 2), "all wait")
+    site.ok("PATCH", EMAIL, {"enabled": False}, "ali")
+    site.ok("PATCH", "/jetbridge/v1/users/ana", {"project": "other"})
+    try:
+        with Webhook() as other:
+            site.add_chat(other, projects=["other"])
+            mail.start()
+            site.settle()
+    finally:
+        site.ok("PATCH", "/jetbridge/v1/users/ana", {"project": "vision"})
+    assert [each.recipients for each in mail.messages] == [["bo@example.org"]]
+    assert other.messages == []
+
+
+def test_a_mail_server_that_hangs_delays_no_operation_and_no_other_channel(site, mail, webhook):
+    site.add_mail(mail, "ana")
+    site.add_chat(webhook)
+    mail.answers.clear()
+    site.warned("first")
+    site.until_sent(lambda: mail.messages, "the mail server has the first warning")
+    site.warned("second")
+    site.until_sent(lambda: webhook.having("second"), "the chat has the second warning")
+    assert site.channel()["waiting"] == 2
+    assert site.channel()["error"] is None
+    mail.answers.set()
+    site.settle()
+    assert len(mail.messages) == 2
+
+
+def test_a_refused_recipient_delays_no_other_and_is_given_up_after_a_day(site, mail):
+    site.add_mail(mail, "ana", "bo")
+    mail.unknown.add("ana@example.org")
+    server = site.warned("hers")
+    site.warned("his", "bo")
+    site.until_sent(lambda: mail.having("his"), "the other owner has mail")
+    assert site.channel()["refusal"] == "the server refused the recipient (SMTP 550)"
+    site.pass_time(minutes=5)
+    site.wait_released(server)
+    site.until_sent(lambda: len(mail.having("his")) == 2, "the other owner has learnt of the stop")
+    site.pass_time(hours=25)
+    assert site.channel()["given_up"] >= 1
+    assert site.channel()["waiting"] == 0
+
+
+def test_a_recipient_over_the_rate_gets_one_digest_with_every_warning(site, mail):
+    site.add_mail(mail, "ana")
+    mail.stop()
+    first = site.warned("first")
+    site.warned("second")
+    site.until_sent(lambda: site.channel()["waiting"] == 2, "both warnings wait")
+    copy = (
+        "INSERT INTO deliveries (channel, user_id, notice_id, is_warning, state, created_at, ended_at)"
+        " SELECT channel, user_id, -:n, is_warning, 'sent', created_at, datetime(created_at, -:n || ' minutes')"
+        " FROM deliveries WHERE state = 'waiting' LIMIT 1"
+    )
+    for number in range(1, 13):
+        site.cloud.execute_sql(copy, n=number)
+    mail.start()
+    site.settle()
+    [digest] = mail.messages
+    assert digest["Subject"] == "Server first will be stopped soon, and 1 more"
+    assert "Server second will be stopped soon" in digest.get_content()
+    assert site.status(first) == "ACTIVE"
+
+
+def test_a_servers_name_stays_text(site, mail, webhook):
+    name = "<b>x</b> =?utf-8?q?=0D=0ABcc:_b@example.org?= @everyone <!here> [a](http://e.example)"
+    site.add_mail(mail, "ana")
+    site.add_chat(webhook)
+    site.ok("PUT", f"{CHANNELS}/m", {"url": f"mmost://{webhook.address}/{webhook.TOKEN}", "projects": ["vision"]})
+    webhook.messages.clear()
+    server = site.warned(name)
+    site.settle()
+    [message] = mail.messages
+    assert message["Subject"] == f"Server {name.replace('=?', '= ?')} will be stopped soon"
+    assert (message["Bcc"], message.recipients) == (None, ["ana@example.org"])
+    assert message.get_content_type() == "text/plain"
+    assert len(webhook.messages) == 2
+    for posted in webhook.messages:
+        text = posted.get("text") or f"{posted['title']} {posted['message']}"
+        assert not set(text) & set("@<>[]")
+        assert "http://" not in text
+        assert f"jetbridge deadline {server} --extend 1h" in text
+
+
+@pytest.mark.slow
+@on_every_database
+def test_of_several_processes_only_one_sends_a_notice(launch, tmp_path, mail):
+    site = Sending(launch(FLEET, reservation_settings(tmp_path)))
+    service = site.cloud.service
+    members = Members(Authenticator.from_settings(service.settings))
+    others = [Outbox(service.database, members, None, f"other:{each}", lambda _: False) for each in range(3)]
+    site.add_mail(mail, "ana")
+    mail.answers.clear()
+    for number in range(3):
+        site.warned(f"s{number}")
+
+    def race():
+        threads = [threading.Thread(target=each.poll) for each in others]
+        for thread in threads:
+            thread.start()
+        for thread in threads:
+            thread.join()
+
+    site.until_sent(lambda: race() or mail.messages, "one process sends")
+    race()
+    mail.answers.set()
+    site.until_sent(lambda: race() or not site.channel()["waiting"], "all is sent")
+    for each in others:
+        each.stop()
+    assert subjects(mail) == [f"Server s{number} will be stopped soon" for number in range(3)]
+
+
+@pytest.mark.slow
+def test_a_restore_sends_nothing_again(launch, tmp_path, mail):
+    site = Sending(launch(FLEET, reservation_settings(tmp_path)))
+    site.add_mail(mail, "ana")
+    mail.stop()
+    site.warned("old")
+    site.wait_failing()
+    back_up(site.cloud)
+    mail.start()
+    site.settle()
+    restore(site.cloud)
+    site.cloud.start()
+    site = Sending(site.cloud)
+    site.warned("new")
+    site.settle()
+    assert subjects(mail) == ["Server old will be stopped soon", "Server new will be stopped soon"]
+
+
+@pytest.mark.slow
+def test_a_service_with_nothing_to_send_does_not_import_apprise():
+    code = "import sys, jetbridge.service.allinone; assert 'apprise' not in sys.modules"
+    subprocess.run([sys.executable, "-c", code], check=True)
+
+
+@pytest.mark.slow
+def test_every_kind_of_notice_arrives_by_mail_and_at_a_webhook(launch, tmp_path, mail, webhook):
+    def hosts(errors):
+        return fleet(host("h1", [gpu(1), {**gpu(2), "aer_fatal": errors}]), host("h2", []))
+
+    def arrives(title, user="ana"):
+        site.until_sent(lambda: mail.having(title, to=address_of(user)), f"the mail has {title}")
+        site.until_sent(lambda: webhook.having(title), f"the webhook has {title}")
+
+    def record(kind, code, **fields):
+        notice = Notice(code, kind, code, "h1", code, fields, utcnow())
+        site.cloud.service.database.write(lambda conn: notices.add(conn, notice))
+
+    site = Sending(launch(hosts(0), reservation_settings(tmp_path)))
+    site.add_mail(mail, "ana", "admin")
+    site.add_chat(webhook, for_admins=True)
+    site.cloud.reload(hosts(1))
+    site.set_service("h2", forced_down=True)
+    backups = site.ok("PUT", "/jetbridge/v1/backups", {"enabled": True})
+    night = {"id": backups["installation"], "kind": "control-plane", "error": "The repository is full."}
+    site.ok("POST", "/jetbridge/v1/backups/results", night)
+    # These two would need another installation: one with a full disk and TLS.
+    record(Kind.DISK_LOW, "fault.disk_low", machine="h1", detail="1 GiB is free")
+    record(Kind.CERTIFICATE_EXPIRING, "fault.certificate_expiring", machine="h1", file="api.pem", fix="hand")
+    site.check_faults()
+    for title in ("h2 is down", "is quarantined", "backup has failed", "nearly full", "must be renewed"):
+        arrives(title, "admin")
+    site.set_service("h2", forced_down=False)
+
+    holder = site.run(site.flavor(gpus(1)), "bo")
+    site.join(site.flavor(gpus(1) | {"jetbridge:wait": "10m"}), name="impatient")
+    server = site.join(site.flavor(SHORT_TURN | WAIT), name="train")
+    site.pass_time(minutes=31)
+    arrives("no longer down", "admin")
+    arrives("impatient did not start")
+    site.remove(holder)
+    arrives("train has started")
+    arrives("train will be stopped soon")
+    site.pass_time(minutes=5)
+    site.wait_released(server)
+    arrives("train was stopped")
+    site.reserve(site.flavor(gpus(1)), name="class", start=in_hours(1))
+    site.pass_time(minutes=65)
+    arrives("class has begun")
+    site.set_device("h1", 1, "disable")
+    arrives("class is at risk")
+    assert {kind for (kind,) in site.cloud.sql("SELECT kind FROM notices")} == set(Kind)
+    assert not mail.having("h2", to=address_of("ana"))
