@@ -182,9 +182,13 @@ def _extended(call: Call, conn: Connection, uuid: str, seconds: int) -> tuple[Se
     allowed = timer.extendable_seconds(server.flavor)
     if seconds > allowed and not call.allowed(f"{EXTEND}:beyond_max"):
         if server.time_limit_seconds:
-            raise Forbidden(f"{refused}: an administrator has set its time limit. Ask an admin.")
+            error = Forbidden(f"{refused}: an administrator has set its time limit. Ask an admin.")
+            raise error.with_sentence("refused.extension")
         rest = f"only {format_duration(allowed)} more" if allowed else "no extension"
-        raise Forbidden(f"{refused} by {format_duration(seconds)}: its flavor allows {rest} ({MAX_KEY}). Ask an admin.")
+        error = Forbidden(
+            f"{refused} by {format_duration(seconds)}: its flavor allows {rest} ({MAX_KEY}). Ask an admin."
+        )
+        raise error.with_sentence("refused.extension", longest=format_duration(allowed) if allowed else None)
     timer = timer.extended(server.flavor, seconds)
     if timer.extended_seconds > MAX_SECONDS:
         raise Invalid(f"{refused}: extensions can total at most {format_duration(MAX_SECONDS)}.")
