@@ -8,7 +8,9 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
+from jetbridge.cli.channels import channel
 from jetbridge.cli.failures import USAGE, CliError
+from jetbridge.cli.notice_email import email
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User, runs_subcommand
 from jetbridge.cli.output import cell, note, print_json
 from jetbridge.cli.sentences import said
@@ -20,6 +22,8 @@ PATH = "/jetbridge/v1/notices"
 SHOWN_AFTER_LIST = 5
 
 app = typer.Typer(rich_markup_mode="rich")
+app.command()(email)
+app.add_typer(channel, name="channel")
 
 
 @app.callback(invoke_without_command=True)
@@ -43,6 +47,8 @@ def list_notices(
     [bold]Examples[/bold]
 
       jetbridge notices
+
+      jetbridge notices email ana@example.org
 
       jetbridge notices --dismiss
 
