@@ -221,5 +221,7 @@ def _extend(payload: payloads.ExtendTimeLimit, conn: Connection, view: QueueView
         seconds = int((latest - deadline).total_seconds())
         rest = f"Extend it by at most {format_duration(seconds)}." if seconds > 0 else "Start it again later."
         until = f"{max(latest, view.state.now):%Y-%m-%dT%H:%M:%SZ}"
-        raise Conflict(f"{refused}: after {until}, its resources are promised to the queue or a reservation. {rest}")
+        error = Conflict(f"{refused}: after {until}, its resources are promised to the queue or a reservation. {rest}")
+        remedy = "shorter" if seconds > 0 else None
+        raise error.with_sentence("refused.extension_promised", at=max(latest, view.state.now), remedy=remedy)
     time_limits.save(conn, server.uuid, timer.extended(server.flavor, round((wanted - deadline).total_seconds())))
