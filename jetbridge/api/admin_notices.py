@@ -68,6 +68,8 @@ class FaultWatch:
         """Yield the hosts that were down in the last check too. A restart of an agent or of the service is no fault."""
         cutoff = utcnow() - timedelta(seconds=self.services.settings.service_down_time)
         before, self._down_before = self._down_before, set(fleet_health.down_hosts(conn, cutoff))
+        if self._down_before - before:  # this process may be new, and the fault is not
+            before |= {each.name for each in notices.open_faults(conn) if each.kind is Kind.HOST_DOWN}
         for host in sorted(before & self._down_before):
             yield Fault(host, Sentence.of("fault.host_down", host=host))
 

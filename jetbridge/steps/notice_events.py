@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
 
@@ -53,6 +54,13 @@ def action_ended(conn: Connection, server: Server, operation: Operation, details
 def not_requeued(conn: Connection, server: Server, request_id: str) -> None:
     """Tell the owner that a preempted server will not start again by itself."""
     notices.add(conn, for_owner(server, Kind.WAIT_FAILED, Sentence("failed.requeue"), utcnow(), request_id))
+
+
+def wait_cancelled(conn: Connection, server: Server, operation: Operation, user_id: str) -> None:
+    """Tell the owner that another user has ended the server's wait."""
+    if user_id != server.user_id:
+        details = replace(Details(**operation.details), cancelled=True)
+        _did_not_start(conn, server, WORKFLOWS[operation.kind], details, utcnow())
 
 
 def announce_reservations(database: Database) -> None:
