@@ -21,6 +21,7 @@ from tests.long.fleet import ADMIN, FLAVORS, HOSTS, MEMBERS, Site
 from tests.long.idleness import laze
 from tests.long.members import Members
 from tests.long.networks import NetworkUser
+from tests.long.notices import Notices
 from tests.long.properties import Properties
 from tests.long.reservations import Reservations
 from tests.long.scene import Scene
@@ -61,6 +62,7 @@ class Driver:
         self._network = NetworkUser(cloud, self.counts)
         self.members = Members(cloud, self.admin, self.properties, self._markers, self.volumes, self.counts)
         self._reservations = Reservations(cloud, self.admin, self.members, self.properties, self.counts)
+        self._notices = Notices(cloud, self.counts)
         self._hurry = self._unmarked = self._lines_checked = 0
         self._had_dead_host = False
         self._moves: set[tuple] = set()
@@ -99,6 +101,7 @@ class Driver:
             return
         self.properties.check()
         self.members.firmware.check()
+        self._notices.check()
         self._unmarked += 1
         if self._unmarked >= MARK_EVERY and self.properties.calm and self._markers.are_in_place():
             self._unmarked = 0

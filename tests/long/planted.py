@@ -68,4 +68,11 @@ FAULTS = {
         "without a domain|although nothing is broken|does not run|the log has errors",  # a step has run twice
         seed=11,
     ),
+    "a_preemption_has_no_notice": Fault(
+        "jetbridge/steps/notice_events.py",
+        "if cause and (server.is_released",
+        "if cause and not details.preempted and (server.is_released",
+        "by preemption has 0 notices",
+        seed=1,
+    ),
 }
