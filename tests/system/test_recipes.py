@@ -128,3 +128,34 @@ def test_a_property_without_effect_is_refused(cloud, metadata, advice):
     response = cloud.client.post("/servers", json={"server": body})
     assert response.status_code == 400
     assert advice in response.text
+
+
+def test_forms_get_the_recipes_with_their_licences(cloud):
+    driver, jupyter = cloud.client.get(f"{cloud.url}/jetbridge/v1/recipes").json()["recipes"]
+    assert (driver["name"], driver["default_with_gpu"], driver["licence"]["name"]) == ("gpu-driver", True, "nvidia")
+    assert (jupyter["name"], jupyter["default_with_gpu"], jupyter["licence"]) == ("jupyter", False, None)
+
+
+@pytest.mark.slow
+def test_the_login_name_comes_from_the_best_source(cloud):
+    guest = boot(cloud, "none", imageRef=TINY_ID)
+
+    def change_image(image, **fields):
+        patch = [{"op": "add", "path": f"/{name}", "value": value} for name, value in fields.items()]
+        headers = {"Content-Type": "application/openstack-images-v2.1-json-patch"}
+        assert cloud.client.patch(f"{cloud.url}/image/v2/images/{image}", json=patch, headers=headers).is_success
+
+    assert view(guest)["login_name"] is None
+    guest.do("createImage", {"name": "noble-server-cloudimg"})
+    first = cloud.image()
+    second = boot(cloud, None, imageRef=first)
+    assert view(second)["login_name"] == "ubuntu"
+    second.do("createImage", {"name": "my debian-style work"})
+    (snapshot,) = cloud.client.get(f"{cloud.url}/image/v2/images?name=my debian-style work").json()["images"]
+    third = boot(cloud, "none", imageRef=snapshot["id"])
+    assert view(third)["login_name"] == "ubuntu"
+    change_image(first, os_admin_user="admin")
+    assert view(third)["login_name"] == "admin"
+    reports(third, "boot=done login=ada")
+    third.do("reboot", {"type": "HARD"})
+    assert view(third)["login_name"] == "ada"

@@ -1,0 +1,104 @@
+"""What the host reads from a guest's console, and the readiness and login name that follow."""
+
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+import pytest
+
+from jetbridge.model import login_name
+from jetbridge.model.flavor import Flavor
+from jetbridge.model.gpu_state import GpuStatus, HeldGpu, State
+from jetbridge.model.readiness import readiness, recipe_statuses, with_driver_recipe
+from jetbridge.model.recipe_report import RecipeReport, after_reading
+from jetbridge.model.recipes import RECIPES_KEY
+from jetbridge.model.server import PowerState, Server, VmState
+
+START = datetime(2027, 1, 1)
+STARTED = RecipeReport(START, ("gpu-driver",))
+NO_DRIVER = GpuStatus(State.NO_DRIVER, "no-driver", "Install NVIDIA's driver.", HeldGpu("A100", None))
+
+
+def read(console, report=STARTED):
+    return after_reading(report, console, START)
+
+
+def server(results=None, name="train"):
+    report = read(f"jetbridge-recipes: {results};".encode()) if results else STARTED
+    flavor = Flavor(id=1, flavorid="f", name="f", vcpus=1, memory_mb=512, root_gb=1)
+    running = Server(1, "an-id", name, "p", "u", VmState.ACTIVE, None, PowerState.RUNNING, flavor, None, START)
+    return replace(running, metadata={RECIPES_KEY: "gpu-driver"}, recipe_report=report)
+
+
+def shown(server, minutes=0, gpu=None):
+    now = START + timedelta(minutes=minutes)
+    recipes = recipe_statuses(server, now)
+    return readiness(server, recipes, gpu and with_driver_recipe(server, gpu, recipes, now), now)
+
+
+def test_the_last_whole_line_counts():
+    console = (
+        b"jetbridge-recipes: boot=waiting;\r\njetbridge-recipes: boot=done;\r\njetbridge-recipes: boot=[  9.1] usb"
+    )
+    assert read(console).results == {"boot": "done"}
+
+
+def test_results_outlast_the_rotation_of_the_log():
+    report = read(b"jetbridge-recipes: boot=done login=ada;")
+    assert read(b"train login: ", report) == report
+
+
+@pytest.mark.parametrize("login", ["-oProxyCommand", "a b", "$(x)", "x" * 33])
+def test_a_guest_can_report_only_a_plain_login_name(login):
+    assert read(f"jetbridge-recipes: boot=done login={login};".encode()).login_name is None
+
+
+def test_a_report_survives_json():
+    report = read(b"jetbridge-recipes: boot=done gpu-driver=done login=ada;")
+    assert RecipeReport.from_json(report.to_json()) == report
+
+
+@pytest.mark.parametrize(
+    ("results", "minutes", "expected"),
+    [
+        (None, 19, ("starting", "booting")),
+        (None, 21, ("unknown", "no-report")),
+        ("boot=waiting gpu-driver=waiting", 61, ("failed", "boot-stalled")),
+        ("boot=done gpu-driver=rebooting", 1, ("installing", "rebooting")),
+        ("boot=done gpu-driver=running", 61, ("failed", "stalled")),
+        ("boot=done gpu-driver=no-gpu", 0, ("ready", "ready")),
+        ("boot=done gpu-driver=nonsense", 0, ("failed", "install-failed")),
+    ],
+)
+def test_no_wait_is_endless(results, minutes, expected):
+    assert shown(server(results), minutes)[:2] == expected
+
+
+def test_a_gpu_report_from_before_the_driver_is_no_failure():
+    done = server("boot=done gpu-driver=done")
+    assert shown(done, 0, NO_DRIVER).state == "ready"
+    assert shown(done, 2, NO_DRIVER).code == "no-driver"
+
+
+def test_an_unmapped_gpu_is_named_before_the_recipe_that_it_breaks():
+    unmapped = NO_DRIVER._replace(state=State.UNUSABLE, code="unmapped")
+    assert shown(server("boot=done gpu-driver=driver-failed"), gpu=unmapped).code == "unmapped"
+
+
+def test_advice_names_a_server_by_id_if_a_shell_would_misread_its_name():
+    assert "`jetbridge ssh an-id -- sudo reboot`" in shown(server("gpu-driver=reboot-needed", "a; b")).message
+
+
+@pytest.mark.parametrize(
+    ("name", "account"),
+    [
+        ("debian-13-generic-amd64", "debian"),
+        ("Debian12", "debian"),
+        ("noble-server-cloudimg-amd64", "ubuntu"),
+        ("Rocky-9-GenericCloud-Base.latest.x86_64", "rocky"),
+        ("CentOS-Stream-GenericCloud-9", "cloud-user"),
+        ("research-aarch64", None),
+        ("ubuntu-to-debian", None),
+    ],
+)
+def test_a_stock_images_name_gives_its_account(name, account):
+    assert login_name.of_name(name) == account
