@@ -16,7 +16,10 @@ from jetbridge.cli.servers import Server
 def change_flavor(
     server: Server,
     flavor: Annotated[
-        str | None, typer.Argument(help="In place of --gpu, a size from `jetbridge capacity`.", show_default=False)
+        str | None,
+        typer.Argument(
+            metavar="[FLAVOR]", help="In place of --gpu, a size from `jetbridge capacity`.", show_default=False
+        ),
     ] = None,
     as_json: Json = False,
     url: Url = None,

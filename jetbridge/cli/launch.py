@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import base64
 import shlex
-from contextlib import nullcontext
+from contextlib import nullcontext, suppress
 from pathlib import Path
 from typing import Annotated, Any, NamedTuple
 
@@ -152,9 +152,9 @@ def launch(
             client, server["id"], wait=not until_running, has_system=not is_test, as_json=as_json, ssh_options=identity
         )
     except KeyboardInterrupt:
-        give_up = own_servers.command_for("delete", name)
-        typer.echo(f"\nThe request stays: server {name} starts by itself, and keeps any place in the queue.", err=True)
-        typer.echo(f"`{again}` goes on watching, and `{give_up}` cancels it.", err=True)
+        give_up = own_servers.command_for("delete" if server["vm_state"] == "building" else "stop", name)
+        typer.echo(f"\nThe request stays, and keeps any place in the queue. `{again}` goes on watching.", err=True)
+        typer.echo(f"`{give_up}` ends it.", err=True)
         raise
 
 
@@ -218,13 +218,23 @@ def _wait(client: Client, flavor: Any, image: Any, request: _Request) -> str | N
     if not longest:
         raise refusal(dry_run["summary"], sentence)
     cause = said(sentence, advice=False)
+    if sentence and sentence["remedy"] == "free_own":
+        watch.tell(f"{sentence['advice']} Run `{sentence['command']}`.")
     if request.queue is None:
         if not agrees(f"{cause} Join the queue?", request.yes):
             raise CliError("nothing was created")
+        _offer_mail(client)
         return format_duration(longest)
     if parse_wait(request.queue) == 0:
         raise CliError(dry_run["summary"], headline=f"{cause} Leave out --queue 0 to wait for your turn.")
     return request.queue
+
+
+def _offer_mail(client: Client) -> None:
+    with suppress(CliError):
+        mail = client.get("/jetbridge/v1/email")["email"]
+        if mail["available"] and not mail["address"]:
+            note("to get an e-mail when your turn has come, run `jetbridge notices email ADDRESS`")
 
 
 def _rules(flavor: Any) -> list[str]:

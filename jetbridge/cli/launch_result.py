@@ -41,7 +41,8 @@ def finish(client: Client, uuid: str, *, wait: bool, has_system: bool, as_json: 
         _print_next_steps(client, server, log_in)
     if state == "failed":
         raise CliError(cell(server["readiness"]["message"]))
-    for text in guest_state.notices(server):
+    not_run = [each["message"] for each in server["recipes"] if each["state"] == "not_run"]
+    for text in (*not_run, *guest_state.notices(server)):
         warn(cell(text))
     if silence and not has_system:
         warn("its image is only a boot test, without an operating system. An admin adds one with `jetbridge image add`")
@@ -53,7 +54,7 @@ def finish(client: Client, uuid: str, *, wait: bool, has_system: bool, as_json: 
 def _print_next_steps(client: Client, server: Any, log_in: str) -> None:
     name = server["name"]
     steps = {"Log in": log_in}
-    if any(each["name"] == JUPYTER and each["state"] != "failed" for each in server["recipes"]):
+    if any(each["name"] == JUPYTER and each["state"] not in ("failed", "not_run") for each in server["recipes"]):
         steps["Jupyter"] = own_servers.command_for("jupyter", name)
     steps["Stop"] = own_servers.command_for("stop", name)
     for label, command in steps.items():

@@ -18,6 +18,8 @@ if TYPE_CHECKING:
     from jetbridge.cli.client import Client
 
 SHELVED = "shelved_offloaded"
+MOVE_EVENT = "compute_move_disks"
+"""As in ``model.workflow``, which is too slow to import for a command."""
 
 NoWait = Annotated[bool, typer.Option("--no-wait", help="Return as soon as the request is accepted.")]
 Queue = Annotated[
@@ -132,7 +134,7 @@ def release(
 def start(
     server: Server,
     without_gpus: Annotated[
-        bool, typer.Option("--without-gpus", help="Start without a GPU, as to fetch files while it is busy.")
+        bool, typer.Option("--without-gpus", help="Start without a GPU, to fetch files while it is busy.")
     ] = False,
     stay: Annotated[bool, typer.Option("--stay", help="Start only on the server's own host.")] = False,
     no_wait: NoWait = False,
@@ -213,8 +215,6 @@ def run_action(
 
     ``result`` completes the message "Server NAME ...". ``patience`` is shown if that takes a while.
     """
-    from jetbridge.model.workflow import MOVE_EVENT
-
     before = own_servers.show(client, key)
     uuid = before["id"]
     path = f"/compute/v2.1/servers/{uuid}"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 import typer
@@ -21,6 +22,8 @@ PATIENCE_SECONDS = 3.0
 OUTAGE_SECONDS = 600.0
 """How long the service may be unreachable. A wait of days must outlast a restart, or a laptop's change of network."""
 SSH_SECONDS = 600.0
+REPORT_SECONDS = 90.0
+"""A guest whose SSH has answered for this long without a first report will send none."""
 MOVING = ("waiting", "running")
 """The values of a server's ``copy`` while its disks go to another host."""
 
@@ -97,10 +100,16 @@ def _follow_copy(polled: Iterator[Any], server: Any) -> None:
 def until_reported(client: Client, uuid: str) -> Any:
     """Return the server's view once its guest has booted and run its recipes, or turns out to report nothing."""
     polled, told = views(client, uuid), None
+    answered_at = None
     while (readiness := (server := next(polled))["readiness"])["state"] in ("starting", "installing"):
         if readiness["message"] != told:
             told = readiness["message"]
             tell(told)
+        elif readiness["code"] == "booting" and answered_at is None:
+            with suppress(NoTunnel):
+                answered_at = None if _ssh_problem(client, uuid) else time.monotonic()
+        elif readiness["code"] == "booting" and answered_at and time.monotonic() - answered_at > REPORT_SECONDS:
+            break
     return server
 
 
