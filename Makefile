@@ -140,6 +140,11 @@ test-training: setup-lab
 	@scripts/setup torch
 	$(BIN)/pytest --long tests/guest/test_torchrun.py
 
+.PHONY: test-driver
+# The driver recipe builds NVIDIA's module in new Debian 12 and 13 roots. Needs root.
+test-driver: setup-lab
+	$(BIN)/pytest --long tests/guest/test_driver_build.py
+
 lab-short: setup-lab
 	$(BIN)/pytest tests/lab -m short
 

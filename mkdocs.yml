@@ -19,6 +19,7 @@ nav:
   - Servers:
       - how-to/images.md
       - how-to/reach-a-guest.md
+      - how-to/recipes.md
       - how-to/check-gpus.md
       - how-to/floating-ips.md
       - how-to/security-groups.md

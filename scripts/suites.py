@@ -60,7 +60,7 @@ RELEASE: Sequence[Phase] = (
         ("test-guest", "test-load", "test-clients", "test-console", "test-cyborg"),
         (
             *("test-long SEED=1 OPERATIONS=1000", "test-openstack", "test-tempest", "test-package"),
-            *("test-failover", "test-peer", "test-placement", "test-training"),
+            *("test-failover", "test-peer", "test-placement", "test-training", "test-driver"),
         ),
     ),
     (("test-stock DEBIAN=12",), ("lab", "test-stock DEBIAN=13")),

@@ -27,6 +27,7 @@ PANELS = (
             "launch": "launch:launch",
             "list": "listing:list_servers",
             "ssh": "tunnels:ssh",
+            "jupyter": "jupyter:jupyter",
             "stop": "turns:stop",
             "start": "turns:start",
             "delete": "delete:delete",
