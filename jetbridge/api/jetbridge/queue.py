@@ -25,7 +25,7 @@ from jetbridge.model.admission import cancellable
 from jetbridge.model.operation import Operation
 from jetbridge.rpc.replies import QueuePlace
 from jetbridge.sentences import Sentence
-from jetbridge.steps import waiting, workflows
+from jetbridge.steps import notice_events, waiting, workflows
 
 router = APIRouter(prefix=f"{PREFIX}/queue")
 
@@ -59,6 +59,7 @@ def cancel(key: str, call: ComputeCall) -> Response:
         *_, facts = admit(call, conn, uuid, "cancel")
         waits = cancellable(facts)
         assert waits is not None
+        notice_events.wait_cancelled(conn, facts.server, waits, call.context.user)
         return waiting.cancel(conn, uuid, waits.id, call.services.settings.service_down_time)
 
     workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)
