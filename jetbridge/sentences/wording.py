@@ -48,6 +48,7 @@ _SHORTAGES = {
     ),
     "busy.group": Words(f"No host has room for all servers of its group{_UNTIL}", "retry"),
     "busy.some": Words("Only {fitting} of the {servers} servers would fit now", "fewer"),
+    "busy.disk": Words("The host has too little free disk space", "smaller"),
     "busy.promised": Words("What is free has been promised to a reservation or to a request in the queue", "retry"),
     "busy.other": Words("No host has room for the server now", "retry"),
     "unavailable.gpu": Words(
@@ -126,6 +127,10 @@ _REFUSALS = {
         "ask_admin",
     ),
     "refused.extension_promised": Words("It cannot last beyond {at:time}, because others have been promised its place"),
+    "refused.no_deadline": Words("The server has no time limit that is running"),
+    "refused.own_reservation": Words(
+        "A reservation of the project could not be kept after this change", "after_reservation"
+    ),
     "refused.reservation": Words("These servers cannot be reserved for that time[, but they can from {earliest:time}]"),
     "refused.other": Words("This request was refused"),
 }
@@ -210,6 +215,8 @@ REMEDIES = {
     ),
     "other_flavor": Remedy("Choose another flavor, or ask an administrator."),
     "fewer": Remedy("Ask for fewer servers."),
+    "smaller": Remedy("Choose a smaller size, or delete what you no longer need."),
+    "after_reservation": Remedy("Delete that reservation first, or wait for its end."),
     "shorter": Remedy("Ask for a shorter time."),
     "no_wait": Remedy("Ask again without a wait."),
     "free_quota": Remedy("Free some, or ask an administrator for more."),

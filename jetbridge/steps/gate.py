@@ -198,9 +198,11 @@ def require_request(conn: Connection, quotas: Quotas, server: Server, spec: Requ
     fix = "Delete the reservation first, or make this change after its end."
     for each in current:
         if each.server == server.uuid and is_preemptible(flavor):
-            raise Conflict(f"{refused}: reservation {each.name or each.id} cannot cover {PREEMPTIBLE_KEY}. {fix}")
+            raise Conflict(
+                f"{refused}: reservation {each.name or each.id} cannot cover {PREEMPTIBLE_KEY}. {fix}"
+            ).with_sentence("refused.own_reservation")
         if each.server == server.uuid:
             reserved.require_following(conn, quotas, each, spec, now)
     payload = {"server_uuid": server.uuid, "spec": request_specs.to_json(spec)}
     if promise := passage.answer("check_request", payload, reservations.checksum(conn))["promise"]:
-        raise Conflict(f"{refused}: {promise}. {fix}")
+        raise Conflict(f"{refused}: {promise}. {fix}").with_sentence("refused.own_reservation")

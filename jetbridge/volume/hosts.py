@@ -128,4 +128,4 @@ def _require(capacity: Capacity, size_gb: int) -> None:
         raise Conflict(
             f"Not enough space for {size_gb} GiB: the host has {capacity.free_gb} GiB left for volumes. Choose a smaller"
             " size, or delete unused volumes, snapshots or servers."
-        )
+        ).with_sentence("busy.disk")

@@ -7,6 +7,7 @@ import pytest
 import sqlalchemy as sa
 
 from jetbridge.db.clock import utcnow
+from jetbridge.model.time_limit import MAX_KEY
 from tests.plain_words import jargon
 from tests.system.bad_cards import failing
 from tests.system.cloud import fleet, gpu, host, running
@@ -200,6 +201,20 @@ def test_a_free_gpu_on_a_full_host_is_not_called_busy(machine):
     assert machine.dry_run(machine.generated)["sentence"]["text"].startswith("The Tesla T4 is free, but the memory")
 
 
+def test_a_start_without_gpus_is_judged_in_its_smallest_size(machine):
+    server = machine.released(machine.generated)
+    machine.set_service("h1", status="disabled")
+    sentence = machine.refused_action(server, "jetbridge:startWithoutGpus")
+    machine.set_service("h1", status="enabled")
+    assert sentence["parts"] == ["The host that the server needs is closed for maintenance."]
+
+
+def test_a_refused_extension_says_how_much_is_possible(machine):
+    server = machine.run(machine.flavor(gpus(1) | limit("1h") | {MAX_KEY: "3h"}))
+    response = machine.send("POST", f"/jetbridge/v1/servers/{server}/deadline", {"extend": "5h"}, "ana")
+    assert of_refusal(response)["text"] == "The time limit can be extended by at most 2h. Ask an administrator."
+
+
 def test_only_some_of_several_servers_fit(machine):
     assert machine.dry_run(machine.generated, count=3)["sentence"]["parts"] == [
         "Only 1 of the 3 servers would fit now."
@@ -325,7 +340,7 @@ def test_a_list_costs_no_statement_for_each_server(machine):
 def test_a_failed_start_or_reboot_names_its_cause_and_ends_the_wait_of_a_client(launch, tmp_path):
     cloud = launch(ONE_MACHINE, reservation_settings(tmp_path))
     machine = Reader(cloud)
-    released, stopped = machine.released(machine.flavor({})), machine.stop(machine.run(machine.flavor({})))
+    released, stopped = machine.released(machine.generated), machine.stop(machine.run(machine.flavor({})))
     cloud.reload(fleet(host("h1", [gpu(1)], vcpus=16, memory_mb=65536, simulate=failing())))
     for server in (released, stopped):
         machine.ask(server, "os-start").raise_for_status()
@@ -335,6 +350,8 @@ def test_a_failed_start_or_reboot_names_its_cause_and_ends_the_wait_of_a_client(
         machine.ask(server, "reboot", {"type": "HARD"}).raise_for_status()
         assert machine.status(machine.at_rest(server)) == "ERROR"
         assert machine.about(server)["remedy"] == "reboot"
+    assert cloud.show(released)["jetbridge:footprint"] == "disks_only"
+    assert machine.used()["cores"] == cloud.show(stopped)["flavor"]["vcpus"]
     cloud.reload(ONE_MACHINE)
     machine.ask(released, "reboot", {"type": "HARD"}).raise_for_status()
     assert machine.status(machine.at_rest(released)) == "ACTIVE"

@@ -43,7 +43,7 @@ def require_space(conn: Connection, claim: Claim, flavor: Flavor, wanted: str) -
     state = host_state(compute_nodes.get(conn, claim.compute_node_id), usage, guests, frozenset(), None)
     for reason in (each for each in capacity_refusals(state, flavor) if each.rule == "disk"):
         text = f"The host of server {claim.server.uuid} has no space for {wanted}: {reason.text}. Choose smaller disks."
-        raise _HostIsFull(Conflict(text))
+        raise _HostIsFull(Conflict(text).with_sentence("busy.disk"))
     try:
         gate.require_disk(conn, claim.host, added_gb, claim.server.uuid)
     except Promised as error:

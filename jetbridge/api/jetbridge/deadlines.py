@@ -172,13 +172,13 @@ def _extended(call: Call, conn: Connection, uuid: str, seconds: int) -> tuple[Se
     server = find(call, uuid, conn)  # the row lock excludes a shelve at the deadline
     timer, refused = time_limits.of_server(conn, server), f"Cannot extend server {server.display_name}"
     if not has_limit(server):
-        raise Conflict(f"{refused}: it has no time limit.")
+        raise Conflict(f"{refused}: it has no time limit.").with_sentence("refused.no_deadline")
     releasing = server.task_state is TaskState.POWERING_OFF and not Eviction.TIME_LIMIT.shelves(server)
     if timer is None or server.task_state is TaskState.SHELVING or releasing:
         raise Conflict(
             f"{refused}: its time limit is not running. A new one starts when it is built, unshelved, or started"
             " after a release."
-        )
+        ).with_sentence("refused.no_deadline")
     allowed = timer.extendable_seconds(server.flavor)
     if seconds > allowed and not call.allowed(f"{EXTEND}:beyond_max"):
         if server.time_limit_seconds:

@@ -11,6 +11,7 @@ from dataclasses import replace
 from functools import cached_property
 
 from jetbridge.db import request_specs
+from jetbridge.model import small_size
 from jetbridge.model.context import RequestContext
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
@@ -40,7 +41,8 @@ _Finding = tuple[Sentence, int]
 
 def find_shortages(reader: StateReader, context: RequestContext, payload: payloads.FindShortages) -> replies.Shortages:
     """Forecast each request as if it alone joined the queue now. Records nothing."""
-    specs = [request_specs.from_json(each) for each in payload["specs"]]
+    # A start without GPUs is refused only if its smallest size does not fit.
+    specs = [small_size.choices(request_specs.from_json(each))[-1] for each in payload["specs"]]
     view = reader.read(specs, payload["exclude_hosts"])
     shortages, found = Shortages(view), []
     for spec, kind in zip(specs, view.asked, strict=True):
