@@ -28,7 +28,7 @@ def deadline(
 
     An admin can limit each turn, with `jetbridge flavor rules`. At the deadline
     the server is shut down, gives back its GPUs and keeps its files.
-    `jetbridge start` begins a new turn. Times are in UTC.
+    `jetbridge start` begins a new turn. A terminal shows your local time.
 
     A limit from --limit also applies to each later turn, with any flavor.
 
@@ -42,7 +42,7 @@ def deadline(
     """
     from jetbridge.cli.client import connect
     from jetbridge.cli.output import note, print_json, print_table
-    from jetbridge.cli.own_servers import preferring_own
+    from jetbridge.cli.own_servers import preferring_own, table_time
     from jetbridge.model.time_limit import format_duration
 
     if extend is not None and not server:
@@ -62,7 +62,13 @@ def deadline(
         print_json(found[0] if server else found)
         return
     rows = [
-        (one["name"], one["deadline"], format_duration(one["seconds_left"]), one["latest"], one["id"])
+        (
+            one["name"],
+            table_time(one["deadline"]),
+            format_duration(one["seconds_left"]),
+            table_time(one["latest"]),
+            one["id"],
+        )
         for one in found
         if one["deadline"]
     ]
@@ -72,4 +78,6 @@ def deadline(
         if (own := one.get("own_limit_seconds")) and not one["deadline"]:
             note(f"its limit of {format_duration(own)} starts when it next gets its devices")
         if (end := one.get("reservation_end")) and (not one["deadline"] or end < one["deadline"]):
-            note(f"server {one['name']} stops at {end}, with its reservation. See `jetbridge reservation change`")
+            note(
+                f"server {one['name']} stops at {table_time(end)}, with its reservation. See `jetbridge reservation change`"
+            )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import shlex
+import sys
 from typing import TYPE_CHECKING, Annotated, Any
 from urllib.parse import quote
 
@@ -12,6 +13,7 @@ import typer
 from jetbridge.cli import completion
 from jetbridge.cli.failures import NOT_FOUND, CliError
 from jetbridge.cli.output import cell
+from jetbridge.cli.sentences import local_time
 
 if TYPE_CHECKING:
     from jetbridge.cli.client import Client
@@ -75,6 +77,11 @@ def command_for(verb: str, key: str) -> str:
 def stop_time(limit: Any) -> str | None:
     """Return when a server's time limit or reservation ends. ``limit`` is the view of its deadline."""
     return min(filter(None, (limit["deadline"], limit["reservation_end"])), default=None)
+
+
+def table_time(timestamp: str | None) -> str | None:
+    """Format a time as `jetbridge list` does on a terminal. A program that reads the table gets ISO 8601."""
+    return local_time(timestamp) if timestamp and sys.stdout.isatty() else timestamp
 
 
 def gpus_of(server: Any) -> str:

@@ -40,7 +40,7 @@ def queue(
     """
     from jetbridge.cli.client import connect, segment
     from jetbridge.cli.output import cell, note, print_json, print_table
-    from jetbridge.cli.own_servers import preferring_own
+    from jetbridge.cli.own_servers import preferring_own, table_time
     from jetbridge.cli.sentences import said
 
     client = connect(url, state_dir, user, password)
@@ -63,8 +63,8 @@ def queue(
             one["project_name"],
             f"{one['action']} (preempted)" if one["preempted"] else one["action"],
             one["flavor"],
-            one["expected_start"] or ("unknown" if one["position"] else "now"),
-            one["expires_at"],
+            table_time(one["expected_start"]) or ("unknown" if one["position"] else "now"),
+            table_time(one["expires_at"]),
             f"{one['reason']}; then it moves to another host"
             if one["position"] and one.get("moves")
             else one["reason"],
