@@ -203,7 +203,7 @@ def _create(client: Client, choices: Choices, request: _Request) -> Any:
     ) as key_name:
         content = {"server": body | {"key_name": key_name}, "os:scheduler_hints": hints}
         uuid = client.post(own_servers.SERVERS, content, version=own_servers.VERSION)["server"]["id"]
-    if own_servers.ids_named(client, request.name)[:1] != [uuid]:  # the API allows equal names
+    if own_servers.ids_named(client, request.name) != [uuid]:  # the API allows equal names
         remove(client, uuid)
         raise CliError(f"another server named {request.name} was created meanwhile. See `jetbridge list`")
     return own_servers.show(client, uuid)

@@ -11,7 +11,7 @@ from urllib.parse import quote
 import typer
 
 from jetbridge.cli import completion
-from jetbridge.cli.failures import NOT_FOUND, CliError
+from jetbridge.cli.failures import FAILURE, NOT_FOUND, CliError
 from jetbridge.cli.output import cell
 from jetbridge.cli.sentences import local_time
 
@@ -57,7 +57,12 @@ def find(client: Client, key: str) -> Any:
 
 def preferring_own(client: Client, key: str) -> str:
     """Return the id of the project's server of this name, or else ``key``, which may name any server that an admin sees."""
-    ids = [] if _ID.fullmatch(key) else ids_named(client, key)
+    try:
+        ids = [] if _ID.fullmatch(key) else ids_named(client, key)
+    except CliError as error:
+        if error.code != FAILURE:
+            raise
+        return key  # an application credential's access rules may forbid the list
     return ids[0] if len(ids) == 1 else key
 
 

@@ -144,8 +144,11 @@ def _identities(client: Client, uuid: str) -> list[Path]:
     from jetbridge.cli import ssh_keys
     from jetbridge.cli.client import segment
 
-    name = own_servers.details(client, uuid)["key_name"]
-    pair = name and client.get_or_none(f"{ssh_keys.KEY_PAIRS}/{segment(name)}", "keypair")
+    try:
+        name = own_servers.details(client, uuid)["key_name"]
+        pair = name and client.get(f"{ssh_keys.KEY_PAIRS}/{segment(name)}")["keypair"]
+    except CliError:  # the key pair may be a colleague's
+        return []
     identity = pair and ssh_keys.identity_of(pair["public_key"])
     return list(dict.fromkeys([identity, *ssh_keys.default_identities()])) if identity else []
 

@@ -14,6 +14,16 @@ class Output(NamedTuple):
 
 
 class Terminal(io.StringIO):
+    """``meanwhile`` is called while the user thinks about an answer."""
+
+    def __init__(self, answers, meanwhile=lambda: None):
+        super().__init__(answers)
+        self.meanwhile = meanwhile
+
+    def readline(self, *size):
+        self.meanwhile()
+        return super().readline(*size)
+
     def isatty(self):
         return True
 
@@ -37,9 +47,9 @@ class Site(ReservationClient):
     def words(self, *words, user="ana"):
         return [words[0], "--url", self.cloud.url, "--user", user, "--password", "secret", *map(str, words[1:])]
 
-    def type(self, *words, user="ana", code=0, answers=None):
+    def type(self, *words, user="ana", code=0, answers=None, **terminal):
         """Run a command. With ``answers``, it has a terminal on which they are typed."""
-        self.monkeypatch.setattr(sys, "stdin", io.StringIO() if answers is None else Terminal(answers))
+        self.monkeypatch.setattr(sys, "stdin", io.StringIO() if answers is None else Terminal(answers, **terminal))
         self.capsys.readouterr()
         result = run(self.words(*words, user=user))
         output = Output(*self.capsys.readouterr())

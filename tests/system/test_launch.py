@@ -281,6 +281,15 @@ class TestTakenNames:
         assert "`jetbridge start train` starts it" in site.type("launch", "train", code=1).err
         assert site.names() == ["train"]
 
+    def test_a_server_that_took_the_name_during_a_question_stays_the_only_one(self, site, home):
+        keygen(home / ".ssh/id_ed25519")
+        flavor = site.flavor({})
+        output = site.type(
+            "launch", "train", answers="y\n", meanwhile=lambda: site.run(flavor, "ali", name="train"), code=1
+        )
+        assert "was created meanwhile" in output.err
+        assert site.view("train")["user"] == "ali"
+
     def test_an_admins_name_never_means_another_projects_server(self, site):
         site.flavor({})
         theirs = site.launch("train")
