@@ -35,9 +35,16 @@ def unsupported(feature: str, *disabled: object) -> Any:
     return BeforeValidator(check)
 
 
+def _ipv4_address(text: str) -> str:
+    try:
+        return str(IPv4Address(text))
+    except ValueError:
+        raise ValueError("write one whole IPv4 address, such as 192.0.2.200") from None
+
+
 NullIsEmpty = BeforeValidator(lambda value: () if value is None else value)
 Bulk = BeforeValidator(limits.NETWORK_BULK.check)
-Ipv4Address = Annotated[str, AfterValidator(lambda text: str(IPv4Address(text)))]
+Ipv4Address = Annotated[str, AfterValidator(_ipv4_address)]
 Tags = Annotated[tuple[Line, ...], BeforeValidator(limits.NETWORK_TAGS.check)]
 
 
