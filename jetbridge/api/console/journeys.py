@@ -83,8 +83,7 @@ def _during(moment: datetime | None, request: ServerRequest) -> bool:
 
 
 def _reason(conn: Connection, request: ServerRequest) -> str:
-    action, events = actions.get(conn, request.server, request.request_id)
+    _, events = actions.get(conn, request.server, request.request_id)
     details = next((event.details for event in reversed(events) if event.details), None)
-    details = details or (action.message or "").partition(": ")[2]
     fault = faults.latest(conn, [request.server]).get(request.server)
     return details or (fault and (fault.details or fault.message)) or "The request was cancelled."
