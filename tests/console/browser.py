@@ -7,8 +7,8 @@ from playwright.sync_api import sync_playwright
 
 
 @contextmanager
-def chromium():
-    path = shutil.which("chromium")
+def chromium(program="chromium"):
+    path = shutil.which(program)
     assert path, "chromium is not on PATH. Run: scripts/setup console"
     with sync_playwright() as playwright:
         # Playwright itself disables background networking, component updates and sync.

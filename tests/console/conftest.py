@@ -27,6 +27,7 @@ class Demo:
     url: str
     state: Path
     servers: dict
+    member_console: str
 
 
 @pytest.fixture(scope="session")
@@ -42,7 +43,8 @@ def demo():
                     break
             printed = json.loads(text)
             servers = httpx.get(f"{printed['url']}/jetbridge/v1/servers", timeout=60).json()["servers"]
-            yield Demo(printed["url"], Path(printed["state_dir"]), {each["name"]: each for each in servers})
+            by_name = {each["name"]: each for each in servers}
+            yield Demo(printed["url"], Path(printed["state_dir"]), by_name, printed["member_console"])
         finally:
             process.terminate()
     assert process.returncode == 0

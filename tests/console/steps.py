@@ -91,6 +91,25 @@ def act(page, label, status=None):
         expect(page.locator(".heading .badge")).to_have_text(status)
 
 
+def accept_invitation(page, invitation):
+    page.goto(invitation)
+    page.get_by_label("New password").fill(PASSWORD)
+    page.get_by_label("Repeat the password").fill(PASSWORD)
+    button(page, "Accept invitation").click()
+
+
+def launch(page, name, label="Launch"):
+    """Submit the launch form, and return the server's ID."""
+    page.get_by_label("Name", exact=True).fill(name)
+    button(page, label).click()
+    expect(page.locator("h1")).to_have_text(name)
+    return page.url.rpartition("/")[2]
+
+
+def commands(page):
+    return page.locator(".card", has=page.get_by_role("heading", name="Connect")).locator("pre")
+
+
 def open_journey(page, cloud, title):
     """Open the latest journey with this title as an admin, and return its timeline."""
     visit(page, cloud, "journeys")

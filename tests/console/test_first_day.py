@@ -9,6 +9,7 @@ from playwright.sync_api import expect
 
 from tests.console.conftest import PASSWORD
 from tests.console.steps import (
+    accept_invitation,
     button,
     check_layout,
     confirm,
@@ -87,13 +88,6 @@ def set_up_as_admin(page, machine, folder):
     return invitation
 
 
-def accept_invitation(page, invitation):
-    page.goto(invitation)
-    page.get_by_label("New password").fill(PASSWORD)
-    page.get_by_label("Repeat the password").fill(PASSWORD)
-    button(page, "Accept invitation").click()
-
-
 def test_an_admin_sets_up_and_invites_and_the_member_launches_a_server(page, machine, tmp_path):
     invitation = set_up_as_admin(page, machine, tmp_path)
     page.goto(invitation)
@@ -119,7 +113,7 @@ def test_an_admin_sets_up_and_invites_and_the_member_launches_a_server(page, mac
     public = subprocess.run(["ssh-keygen", "-lE", "md5", "-f", tmp_path / "key"], capture_output=True, text=True).stdout
     button(page, "Launch").click()
     expect(page.locator(".heading .badge")).to_have_text("Active")
-    expect(page.locator(".card", has_text="Connect").first).to_contain_text("jetbridge ssh USER@notebook")
+    expect(page.locator(".card", has_text="Connect").first).to_contain_text("jetbridge ssh notebook")
     expect(page.locator(".facts")).to_contain_text("ada")
     check_layout(page, "connect")
     link(page, "Console").click()
@@ -127,7 +121,7 @@ def test_an_admin_sets_up_and_invites_and_the_member_launches_a_server(page, mac
     page.keyboard.press("Enter")
     expect(page.frame_locator("iframe").locator(".terminal")).to_contain_text("login:")
 
-    link(page, "SSH keys and password").click()
+    link(page, "Your account").click()
     expect(row(page, "ada")).to_contain_text(public.split()[1].removeprefix("MD5:"))
     for old, outcome in (("wrong", "Change password failed"), (PASSWORD, "Your password is changed")):
         page.get_by_label("Current password").fill(old)

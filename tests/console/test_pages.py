@@ -18,7 +18,7 @@ def test_the_fleet_counts_devices_and_filters_hosts(page, demo):
     expect(page.locator(".list li", has_text="h100.x2")).to_contain_text("7 more")
     expect(page.locator(".list li", has_text="v100.x1")).to_contain_text("1 × Tesla V100")
     expect(page.locator(".list li", has_text="A40-12Q")).to_contain_text("7 more")
-    expect(page.locator(".list li", has_text="t4.x6")).to_contain_text("None fit")
+    expect(page.locator(".list li", has_text="t4.x6")).to_contain_text("None free")
     names = page.locator("td[data-label=Host]")
     page.get_by_label("Device model").select_option("Tesla T4")
     expect(names).to_have_text(["t4-1", "t4-2", "t4-3"])

@@ -52,7 +52,7 @@ def test_a_server_that_a_full_disk_paused_shows_the_cause(page, tmp_path):
         server = cloud.wait(cloud.boot(cloud.flavor("f", {})), "ACTIVE")
         cloud.service.agents["h1"].host.connection.guest_write_fails(server["OS-EXT-SRV-ATTR:instance_name"])
         visit(page, cloud, f"servers/{server['id']}")
-        expect(page.locator(".notice.bad", has_text="This server is paused")).to_contain_text("disk is full")
+        expect(page.locator(".notice.bad", has_text="server is paused")).to_contain_text("disk is full")
 
 
 def test_each_operation_has_an_action_and_a_journey(page, cloud):

@@ -40,7 +40,7 @@ def test_a_stopped_server_is_released_and_starts_without_its_gpu_while_that_is_b
     check_layout(page, "released")
     other = boot_as(cloud, "outsider", "theirs")
     page.reload()
-    expect(page.locator(".notice", has_text="cannot start now")).to_contain_text("Server theirs is using")
+    expect(page.locator(".notice", has_text="is in use")).to_contain_text("Server theirs is using")
     expect(button(page, "Start")).to_have_count(0)
     check_layout(page, "start-withheld")
     act(page, "Start without GPUs", "Active without GPUs")
@@ -62,8 +62,8 @@ def test_a_member_asks_to_wait_for_a_launch_and_for_a_start(page, cloud):
     page.get_by_label("Name").fill("second")
     page.get_by_label("Wait for busy GPUs").fill("2h")
     check_layout(page, "launch-and-wait")
-    button(page, "Launch").click()
-    expect(page.locator(".notice")).to_contain_text("at position 2")
+    button(page, "Join queue").click()
+    expect(page.locator(".notice")).to_contain_text("number 2 in the queue")
 
 
 def test_an_admin_sees_the_existing_servers_before_they_get_a_time_limit(page, cloud):
@@ -99,11 +99,11 @@ def test_a_member_gives_a_released_server_another_flavor(page, cloud):
 def test_a_member_waits_in_the_queue_cancels_one_request_and_the_other_starts(page, cloud):
     holder = boot_as(cloud, "outsider", "secret-holder", "patient")
     sign_in(page, cloud, "member", "launch?flavor=patient")
-    expect(page.locator(".choice .badge")).to_have_text(["None free, can wait", "None fit"])
+    expect(page.locator(".choice .badge")).to_have_text(["None free, can wait", "None free"])
     page.get_by_label("Name").fill("first")
-    button(page, "Launch").click()
+    button(page, "Join queue").click()
     expect(page.locator(".heading .badge")).to_have_text("Waiting")
-    expect(page.locator(".notice")).to_contain_text("at position 1")
+    expect(page.locator(".notice")).to_contain_text("number 1 in the queue")
     check_layout(page, "waiting")
     second = boot_as(cloud, "member", "second", "patient", status=None)
     link(page, "Queue").click()
@@ -121,7 +121,7 @@ def test_a_journey_shows_the_wait_and_continues_when_the_gpu_is_free(page, cloud
     holder = boot_as(cloud, "outsider", "holder", "patient")
     server = boot_as(cloud, "member", "next", "patient", status=None)
     sign_in(page, cloud, "admin", f"journeys/{server}")
-    expect(page.locator(".notice", has_text="waits for devices")).to_be_visible()
+    expect(page.locator(".notice", has_text="in the queue")).to_be_visible()
     check_layout(page, "journey-waiting")
     cloud.act(holder, "os-stop")
     expect(page.locator(".heading .badge")).to_have_text("Succeeded")

@@ -8,7 +8,7 @@ from typing import Annotated, Any, Literal
 from fastapi import APIRouter, Query, Response
 
 from jetbridge import __version__
-from jetbridge.api import policy
+from jetbridge.api import policy, server_sentences
 from jetbridge.api.call import ComputeCall, ContextOf, ServicesOf
 from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.compute.servers import find
@@ -166,13 +166,20 @@ def held(services: ServicesOf, context: ContextOf, servers: Annotated[str, Query
 
 @router.get("/loads", dependencies=[needs("jetbridge:servers:show")])
 def loads(services: ServicesOf, context: ContextOf, servers: Annotated[str, Query(max_length=4000)] = "") -> Any:
-    """Show the recent load and the deadline of the given servers."""
+    """Show the recent load and the deadline of the given servers, and why they were stopped or have failed."""
     with services.database.read() as conn:
         found = server_rows.get_many(conn, servers.split(",")).values()
         visible = [each for each in found if context.sees(each.project_id)]
         figures, states = summaries(conn, visible), guest_states(conn, context, visible)
         deadlines = _deadlines(conn, visible)
-    return {"loads": {uuid: figures[uuid] | states[uuid] | {"deadline": deadlines[uuid]} for uuid in figures}}
+    settled = [each for each in visible if each.task_state is None]  # the page has the queue already
+    sentences = {uuid: each.view() for uuid, each in server_sentences.of_servers(services, context, settled).items()}
+    return {
+        "loads": {
+            uuid: figures[uuid] | states[uuid] | {"deadline": deadlines[uuid], "sentence": sentences.get(uuid)}
+            for uuid in figures
+        }
+    }
 
 
 def _deadlines(conn: Connection, servers: list[Server]) -> dict[str, str | None]:

@@ -112,11 +112,8 @@ function header(authenticated) {
       "div",
       "account",
       h("span", "", session.user, h("small", "", `Project: ${session.project}`)),
-      h(
-        "a",
-        { href: href(["account"]), "aria-label": "SSH keys and password", title: "SSH keys and password" },
-        icon("key"),
-      ),
+      h("a", { href: href(["account"]), "aria-label": "Your account", title: "Your account" }, icon("key")),
+      h("a", { href: "/ui/manual/index.md", target: "_blank", "aria-label": "Manual", title: "Manual" }, icon("help")),
       tool("theme", "Switch between light and dark", switchTheme),
       authenticated && tool("exit", "Sign out", signOut),
     ),

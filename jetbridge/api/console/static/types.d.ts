@@ -16,9 +16,13 @@ type Session = {
   /** Whether Jetbridge itself provides the service. The browser cannot reach an external one. */
   embedded: Record<string, boolean>;
 };
+type ClientSetup = { wheel: string; url: string | null; fingerprint: string | null; auth_strategy: string };
 type Quota = { resource: string; limit: number; used: number | null; unit: string | null; aliases: string[] };
 type Named = { id: string; name: string };
 type Finding = { code: string; severity: string; location: string; cause: string; fix: string };
+
+/** The API's plain sentence about a refusal, a wait or a stop. `remedy` is the code of its advice. */
+type Sentence = { code: string; parts: (string | { time: string })[]; advice: string | null; remedy: string | null };
 
 type DeviceState = "free" | "used" | "blocked" | "cleaning" | "faulty" | "offline";
 type Counted = { kind: string; model: string; states: Record<DeviceState, number> };
@@ -92,6 +96,11 @@ type Capacity = Named & {
   fits: number;
   waits: boolean;
   max_wait_seconds: number;
+  time_limit_seconds: number | null;
+  idle_limit_seconds: number | null;
+  preemptible: boolean;
+  gpus: Record<string, number>;
+  gpu_vendors: string[];
   limited_by: string;
   reason: string | null;
 };
@@ -102,6 +111,8 @@ type Server = Named & {
   progress?: number;
   description: string | null;
   tenant_id: string;
+  user_id: string;
+  metadata: Record<string, string>;
   created: string;
   locked: boolean;
   key_name: string | null;
@@ -112,7 +123,7 @@ type Server = Named & {
   "jetbridge:time_limit_seconds"?: number;
   fault?: { message: string; details?: string };
   flavor: { original_name: string; vcpus: number; ram: number; disk: number; extra_specs?: Record<string, string> };
-  addresses: Record<string, { addr: string }[]>;
+  addresses: Record<string, { addr: string; "OS-EXT-IPS:type": string }[]>;
   "OS-EXT-STS:task_state": string | null;
   "OS-EXT-AZ:availability_zone": string;
   "OS-EXT-SRV-ATTR:host"?: string | null;
@@ -120,6 +131,7 @@ type Server = Named & {
 type AllowedActions = {
   actions: string[];
   withheld: Record<string, string>;
+  sentences: Record<string, Sentence | null>;
   lacking_resources: string[];
   can_wait: Record<string, number>;
 };
@@ -130,8 +142,30 @@ type GpuStatus = { state: "ready" | "no_driver" | "unusable" | "unknown"; code: 
 type GpuState = GpuStatus & {
   gpus: (GpuStatus & { product_name: string; guest_address: string | null; driver: string | null })[];
 };
-type GuestState = { gpu_state: GpuState | null; guest_warnings: { code: string; message: string }[] };
-type ServerExtras = Copy & GuestState & { login: LoginOffer | null };
+type Licence = { name: string; vendor_id: string; title: string; url: string };
+type Recipe = { name: string; title: string; description: string; default_with_gpu: boolean; licence: Licence | null };
+type RecipeResult = {
+  name: string;
+  title: string;
+  state: "pending" | "running" | "done" | "skipped" | "failed" | "not_run";
+  message: string;
+};
+type GuestState = {
+  gpu_state: GpuState | null;
+  guest_warnings: { code: string; message: string }[];
+  readiness: { state: string; code: string; message: string };
+  recipes: RecipeResult[];
+};
+type ServerExtras = Copy &
+  GuestState & { sentence: Sentence | null; login: LoginOffer | null; login_name: string | null };
+/** `latest` is the server's latest action, if it left a message. */
+type ServerPage = {
+  server: Server;
+  offers: AllowedActions;
+  waiting: Waiting[];
+  extras?: ServerExtras;
+  latest?: ServerEvent;
+};
 type Waiting = {
   server_id: string;
   server_name: string;
@@ -141,6 +175,7 @@ type Waiting = {
   position: number | null;
   state: string;
   reason: string;
+  sentence: Sentence | null;
   since: string;
   expires_at: string | null;
   expected_start: string | null;
@@ -168,6 +203,8 @@ type ServerEvent = {
   request_id: string;
   start_time: string;
   message: string | null;
+  "jetbridge:failed"?: boolean;
+  "jetbridge:sentence"?: Sentence | null;
 };
 type Verdict = {
   attempt: number;

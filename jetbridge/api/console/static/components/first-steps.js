@@ -57,7 +57,7 @@ function checklist({ admin, devices, flavors, images, keys, server, users, rules
     step(
       keys,
       "Add your SSH key",
-      "A server receives the key when it is launched.",
+      "A server receives the key when it is launched. If you have none, the launch form creates one.",
       button("Add SSH key", () => addKey(refreshAll)),
     ),
     step(server, "Launch a server", "Its page then shows how to connect.", launchButton()),

@@ -1,10 +1,11 @@
 // Fields, forms, filters and dialogs.
 
-import { send } from "../lib/api.js";
+import { ApiError, send } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { remember } from "../lib/route.js";
 import { messageOf, refreshAll } from "./live.js";
-import { button, hint, notice, toast } from "./ui.js";
+import { explained } from "./sentences.js";
+import { button, hint, toast } from "./ui.js";
 
 /** @typedef {(values: Record<string, string>, closed: AbortSignal) => Promise<unknown>} Submit */
 
@@ -59,7 +60,8 @@ export function form(fields, label, submit, { kind = "primary", cancel } = {}) {
     try {
       await submit(valuesOf(element));
     } catch (error) {
-      fill(problem, notice("bad", `${label} failed`, messageOf(error)));
+      const sentence = error instanceof ApiError ? error.sentence : undefined;
+      fill(problem, explained("bad", sentence, `${label} failed`, [messageOf(error)]));
     }
     confirm.ariaDisabled = null;
   });

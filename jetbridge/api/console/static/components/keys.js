@@ -2,8 +2,10 @@
 
 import { COMPUTE, get, send, session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
+import { quoted } from "../lib/format.js";
 import { download } from "../lib/transfer.js";
 import { dialog, field, select, shownFor } from "./forms.js";
+import { randomText } from "./passwords.js";
 import { toast } from "./ui.js";
 
 export const KEYS = `${COMPUTE}/os-keypairs`;
@@ -12,6 +14,20 @@ const GENERATES = { "OpenStack-API-Version": "compute 2.91" };
 
 /** @returns {Promise<{name: string, fingerprint: string, public_key: string}[]>} */
 export const loadKeys = async () => (await get(KEYS)).keypairs.map((/** @type {any} */ each) => each.keypair);
+
+const defaultName = () => session.user.replace(/[^\w-]/g, "-");
+
+/** Has the API generate a key pair, downloads its private key, and returns its name. */
+export async function createKey(name = `${defaultName()}-${randomText(4)}`) {
+  const { keypair } = await send("POST", KEYS, { keypair: { name } }, GENERATES);
+  download(`${name}.key`, new Blob([keypair.private_key]));
+  toast(`Downloaded ${name}.key. A server's page shows how to use it.`);
+  return name;
+}
+
+/** Returns the name of a generated pair's downloaded file, quoted for a shell. @param {{name: string, public_key: string}} key */
+export const keyFile = ({ name, public_key }) =>
+  public_key.trim().endsWith(" Generated-by-Jetbridge") ? quoted(`${name}.key`) : undefined;
 
 /** @param {(name: string) => unknown} added */
 export function addKey(added) {
@@ -25,7 +41,7 @@ export function addKey(added) {
     text.value = (await file.files?.[0]?.slice(0, 16384).text()) ?? "";
   });
   const fields = [
-    field("Key name", h("input", { name: "name", required: true, value: session.user.replace(/[^\w-]/g, "-") })),
+    field("Key name", h("input", { name: "name", required: true, value: defaultName() })),
     field("Source", source),
     shownFor(source, "paste", [
       field("Public key", text, "The line in a file such as ~/.ssh/id_ed25519.pub."),
@@ -36,11 +52,7 @@ export function addKey(added) {
   dialog("Add an SSH key", fields, "Add key", async ({ name, public_key }) => {
     if (public_key?.includes("PRIVATE KEY"))
       throw new Error("This is a private key, so it was not sent. Use the file that ends in .pub.");
-    const { keypair } = await send("POST", KEYS, { keypair: { name, public_key } }, public_key ? {} : GENERATES);
-    if (keypair.private_key) {
-      download(`${name}.key`, new Blob([keypair.private_key]));
-      toast(`Downloaded ${name}.key. Protect it with chmod 600, and give it to ssh with -i.`);
-    }
+    await (public_key ? send("POST", KEYS, { keypair: { name, public_key } }) : createKey(name));
     added(name);
   });
 }

@@ -7,6 +7,9 @@ import { button, link, notice } from "./ui.js";
 /** Reloads every region of the page, after a change. */
 export const refreshAll = () => dispatchEvent(new Event("refresh"));
 
+/** A revision does not cover everything on a page, such as quotas and security groups. */
+const MAX_AGE_MS = 120_000;
+
 /** @param {unknown} error */
 export const messageOf = (error) => (error instanceof Error ? error.message : String(error));
 
@@ -77,4 +80,37 @@ export function live(signal, load, render, interval = () => 10) {
   addEventListener("refresh", refresh, { signal });
   refresh();
   return Object.assign(element, { refresh });
+}
+
+/**
+ * Wraps a page's costly `load`, so that it runs only after the revision has changed or the data has grown old.
+ * The page's `watched` regions are then loaded too.
+ * @template Data
+ * @param {AbortSignal} signal @param {() => Promise<string>} loadRevision @param {() => Promise<Data>} load
+ */
+export function whenChanged(signal, loadRevision, load) {
+  /** @type {{revision: string, expires: number, data: Data} | undefined} */
+  let known;
+  addEventListener("refresh", () => Object.assign(known ?? {}, { expires: 0 }), { signal });
+  return async () => {
+    const revision = await loadRevision();
+    if (known?.revision === revision && Date.now() < known.expires) return known.data;
+    const data = await load();
+    // Other data redraws the page, with new regions.
+    if (JSON.stringify(data) === JSON.stringify(known?.data)) dispatchEvent(new Event("changed"));
+    known = { revision, expires: Date.now() + MAX_AGE_MS, data };
+    return data;
+  };
+}
+
+/**
+ * A `live` region of a page that uses `whenChanged`. It does not poll, unless its data is about to change.
+ * @template Data
+ * @param {AbortSignal} signal @param {() => Promise<Data>} load @param {(data: Data) => Child} render
+ * @param {(data: Data) => boolean} isChanging
+ */
+export function watched(signal, load, render, isChanging = () => false) {
+  const region = live(signal, load, render, (data) => (isChanging(data) ? 1 : 0));
+  addEventListener("changed", region.refresh, { signal });
+  return region;
 }

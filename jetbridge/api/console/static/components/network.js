@@ -34,6 +34,18 @@ export const loadPools = async () => (await get(`${NETWORK}/networks`, { "router
 /** Whether the port enforces security groups, and can have a floating IP. @param {Port} port */
 export const isFiltered = (port) => port["binding:vif_details"].port_filter;
 
+/** Whether a group lets machines other than servers reach TCP port 22. @param {Group} group */
+export const admitsSsh = (group) =>
+  group.security_group_rules.some(
+    (rule) =>
+      rule.direction === "ingress" &&
+      rule.ethertype === "IPv4" &&
+      !rule.remote_group_id &&
+      [null, "tcp", "6"].includes(rule.protocol) &&
+      (rule.port_range_min ?? 22) <= 22 &&
+      (rule.port_range_max ?? 22) >= 22,
+  );
+
 /** @param {string} id @param {string | null} port_id */
 export const associate = (id, port_id) => send("PUT", url(FLOATING_IPS, id), { floatingip: { port_id } });
 

@@ -1,5 +1,6 @@
-// The fields for choosing a password.
+// The fields for choosing a password, and the passwords that the console suggests for guests.
 
+import { session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { field } from "./forms.js";
 
@@ -10,3 +11,30 @@ export function newPassword() {
   for (const each of [first, second]) each.addEventListener("input", compare);
   return [field("New password", first), field("Repeat the password", second)];
 }
+
+/** Each is easy to tell from the others, and none needs the shift key. Their number divides 256. */
+const CHARACTERS = "abcdefghijkmnpqrstuvwxyz23456789";
+
+/** @param {number} length */
+export const randomText = (length) =>
+  Array.from(crypto.getRandomValues(new Uint8Array(length)), (byte) => CHARACTERS[byte % CHARACTERS.length]).join("");
+
+let suggested = "";
+
+/** An input that shows a random password. @param {string} name */
+export function suggestedPassword(name) {
+  suggested = [4, 4, 4].map(randomText).join("-");
+  return h("input", { name, value: suggested, autocomplete: "off", spellcheck: "false" });
+}
+
+/** @param {string} owner */
+const storageKey = (owner) => `jetbridge.password.${session.user_id}.${owner}`;
+
+/** Keeps a suggested password in this tab, for the server's page. One that the user typed is never kept. @param {string} owner @param {string} [password] */
+export function keepPassword(owner, password) {
+  if (password && password === suggested) sessionStorage.setItem(storageKey(owner), password);
+  else sessionStorage.removeItem(storageKey(owner));
+}
+
+/** @param {string} owner */
+export const keptPassword = (owner) => sessionStorage.getItem(storageKey(owner));

@@ -4,6 +4,7 @@ import { can, get, OURS, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { time } from "../lib/format.js";
 import { deleteButton } from "./forms.js";
+import { explained } from "./sentences.js";
 import { notice } from "./ui.js";
 
 /** @returns {Promise<Waiting[]>} */
@@ -50,14 +51,12 @@ export const copyNotice = ({ id, name, copy, progress }, mayCancel) =>
   );
 
 /** @param {Waiting} entry */
-export const waitingNotice = (entry, mayCancel = true) =>
-  notice(
-    "info",
-    `${entry.preempted ? "This server was preempted and waits" : "This server waits"} for devices, at position ${entry.position}`,
-    reasonOf(entry),
-    [
-      entry.expected_start ? ["Expected start: ", time(entry.expected_start), "."] : "Its start time is not known yet.",
-      entry.expires_at && [" It waits until ", time(entry.expires_at), "."],
-    ],
-    mayCancel && cancelButton(entry),
-  );
+export function waitingNotice(entry, mayCancel = true) {
+  const { sentence, preempted, position, expected_start, expires_at } = entry;
+  const title = `${preempted ? "This server was preempted and waits" : "This server waits"} for devices, at position ${position}`;
+  const times = [
+    expected_start ? ["Expected start: ", time(expected_start), "."] : "Its start time is not known yet.",
+    expires_at && [" It waits until ", time(expires_at), "."],
+  ];
+  return explained("info", sentence, title, [reasonOf(entry), times], mayCancel && cancelButton(entry));
+}

@@ -1,6 +1,6 @@
 // The sections of the navigation, and the pages of the Admin section.
 
-import { can, session } from "../lib/api.js";
+import { can, isOperator, session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { href } from "../lib/route.js";
 import { heading } from "./ui.js";
@@ -17,7 +17,7 @@ const adminPages = () =>
 export function sections() {
   const [admin] = adminPages();
   return Object.entries({
-    fleet: can("jetbridge:hosts:list") ? "Fleet" : "Capacity",
+    fleet: isOperator() ? "Fleet" : "Capacity",
     servers: "Servers",
     queue: can("jetbridge:queue:list") && "Queue",
     volumes: session.embedded.volumes && "Volumes",
@@ -26,7 +26,7 @@ export function sections() {
     journeys: can("jetbridge:servers:journey") && "Journeys",
     usage: can("jetbridge:usage") && "Usage",
     admin: admin && "Admin",
-    learn: "Learn",
+    learn: isOperator() && "Learn",
   }).flatMap(([id, label]) => (label ? { id, label, path: id === "admin" ? admin[0] : id } : []));
 }
 

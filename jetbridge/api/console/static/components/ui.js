@@ -17,6 +17,9 @@ export function toast(text) {
 /** @param {Child} label @param {string[]} segments @param {Record<string, unknown>} [query] */
 export const link = (label, segments, query) => h("a", { href: href(segments, query) }, label);
 
+/** @param {Child} label @param {string} page its path in the manual */
+export const manualLink = (label, page) => h("a", { href: `/ui/manual/${page}`, target: "_blank" }, label);
+
 /** @param {Child} label @param {() => unknown} click */
 export const button = (label, click, kind = "") =>
   h("button", { type: "button", class: `button ${kind}`, on: { click } }, label);
@@ -66,7 +69,7 @@ export const stat = (label, value, detail) => h("div", "card stat", hint(label),
 /** The API's messages put commands between backticks. @param {string} text */
 export const withCommands = (text) => text.split(/`([^`]+)`/).map((part, at) => (at % 2 ? mono(part) : part));
 
-/** @param {Tone} tone @param {string} title @param {Child[]} body */
+/** @param {Tone} tone @param {Child} title @param {Child[]} body */
 export const notice = (tone, title, ...body) =>
   h(
     "div",

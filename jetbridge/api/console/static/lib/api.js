@@ -8,11 +8,13 @@ const TOKENS = `${IDENTITY}/auth/tokens`;
 const TOKEN = "jetbridge.token";
 
 export class ApiError extends Error {
-  /** @param {number} status @param {string} message @param {Record<string, string>} details the fault's other fields */
+  /** @param {number} status @param {string} message @param {Record<string, any>} details the fault's other fields */
   constructor(status, message, details = {}) {
     super(message);
     this.details = details;
     this.status = status;
+    /** @type {Sentence | undefined} */
+    this.sentence = details.sentence ?? details["jetbridge:sentence"];
   }
 }
 
@@ -31,6 +33,9 @@ export const session = {
 
 /** Whether the policy grants a rule. This only hides controls: the API checks every request. @param {string} rule */
 export const can = (rule) => session.rules.includes(rule);
+
+/** Whether the user works with hosts and the scheduler. Pages leave out their terms for everyone else. */
+export const isOperator = () => can("jetbridge:hosts:list");
 
 /** @returns {Record<string, string>} */
 export function authorization() {
@@ -110,7 +115,7 @@ export async function signOut() {
   try {
     await request("DELETE", TOKENS, undefined, { "X-Subject-Token": sessionStorage.getItem(TOKEN) ?? "" });
   } finally {
-    sessionStorage.removeItem(TOKEN);
+    sessionStorage.clear();
     location.replace("/ui/");
   }
 }

@@ -50,7 +50,7 @@ export function fill(element, ...children) {
   const focused = controls().find((each) => each === document.activeElement);
   const open = [...element.querySelectorAll("details")].map((each) => each.open);
   element.replaceChildren(...nodes(children));
-  for (const [at, each] of element.querySelectorAll("details").entries()) each.open = open[at] ?? false;
+  for (const [at, each] of element.querySelectorAll("details").entries()) each.open = open[at] ?? each.open;
   // Never fall back to a neighbouring control: it could be a different action.
   if (focused)
     (controls().find((each) => key(each) === key(focused)) ?? element.closest("main"))?.focus({ preventScroll: true });

@@ -41,6 +41,24 @@ export function time(text) {
   );
 }
 
+/** Formats a time within a sentence: 18:00 today, and otherwise 18:00 on 2 Jan. @param {string} text */
+export function clock(text) {
+  const date = parse(text);
+  const hour = date.toLocaleTimeString([], { timeStyle: "short" });
+  const day = date.toLocaleDateString([], { day: "numeric", month: "short" });
+  const isToday = date.toDateString() === new Date().toDateString();
+  return h("time", { datetime: date.toISOString() }, isToday ? hour : `${hour} on ${day}`);
+}
+
+/** Formats a duration for a field of the API, rounded down to its largest unit. @param {number} seconds */
+export function shortDuration(seconds) {
+  const [unit, size] = Object.entries({ d: 86400, h: 3600, m: 60 }).find(([, each]) => seconds >= each) ?? ["s", 1];
+  return `${Math.floor(seconds / size)}${unit}`;
+}
+
+/** Quotes a word for a POSIX shell. @param {string} word */
+export const quoted = (word) => (/^[\w@+:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
+
 /** Turns an identifier such as VERIFY_RESIZE or confirmResize into words. @param {string} name */
 export function words(name) {
   const text = name

@@ -1,6 +1,8 @@
-// The user's SSH keys, password and application credentials.
+// The user's SSH keys, password, e-mail address and application credentials, and how to install the client.
 
+import { clientSteps, loadClient } from "../components/client.js";
 import { credentialsCard } from "../components/credentials.js";
+import { emailCard } from "../components/email.js";
 import { deleteButton, field, form } from "../components/forms.js";
 import { addKey, KEYS, loadKeys } from "../components/keys.js";
 import { live, refreshAll } from "../components/live.js";
@@ -19,6 +21,11 @@ export default function accountPage({ signal }) {
       "columns wide-left",
       card("SSH keys", live(signal, loadKeys, keyTable), add),
       session.embedded.users && card("Password", passwordForm()),
+    ),
+    emailCard(signal),
+    card(
+      "Install the jetbridge command",
+      live(signal, loadClient, clientSteps, () => 0),
     ),
     session.embedded.users && credentialsCard(signal),
   ];

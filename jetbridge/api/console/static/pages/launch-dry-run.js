@@ -1,41 +1,63 @@
-// Asks the scheduler whether the launch form's servers would fit, whenever the choice changes.
+// Asks the scheduler whether the launch form's servers would start, whenever the choice changes.
 
 import { valuesOf } from "../components/forms.js";
 import { live } from "../components/live.js";
+import { detail, explained, happened } from "../components/sentences.js";
 import { notice } from "../components/ui.js";
 import { get, OURS } from "../lib/api.js";
+import { fill } from "../lib/dom.js";
 import { VOLUME } from "./launch-storage.js";
 
-/** @typedef {{fits: boolean, summary: string, placements: {host: string, servers: number}[], findings: Finding[]}} DryRun */
+/**
+ * @typedef {{fits: boolean, summary: string, sentence: Sentence | null, waits: boolean, max_wait_seconds: number,
+ *   placements: {host: string, servers: number}[], findings: Finding[]}} DryRun
+ */
 
 const MAX_HOSTS = 8;
+const DECISIVE = "[name=flavor], [name=image], [name=count], [name=wait]";
 
-/** @param {HTMLFormElement} form @param {AbortSignal} signal */
+/** Also names the form's button after what it will do. @param {HTMLFormElement} form @param {AbortSignal} signal */
 export function dryRun(form, signal) {
   async function load() {
-    const { flavor, image, count } = valuesOf(form);
-    return (await get(`${OURS}/dry-run`, { flavor, image: !image.startsWith(VOLUME) && image, count })).dry_run;
+    const { flavor, image, count, wait } = valuesOf(form);
+    /** @type {{dry_run: DryRun}} */
+    const { dry_run } = await get(`${OURS}/dry-run`, { flavor, image: !image.startsWith(VOLUME) && image, count });
+    const asksToWait = wait ? wait !== "0" : dry_run.waits;
+    return { ...dry_run, willWait: !dry_run.fits && dry_run.max_wait_seconds > 0 && asksToWait };
   }
-  const result = live(signal, load, render, () => 0);
+  /** @param {Awaited<ReturnType<typeof load>>} result */
+  function render(result) {
+    for (const each of form.querySelectorAll("[type=submit]")) fill(each, result.willWait ? "Join queue" : "Launch");
+    return result.fits ? fitNotice(result) : shortageNotice(result, result.willWait);
+  }
+  const result = live(signal, load, render, ({ fits }) => (fits ? 0 : 30));
   form.addEventListener("input", ({ target }) => {
-    if (target instanceof Element && target.matches(":valid:is([name=flavor], [name=image], [name=count])"))
-      result.refresh();
+    if (target instanceof Element && target.matches(`:valid:is(${DECISIVE})`)) result.refresh();
   });
   return result;
 }
 
 /** @param {DryRun} result */
-function render({ fits, summary, placements, findings }) {
+const fixes = ({ summary, findings }) =>
+  findings
+    .filter(({ severity }) => severity !== "info")
+    .map(({ cause, fix }) => [!summary.includes(cause) && `${cause}. `, `Fix: ${fix}.`]);
+
+/** @param {DryRun} result */
+function fitNotice(result) {
+  const { summary, placements } = result;
   const hosts = placements
     .slice(0, MAX_HOSTS)
     .map(({ host, servers }) => (servers > 1 ? `${host} (${servers})` : host));
-  const advice = findings
-    .filter(({ severity }) => severity !== "info")
-    .map(({ cause, fix }) => [!summary.includes(cause) && `${cause}. `, `Fix: ${fix}.`]);
-  return notice(
-    fits ? "good" : "warn",
-    summary,
-    fits && hosts.length > 0 && `On ${hosts.join(", ")}${placements.length > MAX_HOSTS ? " and others" : ""}.`,
-    ...advice,
-  );
+  const others = placements.length > MAX_HOSTS ? " and others" : "";
+  return notice("good", summary, hosts.length > 0 && `On ${hosts.join(", ")}${others}.`, ...fixes(result));
+}
+
+/** @param {DryRun} result @param {boolean} willWait */
+function shortageNotice(result, willWait) {
+  const { sentence, summary } = result;
+  const details = [sentence && summary, ...fixes(result)];
+  if (!willWait) return explained("warn", sentence, summary, details);
+  const title = sentence ? happened(sentence) : "What the server needs is in use.";
+  return notice("info", title, "The server will wait in the queue, and start by itself.", detail([summary]));
 }

@@ -1,30 +1,39 @@
 // The launch form.
 
-import { fitBadge, flavorSummary, loadCapacity, noFlavors } from "../components/flavors.js";
+import { fitBadge, flavorLimits, flavorSummary, loadCapacity, noFlavors } from "../components/flavors.js";
 import { byId, field, form, options, select, shownFor } from "../components/forms.js";
 import { addImageButton, loadImages } from "../components/images.js";
-import { addKey, loadKeys } from "../components/keys.js";
+import { loadKeys } from "../components/keys.js";
 import { live } from "../components/live.js";
 import { chosenGroups, groupBoxes, loadGroups } from "../components/network.js";
-import { button, card, empty, heading, hint, link } from "../components/ui.js";
-import { COMPUTE, CONSOLE, can, get, send, session } from "../lib/api.js";
+import { keepPassword } from "../components/passwords.js";
+import { loadRecipes, recipeFields, recipeProperties } from "../components/recipes.js";
+import { card, empty, heading, hint, link } from "../components/ui.js";
+import { COMPUTE, can, get, isOperator, OURS, send, session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { duration } from "../lib/format.js";
+import { duration, shortDuration } from "../lib/format.js";
 import { href, remember } from "../lib/route.js";
 import { dryRun } from "./launch-dry-run.js";
+import { loginFields, userData } from "./launch-login.js";
 import { bootVolumes, loadStorage, storageCard, storageRequest } from "./launch-storage.js";
+import { serversNamed } from "./servers.js";
 
-/** @returns {Promise<{networks: (Named & {routed: boolean})[]}>} */
-const loadNetworks = () => get(`${CONSOLE}/networks`);
+/** @typedef {{flavors: Capacity[], networks: (Named & {routed: boolean})[], defaults: Record<string, string | null>}} LaunchOptions */
+
+/** An admin can also choose the private flavors of other projects. @returns {Promise<LaunchOptions>} */
+async function loadOptions() {
+  const [offered, all] = await Promise.all([get(`${OURS}/launch-options`), isOperator() && loadCapacity()]);
+  return { ...offered, flavors: all || offered.flavors };
+}
 
 /** The API leaves a hint that is no duration to filter plug-ins, so the form must catch a typo. */
 const WAIT = "0|([0-9]{1,4} ?[wdhms] ?)+";
 
 const load = () =>
   Promise.all([
-    loadCapacity(),
+    loadOptions(),
     loadImages(),
-    loadNetworks(),
+    loadRecipes(),
     loadKeys(),
     loadStorage(),
     session.embedded.routed ? loadGroups() : [],
@@ -44,7 +53,7 @@ export default function launchPage(visit) {
 }
 
 /** @param {Visit} visit @param {Awaited<ReturnType<typeof load>>} choices */
-function launchForm({ query, signal }, [flavors, images, { networks }, keys, storage, groups]) {
+function launchForm({ query, signal }, [{ flavors, networks, defaults }, images, recipes, keys, storage, groups]) {
   if (!flavors.length) return card("Flavor", noFlavors());
   if (!images.length)
     return card(
@@ -52,7 +61,10 @@ function launchForm({ query, signal }, [flavors, images, { networks }, keys, sto
       empty("No images yet", "A server starts from a cloud image, such as Debian's.", addImageButton("primary")),
     );
   const chosen =
-    flavors.find((each) => each.id === query.get("flavor")) ?? flavors.find((each) => each.fits) ?? flavors[0];
+    flavors.find((each) => [each.id, each.name].includes(query.get("flavor") ?? "")) ??
+    flavors.find((each) => each.id === defaults.flavor) ??
+    flavors.find((each) => each.fits) ??
+    flavors[0];
   /** @param {Capacity} flavor */
   const choice = (flavor) =>
     h(
@@ -64,53 +76,61 @@ function launchForm({ query, signal }, [flavors, images, { networks }, keys, sto
         value: flavor.id,
         checked: flavor === chosen,
         on: {
-          change() {
+          // This runs before the form's listener, whose dry run reads the wait.
+          input() {
             remember({ flavor: flavor.id });
-            showWait(flavor);
+            adaptTo(flavor);
           },
         },
       }),
-      h("div", "", h("strong", "", flavor.name), hint(flavorSummary(flavor))),
+      h("div", "", h("strong", "", flavor.name), hint(flavorSummary(flavor)), hint(flavorLimits(flavor))),
       fitBadge(flavor),
     );
   const wait = h("input", {
     name: "wait",
-    placeholder: "2h",
     pattern: WAIT,
     title: "A duration such as 90m, 2h or 1d12h",
     autocomplete: "off",
   });
   const waitHelp = h("span", "");
+  const software = recipeFields(recipes);
+  let isWaitEdited = false;
+  wait.addEventListener("input", () => {
+    isWaitEdited = true;
+  });
   /** @param {Capacity} flavor */
-  function showWait({ waits, max_wait_seconds }) {
-    const unasked = waits ? "it waits that long" : "a launch fails while they are busy";
+  function adaptTo({ waits, max_wait_seconds, gpus, gpu_vendors }) {
     wait.disabled = !max_wait_seconds;
+    if (!isWaitEdited) wait.value = max_wait_seconds && !waits ? shortDuration(max_wait_seconds) : "";
+    wait.placeholder = waits ? shortDuration(max_wait_seconds) : "0";
     waitHelp.textContent = max_wait_seconds
-      ? `Up to ${duration(max_wait_seconds)}. If you leave it empty, ${unasked}.`
+      ? `If nothing is free, the server waits this long for its turn: up to ${duration(max_wait_seconds)}, or 0 to fail at once.`
       : "An administrator has forbidden waiting for this flavor.";
+    software.forFlavor(Object.keys(gpus).length > 0, gpu_vendors.length ? gpu_vendors : undefined);
   }
-  showWait(chosen);
+  adaptTo(chosen);
   const verdict = h("div", { role: "status" });
-  const key = select("key", [...keys.map(({ name }) => [name, name]), ["", "No SSH key"]]);
-  const newKey = () =>
-    addKey((name) => {
-      key.prepend(...options([[name, name]]));
-      key.value = name;
-    });
+  const login = loginFields(keys);
+  const image = query.get("image") ?? defaults.image ?? images.find((each) => !each.iso)?.id;
   const routed = networks.find((each) => each.routed);
-  const network = h("select", { name: "network" }, options([...byId(networks), ["", "No network"]], routed?.id));
+  const network = h("select", { name: "network" }, options([...byId(networks), ["", "No network"]], defaults.network));
   const settings = [
     h(
       "div",
       "columns wide-left",
-      field("Name", h("input", { name: "name", required: true, maxlength: 255, autocomplete: "off" })),
+      field(
+        "Name",
+        h("input", { name: "name", required: true, maxlength: 255, autocomplete: "off", value: query.get("name") }),
+      ),
       field(
         "Number of servers",
         h("input", { name: "count", type: "number", min: 1, max: 1000, value: 1, required: true }),
       ),
     ),
-    field("Image", select("image", [...byId(images), ...bootVolumes(storage.volumes)], query.get("image"))),
-    h("div", "columns", field("Network", network), field("SSH key", key, button("Add SSH key", newKey, "plain"))),
+    field("Image", select("image", [...byId(images), ...bootVolumes(storage.volumes)], image)),
+    software,
+    login.fields,
+    field("Network", network),
     routed &&
       groups.length > 1 &&
       shownFor(network, routed.id, [
@@ -118,11 +138,6 @@ function launchForm({ query, signal }, [flavors, images, { networks }, keys, sto
         groupBoxes(groups, (group) => group.name === "default"),
       ]),
     field("Wait for busy GPUs (optional)", wait, waitHelp),
-    field(
-      "Console password (optional)",
-      h("input", { name: "password", type: "password", autocomplete: "new-password" }),
-      "For the image's default account, on the console only. It is stored as user data, which admins can read.",
-    ),
     field(
       "User data (optional)",
       h("textarea", { name: "user_data", rows: 4, placeholder: "#cloud-config", spellcheck: "false" }),
@@ -140,39 +155,35 @@ function launchForm({ query, signal }, [flavors, images, { networks }, keys, sto
     ),
     card("Server", h("div", "stack", settings, verdict)),
   );
-  const element = form(fields, "Launch", launch, {
+  const element = form(fields, "Launch", (values) => launch(values, login.keyName), {
     cancel: h("a", { class: "button", href: href(["servers"]) }, "Cancel"),
   });
   if (can("jetbridge:servers:explain")) verdict.append(dryRun(element, signal));
   return element;
 }
 
-/** @param {string} text @param {string} password */
-function userData(text, password) {
-  if (text && password)
-    throw new Error("Give a console password or user data, not both. Cloud-config has the key password for this.");
-  const config = password && `#cloud-config\n${JSON.stringify({ password, chpasswd: { expire: false } })}\n`;
-  const bytes = Array.from(new TextEncoder().encode(config || text), (byte) => String.fromCharCode(byte));
-  return btoa(bytes.join("")) || undefined;
-}
-
-/** @param {Record<string, string>} values */
-async function launch(values) {
-  const { name, flavor, network, key, count, password, user_data, wait } = values;
+/** @param {Record<string, string>} values @param {() => Promise<string | undefined>} keyName */
+async function launch(values, keyName) {
+  const { flavor, network, count, password, user_data, wait } = values;
+  const name = values.name.trim();
+  if (Number(count) === 1 && (await serversNamed(name)).length)
+    throw new Error(`The project already has a server named ${name}. Choose another name, or delete that server.`);
   const { disks, hints } = storageRequest(values);
   const { server } = await send("POST", `${COMPUTE}/servers`, {
     server: {
-      name: name.trim(),
+      name,
       flavorRef: flavor,
       ...disks,
       networks: network ? [{ uuid: network }] : "none",
       security_groups: chosenGroups(values).map((id) => ({ name: id })),
       min_count: Number(count),
-      key_name: key || undefined,
+      metadata: recipeProperties(values),
       user_data: userData(user_data, password),
+      key_name: await keyName(),
     },
     "os:scheduler_hints": { ...hints, wait: wait?.trim() || undefined },
   });
+  keepPassword(server.id, password);
   if (Number(count) > 1) location.assign(href(["servers"]));
   else
     location.assign(

@@ -2,6 +2,7 @@
 
 import { live } from "../components/live.js";
 import { cancelButton, loadQueue, reasonOf } from "../components/queue.js";
+import { detail, happened } from "../components/sentences.js";
 import { actions, badge, card, empty, heading, hint, link, table } from "../components/ui.js";
 import { session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
@@ -15,7 +16,7 @@ export default function queuePage({ signal }) {
     card(
       "Queue",
       live(signal, loadQueue, queueTable, () => 5),
-      hint("Projects with fewer recent device-hours go first"),
+      hint("Projects with less recent GPU time go first"),
     ),
     reservationsCard(signal),
   ];
@@ -26,7 +27,7 @@ function queueTable(queue) {
   if (!queue.length)
     return empty(
       "No request is waiting",
-      "A launch, start or unshelve can ask to wait for busy GPUs. Members see only their own project's requests.",
+      "A launch or a start can wait for busy GPUs. Members see only their own project's requests.",
     );
   const rows = queue.map((entry) => [
     entry.position ?? badge("Starting", "good"),
@@ -35,7 +36,7 @@ function queueTable(queue) {
       hint(session.projects[entry.project_id] ?? entry.project_id),
     ],
     [`${words(entry.action)} ${entry.flavor}`, entry.preempted && hint("Preempted"), hint("Since ", time(entry.since))],
-    reasonOf(entry),
+    entry.sentence ? [happened(entry.sentence), detail([reasonOf(entry)])] : reasonOf(entry),
     [
       entry.expected_start ? time(entry.expected_start) : "Not known",
       entry.expires_at && hint("Waits until ", time(entry.expires_at)),

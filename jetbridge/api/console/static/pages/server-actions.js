@@ -1,17 +1,19 @@
 // The operations on a server. The API lists the ones that are allowed; this file has their dialogs.
 
-import { flavorSummary, loadCapacity, releasesOnStop } from "../components/flavors.js";
+import { flavorLimits, flavorSummary, loadCapacity, releasesOnStop } from "../components/flavors.js";
 import { byId, checkbox, dialog, field, number, options } from "../components/forms.js";
 import { loadImages } from "../components/images.js";
+import { loadKeys } from "../components/keys.js";
 import { messageOf, refreshAll } from "../components/live.js";
-import { newPassword } from "../components/passwords.js";
-import { button, notice, toast } from "../components/ui.js";
-import { COMPUTE, get, OURS, send, url } from "../lib/api.js";
+import { keepPassword, newPassword } from "../components/passwords.js";
+import { button, hint, toast } from "../components/ui.js";
+import { COMPUTE, can, get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { duration } from "../lib/format.js";
+import { duration, shortDuration } from "../lib/format.js";
 import { href } from "../lib/route.js";
 import { exportFields, exportServer } from "./server-backup.js";
-import { given, keyFields, rescueFields } from "./server-repair.js";
+import { given, keyFields, rescueFields, rescueOf } from "./server-repair.js";
+import { serversNamed } from "./servers.js";
 
 /**
  * @typedef {object} Action
@@ -20,6 +22,7 @@ import { given, keyFields, rescueFields } from "./server-repair.js";
  * @property {(server: Server, values: Record<string, string>, closed: AbortSignal) => Promise<unknown>} run
  * @property {(server: Server) => Promise<Child>} [fields]
  * @property {boolean} [prominent] has its own button outside the menu
+ * @property {boolean} [common] comes first in the menu
  * @property {boolean} [destroys]
  */
 
@@ -35,6 +38,17 @@ const thenLeave =
   (...all) =>
     run(...all).then(() => location.assign(href(["servers"])));
 
+/** @param {Server} server @param {unknown} _ @param {AbortSignal} closed */
+async function recreate({ id, name, flavor, image }, _, closed) {
+  await send("DELETE", url(COMPUTE, "servers", id));
+  // The launch form refuses a name that is still in use.
+  while ((await serversNamed(name)).some((each) => each.id === id)) {
+    await new Promise((resolve) => setTimeout(resolve, 500));
+    closed.throwIfAborted();
+  }
+  location.assign(href(["launch"], { name, flavor: flavor.original_name, image: image.id }));
+}
+
 /** @param {Server} server */
 async function flavorField(server) {
   const others = (await loadCapacity()).filter((each) => each.name !== server.flavor.original_name);
@@ -43,7 +57,12 @@ async function flavorField(server) {
     h(
       "select",
       { name: "flavorRef", required: true },
-      options(others.map((each) => [each.id, `${each.name} (${flavorSummary(each)})`])),
+      options(
+        others.map((each) => [
+          each.id,
+          `${each.name} (${[flavorSummary(each), flavorLimits(each)].filter(Boolean).join(" · ")})`,
+        ]),
+      ),
     ),
   );
 }
@@ -55,14 +74,14 @@ const ACTIONS = {
     prominent: true,
     effect: (server) =>
       server["jetbridge:footprint"]
-        ? "The server claims GPUs and boots. If its host has none free, it moves to another host with its disks. If all are busy, it waits or is refused, as its flavor says."
+        ? "The server gets GPUs and boots. If its host has none free, it moves to another host with its disks."
         : "The guest boots with the devices it holds.",
     run: (server, { stay }, closed) => post(stay ? "jetbridge:startOnHost" : "os-start")(server, {}, closed),
     fields: async (server) => server["jetbridge:footprint"] === "disks_only" && checkbox("stay", "Stay on its host"),
   },
   "start-without-gpus": {
     label: "Start without GPUs",
-    prominent: true,
+    common: true,
     effect: "The guest boots with its CPUs and memory only, for example to copy results.",
     run: post("jetbridge:startWithoutGpus"),
   },
@@ -84,6 +103,7 @@ const ACTIONS = {
   },
   reboot: {
     label: "Reboot",
+    common: true,
     effect: "The guest is asked to restart.",
     run: post("reboot", { type: "SOFT" }),
   },
@@ -105,6 +125,7 @@ const ACTIONS = {
   },
   snapshot: {
     label: "Snapshot",
+    common: true,
     effect: "The root disk is saved as a new image. The ephemeral disk and the TPM are not included.",
     run: post("createImage"),
     fields: async (server) =>
@@ -112,6 +133,7 @@ const ACTIONS = {
   },
   export: {
     label: "Export",
+    common: true,
     effect: "The server's disks, UEFI variables and TPM are saved from one point in time, as a file on your computer.",
     run: exportServer,
     fields: exportFields,
@@ -129,12 +151,14 @@ const ACTIONS = {
   },
   "change-flavor": {
     label: "Change flavor",
-    effect: "No disk is copied. The next start claims the new flavor's devices. A disk that grows cannot shrink again.",
+    common: true,
+    effect: "No disk is copied. The next start gets the new flavor's devices. A disk that grows cannot shrink again.",
     run: post("jetbridge:changeFlavor"),
     fields: flavorField,
   },
   "grow-disk": {
     label: "Grow disk",
+    common: true,
     effect: "The root disk grows at once and cannot shrink again. cloud-init grows its file system at the next boot.",
     run: (server, { size }) => send("PUT", url(OURS, "servers", server.id, "root-disk"), { size_gb: Number(size) }),
     fields: async (server) => {
@@ -195,7 +219,8 @@ const ACTIONS = {
     label: "Rescue",
     effect: (server) =>
       `The guest shuts down. A fresh system boots with the server's disks attached, so that you can repair them.${server["jetbridge:footprint"] ? " It gets no GPUs." : ""}`,
-    run: (server, values, closed) => post("rescue")(server, given(values), closed),
+    run: (server, values, closed) =>
+      post("rescue")(server, given(values), closed).then(() => keepPassword(rescueOf(server), values.adminPass)),
     fields: rescueFields,
   },
   unrescue: {
@@ -206,11 +231,12 @@ const ACTIONS = {
   },
   rekey: {
     label: "New SSH key",
+    common: true,
     effect: "The guest applies the key at the server's next start or reboot. Its first-boot script does not run again.",
     run: (server, { replace, ...key }, closed) =>
       post("jetbridge:rekey", { ...given(key), replace: Boolean(replace) })(server, {}, closed),
     fields: async () => [
-      await keyFields([]),
+      keyFields(await loadKeys()),
       checkbox("replace", "Remove the keys that the guest got from Jetbridge before"),
     ],
   },
@@ -258,10 +284,23 @@ const ACTIONS = {
   },
   delete: {
     label: "Delete",
+    common: true,
     destroys: true,
     effect:
       "The server and its disk are deleted permanently. Its devices become free. Its volumes stay, unless marked otherwise.",
     run: thenLeave((server) => send("DELETE", url(COMPUTE, "servers", server.id))),
+  },
+  recreate: {
+    label: "Delete and launch again",
+    destroys: true,
+    effect: "This server is deleted permanently. The launch form then opens with its name, flavor and image.",
+    run: recreate,
+  },
+  unlock: {
+    label: "Unlock",
+    prominent: true,
+    effect: "The project's members can then change and delete the server again.",
+    run: post("unlock"),
   },
   "force-delete": {
     label: "Force delete",
@@ -281,7 +320,7 @@ const WAITING = {
 /** The variant of an action that asks to wait. @param {[string, number]} entry its name and its longest wait @returns {Action} */
 function waitingAction([action, longest]) {
   const { label, name, fixed, prominent } = WAITING[action];
-  const value = longest >= 86400 ? "1d" : longest >= 60 ? `${Math.floor(longest / 60)}m` : `${longest}s`;
+  const value = shortDuration(longest);
   return {
     label,
     prominent,
@@ -313,23 +352,37 @@ async function ask(server, { label, effect, fields, run, destroys }) {
   }
 }
 
-/** Says why a start or an unshelve is not offered, if only a quota or busy devices are in its way. @param {AllowedActions} allowed */
-export const shortageNotice = ({ withheld, lacking_resources }) =>
-  ["start", "unshelve"]
-    .filter((name) => lacking_resources.includes(name))
-    .map((name) => notice("info", `This server cannot ${name} now`, withheld[name]));
+/** The action that follows a sentence's advice, by its remedy. It gets a button of its own. @type {Record<string, string>} */
+const REMEDIES = {
+  reboot: "hard-reboot",
+  delete: "delete",
+  recreate: "recreate",
+  other_flavor: "change-flavor",
+};
 
-/** @param {Server} server @param {AllowedActions} allowed */
-export function actionBar(server, { actions, can_wait }) {
-  const offered = [...Object.entries(can_wait).map(waitingAction), ...actions.flatMap((name) => ACTIONS[name] ?? [])];
+/** @param {Server} server @param {AllowedActions} allowed @param {string | null} [remedy] */
+export function actionBar(server, { actions, can_wait }, remedy) {
+  const names = [...actions];
+  if (remedy === "recreate" && actions.includes("delete")) names.push("recreate");
+  if (server.locked && can("os_compute_api:os-lock-server:unlock")) names.push("unlock");
+  const offered = [...Object.entries(can_wait).map(waitingAction), ...names.flatMap((name) => ACTIONS[name] ?? [])];
+  const advised = ACTIONS[REMEDIES[remedy ?? ""] ?? (actions.includes("start") ? "" : "start-without-gpus")];
+  const isProminent = (/** @type {Action} */ action) => action.prominent || action === advised;
   const control = (/** @type {Action} */ action) =>
     button(action.label, () => ask(server, action), action.destroys ? "danger" : "");
-  const others = offered.filter((action) => !action.prominent);
-  const menu = h("div", { class: "menu", id: "server-actions", popover: true }, others.map(control));
+  const others = offered.filter((action) => !isProminent(action));
+  const [common, advanced] = [others.filter((each) => each.common), others.filter((each) => !each.common)];
+  const menu = h(
+    "div",
+    { class: "menu", id: "server-actions", popover: true },
+    common.map(control),
+    common.length > 0 && advanced.length > 0 && hint("Advanced"),
+    advanced.map(control),
+  );
   const opener = h("button", { type: "button", class: "button", popovertarget: menu.id }, "More actions");
   menu.addEventListener("beforetoggle", () => {
     const { bottom, right } = opener.getBoundingClientRect();
-    Object.assign(menu.style, { top: `${bottom + scrollY + 6}px`, left: `max(0.5rem, ${right}px - 12rem)` });
+    Object.assign(menu.style, { top: `${bottom + scrollY + 6}px`, left: `max(0.5rem, min(${right}px, 100%) - 12rem)` });
   });
-  return [offered.filter((action) => action.prominent).map(control), others.length > 0 && [opener, menu]];
+  return [offered.filter(isProminent).map(control), others.length > 0 && [opener, menu]];
 }

@@ -1,9 +1,18 @@
-// How to reach a running guest.
+// How to reach a running guest. Each command works as pasted.
 
-import { card, code, hint, mono, notice } from "../components/ui.js";
+import { clientSteps, loadClient, step } from "../components/client.js";
+import { keyFile, loadKeys } from "../components/keys.js";
+import { watched } from "../components/live.js";
+import { admitsSsh, loadGroups, loadPorts } from "../components/network.js";
+import { keptPassword } from "../components/passwords.js";
+import { badge, card, hint, link, manualLink, mono, notice } from "../components/ui.js";
 import { can, session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { href } from "../lib/route.js";
+import { serversNamed } from "./servers.js";
+
+/** @param {string} summary @param {Child[]} body */
+const folded = (summary, ...body) => h("details", "folded", h("summary", "", summary), h("div", "stack", body));
 
 /** @param {Server} server */
 export const consoleButton = (server) =>
@@ -11,42 +20,124 @@ export const consoleButton = (server) =>
   can("os_compute_api:os-remote-consoles") &&
   h("a", { class: "button", href: href(["servers", server.id, "console"]) }, "Console");
 
-/** @param {Server} server */
-export function connectCard(server) {
-  if (!["ACTIVE", "RESCUE"].includes(server.status) || !Object.keys(server.addresses).length) return null;
-  // The user pastes these lines into a shell, and a colleague may have chosen the name.
-  const name = /^\w[\w.-]*$/.test(server.name) ? server.name : server.id;
-  /** @param {Child} purpose @param {string} command */
-  const step = (purpose, command) => h("div", "field", hint(purpose), code(command));
-  if (!session.embedded.networks) {
-    const [first] = Object.values(server.addresses).flat();
-    return (
-      first && card("Connect", step("From a machine that reaches the server's network:", `ssh USER@${first.addr}`))
-    );
+/** @param {Server} server @param {AbortSignal} signal @param {ServerExtras} [extras] */
+export function connectCard(server, signal, extras) {
+  if (!["ACTIVE", "RESCUE"].includes(server.status)) return null;
+  const addresses = Object.values(server.addresses).flat();
+  const floating = addresses.find((each) => each["OS-EXT-IPS:type"] === "floating");
+  const login = extras?.login_name;
+  /** @returns {Promise<[ClientSetup, string, string | undefined, boolean]>} */
+  const load = () => Promise.all([loadClient(), safeName(server), ownKeyFile(server), !floating || isSshOpen(server)]);
+  /** @param {Awaited<ReturnType<typeof load>>} data */
+  function render([client, name, file, isOpen]) {
+    const tunnels = session.embedded.networks;
+    const direct = floating ?? (tunnels ? undefined : addresses[0]);
+    const target = { name, login, identity: file ? ` -i ~/.ssh/${file}` : "" };
+    return [
+      keyNotice(server),
+      tunnels && folded("First time on this computer? Install the jetbridge command", clientSteps(client)),
+      file && keyStep(file),
+      tunnels &&
+        throughApi(
+          target,
+          extras?.recipes.some((each) => each.name === "jupyter"),
+        ),
+      direct && directly(target, direct.addr, isOpen),
+      !login && hint("The image does not name its account. Put it before the server, as in ", mono(`admin@${name}`)),
+      tunnels && otherPrograms(target),
+    ];
   }
+  const hasNetwork = Object.keys(server.addresses).length > 0;
+  const body = [
+    hasNetwork ? watched(signal, load, render) : hint("This server is on no network, so only Console reaches it."),
+    server.status === "ACTIVE" && inBrowser(server, login),
+  ];
+  const ready = extras?.readiness.state === "ready" && badge("Ready", "good");
   return card(
     "Connect",
-    h(
-      "div",
-      "stack",
-      !server.key_name &&
-        server.status === "ACTIVE" &&
-        notice("warn", "This server has no SSH key", "Add one with New SSH key, under More actions."),
-      step(
-        ["Log in. USER is the image's account, such as ", mono("debian"), " or ", mono("ubuntu"), "."],
-        `jetbridge ssh USER@${name}`,
-      ),
-      step("Reach a port of the guest, such as Jupyter's, at localhost.", `jetbridge forward ${name} 8888`),
-      step(
-        ["For scp, rsync and editors, run this once. The guest is then ", mono(`${name}.jetbridge`), "."],
-        "jetbridge ssh --config >> ~/.ssh/config",
-      ),
-      session.embedded.users &&
-        hint(
-          "On your own computer, first run ",
-          mono(`jetbridge login 'INVITATION' --user ${session.user}`),
-          " with your invitation's link.",
-        ),
-    ),
+    h("div", "stack", body),
+    h("div", "row", ready, manualLink("Manual", "how-to/reach-a-guest.md")),
+  );
+}
+
+/** Returns the server's name, or its ID if the name is ambiguous or needs quoting. @param {Server} server */
+async function safeName({ id, name, tenant_id }) {
+  if (!/^\w[\w.-]*$/.test(name) || tenant_id !== session.project_id) return id;
+  const servers = await serversNamed(name, can("os_compute_api:servers:index:get_all_tenants"));
+  return servers.length === 1 ? name : id;
+}
+
+/** @param {Server} server */
+async function ownKeyFile({ key_name, user_id }) {
+  const key = key_name && user_id === session.user_id && (await loadKeys()).find(({ name }) => name === key_name);
+  return key ? keyFile(key) : undefined;
+}
+
+/** An external Neutron's rules are not known. @param {Server} server */
+async function isSshOpen({ id, tenant_id }) {
+  if (!session.embedded.routed) return true;
+  const [ports, groups] = await Promise.all([loadPorts({ device_id: id }), loadGroups(tenant_id)]);
+  return groups.some((group) => admitsSsh(group) && ports.some((port) => port.security_groups.includes(group.id)));
+}
+
+/** @param {Server} server */
+function keyNotice({ key_name, status, user_id }) {
+  const remedy = "with New SSH key, under More actions.";
+  if (status !== "ACTIVE") return undefined;
+  if (!key_name) return notice("warn", "This server has no SSH key", `Add one ${remedy}`);
+  return user_id !== session.user_id && hint(`Another user launched this server. You can add your key ${remedy}`);
+}
+
+/** `jetbridge ssh` finds a key in ~/.ssh by its public half. @param {string} file */
+const keyStep = (file) =>
+  step(
+    "Your browser downloaded this server's key. Put it in its place once:",
+    `mkdir -p -m 700 ~/.ssh; mv -n ~/Downloads/${file} ~/.ssh/`,
+    `chmod 600 ~/.ssh/${file}; ssh-keygen -yf ~/.ssh/${file} > ~/.ssh/${file}.pub`,
+  );
+
+/** @typedef {{name: string, login?: string | null, identity: string}} Target `identity` is ssh's option for the key */
+
+/** @param {Target} target @param {boolean} [hasJupyter] */
+function throughApi({ name, login }, hasJupyter) {
+  return [
+    step(["Open a shell", login && [" as ", mono(login)], ":"], `jetbridge ssh ${name}`),
+    hasJupyter && step("Open JupyterLab in your browser:", `jetbridge jupyter ${name}`),
+  ];
+}
+
+/** @param {Target} target @param {string} address @param {boolean} isOpen */
+function directly({ login, identity }, address, isOpen) {
+  if (!isOpen)
+    return hint("To log in at ", mono(address), ", first ", link("allow incoming TCP port 22", ["network"]), ".");
+  return step("From a machine that reaches its address:", `ssh${identity} ${login ? `${login}@` : ""}${address}`);
+}
+
+/** @param {Target} target */
+function otherPrograms({ name, login, identity }) {
+  const host = `${login ? `${login}@` : ""}${name}.jetbridge`;
+  return folded(
+    "Copy files, use an editor or reach a port",
+    step("Run this once for scp, rsync and editors:", "jetbridge ssh --config >> ~/.ssh/config"),
+    step("They then reach the guest under this name:", `sftp${identity} ${host}`),
+    step("Reach the guest's port 8000 at localhost:8000:", `jetbridge ssh ${name} -- -NL 8000:localhost:8000`),
+  );
+}
+
+/** @param {Server} server @param {string | null} [login] */
+function inBrowser(server, login) {
+  const password = keptPassword(server.id);
+  return (
+    password &&
+    step(
+      [
+        "Or select ",
+        link("Console", ["servers", server.id, "console"]),
+        ", and log in as ",
+        login ? mono(login) : "the image's account",
+        " with this password. Note it down: only this tab remembers it.",
+      ],
+      password,
+    )
   );
 }

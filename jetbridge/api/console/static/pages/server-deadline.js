@@ -2,12 +2,13 @@
 
 import { releasesOnStop } from "../components/flavors.js";
 import { changeButton, dialog, field } from "../components/forms.js";
-import { live, refreshAll } from "../components/live.js";
+import { refreshAll, watched } from "../components/live.js";
 import { button, notice } from "../components/ui.js";
 import { can, get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { time } from "../lib/format.js";
 
+const EXTEND = "jetbridge:servers:extend";
 const OWN_LIMIT = "jetbridge:time_limit_seconds";
 
 /** @param {Server} server */
@@ -28,8 +29,8 @@ export const limitButton = (server) =>
 /** @param {Server} server @param {AbortSignal} signal */
 export function deadlineNotice(server, signal) {
   const path = url(OURS, "servers", server.id, "deadline");
-  /** @param {{deadline: string | null, latest: string | null}} limit */
-  function render({ deadline, latest }) {
+  /** @param {{deadline: string | null, latest: string | null, reservation_end: string | null}} limit */
+  function render({ deadline, latest, reservation_end }) {
     function extend() {
       const input = field("Extend by", h("input", { name: "extend", value: "1h", required: true }), [
         "For example 30m, 8h or 2d.",
@@ -37,6 +38,13 @@ export function deadlineNotice(server, signal) {
       ]);
       dialog(`Extend: ${server.name}`, input, "Extend", (values) => send("POST", path, values).then(refreshAll));
     }
+    const mayExtend = can(EXTEND) && (latest !== deadline || can(`${EXTEND}:beyond_max`));
+    if (reservation_end && !(deadline && deadline < reservation_end))
+      return notice("info", "This server runs in a reservation", [
+        "It will be stopped on ",
+        time(reservation_end),
+        ", when that ends. Its disk is kept.",
+      ]);
     return (
       deadline &&
       notice(
@@ -45,19 +53,11 @@ export function deadlineNotice(server, signal) {
         [
           `It will be ${releasesOnStop(server) || server[OWN_LIMIT] ? "stopped" : "shelved"} on `,
           time(deadline),
-          ". Its devices are then released and its disk is kept.",
+          ". Its GPUs then become free for others, and its disk is kept.",
         ],
-        can("jetbridge:servers:extend") && button("Extend", extend),
+        mayExtend && button("Extend", extend),
       )
     );
   }
-  return (
-    (server.flavor.extra_specs?.["jetbridge:time_limit"] || server[OWN_LIMIT]) &&
-    live(
-      signal,
-      () => get(path),
-      render,
-      () => 60,
-    )
-  );
+  return can("jetbridge:servers:show") && watched(signal, () => get(path), render);
 }

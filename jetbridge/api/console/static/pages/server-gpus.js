@@ -14,8 +14,11 @@ const STATES = {
 
 /** @param {GuestState} [guest] */
 export function guestNotices(guest) {
+  // While a driver is being installed, or after that has failed, the notice about readiness says more.
+  const isExplained =
+    guest?.gpu_state?.state === "no_driver" && ["starting", "installing", "failed"].includes(guest.readiness.state);
   return [
-    guest?.gpu_state && faultNotice(guest.gpu_state),
+    guest?.gpu_state && !isExplained && faultNotice(guest.gpu_state),
     guest?.guest_warnings.map(({ message }) => notice("warn", "Warning about this guest", message)),
   ];
 }
@@ -53,6 +56,7 @@ export function guestBadges(server, guest) {
   const [gpuState, warnings] = [guest?.gpu_state, guest?.guest_warnings.length];
   const badges = [
     gpuState && gpuState.code !== "not-running" && badge(...STATES[gpuState.state]),
+    guest?.recipes.some((each) => each.state === "failed") && badge("Setup failed", "bad"),
     warnings ? badge(counted(warnings, "warning"), "warn") : undefined,
   ];
   return badges.map((each) => each && [" ", link(each, ["servers", server.id])]);

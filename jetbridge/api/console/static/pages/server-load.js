@@ -1,7 +1,7 @@
 // A server's load over the last days, and its idle warning.
 
 import { dialog, field } from "../components/forms.js";
-import { live, refreshAll } from "../components/live.js";
+import { live, refreshAll, watched } from "../components/live.js";
 import { button, card, empty, hint, notice, tabs } from "../components/ui.js";
 import { can, get, OURS, send, url } from "../lib/api.js";
 import { h, svg } from "../lib/dom.js";
@@ -166,5 +166,5 @@ export function idleNotice(server, signal) {
     );
   }
   const load = async () => (await get(path, { period: "1m" })).idle;
-  return server.flavor.extra_specs?.["jetbridge:idle_limit"] && live(signal, load, render, () => 60);
+  return server.flavor.extra_specs?.["jetbridge:idle_limit"] && watched(signal, load, render);
 }

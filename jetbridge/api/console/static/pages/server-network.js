@@ -1,7 +1,7 @@
 // Who can reach a server: the security groups and the floating IP of each of its ports.
 
 import { changeButton, field, select } from "../components/forms.js";
-import { live } from "../components/live.js";
+import { watched } from "../components/live.js";
 import {
   associate,
   chosenGroups,
@@ -80,5 +80,5 @@ export function accessCard(server, signal) {
       card("Network access", table(["Port", "Security groups", ""], rows), link("Rules", ["network"]))
     );
   }
-  return session.embedded.routed && can("get_port") && can("get_security_group") && live(signal, load, render);
+  return session.embedded.routed && can("get_port") && can("get_security_group") && watched(signal, load, render);
 }

@@ -3,7 +3,9 @@
 import { byId, field, select, shownFor } from "../components/forms.js";
 import { loadImages } from "../components/images.js";
 import { loadKeys } from "../components/keys.js";
+import { keptPassword, suggestedPassword } from "../components/passwords.js";
 import { mono, notice } from "../components/ui.js";
+import { session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 
 /** No key pair can have this name. */
@@ -16,37 +18,47 @@ export function given(values) {
   return Object.fromEntries(Object.entries(values).filter(([, value]) => value && value !== PASTED));
 }
 
-/** @param {string[][]} first the choices before the user's key pairs */
-export async function keyFields(first) {
-  const pairs = (await loadKeys()).map(({ name }) => [name, name]);
-  const key = select("key_name", [...first, ...pairs, [PASTED, "Paste a public key"]]);
+/** @param {{name: string}[]} keys @param {string[][]} first the choices before these key pairs @param {string} [selected] */
+export function keyFields(keys, first = [], selected = undefined) {
+  const pairs = keys.map(({ name }) => [name, name]);
+  const key = select("key_name", [...first, ...pairs, [PASTED, "Paste a public key"]], selected);
   const text = h("textarea", { name: "public_key", rows: 4, required: true, placeholder: "ssh-ed25519 AAAA…" });
   return [field("SSH key", key), shownFor(key, PASTED, field("Public key", text))];
 }
 
-/** @param {Server} server */
+/** The key under which the tab keeps the rescue system's password. @param {Server} server */
+export const rescueOf = (server) => `${server.id}.rescue`;
+
+/** The defaults give a way in: a password for the console, and a key if the server or the user has one. @param {Server} server */
 export async function rescueFields(server) {
-  const images = await loadImages();
+  const [images, keys] = await Promise.all([loadImages(), loadKeys()]);
+  const hasOwnKey = server.key_name && server.user_id === session.user_id;
   return [
     field("Image or ISO", select("rescue_image_ref", [["", "The server's own image"], ...byId(images)])),
-    await keyFields([["", server.key_name ? "The server's key" : "None"]]),
-    field(
-      "Password (optional)",
-      h("input", { name: "adminPass", type: "password", autocomplete: "new-password" }),
-      "For logging in to the rescue system's console.",
-    ),
+    keyFields(keys, [["", server.key_name ? "The server's key" : "None"]], hasOwnKey ? "" : keys[0]?.name),
+    field("Password (optional)", suggestedPassword("adminPass"), "For logging in to the rescue system's console."),
   ];
 }
 
 /** @param {Server} server @param {LoginOffer | null} [login] @param {ServerEvent} [latest] the action whose message the page shows already */
 export function repairNotices(server, login, latest) {
+  const password = keptPassword(rescueOf(server));
   return [
     server.status === "RESCUE" &&
-      notice("warn", "This server runs a rescue system", [
-        "Find the server's disks with ",
-        mono("lsblk -o NAME,SERIAL,SIZE"),
-        ". Stopping or rebooting the rescue system ends the rescue.",
-      ]),
+      notice(
+        "warn",
+        "This server runs a rescue system",
+        [
+          "Find the server's disks with ",
+          mono("lsblk -o NAME,SERIAL,SIZE"),
+          ". Stopping or rebooting the rescue system ends the rescue.",
+        ],
+        password && [
+          "In Console, log in with the password ",
+          mono(password),
+          " as root, or as the image's os_admin_user.",
+        ],
+      ),
     login?.unknown_keys && login.message !== latest?.message
       ? notice("info", "The guest had other keys at its last change of login", login.message)
       : null,

@@ -2,7 +2,7 @@
 
 import { byId, changeButton, field, select } from "../components/forms.js";
 import { loadImages } from "../components/images.js";
-import { live } from "../components/live.js";
+import { watched } from "../components/live.js";
 import { actions, badge, card, hint, link, mono, table, toast } from "../components/ui.js";
 import {
   ATTACH,
@@ -60,7 +60,7 @@ export function volumesCard(server, signal) {
   }
   return (
     can("os_compute_api:os-volumes-attachments:index") &&
-    live(signal, load, render, ([, volumes]) => (volumes.some(isChanging) ? 1 : 10))
+    watched(signal, load, render, ([, volumes]) => volumes.some(isChanging))
   );
 }
 
@@ -97,7 +97,7 @@ export function sharesCard(server, signal) {
     return (shares.length > 0 || add) && card("Shares", list, add);
   }
   const load = () => Promise.all([get(path), get(`${OURS}/shares`)]);
-  return can("jetbridge:shares:list") && live(signal, load, render, () => 30);
+  return can("jetbridge:shares:list") && watched(signal, load, render);
 }
 
 /** @typedef {{drive: number, image: string | null, name: string | null}} CdDrive */
@@ -141,5 +141,5 @@ export function cdsCard(server, signal) {
     ];
     return (cds.length > 0 || add) && card("CDs", body, add);
   }
-  return live(signal, load, render, ([{ last_change }]) => (last_change?.finished === false ? 1 : 30));
+  return watched(signal, load, render, ([{ last_change }]) => last_change?.finished === false);
 }

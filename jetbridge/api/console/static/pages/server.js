@@ -1,9 +1,10 @@
 // One server: details, devices, scheduling decisions, events, console log and XML.
 
 import { kindName } from "../components/devices.js";
+import { isPreemptible } from "../components/flavors.js";
 import { loadImages } from "../components/images.js";
-import { live, refreshAll } from "../components/live.js";
-import { copyNotice, isMoving, waitingNotice } from "../components/queue.js";
+import { live, refreshAll, watched, whenChanged } from "../components/live.js";
+import { detail, happened } from "../components/sentences.js";
 import {
   badge,
   button,
@@ -19,11 +20,11 @@ import {
   table,
   tabs,
 } from "../components/ui.js";
-import { COMPUTE, can, get, OURS, send, session, url } from "../lib/api.js";
+import { COMPUTE, CONSOLE, can, get, isOperator, OURS, send, session, url } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { counted, size, sum, time, words } from "../lib/format.js";
 import { href } from "../lib/route.js";
-import { actionBar, shortageNotice } from "./server-actions.js";
+import { actionBar } from "./server-actions.js";
 import { lastBackup } from "./server-backup.js";
 import { connectCard, consoleButton } from "./server-connect.js";
 import { deadlineNotice, limitButton } from "./server-deadline.js";
@@ -31,10 +32,10 @@ import { gpusCard, guestNotices } from "./server-gpus.js";
 import { idleNotice, loadTab } from "./server-load.js";
 import { accessCard } from "./server-network.js";
 import { repairNotices } from "./server-repair.js";
+import { readinessNotice, softwareCard } from "./server-software.js";
+import { causeOf, JOURNEY, stateNotices } from "./server-state.js";
 import { cdsCard, sharesCard, volumesCard } from "./server-storage.js";
 import { hostLink, isBusy, loadHoldings, loadWaiting, pollSeconds, statusBadge } from "./servers.js";
-
-const JOURNEY = "jetbridge:servers:journey";
 
 /** @type {Record<string, {label: string, rule: string, view: (server: Server, signal: AbortSignal, extras?: ServerExtras) => Child}>} */
 const TABS = {
@@ -50,77 +51,63 @@ const TABS = {
 export default function serverPage({ params: [id], query, signal }) {
   const allowed = Object.entries(TABS).filter(([, tab]) => can(tab.rule));
   const [selected] = allowed.find(([name]) => name === query.get("tab")) ?? [""];
+  // A member reaches the scheduler's reasons only from the details of a failure.
+  const listed = allowed.filter(([name]) => name !== "scheduling" || name === selected || isOperator());
   let tab = new AbortController();
-  /** @returns {Promise<[Server, AllowedActions, ServerEvent | undefined, Waiting[], ServerExtras | undefined]>} */
-  async function load() {
-    const { server } = await get(url(COMPUTE, "servers", id));
-    const offers = await get(url(OURS, "servers", id, "allowed-actions"));
-    const waiting = await loadWaiting([server]);
-    const extras = await loadExtras(id);
-    if (!can(TABS.events.rule)) return [server, offers, undefined, waiting, extras];
-    const [latest] = (await get(url(COMPUTE, "servers", id, "os-instance-actions"), { limit: 1 })).instanceActions;
-    const failed = latest?.message && latest.action !== "create"; // a boot may have succeeded on a second host
-    return [server, offers, failed ? latest : undefined, waiting, extras];
-  }
-  /** @param {Awaited<ReturnType<typeof load>>} data */
-  function render([server, offers, latest, waiting, extras]) {
+  /** @param {ServerPage} page */
+  function render(page) {
+    const { server, offers, latest, waiting, extras } = page;
     tab.abort();
     tab = new AbortController();
     const shown = AbortSignal.any([signal, tab.signal]);
-    const mayCancel = offers.actions.includes("cancel");
     const journey = can(JOURNEY) && h("a", { class: "button", href: href(["journeys", id]) }, "Journey");
     return [
       heading(server.name, {
         trail: [link("Servers", ["servers"])],
-        badges: [statusBadge(server, waiting), server.locked && badge("Locked", "quiet")],
+        badges: [statusBadge(server, waiting, extras), server.locked && badge("Locked", "quiet")],
         text: server.description,
-        actions: [consoleButton(server), journey, actionBar(server, offers)],
+        actions: [consoleButton(server), journey, actionBar(server, offers, extras?.sentence?.remedy)],
       }),
-      waiting.map((entry) => waitingNotice(entry, mayCancel)),
-      extras && isMoving(server, extras) && copyNotice(extras, mayCancel),
-      shortageNotice(offers),
-      faultNotice(server),
-      !server.fault && !isBusy(server) && failedAction(server, latest),
+      stateNotices(page),
       repairNotices(server, extras?.login, latest),
+      readinessNotice(server, extras),
       guestNotices(extras),
       deadlineNotice(server, shown),
       idleNotice(server, shown),
-      tabs("tab", Object.fromEntries(allowed.map(([name, { label }]) => [name, label])), selected),
+      tabs("tab", Object.fromEntries(listed.map(([name, { label }]) => [name, label])), selected),
       TABS[selected].view(server, shown, extras),
     ];
   }
-  return live(signal, load, render, ([server, , , waiting]) => pollSeconds([server], waiting));
+  const revision = async () => (await get(url(CONSOLE, "servers", id, "revision"))).revision;
+  const load = whenChanged(signal, revision, () => loadPage(id));
+  return live(signal, load, render, ({ server, waiting }) => pollSeconds([server], waiting));
+}
+
+/** @param {string} id @returns {Promise<ServerPage>} */
+async function loadPage(id) {
+  const { server } = await get(url(COMPUTE, "servers", id));
+  const [offers, waiting, extras, latest] = await Promise.all([
+    get(url(OURS, "servers", id, "allowed-actions")),
+    loadWaiting([server]),
+    loadExtras(id),
+    loadLatest(id),
+  ]);
+  return { server, offers, waiting, extras, latest };
 }
 
 /** Keeps only the fields that the page shows, because any change redraws it. @param {string} id @returns {Promise<ServerExtras | undefined>} */
 async function loadExtras(id) {
   if (!can("jetbridge:servers:show")) return undefined;
-  const { name, copy, progress, login, gpu_state, guest_warnings } = (await get(url(OURS, "servers", id))).server;
-  return { id, name, copy, progress, login, gpu_state, guest_warnings };
+  const { server } = await get(url(OURS, "servers", id));
+  const { name, copy, progress, sentence, login, login_name, gpu_state, guest_warnings, readiness, recipes } = server;
+  return { id, name, copy, progress, sentence, login, login_name, gpu_state, guest_warnings, readiness, recipes };
 }
 
-/** @param {Server} server */
-function faultNotice({ id, fault, status }) {
-  if (!fault) return undefined;
-  if (status !== "ERROR" && status !== "DELETED") return notice("bad", "This server is paused", fault.message);
-  return notice(
-    "bad",
-    "This server failed",
-    fault.details || fault.message,
-    can(JOURNEY)
-      ? link("See where its request stopped", ["journeys", id])
-      : link("See the scheduler's reasons", ["servers", id], { tab: "scheduling" }),
-  );
-}
-
-/** A failed operation can leave the server without a fault, and a successful one a note. @param {Server} server @param {ServerEvent} [action] */
-function failedAction(server, action) {
-  if (!action) return null;
-  if (!action.message?.startsWith("Error")) return notice("info", words(action.action), action.message);
-  const next = can(JOURNEY)
-    ? link("See where it stopped", ["journeys", server.id], { request: action.request_id })
-    : ["Try again, or give an administrator this ID: ", mono(action.request_id)];
-  return notice("warn", `${words(action.action)} failed`, action.message?.replace(/^Error:? ?/, ""), next);
+/** Returns the latest action if it left a message. A boot may have succeeded on a second host. @param {string} id */
+async function loadLatest(id) {
+  if (!can(TABS.events.rule)) return undefined;
+  const [latest] = (await get(url(COMPUTE, "servers", id, "os-instance-actions"), { limit: 1 })).instanceActions;
+  return latest?.message && latest.action !== "create" ? latest : undefined;
 }
 
 /** @param {Server} server @param {AbortSignal} signal @param {ServerExtras} [extras] */
@@ -131,28 +118,29 @@ function overview(server, signal, extras) {
     Flavor: [
       flavor.original_name,
       hint(`${counted(flavor.vcpus, "vCPU")} · ${size(flavor.ram)} memory · ${flavor.disk} GiB disk`),
-      Object.entries(flavor.extra_specs ?? {}).map((pair) => hint(mono(pair.join("=")))),
+      isOperator() && Object.entries(flavor.extra_specs ?? {}).map((pair) => hint(mono(pair.join("=")))),
     ],
     Image: server.image.id ? imageName(server.image.id) : "Boots from a volume",
     Host: hostLink(server),
-    Zone: server["OS-EXT-AZ:availability_zone"],
+    Zone: isOperator() && server["OS-EXT-AZ:availability_zone"],
     Project: session.projects[server.tenant_id] ?? mono(server.tenant_id),
     "Key pair": server.key_name,
-    "Time limit": limitButton(server),
+    "Time limit": limitButton(server) || flavor.extra_specs?.["jetbridge:time_limit"],
+    "Idle limit": flavor.extra_specs?.["jetbridge:idle_limit"],
+    Preemptible: isPreemptible(server) && "It is stopped when others need its GPUs",
     Created: time(server.created),
     "Last backup": lastBackup(server, signal),
   });
-  const devices = live(
+  const devices = watched(
     signal,
     () => loadHoldings([server.id]),
     (held) =>
       held.length
         ? table(
-            ["Model", "Assigned as", "Address or UUID", "Since"],
+            ["Model", ...(isOperator() ? ["Assigned as", "Address or UUID"] : []), "Since"],
             held.map((each) => [
               h("strong", "", each.host ? link(each.model, ["hosts", each.host, "devices", each.address]) : each.model),
-              kindName(each.kind),
-              mono(each.device_key),
+              ...(isOperator() ? [kindName(each.kind), mono(each.device_key)] : []),
               time(each.started_at),
             ]),
           )
@@ -160,7 +148,7 @@ function overview(server, signal, extras) {
             "This server holds no device",
             server["jetbridge:footprint"]
               ? "It gets the GPUs of its flavor at its next normal start."
-              : "A server gets the devices of its flavor when a host builds it.",
+              : "A server gets the devices of its flavor when it starts.",
           ),
   );
   const networks = Object.entries(server.addresses).map(([name, all]) => [
@@ -182,7 +170,8 @@ function overview(server, signal, extras) {
     h(
       "div",
       "stack",
-      connectCard(server),
+      connectCard(server, signal, extras),
+      softwareCard(server, extras),
       card("Devices", devices),
       gpusCard(extras?.gpu_state),
       card("Addresses", addresses),
@@ -197,7 +186,7 @@ function overview(server, signal, extras) {
 
 /** @param {Server} server @param {AbortSignal} signal */
 function scheduling(server, signal) {
-  return live(
+  return watched(
     signal,
     () => get(url(OURS, "servers", server.id, "verdicts")),
     (/** @type {{verdicts: Verdict[], warnings: string[]}} */ { verdicts, warnings }) => {
@@ -253,11 +242,7 @@ function events(server, signal) {
   /** @param {ServerEvent} each */
   const row = (each, at = 0) => [
     h("strong", "", words(each.action)),
-    at === 0 && isBusy(server)
-      ? badge("Running", "info")
-      : each.message?.startsWith("Error")
-        ? [badge("Had an error", "bad"), hint(each.message.replace(/^Error:? ?/, ""))]
-        : [badge("Done", "good"), each.message && hint(each.message)],
+    at === 0 && isBusy(server) ? badge("Running", "info") : outcome(each),
     time(each.start_time),
     can(JOURNEY)
       ? link(mono(each.request_id), ["journeys", server.id], { request: each.request_id })
@@ -265,12 +250,21 @@ function events(server, signal) {
   ];
   return card(
     "Events",
-    live(
+    watched(
       signal,
       () => get(url(COMPUTE, "servers", server.id, "os-instance-actions")),
       ({ instanceActions }) => table(["Action", "Result", "Started", "Request"], instanceActions.map(row)),
     ),
   );
+}
+
+/** @param {ServerEvent} action */
+function outcome(action) {
+  const sentence = action["jetbridge:sentence"];
+  return [
+    action["jetbridge:failed"] ? badge("Had an error", "bad") : badge("Done", "good"),
+    sentence ? [hint(happened(sentence)), detail([causeOf(action)])] : hint(causeOf(action)),
+  ];
 }
 
 /** Shows the id until the name is known. The image may have been deleted. @param {string} id */

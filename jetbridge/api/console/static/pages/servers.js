@@ -1,17 +1,19 @@
 // The list of servers.
 
-import { deviceList, launchButton } from "../components/flavors.js";
+import { deviceList, isPreemptible, launchButton } from "../components/flavors.js";
 import { filters, options } from "../components/forms.js";
 import { live } from "../components/live.js";
 import { loadQueue } from "../components/queue.js";
+import { happened } from "../components/sentences.js";
 import { badge, card, empty, heading, hint, link, markerPager, PAGE, table } from "../components/ui.js";
 import { COMPUTE, CONSOLE, can, get, session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { elapsed, time, words } from "../lib/format.js";
+import { clock, elapsed, time, words } from "../lib/format.js";
 import { current } from "../lib/route.js";
 import { importButton, overdueNotice } from "./server-backup.js";
 import { guestBadges } from "./server-gpus.js";
 import { figure } from "./server-load.js";
+import { preparation } from "./server-software.js";
 
 /** @type {Record<string, [string, Tone]>} */
 const STATUSES = {
@@ -24,6 +26,8 @@ const STATUSES = {
   VERIFY_RESIZE: ["Awaiting confirmation", "warn"],
   ERROR: ["Failed", "bad"],
 };
+/** @typedef {{deadline: string | null, sentence: Sentence | null}} Turn */
+
 const ALL_PROJECTS = "os_compute_api:servers:detail:get_all_tenants";
 
 /** @param {Server} server */
@@ -38,11 +42,13 @@ export const loadWaiting = async (servers) =>
 /** @param {Server[]} servers @param {Waiting[]} waiting */
 export const pollSeconds = (servers, waiting) => (servers.filter(isBusy).length > waiting.length ? 1 : 5);
 
-/** @param {Server} server @param {Waiting[]} waiting */
-export function statusBadge(server, waiting = []) {
+/** @param {Server} server @param {Waiting[]} waiting @param {GuestState} [guest] */
+export function statusBadge(server, waiting = [], guest = undefined) {
   const [task, footprint] = [server["OS-EXT-STS:task_state"], server["jetbridge:footprint"]];
   if (waiting.some((each) => each.server_id === server.id)) return badge("Waiting", "warn");
   if (!task && footprint === "disks_only" && server.status === "SHUTOFF") return badge("Stopped and released", "quiet");
+  const preparing = !task && server.status === "ACTIVE" && preparation(guest);
+  if (preparing) return badge(`${preparing}…`, "info");
   if (!task && footprint === "without_gpus" && server.status === "ACTIVE") return badge("Active without GPUs", "good");
   return task
     ? badge(`${words(task)}${server.progress ? ` ${server.progress}%` : "…"}`, "info")
@@ -58,9 +64,18 @@ export function hostLink(server) {
 /** @param {string[]} ids @returns {Promise<Holding[]>} */
 export const loadHoldings = async (ids) => (await get(`${CONSOLE}/holdings`, { servers: ids.join() })).holdings;
 
+/** The API takes a name as a regular expression. @param {string} text */
+const literal = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+
+/** @param {string} name @returns {Promise<Named[]>} */
+export async function serversNamed(name, all_tenants = false) {
+  const { servers } = await get(`${COMPUTE}/servers`, { name: `^${literal(name)}$`, all_tenants });
+  return servers.filter((/** @type {Named} */ each) => each.name === name);
+}
+
 async function load() {
   const { q, status, host, marker } = Object.fromEntries(current().query);
-  const name = q?.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"); // the API takes a regular expression
+  const name = q && literal(q);
   /** @type {{servers: Server[]}} */
   const { servers } = await get(`${COMPUTE}/servers/detail`, {
     name,
@@ -73,7 +88,7 @@ async function load() {
   return {
     servers,
     holdings: await loadHoldings(servers.map((each) => each.id)),
-    /** @type {Record<string, LoadSummary & GuestState>} */
+    /** @type {Record<string, LoadSummary & GuestState & Turn>} */
     loads: (await get(`${CONSOLE}/loads`, { servers: servers.map((each) => each.id).join() })).loads,
     waiting: await loadWaiting(servers),
     marker,
@@ -119,7 +134,19 @@ function loadCell(server, summary) {
   return [
     text.some(Boolean) && link(text.filter(Boolean).join(" · "), ["servers", server.id], { tab: "load" }),
     summary?.idle.since && hint(`Idle for ${elapsed(summary.idle.since, null)}`),
-    summary?.idle.release_at && badge("Warned", "warn"),
+    summary?.idle.release_at && [badge("Warned", "warn"), hint("Can be stopped from ", clock(summary.idle.release_at))],
+  ];
+}
+
+/** @param {Server} server @param {Waiting[]} waiting @param {Turn} [turn] */
+function turnHints(server, waiting, turn) {
+  const entry = waiting.find((each) => each.server_id === server.id);
+  return [
+    entry && hint(`Number ${entry.position} in the queue`),
+    entry?.expected_start && hint("Starts at about ", clock(entry.expected_start)),
+    turn?.sentence && hint(happened(turn.sentence)),
+    turn?.deadline && hint("Stops at ", clock(turn.deadline)),
+    isPreemptible(server) && hint("Preemptible"),
   ];
 }
 
@@ -137,7 +164,7 @@ function serverTable({ servers, holdings, loads, waiting, marker, filtered }) {
     );
     return [
       [h("strong", "", link(server.name, ["servers", server.id])), hint(server.description)],
-      statusBadge(server, waiting),
+      [statusBadge(server, waiting, loads[server.id]), turnHints(server, waiting, loads[server.id])],
       server.flavor.original_name,
       [
         deviceList(Object.fromEntries([...models].map(([model, held]) => [model, held.length]))),

@@ -39,7 +39,7 @@ export function signInPage(strategy, signedIn) {
     "Sign in to Jetbridge",
     session.user
       ? "Your session has ended. Sign in to continue."
-      : "Use the same account as for the openstack command.",
+      : "Use the same account as for the jetbridge and openstack commands.",
     form(fields, "Sign in", (values) => signIn(values).then(signedIn)),
   );
 }

@@ -1,0 +1,80 @@
+// The software that a guest installs: the form's fields, and the server properties that ask for it.
+
+import { get, OURS } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { checkbox } from "./forms.js";
+import { hint, withCommands } from "./ui.js";
+
+export const [RECIPES_KEY, LICENCE_KEY] = ["jetbridge:recipes", "jetbridge:accept_licence"];
+const [RECIPE, LICENCE] = ["recipe:", "licence:"];
+
+/** @returns {Promise<Recipe[]>} */
+export const loadRecipes = async () => (await get(`${OURS}/recipes`)).recipes;
+
+/** @param {string | undefined} value a property that holds a list */
+const listed = (value) => (value ?? "").split(",").map((each) => each.trim());
+
+/**
+ * Returns a box for each recipe, and one for its licence. `forFlavor` applies the defaults of a new server.
+ * @param {Recipe[]} recipes @param {Record<string, string>} properties those of an existing server
+ */
+export function recipeFields(recipes, properties = {}) {
+  /** @type {string[] | undefined} */
+  let vendors;
+  const rows = recipes.map((recipe) => {
+    const { name, title, description, licence } = recipe;
+    const label = checkbox(
+      RECIPE + name,
+      [title, hint(withCommands(description))],
+      listed(properties[RECIPES_KEY]).includes(name),
+    );
+    const box = /** @type {HTMLInputElement} */ (label.control);
+    const terms = h("fieldset", "licence", licence && licenceBox(licence, listed(properties[LICENCE_KEY])));
+    function showTerms() {
+      const applies = box.checked && licence && (vendors?.includes(licence.vendor_id) ?? true);
+      Object.assign(terms, { hidden: !applies, disabled: !applies });
+    }
+    box.addEventListener("change", showTerms);
+    showTerms();
+    return { recipe, label, box, terms, showTerms };
+  });
+  let hadGpus = false;
+  /** @param {boolean} hasGpus @param {string[]} [gpuVendors] their PCI vendor IDs, if all are known */
+  function forFlavor(hasGpus, gpuVendors) {
+    vendors = gpuVendors;
+    for (const { label, box, showTerms } of rows.filter((each) => each.recipe.default_with_gpu)) {
+      if (hasGpus !== hadGpus) box.checked = hasGpus;
+      label.hidden = !hasGpus;
+      showTerms();
+    }
+    hadGpus = hasGpus;
+  }
+  const boxes = rows.map(({ label, terms }) => [label, terms]);
+  return Object.assign(h("fieldset", "field", h("legend", "", "Software"), boxes), { forFlavor });
+}
+
+/** @param {Licence} licence @param {string[]} accepted */
+const licenceBox = ({ name, title, url }, accepted) =>
+  checkbox(
+    LICENCE + name,
+    [
+      "I accept the ",
+      h("a", { href: url, target: "_blank", rel: "noreferrer" }, title),
+      hint("This vendor's software is installed only if you accept."),
+    ],
+    accepted.includes(name),
+  );
+
+/** Returns the server properties for the values of `recipeFields`. @param {Record<string, string>} values */
+export function recipeProperties(values) {
+  /** @param {string} prefix */
+  const ticked = (prefix) =>
+    Object.keys(values)
+      .filter((name) => name.startsWith(prefix))
+      .map((name) => name.slice(prefix.length))
+      .join();
+  /** @type {Record<string, string>} */
+  const properties = { [RECIPES_KEY]: ticked(RECIPE) || "none" };
+  if (ticked(LICENCE)) properties[LICENCE_KEY] = ticked(LICENCE);
+  return properties;
+}

@@ -1,0 +1,62 @@
+// Whether a guest is ready, and the software that it installs.
+
+import { changeButton } from "../components/forms.js";
+import { LICENCE_KEY, loadRecipes, recipeFields, recipeProperties } from "../components/recipes.js";
+import { badge, card, hint, notice, table, withCommands } from "../components/ui.js";
+import { COMPUTE, can, send, url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+
+/** @type {Record<RecipeResult["state"], [string, Tone]>} */
+const STATES = {
+  pending: ["Waiting", "quiet"],
+  running: ["Installing", "info"],
+  done: ["Installed", "good"],
+  skipped: ["Not needed", "quiet"],
+  failed: ["Failed", "bad"],
+  not_run: ["Not run", "warn"],
+};
+
+/** @type {Record<string, string>} */
+const PREPARING = { starting: "Starting up", installing: "Installing software" };
+
+/** Returns the status of a running server whose guest is not ready yet. @param {GuestState} [guest] */
+export const preparation = (guest) => guest && PREPARING[guest.readiness.state];
+
+/** @param {Server} server @param {GuestState} [guest] */
+export function readinessNotice(server, guest) {
+  if (!guest) return undefined;
+  const { state, code, message } = guest.readiness;
+  if (preparation(guest)) return notice("info", "The guest is not ready yet", message);
+  // An unusable GPU has a notice of its own.
+  if (state !== "failed" || (guest.gpu_state?.state === "unusable" && guest.gpu_state.code === code)) return undefined;
+  const remedy = code === "licence-needed" && softwareButton(server, "Accept the licence");
+  return notice("bad", "The guest's setup failed", message, remedy);
+}
+
+/** @param {Server} server @param {GuestState} [guest] */
+export function softwareCard(server, guest) {
+  if (!guest || server.status === "ERROR") return undefined;
+  const { readiness, recipes } = guest;
+  const rows = recipes.map(({ title, state, message }) => [
+    h("strong", "", title),
+    [badge(...STATES[state]), state !== "done" && message !== readiness.message && hint(withCommands(message))],
+  ]);
+  const body = rows.length ? table(["Software", "State"], rows) : hint("None is chosen.");
+  return card("Software", body, softwareButton(server));
+}
+
+/** @param {Server} server */
+function softwareButton(server, label = "Choose software") {
+  const path = url(COMPUTE, "servers", server.id, "metadata");
+  const fields = async () => [
+    recipeFields(await loadRecipes(), server.metadata),
+    hint("This applies at the server's next start or reboot. Nothing is uninstalled."),
+  ];
+  /** @param {Record<string, string>} values */
+  async function save(values) {
+    const metadata = recipeProperties(values);
+    await send("POST", path, { metadata });
+    if (LICENCE_KEY in server.metadata && !(LICENCE_KEY in metadata)) await send("DELETE", url(path, LICENCE_KEY));
+  }
+  return can("os_compute_api:server-metadata:create") && changeButton(label, "", fields, save, "Save");
+}
