@@ -6,6 +6,7 @@ Servers and URLs are secrets, so they come from a prompt or standard input. Argu
 from __future__ import annotations
 
 import enum
+import re
 import sys
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Annotated, Any
@@ -94,6 +95,8 @@ def add_chat(
     """
     if "://" in name:
         raise CliError("the argument is the channel's name, such as ops. The command asks for the URL", USAGE)
+    if url and re.search(r"^(?!https?://)\w+://|hook|/workflows/|/spaces/", url):
+        raise CliError("--url is the address of Jetbridge. Leave it out: the command asks for the chat's URL", USAGE)
     if not (project or admins):
         raise CliError("choose what the channel gets: give --project, --admins or both", USAGE)
     client = _connect(url, state_dir, user, password)

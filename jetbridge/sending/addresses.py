@@ -19,7 +19,7 @@ from jetbridge.identity.overrides import digest
 from jetbridge.model.context import RequestContext
 from jetbridge.model.sending import MAIL, Mailbox
 from jetbridge.reasons import counted
-from jetbridge.sending import messages, setup, targets, transport
+from jetbridge.sending import messages, setup, transport
 from jetbridge.sending.members import gets_faults
 
 DAY = timedelta(days=1)
@@ -42,16 +42,14 @@ class Address:
                 raise Conflict(
                     "This service sends no mail yet. Ask an admin to run `jetbridge notices channel add-mail`."
                 )
-            server = targets.decrypt(channel.secret, channels.key(conn))
         address = transport.mail_address(text)
         code = f"{secrets.randbelow(10**CODE_DIGITS):0{CODE_DIGITS}}"
         self._change(lambda mailbox: _counted(mailbox, utcnow()))
         try:
-            failure = setup.send_now(server, messages.confirmation(code, user_name), address)
+            failure = setup.send_through(self._database, channel, messages.confirmation(code, user_name), address)
             if failure and not failure.of_message:
                 raise ServiceUnavailable(
-                    "The code was not sent, because the mail server does not work. Retry later, or ask an admin to run"
-                    " `jetbridge notices channel test mail`."
+                    "The code was not sent, because the mail server does not work. Retry later, or tell an admin."
                 )
         except ServiceUnavailable:
             self._change(lambda mailbox: replace(mailbox, codes_sent=max(mailbox.codes_sent - 1, 0)))

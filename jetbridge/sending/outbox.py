@@ -127,9 +127,16 @@ class Outbox:
             self._record(channel, chosen, Failure(error.message))
             return False
         if claim := self._database.write(lambda conn: self._claim(conn, name, chosen, found)):
-            message = messages.of_notices(claim.notices, self._public_endpoint, channel, self._members.names())
-            self._record(claim.channel, claim.deliveries, transport.send(claim.target, message, claim.address))
+            self._record(claim.channel, claim.deliveries, self._send(claim))
         return True
+
+    def _send(self, claim: _Claim) -> Failure | None:
+        try:
+            message = messages.of_notices(claim.notices, self._public_endpoint, claim.channel, self._members.names())
+        except Exception:  # one bad notice must not block the channel
+            logger.exception("Could not write the message for notices %s", [each.id for each in claim.notices])
+            return Failure("Jetbridge could not write the message. See its log", of_message=True)
+        return transport.send(claim.target, message, claim.address)
 
     def _is_free(self, channel: Channel, now: datetime) -> bool:
         if channel.retry_at and channel.retry_at > now:
@@ -164,7 +171,8 @@ class Outbox:
                 deliveries.mark_sent(conn, message, now)
             elif failure.of_message:
                 since = max(each.created_at for each in message)
-                deliveries.postpone(conn, message, next_try(since, now, MESSAGE_RETRY), failure.reason)
+                longest = CHANNEL_RETRY if any(each.is_warning for each in message) else MESSAGE_RETRY
+                deliveries.postpone(conn, message, next_try(since, now, longest), failure.reason)
             if channel.sender == self._owner:
                 channel = replace(channel, sender=None, sender_until=None)
             channels.save(conn, after(channel, failure, now) if channel.secret == used.secret else channel)

@@ -20,7 +20,7 @@ from jetbridge.sending.outbox import after
 _waiting_requests = threading.BoundedSemaphore(4)
 
 
-def send_now(target: targets.Target, message: transport.Message, address: str | None) -> Failure | None:
+def _send_now(target: targets.Target, message: transport.Message, address: str | None) -> Failure | None:
     """Send within a request. Few may do so at once, so that a server that hangs cannot take the API's threads."""
     if not _waiting_requests.acquire(blocking=False):
         raise ServiceUnavailable("Other requests are waiting for a mail server or a chat service. Retry in a minute.")
@@ -51,7 +51,7 @@ def add(database: Database, new: Channel, target: targets.Target, address: str |
 
     with database.read() as conn:
         others(conn)
-    if failure := send_now(target, messages.test(new), address):
+    if failure := _send_now(target, messages.test(new), address):
         raise Invalid(f"The test message was not sent: {failure.reason}. Nothing was changed.")
     return database.write(write)
 
@@ -60,19 +60,29 @@ def send_test(database: Database, name: str, address: str | None) -> None:
     """Send a test. After a success, what waits is sent at once. Raises ``Conflict`` with the cause of a failure."""
     with database.read() as conn:
         tested = _get(conn, name)
-        target = targets.decrypt(tested.secret, channels.key(conn))
     if tested.is_mail and address is None:
         raise Invalid("A test of mail needs a recipient. Give --to ADDRESS, or `test_to` in the API.")
     if address and not tested.is_mail:
         raise Invalid(f"Channel {name} is a chat, which has no e-mail address. Leave the address out.")
-    if failure := send_now(target, messages.test(tested), address):
+    if failure := send_through(database, tested, messages.test(tested), address):
         raise Conflict(f"The test message was not sent: {failure.reason}.")
+    _change(database, name, lambda conn, _: deliveries.retry_now(conn, name))
 
-    def resume(conn: Connection, channel: Channel) -> None:
-        channels.save(conn, after(channel, None, utcnow()))
-        deliveries.retry_now(conn, name)
 
-    _change(database, name, resume)
+def send_through(
+    database: Database, channel: Channel, message: transport.Message, address: str | None
+) -> Failure | None:
+    """Send within a request, and record what that shows of the channel's health."""
+    with database.read() as conn:
+        target = targets.decrypt(channel.secret, channels.key(conn))
+    failure = _send_now(target, message, address)
+
+    def record(conn: Connection, latest: Channel) -> None:
+        if latest.secret == channel.secret:
+            channels.save(conn, after(latest, failure, utcnow()))
+
+    _change(database, channel.name, record)
+    return failure
 
 
 def remove(database: Database, name: str) -> None:

@@ -19,6 +19,8 @@ logger = logging.getLogger(__name__)
 
 SEND_SECONDS = 45.0
 """The limit for one message. Apprise's own timeouts apply to each read, so a slow server could extend them forever."""
+READ_SECONDS = 30.0
+"""Apprise waits 4 s for a chat. A slower one would get each message again and again."""
 
 SERVICES = {
     "Slack": ("slack",),
@@ -41,7 +43,7 @@ REFUSED_OPTIONS = {
     "template": "it reads a file on the controller",
     "attach": "notices have no attachments",
     **dict.fromkeys(("format", "emojis", "overflow"), "Jetbridge sends plain text, and splits it itself"),
-    **dict.fromkeys(("retry", "wait", "optional"), "Jetbridge retries a failed message itself"),
+    **dict.fromkeys(("retry", "wait", "optional", "cto", "rto"), "Jetbridge has its own timeouts and retries"),
 }
 
 _ADDRESS = re.compile(r"[\w+-]+(\.[\w+-]+)*@[a-z0-9-]+(\.[a-z0-9-]+)+", re.ASCII)
@@ -100,6 +102,7 @@ def _send(target: Target, message: Message, address: str | None) -> Failure | No
     try:
         plugin = _plugin(target, address)
         plugin.overflow_mode = apprise.OverflowMode.SPLIT
+        plugin.socket_connect_timeout = plugin.socket_read_timeout = READ_SECONDS
         result = apprise.Apprise(plugin).notify(
             message.body,
             message.subject,
