@@ -45,7 +45,7 @@ test-slow: setup-servers
 # The files of tests/system whose slow tests run in CI.
 SLOW_IN_CI := upgrade released_agent backups backup_damage backup_retention restore pages machine_pages randomised journey separate joined_hosts \
 	openstacksdk promises preemption queue_models reservations routed_hosts volume_moves fleet_size fourth_release \
-	other_cards_for_members release firmware_backups
+	other_cards_for_members release firmware_backups channels
 .PHONY: test-slow-short
 test-slow-short: setup-servers
 	$(PYTEST) -n 3 --dist worksteal --slow $(SLOW_IN_CI:%=tests/system/test_%.py) tests/unit tests/contract

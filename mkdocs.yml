@@ -37,6 +37,7 @@ nav:
       - how-to/export.md
   - Taking turns:
       - how-to/take-turns.md
+      - how-to/notices.md
       - how-to/reservations.md
       - how-to/idle-gpus.md
   - Automation:
