@@ -145,7 +145,7 @@ def start(
     password: Password = None,
     queue: Queue = None,
 ) -> None:
-    """Start a stopped server again, with its files.
+    """Start a stopped or failed server, with its files.
 
     If its GPU is busy, the start is refused. Add --queue to wait for your
     turn; an admin can make that the default. `jetbridge stop` leaves the queue.
@@ -169,14 +169,25 @@ def start(
 
     client = connect(url, state_dir, user, password)
     found = own_servers.show(client, own_servers.preferring_own(client, server))
-    action: dict[str, Any] = {"jetbridge:startWithoutGpus" if without_gpus else "os-start": None}
-    if found["vm_state"] == SHELVED and not without_gpus and not stay:
-        action = {"jetbridge:unshelve": {"wait": queue}}
-    elif queue is not None:
-        action = {"jetbridge:start": {"without_gpus": without_gpus, "stay": stay, "wait": queue}}
-    elif stay:
-        action = {"jetbridge:startOnHost": {"without_gpus": without_gpus}}
+    action = _start_action(found, without_gpus=without_gpus, stay=stay, queue=queue)
+    if found["vm_state"] == "error" and "reboot" not in action:
+        run_action(client, found["id"], {"os-stop": None}, None)
     run_action(client, found["id"], action, "runs", wait=not no_wait, as_json=as_json)
+
+
+def _start_action(server: Any, *, without_gpus: bool, stay: bool, queue: str | None) -> dict[str, Any]:
+    if server["vm_state"] == SHELVED and not without_gpus and not stay:
+        return {"jetbridge:unshelve": {"wait": queue}}
+    if queue is not None:
+        return {"jetbridge:start": {"without_gpus": without_gpus, "stay": stay, "wait": queue}}
+    if stay:
+        return {"jetbridge:startOnHost": {"without_gpus": without_gpus}}
+    if without_gpus:
+        return {"jetbridge:startWithoutGpus": None}
+    # A hard reboot keeps the GPUs, which a stop may release. A guest that still runs would lose data by it.
+    if server["vm_state"] == "error" and server["power_state"] != "RUNNING":
+        return {"reboot": {"type": "HARD"}}
+    return {"os-start": None}
 
 
 def unshelve(

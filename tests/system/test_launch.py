@@ -384,6 +384,16 @@ class TestTurns:
         assert "holds no GPU" in site.type("stop", "mine").out
         assert site.type("start", "mine").out == "Server mine runs.\n"
 
+    @pytest.mark.parametrize("options", [[], ["--queue", "1h"]])
+    @pytest.mark.parametrize("is_running", [True, False])
+    def test_start_brings_a_failed_server_back(self, site, is_running, options):
+        mine = site.launch("mine")
+        if not is_running:
+            site.type("stop", "mine")
+        site.act(mine, "os-resetState", {"state": "error"})
+        assert site.type("start", "mine", *options).out == "Server mine runs.\n"
+        assert site.status(mine) == "ACTIVE"
+
     def test_a_reservation_is_used_by_its_project_and_named_to_others(self, site):
         site.flavor(gpus(1) | {"jetbridge:release_on_stop": "true"})  # smaller, and so preferred otherwise
         reservation = site.reserve(site.flavors["gpu.GPU"])
