@@ -25,6 +25,7 @@ from tests.long.notices import Notices
 from tests.long.properties import Properties
 from tests.long.reservations import Reservations
 from tests.long.scene import Scene
+from tests.long.sentences import Sentences
 from tests.long.situations import SITUATIONS
 from tests.long.volumes import VolumeUser
 from tests.system.invariants import ACTIVE_DOMAIN_STATES, Journals, check_always, check_at_rest
@@ -63,6 +64,7 @@ class Driver:
         self.members = Members(cloud, self.admin, self.properties, self._markers, self.volumes, self.counts)
         self._reservations = Reservations(cloud, self.admin, self.members, self.properties, self.counts)
         self._notices = Notices(cloud, self.counts)
+        self._sentences = Sentences(cloud, self.counts)
         self._hurry = self._unmarked = self._lines_checked = 0
         self._had_dead_host = False
         self._moves: set[tuple] = set()
@@ -102,6 +104,7 @@ class Driver:
         self.properties.check()
         self.members.firmware.check()
         self._notices.check()
+        self._sentences.check()
         self._unmarked += 1
         if self._unmarked >= MARK_EVERY and self.properties.calm and self._markers.are_in_place():
             self._unmarked = 0
