@@ -49,8 +49,8 @@ FAULTS = {
     ),
     "actions_are_offered_on_a_host_that_is_down": Fault(
         "jetbridge/api/jetbridge/allowed_actions.py",
-        "reason_to_withhold(name, facts, caller)",
-        "reason_to_withhold(name, type(facts)(**{**vars(facts), 'host_is_up': True}), caller)",
+        "withholding(name, facts, caller)",
+        "withholding(name, type(facts)(**{**vars(facts), 'host_is_up': True}), caller)",
         "offered, but refused",
         seed=62,
     ),
