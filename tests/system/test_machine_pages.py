@@ -1,41 +1,49 @@
-"""Runs the ```console machine blocks of the how-to guides, on a simulated copy of the tutorial's machine.
+"""Runs the how-to guides on a simulated copy of the tutorial's machine.
 
-``jetbridge init --root`` sets the machine up. The pages' system paths and port are mapped to it, and their ``systemctl``
-commands stop and start its ``jetbridge up`` process.
+Root runs the ```console machine blocks. Alice, an invited member, runs the ```console member blocks on her own computer,
+over TLS and on generated flavors. Bob, a member of another project, appears only in hidden steps.
 """
 
 from __future__ import annotations
 
-import os
-import signal
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
 
-from tests.servers.ports import free_port
-from tests.system.forked_commands import folder_with_commands
-from tests.system.forked_services import ForkedService
-from tests.system.transcript import Shell, check_command, commands_of
+from tests.system.transcript import Command, check_command, commands_of, hidden_commands_of
+from tests.system.tutorial_machine import FLEET, INVITATION, Machine
 
 pytestmark = pytest.mark.slow
 
-GUIDES = Path(__file__).parents[2] / "docs/how-to"
-KIND = "console machine"
-PAGES = sorted(page.name for page in GUIDES.glob("*.md") if commands_of(page, KIND))
+ROOT = Path(__file__).parents[2]
+GUIDES = ROOT / "docs/how-to"
+MEMBER_PAGES = sorted(page.name for page in GUIDES.glob("*.md") if commands_of(page, "console member"))
+PAGES = sorted({*MEMBER_PAGES, *(page.name for page in GUIDES.glob("*.md") if commands_of(page, "console machine"))})
+FIRST_GUIDE = "get-a-gpu.md"
 IN_CI = (
     *("backup.md", "export.md", "snapshots.md", "recover.md", "install.md"),
     *("volumes.md", "shares.md", "images.md", "authentication.md", "remote-access.md"),
+    *(FIRST_GUIDE, "take-turns.md", "reservations.md"),
 )
 """The main guides. `make test-load` runs all."""
 
-FLEET = """
-hosts: [{name: gpu1, hardware: [t4x4], numa: {cells: 2, cpus_per_cell: 16, memory_mb_per_cell: 65536}}]
+TWO_MODELS = """
+hosts:
+  - name: gpu1
+    vcpus: 32
+    memory_mb: 262144
+    devices:
+      - {address: "0000:3b:00.0", vendor_id: 10de, product_id: 20b5, driver: vfio-pci}
+      - {address: "0000:af:00.0", vendor_id: 10de, product_id: 1eb8, driver: vfio-pci}
 config:
   pci:
-    device_spec: [{vendor_id: 10de, product_id: 1eb8}]
-    alias: [{name: tesla-t4, vendor_id: 10de, product_id: 1eb8, device_type: type-PCI}]
+    device_spec: [{vendor_id: 10de}]
+    alias:
+      - {name: a100, vendor_id: 10de, product_id: 20b5, device_type: type-PCI}
+      - {name: tesla-t4, vendor_id: 10de, product_id: 1eb8, device_type: type-PCI}
 """
+FLEETS = {FIRST_GUIDE: TWO_MODELS, "take-turns.md": (ROOT / "examples/one-gpu.yaml").read_text()}
 
 
 def boot(name: str) -> str:
@@ -45,13 +53,26 @@ def boot(name: str) -> str:
     )
 
 
+ADD_IMAGE = "truncate -s 1M debian.raw && openstack image create --public --file debian.raw debian"
 TUTORIAL = (
     "jetbridge init --root . --port 8774 --yes",
     "systemctl start jetbridge",
     "openstack flavor create gpu.tesla-t4 --ram 512 --disk 1 --property pci_passthrough:alias=tesla-t4:1",
-    "truncate -s 1M debian.raw && openstack image create --public --file debian.raw debian",
+    ADD_IMAGE,
     boot("vm"),
 )
+FOR_A_TEAM = (
+    "jetbridge init --root . --port 8774 --listen 127.0.0.1 --yes",
+    "systemctl start jetbridge",
+    "jetbridge flavor generate",
+    ADD_IMAGE,
+)
+"""The admin's preparation for a member's page."""
+LOG_IN = (
+    f"jetbridge login '{INVITATION}'",
+    "export OS_CLOUD=jetbridge OS_CLIENT_CONFIG_FILE=~/.config/openstack/clouds.yaml",
+)
+"""The forked `openstack` needs the file's name, because it has read HOME before the fork."""
 PAGE_SETUP = {
     "backup-damage.md": ("jetbridge backups setup /mnt/backup/jetbridge", "jetbridge backups run"),
     "recover.md": (
@@ -69,80 +90,56 @@ PAGE_SETUP = {
 """The setup that each page needs in addition to the tutorial."""
 
 
-class Machine:
-    def __init__(self, root: Path) -> None:
-        self._root, self._port = root, free_port()
-        self._config, self._state = root / "etc/jetbridge", root / "var/lib/jetbridge"
-        self._mapped = {
-            "/etc/jetbridge": str(self._config),
-            "/var/lib/jetbridge": str(self._state),
-            "/mnt/backup": str(root / "mnt/backup"),
-            "--port 8774": f"--port {self._port}",
-            ":8774": f":{self._port}",
-        }
-        self._environment = {
-            "HOME": str(root),
-            "PATH": f"{folder_with_commands()}{os.pathsep}{os.environ['PATH']}",
-            "OS_CLIENT_CONFIG_FILE": str(self._config / "clouds.yaml"),
-            "OS_CLOUD": "jetbridge",
-            "JETBRIDGE_CONFIG_FILE": str(self._config / "jetbridge.conf"),
-            "COLUMNS": "200",
-        }
-        (root / "fleet.yaml").write_text(FLEET)
-        self._shell = Shell(root, self._environment)
-        self._service: ForkedService | None = None
+def prepare(run: Callable[[str], str], *commands: str) -> None:
+    for command in commands:
+        check_command(Command(0, command, ("...",)), run)
 
-    def run(self, command: str) -> str:
-        actions = {"systemctl start jetbridge": self._start, "systemctl stop jetbridge": self._stop}
-        if action := actions.get(command.removesuffix(" jetbridge-helper")):
-            action()
-            return ""
-        for shown, real in self._mapped.items():
-            command = command.replace(shown, real)
-        if command.startswith("jetbridge backups "):
-            backups, separator, rest = command.partition(" || ")
-            command = f"{backups} --root .{separator}{rest}"
-        output = self._shell.run(command.replace("jetbridge init --listen", "jetbridge init --root . --listen"))
-        for shown, real in self._mapped.items():
-            output = output.replace(real, shown)
-        return output
 
-    def close(self) -> None:
-        self._stop()
-        self._shell.close()
-
-    def _start(self) -> None:
-        options = ["--fleet=fleet.yaml", f"--state-dir={self._state}", f"--port={self._port}"]
-        errors = self._root / "up.stderr"
-        self._service = ForkedService(["up", *options], self._environment, self._root, errors)
-        assert any(line.startswith("ready ") for line in self._service.stdout), errors.read_text()
-
-    def _stop(self) -> None:
-        if self._service is not None:
-            self._service.send_signal(signal.SIGTERM)
-            assert self._service.wait(30) == 0
+def steps_of(page: str) -> list[tuple[str, Command]]:
+    """Return the page's commands in order, each with the person who runs it."""
+    steps = hidden_commands_of(GUIDES / page)
+    for person, kind in (("root", "console machine"), ("alice", "console member")):
+        steps += [(person, command) for command in commands_of(GUIDES / page, kind)]
+    return sorted(steps, key=lambda step: step[1].line)
 
 
 @pytest.fixture
 def machine(tmp_path: Path, page: str) -> Iterator[Machine]:
-    machine = Machine(tmp_path)
+    machine = Machine(tmp_path, FLEETS.get(page, FLEET))
     try:
-        for command in (*TUTORIAL, *PAGE_SETUP.get(page, ())):
-            output = machine.run(command if command.startswith("systemctl") else f"{command} || echo FAILED")
-            assert "FAILED" not in output, f"$ {command}\n{output}"
+        prepare(machine.run, *(FOR_A_TEAM if page in MEMBER_PAGES else TUTORIAL), *PAGE_SETUP.get(page, ()))
         yield machine
     finally:
         machine.close()
 
 
-@pytest.mark.timeout(300)
+@pytest.fixture
+def shells(machine: Machine, page: str) -> dict[str, Callable[[str], str]]:
+    shells = {"root": machine.run}
+    people = {person for person, _ in steps_of(page)}
+    if "alice" in people:
+        shells["alice"] = machine.invite("alice", "research")
+        if page != FIRST_GUIDE:  # that page logs in itself
+            prepare(shells["alice"], *LOG_IN)
+    if "bob" in people:
+        shells["bob"] = machine.invite("bob", "vision")
+        prepare(shells["bob"], *LOG_IN)
+    return shells
+
+
+@pytest.mark.timeout(600)
 @pytest.mark.parametrize(
     "page", [pytest.param(page, marks=() if page in IN_CI else pytest.mark.long_only) for page in PAGES]
 )
-def test_a_guide_can_be_followed_on_the_tutorials_machine(page: str, machine: Machine) -> None:
-    for command in commands_of(GUIDES / page, KIND):
-        check_command(command, machine.run)
+def test_a_guide_can_be_followed_on_the_tutorials_machine(page: str, shells: dict[str, Callable[[str], str]]) -> None:
+    for person, command in steps_of(page):
+        check_command(command, shells[person])
 
 
 def test_each_main_guide_has_a_transcript():
     assert set(IN_CI) <= set(PAGES)
+
+
+def test_the_members_guide_shows_no_command_of_an_admin_or_of_openstack():
+    assert not commands_of(GUIDES / FIRST_GUIDE, "console machine")
+    assert not [each for each in commands_of(GUIDES / FIRST_GUIDE, "console member") if "openstack" in each.text]

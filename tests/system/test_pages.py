@@ -20,7 +20,7 @@ pytestmark = pytest.mark.slow
 ROOT = Path(__file__).parents[2]
 DEFAULT_PAGES = (
     *("tutorials/simulated-fleet.md", "concepts/pipeline.md", "how-to/trace-a-request.md", "how-to/resize-and-move.md"),
-    *("how-to/take-turns.md", "how-to/reservations.md", "how-to/quotas.md"),
+    "how-to/quotas.md",
 )
 """The pages that run without --long."""
 PAGES = sorted(str(page.relative_to(ROOT / "docs")) for page in (ROOT / "docs").glob("*/*.md") if commands_of(page))

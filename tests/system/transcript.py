@@ -3,6 +3,7 @@
 Blocks marked ```console host are for the lab. ``...`` matches anything within a line, and a line of only ``...``
 matches any number of lines. Runs of blanks count as one. A command whose whole output is left out must succeed.
 A command that ends in ``# after a moment`` is repeated until its output matches.
+A line ``<!-- WHO$ command -->`` outside the blocks is a step that the reader does not see, and must succeed.
 """
 
 from __future__ import annotations
@@ -17,6 +18,7 @@ from pathlib import Path
 END = "~~end-of-command~~"
 FAILED = "~~the-command-failed~~"
 LATER = "  # after a moment"
+HIDDEN = re.compile(r"<!-- (\w+)\$ (.+) -->")
 
 
 @dataclass(frozen=True)
@@ -39,6 +41,14 @@ def commands_of(page: Path, kind: str = "console") -> list[Command]:
             last = commands.pop()
             commands.append(Command(last.line, last.text, (*last.output, line)))
     return commands
+
+
+def hidden_commands_of(page: Path) -> list[tuple[str, Command]]:
+    """Return each hidden step, with the person who takes it."""
+    lines = enumerate(page.read_text().splitlines(), start=1)
+    return [
+        (found[1], Command(number, found[2], ("...",))) for number, line in lines if (found := HIDDEN.fullmatch(line))
+    ]
 
 
 def matches(expected: tuple[str, ...], actual: str) -> bool:
