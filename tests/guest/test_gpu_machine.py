@@ -1,6 +1,8 @@
 """docs/tutorials/gpu-machine.md and daily use, from the installed wheel, as the service user, on a real libvirtd."""
 
 import re
+import shlex
+from dataclasses import replace
 
 import pycdlib
 import pytest
@@ -19,6 +21,8 @@ from tests.system.transcript import check_command, commands_of
 pytestmark = pytest.mark.timeout(2400)
 
 TUTORIAL = commands_of(PROJECT / "docs/tutorials/gpu-machine.md", "console machine")
+JOB = re.search(r"^ +(nohup .*)$", (PROJECT / "docs/how-to/get-a-gpu.md").read_text(), re.MULTILINE)[1]
+WELCOME = "#cloud-config\nwrite_files: [{path: /etc/motd, content: Welcome}]\n"
 CLOUD_INIT_DONE = "finished at"
 COUNT_BOOTS = "modprobe -a crc32c_generic ext4; mount /dev/vdb /mnt; echo >>/mnt/boots; echo boots: $(wc -l </mnt/boots); umount /mnt; ip -4 a"
 CANVAS_IS_NOT_BLANK = (
@@ -27,14 +31,17 @@ CANVAS_IS_NOT_BLANK = (
 FIXED_IP_NETWORKS = [{"uuid": "default", "fixed_ip": "10.213.0.50"}]
 
 
-def follow(machine, first, end=None):
-    """Run the tutorial from the command that starts with ``first`` up to the one that starts with ``end``."""
+def follow(machine, first, end=None, options=""):
+    """Run the tutorial from the command that starts with ``first`` up to the one that starts with ``end``.
+
+    ``options`` are added to each command.
+    """
 
     def position(text):
         return text and next(index for index, command in enumerate(TUTORIAL) if command.text.startswith(text))
 
     for command in TUTORIAL[position(first) : position(end)]:
-        check_command(command, machine.shell)
+        check_command(replace(command, text=f"{command.text} {options}"), machine.shell)
 
 
 @pytest.fixture(scope="module")
@@ -59,17 +66,27 @@ def assert_configured(machine, guest, name):
     assert output.split() == [name, "Welcome", "Size", "4.9G"]
 
 
+def guest_named(machine, name):
+    return Guest(machine, machine.compute(f"/servers?name=^{name}$")["servers"][0]["id"])
+
+
+@pytest.fixture(scope="module")
+def debian(machine):
+    machine.shell(f"ln -s {cloud_image()} debian.qcow2; export IMAGE=debian.qcow2")
+    follow(machine, "jetbridge image", "jetbridge launch")
+
+
 class TestDebian:
     @pytest.fixture(scope="class")
     @staticmethod
-    def vm(machine):
+    def vm(machine, debian):
         specs = {"hw:maxphysaddr_mode": "emulate", "hw:maxphysaddr_bits": "42"}
         flavor = machine.flavor("lab", specs, ram=1024, disk=5, ephemeral=2, swap=256)
-        machine.shell(f"ln -s {cloud_image()} debian.qcow2; export IMAGE=debian.qcow2 FLAVOR={flavor}")
-        follow(machine, "jetbridge image", "export IP")
-        guest = Guest(machine, machine.compute("/servers?name=^vm$")["servers"][0]["id"])
-        guest.log(CLOUD_INIT_DONE)
-        follow(machine, "export IP")
+        (machine.host.folder / "user-data.yaml").write_text(WELCOME)
+        follow(machine, "jetbridge launch", "jetbridge ssh", f"--flavor {flavor} --user-data user-data.yaml")
+        follow(machine, "jetbridge ssh")
+        machine.shell("cp .ssh/id_ed25519 key; cp .ssh/id_ed25519.pub key.pub")
+        guest = guest_named(machine, "vm")
         yield guest
         guest.delete()
 
@@ -101,14 +118,28 @@ class TestDebian:
         assert vm.virsh("domstate --reason").strip() == "shut off (shutdown)"
 
 
+def test_the_job_of_the_members_guide_outlives_its_login_and_then_releases_the_server(machine, debian):
+    machine.shell("jetbridge launch train --flavor small --image debian")
+    guest = guest_named(machine, "train")
+    script = "import time; time.sleep(20); print('trained'); raise SystemExit(1)"
+    machine.shell(f"echo {shlex.quote(script)} | jetbridge ssh train -- 'cat >train.py'")
+
+    machine.shell(f"jetbridge ssh train -- {shlex.quote(JOB)}")
+
+    until(lambda: "stopped (released)" in machine.shell("jetbridge servers | grep train"), pause=5)
+    assert "shut down from inside" in machine.shell("jetbridge list 2>&1")
+    machine.shell("jetbridge start train")
+    assert machine.shell("jetbridge ssh train -- cat train.log") == "trained\n"
+    guest.delete()
+
+
 @pytest.mark.parametrize(("kernel", "firmware"), [("cloud", "uefi"), ("generic", "bios"), ("generic", "uefi")])
 def test_login_with_other_kernels_and_firmware(machine, kernel, firmware):
     name = f"{kernel}-{firmware}"
     public_key = machine.shell("[ -e key ] || ssh-keygen -q -t ed25519 -N '' -f key; rm -f known_hosts; cat key.pub")
     machine.compute("/os-keypairs", {"keypair": {"name": name, "public_key": public_key}})
     image = machine.image(cloud_image(kernel, firmware), "qcow2", hw_firmware_type=firmware, hw_tpm_version="2.0")
-    user_data = "#cloud-config\nwrite_files: [{path: /etc/motd, content: Welcome}]\n"
-    guest = machine.boot(name, "small", image, user_data, key_name=name)
+    guest = machine.boot(name, "small", image, WELCOME, key_name=name)
     assert_configured(machine, guest, name)
     assert machine.ssh(guest.address, "cat /sys/class/tpm/tpm0/tpm_version_major") == "2\n"
     guest.delete()

@@ -13,7 +13,7 @@ from jetbridge.virt.apparmor import GUEST_RULES, LOCAL_GUEST_RULES
 from lab.small_linux import COMMAND_LINE, READY, small_linux
 from lab.stock_host import GPU_IDS, reboot
 from tests.guest.installed import Guest
-from tests.stock.server import CONFIG, SECONDS
+from tests.stock.server import CONFIG, SECONDS, tutorial
 
 pytestmark = pytest.mark.timeout(3 * SECONDS)
 
@@ -138,8 +138,10 @@ class TestTutorial:
 
     def test_the_commands_boot_a_guest(self, server):
         server.copy_in(server.boot_sector_image, "debian.qcow2")
-        server.shell(f"export IMAGE=debian.qcow2 FLAVOR=gpu.{server.gpu['pci_passthrough:alias'].removesuffix(':1')}")
-        server.follow("jetbridge image", "export IP")
+        server.shell("export IMAGE=debian.qcow2")
+        server.follow("jetbridge image", "jetbridge launch")
+        (launch,) = (each.text for each in tutorial("machine") if each.text.startswith("jetbridge launch"))
+        assert "Server vm runs." in server.shell(f"{launch} --until-running")  # a boot sector never becomes ready
         guest = Guest(server, server.compute("/servers?name=^vm$")["servers"][0]["id"])
         guest.log(BOOTED)
         server.assert_confined(guest)
