@@ -17,6 +17,7 @@ nav:
       - tutorials/simulated-fleet.md
       - tutorials/gpu-machine.md
   - Servers:
+      - how-to/get-a-gpu.md
       - how-to/images.md
       - how-to/reach-a-guest.md
       - how-to/recipes.md
