@@ -105,9 +105,14 @@ _REPORTER_DELAY = timedelta(seconds=45)
 _NEW_DRIVER = "The driver has just been loaded. The GPU's next report comes within a minute or two."
 
 
-def recipe_statuses(server: Server, now: datetime) -> dict[str, Status]:
-    """Return the status of each recipe that the server asks for."""
-    return {name: _recipe_status(server, name, _result(server, name, now)) for name in requested(server.metadata)}
+def recipe_statuses(server: Server, project_id: str | None, now: datetime) -> dict[str, Status]:
+    """Return the status of each recipe that the server asks for, for a reader in this project.
+
+    Commands take a name for a server of the reader's project, so the advice for any other has its ID.
+    """
+    by_name = server.project_id == project_id and re.fullmatch(r"\w[\w.-]*", server.display_name, re.ASCII)
+    key = server.display_name if by_name else server.uuid
+    return {name: _recipe_status(key, name, _result(server, name, now)) for name in requested(server.metadata)}
 
 
 def with_driver_recipe(
@@ -170,10 +175,8 @@ def _result(server: Server, name: str, now: datetime) -> str:
     return code if code == "waiting" else "stalled"
 
 
-def _recipe_status(server: Server, name: str, code: str) -> Status:
+def _recipe_status(key: str, name: str, code: str) -> Status:
     state, message = _RESULTS.get(code) or ("failed", _FAILURES[code])
-    is_plain = re.fullmatch(r"\w[\w.-]*", server.display_name, re.ASCII)
-    key = server.display_name if is_plain else server.uuid
     retry = f"run `jetbridge ssh {key} -- sudo sh {SCRIPT} {name}`"
     text = message.format(title=RECIPES[name].title, server=key, retry=retry, log=f"/var/log/jetbridge-{name}.log")
     return Status(state, code, text)

@@ -164,6 +164,7 @@ done
 mkdir -p "$results" "$kept" && cd / || exit
 exec 9>"$root$script.lock"
 flock 9
+trap : INT HUP # these end only the recipe, which is then reported as failed
 login=$(find_login) status=0
 echo "$login" | grep -Ex '[A-Za-z0-9_.-]{1,32}' >"$root$script.login" && mv "$root$script.login" "$results/login"
 report boot done

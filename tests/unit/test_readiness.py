@@ -31,7 +31,7 @@ def server(results=None, name="train"):
 
 def shown(server, minutes=0, gpu=None):
     now = START + timedelta(minutes=minutes)
-    recipes = recipe_statuses(server, now)
+    recipes = recipe_statuses(server, "p", now)
     return readiness(server, recipes, gpu and with_driver_recipe(server, gpu, recipes, now), now)
 
 
@@ -86,6 +86,11 @@ def test_an_unmapped_gpu_is_named_before_the_recipe_that_it_breaks():
 
 def test_advice_names_a_server_by_id_if_a_shell_would_misread_its_name():
     assert "`jetbridge ssh an-id -- sudo reboot`" in shown(server("gpu-driver=reboot-needed", "a; b")).message
+
+
+def test_advice_names_another_projects_server_by_id():
+    (status,) = recipe_statuses(server("gpu-driver=reboot-needed"), "admin", START).values()
+    assert "`jetbridge ssh an-id -- sudo reboot`" in status.message
 
 
 @pytest.mark.parametrize(

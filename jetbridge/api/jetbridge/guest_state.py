@@ -29,17 +29,19 @@ def guest_states(conn: Connection, context: RequestContext, servers: Sequence[Se
     warnings = {each.uuid: _warnings(each, stored.get(each.uuid, ()), held[each.uuid].lost) for each in servers}
     shown = _visible_warnings(conn, context, warnings)
     return {
-        each.uuid: _state(each, held[each.uuid].gpus, reports.get(each.uuid), now)
+        each.uuid: _state(context, each, held[each.uuid].gpus, reports.get(each.uuid), now)
         | {"guest_warnings": shown[each.uuid]}
         for each in servers
     }
 
 
-def _state(server: Server, held: Sequence[HeldGpu], latest: load.Latest | None, now: datetime) -> dict[str, Any]:
+def _state(
+    context: RequestContext, server: Server, held: Sequence[HeldGpu], latest: load.Latest | None, now: datetime
+) -> dict[str, Any]:
     if latest is None or not _is_current(server, latest, now):
         latest = load.Latest(now, now)
     reported = gpus_in(latest.gpu_report) if latest.gpu_report else None
-    recipes = readiness.recipe_statuses(server, now)
+    recipes = readiness.recipe_statuses(server, context.project, now)
     gpus = gpu_state.statuses(server, held, reported, has_load=latest.load.gpu is not None)
     gpus = [readiness.with_driver_recipe(server, each, recipes, latest.sampled_at) for each in gpus]
     worst = gpu_state.worst(gpus) if gpus else None
