@@ -12,6 +12,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.service.host_process import link_state
 from jetbridge.service.joined import duplicates
 from tests.kill.joined import cut
+from tests.system import recipes
 from tests.system.block_storage import BlockStorage
 from tests.system.cloud import gpu
 from tests.system.drives import add_iso, cds_in, eject, grow, insert, sizes
@@ -36,6 +37,14 @@ def release(tmp_path_factory):
 def cloud(release, tmp_path_factory):
     with mixed_cloud(release, tmp_path_factory) as started:
         yield started
+
+
+def test_its_guests_get_their_recipes_and_report_on_them(cloud):
+    guest = recipes.boot(cloud, "jupyter", host="old")
+    recipes.reports(guest, "boot=done jupyter=done")
+    assert "\nchosen=jupyter\n" in recipes.script_of(guest)
+    assert recipes.codes(guest) == ["ready", "done"]
+    delete_all(cloud)
 
 
 def test_it_boots_snapshots_and_exports_a_server_with_a_volume_across_a_cut_link(cloud, tmp_path):
