@@ -17,7 +17,8 @@ from tests.guest.test_gpu_machine import follow
 
 pytestmark = [pytest.mark.timeout(3600), pytest.mark.in_order]
 
-USER_DATA = f"""Content-Type: multipart/mixed; boundary=part
+USER_DATA = f"""MIME-Version: 1.0
+Content-Type: multipart/mixed; boundary=part
 
 --part
 Content-Type: text/plain
