@@ -196,7 +196,7 @@ REMEDIES = {
     "unpause": Remedy("You can unpause it.", "openstack server unpause {server:argument}"),
     "unrescue": Remedy("You can end the rescue.", "openstack server unrescue {server:argument}"),
     "unlock": Remedy("You can unlock it.", "openstack server unlock {server:argument}"),
-    "reboot": Remedy("You can try a hard reboot.", "openstack server reboot --hard {server:argument}"),
+    "reboot": Remedy("You can try to start it again, with a hard reboot.", "jetbridge start {server:argument}"),
     "stop": Remedy("Stop it first.", "jetbridge stop {server:argument}"),
     "release": Remedy("You can release it.", "jetbridge release {server:argument}"),
     "delete": Remedy("You can delete it.", "jetbridge delete {server:argument}"),
