@@ -46,7 +46,7 @@ class Guest:
             (root / "bin" / name).symlink_to(root / "programs" / name)
         # apt installs nvidia-smi.
         with (root / "programs/apt-get").open("a") as apt:
-            apt.write("! grep -qx nvidia-smi installed || ln -sf ../programs/nvidia-smi bin\n")
+            apt.write("! grep -qE '^nvidia-(smi|utils)' installed || ln -sf ../programs/nvidia-smi bin\n")
         empty = ("calls", "installed", "kernel-log", "sessions", "dev/ttyS0", "run/cloud-init/result.json", "var/log/x")
         for name in (*empty, "run/systemd/system/x"):
             self.write(name, "")

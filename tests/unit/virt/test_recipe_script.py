@@ -179,3 +179,23 @@ def test_another_distribution_is_left_alone(tmp_path):
     guest = Guest(tmp_path, A100, "fedora")
     assert guest.boot() == "unsupported"
     assert "apt-get" not in guest.read("calls")
+
+
+def test_ubuntu_chooses_its_own_driver(tmp_path):
+    guest = Guest(tmp_path, A100, "ubuntu")
+    guest.write("offered", "ubuntu-drivers-common 1\nnvidia-utils-570-server 570\n")
+    tool = guest.write("bin/ubuntu-drivers", "#!/bin/sh\n")
+    tool.chmod(0o755)
+    assert guest.boot() == "driver-too-old"
+
+    tool.write_text(f"#!/bin/sh\necho nvidia-driver-570-server\necho nvidia-dkms-570-server >>{tmp_path}/installed\n")
+    guest.write("programs/dpkg-query", "#!/bin/sh\necho installed nvidia-compute-utils-570-server\n")
+    assert guest.boot() == "done"
+    assert "nvidia-utils-570-server" in guest.installed
+
+
+def test_a_board_with_nvswitches_needs_fabric_manager(tmp_path):
+    guest = Guest(tmp_path, A100)
+    guest.write("sys/bus/pci/devices/0000:09:00.0/vendor", "0x10de\n")
+    guest.write("sys/bus/pci/devices/0000:09:00.0/class", "0x068000\n")
+    assert guest.boot() == "fabric-manager"
