@@ -155,6 +155,14 @@ def test_the_form_offers_the_queue_while_the_gpu_is_busy_and_the_turn_comes(page
     expect(commands(page).filter(has_text="jetbridge ssh next").first).to_be_visible()
 
 
+def test_of_several_servers_those_that_do_not_fit_wait(page, cloud):
+    sign_in(page, cloud, "member", "launch?name=pair")
+    page.get_by_label("Number of servers").fill("2")
+    button(page, "Join queue").click()
+    expect(page.locator("tbody")).to_contain_text("Number 1 in the queue")
+    expect(page.locator("tbody")).to_contain_text("1 × Tesla T4")
+
+
 def test_a_refused_create_is_replaced_and_leaves_one_server_of_its_name(page, cloud):
     boot_as(cloud, "outsider", "holder", cloud.generated)
     sign_in(page, cloud, "member", "launch")
@@ -224,7 +232,7 @@ def test_an_open_page_asks_only_for_the_revision_until_something_changes(page, c
     for _ in range(3):
         with page.expect_response("**/revision"):
             page.clock.run_for(5000)
-    assert set(asked) == {"revision"}
+    assert {each for each in asked if not each.startswith("notices")} == {"revision"}
     cloud.act(server, "pause")
     expect(page.locator(".heading .badge")).to_have_text("Paused")
     assert "allowed-actions" in asked

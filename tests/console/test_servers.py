@@ -42,6 +42,8 @@ def test_the_launch_form_says_beforehand_whether_the_servers_fit(page, cloud):
     sign_in(page, cloud, "admin", "launch?flavor=t4.x2")
     expect(page.locator(".notice.good")).to_contain_text("On secret-")
     page.get_by_label("Number of servers").fill("3")
+    expect(page.locator(".notice.info")).to_contain_text("A server that does not fit will wait")
+    page.get_by_label("Wait for busy GPUs").fill("0")
     expect(page.locator(".notice.warn")).to_contain_text("Fix:")
     page.get_by_label("t4.x1").check()
     expect(page.locator(".notice.good")).to_contain_text("3 servers of t4.x1")

@@ -9,7 +9,7 @@ import { fill } from "../lib/dom.js";
 import { VOLUME } from "./launch-storage.js";
 
 /**
- * @typedef {{fits: boolean, summary: string, sentence: Sentence | null, waits: boolean, max_wait_seconds: number,
+ * @typedef {{count: number, fits: boolean, summary: string, sentence: Sentence | null, waits: boolean, max_wait_seconds: number,
  *   placements: {host: string, servers: number}[], findings: Finding[]}} DryRun
  */
 
@@ -59,5 +59,6 @@ function shortageNotice(result, willWait) {
   const details = [sentence && summary, ...fixes(result)];
   if (!willWait) return explained("warn", sentence, summary, details);
   const title = sentence ? happened(sentence) : "What the server needs is in use.";
-  return notice("info", title, "The server will wait in the queue, and start by itself.", detail([summary]));
+  const subject = result.count > 1 ? "A server that does not fit" : "The server";
+  return notice("info", title, `${subject} will wait in the queue, and start by itself.`, detail(details));
 }

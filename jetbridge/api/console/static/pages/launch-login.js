@@ -4,7 +4,7 @@ import { field, options, select } from "../components/forms.js";
 import { addKey, createKey } from "../components/keys.js";
 import { suggestedPassword } from "../components/passwords.js";
 import { button, hint, notice } from "../components/ui.js";
-import { h } from "../lib/dom.js";
+import { fill, h } from "../lib/dom.js";
 
 /** No key pair can have this name. */
 const NEW_KEY = "*";
@@ -17,10 +17,11 @@ export function loginFields(keys) {
     ? h("input", { name: "password", type: "password", autocomplete: "new-password" })
     : suggestedPassword("password");
   const download = hint("Your browser downloads the private key when you launch. Jetbridge keeps no copy.");
-  const lockedOut = notice("warn", "Without a key or a password, only your own user data can let you in");
+  const lockedOut = h("div", "");
   function showAdvice() {
     download.hidden = key.value !== NEW_KEY;
-    lockedOut.hidden = Boolean(key.value || password.value);
+    const hasWayIn = key.value || password.value;
+    fill(lockedOut, !hasWayIn && notice("warn", "Without a key or a password, only your own user data can let you in"));
   }
   /** @param {string} name */
   function choose(name) {
@@ -36,7 +37,7 @@ export function loginFields(keys) {
       field(
         "Console password (optional)",
         password,
-        "For logging in from this browser, not with SSH. It is stored as user data, which admins can read.",
+        "For logging in from this browser, not with SSH. cloud-init sets it from the user data, which admins can read.",
       ),
       lockedOut,
     ],

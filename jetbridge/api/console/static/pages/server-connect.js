@@ -53,11 +53,7 @@ export function connectCard(server, signal, extras) {
     server.status === "ACTIVE" && inBrowser(server, login),
   ];
   const ready = extras?.readiness.state === "ready" && badge("Ready", "good");
-  return card(
-    "Connect",
-    h("div", "stack", body),
-    h("div", "row", ready, manualLink("Manual", "how-to/reach-a-guest.md")),
-  );
+  return card("Connect", h("div", "stack", body), h("div", "row", ready, manualLink("Manual", "how-to/get-a-gpu.md")));
 }
 
 /** Returns the server's name, or its ID if the name is ambiguous or needs quoting. @param {Server} server */
