@@ -2,6 +2,7 @@
 
 import { icon } from "./components/icons.js";
 import { failure } from "./components/live.js";
+import { noticeBar } from "./components/notices.js";
 import { sections } from "./components/sections.js";
 import { button, empty, heading, link, toasts } from "./components/ui.js";
 import { CONSOLE, get, session, signOut } from "./lib/api.js";
@@ -32,6 +33,7 @@ const PAGES = [
   ["users", "admin", () => import("./pages/users.js")],
   ["quotas", "admin", () => import("./pages/quotas.js")],
   ["start", "admin", () => import("./pages/start.js")],
+  ["notices", "", () => import("./pages/notices.js")],
   ["account", "", () => import("./pages/account.js")],
   ["learn", "learn", () => import("./pages/learn.js")],
 ];
@@ -41,6 +43,7 @@ const main = h("main", { tabindex: -1 });
 const navigation = h("nav", { "aria-label": "Main" });
 const config = get("/ui/config.json");
 let visit = new AbortController();
+let signedIn = new AbortController();
 let shownPath = "";
 let signingIn = false;
 
@@ -112,6 +115,7 @@ function header(authenticated) {
       "div",
       "account",
       h("span", "", session.user, h("small", "", `Project: ${session.project}`)),
+      h("a", { href: href(["notices"]), "aria-label": "Notices", title: "Notices" }, icon("bell")),
       h("a", { href: href(["account"]), "aria-label": "Your account", title: "Your account" }, icon("key")),
       h("a", { href: "/ui/manual/index.md", target: "_blank", "aria-label": "Manual", title: "Manual" }, icon("help")),
       tool("theme", "Switch between light and dark", switchTheme),
@@ -122,7 +126,8 @@ function header(authenticated) {
 
 async function start() {
   Object.assign(session, await get(`${CONSOLE}/session`));
-  fill(document.body, header((await config).auth_strategy !== "none"), main, toasts);
+  signedIn = new AbortController();
+  fill(document.body, header((await config).auth_strategy !== "none"), noticeBar(signedIn.signal), main, toasts);
   signingIn = false;
   showPage();
 }
@@ -132,6 +137,7 @@ const invitation = () => current().segments[0] === "invitation" && current().seg
 /** Shows the sign-in form, or the invitation that the URL holds. */
 async function showSignIn() {
   signingIn = true;
+  signedIn.abort();
   visit.abort();
   fill(main);
   const { invitationPage, signInPage } = await import("./pages/sign-in.js");

@@ -19,6 +19,7 @@ const PATHS = {
   admin: "M4 7h16M4 17h16M9 4v6M15 14v6",
   key: "M8 11a5 5 0 1 0 0 10a5 5 0 1 0 0-10M11.5 12.5L21 3M17 7l3 3",
   help: `${CIRCLE}M9.5 9.5a2.5 2.5 0 1 1 4 2c-1 .6-1.5 1-1.5 2M12 17v.1`,
+  bell: "M6 17V10a6 6 0 0 1 12 0v7M4 17h16M10 21h4",
   theme: `${CIRCLE}v18M12 8h5M12 12h7M12 16h5`,
   exit: "M10 4H4v16h6M9 12h12M17 8l4 4-4 4",
   good: "M5 13l4.5 4.5L19 7",

@@ -1,0 +1,29 @@
+"""The bar of current notices, and their history."""
+
+from playwright.sync_api import expect
+
+from tests.console.steps import boot_as, button, check_layout, link, row, sign_in
+from tests.system.queues import gpus, limit
+
+NAME = "<b>mine</b>"
+
+
+def test_a_member_follows_a_warning_to_the_server_dismisses_it_and_finds_it_in_the_history(page, cloud):
+    cloud.flavor("brief", gpus(1) | limit("5m"), id="brief")
+    server = boot_as(cloud, "member", NAME, "brief")
+    boot_as(cloud, "outsider", "theirs", "brief")
+    sign_in(page, cloud, "member", "servers")
+    bar = page.get_by_label("Current notices")
+    expect(bar.get_by_role("listitem")).to_have_count(1)
+    expect(bar).to_contain_text("when its time limit is reached. Save your work")
+    check_layout(page, "notice-bar")
+
+    link(bar, f"Server {NAME} will be stopped soon").click()
+    expect(page).to_have_url(f"{cloud.url}/ui/#/servers/{server}")
+    button(bar, "Dismiss").click()
+    expect(bar).to_have_count(0)
+
+    link(page, "Notices").click()
+    expect(row(page, NAME)).to_contain_text("Past")
+    expect(page.locator("main")).not_to_contain_text("theirs")
+    check_layout(page, "notices")
