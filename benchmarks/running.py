@@ -112,6 +112,7 @@ def all_in_one(
     kept: Path | None = None,
     fleet_file: str | None = None,
     source: Path = HERE,
+    config_file: Path | None = None,
 ) -> Iterator[Service]:
     """Run `jetbridge up` with its state in ``kept``, or in a temporary folder. ``fleet_file`` replaces the default hosts.
 
@@ -126,6 +127,8 @@ def all_in_one(
         command += ["--placement-port", "0"]
         if database is not None:
             command += ["--database", database]
+        if config_file is not None:
+            command += ["--config-file", str(config_file)]
         start = time.monotonic()
         environment = {**os.environ, "PYTHONPATH": str(source)}  # also for the process of Placement
         process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True, cwd=source, env=environment)
