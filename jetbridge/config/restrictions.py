@@ -47,11 +47,11 @@ def ignored_restrictions(file: Sequence[Entry], assigned: Assigned) -> Iterator[
 
 
 def refuse_in_host_config(config: Mapping[str, Mapping[str, object]], origin: str) -> None:
-    """Raise ``InvalidConfiguration`` if a fleet file gives one host a restriction that only the control plane reads."""
+    """Raise ``InvalidConfiguration`` if a fleet file gives a host a restriction that only the control plane reads."""
     for setting in _RESTRICTING:
         if setting.name in config.get(setting.group, ()) and side_of(setting) == "control plane":
-            cause = f"{setting.label} restricts access, but has no effect in a host's config"
-            raise InvalidConfiguration(reason=f"{origin}: {cause}; move it to the config at the top of the file")
+            cause = f"{setting.label} restricts access, but a fleet file cannot set it"
+            raise InvalidConfiguration(reason=f"{origin}: {cause}; move it to the file of --config-file")
 
 
 def _unread(entry: Entry, setting: Setting, assigned: Assigned, *, is_nova: bool) -> Iterator[Finding]:

@@ -138,7 +138,7 @@ def test_a_password_file_without_a_strategy_stops_the_api(load):
 
 def test_one_host_of_a_fleet_cannot_have_the_control_planes_restrictions():
     refuse_in_host_config({"vnc": {"enabled": False}, "pci": {"cleaner": "/bin/wipe"}}, "host h1")
-    with pytest.raises(InvalidConfiguration, match=r"host h1: \[api\]auth_strategy restricts access"):
+    with pytest.raises(InvalidConfiguration, match=r"host h1: \[api\]auth_strategy restricts access.*--config-file"):
         refuse_in_host_config({"api": {"auth_strategy": "http_basic"}}, "host h1")
 
 
