@@ -34,7 +34,7 @@ test-package: setup-test
 test-fresh: setup-fresh
 	lab/fresh-root $(or $(DEBIAN),13)
 
-# Every suite, in at most eight hours. RESUME=1 skips the tests that have passed, and SUITES="test-kill lab" runs only those.
+# Every suite, in about eight hours. RESUME=1 skips the tests that have passed, and SUITES="test-kill lab" runs only those.
 test-release: setup
 	$(BIN)/python -m scripts.suites release $(if $(filter-out 0,$(RESUME)),--resume) $(SUITES)
 
@@ -128,7 +128,7 @@ lab: setup-lab
 
 .PHONY: test-guest test-guest-short
 # Real libvirtd and Linux guests in private namespaces. Needs root.
-test-guest: setup-lab
+test-guest: setup-lab setup-console
 	$(BIN)/pytest --all tests/guest
 
 test-guest-short: setup-lab
