@@ -25,7 +25,7 @@ _SERVICES = sa.select(services.c.uuid)
 def read(database: Path) -> UserRecords | None:
     """Return None if the file is missing, empty or damaged."""
     try:
-        with _connected(database, "ro") as conn:
+        with connected(database, "ro") as conn:
             tables = sa.inspect(conn).get_table_names()
             conn.execute(_SERVICES).all()  # fails unless it is Jetbridge's database
             return UserRecords(
@@ -39,13 +39,13 @@ def read(database: Path) -> UserRecords | None:
 
 def have_common_history(first: Path, second: Path) -> bool:
     """Return False if one was created anew, as after the loss of the other. Each service's row gets a random UUID."""
-    with _connected(first, "ro") as one, _connected(second, "ro") as other:
+    with connected(first, "ro") as one, connected(second, "ro") as other:
         return not set(one.scalars(_SERVICES)).isdisjoint(other.scalars(_SERVICES))
 
 
 def end_access(copy: Path, ended: Mapping[Key, EndedAccess]) -> None:
     """Store the records, and delete the tickets of consoles and tunnels."""
-    with _connected(copy, "rw") as conn:
+    with connected(copy, "rw") as conn:
         if sa.inspect(conn).has_table(console_tickets.name):
             conn.execute(console_tickets.delete())
         if ended:
@@ -55,14 +55,14 @@ def end_access(copy: Path, ended: Mapping[Key, EndedAccess]) -> None:
 
 def end_credentials(copy: Path) -> tuple[list[ApplicationCredential], list[ApplicationCredential]]:
     """Delete the application credentials that ``end_access`` has recorded. Return those, and the ones that remain."""
-    with _connected(copy, "rw") as conn:
+    with connected(copy, "rw") as conn:
         if not sa.inspect(conn).has_table(application_credentials.name):
             return [], []
         return credential_rows.delete_ended(conn), credential_rows.listing(conn)
 
 
 @contextmanager
-def _connected(database: Path, mode: str) -> Iterator[sa.Connection]:
+def connected(database: Path, mode: str) -> Iterator[sa.Connection]:
     with (
         closing(sqlite3.connect(f"{database.resolve().as_uri()}?mode={mode}", uri=True)) as connection,
         sa.create_engine("sqlite://", creator=lambda: connection, poolclass=sa.StaticPool).begin() as conn,

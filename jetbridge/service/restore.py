@@ -13,7 +13,7 @@ from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
-from jetbridge.db import backup_networks, backup_servers, backup_users
+from jetbridge.db import backup_channels, backup_networks, backup_servers, backup_users
 from jetbridge.db.migrations.head import HEAD
 from jetbridge.db.snapshot import keep_revocations
 from jetbridge.errors import Conflict, Invalid, JetbridgeError
@@ -54,13 +54,14 @@ def restore_backup(archive: Path, state: Path, progress: Callable[[str], None]) 
             host_advice = _keep_revocations(staged, state)
             user_advice = keep_access_ended(manifest, staged, state)
             network_advice = _keep_guests_closed(staged, state)
+            notice_advice = _keep_recipients(staged, state)
             lost_changes = _lost_changes(staged, state)
             folder.restored.touch()
             replaced_dir = Path(tempfile.mkdtemp(prefix=f"restore-{datetime.now(UTC):%Y%m%d-%H%M%S}-", dir=state))
             done = [_install(entry, source, state, replaced_dir) for entry, source in staged]
         with suppress(OSError):  # fails unless it is empty
             replaced_dir.rmdir()
-        return done + host_advice + user_advice + network_advice + lost_changes
+        return done + host_advice + user_advice + network_advice + notice_advice + lost_changes
     except OSError as error:
         raise JetbridgeError(f"Cannot restore into {state}: {error}. Fix this and restore again") from None
     finally:
@@ -150,6 +151,22 @@ def _keep_guests_closed(staged: Sequence[tuple[Entry, Path]], state: Path) -> li
         if is_routed
         else []
     )
+
+
+def _keep_recipients(staged: Sequence[tuple[Entry, Path]], state: Path) -> list[str]:
+    """Keep notices from going to a chat or an address that was removed since. Return what the operator must know."""
+    copy = next((path for entry, path in staged if entry.path == Path(MAIN_DATABASE)), None)
+    if copy is None or not backup_channels.has_recipients(copy):
+        return []
+    if backup_channels.carry_over(copy, state / MAIN_DATABASE):
+        return [
+            "the channels for notices and users' e-mail addresses stay as they are now, but users who gave their first"
+            " address after the backup must give it again"
+        ]
+    return [
+        "the channels for notices and users' e-mail addresses are those of the backup: check `jetbridge notices channel"
+        " list`, and repeat any later removal"
+    ]
 
 
 def _lost_changes(staged: Sequence[tuple[Entry, Path]], state: Path) -> list[str]:
