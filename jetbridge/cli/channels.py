@@ -64,7 +64,7 @@ def add_mail(
     login = _read_line("User on the mail server (Enter for none)")
     secret = read_password("Its password", new=False) if login else ""
     mail = {"server": server, "security": security.value, "sender": sender, "user": login, "password": secret}
-    done = f"Sent a test to {to}. Users now turn mail on with `jetbridge notices email ADDRESS`."
+    done = f"Sent a test to {to}. To get notices, each user, also an admin, now runs `jetbridge notices email ADDRESS`."
     _put(client, "mail", {"mail": mail, "test_to": to}, as_json, done)
 
 

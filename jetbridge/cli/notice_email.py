@@ -42,6 +42,10 @@ def email(
 
     if sum(each is not None for each in (address, code, enabled)) + remove > 1:
         raise CliError("give only one of an address, --code, --on, --off and --remove", USAGE)
+    if address in ("on", "off", "remove"):
+        raise CliError(f"{address} is no address. Write --{address}", USAGE)
+    if address and address.isdecimal():
+        raise CliError(f"{address} is no address. If it is the code, write --code {address}", USAGE)
     client = connect(url, state_dir, user, password)
     if address is not None:
         answer = client.send("PUT", PATH, {}, {"address": address})

@@ -9,7 +9,6 @@ from jetbridge.model.notice import OF_SERVERS, Notice
 from jetbridge.model.sending import Channel
 from jetbridge.sending.transport import Message
 
-_FOOTER = "To get no more of this mail, run `jetbridge notices email --off`, or use your account's page in the console."
 _LOOKALIKES = str.maketrans({each: chr(ord(each) + 0xFEE0) for each in "@<>[]*~|#\\&"} | {"`": "'"})
 """The full-width forms of the characters that make mentions, links and formatting in some chat."""
 
@@ -37,7 +36,7 @@ def of_notices(notices: Sequence[Notice], endpoint: str | None, channel: Channel
     if len(notices) > 1:
         subject = f"{subject}, and {len(notices) - 1} more"
         texts = [f"{title}\n{text}" for title, text in zip(titles, texts, strict=True)]
-    body = "\n\n".join([*texts, _FOOTER] if channel.is_mail else texts)
+    body = "\n\n".join([*texts, _footer(endpoint)] if channel.is_mail else texts)
     return Message(subject, body, any(each.is_warning for each in notices))
 
 
@@ -54,6 +53,11 @@ def confirmation(code: str, user_name: str) -> Message:
         f"    jetbridge notices email --code {code}\n\n"
         "If that was not you, ignore this mail.",
     )
+
+
+def _footer(endpoint: str | None) -> str:
+    page = f":\n{endpoint.rstrip('/')}/ui/#/account" if endpoint else " in the console."
+    return f"To get no more of this mail, run `jetbridge notices email --off`, or use your account's page{page}"
 
 
 def _command(notice: Notice, as_text: Callable[[str], str]) -> str | None:

@@ -46,8 +46,8 @@ REFUSED_OPTIONS = {
     **dict.fromkeys(("retry", "wait", "optional", "cto", "rto"), "Jetbridge has its own timeouts and retries"),
 }
 
-_ADDRESS = re.compile(r"[\w+-]+(\.[\w+-]+)*@[a-z0-9-]+(\.[a-z0-9-]+)+", re.ASCII)
-"""Narrower than the standard. Apprise takes a quote for the end of a name, and a server may relay on % or !."""
+_ADDRESS = re.compile(r"[\w+-][\w+'-]*(\.[\w+'-]+)*@[a-z0-9-]+(\.[a-z0-9-]+)+", re.ASCII)
+"""Narrower than the standard, because a server may relay on % or !."""
 _SECURE_MODES = {"starttls": "starttls", "tls": "ssl", "none": "insecure"}
 
 
@@ -79,13 +79,22 @@ def mail_address(text: str) -> str:
     local, _, domain = text.strip().rpartition("@")
     address = f"{local}@{domain.lower()}"
     if len(address) <= 254 and _ADDRESS.fullmatch(address):
-        plugin = _plugin(MailServer("localhost", 25, "none", address), address)
-        if plugin and plugin.targets == [(False, address)]:
-            return address
+        return address
     raise Invalid(
         f"The e-mail address {text!a} is not valid. Write one such as ana@example.org, with only ASCII letters,"
-        " digits and . _ + -"
+        " digits and . _ + - '"
     )
+
+
+def sender_address(text: str) -> str:
+    """Return the normal form of an address that Apprise can send from. Raises ``Invalid``."""
+    address = mail_address(text)
+    plugin = _plugin(MailServer("localhost", 25, "none", address), address)
+    if plugin is None or plugin.from_addr[1] != address:
+        raise Invalid(
+            f"The e-mail address {address!a} cannot be the sender. Use a plain one, such as gpus@example.org."
+        )
+    return address
 
 
 def send(target: Target, message: Message, address: str | None = None) -> Failure | None:
@@ -136,10 +145,11 @@ def _plugin(target: Target, address: str | None) -> Any:
         "user": quote(target.user),  # Apprise unquotes both
         "password": quote(target.password),
         "from_addr": f"Jetbridge <{target.sender}>",
-        "targets": [address],
         "headers": {"Auto-Submitted": "auto-generated"},
     }
-    return apprise.Apprise.instantiate(settings, asset)
+    if (plugin := apprise.Apprise.instantiate(settings, asset)) is not None:
+        plugin.targets = [(False, address)]  # Apprise's parser would read o'brien@ as the name o and the user brien
+    return plugin
 
 
 @cache

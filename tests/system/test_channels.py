@@ -224,7 +224,7 @@ def test_a_member_gets_five_codes_a_day_and_an_outage_uses_none(site, mail):
         "a@example.org\r\nBcc: b@example.org",
         "Ana <a@example.org>",
         "a?cc=b&from=c@example.org",
-        "o'brien@example.org",
+        "'a'@example.org",
         "b%example.net@example.org",
         "a@[127.0.0.1]",
         "",
@@ -236,11 +236,24 @@ def test_anything_but_one_plain_address_is_refused(site, mail, address):
     assert mail.messages == []
 
 
-@pytest.mark.parametrize("address", ["Ana.B+gpu@example.org", "a_b-c@mail.lab.local"])
+@pytest.mark.parametrize("address", ["Ana.B+gpu@example.org", "a_b-c@mail.lab.local", "o'brien@example.org"])
 def test_a_plain_address_is_used_as_it_is(site, mail, address):
     site.add_mail(mail)
     site.ok("PUT", EMAIL, {"address": address}, "ana")
     assert [each.recipients for each in mail.messages] == [[address]]
+    assert [each["To"] for each in mail.messages] == [address]
+
+
+def test_a_sender_that_would_be_misread_is_refused(site, mail):
+    body = mail.channel()
+    body["mail"]["sender"] = "o'brien@example.org"
+    assert "cannot be the sender" in refusal(site.send("PUT", f"{CHANNELS}/mail", body))
+
+
+@pytest.mark.parametrize(("word", "advice"), [("off", "--off"), ("12345678", "--code 12345678")])
+def test_an_option_in_place_of_the_address_is_pointed_out(site, capsys, word, advice):
+    assert site.command_line("notices", "email", word, user="ana") == 2
+    assert advice in capsys.readouterr().err
 
 
 def test_a_new_user_does_not_inherit_the_address_of_a_removed_one(site, mail):

@@ -269,6 +269,39 @@ def test_a_restore_sends_nothing_again(launch, tmp_path, mail):
 
 
 @pytest.mark.slow
+def test_a_restore_brings_back_no_recipient_or_says_so(launch, tmp_path, mail, webhook):
+    site = Sending(launch(FLEET, reservation_settings(tmp_path)))
+    site.add_mail(mail, "ana", "ali", "bo")
+    site.add_chat(webhook)
+    back_up(site.cloud)
+    site.ok("DELETE", f"{CHANNELS}/chat")
+    site.ok("DELETE", EMAIL, user="ali")
+    site.ok("PATCH", EMAIL, {"enabled": False}, "bo")
+    site.add_mail(mail, "admin")
+    assert "addresses stay as they are now" in "".join(restore(site.cloud))
+    site.cloud.start()
+    site = Sending(site.cloud)
+    for user in ("ana", "ali", "bo"):
+        site.warned(user, user)
+    site.settle()
+    assert [each.recipients for each in mail.messages] == [[address_of("ana")]]
+    assert webhook.messages == []
+    assert site.ok("GET", EMAIL)["email"]["address"] is None
+
+    site.cloud.stop()
+    for path in site.cloud.state.glob("jetbridge.sqlite3*"):
+        path.unlink()
+    assert "addresses are those of the backup" in "".join(restore(site.cloud))
+
+
+def test_a_mail_links_to_the_page_that_turns_it_off(site, mail):
+    site.add_mail(mail, "ana")
+    site.warned("train")
+    site.settle()
+    assert mail.having("https://gpu.example/ui/#/account")
+
+
+@pytest.mark.slow
 def test_a_service_with_nothing_to_send_does_not_import_apprise():
     code = "import sys, jetbridge.service.allinone; assert 'apprise' not in sys.modules"
     subprocess.run([sys.executable, "-c", code], check=True)

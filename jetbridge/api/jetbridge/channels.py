@@ -120,7 +120,7 @@ def _target(name: str, body: NewChannel) -> targets.Target:
     if name == MAIL:
         if not (body.mail and body.test_to) or body.url or body.projects or body.for_admins:
             raise Invalid("The channel mail takes only mail and test_to, and needs both. Give a chat another name.")
-        mail, sender = body.mail, transport.mail_address(body.mail.sender)
+        mail, sender = body.mail, transport.sender_address(body.mail.sender)
         return targets.mail_server(mail.server.strip(), mail.security, sender, mail.user, mail.password)
     if not re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9_.-]{0,63}", name):
         raise Invalid("The channel's name is not valid. Use up to 64 letters, digits and . _ -")
