@@ -127,6 +127,7 @@ _REFUSALS = {
         "ask_admin",
     ),
     "refused.extension_promised": Words("It cannot last beyond {at:time}, because others have been promised its place"),
+    "refused.extension_reserved": Words("It cannot last beyond {at:time}, when its reservation ends"),
     "refused.no_deadline": Words("The server has no time limit that is running"),
     "refused.own_reservation": Words(
         "A reservation of the project could not be kept after this change", "after_reservation"
@@ -206,12 +207,17 @@ REMEDIES = {
         "jetbridge delete {server:argument}",
     ),
     "extend": Remedy(
-        "You can extend its time limit.", "jetbridge deadline {server:argument} --extend [{extension}|1h]"
+        "Save your work. If nobody waits for its place, you can extend its time limit.",
+        "jetbridge deadline {server:argument} --extend [{extension}|1h]",
     ),
     "keep": Remedy("Use it, or ask to keep it.", "jetbridge load {server:argument} --postpone 8h"),
     "ask_extension": Remedy("Save your work, or ask an administrator for more time."),
     "extend_reservation": Remedy(
         "Save your work, or extend the reservation.", "jetbridge reservation change --extend 1h {reservation_id}"
+    ),
+    "reservation_first": Remedy(
+        "Extend the reservation first, and then ask again.",
+        "jetbridge reservation change --extend {extension} {reservation_id}",
     ),
     "other_flavor": Remedy("Choose another flavor, or ask an administrator."),
     "fewer": Remedy("Ask for fewer servers."),

@@ -6,6 +6,7 @@ Each decision is made and stored under the lock that admissions take, so no two 
 from __future__ import annotations
 
 import logging
+import math
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
@@ -218,6 +219,17 @@ def _extend(payload: payloads.ExtendTimeLimit, conn: Connection, view: QueueView
     if wanted <= deadline:  # a duplicate message
         return
     if (latest := latest_end(view.state, server.uuid)) is not None and wanted > latest:
+        member = reservation_members.read(conn, view.state.now, server.uuid).get(server.uuid)
+        if member and member.until == latest:
+            missing = format_duration(60 * math.ceil((wanted - latest) / timedelta(minutes=1)))
+            error = Conflict(f"{refused}: its reservation ends at {latest:%Y-%m-%dT%H:%M:%SZ}. Extend that first.")
+            raise error.with_sentence(
+                "refused.extension_reserved",
+                at=latest,
+                remedy="reservation_first",
+                extension=missing,
+                reservation_id=member.chain[-1],
+            )
         seconds = int((latest - deadline).total_seconds())
         rest = f"Extend it by at most {format_duration(seconds)}." if seconds > 0 else "Start it again later."
         until = f"{max(latest, view.state.now):%Y-%m-%dT%H:%M:%SZ}"
