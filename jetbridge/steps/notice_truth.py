@@ -69,6 +69,12 @@ def _idle_warnings(conn: Connection, server_uuids: Sequence[str], now: datetime)
 
 
 def _of_reservations(conn: Connection, found: Sequence[Notice], now: datetime) -> list[Notice]:
-    missing = {each.id: each.missing for each in reservations.current(conn, now)} if found else {}
-    found = [each for each in found if each.subject in missing]
-    return [each for each in found if each.kind is Kind.RESERVATION_BEGUN or missing[each.subject]]
+    existing = {each.id: each for each in reservations.current(conn, now)} if found else {}
+
+    def holds(notice: Notice) -> bool:
+        reservation = existing[notice.subject]
+        if notice.kind is Kind.RESERVATION_BEGUN:  # its sentence names the end, which may have been changed
+            return notice.sentence.with_fields(until=reservation.stop).fields == notice.fields
+        return bool(reservation.missing)
+
+    return [each for each in found if each.subject in existing and holds(each)]

@@ -32,7 +32,10 @@ def holds_gpus(server: Server) -> bool:
 
 def warn_of_time_limit(conn: Connection, server: Server, now: datetime) -> None:
     """Warn now if a time limit that has just begun or changed may end before the periodic pass sees it."""
-    if notice := _of_time_limit(server, time_limits.of_server(conn, server), now):
+    timer = time_limits.of_server(conn, server)
+    if timer is None or not _is_limit_near(server, timer, now):
+        return
+    if notice := _of_time_limit(server, timer, _reservation_end(conn, server, now), now):
         notices.add(conn, notice)
 
 
@@ -45,10 +48,17 @@ def record_due(
 ) -> None:
     """Record the warnings that are due. Without any, this reads nothing."""
     min_lead = 2 * timedelta(seconds=pass_seconds)
-    found = [_of_time_limit(server, timer, now, min_lead) for server, timer in timers]
+    ends = {uuid: each.until for uuid, each in members.items()}
+    found = [
+        _of_time_limit(server, timer, ends.get(server.uuid), now)
+        for server, timer in timers
+        if _is_limit_near(server, timer, now, min_lead)
+    ]
     ending = {uuid: each for uuid, each in members.items() if _ends_soon(each, now, min_lead)}
     if not (ending or any(found)):
         return
+    deadlines = {server.uuid: timer.deadline(server.flavor) for server, timer in timers}
+    ending = {uuid: each for uuid, each in ending.items() if each.until <= (deadlines.get(uuid) or datetime.max)}
     with database.read() as conn:
         for uuid, server in servers.get_many(conn, ending).items():
             found.append(_of_reservation(server, ending[uuid], now))
@@ -60,15 +70,19 @@ def record_due(
 
 
 def stands(conn: Connection, notice: Notice, server: Server, now: datetime) -> bool:
-    """Return whether the server is still to be stopped at the time limit or the reservation's end of this warning."""
+    """Return whether the time limit or the reservation's end of this warning is still the first to stop the server."""
     if notice.due_at is None or notice.due_at <= now:
         return False
-    if notice.code == TIME_LIMIT:
-        timer = time_limits.of_server(conn, server)
-        stop = timer.deadline(server.flavor) if timer else None
-    else:
-        stop = reservation_members.end_times(conn, now, server.uuid).get(server.uuid) if holds_gpus(server) else None
-    return stop == notice.due_at
+    timer = time_limits.of_server(conn, server)
+    stops = {
+        TIME_LIMIT: timer.deadline(server.flavor) if timer else None,
+        RESERVATION_END: _reservation_end(conn, server, now),
+    }
+    return stops[notice.code] == notice.due_at == min(filter(None, stops.values()))
+
+
+def _reservation_end(conn: Connection, server: Server, now: datetime) -> datetime | None:
+    return reservation_members.end_times(conn, now, server.uuid).get(server.uuid) if holds_gpus(server) else None
 
 
 def _add(notice: Notice, conn: Connection) -> None:
@@ -77,14 +91,19 @@ def _add(notice: Notice, conn: Connection) -> None:
         notices.add(conn, notice)
 
 
-def _of_time_limit(
-    server: Server, timer: Timer | None, now: datetime, min_lead: timedelta = timedelta(0)
-) -> Notice | None:
-    if timer is None or (stop := timer.deadline(server.flavor)) is None:
+def _is_limit_near(server: Server, timer: Timer, now: datetime, min_lead: timedelta = timedelta(0)) -> bool:
+    stop = timer.deadline(server.flavor)
+    return stop is not None and is_warning_due(timer.started_at, stop, now, min_lead)
+
+
+def _of_time_limit(server: Server, timer: Timer, reserved_until: datetime | None, now: datetime) -> Notice | None:
+    """Return None if the reservation ends first. No extension can pass that end, so the suggested one stays within it."""
+    stop = timer.deadline(server.flavor)
+    if stop is None or (reserved_until and reserved_until < stop):
         return None
-    if not is_warning_due(timer.started_at, stop, now, min_lead):
-        return None
-    if seconds := min(timer.extendable_seconds(server.flavor), SUGGESTED_EXTENSION_SECONDS):
+    minutes_left = (reserved_until - stop) // timedelta(minutes=1) if reserved_until else 0
+    longest = min(60 * minutes_left or SUGGESTED_EXTENSION_SECONDS, SUGGESTED_EXTENSION_SECONDS)
+    if seconds := min(timer.extendable_seconds(server.flavor), longest):
         return warning(server, Sentence.of(TIME_LIMIT, remedy="extend", extension=format_duration(seconds)), stop, now)
     return warning(server, Sentence.of(TIME_LIMIT, remedy="ask_extension"), stop, now)
 
