@@ -73,8 +73,8 @@ class Machine:
         self.shell(f"systemctl enable --now {unit}")
 
     def shell(self, command):
-        """Exported variables are kept between commands."""
-        return self.host.run(f". ./environment\n{command}\nexport -p > environment")
+        """Exported variables are kept between commands. `jetbridge launch` lasts for a whole emulated boot."""
+        return self.host.run(f". ./environment\n{command}\nexport -p > environment", timeout=1200)
 
     def until(self, check, seconds=900):
         return until(check, seconds)
