@@ -87,15 +87,16 @@ install_jupyter() {
     fail_to_install install-failed
 }
 
-# The token is only in memory, so no snapshot has it. A notebook that runs out of memory does not end the others.
+# The token and Jupyter's runtime files, which repeat it, are only in memory, so no snapshot has them.
+# A notebook that runs out of memory does not end the others.
 start_jupyter() {
     systemctl reset-failed "$jupyter_unit"
     install -d -m 700 -o "$login" "$root${token%/*}"
     od -An -N24 -tx1 /dev/urandom | tr -d ' \n' | as_user tee "$root$token" >/dev/null
     systemd-run --quiet --unit="$jupyter_unit" --description=JupyterLab --uid="$login" -p 'WorkingDirectory=~' \
         -p Restart=always -p RestartSec=2 -p OOMPolicy=continue -p EnvironmentFile=-/etc/environment \
-        env "JUPYTER_TOKEN_FILE=$token" "PATH=$environment/bin:$PATH" LANG=C.UTF-8 jupyter-lab --no-browser \
-        --allow-root --ip=127.0.0.1 --port="$jupyter_port" --ServerApp.port_retries=0
+        env "JUPYTER_TOKEN_FILE=$token" "JUPYTER_RUNTIME_DIR=${token%/*}" "PATH=$environment/bin:$PATH" LANG=C.UTF-8 \
+        jupyter-lab --no-browser --allow-root --ip=127.0.0.1 --port="$jupyter_port" --ServerApp.port_retries=0
 }
 
 fail_to_start() {
