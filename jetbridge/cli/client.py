@@ -29,7 +29,11 @@ DEFAULT_URL = "http://127.0.0.1:8774"
 TIMEOUT_SECONDS = 70.0
 """Longer than the service's timeout for a host, so that the service's own error arrives."""
 
-_LIST_COMMANDS = {"Compute host ": "jetbridge hosts", "Server ": "jetbridge servers", "Device ": "jetbridge devices"}
+_LIST_HINTS = {
+    "Compute host ": "`jetbridge hosts` lists the existing ones",
+    "Server ": "`jetbridge list` lists those of your project",
+    "Device ": "`jetbridge devices` lists the existing ones",
+}
 
 _LOCAL = ("localhost", "127.0.0.1", "::1")
 
@@ -160,16 +164,15 @@ class Client:
                 ) from None
             if advice := installed_service_advice(self.base):
                 raise CliError(f"nothing listens at {self.base}: {advice}", UNREACHABLE) from None
-            default_note = more_advice = ""
+            advice = f"start it with {START_COMMANDS}"
             if self.missing_clouds_file:
-                default_note = f" (the default: {self.missing_clouds_file} does not exist)"
-                more_advice = (
-                    ", or give the --state-dir of the running service. For another machine, run `jetbridge login`"
-                )
-            raise CliError(
-                f"nothing listens at {self.base}{default_note}: start it with {START_COMMANDS}{more_advice}",
-                UNREACHABLE,
-            ) from None
+                raise CliError(
+                    f"nothing listens at {self.base} (the default: {self.missing_clouds_file} does not exist):"
+                    f" {advice}, or give the --state-dir of the running service",
+                    UNREACHABLE,
+                    headline="You are not logged in. If you have an invitation, run `jetbridge login`.",
+                ) from None
+            raise CliError(f"nothing listens at {self.base}: {advice}", UNREACHABLE) from None
         except httpcore.TimeoutException:
             raise CliError(f"{self.base} did not answer within {self.seconds:.0f} s", UNREACHABLE) from None
         except ValueError:
@@ -236,9 +239,9 @@ class Client:
 
 def _list_command_hint(message: str) -> str:
     """Return a hint that names the list command for the object of a not-found message."""
-    for noun, command in _LIST_COMMANDS.items():
+    for noun, hint in _LIST_HINTS.items():
         if message.startswith(noun) and message.endswith("could not be found."):
-            return f" `{command}` lists the existing ones"
+            return f" {hint}"
     return ""
 
 

@@ -73,7 +73,7 @@ def servers(
         )
         for each in found
     ]
-    print_table((*columns, "GPU-STATE"), rows, empty="there are no servers: make one with `openstack server create`")
+    print_table((*columns, "GPU-STATE"), rows, empty="there are no servers: make one with `jetbridge launch NAME`")
     explained = set()
     for each in found:
         if sentence := each.get("sentence"):

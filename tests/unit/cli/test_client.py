@@ -52,7 +52,7 @@ def fixed_response_server(status: int, body: bytes) -> Iterator[tuple[str, list[
             404,
             {"error": {"code": "ServerNotFound", "message": "Server x could not be found."}},
             NOT_FOUND,
-            "`jetbridge servers` lists",
+            "`jetbridge list` lists",
         ),
         (
             404,
@@ -97,9 +97,9 @@ def test_a_default_state_folder_without_a_service_is_named(tmp_path: Path, monke
     assert failure.value.message == (
         f"nothing listens at http://127.0.0.1:1 (the default: {tmp_path}/jetbridge/clouds.yaml does not exist): "
         "start it with `jetbridge up` (with separate services: `jetbridge api`), or give the --state-dir of the"
-        " running service."
-        " For another machine, run `jetbridge login`"
+        " running service"
     )
+    assert failure.value.headline == "You are not logged in. If you have an invitation, run `jetbridge login`."
 
 
 @pytest.mark.parametrize("url", ["ftp://x", "127.0.0.1:8774", "http://", "://", "http://[", "http://a b"])
