@@ -10,6 +10,7 @@ from typing import Annotated, Any
 import typer
 from typer.core import TyperGroup
 
+from jetbridge.cli import slips
 from jetbridge.cli.commands import HELP_OPTIONS, LazyCommands
 from jetbridge.cli.failures import FAILURE, NOT_FOUND, USAGE, CliError
 from jetbridge.cli.overview import print_overview
@@ -25,6 +26,11 @@ class _Root(TyperGroup):
 
     def list_commands(self, ctx: Any) -> list[str]:
         return list(self.commands)
+
+    def resolve_command(self, ctx: Any, args: list[str]) -> Any:
+        if args[0] in slips.FOR_COMMAND and not ctx.resilient_parsing:
+            raise CliError(f"there is no command {args[0]!r}. {slips.FOR_COMMAND[args[0]]}", USAGE)
+        return super().resolve_command(ctx, args)
 
     def format_help(self, ctx: Any, formatter: Any) -> None:
         print_overview(ctx, everything=False)
@@ -127,6 +133,8 @@ def _unexpected_error(error: Exception) -> int:
         if not text:
             return USAGE
         end = "" if text.endswith(("?", ".")) else "."
+        if "unexpected extra argument" in text and command in slips.FOR_EXTRA_ARGUMENT:
+            end += f" {slips.FOR_EXTRA_ARGUMENT[command]}"
         return _fail(f"{text}{end} See `{command} --help`", int(getattr(error, "exit_code", USAGE)))
     if type(error).__name__ == "Abort":
         return INTERRUPTED

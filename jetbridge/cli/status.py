@@ -9,6 +9,7 @@ import typer
 
 from jetbridge import __version__
 from jetbridge.cli.channels import problems
+from jetbridge.cli.failures import CliError
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 from jetbridge.cli.output import cell, console, print_json
 from jetbridge.model.way_out import outdated_agents
@@ -43,7 +44,7 @@ def status(
 ) -> None:
     """Show the service's health.
 
-    Reports hosts up and down, services by version, Placement, devices and
+    Reports to admins: hosts up and down, services by version, Placement, devices and
     servers by state, running drains, backups, channels for notices, and failed
     device discovery.
 
@@ -56,7 +57,12 @@ def status(
     from jetbridge.cli.client import connect
 
     client = connect(url, state_dir, user, password)
-    report = client.get("/jetbridge/v1/status")
+    try:
+        report = client.get("/jetbridge/v1/status")
+    except CliError as error:
+        if error.sentence and error.sentence["code"] == "refused.policy":
+            error.headline = "Only admins see the service's health. `jetbridge list` shows the state of your servers."
+        raise
     if as_json:
         print_json({"url": client.base, **report})
         return
