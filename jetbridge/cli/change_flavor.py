@@ -62,3 +62,4 @@ def change_flavor(
         print_json(client.get(f"/jetbridge/v1/servers/{found['id']}")["server"])
     else:
         typer.echo(f"Server {cell(found['name'])} has flavor {cell(new['name'])} from its next start{size}.")
+        typer.echo(f"`{own_servers.command_for('start', server)}` starts it.", err=True)

@@ -42,7 +42,7 @@ def deadline(
     """
     from jetbridge.cli.client import connect
     from jetbridge.cli.output import note, print_json, print_table
-    from jetbridge.cli.own_servers import preferring_own, table_time
+    from jetbridge.cli.own_servers import command_for, preferring_own, table_time
     from jetbridge.model.time_limit import format_duration
 
     if extend is not None and not server:
@@ -75,6 +75,9 @@ def deadline(
     empty = f"no time limit is running for server {server}" if server else "no server has a running time limit"
     print_table(("SERVER", "DEADLINE", "LEFT", "EXTENDABLE UNTIL", "ID"), rows, empty=empty)
     for one in found:
+        if server and one["deadline"] and one["latest"] == one["deadline"]:
+            again = command_for("start", server)
+            note(f"only an admin can extend this turn. Afterwards the files stay, and `{again}` asks for a new turn")
         if (own := one.get("own_limit_seconds")) and not one["deadline"]:
             note(f"its limit of {format_duration(own)} starts when it next gets its devices")
         if (end := one.get("reservation_end")) and (not one["deadline"] or end < one["deadline"]):

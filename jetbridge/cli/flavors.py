@@ -125,7 +125,7 @@ def find_flavor(client: Client, key: str, exit_code: int = NOT_FOUND) -> dict[st
     listed = client.get("/compute/v2.1/flavors?is_public=none")["flavors"]
     matches = [each for each in listed if each["id"] == key] or [each for each in listed if each["name"] == key]
     if not matches:
-        raise CliError(f"there is no flavor {cell(key)}. See `openstack flavor list`", exit_code)
+        raise CliError(f"there is no flavor {cell(key)}. `jetbridge capacity` lists the flavors", exit_code)
     return {"id": matches[0]["id"], "name": matches[0]["name"]}
 
 

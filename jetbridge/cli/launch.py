@@ -220,6 +220,8 @@ def _wait(client: Client, flavor: Any, image: Any, request: _Request) -> str | N
     cause = said(sentence, advice=False)
     if sentence and sentence["remedy"] == "free_own":
         watch.tell(f"{sentence['advice']} Run `{sentence['command']}`.")
+    if advice := own_servers.holders_advice(client, sentence):
+        watch.tell(advice)
     if request.queue is None:
         if not agrees(f"{cause} Join the queue?", request.yes):
             raise CliError("nothing was created")

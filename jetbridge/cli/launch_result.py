@@ -10,7 +10,6 @@ from jetbridge.cli import guest_state, own_servers, watch
 from jetbridge.cli.failures import CliError
 from jetbridge.cli.listing import state_and_next_step
 from jetbridge.cli.output import cell, print_json, warn
-from jetbridge.cli.sentences import local_time
 from jetbridge.model.recipes import JUPYTER
 
 if TYPE_CHECKING:
@@ -59,8 +58,8 @@ def _print_next_steps(client: Client, server: Any, log_in: str) -> None:
     steps["Stop"] = own_servers.command_for("stop", name)
     for label, command in steps.items():
         typer.echo(f"  {label + ':':9}{command}")
-    if deadline := own_servers.stop_time(client.get(f"/jetbridge/v1/servers/{server['id']}/deadline")):
-        typer.echo(f"It is stopped at {local_time(deadline)}, and keeps its disk.")
+    if remark := own_servers.deadline_remark(client, server["id"]):
+        typer.echo(remark)
 
 
 def _direct_login(client: Client, server: Any) -> str:

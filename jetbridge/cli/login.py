@@ -161,7 +161,7 @@ def _redeem(client: Client, invitation: Invitation, from_stdin: bool) -> tuple[s
             ) from None
         raise
     if not user_chooses:
-        note("generated a password. `jetbridge user passwd` replaces it with one of your own")
+        note("generated a password, which is in your clouds.yaml. `jetbridge user passwd` replaces it with your own")
     return user["user"]["name"], user["user"]["project"], password
 
 

@@ -14,6 +14,7 @@ from jetbridge.cli import completion
 from jetbridge.cli.failures import FAILURE, NOT_FOUND, CliError
 from jetbridge.cli.output import cell
 from jetbridge.cli.sentences import local_time
+from jetbridge.reasons import some
 
 if TYPE_CHECKING:
     from jetbridge.cli.client import Client
@@ -74,6 +75,21 @@ def listed(client: Client) -> list[Any]:
     return [each for each in visible if each["project_id"] == project]
 
 
+def holders_advice(client: Client, sentence: Any) -> str:
+    """Name the project's running servers that have the busy GPU. Their owner might otherwise wait for them for ever."""
+    gpu = sentence["fields"].get("gpu") if sentence and sentence["code"] == "busy.gpu" else None
+    running = [each for each in listed(client) if each["vm_state"] == "active"] if gpu else []
+    holders = [f"{each['name']} ({each['user']})" for each in running if gpu in _gpu_names(each)]
+    if not holders:
+        return ""
+    return cell(f"In your project, the {gpu} is used by {some(holders)}. `jetbridge stop NAME` gives one back.")
+
+
+def deadline_remark(client: Client, uuid: str) -> str:
+    deadline = stop_time(client.get(f"/jetbridge/v1/servers/{uuid}/deadline"))
+    return f"It is stopped at {local_time(deadline)}, and keeps its disk." if deadline else ""
+
+
 def command_for(verb: str, key: str) -> str:
     """Return a command for a server, as the user can paste it."""
     return f"jetbridge {verb} {shlex.quote(cell(key))}"
@@ -91,6 +107,10 @@ def table_time(timestamp: str | None) -> str | None:
 
 def gpus_of(server: Any) -> str:
     """Name the GPUs that a server holds, as in "2 x Tesla T4". The text is empty if it holds none."""
-    names = [each["product_name"] for each in (server.get("gpu_state") or {}).get("gpus", ())]
+    names = _gpu_names(server)
     counts = {name: names.count(name) for name in names}
     return ", ".join(name if count == 1 else f"{count} x {name}" for name, count in counts.items())
+
+
+def _gpu_names(server: Any) -> list[str]:
+    return [each["product_name"] for each in (server.get("gpu_state") or {}).get("gpus", ())]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated, Any
 from urllib.parse import quote
 
 import typer
@@ -12,12 +12,17 @@ import typer
 from jetbridge.cli.failures import USAGE, CliError
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 
+if TYPE_CHECKING:
+    from jetbridge.cli.client import Client
+
 quota = typer.Typer(no_args_is_help=True, help="Limit the devices, servers and image storage of a project.")
 
 Default = Annotated[bool, typer.Option("--default", help="The limits of all projects that have none of their own.")]
 
 _LIMIT_KEYWORDS = {"unlimited": -1, "-1": -1, "default": None}
 _DEFAULTS = "/jetbridge/v1/default-quotas"
+_MAX_DRY_RUNS = 10
+"""Each plans the whole queue. Further flavors show the scheduler's own reason."""
 
 
 @quota.command()
@@ -95,6 +100,7 @@ def capacity(
     The count respects your quota and the hosts that your project can use.
     It includes what preemption would free, but no promised or reserved devices.
     Flavors share hardware, so the rows do not add up.
+    `jetbridge explain --flavor NAME` has the details of a 0.
 
     [bold]Examples[/bold]
 
@@ -107,7 +113,8 @@ def capacity(
     from jetbridge.model.launch import option_for
     from jetbridge.reasons import counted
 
-    flavors = connect(url, state_dir, user, password).get("/jetbridge/v1/capacity")["flavors"]
+    client = connect(url, state_dir, user, password)
+    flavors = client.get("/jetbridge/v1/capacity")["flavors"]
     if as_json:
         print_json(flavors)
         return
@@ -123,15 +130,28 @@ def capacity(
     )
     columns = "FLAVOR", "DEVICES", "VCPUS", "RAM (MiB)", "CAN START", "LIMITED BY", "CHOOSE WITH"
     print_table(columns, rows, empty="no flavors: an admin creates them with `jetbridge flavor generate`")
+    full = [each["id"] for each in flavors if not each["fits"] and each["limited_by"] == "hosts"]
+    busy = {each: _why_busy(client, each) for each in full[:_MAX_DRY_RUNS]}
     for flavor in flavors:
-        if flavor["reason"]:
-            note(cell(f"{flavor['name']}: {flavor['reason']}"))
+        if reason := busy.get(flavor["id"]) or flavor["reason"]:
+            note(cell(f"{flavor['name']}: {reason}"))
         if flavor.get("moving"):
             note(
                 cell(
                     f"{flavor['name']}: devices are kept for {counted(flavor['moving'], 'server')} moving between hosts"
                 )
             )
+
+
+def _why_busy(client: Client, flavor_id: str) -> str:
+    """Say what is in use, and until when. The text is empty for other causes, whose details an admin needs."""
+    from jetbridge.cli.sentences import said
+
+    try:
+        sentence = client.get("/jetbridge/v1/dry-run", flavor=flavor_id)["dry_run"].get("sentence")
+    except CliError:  # a policy may forbid dry runs
+        return ""
+    return said(sentence, advice=False) if sentence and sentence["code"].startswith("busy.") else ""
 
 
 def _path(project: str | None) -> str:

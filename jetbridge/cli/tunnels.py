@@ -82,7 +82,7 @@ def ssh(
         print(f"\nHost *{SUFFIX}\n    ProxyCommand {command} '%n' %p")
         return
     if not server or server.startswith("-"):
-        raise CliError("name the server first, as in `jetbridge ssh train -- -i KEY`", USAGE)
+        raise CliError("name the server first, as in `jetbridge ssh train`. Options of ssh follow it, after --", USAGE)
     argv, environment, _ = ssh_command(server, url, state_dir, user, password, arguments or ())
     os.execvpe("ssh", [*argv, *(arguments or ())], environment)
 

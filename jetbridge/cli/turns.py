@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import sys
 import time
+from contextlib import suppress
 from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
@@ -11,7 +13,8 @@ from jetbridge.cli import own_servers, watch
 from jetbridge.cli.failures import CliError
 from jetbridge.cli.options import Json, Password, ServiceStateDir, Url, User
 from jetbridge.cli.output import cell, note, print_json, warn
-from jetbridge.cli.sentences import failure, local_time
+from jetbridge.cli.prompts import agrees
+from jetbridge.cli.sentences import failure, local_time, said
 from jetbridge.cli.servers import Server
 
 if TYPE_CHECKING:
@@ -147,9 +150,11 @@ def start(
 ) -> None:
     """Start a stopped or failed server, with its files.
 
-    If its GPU is busy, the start is refused. Add --queue to wait for your
-    turn; an admin can make that the default. `jetbridge stop` leaves the queue.
-    Once the server runs, `jetbridge ssh` gets you in.
+    If its GPU is busy, you are asked whether to join the queue. Without a
+    terminal the start is refused, unless you add --queue or an admin has made
+    waiting the default. `jetbridge stop` leaves the queue.
+
+    To start with another GPU, first run `jetbridge change-flavor`.
 
     Without its GPUs, a server can copy files while another one has the card.
     After the next stop, a normal start claims the GPUs again.
@@ -168,11 +173,37 @@ def start(
     from jetbridge.cli.client import connect
 
     client = connect(url, state_dir, user, password)
-    found = own_servers.show(client, own_servers.preferring_own(client, server))
-    action = _start_action(found, without_gpus=without_gpus, stay=stay, queue=queue)
-    if found["vm_state"] == "error" and "reboot" not in action:
-        run_action(client, found["id"], {"os-stop": None}, None)
-    run_action(client, found["id"], action, "runs", wait=not no_wait, as_json=as_json)
+    key = own_servers.preferring_own(client, server)
+
+    def attempt(wait: str | None) -> Any:
+        found = own_servers.show(client, key)
+        action = _start_action(found, without_gpus=without_gpus, stay=stay, queue=wait)
+        if found["vm_state"] == "error" and "reboot" not in action:
+            run_action(client, found["id"], {"os-stop": None}, None)
+        return run_action(client, found["id"], action, "runs", wait=not no_wait, as_json=as_json)
+
+    try:
+        started = attempt(queue)
+    except CliError as error:
+        if queue is not None or not (longest := _offer_queue(client, error.sentence)):
+            raise
+        started = attempt(longest)
+    if not no_wait and not as_json:
+        watch.tell(f"Log in with `{own_servers.command_for('ssh', server)}`.")
+        with suppress(CliError):  # the start has succeeded, whatever an application credential may read
+            if remark := own_servers.deadline_remark(client, started["id"]):
+                watch.tell(remark)
+
+
+def _offer_queue(client: Client, sentence: Any) -> str | None:
+    """Return the wait to ask for, if the refused start could wait and the user at a terminal agrees."""
+    if not sentence or sentence["remedy"] != "queue" or not sys.stdin.isatty():
+        return None
+    if advice := own_servers.holders_advice(client, sentence):
+        watch.tell(advice)
+    if not agrees(f"{said(sentence, advice=False)} Join the queue?"):
+        raise CliError("the server stays stopped. `jetbridge start --help` says how to start it without this GPU")
+    return str(sentence["fields"]["wait"])
 
 
 def _start_action(server: Any, *, without_gpus: bool, stay: bool, queue: str | None) -> dict[str, Any]:

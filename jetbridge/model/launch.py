@@ -33,7 +33,7 @@ class GpuRequest(NamedTuple):
 
     @classmethod
     def parse(cls, text: str) -> GpuRequest:
-        """Read MODEL, MODEL:COUNT, COUNT or none. A longer number, such as 4090, is a model."""
+        """Read MODEL, MODEL:COUNT, COUNT x MODEL, COUNT or none. A longer number, such as 4090, is a model."""
         text = text.strip()
         if text.lower() == "none":
             return cls(number=0)
@@ -41,6 +41,8 @@ class GpuRequest(NamedTuple):
             return cls(number=int(text))
         if counted := re.fullmatch("(.+):([0-9]{1,3})", text):
             return cls(counted[1], int(counted[2]))
+        if counted := re.fullmatch("([1-9][0-9]?) ?x ?(.+)", text):
+            return cls(counted[2], int(counted[1]))
         return cls(text)
 
 
@@ -70,7 +72,8 @@ def choose_flavor(flavors: Sequence[Row], wanted: GpuRequest | None = None) -> R
         raise _gpu_choices(f"there is no GPU named {model!r}", with_gpus)
     matching = [each for each in of_model if number in (None, _count(each))]
     if not matching:
-        raise _gpu_choices(f"no flavor has {number} of these GPUs, and only an admin can add one", with_gpus)
+        problem = f"no server with {number} of these GPUs is offered. An admin can add one if a machine has that many"
+        raise _gpu_choices(problem, with_gpus)
     if len({_model(each) for each in matching}) > 1:
         raise _gpu_choices("there are several GPU models", matching)
     return min(matching, key=lambda each: (_count(each), _preference(each)))

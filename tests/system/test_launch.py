@@ -140,7 +140,7 @@ class TestLaunch:
             (["a@b"], "cannot be a server's name"),
             (["a", "--queue", "soon"], "invalid --queue 'soon'"),
             (["a", "--gpu", "H100"], "--gpu Tesla-T4  1 x Tesla T4"),
-            (["a", "--gpu", "T4:2"], "no flavor has 2 of these GPUs"),
+            (["a", "--gpu", "T4:2"], "no server with 2 of these GPUs is offered"),
             (["a", "--gpu", "T4", "--flavor", "gpu.GPU"], "either --gpu or the flavor"),
             (["a", "--image", "ubuntu"], "--image debian-13"),
             (["a", "--network", "lan"], "--network default"),

@@ -109,8 +109,8 @@ def test_a_long_refusal_is_shown_whole(queue):
 
 def test_capacity_sends_only_admins_to_an_admin_command(queue, command):
     queue.run("one", "bo")
-    assert "jetbridge devices" in command("capacity", user="admin")
-    text = command("capacity")
+    assert "jetbridge devices" in command("capacity", "--json", user="admin")
+    text = command("capacity", "--json")
     assert ("none of them free" in text, "jetbridge devices" in text) == (True, False)
 
 
