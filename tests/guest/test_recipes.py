@@ -102,7 +102,8 @@ def test_one_command_reaches_jupyter_which_needs_its_token(machine, vm):
     assert request("POST", f"{base}/api/kernels?token={token}").status_code == 201
     assert ssh(machine, f"ss -Hltn sport {JUPYTER_PORT}").split()[3::5] == [f"127.0.0.1:{JUPYTER_PORT}"]
     assert token not in vm.log()
-    assert ssh(machine, f"sudo grep -rls {token} /var/log /var/lib/cloud /home; true") == ""
+    # sudo logs its arguments.
+    assert ssh(machine, f"echo {token} | sudo grep -rls -f - /var/log /var/lib/cloud /home; true") == ""
     machine.shell("kill $(cat jupyter.pid)")
 
 
