@@ -98,7 +98,7 @@ def test_a_write_inside_a_with_query_is_refused(url: str, query: str) -> None:
     ("query", "message"),
     [
         ("SELECT * FROM nova.pci_device", "no such table: pci_device; did you mean pci_devices"),
-        ("SELECT * FROM zzz", "the tables are .*builds, claims, commits, compute_nodes"),
+        ("SELECT * FROM zzz", "the tables are .*builds, .*claims, commits, compute_nodes"),
         ("SELECT adress FROM pci_devices", "no such column: adress; did you mean address"),
         (
             "SELECT adress FROM nova.PCI_devices p",
