@@ -88,6 +88,7 @@ def test_a_server_that_boots_from_a_volume_is_restored_as_a_new_one(cloud):
     Volume.of(guest)[0].write("system")
     copy = Guest(cloud, restore_as_new(cloud, archive_of(guest)).raise_for_status().json()["import"]["id"])
     assert (copy.wait_stable(), Volume.of(copy)[0].read_in(copy)) == ("ACTIVE", "system")
+    cloud.update_resources(*copy.running_on)  # removes the upload
 
 
 def test_the_disks_follow_a_server_that_is_built_on_another_host(cloud):
