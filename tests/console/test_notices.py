@@ -27,3 +27,4 @@ def test_a_member_follows_a_warning_to_the_server_dismisses_it_and_finds_it_in_t
     expect(row(page, NAME)).to_contain_text("Past")
     expect(page.locator("main")).not_to_contain_text("theirs")
     check_layout(page, "notices")
+    cloud.client.delete("/flavors/brief").raise_for_status()  # it would be the default of later tests' forms
