@@ -53,6 +53,14 @@ def webhook():
         yield server
 
 
+def end_outage(mail):
+    """Start the mail server after the attempts that have begun, because they chose their messages earlier."""
+    for thread in threading.enumerate():
+        if thread.name == "outbox" and thread.is_alive():
+            thread.join()
+    mail.start()
+
+
 def subjects(mail, user="ana"):
     return [each["Subject"] for each in mail.having("", to=address_of(user))]
 
@@ -110,7 +118,7 @@ def test_after_an_hours_outage_every_notice_that_still_matters_arrives(site, mai
     for _ in range(4):
         site.pass_time(minutes=15)
     site.wait_released(stopped)
-    mail.start()
+    end_outage(mail)
     site.pass_time(minutes=2)
     site.settle()
     assert subjects(mail) == ["Server stopped was stopped", "Server due will be stopped soon"]
@@ -123,7 +131,7 @@ def test_a_warning_is_not_sent_after_an_extension(site, mail):
     server = site.warned("train")
     site.wait_failing()
     site.ok("POST", f"/jetbridge/v1/servers/{server}/deadline", {"extend": "8h"}, "ana")
-    mail.start()
+    end_outage(mail)
     site.settle()
     assert mail.messages == []
 
@@ -143,7 +151,7 @@ def test_what_waits_is_dropped_for_a_user_who_left_or_turned_mail_off_and_for_a_
     try:
         with Webhook() as other:
             site.add_chat(other, projects=["other"])
-            mail.start()
+            end_outage(mail)
             site.settle()
     finally:
         site.ok("PATCH", "/jetbridge/v1/users/ana", {"project": "vision"})
@@ -194,7 +202,7 @@ def test_a_recipient_over_the_rate_gets_one_digest_with_every_warning(site, mail
     )
     for number in range(1, 13):
         site.cloud.execute_sql(copy, n=number)
-    mail.start()
+    end_outage(mail)
     site.settle()
     [digest] = mail.messages
     assert digest["Subject"] == "Server first will be stopped soon, and 1 more"
