@@ -180,8 +180,13 @@ def counts(conn: Connection, binary: str, heartbeat_cutoff: datetime) -> Service
 
 def hosts_of(conn: Connection, binary: str) -> frozenset[str]:
     """Return the hosts that have a service with this binary, in any state."""
-    query = sa.select(_t.host).where(_t.binary == binary, _t.deleted == 0)
-    return frozenset(conn.execute(query).scalars())
+    return frozenset(ids_by_host(conn, binary))
+
+
+def ids_by_host(conn: Connection, binary: str) -> dict[str, int]:
+    """Return the ID of each host's service with this binary. The IDs rise in the order of registration."""
+    query = sa.select(_t.host, _t.id).where(_t.binary == binary, _t.deleted == 0)
+    return {row.host: row.id for row in conn.execute(query)}
 
 
 def _is_unavailable(heartbeat_cutoff: datetime | sa.BindParameter[datetime]) -> sa.ColumnElement[bool]:

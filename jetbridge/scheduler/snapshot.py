@@ -55,14 +55,18 @@ class Interner:
 
 
 class _Agents(NamedTuple):
-    """``hosts`` have an agent. ``unavailable`` has the status of those whose agent is disabled or down."""
+    """``hosts`` has the ID of each agent's service, and ``unavailable`` the status of those that are disabled or down."""
 
-    hosts: frozenset[str]
+    hosts: Mapping[str, int]
     unavailable: Mapping[str, tuple[bool, bool, str | None]]
 
     def status(self, host: str) -> tuple[bool, bool, str | None]:
         """Return whether the host's agent is enabled and alive, and the reason why it is disabled."""
         return self.unavailable.get(host) or (host in self.hosts, host in self.hosts, None)
+
+    def order(self, state: HostState) -> tuple[int, int]:
+        """Sort hosts as they were registered. Agents start in parallel, so the IDs of their compute nodes are in no order."""
+        return self.hosts.get(state.host, 0), state.compute_node_id
 
 
 class SnapshotCache:
@@ -94,7 +98,7 @@ class SnapshotCache:
         self._fleet = Fleet(())
         self._generations = Generations()
         self._loaded_at: float | None = None
-        self._agents = _Agents(frozenset(), {})
+        self._agents = _Agents({}, {})
         self._registered: tuple[int, int] | None = None  # the number of agents, and the newest one's ID
         self._io_ops: Mapping[int, int] = {}
         self._trees: ProviderTrees | None = None
@@ -104,7 +108,7 @@ class SnapshotCache:
         self._interner = Interner()
 
     def hosts(self) -> Fleet:
-        """Return all current hosts, ordered by ID. Unchanged hosts are the same objects as in the previous call."""
+        """Return all current hosts, in the order of registration. Unchanged hosts are the same objects as in the last call."""
         with self._database.read() as conn:
             return self.hosts_in(conn)
 
@@ -121,7 +125,7 @@ class SnapshotCache:
             fresh = {node: self._interner.intern(state) for node, state in loaded.items()}
             if current.ids != self._generations.ids:
                 known = {state.compute_node_id: state for state in self._fleet} | fresh
-                self._fleet = Fleet(known[node] for node in sorted(current.ids) if node in known)
+                self._fleet = Fleet(sorted((known[node] for node in current.ids if node in known), key=agents.order))
             else:
                 self._fleet = self._fleet.changed(fresh.values())
             self._generations, self._agents, self._outdated = current, agents, set()
@@ -196,7 +200,7 @@ class SnapshotCache:
         hosts = self._agents.hosts
         if (counts.services, counts.newest) != self._registered:
             self._registered = counts.services, counts.newest
-            hosts = services.hosts_of(conn, services.COMPUTE)
+            hosts = services.ids_by_host(conn, services.COMPUTE)
         rows = services.unavailable(conn, services.COMPUTE, heartbeat_cutoff) if counts.unavailable else {}
         unavailable = {
             host: (not service.disabled, service.is_alive(now, self._service_down_time), service.disabled_reason)

@@ -12,7 +12,7 @@ from jetbridge.model.host_state import HostState
 from jetbridge.numa.fit import ServerFit, fit_server
 from jetbridge.scheduler.snapshot import SnapshotCache
 from tests.unit.numa.build import guest, host, host_cell
-from tests.unit.scheduler.build import Cloud, pool, spec
+from tests.unit.scheduler.build import Cloud, new_id, pool, spec
 
 
 class Clock:
@@ -192,3 +192,11 @@ def test_a_host_removed_and_another_added_between_reads_are_seen(cloud: Cloud) -
     cloud.database.write(lambda conn: compute_nodes.delete(conn, nodes[0].id))
     cloud.host("new")
     assert [state.host for state in snapshot.hosts()] == ["h1", "h2", "new"]
+
+
+def test_hosts_are_in_the_order_of_registration_whichever_agent_starts_first(cloud: Cloud) -> None:
+    listed = ["h2", "h3", "h1"]
+    cloud.database.write(lambda conn: services.register(conn, listed, services.COMPUTE, "compute", "owner", new_id))
+    for name in sorted(listed):
+        cloud.host(name)
+    assert [state.host for state in cache(cloud).hosts()] == listed
