@@ -194,6 +194,7 @@ def test_a_flow_ends_after_a_service_is_killed_at_a_message_or_commit(
     cloud: KillableServices, journals: Journals, flow: str, point: points.Point
 ) -> None:
     role = "compute-2" if point.role == "compute" and flow == "failed" else point.role
+    holder = points.prepare_flow(cloud, flow)
     arguments = cloud.arm(role, KillPoint(point.name, point.moment))
     server_id = None
     with suppress(httpx.TransportError):  # the API may die before it answers
@@ -201,6 +202,9 @@ def test_a_flow_ends_after_a_service_is_killed_at_a_message_or_commit(
         if flow == "delete":
             cloud.wait(server_id, "ACTIVE")
             cloud.delete(server_id)
+        if point.name == "scheduler.try_remedies":  # the API calls it when it shows the fault
+            cloud.until(lambda: cloud.sql("SELECT 1 FROM instances WHERE vm_state = 'error' AND deleted = 0"), "ERROR")
+            cloud.client.get(f"/servers/{server_id}", timeout=1)
     cloud.restart_killed(role, arguments, journals)
     check_always(cloud)
     for server in cloud.client.get("/servers").json()["servers"]:
@@ -209,7 +213,7 @@ def test_a_flow_ends_after_a_service_is_killed_at_a_message_or_commit(
             assert point.role == "api" or cloud.gone(server["id"])
         else:
             ended = cloud.wait(server["id"], "ACTIVE", "ERROR")
-            assert flow == "build" or ended["status"] == "ERROR"
+            assert flow == "build" or ended["status"] == ("ACTIVE" if server["id"] == holder else "ERROR")
     cloud.wait_at_rest()
     delete_all_servers(cloud)
     journals.check()

@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from functools import cache, wraps
 from pathlib import Path
 from typing import Any
+from uuid import uuid4
 
 from jetbridge.db.engine import Database
 from jetbridge.rpc.inprocess import InProcessBus
@@ -150,8 +151,18 @@ def make_flavor(cloud: Cloud, flow: str) -> str:
     return cloud.flavor(flow, {"pci_passthrough:alias": FLOWS[flow]})
 
 
+def prepare_flow(cloud: Cloud, flow: str) -> str | None:
+    """Before a refusal, boot a server with a device and return its ID. Without one, the scheduler tries no advice."""
+    if flow != "refused":
+        return None
+    holder = cloud.boot(cloud.flavor(f"holder-{uuid4()}", {"pci_passthrough:alias": FLOWS["build"]}))
+    cloud.wait(holder, "ACTIVE")
+    return holder
+
+
 def run_flow(cloud: Cloud, flow: str, flavor: str) -> None:
     """Run one server through ``flow``."""
+    prepare_flow(cloud, flow)
     server_id = cloud.boot(flavor, config_drive=True)
     cloud.wait(server_id, "ACTIVE", "ERROR")
     if flow == "delete":
