@@ -257,6 +257,7 @@ def _apply(setup: _Setup) -> None:
 
 def _print_next_steps(setup: _Setup, port: int) -> None:
     from jetbridge.install import plan
+    from jetbridge.model.gpu_flavor import requested_aliases
 
     root, remote = setup.root, setup.remote
     start_command = ["jetbridge", "up", f"--config-file={root / plan.CONFIG}", f"--state-dir={setup.state}"]
@@ -273,7 +274,8 @@ def _print_next_steps(setup: _Setup, port: int) -> None:
     if remote:
         _print_remote_steps(remote)
     if setup.flavors:
-        rules = f"jetbridge flavor rules {setup.flavors[0].name} --time-limit 8h --idle-limit 2h"
+        gpu_flavor = next((each.name for each in setup.flavors if requested_aliases([each])), "GPU_FLAVOR")
+        rules = f"jetbridge flavor rules {gpu_flavor} --time-limit 8h --idle-limit 2h"
         typer.echo(f"For a team, `{rules}` bounds each turn.")
         typer.echo("With [reservations]enabled = true, members can also book GPUs ahead.")
     if needs_reboot:

@@ -182,6 +182,10 @@ class TestChoice:
         jetbridge(root, "bind", "--yes")
         assert run_boot_script(root) == [CARD, SOUND, USB]
 
+    def test_init_suggests_rules_for_the_flavor_of_the_bound_card(self, root, capsys):
+        jetbridge(root, "init", "--bind", "--yes")
+        assert "`jetbridge flavor rules gpu." in capsys.readouterr().out
+
     def test_a_card_that_has_moved_is_bound_at_its_new_address(self, root):
         jetbridge(root, "init", "--bind", "--yes")
         write(root, function(CARD, "144d:a80a", "010802", "nvme", 2) | nvidia_gpu(OTHER, "2684", 5))

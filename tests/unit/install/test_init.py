@@ -62,6 +62,11 @@ def test_it_writes_a_working_login_and_keeps_existing_files(tmp_path, capsys):
         assert database.execute("SELECT name FROM flavors").fetchall() == [("small",)]
 
 
+def test_it_suggests_no_rules_for_the_flavor_without_a_gpu(tmp_path, capsys):
+    assert run(["init", "--root", str(tmp_path), "--yes"]) == 0
+    assert "`jetbridge flavor rules GPU_FLAVOR " in capsys.readouterr().out
+
+
 def test_the_example_fleet_ships(tmp_path, capsys):
     assert run(["files", "fleet.yaml"]) == 0
     (tmp_path / "fleet.yaml").write_text(capsys.readouterr().out)
