@@ -87,7 +87,7 @@ def holders_advice(client: Client, sentence: Any) -> str:
 
 def deadline_remark(client: Client, uuid: str) -> str:
     deadline = stop_time(client.get(f"/jetbridge/v1/servers/{uuid}/deadline"))
-    return f"It is stopped at {local_time(deadline)}, and keeps its disk." if deadline else ""
+    return f"It will be stopped at {local_time(deadline)}, and keeps its disk." if deadline else ""
 
 
 def command_for(verb: str, key: str) -> str:

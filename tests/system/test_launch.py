@@ -131,7 +131,7 @@ class TestLaunch:
         set_rules(site, time_limit="8h")
         output = site.type("launch", "train", "--until-running")
         assert "Each turn ends after 8h." in output.err
-        assert "It is stopped at " in output.out
+        assert "It will be stopped at " in output.out
         assert json.loads(site.type("list", "--json").out)[0]["deadline"]
 
     @pytest.mark.parametrize(
@@ -398,7 +398,7 @@ class TestTurns:
         site.flavor(gpus(1) | {"jetbridge:release_on_stop": "true"})  # smaller, and so preferred otherwise
         reservation = site.reserve(site.flavors["gpu.GPU"])
         assert "is reserved until" in site.type("launch", "theirs", "--queue", "0", user="bo", code=1).err
-        assert "It is stopped at " in site.type("launch", "mine", "--until-running").out
+        assert "It will be stopped at " in site.type("launch", "mine", "--until-running").out
         assert site.servers_in(reservation) == {site.view("mine")["id"]}
         assert json.loads(site.type("list", "--json").out)[0]["deadline"]
         assert "its reservation keeps that place" in site.type("stop", "mine").err

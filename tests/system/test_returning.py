@@ -46,7 +46,7 @@ def test_start_says_how_to_get_in_and_when_the_turn_ends(site):
     stopped(site)
     said = site.type("start", "mine").err
     assert "`jetbridge ssh mine`" in said
-    assert "It is stopped at " in said
+    assert "It will be stopped at " in said
 
 
 def test_a_member_is_told_before_waiting_for_their_own_server(site):
