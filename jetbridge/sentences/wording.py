@@ -195,7 +195,7 @@ REMEDIES = {
     ),
     "unshelve": Remedy("You can start it again.", "jetbridge unshelve {server:argument}"),
     "unpause": Remedy("You can unpause it.", "openstack server unpause {server:argument}"),
-    "unrescue": Remedy("You can end the rescue.", "openstack server unrescue {server:argument}"),
+    "unrescue": Remedy("You can end the rescue.", "jetbridge unrescue {server:argument}"),
     "unlock": Remedy("You can unlock it.", "openstack server unlock {server:argument}"),
     "reboot": Remedy("You can try to start it again, with a hard reboot.", "jetbridge start {server:argument}"),
     "stop": Remedy("Stop it first.", "jetbridge stop {server:argument}"),
