@@ -48,6 +48,7 @@ def test_a_flow_killed_at_a_message_or_commit_ends_and_leaks_nothing(
     cloud.write_fleet(points.FLEET)
     journals = Journals(cloud)
     with killed_at(cloud, KillPoint(point.name, point.moment)):
+        points.prepare_flow(cloud, flow)
         points.run_flow(cloud, flow, points.make_flavor(cloud, flow))
     journals.killed()
     check_always(cloud)

@@ -152,7 +152,10 @@ def make_flavor(cloud: Cloud, flow: str) -> str:
 
 
 def prepare_flow(cloud: Cloud, flow: str) -> str | None:
-    """Before a refusal, boot a server with a device and return its ID. Without one, the scheduler tries no advice."""
+    """Before a refusal, boot a server with a device and return its ID. Without one, the scheduler tries no advice.
+
+    The discovery needs none, because its build leaves such a server.
+    """
     if flow != "refused":
         return None
     holder = cloud.boot(cloud.flavor(f"holder-{uuid4()}", {"pci_passthrough:alias": FLOWS["build"]}))
@@ -162,7 +165,6 @@ def prepare_flow(cloud: Cloud, flow: str) -> str | None:
 
 def run_flow(cloud: Cloud, flow: str, flavor: str) -> None:
     """Run one server through ``flow``."""
-    prepare_flow(cloud, flow)
     server_id = cloud.boot(flavor, config_drive=True)
     cloud.wait(server_id, "ACTIVE", "ERROR")
     if flow == "delete":
