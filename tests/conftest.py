@@ -107,6 +107,16 @@ def database_server(pytestconfig: pytest.Config) -> Iterator[DatabaseServers]:
 @pytest.fixture(scope="session")
 def rabbit(pytestconfig: pytest.Config) -> Iterator[RabbitNode]:
     """Start a private RabbitMQ node for the session."""
+    yield from _running_rabbit(pytestconfig)
+
+
+@pytest.fixture(scope="session")
+def second_rabbit(pytestconfig: pytest.Config) -> Iterator[RabbitNode]:
+    """Two clouds on one node would take each other's messages."""
+    yield from _running_rabbit(pytestconfig)
+
+
+def _running_rabbit(pytestconfig: pytest.Config) -> Iterator[RabbitNode]:
     _require_all(pytestconfig, "RabbitMQ")
     node = RabbitNode()
     try:

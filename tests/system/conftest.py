@@ -54,7 +54,7 @@ def deployed(request: pytest.FixtureRequest, folder: Path, content: Mapping[str,
         with running(folder, content) as cloud:
             yield cloud
         return
-    services = SeparateCloud(folder, request.getfixturevalue("rabbit"))
+    services = SeparateCloud(folder, request.getfixturevalue("second_rabbit"))  # ``launch`` has the first
     services.write_fleet(content)
     try:
         services.start()
