@@ -86,6 +86,7 @@ def test_every_inspection_command_shows_a_booted_server(cloud: Cloud, capsys: py
     assert json_output(capsys, "explain", server)["vm_state"] == "deleted"
 
 
+@pytest.mark.all_in_one  # a reload cannot reach a process that has no host left
 def test_a_device_shows_that_its_server_was_deleted_while_the_host_is_down(
     cloud: Cloud, capsys: pytest.CaptureFixture[str]
 ) -> None:
