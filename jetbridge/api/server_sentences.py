@@ -119,12 +119,24 @@ def _of_resting_servers(services: ApiServices, context: RequestContext, servers:
         latest = actions.latest(conn, [each.uuid for each in servers], _DECIDING_ACTIONS)
         hosts = agents.computes(conn, {each.host for each in servers if each.host})
         holds = restore_holds.of_servers(conn, servers)
+        overdue = {  # a server stays overdue only if its eviction has failed
+            each.uuid: admission.overdue(conn, each, utcnow())
+            for each in servers
+            if _is_failed_stop(latest.get(each.uuid))
+        }
     up = {None, *(name for name, each in hosts.items() if each.is_alive(utcnow(), services.settings.service_down_time))}
-    facts = {each.uuid: Facts(each, host_is_up=each.host in up, hold=holds.get(each.uuid)) for each in servers}
+    facts = {
+        each.uuid: Facts(each, host_is_up=each.host in up, eviction=overdue.get(each.uuid), hold=holds.get(each.uuid))
+        for each in servers
+    }
     causes = {uuid: _cause(each, latest.get(uuid)) for uuid, each in facts.items()}
     refused = [each for each in servers if each.launched_at is None and _has_code(causes[each.uuid], NO_ROOM)]
     causes |= _present_shortages(services, context, refused) if refused else {}
     return {uuid: _with_advice(cause, context, facts[uuid]) for uuid, cause in causes.items() if cause is not None}
+
+
+def _is_failed_stop(action: Action | None) -> bool:
+    return action is not None and action.action in _STOPS and action.failure is not None
 
 
 def _has_code(sentence: Sentence | None, code: str) -> bool:

@@ -291,6 +291,19 @@ def test_a_time_limit_is_the_cause_of_its_stop_until_the_server_runs_again(machi
     assert machine.about(server) is None
 
 
+def test_a_server_whose_release_has_failed_after_its_time_limit_is_not_told_to_start(launch, tmp_path):
+    cloud = launch(ONE_MACHINE, reservation_settings(tmp_path))
+    machine = Reader(cloud)
+    server = machine.run(machine.flavor(gpus(1) | limit("1h") | RELEASE))
+    broken = {"fail": {"define_domain": {"error": "libvirtd is restarting"}}}
+    cloud.reload(fleet(host("h1", [gpu(1)], vcpus=16, memory_mb=65536, simulate=broken)))
+    cloud.advance(minutes=61)
+    cloud.wait(server, "SHUTOFF")
+    assert machine.refused_action(machine.at_rest(server), "os-start")["code"] == "refused.turn_over"
+    sentence = machine.about(server)
+    assert (sentence["code"], sentence["command"]) == ("failed.host", None)
+
+
 def test_a_preempted_server_says_why_it_waits(machine):
     server = machine.run(machine.flavor(gpus(1) | PREEMPTIBLE))
     machine.run(machine.flavor(gpus(1)), "bo")
