@@ -80,6 +80,7 @@ def read_until(process, text):
 
 
 @pytest.mark.slow
+@pytest.mark.all_in_one  # separate services would need a login of their own for Placement
 def test_gpus_vgpus_and_other_devices_of_several_hosts(launch, tmp_path, capsys, monkeypatch):
     nvme, radeon = {"vendor_id": "144d", "product_id": "a808"}, {"vendor_id": "1002", "product_id": "744c"}
     card = gpu(3, **V100, driver="nvidia", mdev_types={"nvidia-222": {"available": 1, "name": "GRID V100-8Q"}})

@@ -79,6 +79,7 @@ def test_the_periodic_pass_shelves_an_expired_server(launch):
 
 
 @pytest.mark.slow
+@pytest.mark.all_in_one
 def test_a_server_with_a_disk_above_the_image_size_limit_is_shelved_at_its_deadline(launch):
     cloud = launch(fleet(host("h1", T4S, disk_gb=2000)))
     cloud.wait_hosts_reported()

@@ -476,6 +476,7 @@ def test_a_removed_host_leaves_no_rows_and_its_mdevs_are_foreign_when_it_returns
 
 
 @pytest.mark.slow
+@pytest.mark.all_in_one
 def test_concurrent_requests_for_a_full_card_are_each_scheduled_once(launch: Launch) -> None:
     """Requests must not wait for each other and keep querying Placement, which would take the workers from deletes."""
     full = host("full", [card(0x3B, mdev_types=available_mdevs(nvidia_222=1))], config=vgpu_config("nvidia-222"))
