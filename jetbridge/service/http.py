@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import logging
 import socket
 import ssl
@@ -150,10 +151,17 @@ class HttpServer:
 
     def reload_certificate(self) -> None:
         """Use the files' current content for new connections. Raises ``InvalidConfiguration`` and keeps the old one."""
-        if self.certificate and self._server and self._server.config.ssl:
-            self.certificate.check()
-            self.certificate.load_into(self._server.config.ssl)
-            self.expiry = self.certificate.expiry()
+        if not (self.certificate and self._server and self._server.config.ssl):
+            return
+        certificate, context = self.certificate, self._server.config.ssl
+        certificate.check()
+
+        async def load() -> None:
+            certificate.load_into(context)
+
+        # OpenSSL replaces the certificate before the key. On the server's loop, no connection is accepted in between.
+        asyncio.run_coroutine_threadsafe(load(), self._server.servers[0].get_loop()).result()
+        self.expiry = certificate.expiry()
 
     def warn_of_expiry(self) -> None:
         if warning := self.expiry and self.expiry.warning(datetime.now(UTC)):

@@ -189,4 +189,6 @@ def test_clients_use_tls_and_sighup_renews_the_certificate_and_the_log(tmp_path,
     log.rename(tmp_path / "rotated.log")
     service.send_signal(signal.SIGHUP)
     cloud.until(lambda: log.exists() and "SIGHUP" in cloud.log(), "the log is reopened")
-    assert "gpu1" in jetbridge("hosts", "--user", "root", "--password", "pw")
+    hosts = ["hosts", "--user", "root", "--password", "pw"]
+    cloud.until(lambda: run([*hosts, "--state-dir", str(cloud.state)]) == 0, "the new certificate is served")
+    assert "gpu1" in jetbridge(*hosts)

@@ -2,9 +2,11 @@
 
 import resource
 import socket
+import ssl
 import subprocess
 import sys
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
 import anyio
@@ -15,7 +17,8 @@ from fastapi.responses import StreamingResponse
 from websockets.sync.client import connect
 
 from jetbridge.config.settings import Settings
-from jetbridge.service.http import HttpServer
+from jetbridge.service.http import Certificate, HttpServer
+from tests.servers.certificates import Certificates
 
 WAIT_SECONDS = 60
 
@@ -116,3 +119,24 @@ def test_connections_never_take_all_file_descriptors(hard, printed):
         f"setrlimit(RLIMIT_NOFILE, (1024, {hard})); print(reserve_descriptors(1000), getrlimit(RLIMIT_NOFILE)[0])"
     )
     assert subprocess.run([sys.executable, "-c", code], capture_output=True, text=True).stdout.strip() == printed
+
+
+def test_no_handshake_fails_while_the_certificate_is_reloaded(stack, tmp_path):
+    files = Certificates(tmp_path)
+    server = HttpServer("127.0.0.1", 0, Certificate(files.cert_file, files.key_file))
+    stack.callback(server.stop)
+    server.start(FastAPI())
+    client = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    client.check_hostname, client.verify_mode = False, ssl.CERT_NONE
+
+    def served_certificate():
+        with client.wrap_socket(socket.create_connection(("127.0.0.1", server.port), WAIT_SECONDS)) as connection:
+            return connection.getpeercert(binary_form=True)
+
+    with ThreadPoolExecutor(2) as pool:
+        handshakes = [pool.submit(served_certificate) for _ in range(100)]
+        while not handshakes[-1].done():
+            Certificates(tmp_path)
+            server.reload_certificate()
+    assert all(handshake.result() for handshake in handshakes)
+    assert served_certificate() == ssl.PEM_cert_to_DER_cert((tmp_path / "cert.pem").read_text())
