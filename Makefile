@@ -43,8 +43,8 @@ test-slow: setup-servers
 	$(PYTEST) -n 3 --dist worksteal --slow
 
 # The files of tests/system whose slow tests run in CI.
-SLOW_IN_CI := upgrade released_agent backups backup_damage backup_retention restore pages machine_pages randomised journey separate joined_hosts \
-	openstacksdk promises preemption queue_models reservations routed_hosts volume_moves fleet_size fourth_release \
+SLOW_IN_CI := upgrade released_agent backups backup_damage restore pages machine_pages randomised journey separate joined_hosts \
+	openstacksdk promises preemption queue_models reservations routed_hosts fleet_size fourth_release \
 	other_cards_for_members release firmware_backups channels
 .PHONY: test-slow-short
 test-slow-short: setup-servers
@@ -212,14 +212,19 @@ docs: setup
 reference: setup
 	$(BIN)/python -m scripts.reference
 
-.PHONY: test-console setup-console
+.PHONY: test-console test-console-short setup-console
 NODE_BIN := tests/console/node_modules/.bin
 
+# The files of tests/console that run in CI.
+CONSOLE_IN_CI := admin member metrics pages security turns
+test-console: CONSOLE_TESTS = tests/console
+test-console-short: CONSOLE_TESTS = $(CONSOLE_IN_CI:%=tests/console/test_%.py)
+
 # The web console's linter, type check and browser tests, and the metrics with promtool.
-test-console: setup-console
+test-console test-console-short: setup-console
 	$(NODE_BIN)/biome ci --error-on-warnings jetbridge/api/console/static
 	$(NODE_BIN)/tsc -p tests/console
-	$(PYTEST) tests/console
+	$(PYTEST) $(CONSOLE_TESTS)
 
 setup-console: $(VENV)/.console
 

@@ -43,7 +43,7 @@ CI: Sequence[Phase] = (
     ),
     (("test-slow-short",),),
     # Each of these keeps at most about one core busy.
-    (("lab-short",), ("test-guest-short",), ("test-console",)),
+    (("lab-short",), ("test-guest-short",), ("test-console-short",)),
 )
 
 RELEASE: Sequence[Phase] = (

@@ -76,7 +76,6 @@ def machine(host):
     print(host.run(f"tail -n 40 {STATE}/jetbridge.log /var/log/*.out", check=False))
 
 
-@pytest.mark.ci
 def test_two_nights_are_enough_to_restore_everything_on_a_new_installation(machine):
     running, stopped, shelved = (
         machine.server("running", "with-scratch"),
