@@ -343,6 +343,12 @@ class NetworkServiceFailed(ServiceUnavailable):
     template = "The Network service at {url} failed: {reason}. See [neutron]"
 
 
+class ImageChecksumMismatch(ServiceUnavailable):
+    """An uploaded image is active, but its data is not what was sent."""
+
+    template = "The Image service stored image {image} with a wrong checksum"
+
+
 class InterfaceAttachPciClaimFailed(Invalid):
     template = "Failed to claim PCI device for the port to be attached to server {server}: {reason}"
 

@@ -9,7 +9,7 @@ from functools import partial
 from pathlib import PosixPath
 from typing import Any, BinaryIO, Protocol
 
-from jetbridge.errors import ServiceUnavailable
+from jetbridge.errors import ImageChecksumMismatch, ServiceUnavailable
 from jetbridge.image.cache import CacheFolder, checksum_of
 from jetbridge.image.client import CHUNK_BYTES, ImageClient
 from jetbridge.image.store import ImageDirectory
@@ -121,7 +121,7 @@ class ImageCache(CacheFolder):
             stored = checksum_of(self.client.get(context, image_id))
             data.seek(0)
             if stored is None or hashlib.file_digest(data, stored[0]).hexdigest() != stored[1]:
-                raise ServiceUnavailable(reason=f"The Image service stored image {image_id} with a wrong checksum")
+                raise ImageChecksumMismatch(image=image_id)
 
     def upload_folder(self) -> HostPath | None:
         return None

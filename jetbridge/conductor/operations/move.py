@@ -12,7 +12,7 @@ from jetbridge.conductor.orphans import SOURCE, delete_image
 from jetbridge.config.settings import Settings
 from jetbridge.db import claims, compute_nodes, consumers, restore_holds, servers, shelved_firmware
 from jetbridge.db.connection import Connection
-from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict
+from jetbridge.errors import ImageChecksumMismatch, JetbridgeError, NoValidHost, PlacementConflict
 from jetbridge.image.snapshots import Snapshots, describe
 from jetbridge.model import states
 from jetbridge.model.claim import Role
@@ -154,7 +154,7 @@ class MoveSteps:
         if job.workflow.image is ImageRole.RECOVERED_DISK:
             self._finish_recovery(job)
         elif job.workflow.image is ImageRole.SNAPSHOT and details.error is not None:
-            self._delete_unused_copy(job, str(details.image_id))
+            self.drop_image(job)
         elif (
             server.shelved_image is not None
             and job.workflow.image is ImageRole.SHELVED_DISK
@@ -165,16 +165,22 @@ class MoveSteps:
             self._delete_image(job, server.shelved_image)
 
     def _delete_unused_copy(self, job: Job, image_id: str) -> None:
-        """Delete the image of a failed upload. Data from elsewhere is kept: after a restore it may be the only disk."""
+        """Delete the image of a failed shelve. Data from elsewhere is kept: after a restore it may be the only disk."""
         if job.details.upload_started:
             self._delete_image(job, image_id)
         else:
             self._delete_if_empty(job, image_id)
 
     def drop_image(self, job: Job) -> None:
-        """Delete the image of a volume's failed upload, so that nobody waits for its data."""
-        if not self.snapshots.has_data(job.context, image_id := str(job.details.image_id)):
-            self.snapshots.delete(job.context, image_id)
+        """Delete the image of a failed snapshot or volume upload, so that nobody waits for its data.
+
+        An image with the right data stays. A client may have seen it active, and deleted the server or the volume.
+        """
+        image_id = str(job.details.image_id)
+        if job.details.error_code == ImageChecksumMismatch.__name__:
+            self._delete_image(job, image_id)
+        else:
+            self._delete_if_empty(job, image_id)
 
     def _delete_if_empty(self, job: Job, image_id: str) -> None:
         try:
