@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from jetbridge.mdev.cards import Card, CardType, cards_of
+from jetbridge.mdev.cards import Card, CardType, cards_of, with_history
 from jetbridge.mdev.values import HostVgpus, Instance, Kind, Offer, Parent
 from tests.unit.mdev.build import capacities_of, host_of, recorded_vgpus_of
 
@@ -73,3 +73,13 @@ def test_missing_card_is_listed_while_servers_own_its_vgpus() -> None:
         Card("mtty_mtty", None, Kind.MDEV, 0, totals={"VGPU": 1}),
         Card("pci_0000_3b_00_0", "0000:3b:00.0", Kind.MDEV, 0, totals={"VGPU": 1}),
     )
+
+
+def test_the_totals_of_an_incomplete_card_do_not_grow_and_a_card_without_vfs_stays() -> None:
+    def card(name, functions=1, **totals):
+        return Card(name, None, Kind.MDEV, functions, totals=totals)
+
+    stored = [card("incomplete", VGPU=2, SMALL=8), card("whole", VGPU=2), card("no-vfs", VGPU=2), card("gone", VGPU=2)]
+    found = [card("incomplete", VGPU=4, SMALL=6, NEW=1), card("whole", VGPU=4)]
+    merged = with_history(found, stored, present={"incomplete", "whole", "no-vfs"}, incomplete={"incomplete"})
+    assert merged == (card("incomplete", VGPU=2, SMALL=6), card("whole", VGPU=4), card("no-vfs", 0))

@@ -2,8 +2,9 @@
 
 import pytest
 
-from jetbridge.pci.assessment import Usage, group_in_use
+from jetbridge.pci.assessment import Usage, group_in_use, in_use
 from jetbridge.pci.health import allowed_by
+from jetbridge.pci.usage import Use, UseKind
 from tests.unit.pci.build import report, specs
 
 GPU, NEIGHBOUR = "0000:01:00.0", "0000:02:00.0"
@@ -21,3 +22,15 @@ def test_an_idle_group_member_keeps_the_gpu_with_the_host_only_if_it_is_a_vmd_co
     reports = {GPU: report(GPU, **group), NEIGHBOUR: report(NEIGHBOUR, "8086:28c0", driver=driver, **group)}
     problem = group_in_use(GPU, reports, {NEIGHBOUR: Usage()}, allowed={GPU})
     assert (problem and problem.code) == code
+
+
+def test_a_function_in_use_names_each_use_and_gets_the_advice_that_is_safe_for_all():
+    uses = (Use(UseKind.PROCESS, "fio has it open"), Use(UseKind.STORAGE, "it is mounted at /data"))
+    problem = in_use(NEIGHBOUR, Usage(uses))
+    assert (problem.code, problem.cause) == (
+        "in_use",
+        f"The host uses {NEIGHBOUR}: fio has it open; it is mounted at /data.",
+    )
+    assert "stop using the drive first" in problem.fix
+    assert in_use(NEIGHBOUR, Usage(error="the helper is down")).code == "unchecked"
+    assert in_use(NEIGHBOUR, Usage()) is None

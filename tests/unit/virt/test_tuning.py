@@ -1,4 +1,4 @@
-"""The defaults that a host adds when it starts a guest, and the choice of its NUMA node."""
+"""The defaults that a host adds when it starts a guest."""
 
 from dataclasses import replace
 
@@ -8,21 +8,19 @@ from jetbridge.config.settings import Settings
 from jetbridge.config.share_options import ShareOptions
 from jetbridge.diagnose.guest_speed import check_guest_speed
 from jetbridge.diagnose.machine import Machine
-from jetbridge.numa.preference import NodePreference, PlacedDevice, preferred_node
-from jetbridge.numa.topology import HostCell, HostTopology, PagePool
+from jetbridge.numa.preference import NodePreference
 from jetbridge.virt.apparmor import GUEST_RULES
 from jetbridge.virt.guest import GuestOptions, build_domain
 from jetbridge.virt.guest.tuning import tuned
 from jetbridge.virt.libvirt.backing import Backing, with_backing
 from jetbridge.virt.libvirt.files import LocalHostFiles
 from jetbridge.virt.xml import parse_xml
-from tests.unit.virt.guests import FLAVOR, HOST, SERVER, device, golden_cases, request, translate
+from tests.unit.virt.guests import FLAVOR, SERVER, device, golden_cases, request, translate
 
 NEAR = NodePreference(1, (8, 9, 10, 11))
 DIRECT = "devices/disk/driver[@cache='none'][@io='native']"
 PREFERRED = "numatune/memory[@mode='preferred'][@nodeset='1']"
 PARALLEL = "memoryBacking/allocation[@mode='immediate'][@threads='4']"
-GPU0, GPU1, NIC0, AUDIO1 = (PlacedDevice(*each) for each in ((0, "03"), (1, "03"), (0, "02"), (1, "04")))
 
 
 def definition(memory_mb=32768, version=2, gpus=1, **more):
@@ -62,33 +60,6 @@ def test_flavor_keys_and_edits_by_hand_win():
     assert PREFERRED not in added(definition(options=GuestOptions(shared_cpus=frozenset({0, 8}))))
     assert DIRECT not in added(definition().replace("<driver ", "<driver cache='writeback' "))
     assert DIRECT not in added(definition().replace("instance-0000002a/root", "added-by-hand/root"))
-
-
-@pytest.mark.parametrize(
-    ("own", "offered", "vcpus", "memory_mb", "node"),
-    [
-        ([GPU1], [GPU0, GPU1], 4, 65536, 1),
-        ([GPU1, AUDIO1, NIC0], [GPU1, AUDIO1, AUDIO1, NIC0], 4, 1024, 1),
-        ([NIC0], [NIC0, GPU0, GPU0], 4, 1024, 0),
-        ([GPU1, GPU1], [GPU1] * 4, 2, 32768, 1),
-        ([GPU0, GPU1], [GPU0, GPU1], 1, 1024, None),
-        ([PlacedDevice(None, "03")], [], 1, 1024, None),
-        ([GPU1], [GPU1], 5, 1024, None),  # the node's other four CPUs are for pinned guests
-        ([GPU1], [GPU1, GPU1], 3, 1024, None),
-        ([GPU1], [GPU1, GPU1], 1, 40000, None),
-        ([GPU1], [PlacedDevice(1, "03", count=8)], 1, 1024, None),
-    ],
-)
-def test_a_node_is_preferred_if_it_holds_such_a_guest_on_each_gpu(own, offered, vcpus, memory_mb, node):
-    expected = None if node is None else NodePreference(node, tuple(sorted(HOST.cells[node].cpus)))
-    assert preferred_node(HOST, own, offered, vcpus, memory_mb) == expected
-
-
-def test_huge_pages_and_a_single_node_give_no_preference():
-    pages = (PagePool(4, 1 << 20), PagePool(1 << 20, 60))
-    host = HostTopology((HOST.cells[0], HostCell(1, frozenset({8}), frozenset(), 65536, pages=pages)))
-    assert [bool(preferred_node(host, [GPU1], [GPU1], 1, size)) for size in (4096, 4097)] == [True, False]
-    assert preferred_node(HostTopology(HOST.cells[:1]), [GPU0], [GPU0], 1, 1) is None
 
 
 @pytest.mark.parametrize(
