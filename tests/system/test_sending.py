@@ -115,9 +115,10 @@ def test_after_an_hours_outage_every_notice_that_still_matters_arrives(site, mai
     site.run(site.flavor(gpus(1) | RELEASE | limit("70m")), name="due")
     site.wait_failing()
     site.remove(deleted)
-    for _ in range(4):
+    site.pass_time(minutes=15)
+    site.wait_released(stopped)  # the stop takes real time, and its notice must precede the later warning
+    for _ in range(3):
         site.pass_time(minutes=15)
-    site.wait_released(stopped)
     end_outage(mail)
     site.pass_time(minutes=2)
     site.settle()
