@@ -163,7 +163,10 @@ def guest(machine, ami):
 
 def test_only_the_helper_runs_as_root(host):
     processes = host.run("ps -eo user:12,args | grep '[/]opt/jetbridge'").splitlines()
-    assert {(line.split()[0], " helper " in line) for line in processes} == {("root", True), ("jetbridge", False)}
+    users = {(line.split()[0], " helper " in line) for line in processes}
+    assert users == {("root", True), ("jetbridge", False), ("nobody", False)}
+    (unprivileged,) = (line for line in processes if line.startswith("nobody"))
+    assert "jetbridge.virt.routed.responder" in unprivileged
 
 
 def test_a_second_init_changes_nothing(machine):
