@@ -25,7 +25,7 @@ CONTROLLER = "10.0.2.100:8773"
 
 _KERNEL_OPTIONS = (
     "root=/dev/vda rw console=ttyS0 quiet intel_iommu=on",
-    "cryptomgr.notests",  # the self-tests are slow in emulation
+    "cryptomgr.notests mitigations=off norandmaps init_on_alloc=0",  # each of these defaults is slow in emulation
     "sysctl.kernel.printk_ratelimit=0 log_buf_len=4M",  # the kernel log must not drop a denial
 )
 
