@@ -7,6 +7,7 @@ import shutil
 import pytest
 
 from jetbridge.db.migrations.head import HEAD
+from jetbridge.virt.routed.names import UNIT as RESPONDER
 from lab.small_linux import COMMAND_LINE, small_linux
 from lab.stock_host import GPU_IDS, RELEASES
 from tests.guest.installed import build_wheel
@@ -102,8 +103,10 @@ class TestPackage:
     def test_a_purge_uninstalls_and_keeps_the_guest_and_the_data(self, server, guest):
         domain = guest.virsh("domid")
         print(server.shell("apt purge jetbridge 2>&1"))
-        assert processes(server) == set()
-        assert "jetbridge" not in server.shell("systemctl list-unit-files; ls /usr/lib /usr/bin")
+        # The guest's rules stay until the next boot, and they send its DNS queries to the responder.
+        assert processes(server) == {server.shell(f"systemctl show -P MainPID {RESPONDER}").strip()}
+        left = server.shell("systemctl list-unit-files; ls /usr/lib /usr/bin")
+        assert re.findall(r"jetbridge\S*", left) == [RESPONDER]
         server.shell(f"test -s {CONFIG} -a -s /var/lib/jetbridge/jetbridge.sqlite3 -a ! -L /usr/bin/openstack")
         assert guest.virsh("domid") == domain
         guest.virsh("destroy")

@@ -54,7 +54,7 @@ class TestLifetime:
         matches_guide = [follow(server, UNINSTALL)]
         assert server.shell("find /proc -maxdepth 1 -user jetbridge 2>/dev/null || true") == ""
         units = server.shell("systemctl list-unit-files; ls -R /etc/systemd/system")
-        assert set(re.findall(r"jetbridge\S*", units)) == {"jetbridge-network.service"}
+        assert set(re.findall(r"jetbridge\S*", units)) == {"jetbridge-network.service", "jetbridge-names.service"}
         guest.virsh("destroy")
         matches_guide += [follow(server, START), follow(server, AUTOSTART)]
         server.assert_confined(guest)

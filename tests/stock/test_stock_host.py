@@ -9,6 +9,7 @@ import warnings
 import pytest
 
 from jetbridge.image import tiny
+from jetbridge.model.footprint import RELEASE_KEY
 from jetbridge.virt.apparmor import GUEST_RULES, LOCAL_GUEST_RULES
 from lab.small_linux import COMMAND_LINE, READY, small_linux
 from lab.stock_host import GPU_IDS, reboot
@@ -221,7 +222,8 @@ class TestOtherDisk:
         )
         server.follow("systemctl", "openstack flavor")
         image = server.image(server.boot_sector_image, "qcow2", **IGNORES_POWER_BUTTON)
-        return server.boot("vm", server.flavor("gpu", server.gpu, ram=64, ephemeral=1), image)
+        specs = server.gpu | {RELEASE_KEY: "false"}  # a released server would lose the disk that a test adds by hand
+        return server.boot("vm", server.flavor("gpu", specs, ram=64, ephemeral=1), image)
 
     def test_state_and_images_are_on_the_second_disk(self, server, guest):
         guest.log(BOOTED)
