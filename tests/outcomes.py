@@ -9,6 +9,7 @@ from pathlib import Path
 
 VARIABLE = "JETBRIDGE_TEST_RECORD"
 FILE = "tests.jsonl"
+FAILURES = "failures.txt"
 PASSED, FAILED, SKIPPED = "passed", "failed", "skipped"
 
 
@@ -27,6 +28,12 @@ def append(folder: Path, entry: Entry) -> None:
     """Add the line with one write, so that parallel workers do not mix their lines."""
     with (folder / FILE).open("ab", buffering=0) as stream:
         stream.write(f"{json.dumps(asdict(entry))}\n".encode())
+
+
+def append_failure(folder: Path, test: str, text: str) -> None:
+    """Keep a failure's report at once. pytest prints it only at the end of the suite, and not at all after a kill."""
+    with (folder / FAILURES).open("ab", buffering=0) as stream:
+        stream.write(f"===== {test}\n{text}\n".encode(errors="replace"))
 
 
 def latest(folder: Path) -> list[Entry]:

@@ -15,7 +15,7 @@ from typing import NamedTuple
 import psutil
 import pytest
 
-from tests.outcomes import FAILED, PASSED, SKIPPED, VARIABLE, Entry, append, latest
+from tests.outcomes import FAILED, PASSED, SKIPPED, VARIABLE, Entry, append, append_failure, latest
 
 IN_ORDER = "in_order"
 SETTINGS = ("DEPLOYMENT", "DATABASE", "PLACEMENT", "RELEASE")
@@ -36,7 +36,7 @@ def pytest_configure(config: pytest.Config) -> None:
 class Recorder:
     def __init__(self, folder: Path, variant: str, finished: set[str]) -> None:
         self._folder, self._variant, self._finished = folder, variant, finished
-        self._outcomes: set[str] = set()
+        self._reports: list[pytest.TestReport] = []
         self._cpu_times: dict[int, _Times] = {}
 
     @pytest.hookimpl(optionalhook=True)
@@ -56,15 +56,20 @@ class Recorder:
         self._cpu_times = _cpu_times()
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
-        self._outcomes.add(report.outcome)
+        self._reports.append(report)
 
     @pytest.hookimpl(wrapper=True)
     def pytest_runtest_protocol(self, item: pytest.Item) -> Generator[None, object, object]:
-        self._outcomes.clear()
+        self._reports.clear()
         start = time.monotonic()
         result = yield
         before, self._cpu_times = self._cpu_times, _cpu_times()
-        outcome = next(each for each in (FAILED, SKIPPED, PASSED) if each in self._outcomes)
+        outcomes = {report.outcome for report in self._reports}
+        outcome = next(each for each in (FAILED, SKIPPED, PASSED) if each in outcomes)
+        if outcome == FAILED:
+            reports = [report.longreprtext for report in self._reports if report.failed]
+            output = [text for _, text in self._reports[-1].sections]
+            append_failure(self._folder, item.nodeid, "\n".join(reports + output))
         cpu_seconds, seconds = _cpu_seconds_between(before, self._cpu_times), time.monotonic() - start
         append(self._folder, Entry(item.nodeid, self._variant, outcome, round(cpu_seconds, 2), round(seconds, 2)))
         return result

@@ -65,6 +65,7 @@ def test_a_killed_run_resumes_with_the_failed_and_the_unfinished_tests(tmp_path,
     (tmp_path / "test_some.py").write_text(TESTS)
     (tmp_path / "broken").touch()
     assert run() == (-signal.SIGKILL, ["first", "first", "busy_child", "failing", "step", "killed"])
+    assert 'assert not os.path.exists("broken")' in (tmp_path / "results/suite" / outcomes.FAILURES).read_text()
 
     (tmp_path / "broken").unlink()
     assert run("--resume") == (0, ["failing", "step", "killed", "last"])
