@@ -150,8 +150,12 @@ def save(conn: Connection, entry: Entry, spec: RequestSpec, excluded: Collection
 
 
 def grant(conn: Connection, server_uuid: str, compute_node_id: int | None, now: datetime | None) -> None:
-    """Promise a host to a waiting request, or with None withdraw the promise."""
-    conn.execute(_UPDATE, {"server": server_uuid, "compute_node_id": compute_node_id, "granted_at": now})
+    """Promise a host to a waiting request, or with None withdraw the promise.
+
+    The claim of an earlier move, such as a drain's, does not fulfil this promise.
+    """
+    promise = {"compute_node_id": compute_node_id, "granted_at": now, "claim_uuid": None}
+    conn.execute(_UPDATE, {"server": server_uuid, **promise})
 
 
 def set_claim(conn: Connection, server_uuid: str, claim_uuid: str) -> None:

@@ -339,6 +339,20 @@ def test_a_copy_that_waits_for_a_migration_begins_when_that_has_copied(cloud):
 
 
 @pytest.mark.slow
+def test_a_start_that_a_drain_has_moved_keeps_the_devices_of_its_turn(cloud):
+    guest = released(cloud, WHOLE_HOST | WAITS)
+    Guest.boot(cloud, WHOLE_HOST, on="h2")
+    set_service(cloud, "h1", status="disabled")
+    cloud.act(guest.id, "os-start")
+    wait_for_step(guest, "wait")
+    assert run(["hosts", "drain", "h1", "--url", cloud.url]) == 0
+    wait_for_step(guest, "wait")
+    with cloud.gates.holding("schedule", lambda: set_service(cloud, "h1", status="enabled")):
+        assert cloud.wait(cloud.boot(flavor(cloud, WHOLE_HOST)), "ACTIVE", "ERROR")["status"] == "ERROR"
+    assert (guest.wait_stable(), guest.host) == ("ACTIVE", "h1")
+
+
+@pytest.mark.slow
 def test_the_devices_and_the_time_limit_are_taken_only_after_the_copy(cloud):
     guest = crowded_out(cloud, KINDS["pci"] | {"jetbridge:time_limit": "1h"})
     with cloud.gates.holding("transfer-disks", starts(guest)):
