@@ -110,7 +110,7 @@ class SchedulerManager:
         self._admissions = Admissions(database, settings, self._reader)
         self.queue = QueueService(database, settings, self._reader)
         self._reservations = Reservations(database, settings, self._reader)
-        self.queue.on_pass.append(self._reservations.review)
+        self.queue.on_pass.append(self._reservations.review_once_hosts_can_be_back)
         self._growth = GrowthChecks(database, self._reader)
         self._explainer = Explainer(database, self._snapshot.hosts)
         self._dry_runner = DryRunner(self._options, placement, self._explainer.explain)

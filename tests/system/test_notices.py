@@ -13,7 +13,9 @@ from jetbridge.db.clock import utcnow
 from jetbridge.steps.notice_events import action_ended
 from jetbridge.steps.notice_truth import still_true
 from tests.servers.databases import SERVERS
-from tests.system.cloud import SEPARATE, fleet, gpu, host, running
+from tests.system import clock
+from tests.system.cloud import SEPARATE, Cloud, fleet, gpu, host, running
+from tests.system.joined import JoinedCloud
 from tests.system.loads import BUSY, IDLE, IDLE_LIMIT, UNTIL_DUE, UNTIL_WARNED
 from tests.system.notices import NOTICES, Notices
 from tests.system.queues import PREEMPTIBLE, RELEASE, WAIT, gpus, limit
@@ -299,6 +301,27 @@ def test_a_reservation_is_at_risk_while_its_card_is_out_of_service(site):
         site.set_device("h1", 1, "enable")
     site.pass_time(minutes=1)
     site.cloud.until(lambda: not site.notices(current=True), "the risk is over")
+
+
+@pytest.mark.slow
+@one_process
+def test_after_the_controllers_downtime_a_reservation_is_at_risk_only_if_its_host_stays_away(tmp_path):
+    cloud = JoinedCloud(tmp_path, reservation_settings(tmp_path))
+    cloud.write_fleet(ONE_GPU)
+    try:
+        cloud.start()
+        site = Notices(cloud)
+        site.reserve(site.flavor(gpus(1)), start=in_hours(5))
+        cloud.stop()
+        cloud.advance(minutes=10)
+        Cloud.start(cloud)  # without the host
+        site = Notices(cloud)
+        clock.finish_queue_pass(cloud.service)
+        assert site.codes() == []
+        site.pass_time(minutes=2)
+        site.wait_for_notice("reservation.at_risk")
+    finally:
+        cloud.stop()
 
 
 def test_only_the_owner_dismisses_a_notice_and_only_its_project_reads_it(site):

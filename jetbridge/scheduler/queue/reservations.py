@@ -8,12 +8,13 @@ from __future__ import annotations
 import logging
 import math
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from functools import partial
 
 from jetbridge.config.settings import Settings
 from jetbridge.db import holders, quota_usage, request_specs, reservation_members, reservations, servers, time_limits
+from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import Conflict, Forbidden, LimitReached
@@ -53,6 +54,7 @@ class Reservations:
     database: Database
     settings: Settings
     reader: StateReader
+    started_at: datetime = field(default_factory=utcnow)
 
     def handle_reserve(self, context: RequestContext, payload: payloads.Reserve) -> replies.Grant:
         """Store a reservation if it can be kept. Raises ``OverQuota`` and ``LimitReached``."""
@@ -94,6 +96,12 @@ class Reservations:
     def handle_review(self, context: RequestContext, payload: payloads.Empty) -> replies.Done:
         self.review(self.reader.read())
         return {}
+
+    def review_once_hosts_can_be_back(self, view: QueueView) -> None:
+        """After a start, give the hosts time to connect. Until then, an old heartbeat may be the controller's fault."""
+        is_new = abs(view.state.now - self.started_at) < timedelta(seconds=self.settings.service_down_time)
+        if not is_new or all(host.alive for host in view.fleet):
+            self.review(view)
 
     def review(self, view: QueueView) -> None:
         """Store what has changed: which reservations have ended, their requests, hosts and risks, and the servers that carry on."""
