@@ -68,6 +68,14 @@ def test_pip_installs_the_client_that_the_console_offers(cloud, tmp_path):
     assert (target / "jetbridge/api/console/docs/index.md").is_file()
 
 
+def test_the_client_is_not_made_from_the_leftovers_of_a_build(cloud, tmp_path, monkeypatch):
+    offered = get(cloud, "console/client").json()["wheel"]
+    (leftovers := tmp_path / "clone/jetbridge.egg-info").mkdir(parents=True)
+    (leftovers / "PKG-INFO").write_text("Name: jetbridge\nVersion: 0.0.1\n")
+    monkeypatch.syspath_prepend(leftovers.parent)
+    assert get(cloud, "console/client").json()["wheel"] == offered
+
+
 def test_the_manual_is_served_with_its_links_and_pictures(cloud):
     address = f"{cloud.url}/ui/manual/how-to/web-console.md"
     response = cloud.client.get(address)

@@ -10,7 +10,7 @@ import os
 import zipfile
 from collections.abc import Iterator
 from functools import cache
-from importlib.metadata import distribution
+from importlib.metadata import Distribution, distributions
 from pathlib import Path
 
 PACKAGE = Path(__file__).parents[2]
@@ -24,7 +24,7 @@ def file_name() -> str:
 @cache
 def content() -> bytes:
     files = dict(_package_files())
-    installed, folder = distribution("jetbridge"), f"{_stem()}.dist-info"
+    installed, folder = _installed(), f"{_stem()}.dist-info"
     for name in _METADATA:
         if (text := installed.read_text(name)) is not None:
             files[f"{folder}/{name}"] = text.encode()
@@ -39,8 +39,13 @@ def content() -> bytes:
     return packed.getvalue()
 
 
+def _installed() -> Distribution:
+    """Pass over the egg-info that a build leaves in a clone. It lacks the files that a wheel needs."""
+    return next(each for each in distributions(name="jetbridge") if each.read_text("WHEEL"))
+
+
 def _stem() -> str:
-    return f"jetbridge-{distribution('jetbridge').version}"
+    return f"jetbridge-{_installed().version}"
 
 
 def _package_files() -> Iterator[tuple[str, bytes]]:
