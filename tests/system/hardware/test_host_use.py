@@ -40,7 +40,8 @@ def test_an_open_gpu_is_withheld_until_it_is_closed(rig):
 def test_a_boot_takes_another_gpu_if_one_was_opened_since_the_inventory(rig):
     rig.set(devices=[gpu(1, driver="nvidia"), gpu(2)])
     change_without_inventory(rig, [gpu(1, **OPEN_ON_HOST), gpu(2)])
-    assert (rig.attached(rig.boot("gpu:1")), rig.health()) == (["02:00.0"], {"01:00.0": "in_use"})
+    assert rig.attached(rig.boot("gpu:1")) == ["02:00.0"]
+    rig.cloud.until(lambda: rig.health() == {"01:00.0": "in_use"}, "the inventory after the boot has ended", rig.health)
 
 
 @pytest.mark.slow
