@@ -18,7 +18,7 @@ from tests.system import drives
 from tests.system.block_storage import BlockStorage
 from tests.system.child import CleanStop, KillableCloud, KillPoint
 from tests.system.firmware import add_image, boot, change_firmware, firmware
-from tests.system.moves import Guest, check_agreement, flavor, force_down, post
+from tests.system.moves import Guest, check_agreement, flavor, force_down, post, snapshot_of
 from tests.system.volumes import GPU, Volume, check_attachments, check_no_copies, hosts
 
 KILLED, STOPPED, CONTROLLER_STOPPED = "killed", "stopped", "controller_stopped"
@@ -50,10 +50,6 @@ def case(kind, *steps):
 def assert_runs(guest, status="ACTIVE", on="h1", data=None):
     assert (guest.wait_stable(), guest.running_on, guest.read()) == (status, [on], data or guest.id), guest.message
     assert len(guest.devices) == 1
-
-
-def snapshot_of(guest):
-    return post(guest.cloud, f"/compute/v2.1/servers/{guest.id}/action", {"createImage": {"name": "s"}})["image_id"]
 
 
 @case("build", "root-disk", "claim", "start")

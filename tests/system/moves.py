@@ -65,6 +65,10 @@ def post(cloud, path, body):
     return response.json()
 
 
+def snapshot_of(guest):
+    return post(guest.cloud, f"/compute/v2.1/servers/{guest.id}/action", {"createImage": {"name": "s"}})["image_id"]
+
+
 def prepare(cloud):
     """Create the device profiles and the SR-IOV network."""
     for name, resource in (("gpu", "PGPU"), ("nic", "CUSTOM_NIC")):

@@ -11,7 +11,7 @@ from jetbridge.steps.runner import Interrupted
 from tests.servers.ports import free_port
 from tests.system.block_storage import BlockStorage
 from tests.system.cloud import fleet, host, new_cloud
-from tests.system.moves import Guest, post
+from tests.system.moves import Guest, snapshot_of
 
 pytestmark = pytest.mark.all_in_one
 
@@ -30,10 +30,6 @@ def started(folder, store, observe=no_observer):
         cloud.stop()
 
 
-def snapshot(guest):
-    return post(guest.cloud, f"/compute/v2.1/servers/{guest.id}/action", {"createImage": {"name": "s"}})["image_id"]
-
-
 @pytest.mark.parametrize("store", ["embedded", pytest.param("glance", marks=pytest.mark.slow)])
 @pytest.mark.parametrize("event", ["delete", pytest.param("failure", marks=pytest.mark.slow)])
 def test_an_active_snapshot_stays_when_its_operation_is_cut_short(tmp_path, store, event):
@@ -48,7 +44,7 @@ def test_an_active_snapshot_stays_when_its_operation_is_cut_short(tmp_path, stor
 
     with started(tmp_path, store, after_the_upload) as cloud:
         guest = Guest.boot(cloud, {})
-        image = snapshot(guest)
+        image = snapshot_of(guest)
         ended = "SELECT state FROM builds WHERE kind = 'snapshot' AND state IN ('done', 'failed')"
         assert cloud.until(lambda: cloud.sql(ended), "the snapshot has ended") == [("failed",)]
         copy = Guest(cloud, cloud.boot(cloud.flavor("copy", {}), imageRef=image))
@@ -65,7 +61,7 @@ def test_an_image_that_was_stored_with_a_wrong_checksum_is_deleted(tmp_path):
             "CREATE TRIGGER damage AFTER UPDATE OF status ON images WHEN new.status = 'active'"
             " BEGIN UPDATE images SET os_hash_value = '0' WHERE id = new.id; END"
         )
-        image = snapshot(guest)
+        image = snapshot_of(guest)
         assert guest.wait_stable() == "ACTIVE"
         assert "wrong checksum" in guest.message
         assert storage.image(image) is None
