@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 from urllib.parse import quote
@@ -10,7 +11,7 @@ import requests
 from keystoneauth1 import exceptions
 
 from jetbridge.config.settings import Settings
-from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound, ServiceUnavailable
+from jetbridge.errors import Conflict, Forbidden, ImageChecksumMismatch, Invalid, NotFound, ServiceUnavailable
 from jetbridge.model.context import RequestContext
 from jetbridge.sessions import on_behalf_of, service_adapter, service_auth
 
@@ -60,9 +61,25 @@ class ImageClient:
     def send_data(
         self, context: RequestContext | None, image_id: str, data: Iterable[bytes], claim: str | None = None
     ) -> None:
+        """Raises ``ImageChecksumMismatch`` if the service has stored other data. The image is then active."""
+        hashes = {"md5": hashlib.md5(usedforsecurity=False), "sha512": hashlib.sha512()}
+
+        def hashed() -> Iterator[bytes]:
+            for chunk in data:
+                for each in hashes.values():
+                    each.update(chunk)
+                yield chunk
+
         headers = {"Content-Type": "application/octet-stream", **({CLAIM_HEADER: claim} if claim else {})}
         # A second attempt after a 401 would send only the unread rest of the data.
-        self.request(context, "PUT", f"{_path(image_id)}/file", data=data, headers=headers, allow_reauth=False)
+        self.request(context, "PUT", f"{_path(image_id)}/file", data=hashed(), headers=headers, allow_reauth=False)
+        image = self.get(context, image_id)
+        if image.get("os_hash_algo") == "sha512":
+            algorithm, stored = "sha512", image.get("os_hash_value")
+        else:  # the operator can choose another algorithm, but Glance always has the MD5
+            algorithm, stored = "md5", image.get("checksum")
+        if stored != hashes[algorithm].hexdigest():
+            raise ImageChecksumMismatch(image=image_id)
 
     def delete(self, context: RequestContext | None, image_id: str) -> None:
         self.request(context, "DELETE", _path(image_id))

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import PosixPath
 from typing import Any, BinaryIO, Protocol
 
-from jetbridge.errors import ImageChecksumMismatch, ServiceUnavailable
-from jetbridge.image.cache import CacheFolder, checksum_of
+from jetbridge.errors import ServiceUnavailable
+from jetbridge.image.cache import CacheFolder
 from jetbridge.image.client import CHUNK_BYTES, ImageClient
 from jetbridge.image.store import ImageDirectory
 from jetbridge.model.context import RequestContext
@@ -117,11 +116,7 @@ class ImageCache(CacheFolder):
 
     def upload(self, context: RequestContext | None, image_id: str, file: ImageFile, claim: str | None = None) -> None:
         with open(file.path, "rb") as data:
-            self.client.put(context, image_id, file.disk_format, data, file.size, claim)
-            stored = checksum_of(self.client.get(context, image_id))
-            data.seek(0)
-            if stored is None or hashlib.file_digest(data, stored[0]).hexdigest() != stored[1]:
-                raise ImageChecksumMismatch(image=image_id)
+            self.client.put(context, image_id, file.disk_format, _chunks(data), file.size, claim)
 
     def upload_folder(self) -> HostPath | None:
         return None

@@ -52,14 +52,14 @@ def test_an_active_snapshot_stays_when_its_operation_is_cut_short(tmp_path, stor
 
 
 @pytest.mark.slow
-@pytest.mark.direct_hosts("the controller passes the data of a joined host on, and has no file to compare")
-def test_an_image_that_was_stored_with_a_wrong_checksum_is_deleted(tmp_path):
+@pytest.mark.parametrize("damage", ["os_hash_value = '0'", "os_hash_algo = 'sha256', checksum = '0'"])
+def test_an_image_that_was_stored_with_a_wrong_checksum_is_deleted(tmp_path, damage):
     with started(tmp_path, "glance") as cloud:
         guest, storage = Guest.boot(cloud, {}), BlockStorage(cloud)
         volume = storage.create()
         cloud.execute_sql(
             "CREATE TRIGGER damage AFTER UPDATE OF status ON images WHEN new.status = 'active'"
-            " BEGIN UPDATE images SET os_hash_value = '0' WHERE id = new.id; END"
+            f" BEGIN UPDATE images SET {damage} WHERE id = new.id; END"
         )
         image = snapshot_of(guest)
         assert guest.wait_stable() == "ACTIVE"
@@ -69,3 +69,6 @@ def test_an_image_that_was_stored_with_a_wrong_checksum_is_deleted(tmp_path):
         image = storage.upload(volume)
         storage.wait(volume)
         assert storage.image(image) is None
+
+        assert guest.attempt("shelve") == "ACTIVE"
+        assert ("wrong checksum" in guest.message, guest.read()) == (True, guest.id)
