@@ -9,10 +9,18 @@ from jetbridge.steps.observer import Moment
 from tests.kill.results import check_results
 from tests.system.child import KillPoint
 from tests.system.moves import Guest, check_agreement
-from tests.system.transfers import J, archive_of, leftovers, lose_files, restore_as_new, restore_in_place
+from tests.system.transfers import (
+    J,
+    archive_of,
+    leftovers,
+    lose_files,
+    more_than_the_sockets_hold,
+    restore_as_new,
+    restore_in_place,
+)
 from tests.system.volumes import GPU, Volume, check_attachments, hosts
 
-LARGE = "x" * (24 << 20)  # more than the sockets hold
+LARGE = "x" * (24 << 20)
 
 
 @pytest.fixture
@@ -33,7 +41,7 @@ def check_clean(cloud):
 
 def test_a_killed_download_leaves_the_guest_running_and_the_next_one_works(cloud):
     guest = Guest.boot(cloud, GPU)
-    guest.write(LARGE)
+    guest.write(content := more_than_the_sockets_hold())
     with cloud.client.stream("GET", f"{cloud.url}{J}/servers/{guest.id}/archive") as response:
         chunks = response.iter_bytes()
         assert next(chunks)  # a joined host connects only after the response has begun
@@ -43,7 +51,7 @@ def test_a_killed_download_leaves_the_guest_running_and_the_next_one_works(cloud
     cloud.start()
     check_clean(cloud)
     assert (guest.wait_stable(), guest.running_on) == ("ACTIVE", ["h1"])
-    assert LARGE.encode() in archive_of(guest)
+    assert content.encode() in archive_of(guest)
 
 
 @pytest.mark.parametrize("in_place", [True, False])

@@ -18,6 +18,7 @@ from tests.system.moves import Guest, check_audit, flavor, force_down
 from tests.system.routed import adopt
 from tests.system.teams import VISION, with_users
 from tests.system.test_guest_state import EPHEMERAL, TPM, boot_uefi, firmware_state
+from tests.system.transfers import more_than_the_sockets_hold
 from tests.system.volumes import GPU, Volume, boot, new
 from tests.unit.test_archive import ROOT, export_bytes
 
@@ -77,7 +78,7 @@ def test_a_member_exports_a_server_that_admits_no_operation(nightly, tmp_path, s
 
 def test_a_server_starts_while_its_backup_is_read(nightly):
     guest = nightly.boot("vm")
-    guest.write("x" * (32 << 20))  # more than the sockets hold
+    guest.write(more_than_the_sockets_hold())
     guest.do("os-stop")
     with nightly.cloud.client.stream("GET", f"{nightly.cloud.url}/jetbridge/v1/servers/{guest.id}/archive") as response:
         assert (response.status_code, guest.do("os-start")) == (200, "ACTIVE")

@@ -18,6 +18,7 @@ from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import Guest, flavor
 from tests.system.teams import Teams, with_users
 from tests.system.test_guest_state import EPHEMERAL, TPM, boot_uefi, firmware_state
+from tests.system.transfers import more_than_the_sockets_hold
 from tests.system.volumes import Volume, boot, new
 from tests.unit.test_archive import ROOT, export_bytes
 
@@ -125,7 +126,7 @@ def test_an_existing_file_is_replaced_only_by_a_complete_export(cloud, run, tmp_
 
 def test_a_stopped_server_cannot_start_during_its_download_but_can_after_an_aborted_download(cloud, teams):
     guest = Guest.boot(cloud, {})
-    guest.write("x" * (32 << 20))  # more than the sockets hold
+    guest.write(more_than_the_sockets_hold())
     guest.do("os-stop")
     path = f"/jetbridge/v1/servers/{guest.id}/exports"
     path += f"/{teams.ok('POST', path, {})['export']['id']}"

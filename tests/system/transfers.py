@@ -1,6 +1,7 @@
 """Archives as a backup reads and restores them, and what such a transfer may leave on a host."""
 
 import shutil
+from pathlib import Path
 
 J = "/jetbridge/v1"
 
@@ -38,3 +39,13 @@ def lose_files(guest, *volumes):
 def leftovers(folder):
     """Return the temporary folders of transfers below a state folder."""
     return [each for pattern in (".upload*", ".staging-*") for each in folder.rglob(pattern)]
+
+
+def more_than_the_sockets_hold():
+    """Return a disk's content whose download cannot end while its client reads nothing.
+
+    A download crosses up to four connections, and the largest buffers of each depend on the kernel.
+    """
+    largest = [int(Path("/proc/sys/net/ipv4", name).read_text().split()[-1]) for name in ("tcp_rmem", "tcp_wmem")]
+    in_the_relays = 8 << 20
+    return "x" * (4 * sum(largest) + in_the_relays)
