@@ -136,7 +136,6 @@ def test_an_export_of_the_running_guest_has_its_data(controller, guest):
     assert controller.shell("debugfs -R 'cat boots' raw").split() == guest.boots
 
 
-@pytest.mark.ci
 def test_a_guest_reads_a_share_and_writes_a_volume_of_its_host(controller, hosts, guest):
     host = hosts["gpu2"]
     host.shell(
@@ -157,7 +156,6 @@ def test_a_guest_reads_a_share_and_writes_a_volume_of_its_host(controller, hosts
     other.delete()
 
 
-@pytest.mark.ci
 def test_a_guest_stops_on_one_host_and_starts_on_the_other_with_its_disk_volume_and_tpm(controller, hosts):
     def stored(server):
         return re.findall(r"boot=(\w+) disk=(\w*) volume=(\w*) tpm=(\w*)\.", server.log(READY))[-1]

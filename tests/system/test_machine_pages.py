@@ -22,8 +22,8 @@ MEMBER_PAGES = sorted(page.name for page in GUIDES.glob("*.md") if commands_of(p
 PAGES = sorted({*MEMBER_PAGES, *(page.name for page in GUIDES.glob("*.md") if commands_of(page, "console machine"))})
 FIRST_GUIDE = "get-a-gpu.md"
 IN_CI = (
-    *("backup.md", "export.md", "snapshots.md", "recover.md", "install.md"),
-    *("volumes.md", "shares.md", "images.md", "authentication.md", "remote-access.md"),
+    *("backup.md", "recover.md", "install.md"),
+    *("volumes.md", "images.md", "authentication.md", "remote-access.md"),
     *(FIRST_GUIDE, "take-turns.md", "reservations.md"),
 )
 """The main guides. `make test-load` runs all."""
