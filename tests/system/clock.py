@@ -50,7 +50,8 @@ def jump(running: list[AllInOne], period: timedelta) -> None:
 def finish_tasks(service: AllInOne) -> None:
     """Wait until no periodic task is due or running."""
     ticker, end = service.ticker, time.monotonic() + TASK_SECONDS
-    unfinished = {name for name, task in ticker._tasks.items() if task.repeats}
+    with ticker._condition:
+        unfinished = {name for name, task in ticker._tasks.items() if task.repeats}
     while unfinished and time.monotonic() < end:
         with ticker._condition:
             unfinished &= ticker._tasks.keys()
