@@ -34,7 +34,7 @@ test-package: setup-test
 test-fresh: setup-fresh
 	lab/fresh-root $(or $(DEBIAN),13)
 
-# Every suite, in about eight hours. RESUME=1 skips the tests that have passed, and SUITES="test-kill lab" runs only those.
+# Every suite, in about half a day. RESUME=1 skips the tests that have passed, and SUITES="test-kill lab" runs only those.
 test-release: setup
 	$(BIN)/python -m scripts.suites release $(if $(filter-out 0,$(RESUME)),--resume) $(SUITES)
 
