@@ -12,7 +12,7 @@ from jetbridge.db.codec import decoded
 from jetbridge.db.connection import Connection
 from jetbridge.db.operations import IS_BUILD
 from jetbridge.model.block_device import BlockDevice
-from jetbridge.model.claim import Claim
+from jetbridge.model.claim import Claim, Role
 from jetbridge.model.failure import RESTORED
 from jetbridge.model.image import ImageStatus
 from jetbridge.pci import device as device_states
@@ -20,11 +20,28 @@ from jetbridge.pci.used import suspected
 
 CANCELLED = RESTORED
 
-_b, _i, _images = tables.builds.c, tables.instances.c, tables.images.c
+_b, _c, _i, _images = tables.builds.c, tables.claims.c, tables.instances.c, tables.images.c
 
 
 def forget_claim(conn: Connection, claim: Claim) -> None:
     """Delete a claim and free its devices. The host then treats its guest and folder as newer than the database."""
+    _free_devices(conn, claim)
+    claims.delete(conn, claim.uuid)
+
+
+def free_released_devices(conn: Connection) -> None:
+    """Free the devices of released claims, which a newer guest may have by now. The host withholds those in use.
+
+    The claims stay, because their hosts may still have to remove the old guests.
+    """
+    query = sa.select(_c.compute_node_id).where(_c.role == Role.RELEASED.value).distinct()
+    for node_id in sorted(conn.execute(query).scalars()):
+        for claim in claims.of_node(conn, node_id):
+            if claim.role is Role.RELEASED:
+                _free_devices(conn, claim)
+
+
+def _free_devices(conn: Connection, claim: Claim) -> None:
     node_id, uuid = claim.compute_node_id, claim.server.uuid
     compute_nodes.lock(conn, node_id)
     before = {device.address: device for device in pci_devices.of_host(conn, node_id)}
@@ -35,7 +52,6 @@ def forget_claim(conn: Connection, claim: Claim) -> None:
     freed = [suspected(uses[each.address], each.extra_info.get("class")) for each in owned if each.address in uses]
     used_devices.change(conn, node_id, save=freed)
     vgpus.release(conn, node_id, uuid, claim_uuid=claim.uuid)
-    claims.delete(conn, claim.uuid)
 
 
 def allocate_devices(conn: Connection, claim: Claim) -> None:

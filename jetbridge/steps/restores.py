@@ -48,6 +48,7 @@ def record_restore(conn: Connection) -> int:
     restore_holds.begin(conn)
     load.forget_idleness(conn)  # a server may have been used, or its release postponed, since the backup
     volume_copies.forget_unless_unconfirmed(conn)
+    restores.free_released_devices(conn)
     cancelled = 0
     # A server keeps the task of its delete until that ends, so the deletes come first.
     for seen in sorted(operations.unfinished(conn), key=lambda each: not WORKFLOWS[each.kind].deletes):

@@ -174,7 +174,7 @@ RISKIEST_STEPS = {
     resize_and_revert: ("halt",),
     rebuild: ("swap-disks",),
     shelve: ("upload",),
-    shelve_and_unshelve: ("spawn",),
+    shelve_and_unshelve: ("clean", "spawn"),
     snapshot: ("upload",),
     release_and_start: ("spawn",),
     start_elsewhere: ("transfer-disks", "allocate-disks", "start-guest"),
@@ -406,4 +406,50 @@ def test_a_cancelled_build_keeps_no_accelerator_when_its_server_is_adopted_as_re
     cloud.update_resources("h1")
     assert cloud.sql("SELECT instance_uuid FROM server_arqs") == []
     assert guest.do("os-start") == "ACTIVE"
+    check_agreement(cloud)
+
+
+@pytest.fixture(params=["moved", "deleted"])
+def left_behind(launch, request):
+    """Return a cloud, and a backup in which h1 has failed to remove an old guest with every kind of device."""
+    cloud = launch(every_kind())
+    prepare(cloud)
+    backups, guest = Backups(cloud), Guest.boot(cloud, EVERYTHING, port="port")
+    guest.do("migrate")
+    failing = every_kind()
+    failing["hosts"][0]["simulate"] = {"fail": {"undefine_domain": {"error": "injected failure"}}}
+    cloud.reload(failing)
+    guest.do("confirmResize")
+    if request.param == "deleted":
+        remove(guest)
+    wait_idle(cloud)
+    assert cloud.sql("SELECT role FROM claims WHERE host = 'h1'") == [("released",)]
+    return cloud, backups.take("idle")
+
+
+def repair_host(cloud):
+    cloud.reload(every_kind())
+    cloud.update_resources("h1")
+
+
+def test_a_newer_guest_keeps_the_devices_of_a_released_claim(left_behind):
+    cloud, archive = left_behind
+    repair_host(cloud)
+    newer = Guest.boot(cloud, EVERYTHING, port="port")
+    before, devices = on_the_hosts(cloud), newer.devices
+    restore(cloud, archive)
+    assert on_the_hosts(cloud) == before
+    assert not devices & Guest.boot(cloud, KINDS["pci"] | KINDS["vgpu"]).devices
+    assert run(["adopt", "--yes", "--url", cloud.url]) == 0
+    assert (newer.do("reboot", {"type": "HARD"}), newer.read()) == ("ACTIVE", newer.id)
+    cloud.update_resources("h1")
+    check_agreement(cloud)
+
+
+def test_the_guest_of_a_released_claim_is_still_removed_after_a_restore(left_behind):
+    cloud, archive = left_behind
+    restore(cloud, archive)
+    repair_host(cloud)
+    assert cloud.domains("h1") == {}
+    Guest.boot(cloud, EVERYTHING | {"pci_passthrough:alias": "GPU:4", "resources:VGPU": "2"}, port="port")
     check_agreement(cloud)
