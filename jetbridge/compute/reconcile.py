@@ -37,10 +37,11 @@ logger = logging.getLogger(__name__)
 
 
 def reconcile(host: AgentHost, *, starting: bool = False) -> HostView | None:
-    """Run one pass, and return what it saw, or None if it did not run.
+    """Run one pass, and return what it saw, or None if it did not run to its end.
 
     With ``starting``, no operation can be running, but a joined host's earlier call may hold a lock.
     """
+    view = None
     try:
         node = store.node(host)
         if node.probe_error is not None:
@@ -72,15 +73,21 @@ def reconcile(host: AgentHost, *, starting: bool = False) -> HostView | None:
         tuning_warnings.renew(host, view)
     except HypervisorError as error:
         logger.warning("Host %s is not reconciled: %s", host.name, error)
+        if view is not None:  # a guest that could not be removed may run with devices that a restore has freed
+            _reconcile_devices(host, view, starting=starting)
         return None
+    _reconcile_devices(host, view, starting=starting)
+    for claim in released:
+        host.database.write(partial(claims.forget, claim=claim))
+    return view
+
+
+def _reconcile_devices(host: AgentHost, view: HostView, *, starting: bool) -> None:
     for driver in reversed(host.drivers):
         try:
             driver.reconcile(view, starting=starting)
         except JetbridgeError as error:
             logger.warning("Host %s is not reconciled: %s", host.name, error)
-    for claim in released:
-        host.database.write(partial(claims.forget, claim=claim))
-    return view
 
 
 def _is_idle(host: AgentHost, node: ComputeNode) -> bool:

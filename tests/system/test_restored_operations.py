@@ -9,6 +9,7 @@ from jetbridge.cli.main import run
 from jetbridge.service.backup import write_backup
 from jetbridge.service.restore import restore_backup
 from jetbridge.steps.observer import Moment
+from jetbridge.virt.guest import hostdevs_of, mdevs_of
 from jetbridge.virt.simulated.disks import read_data
 from tests.system import test_upgrade
 from tests.system.cloud import Cloud, fleet, gpu, host
@@ -416,15 +417,19 @@ def left_behind(launch, request):
     prepare(cloud)
     backups, guest = Backups(cloud), Guest.boot(cloud, EVERYTHING, port="port")
     guest.do("migrate")
-    failing = every_kind()
-    failing["hosts"][0]["simulate"] = {"fail": {"undefine_domain": {"error": "injected failure"}}}
-    cloud.reload(failing)
+    break_host(cloud)
     guest.do("confirmResize")
     if request.param == "deleted":
         remove(guest)
     wait_idle(cloud)
     assert cloud.sql("SELECT role FROM claims WHERE host = 'h1'") == [("released",)]
     return cloud, backups.take("idle")
+
+
+def break_host(cloud):
+    failing = every_kind()
+    failing["hosts"][0]["simulate"] = {"fail": {"destroy_domain": {"error": "injected failure"}}}
+    cloud.reload(failing)
 
 
 def repair_host(cloud):
@@ -452,4 +457,20 @@ def test_the_guest_of_a_released_claim_is_still_removed_after_a_restore(left_beh
     repair_host(cloud)
     assert cloud.domains("h1") == {}
     Guest.boot(cloud, EVERYTHING | {"pci_passthrough:alias": "GPU:4", "resources:VGPU": "2"}, port="port")
+    check_agreement(cloud)
+
+
+def test_an_old_guest_that_cannot_be_stopped_keeps_its_devices_after_a_restore(left_behind):
+    cloud, archive = left_behind
+    [name] = cloud.domains("h1")
+    cloud.hypervisor("h1").start_domain(name)
+    xml = cloud.hypervisor("h1").domain_xml(name)
+    restore(cloud, archive)
+    held = cloud.sql("SELECT address FROM pci_devices WHERE pci_devices.condition = 'held' AND dev_type != 'type-PF'")
+    assert len(held) == 2
+    assert {address for (address,) in held} <= set(hostdevs_of(xml))
+    assert cloud.sql("SELECT uuid FROM vgpus WHERE state = 'held'") == [tuple(mdevs_of(xml))]
+    repair_host(cloud)
+    assert cloud.domains("h1") == {}
+    cloud.update_resources("h1")
     check_agreement(cloud)
