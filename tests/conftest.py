@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import signal
 from collections.abc import Callable, Iterator
 from datetime import timedelta
 
@@ -23,6 +24,9 @@ SERVER_VARIANTS = {*SERVERS, "separate", "rabbitmq"}
 def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", "release: the fixed sample that make test-kill and make test-stock run")
     share_compiled_sql()
+    # A background job ignores SIGINT, and so would the commands that tests interrupt. A handler is not inherited.
+    if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
+        signal.signal(signal.SIGINT, lambda number, frame: None)
     # The property tests have no time limits, and are random only with --long.
     hypothesis.settings.register_profile(
         "no-clocks",

@@ -81,7 +81,6 @@ def drain_command(held, *options):
 def interrupt_client(held, number):
     """Send the signal to a client during the first move. Return its exit code and its stderr."""
     arguments = [sys.executable, "-m", "jetbridge.cli.main", *drain_command(held)]
-    arguments = ["env", "--default-signal=INT", *arguments]  # a background job's children inherit an ignored SIGINT
     with subprocess.Popen(arguments, stdin=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as client:
         held.wait_until_held()
         client.send_signal(number)
