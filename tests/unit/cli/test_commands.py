@@ -4,26 +4,42 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
+import typer
 
 from jetbridge import __version__
 from jetbridge.cli.configuration import report_overridden_options, settings_of
-from jetbridge.cli.main import run
+from jetbridge.cli.main import app, run
 from jetbridge.cli.options import state_dir_to_query
 from jetbridge.config.fleet import load_fleet
 from jetbridge.service.fleet_agents import fleet_settings
 from jetbridge.service.statedir import StateDir
 
-COMMANDS = [
-    ["up"], ["demo"], ["sql"], ["db", "upgrade"], ["scan"], ["devices"], ["devices", "clean"], ["audit"], ["pools"], ["hosts"], ["servers"], ["xml"],
-    ["explain"], ["journey"], ["fleet", "reload"], ["fleet", "templates"], ["vgpu", "types"], ["vgpu", "list"],
-    ["status"], ["version"],
-]  # fmt: skip
+WITHOUT_JSON = {
+    *("up", "api", "conductor", "scheduler", "compute", "placement", "helper"),  # services
+    *("ssh", "jupyter", "forward", "console"),  # connections
+    *("help", "files"),  # texts
+    *("init", "join", "user passwd", "hosts revoke", "backups disable", "network withdraw", "network deny"),
+    *("notices channel test", "notices channel remove"),
+}
+
+
+def commands_below(group: Any, words: tuple[str, ...] = ()) -> Iterator[Any]:
+    """Yield a test case for each visible command and group: its words, and whether it has subcommands."""
+    for name, command in group.commands.items():
+        if command.hidden:
+            continue
+        path, is_group = (*words, name), hasattr(command, "commands")
+        yield pytest.param(" ".join(path), is_group, id=" ".join(path))
+        if is_group:
+            yield from commands_below(command, path)
 
 
 @pytest.fixture(autouse=True)
@@ -35,40 +51,37 @@ def state(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return folder
 
 
-@pytest.mark.parametrize("command", COMMANDS, ids=" ".join)
-def test_every_command_has_usage_and_examples(command: list[str], capsys: pytest.CaptureFixture[str]) -> None:
-    assert run([*command, "--help"]) == 0
-    shown = capsys.readouterr().out
-    assert "Usage: jetbridge" in shown
-    assert "Examples" in shown or command == ["version"]
-
-
-@pytest.mark.parametrize("command", [[], ["fleet"], ["db"], *COMMANDS], ids=" ".join)
-def test_help_shows_placeholders_instead_of_python_types(
-    command: list[str], capsys: pytest.CaptureFixture[str]
+@pytest.mark.parametrize(("command", "is_group"), [("", True), *commands_below(typer.main.get_command(app))])
+def test_every_command_has_plain_and_complete_help(
+    command: str, is_group: bool, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert run([*command, "-h"]) == 0
+    assert run([*command.split(), "-h"]) == 0
     shown = capsys.readouterr().out
-    options = shown[shown.index("Options") :]
-    assert "<" not in options.replace("SERVER      <str>", "")
-    assert "list[" not in options
+    assert f"Usage: jetbridge {command}" in shown
+    parameters = shown[shown.index("╭") :]
+    assert not re.search(r"<|>=|list\[", parameters), "the help shows Python's notation"
+    assert "…" not in parameters, "a column is too narrow for a flag"
     assert "\\" not in shown, "an option's [section] is escaped twice, and disappears"
-    if command == ["up"]:
-        assert all(
-            expected_text in " ".join(shown.split()) for expected_text in ("--config-file FILE", "--state-dir FOLDER")
-        )
+    if not is_group:
+        assert "Examples" in shown
+        assert ("--json" in parameters) == (command not in WITHOUT_JSON)
+
+
+@pytest.mark.parametrize(
+    ("command", "expected_text"),
+    [("up", "--config-file FILE"), ("up", "--state-dir FOLDER"), ("forward", "in the guest. From 1 to 65535.")],
+)
+def test_help_shows_placeholders_and_limits(
+    command: str, expected_text: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert run([command, "--help"]) == 0
+    assert expected_text in " ".join(capsys.readouterr().out.split())
 
 
 @pytest.mark.parametrize("command", [["xml"], ["sql"], ["devices", "--host"], ["up", "--fleet"]], ids=" ".join)
 def test_an_argument_that_is_not_utf8_is_a_usage_error(command: list[str], capsys: pytest.CaptureFixture[str]) -> None:
     assert run([*command, "a\udcff"]) == 2
     assert capsys.readouterr().err == "error: 'a\\udcff' on the command line is not UTF-8: write it as text\n"
-
-
-@pytest.mark.parametrize("command", [command for command in COMMANDS if command != ["up"]], ids=" ".join)
-def test_every_command_but_up_has_json(command: list[str], capsys: pytest.CaptureFixture[str]) -> None:
-    run([*command, "--help"])
-    assert "--json" in capsys.readouterr().out
 
 
 @pytest.mark.parametrize(
@@ -79,6 +92,8 @@ def test_every_command_but_up_has_json(command: list[str], capsys: pytest.Captur
         (["sql"], "QUERY"),
         (["xml"], "SERVER"),
         (["up", "--port", "70000"], "70000"),
+        (["forward", "train", "70000"], "65535"),
+        (["user", "invite", "ada", "--hours", "721"], "720"),
         (["up", "--port", "x"], "'x'"),
         (["fleet", "frobnicate"], "frobnicate"),
     ],
