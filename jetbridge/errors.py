@@ -70,7 +70,7 @@ class Forbidden(JetbridgeError):
 class OverQuota(Forbidden):
     """The request would exceed a limit of its project or user."""
 
-    template = "Quota exceeded for {limits}. Release some, or ask an admin to raise the limit."
+    template = "Quota exceeded for {limits}. Free some, or ask an admin to raise the limit."
 
 
 class LimitReached(Forbidden):

@@ -106,7 +106,7 @@ def deleted_note(device: Mapping[str, Any]) -> str | None:
     """Explain why a deleted server still owns a device or vGPU."""
     if not device["server_deleted"]:
         return None
-    return f"its server {device['instance_uuid']} is deleted; it is released when host {device['host']} is back"
+    return f"its server {device['instance_uuid']} is deleted; it is freed when host {device['host']} is back"
 
 
 def health_note(device: Mapping[str, Any]) -> str | None:

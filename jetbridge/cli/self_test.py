@@ -58,7 +58,7 @@ def self_test(
     """Boot an image twice with a free device, check that the guest can use the device, and delete the server.
 
     The guest must see the device and have an address for each of its BARs, also after the device's reset.
-    With --cuda, its login user must also initialise CUDA in both boots, or pass the equal check for AMD.
+    With --cuda, its login user must also initialise CUDA in both boots, or pass the equivalent check for AMD.
     The report has no password, host name, network address or other user's data, so you can paste it into a bug report.
     It is printed even if nothing could boot.
     The server never takes a device from another server, and has a network only to install a driver. Exits with 1 if the test fails.

@@ -84,8 +84,8 @@ def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[s
     if needs_network:
         typer.echo(f"keep   {NETWORK_UNIT}: it keeps the guests connected and isolated, with their present rules")
         warn(
-            f"{NETWORK_UNIT} runs this program. If you remove that, the next boot leaves the guests without a way out,"
-            " and lets them reach each other and this machine's services"
+            f"{NETWORK_UNIT} runs this program. If you remove that, the next boot leaves the guests without outbound"
+            " access, and lets them reach each other and this machine's services"
         )
     elif installation.has_routed_network:
         typer.echo(_REMOVE_NETWORK)

@@ -144,6 +144,4 @@ def release_ports(database: Database, ports: Ports) -> None:
                     ports.release(nic.port_id, uuid, delete=nic.made)
                 database.write(partial(interfaces.delete, nic_id=nic.id))
             except JetbridgeError as error:
-                logger.warning(
-                    "Could not release port %s of deleted server %s; will retry: %s", nic.port_id, uuid, error
-                )
+                logger.warning("Could not free port %s of deleted server %s; will retry: %s", nic.port_id, uuid, error)

@@ -71,8 +71,8 @@ class DeviceOptions:
     pci_cleaner: str | None = text(
         "[pci]cleaner",
         None,
-        "A command that the host's agent runs after a server releases a PCI device, port or whole accelerator, with "
-        "the device's address as its last argument. The device is withheld until the command exits with 0. If it "
+        "A command that the host's agent runs after a server gives back a PCI device, port or whole accelerator, "
+        "with the device's address as its last argument. The device is withheld until the command exits with 0. If it "
         "fails, `jetbridge devices` says why. For example /usr/local/bin/wipe-gpu --full.",
         "a command such as /usr/local/bin/wipe-gpu --full",
         type=Command(),

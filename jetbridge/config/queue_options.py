@@ -20,7 +20,7 @@ class QueueOptions:
     queue_cleaning_seconds: int = integer(
         "[queue]cleaning_seconds",
         60,
-        "Seconds that the queue and reservations allow for releasing and cleaning a stopped server's devices.",
+        "Seconds that the queue and reservations allow for freeing and cleaning a stopped server's devices.",
         minimum=0,
         maximum=86400,
     )

@@ -204,7 +204,7 @@ def _replaced_warning(device: PciDevice, report: Report) -> SyncWarning | None:
         address=device.address,
         server=device.instance_uuid,
         text=f"server {device.instance_uuid} owns {device.identity}, but the host now has {found}: the record stays "
-        "until the server releases it; stop the server before it uses the wrong device",
+        "until the server gives it back; stop the server before it uses the wrong device",
         new=device.stale_update is None or identity_mismatch(device, device.stale_update) != found,
     )
 
@@ -222,6 +222,6 @@ def _lost_warning(device: PciDevice, report: Report | None) -> SyncWarning:
         address=device.address,
         server=device.instance_uuid,
         text=f"device {device.identity} is {device.status}{' by' if device.owned else ', but its row names'} server "
-        f"{device.instance_uuid}, and {why}, or move the server; the device is removed when the server releases it",
+        f"{device.instance_uuid}, and {why}, or move the server; the device is removed when the server gives it back",
         new=device.condition is not Condition.LOST,
     )

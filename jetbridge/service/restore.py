@@ -138,13 +138,13 @@ def _keep_guests_closed(staged: Sequence[tuple[Entry, Path]], state: Path) -> li
     is_routed = backup_networks.has_routed_network(present) and backup_users.have_common_history(copy, present)
     if is_routed and backup_networks.carry_over(copy, present):
         return [
-            "security groups stay as they are now, as does the guests' way out, and no removed floating IP or host"
-            " service is connected again"
+            "security groups stay as they are now, as does the guests' outbound access, and no removed floating IP or"
+            " host service is connected again"
         ]
     if backup_networks.has_routed_network(copy):
         return [
-            "security groups, floating IPs, host services and the guests' way out are those of the backup: repeat any"
-            " later removal"
+            "security groups, floating IPs, host services and the guests' outbound access are those of the backup:"
+            " repeat any later removal"
         ]
     return (
         ["the backup has no routed network. Run `jetbridge network adopt` before `jetbridge adopt`"]

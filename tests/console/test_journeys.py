@@ -76,7 +76,7 @@ def test_next_and_back_step_and_the_address_keeps_the_step(page, demo):
 def test_a_failed_request_stops_at_its_cause_and_lists_what_was_undone(page, demo):
     visit(page, demo, f"journeys/{demo.servers['bad-host']['id']}")
     expect(page.locator(".hop h2")).to_have_text("Start the guest")
-    for text in ("Cannot allocate memory", "Delete the guest's disk", "Delete the allocation", "Release L40S 0000:"):
+    for text in ("Cannot allocate memory", "Delete the guest's disk", "Delete the allocation", "Free L40S 0000:"):
         expect(page.locator(".notice").first).to_contain_text(text)
     for label in ("Back", "Back", "Play"):
         button(page, label).click()

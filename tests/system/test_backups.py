@@ -341,7 +341,7 @@ def test_setup_keeps_its_options_and_refuses_what_cannot_work(nightly, tmp_path,
     moved.rename(nightly.location)
     monkeypatch.setenv("B2_ACCOUNT_ID", "id")
     monkeypatch.delenv("B2_ACCOUNT_KEY", raising=False)  # without it, restic connects to nothing
-    assert "($B2_ACCOUNT_ID) is empty. As at night" in nightly("setup", "b2:bucket", code=1)
+    assert "($B2_ACCOUNT_ID) is empty. As in the nightly backup" in nightly("setup", "b2:bucket", code=1)
     assert "($B2_ACCOUNT_KEY) is empty" in nightly("setup", "b2:bucket", "--env", "B2_ACCOUNT_ID", code=1)
     with monkeypatch.context() as patch:
         patch.setenv("PATH", os.devnull)

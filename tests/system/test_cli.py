@@ -98,7 +98,7 @@ def test_a_device_shows_that_its_server_was_deleted_while_the_host_is_down(
     cloud.wait_gone(server)
     shown = output_lines(capsys, "devices", "--host", "h1")
     assert sum("left (deleted)" in line for line in shown) == 2
-    assert f"h1 0000:3b:00.0: its server {server} is deleted; it is released when host h1 is back" in shown
+    assert f"h1 0000:3b:00.0: its server {server} is deleted; it is freed when host h1 is back" in shown
     cloud.reload(whole)
     assert {each["status"] for each in json_output(capsys, "devices")} == {"available"}
     assert "deleted" not in " ".join(output_lines(capsys, "devices"))

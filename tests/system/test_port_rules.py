@@ -179,7 +179,7 @@ def test_a_guest_that_ignores_the_unplug_keeps_its_port_across_a_hard_reboot(
         openstack.ok("server", "remove", "port", server["id"], port)
         log = f"The detach of server {server['id']} has ended: failed"
         cloud.until(lambda n=times, log=log: cloud.log().count(log) == n, "the detach has failed")  # type: ignore[misc]
-    assert "did not release it" in cloud.log()
+    assert "did not give it back" in cloud.log()
     cloud.act(server["id"], "reboot", {"type": "HARD"})
     cloud.wait(server["id"], "ACTIVE")
     [domain] = cloud.domains("net1").values()

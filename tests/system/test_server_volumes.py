@@ -166,7 +166,7 @@ def test_a_volume_stays_attached_until_the_guest_has_released_it(launch, monkeyp
     volume = Volume.attached_with_marker(guest)
     refused = volume.detach(guest)
     assert (refused.status_code, volume.status) == (409, "in-use")
-    assert "did not release" in refused.text
+    assert "did not give back" in refused.text
     check_attachments(cloud)
     guest.do("os-stop")
     assert (volume.detach(guest).status_code, volume.status) == (202, "available")

@@ -153,7 +153,7 @@ def detach(server_id: str, port_id: str, call: ComputeCall) -> Response:
     nic = _nic(find(call, server_id), port_id)
     if nic.vnic_type in ACCELERATOR_VNICS:
         raise ForbiddenPortsWithAccelerator(
-            action="detach_interface", server=server_id, port=port_id, fix="delete the server to release the port"
+            action="detach_interface", server=server_id, port=port_id, fix="delete the server to free the port"
         )
     _, operation = _begin(call, server_id, "detach", {"port_id": port_id})
     send_operations(call, [operation])

@@ -85,7 +85,7 @@ def _require_time_left(call: Call, server: Server, flavor: Flavor) -> None:
     if timer is not None and timer.has_ended(flavor, utcnow()):
         raise Conflict(
             f"Instance {server.uuid} has run longer than the time limit of flavor {flavor.name}."
-            " A new period begins when it starts after a release or an unshelve."
+            " A new period begins when it is unshelved, or released and started again."
         )
 
 

@@ -90,7 +90,7 @@ def _compute(span: Span, facts: Facts) -> Iterator[Check]:
         yield from _accelerator(span, facts)
     if device := next((each for each in facts.devices if each.ended_at is not None), None):
         command = _sql("host, address, started_at, ended_at", "device_holdings", facts)
-        yield Check("When the devices were claimed and released", command, device.address)
+        yield Check("When the devices were claimed and freed", command, device.address)
 
 
 def _accelerator(span: Span, facts: Facts) -> Iterator[Check]:

@@ -42,7 +42,7 @@ HOPS = {
     "accelerator GET /accelerator_requests": ("Read the accelerator requests", "A bound request has an attach handle: the address of its device."),
     "accelerator DELETE /accelerator_requests": ("Delete the accelerator requests", "The accelerator service frees their devices."),
     "network bind": ("Bind the port", "The network service records the port's host and, for SR-IOV, its virtual function."),
-    "network release": ("Release the port", "The port is unbound, or deleted if it was created for this server."),
+    "network release": ("Free the port", "The port is unbound, or deleted if it was created for this server."),
     "volume create_volume": ("Create the volume", "The volume service creates it empty, or from an image or a snapshot."),
     "volume delete_volume": ("Delete the volume", "Only a volume that was marked for deletion with its server, or made for a failed build, is deleted."),
     "volume create_attachment": ("Reserve the volume", "The volume service records the server, so no other guest can get the volume."),
@@ -79,7 +79,7 @@ HOPS = {
 WORKFLOW_STEPS = {
     "select-host": ("Hand the build to the conductor", "The API has turned the flavor into a request spec. Every later step reads that stored copy."),
     "claim": ("Claim the devices on the host", "The compute agent checks the fit again under the host's lock and assigns specific devices to the server."),
-    "stop": ("Delete the server on its host", "The compute agent removes the guest first and releases its devices afterwards."),
+    "stop": ("Delete the server on its host", "The compute agent removes the guest first and frees its devices afterwards."),
     "power-off": ("Stop the server on its host", "A stopped server keeps its devices."),
     "stop-guest": ("Stop the server and release it", "The guest shuts down. Its GPUs, CPUs and memory then become free, and its disks stay."),
     "give-back": ("Give the devices back", "The devices leave the guest's definition first, and are freed afterwards."),
@@ -135,7 +135,7 @@ WORKFLOW_STEPS = {
     "check-space": ("Check the free space", "The guest keeps running if its disk cannot be copied."),
     "create-image": ("Prepare an image", "The conductor creates the image that will hold the root disk."),
     "upload": ("Save the disk as an image", "The host uploads the root disk."),
-    "offload": ("Take the server off its host", "The image is complete, so the devices can be released."),
+    "offload": ("Take the server off its host", "The image is complete, so the devices can be freed."),
     "create-disks": ("Create the new disks", "The old disks are kept until the new guest has started."),
     "check-disk": ("Check the new disk", "The old copy is deleted only if the new one is in place."),
     "halt": ("Stop the new guest", "The guest must be off before the previous one may start."),
@@ -143,7 +143,7 @@ WORKFLOW_STEPS = {
     "swap-back": ("Put the old disks back", "The new disks are discarded."),
     "restore": ("Restore the guest", "The guest returns to the state it had before the operation."),
     "release": ("Record the result", "The conductor records which devices and disks are no longer needed."),
-    "clean": ("Clean up the host", "The host releases those devices and deletes those disks."),
+    "clean": ("Clean up the host", "The host frees those devices and deletes those disks."),
     "finish": ("Finish the operation", "The conductor settles the allocation and the server's status."),
 }  # fmt: skip
 """The title and explanation of a span, keyed by the step of ``model.workflow`` that a message starts."""

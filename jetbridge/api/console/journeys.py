@@ -50,7 +50,7 @@ def journey(services: ApiServices, server: Server, request_id: str | None) -> di
             "reason": (cause is not None and trace[cause].span.error) or reason,
             "undone": [
                 *(hop["title"] for hop in hops if hop["undo"]),
-                *(f"Release {each.model} {each.address} on {each.host}" for each in released),
+                *(f"Free {each.model} {each.address} on {each.host}" for each in released),
             ],
         }
     return view

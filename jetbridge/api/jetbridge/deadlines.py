@@ -176,8 +176,8 @@ def _extended(call: Call, conn: Connection, uuid: str, seconds: int) -> tuple[Se
     releasing = server.task_state is TaskState.POWERING_OFF and not Eviction.TIME_LIMIT.shelves(server)
     if timer is None or server.task_state is TaskState.SHELVING or releasing:
         raise Conflict(
-            f"{refused}: its time limit is not running. A new one starts when it is built, unshelved, or started"
-            " after a release."
+            f"{refused}: its time limit is not running. A new one starts when it is built, unshelved, or released"
+            " and started again."
         ).with_sentence("refused.no_deadline")
     allowed = timer.extendable_seconds(server.flavor)
     if seconds > allowed and not call.allowed(f"{EXTEND}:beyond_max"):

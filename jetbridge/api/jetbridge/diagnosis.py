@@ -149,7 +149,7 @@ def _quota_refusal(call: Call, spec: RequestSpec, count: int) -> OverQuota | Non
 def _quota_findings(call: Call, spec: RequestSpec, count: int) -> list[Any]:
     if (error := _quota_refusal(call, spec, count)) is None:
         return []
-    cause, fix = f"quota exceeded for {error.facts['limits']}", "release some, or ask an admin to raise the limit"
+    cause, fix = f"quota exceeded for {error.facts['limits']}", "free some, or ask an admin to raise the limit"
     return [Finding("request.quota", ERROR, f"project {call.context.project}", cause, fix).to_message()]
 
 

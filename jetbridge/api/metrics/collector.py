@@ -59,7 +59,9 @@ class Metrics:
             "certificate_expiry_timestamp_seconds", "When the API's certificate expires.", ("file",), **common
         )
         self._unsaved = Gauge("backups_overdue", "What lacks a recent nightly backup.", ("kind",), **common)
-        self._failed_backups = Gauge("backups_failed", "What the last night failed to save.", ("kind",), **common)
+        self._failed_backups = Gauge(
+            "backups_failed", "What the last nightly backup failed to save.", ("kind",), **common
+        )
         self._repository = Gauge("backup_repository_problems", "1 for each present problem.", ("problem",), **common)
         self._unsent = Gauge("notices_waiting", "Notices that wait to be sent.", ("channel",), **common)
         self._failing = Gauge("notice_channel_failing", "1 while a channel cannot send.", ("channel",), **common)

@@ -64,12 +64,12 @@ def setup(
     password: Password = None,
     prune: Annotated[
         bool | None,
-        typer.Option("--prune/--no-prune", help="Whether each night removes old backups.", show_default="--prune"),
+        typer.Option("--prune/--no-prune", help="Whether the nightly backup removes old ones.", show_default="--prune"),
     ] = None,
     check_days: Annotated[
         int | None,
         typer.Option(
-            min=0, max=256, metavar="N", help="Read all data back within N nights. 0: never.", show_default="28"
+            min=0, max=256, metavar="N", help="Read all data back within N days, or with 0 never.", show_default="28"
         ),
     ] = None,
     timeout: Annotated[
@@ -159,7 +159,7 @@ def setup(
 
 def _retention(schedule: Schedule) -> str:
     if not schedule.prune:
-        return "The night removes no old backups. `jetbridge backups prune` does."
+        return "The nightly backup removes no old ones. `jetbridge backups prune` does."
     return (
         f"It keeps {schedule.keep_daily} daily, {schedule.keep_weekly} weekly and {schedule.keep_monthly} monthly"
         " backups, and the last two days."

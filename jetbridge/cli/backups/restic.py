@@ -161,7 +161,7 @@ class Repository:
         except CliError as error:
             if self.location.startswith("/") or not shutil.which("restic"):
                 raise
-            advice = "As at night, restic had no SSH agent, and only the variables that --env names"
+            advice = "As in the nightly backup, restic had no SSH agent, and only the variables that --env names"
             raise CliError(f"{error.message}. {advice}") from None
 
     def remove_stale_locks(self) -> bool:

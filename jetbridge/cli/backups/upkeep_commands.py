@@ -28,7 +28,7 @@ def check(
     user: User = None,
     password: Password = None,
 ) -> None:
-    """Read the next part of the repository back, as each night does, and name the damaged backups.
+    """Read the next part of the repository back, as the nightly backup does, and name the damaged backups.
 
     The exit code is 1 if there is damage.
 

@@ -34,7 +34,7 @@ def boot_and_delete(run: DemoRun, kind: Mapping[str, Any]) -> dict[str, Any]:
     _wait_for_status(run, server, None)
     left = [row for row in run.client.get(f"{JETBRIDGE_API}/vgpus")["vgpus"] if row["instance_uuid"] == server]
     if left:
-        raise CliError(f"the vGPU {left[0]['uuid']} was not released")
+        raise CliError(f"the vGPU {left[0]['uuid']} was not freed")
     return found
 
 

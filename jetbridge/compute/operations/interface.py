@@ -81,7 +81,7 @@ def _unplug(work: NicContext) -> None:
         if time.monotonic() > deadline:
             raise PciDeviceDetachFailed(
                 device=f"{work.nic.vnic_type} NIC {work.nic.mac}",
-                reason=f"the guest did not release it within {seconds:g} s",
+                reason=f"the guest did not give it back within {seconds:g} s",
             )
         time.sleep(POLL_SECONDS)
     _detach_device(

@@ -54,7 +54,7 @@ def unplug(host: AgentHost, job: Job) -> None:
         while device.volume_id in volumes_of(host.connection.domain_xml(info.name)):  # a live detach returns early
             if time.monotonic() > deadline:
                 raise Conflict(
-                    f"The guest did not release volume {device.volume_id} within {UNPLUG_SECONDS:g} s."
+                    f"The guest did not give back volume {device.volume_id} within {UNPLUG_SECONDS:g} s."
                     " Retry, or stop the server first."
                 )
             time.sleep(POLL_SECONDS)

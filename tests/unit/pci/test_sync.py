@@ -119,7 +119,7 @@ def test_a_typo_keeps_the_rows_of_devices_in_use() -> None:
             address=CARDS[0],
             server="server-1",
             text="device 0000:17:00.0 [10de:1eb8] is allocated by server server-1, and no [pci]device_spec line matches it any "
-            "more: restore the line, or move the server; the device is removed when the server releases it",
+            "more: restore the line, or move the server; the device is removed when the server gives it back",
             new=True,
         ),
     )
@@ -139,7 +139,7 @@ def test_a_device_in_use_that_left_the_host_is_held() -> None:
     assert result.warnings[0].text == (
         "device 0000:17:00.0 [10de:1eb8] is claimed by server server-1, and the host doesn't report it any more:"
         " reinstall the card, "
-        "or move the server; the device is removed when the server releases it"
+        "or move the server; the device is removed when the server gives it back"
     )
 
 
@@ -317,7 +317,7 @@ def test_an_allocated_card_replaced_by_another_causes_a_warning() -> None:
             address=CARDS[0],
             server="server-1",
             text="server server-1 owns 0000:17:00.0 [10de:1eb8 serial X1], but the host now has 0000:17:00.0 [10de:1eb8 serial Z7]: "
-            "the record stays until the server releases it; stop the server before it uses the wrong device",
+            "the record stays until the server gives it back; stop the server before it uses the wrong device",
             new=True,
         ),
     )

@@ -107,7 +107,7 @@ def drop_orphaned_accelerators(host: AgentHost, node: str, placed: frozenset[str
             if not free or store.is_busy_or_has_claim(host, uuid):
                 continue
             logger.warning(
-                "Server %s is not on host %s but holds accelerators there: releasing them",
+                "Server %s is not on host %s but holds accelerators there: freeing them",
                 uuid,
                 host.name,
                 extra=log_fields(None, uuid),
@@ -137,7 +137,7 @@ def drop_unclaimed_accelerators(host: AgentHost, view: HostView) -> None:
                 own = server_arqs.of_server(conn, uuid)
             in_guests = devices_of(host, host.connection.domains())
             if all(_is_unclaimed(row, known, server) and (row.mdev or row.address) not in in_guests for row in own):
-                text = "Server %s holds accelerators of host %s without a claim: releasing them"
+                text = "Server %s holds accelerators of host %s without a claim: freeing them"
                 logger.warning(text, uuid, host.name, extra=log_fields(None, uuid))
                 drop_accelerators(host, None, uuid)
 

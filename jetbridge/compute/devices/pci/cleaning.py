@@ -113,7 +113,7 @@ def before_start(host: AgentHost, claim: Claim) -> None:
             failure = f" Its cleaning failed: {last.reason}." if address in attempted and last and last.reason else ""
             raise Conflict(
                 f"Another guest may have used device {address} before the database was restored.{failure}"
-                f" An administrator can release it with `jetbridge devices clean {host.name} {address}`"
+                f" An administrator can free it with `jetbridge devices clean {host.name} {address}`"
             )
         attempted.add(address)
         _start_cleaner(host, node_id, address, lambda work: work(), lambda: None, requested=True)

@@ -179,7 +179,7 @@ def _release(host: AgentHost, context: RequestContext | None, server_uuid: str, 
     host.database.write(lambda conn: interfaces.update(conn, nic.id, now=host.now(), **changes))
     if port_id is not None:
         logger.info(
-            "Port %s is released by server %s on host %s",
+            "Port %s is given back by server %s on host %s",
             port_id,
             server_uuid,
             host.name,

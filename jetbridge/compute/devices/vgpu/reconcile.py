@@ -162,7 +162,7 @@ def _reconcile_unassigned(
         if not _set_state_if_unassigned(host, node_id, vgpu, State.READY):
             return
         vgpu = replace(vgpu, state=State.READY)
-        logger.info("vGPU %s on %s of host %s was released and is available again", vgpu.uuid, vgpu.parent, host.name)
+        logger.info("vGPU %s on %s of host %s was given back and is available again", vgpu.uuid, vgpu.parent, host.name)
     instance = lifecycle.instance_of(host, discovered, vgpu)
     reusable = (
         vgpu.kind is Kind.MDEV and vgpu.state in lifecycle.USABLE_STATES and _is_offered(config, discovered, vgpu)
@@ -190,7 +190,7 @@ def _mark_held(host: AgentHost, node_id: int, vgpu: Vgpu, holder: DomainInfo) ->
     ):
         return
     logger.error(
-        "vGPU %s on %s of host %s is unassigned, but domain %s uses it: it is withheld until that guest releases it",
+        "vGPU %s on %s of host %s is unassigned, but domain %s uses it: it is withheld until that guest gives it back",
         vgpu.uuid,
         vgpu.parent,
         host.name,

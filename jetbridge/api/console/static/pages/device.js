@@ -100,7 +100,7 @@ function problems(device) {
         "Run jetbridge devices clean to retry, or add --by-hand if you cleaned it yourself.",
       ),
     device.states.blocked > 0 &&
-      notice("quiet", "A related function is in use", "The device becomes free when that function is released."),
+      notice("quiet", "A related function is in use", "The device becomes free when that function is freed."),
   ];
 }
 

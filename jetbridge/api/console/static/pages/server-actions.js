@@ -180,7 +180,7 @@ const ACTIONS = {
   confirm: {
     label: "Confirm",
     prominent: true,
-    effect: "The previous devices and the previous copy of the disk are released.",
+    effect: "The previous devices are freed, and the previous copy of the disk is deleted.",
     run: post("confirmResize"),
   },
   revert: {
