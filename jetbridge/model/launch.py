@@ -160,10 +160,19 @@ def _only_size(flavors: Sequence[Row]) -> Row:
 
 
 def _of_model(flavors: Sequence[Row], text: str) -> list[Row]:
-    """Match whole words, so that a10 is no A100, and rtx4090 is a GeForce RTX 4090. A whole name matches only itself."""
+    """Match whole words, so that a10 is no A100, and rtx4090 is a GeForce RTX 4090. A whole name matches only itself.
+
+    A card's PCI IDs also match, because they were its name until the site had a newer list of names.
+    """
     wanted = "".join(_words(text)).lower()
     exact = [each for each in flavors if "".join(_words(_model(each))).lower() == wanted]
-    return exact or [each for each in flavors if wanted in _phrases(_words(_model(each).lower()))]
+    by_name = [each for each in flavors if wanted in _phrases(_words(_model(each).lower()))]
+    return exact or by_name or [each for each in flavors if _has_only_card(each, wanted)]
+
+
+def _has_only_card(flavor: Row, wanted: str) -> bool:
+    cards = flavor.get("gpu_ids", ())  # an earlier service lists none
+    return len(cards) == 1 and wanted in (cards[0].replace(":", ""), cards[0].partition(":")[2])
 
 
 def _phrases(words: Sequence[str]) -> set[str]:
