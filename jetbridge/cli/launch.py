@@ -221,7 +221,7 @@ def _warn_of_image(choices: Choices, flavor: Any, image: Any, request: _Request)
     others = [each["name"] or each["id"] for each in choices.options["images"] if each["id"] == default]
     advice = f" `--image {shlex.quote(others[0])}` may suit it" if others and default not in warnings else ""
     warn(cell(warnings[image["id"]] + advice))
-    if not agrees("Launch it anyway?", request.yes):
+    if not agrees("Launch it anyway?", request.yes, default=False):
         raise CliError("nothing was created")
 
 

@@ -52,6 +52,6 @@ def confirm(yes: bool, otherwise: str, question: str = "Continue?") -> None:
         raise typer.Exit(1)
 
 
-def agrees(question: str, yes: bool = False) -> bool:
-    """Ask about a harmless step. The answer is yes with ``yes``, or without a terminal."""
-    return yes or not sys.stdin.isatty() or typer.confirm(question, default=True, err=True)
+def agrees(question: str, yes: bool = False, *, default: bool = True) -> bool:
+    """Ask about a harmless step. The answer is yes with ``yes``, or without a terminal. Enter gives ``default``."""
+    return yes or not sys.stdin.isatty() or typer.confirm(question, default=default, err=True)

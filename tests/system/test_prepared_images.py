@@ -106,8 +106,8 @@ def test_a_member_gets_the_image_with_its_licence_and_no_question(site):
 @pytest.mark.slow
 def test_each_card_gets_the_image_that_suits_it(site):
     prepare(site, "--accept-licence")
-    chosen = [launched_from(site, "--gpu", each) for each in ("T4", "2b85", "V100")]
-    assert chosen == ["debian-13-gpu", "debian-13-gpu", "debian-13"]
+    chosen = [launched_from(site, "--gpu", each) for each in ("T4", "5090", "10de-2b85", "V100")]
+    assert chosen == ["debian-13-gpu", "debian-13-gpu", "debian-13-gpu", "debian-13"]
     assert launched_from(site, "--gpu", "T4", "--no-driver") == "debian-13"
     assert (
         launched_from(site, "--flavor", site.flavor({"pci_passthrough:alias": "10de-1eb8:1"})) == "debian-13"
@@ -226,7 +226,7 @@ def test_a_guest_that_does_not_finish_gives_no_image(site, reports, text):
 def test_launch_warns_of_an_image_whose_driver_cannot_run_the_card(site):
     prepare(site, "--accept-licence", "--gpu", "T4", "--allow-older-driver", reports=[DEBIANS_550])
     assert launched_from(site, "--gpu", "2b85") == "debian-13"
-    refused = site.type("launch", "a", "--gpu", "2b85", "--image", "debian-13-gpu", answers="n\n", code=1).err
+    refused = site.type("launch", "a", "--gpu", "2b85", "--image", "debian-13-gpu", answers="\n", code=1).err
     assert "needs NVIDIA's open modules 570 or later, and the image has the proprietary modules 550" in refused
     assert "`--image debian-13`" in refused
     assert site.names() == []
