@@ -230,13 +230,15 @@ def test_unattended_upgrades_leave_only_the_driver_alone(debian):
 
 
 @on_each_debian
-def test_needrestart_is_told_to_leave_the_notebooks(debian):
+def test_needrestart_is_told_to_leave_the_notebooks_and_jobs(debian):
     debian.run(accepts_nvidia=False)
+    for job in ("transient/run-u7.service", "transient/train.service", "system/resumed.service"):
+        debian.write(f"run/systemd/{job}", "")
     # As needrestart reads its configuration, and looks a service up.
     program = """our %nrconf; eval `cat /etc/needrestart/needrestart.conf`; die $@ if $@;
         for $unit (@ARGV) { print "$unit\\n" if grep { $unit =~ /$_/ && !$nrconf{override_rc}{$_} } keys %{$nrconf{override_rc}} }"""
-    units = "jetbridge-jupyter.service ssh.service dbus.service"
-    assert debian.shell(f"perl -e '{program}' {units}").split() == ["jetbridge-jupyter.service", "dbus.service"]
+    spared = [f"{name}.service" for name in ("jetbridge-jupyter", "run-u7", "train", "resumed", "dbus")]
+    assert debian.shell(f"perl -e '{program}' ssh.service my-train.service {' '.join(spared)}").split() == spared
 
 
 def test_ubuntu_gets_its_prebuilt_module_for_each_generation(ubuntu):

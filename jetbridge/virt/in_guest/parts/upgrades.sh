@@ -21,6 +21,11 @@ guard_services() {
     mkdir -p "$root/etc/needrestart/conf.d"
     cat >"$root/etc/needrestart/conf.d/jetbridge.conf" <<'END'
 # Jetbridge's recipes write this file at each boot.
-$nrconf{override_rc}{qr(^(jetbridge|nvidia|run)-)} = 0;
+$nrconf{override_rc}{qr(^(jetbridge|nvidia)-)} = 0;
+# The jobs of systemd-run under any name, also those that were resumed after the driver's reboot.
+for my $file (glob '/run/systemd/{transient,system}/*.service') {
+    my $unit = $file =~ s{.*/}{}r;
+    $nrconf{override_rc}{qr(^\Q$unit\E\z)} = 0;
+}
 END
 }
