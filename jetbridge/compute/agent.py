@@ -148,7 +148,7 @@ class ComputeAgent:
             return
         with self.host.database.read() as conn:
             placed = servers.of_host(conn, self.host.name)
-        if logins.check(self.host, placed) | recipes.check(self.host, placed, only_awaited=True):
+        if logins.check(self.host, placed) | recipes.check_awaited(self.host, placed):
             self._run_later(f"consoles on {self.host.name}", logins.CHECK_SECONDS, partial(self._watch_consoles, watch))
 
     def _run_start_checks(self) -> None:

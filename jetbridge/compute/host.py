@@ -23,6 +23,7 @@ from jetbridge.journey.spans import HopSpan, HopTracer
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.events import HopKind
+from jetbridge.model.recipe_report import RecipeReport
 from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
@@ -49,6 +50,7 @@ class AgentHost:
     - ``neutron`` is None when the embedded network service provides networks and ports.
     - ``unwritten_cleanings`` has the finished cleanings whose result could not be written to the database.
     - ``checked_volumes`` has the volume files that matched their row, with the time of that row's last change.
+    - ``read_consoles`` has, by server, the stamp of its console log at the last reading, and the resulting report.
     - ``stopping`` is set when the process stops or a joined host's link is lost, so that long work ends.
     """
 
@@ -80,6 +82,7 @@ class AgentHost:
     stopping: threading.Event = field(default_factory=threading.Event)
     follow_ups: set[FollowUp] = field(default_factory=set)  # requested by drivers, run by the agent
     checked_volumes: dict[VolumeEntry, datetime | None] = field(default_factory=dict)
+    read_consoles: dict[str, tuple[str, RecipeReport]] = field(default_factory=dict)
     cleaner: Cleaner = field(default_factory=Cleaner)
     fabric_manager: FabricManager | None = None
     switch: Switch | None = None  # None: the host is simulated, or the agent cannot get root

@@ -13,7 +13,7 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.config.device_options import read_nvlink_options
 from jetbridge.config.recipe_options import NO_MIRROR
 from jetbridge.db import pci_devices, servers
-from jetbridge.errors import JetbridgeError
+from jetbridge.errors import JetbridgeError, NotSupported
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.cuda import Nvlink
@@ -87,18 +87,42 @@ def record_start(host: AgentHost, server: Server) -> None:
     host.database.write(partial(servers.set_recipe_report, uuid=server.uuid, report=report))
 
 
-def check(host: AgentHost, placed: Iterable[Server], *, only_awaited: bool = False) -> bool:
-    """Record what these servers' guests have reported. Return whether any is expected to report more soon."""
+def check_awaited(host: AgentHost, placed: Iterable[Server]) -> bool:
+    """Record what the booting guests have reported. Return whether any is expected to report more soon."""
     now, awaited = host.now(), False
     for server in placed:
-        if (report := server.recipe_report) is None:
-            continue
-        if report.is_awaited(now) or (not only_awaited and report.may_change(requested(server.metadata), now)):
+        if server.recipe_report is not None and server.recipe_report.is_awaited(now):
             awaited |= _check(host, server)
     return awaited
 
 
-def _check(host: AgentHost, seen: Server) -> bool:
+def check(host: AgentHost, placed: Iterable[Server]) -> None:
+    """Record what the host's guests have reported. A log can have megabytes, so it is read only if it has changed."""
+    now = host.now()
+    followed = {
+        server.uuid: server
+        for server in placed
+        if (report := server.recipe_report) is not None
+        and server.power_state is PowerState.RUNNING
+        and (report.is_awaited(now) or report.may_change(requested(server.metadata), now))
+    }
+    for uuid in host.read_consoles.keys() - followed.keys():
+        host.read_consoles.pop(uuid, None)
+    stamps = _stamps(host, [server.folder for server in followed.values()])
+    for uuid, server in followed.items():
+        stamp = stamps.get(server.folder)
+        if host.read_consoles.get(uuid) != (stamp, server.recipe_report):
+            _check(host, server, stamp)
+
+
+def _stamps(host: AgentHost, folders: list[str]) -> dict[str, str]:
+    try:
+        return host.connection.folders.console_log_stamps(folders) if folders else {}
+    except NotSupported:  # an older agent, whose logs are read each time
+        return {}
+
+
+def _check(host: AgentHost, seen: Server, stamp: str | None = None) -> bool:
     if seen.task_state is not None:  # it may be starting
         return seen.task_state is not TaskState.DELETING
     if seen.power_state is not PowerState.RUNNING or seen.rescue_image is not None:
@@ -118,4 +142,6 @@ def _check(host: AgentHost, seen: Server) -> bool:
         report = after_reading(server.recipe_report, console, host.now())
         if report != server.recipe_report:
             host.database.write(partial(servers.set_recipe_report, uuid=server.uuid, report=report))
+        if stamp is not None:
+            host.read_consoles[server.uuid] = stamp, report
         return report.is_awaited(host.now())

@@ -5,7 +5,7 @@ from __future__ import annotations
 import errno
 import shutil
 import stat
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path, PosixPath
@@ -132,6 +132,15 @@ class GuestFolders:
             for old in self.path(name).glob(f"{CONSOLE_LOG}*"):
                 old.unlink()
             (self.path(name) / CONSOLE_LOG).touch(mode=0o600)
+
+    def console_log_stamps(self, names: Sequence[str]) -> dict[str, str]:
+        """Return, by folder, a text that changes whenever its console log does. A missing log has none."""
+        stamps = {}
+        for name in names:
+            with suppress(OSError):
+                status = (self.path(name) / CONSOLE_LOG).stat()
+                stamps[name] = f"{status.st_size} {status.st_mtime_ns}"
+        return stamps
 
     def space(self, min_free_mb: int | None, path: HostPath | None = None) -> Space:
         """Measure the file system of the guest folders, or that of ``path``."""
