@@ -83,6 +83,9 @@ def _pytorch_build(cuda_major: int, capability: int) -> str | None:
 
 
 def _install_line(build: str) -> str:
-    """Debian's and Ubuntu's pip install only into a virtual environment."""
+    """Debian's and Ubuntu's pip install only into a virtual environment.
+
+    The wheels have gigabytes. Debian 13's /tmp is in memory, and so is each file that pip before 23.3 adds to its cache.
+    """
     index = f" --index-url {_PYTORCH_INDEX}/{build}" if build else ""
-    return f"python3 -m venv ~/venv && ~/venv/bin/pip install torch{index}"
+    return f"python3 -m venv ~/venv && TMPDIR=/var/tmp ~/venv/bin/pip --no-cache-dir install torch{index}"

@@ -15,6 +15,6 @@ def test_the_page_shows_the_cuda_version_its_pytorch_and_why_the_driver_is_old(p
     sign_in(page, cloud, "member", f"servers/{guest.id}")
     software = page.locator(".card", has_text="Choose software")
     expect(software).to_contain_text("The GPUs compute, with CUDA 12.4.")
-    expect(software.locator("code")).to_contain_text("pip install torch --index-url")
+    expect(software.locator("code")).to_contain_text("install torch --index-url")
     expect(page.locator(".notice", has_text="could not reach NVIDIA's repository")).to_contain_text("new-driver")
     check_layout(page, "member-cuda")

@@ -34,7 +34,7 @@ def test_pypis_pytorch_is_advised_exactly_where_its_runtime_accepts_the_driver(l
     assert python(libcuda(), source("cuda_check.py")) == [version, NO_DEVICE, "0", "0"]
     assert python(libcuda(), COUNT_DEVICES, torch_runtime()) == [answer]
     advice = compute_of(f"cuda-{version}-sm80").pytorch_install
-    assert advice.endswith("pip install torch") == (answer == NO_DEVICE)
+    assert advice.endswith("install torch") == (answer == NO_DEVICE)
 
 
 def test_the_check_names_a_missing_library(tmp_path):

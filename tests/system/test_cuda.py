@@ -54,9 +54,26 @@ def test_each_kind_of_gpu_shows_its_cuda_until_the_next_start(cloud, kind):
     assert setting(guest, "nvlink") == ""
     reports(guest, CHECKED)
     assert view(guest)["cuda_version"] == "13.2"
-    assert view(guest)["pytorch_install"].endswith("pip install torch")
+    assert view(guest)["pytorch_install"].endswith("install torch")
     guest.do("reboot", {"type": "HARD"})
     assert view(guest)["cuda_version"] is None
+
+
+def test_a_checked_guests_console_is_read_only_when_it_has_grown(cloud):
+    def readings_in_a_pass():
+        before = len(journal.read_text())
+        cloud.update_resources(guest.host)
+        return journal.read_text()[before:].count('"console_log"')
+
+    guest = boot(cloud, "gpu-driver", KINDS["pci"])
+    journal = cloud.hypervisor(guest.host).journal_path
+    reports(guest, CHECKED)
+    cloud.update_resources(guest.host)
+    assert readings_in_a_pass() == 0
+    with guest.disk.with_name("console.log").open("a") as console:
+        console.write("a kernel's message\r\n")
+    assert readings_in_a_pass() >= 1
+    assert readings_in_a_pass() == 0
 
 
 def test_the_guest_gets_the_sites_branch_mirror_and_proxy(cloud):
@@ -169,4 +186,7 @@ def test_launch_on_the_last_releases_agent_claims_only_what_the_guest_reports(tm
         reports(guest, CHECKED)
         printed = launched()
         assert "Server train is ready, with CUDA 13.2." in printed
-        assert "  PyTorch: python3 -m venv ~/venv && ~/venv/bin/pip install torch  # in the server\n" in printed
+        assert (
+            "  PyTorch: python3 -m venv ~/venv && TMPDIR=/var/tmp ~/venv/bin/pip --no-cache-dir install torch  # in the server\n"
+            in printed
+        )

@@ -191,7 +191,7 @@ def test_it_goes_on_to_cuda_with_the_recipe_which_may_reboot_the_guest(cloud, ca
     status, report, _ = self_test(cloud, capsys, "--accept-licence", boots=boots)
     assert status == 0, report
     assert "Computes:       in both boots, with CUDA 13.2" in report
-    assert "pip install torch" in report
+    assert "install torch" in report
 
 
 @pytest.mark.slow

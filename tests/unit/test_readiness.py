@@ -133,8 +133,8 @@ def test_the_generation_follows_from_the_product_id(product, generation):
 @pytest.mark.parametrize(
     ("result", "ending"),
     [
-        ("cuda-13.0-sm75", "pip install torch"),
-        ("cuda-13.2-sm120", "pip install torch"),
+        ("cuda-13.0-sm75", "install torch"),
+        ("cuda-13.2-sm120", "install torch"),
         ("cuda-13.0-sm70", "/cu126"),
         ("cuda-12.2-sm80", "/cu126"),
         ("cuda-12.8-sm120", "/cu128"),
