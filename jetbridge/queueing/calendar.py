@@ -206,6 +206,13 @@ class Calendar:
         replay = self._replay()
         return replay is not None and new.arrival is not None and not replay.has_devices(self.bookings, new.arrival)
 
+    def lacks_room(self, new: Booking) -> bool:
+        """Return whether an undated booking would find too little memory or too few CPUs, in total or on a NUMA node."""
+        if self.missing_share(new.demand) > 0:
+            return True
+        replay = self._replay()
+        return replay is not None and replay.needs_releases(self.bookings, new)
+
     def without_rivals(self, undated: Booking) -> Calendar:
         """Return the host once the time limits have passed, and the servers that the booking counts on have ended."""
         endless = (each for each in self.holds if each.until == inf)

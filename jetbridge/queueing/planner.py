@@ -451,7 +451,7 @@ class Planner:
         """Return whether the request lacks what an undated promise collects. Keeping devices would not cure a full disk."""
         calendar, booking = self.calendar(request, promise.host), self._promised_booking(request, promise)
         if promise.crowded:
-            return calendar.missing_share(booking.demand) > 0
+            return calendar.lacks_room(booking)
         return not booking.demand.needs or calendar.lacks_devices(booking)
 
     def _fits_at_last(self, request: Request, promise: Promise) -> bool:

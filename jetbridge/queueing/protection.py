@@ -6,8 +6,10 @@ The package's docstring defines the terms.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from math import inf
 
 from jetbridge.queueing.calendar import Calendar
+from jetbridge.queueing.entries import UNDATED, Hold
 from jetbridge.queueing.planner import Planner
 from jetbridge.queueing.state import Demand, Request
 
@@ -38,6 +40,9 @@ def _overtaken_by(planner: Planner, started: Request, waiting: Sequence[Request]
     demands = {shape: shape.demands[host] for shape in {each.shape for each in older} if host in shape.demands}
     rivals = {shape for shape, demand in demands.items() if before.cards.compete(taken, demand)}
     crowded = {shape for shape, demand in demands.items() if _is_crowded_out(before, demand, taken)}
+    for each in {each.shape: each for each in older if each.shape in demands}.values():
+        if each.shape not in crowded and _is_crowded_off_a_node(planner, before, each, started):
+            crowded.add(each.shape)
     larger = crowded | {shape for shape in rivals if demands[shape].devices > taken.devices}
 
     oldest: dict[str, Request] = {}  # by project
@@ -58,3 +63,19 @@ def _is_crowded_out(calendar: Calendar, waiting: Demand, started: Demand) -> boo
         if taken < needed and calendar.unheld(name) < needed and taken > calendar.headroom(waiting)[name]:
             return True
     return False
+
+
+def _is_crowded_off_a_node(planner: Planner, calendar: Calendar, waiting: Request, started: Request) -> bool:
+    """Like ``_is_crowded_out``, where the host's totals suffice and only the scheduler sees the lack."""
+    host = calendar.host.name
+    demand, taken = waiting.shape.demands[host], started.shape.demands[host]
+    is_smaller = any(calendar.cards.taken(taken, name) < needed for name, needed in demand.amounts)
+    if not is_smaller or not calendar.has_room(demand):
+        return False
+    # Time limits are ignored: a stream of short servers refills a node just as well.
+    endless = Calendar(calendar.host, (Hold(holder, inf if until else 0) for holder, until in calendar.holds))
+    turn = planner.booking(waiting, host, UNDATED)._replace(crowded=True)
+    if not endless.lacks_room(turn):
+        return False
+    endless.book(turn)
+    return endless.broken_by(planner.booking(started, host)._replace(end=inf)) == turn

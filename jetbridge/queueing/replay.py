@@ -5,7 +5,10 @@ This is how NUMA nodes, disks, drives and server groups count. Times are seconds
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Iterable, Sequence
+from datetime import datetime
+from math import inf
 from typing import NamedTuple
 
 from jetbridge.queueing.decisions import Cause
@@ -23,6 +26,7 @@ class _Guest(NamedTuple):
     until: float
     keeps_disk: bool
     demand: Demand
+    started: datetime | None = None
 
 
 class Replay:
@@ -32,7 +36,7 @@ class Replay:
         self._occupancy, self._cards = occupancy, cards
         present = [*(Hold(each, _YIELDS_AT_ONCE if each.copying else _YIELDS) for each in yielding), *holds]
         self._guests = {
-            holder.name: _Guest(until, holder.keeps_disk, holder.demand)
+            holder.name: _Guest(until, holder.keeps_disk, holder.demand, holder.started)
             for holder, until in present
             if holder.arrival is None
         }
@@ -50,15 +54,22 @@ class Replay:
         for each in self._unclaimed:
             if self._claim(each) is None and new is not None and each in overtaken:
                 return [(new, overtaken[each])]
+        newcomers: set[str] = set()
         if new is not None and claims_now:
+            earlier = set(self._guests)
             if reason := self._claim(new):
                 return [(new, reason)]
+            newcomers = self._guests.keys() - earlier
         elif new is not None:
             bookings = [*bookings, new]
         found = []
         for booking in sorted(bookings, key=lambda each: each.start):
             self._end(max(booking.start, _YIELDS))
-            if reason := self._arrive(booking) if booking.start < UNDATED else self._try_undated(booking):
+            if booking.start < UNDATED:
+                reason = self._arrive(booking)
+            else:
+                reason = self._try_undated(booking) or self._delayed_by(newcomers, booking)
+            if reason:
                 found.append((booking, reason))
         return found
 
@@ -70,9 +81,19 @@ class Replay:
 
     def has_devices(self, bookings: Iterable[Booking], arrival: Arrival) -> bool:
         """Return whether the arrival's devices are free after everything that has a date."""
+        self._pass_dates(bookings)
+        return self._occupancy.has_devices(arrival)
+
+    def needs_releases(self, bookings: Iterable[Booking], undated: Booking) -> bool:
+        """Return whether the servers without an end keep the booking out, and their disks and drives alone would not."""
+        self._pass_dates(bookings)
+        if _refusal(self._occupancy, undated) is None:
+            return False
+        return _refusal(self._occupancy.without(frozenset(self._guests), frozenset()), undated) is None
+
+    def _pass_dates(self, bookings: Iterable[Booking]) -> None:
         self.refused(each for each in bookings if each.start < UNDATED)
         self._end(UNDATED)
-        return self._occupancy.has_devices(arrival)
 
     def _overtaken_by(self, new: Booking) -> dict[Booking, str]:
         """Return the servers that would be refused if ``new`` claimed before them. Claims come in any order."""
@@ -106,12 +127,30 @@ class Replay:
         if booking.arrival is None:
             return None
         rivals = [name for name, each in self._guests.items() if booking.counts_on(each.demand, self._cards)]
-        occupancy = self._without(rivals)
-        for _ in range(booking.servers):
-            if isinstance(placed := occupancy.place(booking.arrival), str):
-                return placed
-            occupancy = placed[0]
-        return None
+        return _refusal(self._without(rivals), booking)
+
+    def _delayed_by(self, newcomers: set[str], booking: Booking) -> str | None:
+        """Return the reason if a crowded booking would have to wait for more servers because of the newcomers.
+
+        The headroom knows only a host's totals, so small servers could keep refilling a NUMA node. Asking the scheduler
+        about every order of ends would cost too much, so we try one: oldest first. No start then adds to the servers
+        that the request waits for in that order, and so it cannot starve.
+        """
+        staying = [name for name in self._guests if name in newcomers]
+        if not staying or not booking.counts_on_all:
+            return None
+
+        def start_time(name: str) -> float:
+            started = self._guests[name].started
+            return inf if started is None else started.timestamp()
+
+        oldest_first = sorted((name for name in self._guests if name not in newcomers), key=start_time)
+
+        def are_enough(ends: int) -> bool:
+            return _refusal(self._without([*oldest_first[:ends], *staying]), booking) is None
+
+        fewest = bisect_left(range(len(oldest_first)), True, key=are_enough)
+        return _refusal(self._without(oldest_first[:fewest]), booking)
 
     def _end(self, time: float) -> None:
         if ended := [name for name, each in self._guests.items() if each.until <= time]:
@@ -122,6 +161,17 @@ class Replay:
     def _without(self, names: Sequence[str]) -> Occupancy:
         released = frozenset(name for name in names if self._guests[name].keeps_disk)
         return self._occupancy.without(released, frozenset(names) - released)
+
+
+def _refusal(occupancy: Occupancy, booking: Booking) -> str | None:
+    """Return the scheduler's reason for refusing one of the booking's servers."""
+    if booking.arrival is None:
+        return None
+    for _ in range(booking.servers):
+        if isinstance(placed := occupancy.place(booking.arrival), str):
+            return placed
+        occupancy = placed[0]
+    return None
 
 
 def latest_first(bookings: Iterable[Booking]) -> list[tuple[Booking, Booking]]:

@@ -106,9 +106,11 @@ def shortage(state: State, shape: Shape, only: str | None = None) -> Cause | Non
 
 def _is_crowded_out(planner: Planner, request: Request) -> bool:
     """Return whether a host has the request's devices free, but too little memory or too few CPUs."""
+    promise = planner.promises.get(request.server)
     for host in planner.hosts(request):
         calendar, demand = planner.calendar(request, host), request.shape.demands[host]
-        if calendar.has_room(Demand(demand.needs)) and not calendar.has_room(demand):
+        lacks_a_node = promise is not None and promise.crowded and promise.host == host
+        if calendar.has_room(Demand(demand.needs)) and (lacks_a_node or not calendar.has_room(demand)):
             return True
     return False
 

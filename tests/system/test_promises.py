@@ -67,18 +67,14 @@ def promise_findings(team):
     return [each for each in team.ok("GET", "/jetbridge/v1/audit")["findings"] if each["ledger"] == "promises"]
 
 
-@pytest.mark.parametrize("blocker", ["disk", "pinned CPUs", "drive"])
+@pytest.mark.parametrize("blocker", ["disk", "drive"])
 def test_a_request_that_could_not_start_with_the_gpu_holds_nothing_and_shows_why(team, blocker):
     if blocker == "disk":
         other = release(team, team.run(team.flavor(gpus(1) | RELEASE, disk=600), "bo"))
         wanted, reason = team.flavor(gpus(1) | WAIT, disk=600), "600 GiB of disk wanted"
-    elif blocker == "drive":
+    else:
         other = release(team, team.run(team.flavor(WITH_DRIVE | RELEASE), "bo"))
         wanted, reason = team.flavor(WITH_DRIVE | WAIT), "NVME"
-    else:
-        other = team.run(team.flavor(PINNED, vcpus=3), "bo")
-        team.run(team.flavor(PINNED, vcpus=3), "bo")
-        wanted, reason = team.flavor(gpus(1) | WAIT | PINNED, vcpus=2), "CPU"
     waiting, plain = team.join(wanted), team.flavor(gpus(1) | PINNED)
     row = team.wait_queued(waiting)
     assert (row["reason"].startswith("no host can take it"), reason in row["reason"]) == (True, True), row
@@ -88,6 +84,47 @@ def test_a_request_that_could_not_start_with_the_gpu_holds_nothing_and_shows_why
     team.remove(team.run(plain, "bo"))
     team.remove(other)
     team.active(waiting)
+
+
+# Two small servers fill a node. Three of them leave the host enough for the large one, but no node.
+ON_A_NODE = {
+    "CPUs": (PINNED, {"vcpus": 2, "ram": 512}, {"vcpus": 3, "ram": 512}),
+    "memory": ({"hw:mem_page_size": "small"}, {"vcpus": 1, "ram": 3072}, {"vcpus": 1, "ram": 5632}),
+}
+
+
+@pytest.mark.parametrize("small_ones", [{}, WAIT, WAIT | limit("1h")], ids=["at once", "waiting", "limited"])
+@pytest.mark.parametrize("lacking", ON_A_NODE)
+def test_a_request_for_most_of_a_numa_node_starts_under_a_stream_of_small_servers(team, lacking, small_ones):
+    specs, small_size, large_size = ON_A_NODE[lacking]
+    team.remove(team.run(team.flavor(gpus(1))))  # fair share now puts the other project first
+    small = team.flavor(specs | small_ones, **small_size)
+    stream = [team.run(small, "bo") for _ in range(3)]
+    large = team.join(team.flavor(specs | gpus(1) | WAIT, **large_size))
+
+    def has_settled():
+        newest = stream[-1]
+        return team.status(newest) != "BUILD" or team.listed().get(newest, {}).get("state") == "waiting"
+
+    for _ in range(4):
+        stream.append(team.request(small, "bo"))
+        team.cloud.until(has_settled, "the small server runs, waits or is refused")
+        team.remove(stream.pop(0))
+    team.active(large)
+    for server in [*stream, large]:
+        team.remove(server)
+
+
+def test_a_request_for_most_of_a_numa_node_holds_back_no_server_that_cannot_delay_it(team):
+    holders = [team.run(team.flavor(PINNED, vcpus=3), "bo") for _ in range(2)]
+    waiting = team.join(team.flavor(gpus(1) | WAIT | PINNED, vcpus=2))
+    assert team.wait_queued(waiting)["reason"] == "the memory or CPUs are in use"
+    harmless = team.run(team.flavor(PINNED, vcpus=1), "bo")
+    assert "promised to requests in the queue" in team.refusal(team.flavor(gpus(1)), "bo")
+    team.remove(holders[0])
+    team.active(waiting)
+    for server in holders[1], harmless, waiting:
+        team.remove(server)
 
 
 def test_a_preemptible_server_is_not_counted_on_for_the_drive_that_it_would_keep(team):
