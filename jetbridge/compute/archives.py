@@ -23,6 +23,7 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import export
 from jetbridge.db import operations, volumes
 from jetbridge.errors import Conflict, HypervisorError, JetbridgeError, NotFound, NotSupported, error_text
+from jetbridge.model.backup import BUSY
 from jetbridge.model.context import RequestContext
 from jetbridge.model.firmware import recorded, with_property
 from jetbridge.rpc import payloads, replies
@@ -36,7 +37,6 @@ ABANDONED_SECONDS = 15.0
 LOCK_SECONDS = 2.0
 """How long an archive waits for its server's lock, which a periodic pass may hold for a moment."""
 _CHECK_SECONDS = 0.1
-BUSY = "The server is busy with an operation. Retry when that has ended"
 
 
 @dataclass

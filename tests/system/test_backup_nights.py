@@ -7,7 +7,9 @@ import signal
 import stat
 import subprocess
 import sys
+import threading
 from contextlib import ExitStack, contextmanager
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import httpx
@@ -15,10 +17,12 @@ import pytest
 
 from jetbridge.backup_notes import USER
 from jetbridge.cli.backups.site import opened
+from jetbridge.steps.observer import Moment
 from tests.servers.restic_rest import rest_server
 from tests.system.backups import BACKUPS
 from tests.system.backups import each_restic as each_restic
 from tests.system.backups import nightly as nightly
+from tests.system.teams import Teams
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 FAILED = 'jetbridge_backups_failed{kind="control-plane"} 1.0'
@@ -170,6 +174,43 @@ def test_what_changes_during_a_night_is_saved_too_or_named_without_failing_it(ni
     assert outcome["left_out"] == [
         f"server too late ({too_late.id}): it changed during the night. Run: jetbridge backups run {too_late.id}"
     ]
+
+
+def test_a_busy_server_is_named_and_fails_the_night_only_once_it_has_missed_one_before(nightly):
+    cloud, stuck, may_go_on = nightly.cloud, threading.Event(), threading.Event()
+
+    def hold_the_stop(step, moment):
+        if (step, moment) == ("power-off", Moment.RECORDED):
+            stuck.set()
+            may_go_on.wait(300)
+
+    cloud.stop()
+    cloud.start(observe=hold_the_stop)
+    nightly.teams = Teams(cloud)
+    busy, other = nightly.boot("busy"), nightly.boot("other")
+    nightly.set_up()
+    nightly.night()
+    command = f"jetbridge backups run {busy.id}"
+    try:
+        cloud.act(busy.id, "os-stop")
+        assert stuck.wait(60)
+        outcome = nightly("run", "--retry-after", "0", "--json")
+        assert outcome["left_out"] == [f"server busy ({busy.id}): it was busy during the night. Run: {command}"]
+        assert [len(nightly.snapshots(each)) for each in (busy, other)] == [1, 2]
+        assert "failed" not in status(nightly)
+        assert "busy with an operation" in nightly("run", "busy", "--retry-after", "0", code=1)
+
+        two_nights_ago = datetime.now(UTC) - timedelta(hours=48)
+        nightly.teams.ok(
+            "POST", f"{BACKUPS}/results", {"id": busy.id, "kind": "server", "good_at": str(two_nights_ago)}
+        )
+        assert nightly.night(code=1)[busy.id].endswith(command)
+        assert "the last one of server busy failed: It is busy" in status(nightly)
+    finally:
+        may_go_on.set()
+    cloud.wait(busy.id, "SHUTOFF")
+    nightly(*command.split()[2:])
+    assert "3 of 3 saved" in status(nightly)
 
 
 def test_an_unchanged_stopped_server_or_detached_volume_counts_as_saved_without_being_read(nightly):

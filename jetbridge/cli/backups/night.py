@@ -27,7 +27,7 @@ from jetbridge.cli.transfer import with_progress
 from jetbridge.errors import JetbridgeError
 from jetbridge.install.backup_timer import BackupTimer, Schedule
 from jetbridge.install.plan import CLOUDS, UNITS
-from jetbridge.model.backup import Kind
+from jetbridge.model.backup import BUSY, RECENT, Kind
 from jetbridge.model.space import size_text
 from jetbridge.reasons import some
 from jetbridge.service import operator_files
@@ -65,7 +65,7 @@ class Saved:
 class Night:
     """``results`` has the last outcome for each subject, by ID. ``problems`` are those of the repository.
 
-    ``too_late`` names what has changed while the night ran, and could not be saved in it.
+    ``too_late`` names what was busy or has changed while the night ran, and could not be saved in it.
     """
 
     client: Client
@@ -83,18 +83,20 @@ class Night:
         self.retention = Retention(self.repository, self.reports, self.schedule)
         self._last: dict[str, Snapshot] = {}
         self._volumes_then: dict[str, Collection[str]] = {}  # of each subject, as listed before it was saved
-        self._may_be_full = self._has_made_room = False
+        self._busy: set[str] = set()
+        self._may_be_full = self._has_made_room = self._may_postpone = False
 
     def run(self) -> None:
         *others, control_plane = self.reports.subjects()
-        at_start = {each["id"] for each in others}
+        at_start, self._may_postpone = {each["id"] for each in others}, True
         try:
             self._open()
             self._save_all(lambda: [each for each in self._due() if each["id"] in at_start])
             self._catch_up()
             self._save_all(lambda: [control_plane])  # last, so that it knows all that this night has saved
             self.too_late = [
-                f"{label(each)}: it changed during the night. Run: jetbridge backups run {each['id']}"
+                f"{label(each)}: it {'was busy' if each['id'] in self._busy else 'changed'} during the night."
+                f" Run: jetbridge backups run {each['id']}"
                 for each in self._behind()
             ]
         except ResticError as error:
@@ -144,7 +146,7 @@ class Night:
         return [each for each in self.reports.subjects()[:-1] if not each["opted_out"]]
 
     def _behind(self) -> list[Subject]:
-        """Return what exists now, and is in no backup of this night: a new server or volume, or a server with one."""
+        """Return what exists now, and is in no backup of this night: what is new or was busy, or has a new volume."""
         saved = {key for each in self.results.values() for key in each["volumes"]}
 
         def is_behind(subject: Subject) -> bool:
@@ -156,7 +158,7 @@ class Night:
         return list(filter(is_behind, self._due()))
 
     def _catch_up(self) -> None:
-        """Save what has changed since the night began. A failure here is only named: it was not due."""
+        """Save what was busy, or has changed since the night began. A failure here is only named."""
         for _ in range(_CATCH_UPS):
             for subject in self._behind():
                 try:
@@ -164,7 +166,7 @@ class Night:
                 except Stalled:
                     raise
                 except (CliError, JetbridgeError, OSError) as error:
-                    note(f"could not save {label(subject)}, which is new or has a new volume: {cell(_text(error))}")
+                    note(f"could not save {label(subject)}, which has changed meanwhile: {cell(_text(error))}")
 
     def _save_all(self, current: Callable[[], list[Subject]]) -> None:
         """A subject that fails is tried again after the others, because it may only have been busy."""
@@ -176,7 +178,7 @@ class Night:
                 time.sleep(self.retry_seconds)
             subjects = current()
             for key in failed:  # it may have been deleted meanwhile
-                del self.results[key]
+                self.results.pop(key, None)
             failed = self._save_each([each for each in subjects if each["id"] not in self.results])
             if not failed:
                 return
@@ -212,6 +214,9 @@ class Night:
             if self._has_gone(subject, error):
                 note(f"{label(subject)} was deleted, attached or opted out meanwhile")
                 return True
+            if self._may_postpone and _is_busy(error):
+                self._postpone(subject)
+                return False
             self._record(subject, _text(error))
             self._may_be_full |= isinstance(error, ResticError)
             if isinstance(error, Stalled):
@@ -219,6 +224,18 @@ class Night:
             return False
         self._finish(subject, saved)
         return True
+
+    def _postpone(self, subject: Subject) -> None:
+        """A busy server gets no result, and so is only named. That is a failure once it has missed a night before."""
+        if subject["overdue"]:
+            self._record(
+                subject,
+                f"It is busy with an operation, and has had no backup for {RECENT // timedelta(hours=1)} hours. When"
+                f" that operation has ended, run: jetbridge backups run {subject['id']}",
+            )
+        else:
+            note(f"{label(subject)} is busy with an operation")
+            self._busy.add(subject["id"])
 
     def _has_gone(self, subject: Subject, error: Exception) -> bool:
         """Return whether it failed because it is no longer due. If the service or restic hangs, nothing is asked."""
@@ -280,9 +297,12 @@ class Night:
         try:
             yield from chunks
         except transport.ERRORS:
-            cause = None
-            with suppress(CliError):
+            try:
                 cause = describe().get("interruption")
+            except CliError as error:
+                if _is_busy(error):  # the operation has cut the download
+                    raise error from None
+                cause = None
             if cause:
                 raise CliError(f"the host ended the download: {cause}") from None
             raise
@@ -339,6 +359,10 @@ class Night:
 
 def _text(error: CliError | JetbridgeError | OSError) -> str:
     return str(error) if isinstance(error, OSError) else error.message
+
+
+def _is_busy(error: CliError | JetbridgeError | OSError) -> bool:
+    return BUSY in _text(error)
 
 
 def stands_for(snapshot: Snapshot, tags: Iterable[tuple[str, object]], now: datetime) -> bool:

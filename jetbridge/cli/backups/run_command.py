@@ -48,7 +48,8 @@ def run(
     """Make one backup now, as the timer does: save, read a part back, and remove old backups.
 
     One server's failure does not stop the others. The exit code is then 1, as
-    it is if the repository is damaged.
+    it is if the repository is damaged. A server that stays busy with an operation
+    is only named, unless it has had no backup for 36 hours.
 
     [bold]Examples[/bold]
 
