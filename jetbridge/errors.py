@@ -411,6 +411,10 @@ class DomainNotFound(HypervisorError):
     template = "Domain {name} does not exist on {host}"
 
 
+class DisksMissing(HypervisorError):
+    """A server's folder is gone from its host, or belongs to another guest."""
+
+
 class GuestXmlInvalid(JetbridgeError):
     """A domain's XML lacks an expected element or value."""
 

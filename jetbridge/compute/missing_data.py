@@ -4,18 +4,24 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from jetbridge.compute import lost_disks, ownership, volume_files, volume_records
+from jetbridge.compute import guest_warnings, lost_disks, ownership, volume_files, volume_records
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import servers, volumes
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict
 from jetbridge.model.backup import has_data
 from jetbridge.model.context import RequestContext
+from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.rpc import payloads, replies
+
+_DISKS_MISSING = GuestWarning(
+    "disks-missing",
+    "Its disks are missing on its host, so it cannot start. Ask an administrator if they can be restored.",
+)
 
 
 def find(host: AgentHost, context: RequestContext, payload: payloads.Empty) -> replies.MissingData:
-    """Serve ``find_missing_data``. It changes nothing but the list of lost disks."""
+    """Serve ``find_missing_data``. It changes only the list of lost disks, and the warnings of their servers."""
     lost_disks.report(host)
     with host.database.read() as conn:
         placed = [each for each in servers.of_host(conn, host.name) if each.launched_at]
@@ -25,10 +31,10 @@ def find(host: AgentHost, context: RequestContext, payload: payloads.Empty) -> r
     present = {each.id for each in volume_records.entries(host)} if with_data else set()
     if set(with_data) - present:
         present |= {each.volume_id for each in volume_records.inactive_files(host) or ()}  # a move has the file
-    return {
-        "servers": [each.uuid for each in placed if not ownership.owns_folder(host, each)],
-        "volumes": [each for each in with_data if each not in present],
-    }
+    without_disks = [each.uuid for each in placed if not ownership.owns_folder(host, each)]
+    for uuid in without_disks:
+        guest_warnings.add_until_redefined(host, uuid, _DISKS_MISSING)
+    return {"servers": without_disks, "volumes": [each for each in with_data if each not in present]}
 
 
 def accept_volume_folder(host: AgentHost) -> None:

@@ -16,7 +16,7 @@ from dataclasses import replace
 from jetbridge.compute.devices.base import HasPowerHooks, drivers_with
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import restore_holds, servers
-from jetbridge.errors import DomainNotFound, HypervisorError
+from jetbridge.errors import DisksMissing, DomainNotFound, HypervisorError
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
 from jetbridge.virt.destroy import destroy
@@ -103,9 +103,9 @@ def owns_folder(host: AgentHost, server: Server) -> bool:
 
 
 def require_folder(host: AgentHost, server: Server) -> None:
-    """Raise ``HypervisorError`` unless the server owns its folder. Call before using or replacing a file in it."""
+    """Raise ``DisksMissing`` unless the server owns its folder. Call before using or replacing a file in it."""
     if not owns_folder(host, server):
-        raise HypervisorError(
+        raise DisksMissing(
             operation=f"opening the files of server {server.uuid}",
             host=host.name,
             reason=f"{host.connection.folders.path(server.folder)} is missing or belongs to another guest."

@@ -15,6 +15,7 @@ RESTORED = "DatabaseRestored"
 _BY_ERROR = (
     (errors.WaitEnded, "queue.expired"),
     (errors.DeviceIdentityMismatch, "failed.device"),
+    (errors.DisksMissing, "failed.disks"),
     ((errors.HypervisorError, errors.MaxRetriesExceeded, errors.PciDeviceDetachFailed), "failed.host"),
     ((errors.NoValidHost, errors.ComputeResourcesUnavailable, errors.PlacementConflict, errors.Promised), NO_ROOM),
     (errors.ServiceUnavailable, "failed.service"),

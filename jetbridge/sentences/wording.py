@@ -177,6 +177,7 @@ _FAILURES = {
     "failed.no_room": Words(f"{_FAILED}{_AT}, because no host had room for it"),
     "failed.host": Words(f"{_FAILED}{_AT}, because of a fault on its host", "ask_admin"),
     "failed.device": Words(f"{_FAILED}{_AT}, because one of its devices is missing or was replaced", "ask_admin"),
+    "failed.disks": Words(f"{_FAILED}{_AT}, because its disks are missing on its host", "ask_admin"),
     "failed.service": Words(f"{_FAILED}{_AT}, because a part of the service did not answer", "retry"),
     "failed.restore": Words(f"{_FAILED}, because the service was restored from a backup meanwhile"),
     "failed.other": Words(f"{_FAILED}{_AT}"),
