@@ -1,8 +1,12 @@
 """``restore --all`` returns what was saved after the night, says what it cannot, and needs only disk space for that."""
 
 import json
+import os
 import re
 import shutil
+import subprocess
+import sys
+from pathlib import Path
 
 import pytest
 
@@ -13,7 +17,7 @@ from tests.system.backups import HOSTS, Nightly
 from tests.system.backups import nightly as nightly
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.firmware import add_image, boot, firmware
-from tests.system.moves import KINDS, Guest, check_audit, every_kind, flavor, force_down, prepare
+from tests.system.moves import KINDS, Guest, check_audit, every_kind, flavor, force_down, new_port, prepare
 from tests.system.teams import VISION, with_users
 from tests.system.volumes import GPU, Volume, new
 from tests.system.volumes import boot as boot_with_volumes
@@ -173,7 +177,8 @@ def test_what_is_new_or_has_moved_since_the_night_returns_and_what_was_deleted_b
     assert "0 restored, 0 failed" in nightly("restore", "--all", *source)
 
 
-def test_an_old_backup_is_named_with_its_date_and_one_from_a_wrong_clock_hides_nothing(every_device):
+@pytest.mark.parametrize("lacks_devices", [False, True])
+def test_an_old_backup_is_named_with_its_date_and_one_from_a_wrong_clock_hides_nothing(every_device, lacks_devices):
     nightly, cloud = every_device, every_device.cloud
     guests = one_of_each_kind(cloud)
     old, misdated = guests["vgpu"], guests["port"]
@@ -185,7 +190,7 @@ def test_an_old_backup_is_named_with_its_date_and_one_from_a_wrong_clock_hides_n
     nightly.redate(nightly.snapshots(old)[0], -40)
     (ahead, _), (saved,) = nightly.snapshots(misdated), nightly.snapshots(old)
 
-    source = nightly.replace_machine(every_kind())
+    source = nightly.replace_machine(without_devices() if lacks_devices else every_kind())
     outcome = nightly("restore", "--all", "--yes", "--json", *source, code=1)
     assert (outcome["failed"], read_data(disk_of(misdated)), read_data(disk_of(old))) == ([], "later", old.id)
     [warning], [left] = outcome["warnings"], outcome["left_behind"]
@@ -209,22 +214,49 @@ def test_if_this_machine_may_have_the_wrong_clock_nothing_is_restored_unasked(ni
     assert list(disk.parent.parent.glob("instance-*")) == []
 
 
+@pytest.mark.parametrize(("answer", "expected"), [("y", "misdated"), ("n", "later")])
+def test_a_terminal_is_asked_whether_the_backups_from_the_future_are_the_newest(nightly, answer, expected):
+    guest = nightly.boot("vm")
+    guest.write("misdated")
+    nightly.set_up()
+    nightly("run", "vm")
+    nightly.redate(nightly.snapshots(guest)[0], 3)
+    guest.write("later")
+    nightly.night()
+    guest.do("os-stop")
+    shutil.rmtree(guest.disk.parent)
+    login = ("--user", "admin", "--password", "secret", "--root", nightly.root, "--state-dir", nightly.cloud.state)
+    command = [Path(sys.executable).with_name("jetbridge"), "backups", "restore", "--all", *login]
+
+    keyboard, terminal = os.openpty()
+    try:
+        os.write(keyboard, f"\n{answer}\ny\n".encode())  # Enter alone is no answer
+        done = subprocess.run(command, stdin=terminal, capture_output=True, text=True, timeout=300)
+    finally:
+        os.close(keyboard)
+        os.close(terminal)
+    assert (done.returncode, done.stderr.count("Were they made after all the others?")) == (0, 2), done.stderr
+    assert (guest.do("os-start"), guest.read()) == ("ACTIVE", expected)
+
+
+@pytest.mark.parametrize("kinds", [("vgpu", "accelerator"), ("pci", "port")], ids="-".join)
 @pytest.mark.parametrize("policy", ["affinity", "anti-affinity"])
-def test_the_members_of_a_group_return_after_the_loss_of_their_host(every_device, policy):
+def test_the_members_of_a_group_return_after_the_loss_of_their_host(every_device, policy, kinds):
     nightly = every_device
     body = {"server_group": {"name": "pair", "policy": policy}}
-    hints = {"group": nightly.teams.ok("POST", "/os-server-groups", body, "ana")["server_group"]["id"]}
-    pair = [nightly.boot(kind, specs=KINDS[kind], hints=hints) for kind in ("vgpu", "accelerator")]
-    volume = nightly.volume("data", pair[0])
+    hints = {"group": nightly.teams.ok("POST", "/os-server-groups", body)["server_group"]["id"]}
+    nics = {"port": [{"port": new_port(nightly.cloud)}]}
+    pair = [nightly.boot(kind, "admin", KINDS[kind], hints=hints, networks=nics.get(kind, "none")) for kind in kinds]
+    volume = nightly.volume("data", pair[0], "admin")
     nightly.set_up()
     nightly.night()
     lost, hosts = pair[0].host, every_kind()
     lose_host(nightly, lost, {**hosts, "hosts": [each for each in hosts["hosts"] if each["name"] != lost]})
 
     outcome = nightly("restore", "--all", "--yes", "--json")
-    assert (read_data(disk_of(pair[0])), read_data(volume.file)) == ("vgpu", "data")
+    assert (read_data(disk_of(pair[0])), read_data(volume.file)) == (kinds[0], "data")
     if policy == "affinity":
-        assert [(each.do("os-start"), each.read()) for each in pair] == [("ACTIVE", "vgpu"), ("ACTIVE", "accelerator")]
+        assert [(each.do("os-start"), each.read()) for each in pair] == [("ACTIVE", kind) for kind in kinds]
     else:
         [stuck] = outcome["cannot_start"]
         assert (stuck["id"], "anti-affinity group pair" in stuck["reason"]) == (pair[0].id, True)
@@ -322,3 +354,18 @@ def test_the_result_says_whose_server_is_whose_and_who_is_missing(nightly):
     [warning] = [line for line in output.splitlines() if "has no user" in line]
     assert bos.id in warning
     assert warning.endswith("jetbridge user add NAME --project =speech --invite")
+
+
+def test_after_a_first_night_is_restored_status_counts_it_and_a_server_without_a_backup_says_what_it_lacks(nightly):
+    nightly.boot("vm")
+    lost = [nightly.boot(name, metadata={"jetbridge:backup": "false"}) for name in ("scratch", "released")]
+    lost[1].do("os-stop")
+    lost[1].do("jetbridge:release")
+    nightly.set_up()
+    nightly.night()
+    nightly("restore", "--all", "--yes", *nightly.replace_machine(HOSTS), code=1)
+    assert "2 of 2 saved" in nightly.client("status")
+    listed = " ".join(nightly.client("list", user="ana").split())
+    assert listed.count("Its disks are missing on its host") == 2
+    for name in ("scratch", "released"):
+        assert "because its disks are missing" in nightly.client("start", name, user="ana", code=1)

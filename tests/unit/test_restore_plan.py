@@ -120,3 +120,13 @@ def test_a_chosen_night_leaves_later_backups_and_names_them():
     result = planned([saved("a", 0), saved("a", 1), saved("new", 1)], [server("a")], setting={"as_of_night": True})
     assert (sources(result), left_behind(result)) == ({"a": "a@0"}, {})
     assert {each.id for each in result.remarks} == {"a", "new"}
+
+
+def test_an_interrupted_restore_of_a_server_that_boots_from_a_volume_is_repeated_or_named():
+    """Its volume has its data, but the backup also has its TPM state. One that was saved before has a state of its own."""
+    records = [server("a", "intact", is_shelved=True), volume("v", "a", "intact", boots=True)]
+    assert sources(planned([saved("a", 1, "v")], records)) == {"a": "a@1"}
+    result = planned([saved("a", 0, "v"), saved("a", 1, "v")], records)
+    assert (result.items, left_behind(result)) == ([], {"a": "a@1"})
+    result = planned([saved("a", 0, "v")], records)
+    assert (result.items, result.remarks) == ([], [])

@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, dataclass, field, replace
+from datetime import UTC, datetime
 from functools import partial
 from itertools import chain
 from typing import Any
@@ -224,11 +225,21 @@ class DataRestore:
         mentioned: list[Item | Remark] = [*plan.items, *plan.remarks]
         outcome.newer = sorted({each.id for each in mentioned} - recorded)
         outcome.unknown_hosts = inventory.unknown_hosts
+        if not outcome.newer:  # the next plan would take those for ones that the database has forgotten
+            self._report_night(inventory)
 
         for server in (each for each in outcome.restored if each["kind"] == Kind.SERVER):
             if refusal := self.client.get_or_none(f"{RESTORES}/servers/{server['id']}", "refusal"):
                 warn(f"{label(server)} has its data, but cannot start now: {cell(refusal)}")
                 outcome.cannot_start.append({**server, "reason": refusal})
+
+    def _report_night(self, inventory: Inventory) -> None:
+        """A restored database was copied before its own backup ended, so it knows only of the one before."""
+        night = self.setting.night
+        known = inventory.saved_at.get(night.subject)
+        if night.is_good and night.time <= datetime.now(UTC) and (known is None or known < night.time):
+            subject = {"id": night.subject, "kind": Kind.CONTROL_PLANE}
+            Reports(self.client).result(subject, good_at=night.time.isoformat())
 
     def _name_projects_without_users(self, plan: Plan) -> None:
         """The users are those of the nightly backup. The service knows a project's name only while it has a user."""

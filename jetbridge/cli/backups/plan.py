@@ -254,8 +254,11 @@ class _Planner:
             return record.state is DataState.EMPTY and record.kind is Kind.VOLUME
         if record.state in _WITHOUT_DATA or (record.is_shelved and key in self._lost_boot_volumes):
             return True
-        if record.is_shelved and record.shelved_image and not self._setting.as_of_night:
-            self._remark(key, "keeps its shelved disk, but has been saved since. To get that backup", best)
+        if record.is_shelved and not record.shelved_image and key not in self._inventory.saved_at:
+            # It boots from a volume, and an interrupted restore has not brought its firmware state and ephemeral disk.
+            return True
+        if record.is_shelved and not self._setting.as_of_night:
+            self._remark(key, "stays as it was shelved, but has been saved since. To get that backup", best)
         return False
 
     @cached_property
