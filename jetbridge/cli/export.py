@@ -161,7 +161,9 @@ def send_import(
         print(f"Volume {cell(result['name'])} ({result['id']}) is {result['status']}.")
     else:
         print(f"Server {result['name']} ({result['id']}) of flavor {result['flavor']} is {result['status']}.")
-        if result["status"] == "BUILD":
+        if reason := result.get("cannot_start"):
+            warn(f"It has its data, but cannot start now: {cell(reason)}")
+        elif result["status"] == "BUILD" or (result["status"] == "SHUTOFF" and _is_queued(client, result["id"])):
             note("It waits for devices. See `jetbridge queue`.")
         _print_left_out(result["left_out"], "backup" if options.get("restore") else "export")
     for warning in result.get("warnings", ()):
@@ -205,21 +207,22 @@ def _wait_for_build(client: Client, imported: Mapping[str, Any]) -> str:
     uuid = imported["id"]
     path = f"/compute/v2.1/servers/{uuid}"
 
-    def is_queued() -> bool:
-        waiting = client.get("/jetbridge/v1/queue")["queue"]
-        return any((each["server_id"], each["state"]) == (uuid, "waiting") for each in waiting)
-
     for _ in _polls():
         server = client.get(path)["server"]
-        if server["status"] != "BUILD" or (imported["may_wait"] and is_queued()):
+        if server["status"] != "BUILD" or (imported["may_wait"] and _is_queued(client, uuid)):
             break
-    if server["status"] != "ERROR":
+    if server["status"] != "ERROR" or "cannot_start" in imported:  # a restored server has its data
         return str(server["status"])
     client.send("DELETE", path, {})
     next(None for _ in _polls() if client.get_or_none(path, "server") is None)  # poll until it is gone
     if imported["volumes"]:
         note("Volumes that were already imported may be left. Find them with `openstack volume list`, and delete them.")
     raise CliError(f"the imported server could not be started, and was deleted: {server['fault']['message']}", FAILURE)
+
+
+def _is_queued(client: Client, uuid: str) -> bool:
+    waiting = client.get("/jetbridge/v1/queue")["queue"]
+    return any((each["server_id"], each["state"]) == (uuid, "waiting") for each in waiting)
 
 
 def _polls() -> Iterator[None]:

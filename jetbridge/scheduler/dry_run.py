@@ -34,6 +34,8 @@ from jetbridge.scheduler.queue.guard import Guard
 from jetbridge.scheduler.remedies import smallest_change
 from jetbridge.scheduler.select import (
     CHOSEN,
+    EXCLUDED,
+    NO_LIMITS,
     PLACEMENT,
     PROMISED,
     AllocatorFactory,
@@ -79,7 +81,7 @@ class DryRunner:
         self._placement = placement
         self._explain = explain
         self._cache = options.new_cache()
-        self._stages = [*(each.name for each in options.filters), PLACEMENT, PROMISED]
+        self._stages = [EXCLUDED, *(each.name for each in options.filters), PLACEMENT, PROMISED]
         self._lock = threading.Lock()
 
     def run(
@@ -91,11 +93,12 @@ class DryRunner:
         *,
         name_hosts: bool = True,
         guard: Guard | None = None,
+        limits: HostLimits = NO_LIMITS,
     ) -> DryRun:
         """Place ``count`` servers. If none fits, look for the smallest change that would help."""
         specs = [replace(spec, instance_uuid=str(uuid4())) for _ in range(count)]
         outcome = self._select(
-            fleet, specs, HostLimits(promised=guard.refusals if guard else None), self._allocator(context, specs)
+            fleet, specs, limits._replace(promised=guard.refusals if guard else None), self._allocator(context, specs)
         )
         verdicts = chain.from_iterable(outcome.verdicts.values())
         chosen = [(each.hosts[0], each.reason) for each in verdicts if each.reason and each.reason.rule == CHOSEN]

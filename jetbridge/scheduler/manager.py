@@ -309,7 +309,10 @@ class SchedulerManager:
         """Return where ``count`` servers of a request spec would go, or why they do not fit."""
         (spec,), named = self._prepare_query([payload["spec"]]), payload["name_hosts"]
         fleet, guard = self._coordinator.hosts(), self._admissions.guard([spec])
-        result = self._dry_runner.run(context, fleet, spec, payload["count"], name_hosts=named, guard=guard)
+        limits = self._for_later_start(HostLimits(), spec) if spec.omitted else HostLimits()
+        result = self._dry_runner.run(
+            context, fleet, spec, payload["count"], name_hosts=named, guard=guard, limits=limits
+        )
         return {
             "placeable": result.hosts.total(),
             "placements": [

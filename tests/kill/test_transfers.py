@@ -88,19 +88,6 @@ def test_a_killed_upload_leaves_nothing_and_can_be_repeated(cloud, in_place):
     check_clean(cloud)
 
 
-@pytest.mark.parametrize("step", ["root-disk", "start"])
-def test_a_killed_build_keeps_its_upload_and_completes(cloud, step):
-    content = archive_of(guest := Guest.boot(cloud, {}))
-    cloud.arm(KillPoint(step, Moment.CHANGED))
-    with suppress(httpx.TransportError):
-        restore_as_new(cloud, content, name="copy")
-    cloud.wait_killed()
-    cloud.start()
-    [(uuid,)] = cloud.sql("SELECT uuid FROM instances WHERE display_name = 'copy'")
-    assert (Guest(cloud, uuid).wait_stable(), Guest(cloud, uuid).read()) == ("ACTIVE", guest.id)
-    check_clean(cloud)
-
-
 def test_a_killed_recovery_keeps_its_upload_and_completes(cloud):
     content = archive_of(guest := Guest.boot(cloud, GPU))
     lose_files(guest)

@@ -106,7 +106,6 @@ class Plan:
     cds: Cds = NO_CDS
     hardware_version: int = LATEST
     has_new_efi_loader: bool = False
-    upload: dict[str, str] | None = None
 
 
 def plan(call: Call, body: CreateServer, grown: Flavor | None = None, unstored: Image | None = None) -> Plan:
@@ -176,27 +175,15 @@ def create(
     ``record`` stores the caller's own rows for each server.
     Raises ``Invalid`` for an undefined alias, ``Forbidden`` if the image contradicts the flavor, and ``OverQuota``.
     """
-    quotas = call.services.quotas
-    _, sample = _draft(call, planned, 0, 1)
+    _, sample = draft(call, planned, 0, 1)
     wants_uefi = planned.has_new_efi_loader and prefers_uefi(call.services, sample)
     may_wait = wait_seconds(planned.flavor, planned.hints) > 0
 
     def write(conn: Connection) -> tuple[tuple[Server, ...], list[Operation]]:
-        minimum, maximum = counts(planned.new)
-        maximum = min(maximum, objects.SERVERS.admit(conn, call.services.settings, sample.project_id, minimum))
-        count = quotas.admit(conn, sample, call.context.user, minimum, maximum)
-        disk_growth.admit(conn, call.caller or call.context, sample.project_id, count * planned.flavor.grown_gb)
-        new_volumes_gb = [each.source.size_gb for each in planned.volumes if each.source]
-        volume_quota.admit_new(conn, call.services.settings, sample.project_id, count * new_volumes_gb)
-        if planned.new.metadata:
-            check_stay_property(planned.new.metadata)
-            quotas.check(conn, call.context, METADATA_ITEMS, len(planned.new.metadata))
-        for nic in planned.nics:
-            require_unpromised(conn, nic.port.id if nic.port else None, nic.network.id, nic.fixed_ips)
-        admit_ports(call, conn, sample.project_id, count * sum(nic.port is None for nic in planned.nics))
+        count = admit(call, conn, planned, sample)
         if any(default_group_id(sample.project_id) in nic.security_groups for nic in planned.nics):
             ensure_default(conn, sample.project_id)
-        drafts = [_draft(call, planned, index, count) for index in range(count)]
+        drafts = [draft(call, planned, index, count) for index in range(count)]
         join_group(call, conn, planned.hints, [server.uuid for server, _ in drafts])
         stored = tuple(
             _store(call, conn, planned, server, replace(spec, prefers_uefi=wants_uefi)) for server, spec in drafts
@@ -208,7 +195,6 @@ def create(
             call.context,
             stored,
             imported=planned.imported,
-            upload=planned.upload,
             binds_arqs=bool(requested_profiles(sample)),
             may_wait=may_wait,
         )
@@ -218,7 +204,26 @@ def create(
     return created, builds
 
 
-def _draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, RequestSpec]:
+def admit(call: Call, conn: Connection, planned: Plan, sample: RequestSpec) -> int:
+    """Return how many servers the quotas allow, if each holds what ``sample`` asks for. Raises ``OverQuota``."""
+    quotas = call.services.quotas
+    minimum, maximum = counts(planned.new)
+    maximum = min(maximum, objects.SERVERS.admit(conn, call.services.settings, sample.project_id, minimum))
+    count = quotas.admit(conn, sample, call.context.user, minimum, maximum)
+    disk_growth.admit(conn, call.caller or call.context, sample.project_id, count * planned.flavor.grown_gb)
+    new_volumes_gb = [each.source.size_gb for each in planned.volumes if each.source]
+    volume_quota.admit_new(conn, call.services.settings, sample.project_id, count * new_volumes_gb)
+    if planned.new.metadata:
+        check_stay_property(planned.new.metadata)
+        quotas.check(conn, call.context, METADATA_ITEMS, len(planned.new.metadata))
+    for nic in planned.nics:
+        require_unpromised(conn, nic.port.id if nic.port else None, nic.network.id, nic.fixed_ips)
+    admit_ports(call, conn, sample.project_id, count * sum(nic.port is None for nic in planned.nics))
+    return count
+
+
+def draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, RequestSpec]:
+    """Return the record and the request of one of ``count`` servers, without its volumes."""
     requests = requests_from_flavor(
         planned.flavor.extra_specs, planned.image.properties, call.services.aliases, call.services.new_id
     )
@@ -244,13 +249,13 @@ def _draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, R
     )
 
 
-def _store(call: Call, conn: Connection, planned: Plan, draft: Server, spec: RequestSpec) -> Server:
+def _store(call: Call, conn: Connection, planned: Plan, new: Server, spec: RequestSpec) -> Server:
     if planned.volumes:
         settings = guest_settings(planned.flavor, planned.image.properties)
         devices = block_devices.new_devices(conn, planned.volumes, planned.flavor, settings, call.services.new_id)
-        draft = replace(draft, volumes=devices)
+        new = replace(new, volumes=devices)
     server = servers.create(
-        conn, draft, pci_requests=spec.pci_requests, numa_topology=planned.topology, keypair=planned.keypair
+        conn, new, pci_requests=spec.pci_requests, numa_topology=planned.topology, keypair=planned.keypair
     )
     request_specs.create(conn, spec, now=planned.now)
     return server

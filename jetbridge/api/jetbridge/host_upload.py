@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 import select
 import socket
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, dataclass
 from functools import partial
@@ -23,8 +23,10 @@ from jetbridge.db import compute_nodes, imported_images, request_specs, volume_s
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.footprint import data_only, reduced
 from jetbridge.model.image import Image
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Footprint, Server
 from jetbridge.model.space import GIB
 from jetbridge.model.upload import IDLE_SECONDS, Receipt, UploadedDisk
 from jetbridge.rpc.bus import Payload
@@ -64,18 +66,27 @@ def guest_targets(manifest: archive.Manifest, flavor: Flavor, host: str) -> dict
     return {name: Target(host, disk) for name, disk in disks.items()}
 
 
-def choose_host(call: Call, spec: RequestSpec | None, volumes_gb: int, project_id: str) -> str:
-    """Return the host that the scheduler would now choose for ``spec``, if the volumes fit there, or else the emptiest.
+def scheduled_hosts(call: Call, spec: RequestSpec) -> list[str]:
+    """Return the host that the scheduler would now choose for as much of the request as fits, if any.
+
+    That is one on which the server can start now, or else later, or else one that only has the disk space.
+    """
+    released = spec if spec.omitted else reduced(spec, Footprint.DISKS_ONLY, ())
+    for each in (*(() if spec.omitted else (spec,)), released, data_only(released)):
+        request = {"spec": request_specs.to_json(each), "count": 1, "name_hosts": True}
+        if found := call.services.bus.call(call.context, "scheduler", "dry_run", request, source=SOURCE)["placements"]:
+            return [str(placement["host"]) for placement in found]
+    return []
+
+
+def choose_host(call: Call, preferred: Sequence[str], volumes_gb: int, project_id: str) -> str:
+    """Return the first of the ``preferred`` hosts on which the volumes fit, or else the emptiest.
 
     Nothing is reserved. If the server ends up elsewhere, its disks follow it. Raises ``Conflict``.
     """
-    placements = []
-    if spec is not None:
-        request = {"spec": request_specs.to_json(spec), "count": 1, "name_hosts": True}
-        placements = call.services.bus.call(call.context, "scheduler", "dry_run", request, source=SOURCE)["placements"]
 
     def choose(conn: Connection) -> str:
-        for host in (str(each["host"]) for each in placements):
+        for host in preferred:
             capacity = volume_space.capacities(conn, [compute_nodes.of_host(conn, host)])[host]
             if not volumes_gb or (capacity.folder.problem is None and capacity.free_gb >= volumes_gb):
                 return host
@@ -169,6 +180,9 @@ class VolumesToHost(HostUpload):
     def hand_over(self, conn: Connection, new_server: str | None = None) -> None:
         super().hand_over(conn, new_server)
         self._own_disks.hand_over(conn, new_server)
+
+    def keep_image_of(self, conn: Connection, server: Server) -> None:
+        self._own_disks.keep_image_of(conn, server)
 
     def guest_source(self, manifest: archive.Manifest) -> dict[str, Any]:
         return self._own_disks.guest_source(manifest)

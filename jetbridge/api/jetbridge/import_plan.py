@@ -39,6 +39,7 @@ from jetbridge.model.space import GIB
 from jetbridge.network.nics import ResolvedNic, choose
 from jetbridge.network.ports import visible_networks
 from jetbridge.quota import disk_growth
+from jetbridge.quota.images import image_allowance, require_space
 from jetbridge.reasons import some
 
 _VOLUME_NAMES = TypeAdapter(list[Description | None])
@@ -79,6 +80,12 @@ class ImportPlan:
         found = {each.role: self.images[each.name].id for each in disks if each}
         return {str(role): image for role, image in found.items() if image != self.body.server.imageRef}
 
+    def require_image_space(self, call: Call) -> None:
+        """Raise ``OverQuota`` unless all disks fit into the project's quota of images."""
+        size = sum(each.size for each in self.manifest.files if each.name in self.images)
+        with call.services.database.read() as conn:
+            require_space(image_allowance(conn, call.context.project), size)
+
     def for_create(self, call: Call) -> server_create.Plan:
         """Return the plan of the server, once its images exist."""
         planned = server_create.plan(call, self.body, self.flavor)
@@ -89,23 +96,23 @@ class ImportPlan:
         )
         return self._completed(replace(planned, volumes=volumes, imported=self.copied))
 
-    def for_upload(self, call: Call, upload: dict[str, str] | None) -> server_create.Plan:
+    def for_restore(self, call: Call, *, has_images: bool) -> server_create.Plan:
         """Return the plan of a server whose volumes exist under the images' IDs.
 
-        Its own disks are in ``upload``, or else images. With an upload but no ``origin_image``, it is like a server
-        whose image has been deleted.
+        ``has_images`` says that its own disks were stored as images. Without those or an ``origin_image``, it is like a
+        server whose image has been deleted.
         """
         mappings = [
             each.model_copy(update={"source_type": "volume"}) for each in self.body.server.block_device_mapping_v2 or ()
         ]
         server = self.body.server.model_copy(update={"block_device_mapping_v2": mappings})
         image = None
-        if upload and (disk := self.manifest.file("base") or self.manifest.file("root")):
+        if not has_images and (disk := self.manifest.file("base") or self.manifest.file("root")):
             image = replace(self.images[disk.name], status=ImageStatus.ACTIVE, virtual_size=disk.virtual_size or None)
         planned = server_create.plan(call, self.body.model_copy(update={"server": server}), self.flavor, image)
         if self.origin_image is not None:  # the properties stay those that the guest needs
             planned = replace(planned, image=replace(planned.image, id=self.origin_image))
-        return self._completed(replace(planned, imported={} if upload else self.copied, upload=upload))
+        return self._completed(planned)
 
     def _completed(self, planned: server_create.Plan) -> server_create.Plan:
         if self.security_groups is not None:

@@ -17,15 +17,13 @@ from jetbridge import archive, limits
 from jetbridge.api.agents import send_operations
 from jetbridge.api.call import Call, ComputeCall, takes_place_in
 from jetbridge.api.compute import server_create
-from jetbridge.api.compute.flavor_request import request_for
 from jetbridge.api.fields import Name, Uuid
-from jetbridge.api.jetbridge import import_plan, restored_image, volume_imports
+from jetbridge.api.jetbridge import import_plan, restored_copy, volume_imports
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.diagnosis import try_schedule
-from jetbridge.api.jetbridge.host_upload import HostUpload, VolumesToHost, choose_host, guest_targets, volume_target
 from jetbridge.api.jetbridge.import_plan import ImportOptions, ImportPlan
 from jetbridge.api.jetbridge.names import Names, NamesOf
-from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, Upload, in_thread
+from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, in_thread
 from jetbridge.api.microversions import MAXIMUM
 from jetbridge.api.policy import needs
 from jetbridge.config.volume_options import uses_cinder
@@ -34,10 +32,8 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid
 from jetbridge.findings import ERROR
 from jetbridge.model.server import Server
-from jetbridge.model.volume import NewVolume
 from jetbridge.model.waiting import wait_seconds
 from jetbridge.quota import volumes as volume_quotas
-from jetbridge.quota.images import image_allowance, require_space
 from jetbridge.steps import gate
 from jetbridge.volume import hosts as volume_hosts
 
@@ -68,8 +64,10 @@ async def create(
     """Import a server. With ``check``, only validate: the body then needs just the start of the file.
 
     With ``restore``, which is for admins, the disks go straight to a host, and the limits of images do not apply.
-    ``origin`` is then the ID of the saved server. The new server gets its image, or else one of the root disk.
-    If ``origin`` is one of the saved server's volumes, only that is restored.
+    The server needs only disk space. It is then started within its project's quota, or joins the queue as any start does.
+    If it does neither, it stays stopped, and ``cannot_start`` says why. ``origin`` is the ID of the saved server.
+    The new server gets its image, or else one of the root disk. If ``origin`` is one of the saved server's volumes, only
+    that is restored.
     """
     if origin and not restore:
         raise Invalid("origin is only for a restore. Leave it out, or add restore=true.")
@@ -112,16 +110,24 @@ def _import(call: Call, options: ImportOptions, only_check: bool, body: Iterable
     if volume_imports.wanted(reader.manifest, options):
         return volume_imports.create(call, reader, options, only_check)
     plan = import_plan.plan(call, reader.manifest, options)
-    _require_capacity(call, plan)
-    plan, upload, host = _plan_upload(call, plan, options)
+    _require_room_for_volumes(call, plan)
+    copy = restored_copy.prepare(call, plan, options.origin) if options.to_host else None
+    if copy is not None:
+        plan = copy.plan
+    else:
+        _require_capacity(call, plan)
+        plan.require_image_space(call)
     volume_names = [each.volume.name for each in plan.manifest.files if each.volume]
     warnings = [*plan.warnings, *import_plan.name_clashes(call, plan.body.server.name, volume_names)]
-    server = None
-    if not only_check:
-        server = _receive(call, plan, reader, upload, host)
+    uuid, outcome = None, {}
+    if copy is not None and not only_check:
+        uuid = copy.receive(reader)
+        outcome = {"cannot_start": copy.start(uuid)}
+    elif not only_check:
+        uuid = _receive(call, plan, reader).uuid
     return {
         "kind": "server",
-        "id": server and server.uuid,
+        "id": uuid,
         "name": plan.body.server.name,
         "flavor": plan.flavor.name,
         "may_wait": wait_seconds(plan.flavor) > 0,
@@ -130,11 +136,12 @@ def _import(call: Call, options: ImportOptions, only_check: bool, body: Iterable
         "exported_at": plan.manifest.created_at,
         "left_out": plan.manifest.left_out,
         "warnings": warnings,
+        **outcome,
     }
 
 
-def _require_capacity(call: Call, plan: ImportPlan) -> None:
-    """Refuse before the upload if the server or its volumes would not fit now."""
+def _require_room_for_volumes(call: Call, plan: ImportPlan) -> None:
+    """Refuse before the upload if the server's volumes would not fit now."""
     settings, project = call.services.settings, call.context.project
     volumes = [each.volume.size_gb for each in plan.manifest.files if each.volume]
     with call.services.database.read() as conn:
@@ -143,6 +150,10 @@ def _require_capacity(call: Call, plan: ImportPlan) -> None:
         own_disks_gb = plan.flavor.ephemeral_gb + (0 if plan.manifest.boot_volume else plan.flavor.root_gb)
         check = partial(volume_hosts.require_one_with_room, volumes_gb=sum(volumes), own_disks_gb=own_disks_gb)
         gate.check(call.services.database, call.services.bus, call.context, "volume-create", check)
+
+
+def _require_capacity(call: Call, plan: ImportPlan) -> None:
+    """Refuse before the upload if the server's build would neither fit now nor wait."""
     for finding in try_schedule(call, plan.flavor, None, 1, None)["findings"]:
         if finding["severity"] == ERROR and (finding["code"] == "request.quota" or not wait_seconds(plan.flavor)):
             raise Conflict(
@@ -151,32 +162,9 @@ def _require_capacity(call: Call, plan: ImportPlan) -> None:
             )
 
 
-def _plan_upload(call: Call, plan: ImportPlan, options: ImportOptions) -> tuple[ImportPlan, Upload, str | None]:
-    """Return the final plan, the upload, and its host unless all disks become images. Refuse it if it would not fit."""
-    manifest = plan.manifest
-    if options.to_host:
-        sizes = {each: each.volume.size_gb for each in manifest.files if each.volume}
-        host = choose_host(call, request_for(call, plan.flavor), sum(sizes.values()), call.context.project)
-        own = guest_targets(manifest, plan.flavor, host)
-        volumes = {each.name: volume_target(each, host, plan.images[each.name].id, sizes[each]) for each in sizes}
-        if (upload := HostUpload(call, own | volumes)).is_supported():
-            if options.origin is None or manifest.file("root") is None:
-                return plan, upload, host
-            if image_id := restored_image.of_origin(call, plan, options.origin):
-                return replace(plan, origin_image=image_id), upload, host
-            if reason := restored_image.why_not_stored(
-                call, plan, [each for each in manifest.files if each.name in own]
-            ):
-                warning = f"The server gets no image, so name one for a rescue or a rebuild. {reason}"
-                return replace(plan, warnings=(*plan.warnings, warning)), upload, host
-            return plan, VolumesToHost(call, volumes, {name: plan.images[name] for name in own}), host
-    with call.services.database.read() as conn:
-        size = sum(each.size for each in manifest.files if each.name in plan.images)
-        require_space(image_allowance(conn, call.context.project), size)
-    return plan, ImageUpload(call, plan.images), None
+def _receive(call: Call, plan: ImportPlan, reader: archive.Reader) -> Server:
+    upload = ImageUpload(call, plan.images)
 
-
-def _receive(call: Call, plan: ImportPlan, reader: archive.Reader, upload: Upload, host: str | None) -> Server:
     def record(conn: Connection, server: Server) -> None:
         upload.hand_over(conn, server.uuid)
         shelved_firmware.save(conn, server.uuid, server.uuid, upload.firmware)
@@ -184,23 +172,7 @@ def _receive(call: Call, plan: ImportPlan, reader: archive.Reader, upload: Uploa
     with ExitStack() as undo:
         undo.callback(upload.discard)
         upload.receive(reader)
-        if host is None:
-            planned = plan.for_create(call)
-        else:
-            _create_volumes(call, plan, upload, host, undo)
-            planned = plan.for_upload(call, upload.guest_source(plan.manifest).get("upload"))
-        (server,), builds = server_create.create(call, planned, record)
+        (server,), builds = server_create.create(call, plan.for_create(call), record)
         undo.pop_all()
     send_operations(call, builds)
     return server
-
-
-def _create_volumes(call: Call, plan: ImportPlan, upload: Upload, host: str, undo: ExitStack) -> None:
-    for member in plan.manifest.files:
-        if (volume := member.volume) is not None:
-            image = plan.images[member.name]
-            metadata = image.properties if volume.boot else {}
-            new = NewVolume(
-                image.id, volume.size_gb, volume.name, host=host, image_metadata=metadata, bootable=volume.boot
-            )
-            undo.callback(call.services.volumes.delete, call.context, volume_imports.fill(call, upload, member, new).id)

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass, replace
+from datetime import datetime
 
 from jetbridge import archive
 from jetbridge.api.call import Call
@@ -50,12 +52,17 @@ _MAX_SIZE = 2**31 - 1  # of the database's columns
 
 @dataclass(frozen=True)
 class Draft:
-    """A server as it is to be restored. ``spec`` is its full request. With ``is_new``, the database lacks it."""
+    """A server as it is to be restored. ``spec`` is its full request. With ``is_new``, the database lacks it.
+
+    ``upload_host`` has received the disks of a server that has no host yet.
+    """
 
     server: Server
     spec: RequestSpec
     is_new: bool = False
     warnings: tuple[str, ...] = ()
+    keypair: dict[str, str] | None = None
+    upload_host: str | None = None
 
 
 def of_record(call: Call, server: Server, manifest: archive.Manifest, *, is_newer: bool, has_system: bool) -> Draft:
@@ -97,7 +104,7 @@ def of_archive(call: Call, uuid: str, manifest: archive.Manifest, project: str, 
         power_state=PowerState.SHUTDOWN,
         flavor=flavor,
         image_ref=image_ref,
-        created_at=now,
+        created_at=_saved_at(manifest, now),  # a later restore takes an earlier backup for a misdated one
         launched_at=now,
         config_drive=True,
         reservation_id=f"r-{uuid[:8]}",
@@ -117,6 +124,12 @@ def of_archive(call: Call, uuid: str, manifest: archive.Manifest, project: str, 
             call, server, replace(blank, image_properties=_properties(manifest, flavor, {})), flavor=flavor
         )
     return Draft(replace(server, flavor=flavor), spec, is_new=True, warnings=warnings)
+
+
+def _saved_at(manifest: archive.Manifest, now: datetime) -> datetime:
+    with suppress(ValueError):
+        return min(datetime.strptime(manifest.created_at, "%Y-%m-%dT%H:%M:%SZ"), now)
+    return now
 
 
 def _saved_flavor(call: Call, manifest: archive.Manifest, own: Flavor | None) -> Flavor:
@@ -169,7 +182,9 @@ def store(
     if draft.is_new:
         if any(default_group_id(spec.project_id) in nic.security_groups for nic in draft.server.networks):
             ensure_default(conn, spec.project_id)
-        servers.create(conn, draft.server, pci_requests=spec.pci_requests, numa_topology=spec.numa_topology)
+        servers.create(
+            conn, draft.server, pci_requests=spec.pci_requests, numa_topology=spec.numa_topology, keypair=draft.keypair
+        )
         request_specs.create(conn, spec)
         remember(conn, uuid, Kind.SERVER)
     server = servers.get(conn, uuid)
@@ -231,4 +246,6 @@ def fitting(call: Call, draft: Draft) -> RequestSpec:
     choices = [spec, data_only(spec)]
     if spec.force_host is not None and not keeps_drive(spec):
         choices += [replace(each, force_host=None) for each in choices]
+    elif draft.upload_host is not None:  # there, its disks need no copy
+        choices = [replace(each, force_host=host) for each in choices for host in (draft.upload_host, None)]
     return next((each for each in choices[:-1] if fits_now(call, draft.server, ACTIONS["recovery"], each)), choices[-1])

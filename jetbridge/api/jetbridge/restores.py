@@ -17,13 +17,11 @@ from fastapi import APIRouter, Query, Request, Response
 from fastapi.responses import JSONResponse
 
 from jetbridge import archive, limits
-from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call, ComputeCall
-from jetbridge.api.compute.server_turns import check_start
 from jetbridge.api.fields import Name, Uuid
-from jetbridge.api.jetbridge import lost_data, restored_servers
+from jetbridge.api.jetbridge import lost_data, restored_disks, restored_servers
 from jetbridge.api.jetbridge.access import PREFIX, find_server
-from jetbridge.api.jetbridge.host_upload import HostUpload, choose_host, guest_targets, volume_target
+from jetbridge.api.jetbridge.host_upload import HostUpload, choose_host, guest_targets, scheduled_hosts, volume_target
 from jetbridge.api.jetbridge.restored_servers import Draft
 from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, Upload, in_thread, temporary_image
 from jetbridge.api.jetbridge.volume_imports import checked_name
@@ -31,27 +29,23 @@ from jetbridge.api.policy import needs
 from jetbridge.db import (
     backups,
     block_devices,
-    guest_warnings,
     lost_disks,
     operations,
-    request_specs,
     servers,
     services,
-    shelved_firmware,
     volume_space,
     volumes,
 )
 from jetbridge.db.connection import Connection
 from jetbridge.db.restores import forget_block_device
-from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound, ServerNotFound
+from jetbridge.errors import Conflict, Invalid, NotFound, ServerNotFound
 from jetbridge.model.backup import DataState, Kind
 from jetbridge.model.firmware import recorded, with_property
-from jetbridge.model.guest_warning import UNDEFINED
 from jetbridge.model.local_volume import LocalVolume
-from jetbridge.model.operation import IN_PROGRESS, UNFINISHED, Operation
+from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.volume import VolumeStatus
-from jetbridge.steps import admission, gate, restores, workflows
+from jetbridge.steps import gate, restores, workflows
 from jetbridge.volume import hosts
 
 router = APIRouter(prefix=f"{PREFIX}/restores", dependencies=[needs("jetbridge:backups:restore")])
@@ -133,14 +127,7 @@ def detach(call: ComputeCall, volume_id: Uuid) -> None:
 @router.get("/servers/{key}")
 def start_refusal(call: ComputeCall, key: str) -> Any:
     """Return why a restored server would not start now, as ``refusal``. That is null if it would start or wait."""
-    server = find_server(call.services, call.context, key)
-    try:
-        check_start(call, server.uuid, "start")
-    except (Conflict, Forbidden, Invalid) as error:
-        return {"refusal": error.message}
-    with call.services.database.read() as conn:
-        warnings = guest_warnings.of_servers(conn, [server.uuid]).get(server.uuid, ())
-    return {"refusal": next((each.message for each in warnings if each.code == UNDEFINED), None)}
+    return {"refusal": restored_disks.start_refusal(call, find_server(call.services, call.context, key).uuid)}
 
 
 def _restore(call: Call, wanted: _Wanted, body: Iterable[bytes]) -> Sequence[str]:
@@ -160,15 +147,15 @@ def _restore(call: Call, wanted: _Wanted, body: Iterable[bytes]) -> Sequence[str
             system = manifest if member is manifest.boot_volume or manifest.is_volume else None
             begin = partial(_begin_volume, call, placed[key], upload.source_of(member), system)
             operation = gate.write(call.services.database, call.services.bus, call.context, "volume-create", begin)
-            _run(call, upload, operation)
+            restored_disks.run(call, upload, operation)
         if draft is not None:
             if not draft.is_new and (
                 ending := call.services.database.write(partial(_end_unconfirmed_move, draft.server.uuid))
             ):
-                _run(call, upload, ending, may_fail=True)
+                restored_disks.run(call, upload, ending, may_fail=True)
             newer, attach = manifest if wanted.is_newer else None, {key: held[key] for key in wanted.attach}
             call.services.database.write(partial(restored_servers.store, call, draft, newer, attach))
-            _restore_server(call, draft, upload.guest_source(manifest), upload)
+            restored_disks.recover(call, draft, upload.guest_source(manifest), upload)
     finally:
         upload.discard()
     return draft.warnings if draft else ()
@@ -226,7 +213,8 @@ def _plan_upload(
                 f" --enable {min(usable)} nova-compute"
             )
         try:
-            host = choose_host(call, spec, sum(each.size_gb for each in homeless), owner.project_id)
+            preferred = scheduled_hosts(call, spec) if spec else []
+            host = choose_host(call, preferred, sum(each.size_gb for each in homeless), owner.project_id)
         except Conflict:  # a new machine can store no volume until the first has been restored there
             if (host := min(with_new_folder, default=None)) is None:
                 raise
@@ -312,55 +300,9 @@ def _begin_volume(
     return workflows.begin_on_host(conn, call.context, volume.id, "volume-create", host, **source)
 
 
-def _restore_server(call: Call, draft: Draft, source: Mapping[str, Any], upload: Upload) -> None:
-    """Recover a server from the disks that ``source`` names. It comes back released."""
-    database, down_time = call.services.database, call.services.settings.service_down_time
-    uuid = draft.server.uuid
-    with database.read() as conn:
-        server = servers.get(conn, uuid)
-    spec, firmware_key = restored_servers.fitting(call, replace(draft, server=server)), source.get("image_id") or uuid
-
-    def write(conn: Connection) -> Operation:
-        present = servers.get(conn, uuid)
-        if not draft.is_new and [nic.id for nic in present.networks] != [nic.id for nic in draft.server.networks]:
-            raise Conflict(f"Server {uuid} was changed during its restore. Repeat the restore.")
-        admission.require(conn, admission.delegate_of(call.context), present, "recovery", down_time)
-        shelved_firmware.save(conn, firmware_key, uuid, upload.firmware)
-        upload.hand_over(conn)
-        return workflows.begin(
-            conn,
-            call.context,
-            present,
-            "recovery",
-            spec=request_specs.to_json(spec),
-            start_guest=False,
-            disk_left_behind=server.host is not None,  # until its host reports that there is no such disk
-            **source,
-        )
-
-    try:
-        _run(call, upload, database.write(write))
-    finally:
-        if not server.flavor.volume_backed:
-            database.write(partial(shelved_firmware.delete, image_id=firmware_key))
-
-
 def _end_unconfirmed_move(uuid: str, conn: Connection) -> Operation | None:
     """A confirmation needs the new disk, and a revert the old one. An old disk that still exists is kept."""
     if (server := servers.get(conn, uuid)).vm_state is not VmState.RESIZED or server.task_state is not None:
         return None
     (move,) = (each for each in operations.unfinished(conn, instance_uuid=uuid) if each.state == "waiting")
     return restores.cancel(conn, server, move)
-
-
-def _run(call: Call, upload: Upload, operation: Operation, *, may_fail: bool = False) -> None:
-    """Send a queued operation, and wait for its end. Raises ``Conflict`` with its error."""
-
-    def stored() -> Operation:
-        with call.services.database.read() as conn:
-            return operations.get(conn, operation.id)
-
-    workflows.announce(call.services.bus, call.context, operation, SOURCE)
-    upload.wait(lambda: stored().state not in UNFINISHED)
-    if (reason := stored().reason) and not may_fail:
-        raise Conflict(reason)

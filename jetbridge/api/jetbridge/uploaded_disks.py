@@ -26,6 +26,7 @@ from jetbridge.errors import Invalid, JetbridgeError, ServiceUnavailable
 from jetbridge.image import fields
 from jetbridge.image.snapshots import Snapshots
 from jetbridge.model.image import Image
+from jetbridge.model.server import Server
 
 logger = logging.getLogger(__name__)
 
@@ -88,6 +89,9 @@ class Upload(ABC):
     def hand_over(self, conn: Connection, new_server: str | None = None) -> None:
         """Leave the disks to the last operation that needs them, in the transaction that queues it."""
 
+    def keep_image_of(self, conn: Connection, server: Server) -> None:  # noqa: B027
+        """If the server's image is one of the disks, leave it to that server, so that ``discard`` spares it."""
+
     @abstractmethod
     def source_of(self, member: archive.Member) -> dict[str, Any]:
         """Return the details with which an operation finds a volume's data."""
@@ -127,6 +131,11 @@ class ImageUpload(Upload):
 
     def hand_over(self, conn: Connection, new_server: str | None = None) -> None:
         imported_images.renew(conn, self.recorded, new_server)
+
+    def keep_image_of(self, conn: Connection, server: Server) -> None:
+        if own := [each.id for each in self._images.values() if each.id == server.image_ref]:
+            imported_images.renew(conn, own, server.uuid)
+            self.recorded = [each for each in self.recorded if each not in own]
 
     def source_of(self, member: archive.Member) -> dict[str, Any]:
         return {"image_id": self._images[member.name].id}

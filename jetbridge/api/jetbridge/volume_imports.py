@@ -56,7 +56,7 @@ def create(call: Call, reader: archive.Reader, options: ImportOptions, only_chec
     new = NewVolume(call.services.new_id(), member.volume.size_gb, name, image_metadata=firmware, bootable=may_boot)
     upload: Upload = ImageUpload(call, {member.name: temporary_image(call, member)})
     if options.to_host:
-        host = choose_host(call, None, new.size_gb, call.context.project)
+        host = choose_host(call, (), new.size_gb, call.context.project)
         direct = HostUpload(call, {member.name: volume_target(member, host, new.key, new.size_gb)})
         if direct.is_supported():
             upload, new = direct, replace(new, host=host)

@@ -56,13 +56,15 @@ def restore(
 ) -> None:
     """Restore a server for its owner, as a new server. With --all, restore everything.
 
-    No existing server, disk or volume is overwritten. If the control plane is
-    lost, or you name its file, --all stops the service, restores it and starts
-    it again. It lists what has changed on the hosts since, and asks before it
-    adopts that. Without a file, it then restores each image, volume and server
-    whose data is gone, under its own ID and from its newest backup. It shows that
-    plan first. Those servers return stopped. The exit code is 1 if anything was
-    not restored, or if a backup that may be newer was left behind.
+    No existing server, disk or volume is overwritten. One server needs only disk
+    space. It is then started or queued, or the command says why it cannot start.
+
+    If the control plane is lost, or you name its file, --all stops the service,
+    restores it and starts it again. It lists what has changed on the hosts since,
+    and asks before it adopts that. Without a file, it then restores each image,
+    volume and server whose data is gone, under its own ID and from its newest
+    backup. It shows that plan first. Those servers return stopped. The exit code is
+    1 if anything was not restored, or if a backup that may be newer was left behind.
 
     [bold]Examples[/bold]
 
