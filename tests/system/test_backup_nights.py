@@ -172,7 +172,7 @@ def test_what_changes_during_a_night_is_saved_too_or_named_without_failing_it(ni
     held = {key for each in nightly.repository.snapshots() for key in (each.subject, *each.volumes)}
     assert held >= {saved.id, giving.id, created.id, attached.id, detached.id}
     assert outcome["left_out"] == [
-        f"server too late ({too_late.id}): it changed during the night. Run: jetbridge backups run {too_late.id}"
+        f"server too late ({too_late.id}): it changed during the nightly backup. Run: jetbridge backups run {too_late.id}"
     ]
 
 
@@ -195,7 +195,9 @@ def test_a_busy_server_is_named_and_fails_the_night_only_once_it_has_missed_one_
         cloud.act(busy.id, "os-stop")
         assert stuck.wait(60)
         outcome = nightly("run", "--retry-after", "0", "--json")
-        assert outcome["left_out"] == [f"server busy ({busy.id}): it was busy during the night. Run: {command}"]
+        assert outcome["left_out"] == [
+            f"server busy ({busy.id}): it was busy during the nightly backup. Run: {command}"
+        ]
         assert [len(nightly.snapshots(each)) for each in (busy, other)] == [1, 2]
         assert "failed" not in status(nightly)
         assert "busy with an operation" in nightly("run", "busy", "--retry-after", "0", code=1)

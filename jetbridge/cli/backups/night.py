@@ -95,12 +95,12 @@ class Night:
             self._catch_up()
             self._save_all(lambda: [control_plane])  # last, so that it knows all that this night has saved
             self.too_late = [
-                f"{label(each)}: it {'was busy' if each['id'] in self._busy else 'changed'} during the night."
+                f"{label(each)}: it {'was busy' if each['id'] in self._busy else 'changed'} during the nightly backup."
                 f" Run: jetbridge backups run {each['id']}"
                 for each in self._behind()
             ]
         except ResticError as error:
-            extent = "The night was cut short" if self.results else "Nothing was saved"
+            extent = "The nightly backup was cut short" if self.results else "Nothing was saved"
             self._record(control_plane, f"{extent}, because the repository cannot be used: {error.message}")
             if BAD_INDEX not in error.output:  # the check reports that damage
                 return

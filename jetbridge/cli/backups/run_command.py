@@ -125,7 +125,7 @@ def _failure_noted(root: Path) -> Iterator[None]:
         yield
     except BaseException as error:
         reason = "it was interrupted" if isinstance(error, KeyboardInterrupt) else cell(error)
-        failure = f"The night of {began:%Y-%m-%d %H:%M} failed: {reason}"
+        failure = f"The nightly backup of {began:%Y-%m-%d %H:%M} failed: {reason}"
         raise
     finally:
         with suppress(JetbridgeError, OSError):
