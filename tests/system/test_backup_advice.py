@@ -29,7 +29,7 @@ def test_a_restore_helps_to_choose_and_warns_of_a_name_in_use(nightly):
 
 def test_setup_shows_the_retention(nightly):
     assert "It keeps 3 daily, 4 weekly and 6 monthly backups" in nightly.set_up("--keep-daily", "3")
-    assert "removes no old backups" in nightly("setup", "--no-prune")
+    assert "removes no old ones" in nightly("setup", "--no-prune")
 
 
 def test_a_service_that_is_down_gets_no_advice_to_give_an_option_that_the_commands_lack(tmp_path):
