@@ -27,6 +27,7 @@ def a_lost_host_is_restored_from_the_backup(scene: Scene) -> None:
     victim = scene.random.choice([each for each in built(scene) if each.host and not each.task_state])
     host = str(victim.host)
     unsaved = _attach_new_volume(scene, victim)
+    unconfirmed = {each.uuid for each in built(scene) if each.vm_state == "resized"}
 
     _lose(scene, host)
     if scene.random.random() < 0.5:  # a new machine takes its name
@@ -38,7 +39,9 @@ def a_lost_host_is_restored_from_the_backup(scene: Scene) -> None:
     for volume in unsaved:
         scene.request(ADMIN, "DELETE", f"{VOLUMES}/{volume}?force=true")
 
-    assert markers.check() == []
+    for copy in markers.check():  # all data is in place. A move's source host may also keep the old disk
+        assert copy["server"] in unconfirmed, copy
+        assert copy["guest"] == "shutoff", copy
     scene.volumes.renew_markers()
     for each in HOSTS:
         scene.cloud.update_resources(each)
