@@ -33,11 +33,6 @@ class Booking(NamedTuple):
     servers: int = 1
     crowded: bool = False
 
-    @property
-    def counts_on_all(self) -> bool:
-        """Whether this undated booking waits for the end of any server, and not only of those with its devices."""
-        return self.crowded or not self.demand.needs
-
     def counts_on(self, holder: Demand, cards: Cards) -> bool:
         """Return whether this undated booking waits for the holder's end. Such a holder is a *rival*."""
-        return self.counts_on_all or cards.compete(holder, self.demand)
+        return self.crowded or not self.demand.needs or cards.compete(holder, self.demand)

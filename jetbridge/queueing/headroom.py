@@ -11,7 +11,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
-from operator import add
 
 from jetbridge.queueing.groups import total
 from jetbridge.queueing.resources import Cards, Resource, cards_of, required
@@ -43,8 +42,12 @@ def least_left(host: Host, waiting: Demand, running: Sequence[Demand], ahead: Se
     )
     if endings and min(if_none_ends, default=0) >= 0:
         # The totals suffice, so it lacks something that only the scheduler sees. One server at least must end for that.
-        least_gains = (min(gain[index] for gains in endings for gain in gains) for index in range(len(needed)))
-        return dict(zip(needed, map(add, if_none_ends, least_gains), strict=True))
+        # Its devices do not count as a gain: the request may need them together with those that are free now.
+        left = dict(zip(needed, if_none_ends, strict=False))
+        for index, resource in enumerate(needed):
+            if index not in devices:
+                left[resource] += min(gain[index] for gains in endings for gain in gains)
+        return left
     # Devices are settled first. The servers that free none, which may be many, then matter only if memory is short.
     with_devices = [gains for gains in endings if any(gain[index] for gain in gains for index in devices)]
     without_devices = [gains for gains in endings if gains not in with_devices]

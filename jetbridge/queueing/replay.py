@@ -126,25 +126,28 @@ class Replay:
     def _try_undated(self, booking: Booking) -> str | None:
         if booking.arrival is None:
             return None
-        rivals = [name for name, each in self._guests.items() if booking.counts_on(each.demand, self._cards)]
-        return _refusal(self._without(rivals), booking)
+        return _refusal(self._without(self._rivals(booking)), booking)
+
+    def _rivals(self, undated: Booking) -> list[str]:
+        return [name for name, each in self._guests.items() if undated.counts_on(each.demand, self._cards)]
 
     def _delayed_by(self, newcomers: set[str], booking: Booking) -> str | None:
-        """Return the reason if a crowded booking would have to wait for more servers because of the newcomers.
+        """Return the reason if an undated booking would have to wait for more servers because of the newcomers.
 
         The headroom knows only a host's totals, so small servers could keep refilling a NUMA node. Asking the scheduler
         about every order of ends would cost too much, so we try one: oldest first. No start then adds to the servers
         that the request waits for in that order, and so it cannot starve.
         """
-        staying = [name for name in self._guests if name in newcomers]
-        if not staying or not booking.counts_on_all:
+        rivals = self._rivals(booking)
+        staying = [name for name in rivals if name in newcomers]
+        if not staying:
             return None
 
         def start_time(name: str) -> float:
             started = self._guests[name].started
             return inf if started is None else started.timestamp()
 
-        oldest_first = sorted((name for name in self._guests if name not in newcomers), key=start_time)
+        oldest_first = sorted((name for name in rivals if name not in newcomers), key=start_time)
 
         def are_enough(ends: int) -> bool:
             return _refusal(self._without([*oldest_first[:ends], *staying]), booking) is None

@@ -9,6 +9,7 @@ from tests.system.moves import Guest
 from tests.system.queues import PREEMPTIBLE, WAIT, Queue, gpus
 
 NUMA = {"cells": 2, "cpus_per_cell": 8, "memory_mb_per_cell": 8192}
+ON_ONE_NODE = {"hw:numa_nodes": "1", "hw:pci_numa_affinity_policy": "required"}
 
 
 @pytest.fixture(scope="module")
@@ -138,15 +139,28 @@ def test_a_request_waits_until_its_devices_are_on_one_numa_node(tmp_path):
         one = queue.flavor(gpus(1))
         holders = {cloud.owned_addresses(server)[0]: server for server in [queue.run(one) for _ in range(4)]}
         first, second, third, _ = (holders[address] for address in sorted(holders))
-        server = queue.join(
-            queue.flavor(gpus(2) | WAIT | {"hw:numa_nodes": "1", "hw:pci_numa_affinity_policy": "required"})
-        )
+        server = queue.join(queue.flavor(gpus(2) | WAIT | ON_ONE_NODE))
         queue.remove(first)
         queue.remove(third)
         assert "promised" in queue.refusal(one)
         queue.wait_queued(server)
         queue.remove(second)
         queue.active(server)
+
+
+@pytest.mark.slow
+def test_a_request_for_the_devices_of_one_numa_node_starts_under_a_stream_of_small_servers(tmp_path):
+    devices = [gpu(bus, numa_node=bus // 4) for bus in range(8)]
+    with running(tmp_path, fleet({"name": "h1", "devices": devices, "numa": NUMA})) as cloud:
+        queue = Queue(cloud)
+        # A node has the memory for two of these, so each new one takes the place of the one that has ended.
+        one = queue.flavor(gpus(1) | ON_ONE_NODE | {"hw:mem_page_size": "small"}, ram=3072)
+        stream = [queue.run(one, "bo") for _ in range(4)]
+        large = queue.join(queue.flavor(gpus(4) | WAIT | ON_ONE_NODE))
+        for _ in range(4):
+            queue.remove(stream.pop(0))
+            stream.append(queue.boot(one, "bo")["id"])
+        queue.active(large)
 
 
 @pytest.mark.slow
