@@ -18,9 +18,9 @@ from tests.system.volumes import Volume, check_attachments, check_exclusive
 CASES = {
     "migrate": ("migration", ["migrate"], "find-host", None, ("VERIFY_RESIZE", "h2")),
     "confirm": ("migration", ["migrate", "confirmResize"], "check-disk", None, ("ACTIVE", "h2")),
-    "revert": ("migration", ["migrate", "revertResize"], "halt", None, ("ACTIVE", "h1")),
+    "revert": ("migration", ["migrate", "revertResize"], "check-old-disk", None, ("ACTIVE", "h1")),
     "resize": ("resize", ["resize"], "find-host", None, ("VERIFY_RESIZE", "h1")),
-    "revert-resize": ("resize", ["resize", "revertResize"], "halt", None, ("ACTIVE", "h1")),
+    "revert-resize": ("resize", ["resize", "revertResize"], "check-old-disk", None, ("ACTIVE", "h1")),
     "shelve": ("shelve", ["shelve"], "check-space", None, ("SHELVED_OFFLOADED", None)),
     "unshelve": ("unshelve", ["shelve", "unshelve"], "find-host", None, ("ACTIVE", "h2")),
     "snapshot": ("snapshot", ["createImage"], "upload", None, ("ACTIVE", "h1")),

@@ -1,6 +1,7 @@
 """Files that a server needs cannot be removed, and a disk that the database has lost track of can be recovered."""
 
 import json
+import shutil
 import subprocess
 import sys
 
@@ -300,6 +301,34 @@ def test_a_resize_that_was_reverted_after_the_backup_is_named_and_can_be_reverte
     assert (guest.attempt("confirmResize"), advice in guest.message) == ("VERIFY_RESIZE", True)
     assert (guest.do("revertResize"), guest.read()) == ("ACTIVE", "newest")
     check_agreement(cloud)
+
+
+@pytest.mark.parametrize("move", ["migrate", "resize"])
+def test_a_move_whose_old_disk_is_lost_is_not_reverted_and_can_be_confirmed(cloud, move):
+    guest = Guest.boot(cloud, DEVICES)
+    old = guest.disk
+    guest.do(move, {"flavorRef": flavor(cloud, DEVICES)} if move == "resize" else None)
+    guest.write("newest")
+    shutil.rmtree(old.parent)
+    assert guest.attempt("revertResize") == "VERIFY_RESIZE"
+    assert f"openstack server resize confirm {guest.id}" in guest.message
+    assert (guest.do("confirmResize"), guest.read()) == ("ACTIVE", "newest")
+    check_agreement(cloud)
+
+
+def test_a_move_whose_disks_have_both_gone_since_the_backup_is_reverted_and_its_newest_disk_recovered(cloud):
+    guest = Guest.boot(cloud, DEVICES)
+    guest.do("migrate")
+    restore = back_up(cloud)
+    for action in "confirmResize", "migrate", "confirmResize":
+        guest.do(action)
+    guest.write("newest")
+    newest = guest.disk.parent.name
+    restore()
+    assert guest.attempt("confirmResize") == "VERIFY_RESIZE"
+    assert guest.attempt("revertResize") != "VERIFY_RESIZE"
+    recover(cloud, {"id": newest})
+    assert guest.read() == "newest"
 
 
 @pytest.mark.parametrize("words", ["disks recover none", "disks discard none --yes", "devices clean none 0000:01:00.0"])

@@ -138,6 +138,7 @@ WORKFLOW_STEPS = {
     "offload": ("Take the server off its host", "The image is complete, so the devices can be freed."),
     "create-disks": ("Create the new disks", "The old disks are kept until the new guest has started."),
     "check-disk": ("Check the new disk", "The old copy is deleted only if the new one is in place."),
+    "check-old-disk": ("Check the old disk", "The server leaves its new disk only if the old one is in place."),
     "halt": ("Stop the new guest", "The guest must be off before the previous one may start."),
     "switch-back": ("Return to the previous claim", "The server owns its previous devices and disks again."),
     "swap-back": ("Put the old disks back", "The new disks are discarded."),

@@ -132,6 +132,29 @@ def check_disk(host: AgentHost, job: Job) -> None:
     volume_moves.require_files(host, job)
 
 
+def check_old_disk(host: AgentHost, job: Job) -> None:
+    """Fail a revert that would leave the only copy of the disk.
+
+    If the new disk is lost too, the revert goes on. The move could otherwise never end, and no disk could be recovered.
+    """
+    old = job.source.server
+    if not ownership.owns_folder(host, old) and _target_has_disk(host, job):
+        raise Conflict(
+            f"The server cannot return to its old disk, because folder {old.folder} is missing."
+            f" It keeps its new disk. Run `openstack server resize confirm {old.uuid}`"
+        )
+
+
+def _target_has_disk(host: AgentHost, job: Job) -> bool:
+    try:
+        missing = host.bus.call(
+            job.context, "compute", "find_missing_data", {}, source=host.source, server=job.target.host
+        )
+    except JetbridgeError:  # if the revert then fails, the new disk is kept
+        return False
+    return job.server.uuid not in missing["servers"]
+
+
 def switch(host: AgentHost, job: Job) -> None:
     """Make the target claim the server's current one, and this host's copies of its volumes the valid ones."""
     with volume_moves.switching(host, job) as switch_volumes:

@@ -91,6 +91,7 @@ def workflow_runner(
         "recall-volumes": volume_moves.recall,
         "recover-disks": move.recover_disks,
         "check-disk": move.check_disk,
+        "check-old-disk": move.check_old_disk,
         "switch": move.switch,
         "switch-back": move.switch_back,
         "free-disk": partial(recovery.free_disk, waits=waits),

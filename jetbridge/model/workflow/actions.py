@@ -11,7 +11,7 @@ from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.needs import Host, Needs, Overdue, Overlap
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.workflow.changes import CHANGE_CD, CHANGE_FIRMWARE, CHANGE_FLAVOR, CHANGE_SHARES, GROW_DISK
-from jetbridge.model.workflow.common import AT_ANY_TIME, HALT, SERVERS_RULE
+from jetbridge.model.workflow.common import AT_ANY_TIME, SERVERS_RULE
 from jetbridge.model.workflow.declaration import Workflow
 from jetbridge.model.workflow.lifecycle import POWER
 from jetbridge.model.workflow.released import CLAIM_AND_RESCUE, CLAIM_AND_START, STOP_AND_RELEASE
@@ -121,5 +121,5 @@ ACTIONS: Mapping[str, Action] = {
 }
 """Everything that can be asked of an existing server, by the name that ``allowed-actions`` uses."""
 
-DECISIONS = {states.CONFIRM.name: "check-disk", states.REVERT.name: HALT}
+DECISIONS = {states.CONFIRM.name: "check-disk", states.REVERT.name: "check-old-disk"}
 """The step that follows ``verify``, by the user's action."""

@@ -93,6 +93,7 @@ _MOVE = {
     "allocate": Step(CONDUCTOR, "verify"),
     "verify": Step(Site.USER),
     "check-disk": Step(TARGET, RELEASE, on_error="verify", if_down="verify"),
+    "check-old-disk": Step(SOURCE, HALT, on_error="verify", if_down="verify"),
     **_BACK_TO_SOURCE,
     **_END_ATTEMPT,
 }
