@@ -7,7 +7,7 @@ from typing import Any
 
 import sqlalchemy as sa
 
-from jetbridge.db import lost_disks, needed, operations
+from jetbridge.db import lost_disks, needed, operations, restore_holds
 from jetbridge.db.codec import decoded
 from jetbridge.db.connection import Connection
 from jetbridge.db.tables import claims, instances, request_specs
@@ -45,6 +45,14 @@ def disk_owners(conn: Connection, image_id: str) -> list[ImageUser]:
     return users + [
         _user(row, Use.DISK) for row in conn.execute(_EXISTING_SERVERS.where(_i.shelved_image == image_id, off_host))
     ]
+
+
+def unlinked_owners(conn: Connection, image_id: str, server_uuid: str) -> list[ImageUser]:
+    """Return the server that was shelved into the image, if a restore has made its record name another disk."""
+    if not restore_holds.is_from_backup(conn, server_uuid):
+        return []
+    query = _EXISTING_SERVERS.where(_i.uuid == server_uuid, _i.shelved_image.is_distinct_from(image_id))
+    return [_user(row, Use.LOST_DISK) for row in conn.execute(query)]
 
 
 def _base_image_users(conn: Connection, image_id: str) -> Iterator[ImageUser]:

@@ -39,7 +39,7 @@ from jetbridge.model import image_use
 from jetbridge.model.context import ADMIN_ID
 from jetbridge.model.firmware import BootLoaders
 from jetbridge.model.image import Image, ImageStatus, Visibility
-from jetbridge.model.image_use import Use
+from jetbridge.model.image_use import ImageUser, Use
 from jetbridge.model.space import Space
 from jetbridge.quota.images import admit_image, image_allowance, require_space
 from jetbridge.quota.resources import Allowance
@@ -163,12 +163,20 @@ class ImageDirectory:
             after = change(before)
             if after.disk_format != before.disk_format and before.status is not ImageStatus.QUEUED:
                 raise Invalid(reason="disk_format can't change once an image has data: upload it as a new image")
-            image_use.check_change(before, after, image_users.disk_owners(conn, image_id), project)
+            image_use.check_change(before, after, self._disk_owners(conn, before), project)
             after = replace(after, updated_at=self.clock())
             rows.update(conn, after)
             return after
 
         return self.database.write(write)
+
+    def _disk_owners(self, conn: Connection, image: Image) -> Sequence[ImageUser]:
+        """A restore cancels a shelve that may have ended since. Only the note then says whose disk the image is."""
+        owners = image_users.disk_owners(conn, image.id)
+        note = notes.read(self.folder / image.id) if image.protected else None
+        if note is not None and note.shelved is not None:
+            owners += image_users.unlinked_owners(conn, image.id, note.shelved.uuid)
+        return owners
 
     def delete(self, image_id: str, *, project: str | None = None) -> None:
         """Raises ``Conflict`` while a server needs the image or it is protected, and ``NotFound``."""

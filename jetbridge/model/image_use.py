@@ -24,6 +24,7 @@ class Use(enum.Enum):
     CD = "is in a CD drive of {}. Eject it first, with `jetbridge cd eject`"
     RESCUE = "is the rescue system of {}. End the rescue first"
     SOURCE = "is to be copied into a disk or volume of {}. Wait until the server is built, or delete it"
+    LOST_DISK = "may hold the newest disk of {}. An administrator can recover or discard it with `jetbridge disks`"
     LOST_BASE = (
         "is the base of a disk of {} that the database has lost track of."
         " An administrator can recover or discard it with `jetbridge disks`"
@@ -64,7 +65,7 @@ def check_change(before: Image, after: Image, owners: Sequence[ImageUser], proje
     """Raise ``Conflict`` if a change would take a shelved disk's protection or owner. Names, tags and properties may change."""
     unprotects = before.protected and not after.protected
     if unprotects or before.owner != after.owner:
-        _refuse(before.id, "changed", [owner for owner in owners if owner.use is Use.DISK], project)
+        _refuse(before.id, "changed", [owner for owner in owners if owner.use in (Use.DISK, Use.LOST_DISK)], project)
 
 
 def _refuse(image_id: str, verb: str, users: Sequence[ImageUser], project: str | None) -> None:

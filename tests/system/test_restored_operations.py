@@ -1,5 +1,6 @@
 """A backup can hold any operation at any step. Its restore changes nothing on the hosts, and loses no disk."""
 
+import json
 import shutil
 from itertools import count
 
@@ -29,7 +30,7 @@ from tests.system.moves import (
 )
 from tests.system.queues import RELEASE, WAIT
 from tests.system.restores import refusal
-from tests.system.test_lost_disks import recover, unused_disks
+from tests.system.test_lost_disks import PATCH, recover, unused_disks
 from tests.system.volumes import GPU, Volume, boot, new, volume_files
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
@@ -219,6 +220,30 @@ def test_a_restore_leaves_the_results_of_unfinished_operations_alone(launch, wor
         for name in HOSTS:
             cloud.update_resources(name)
         check_agreement(cloud)
+
+
+@pytest.mark.parametrize("decision", ["recover", "discard"])
+def test_the_finished_image_of_a_cancelled_shelve_stays_protected_until_an_admin_decides(launch, decision):
+    cloud = launch(every_kind())
+    backups, guest = Backups(cloud), Guest.boot(cloud, GPU)
+    backups.recording = True
+    guest.do("shelve")
+    backups.recording = False
+    restore(cloud, *backups.at("offload"))
+    [disk] = unused_disks(cloud)
+    url = f"{cloud.url}/image/v2/images/{disk['id']}"
+    for path, value in ("/protected", False), ("/owner", "another"):
+        change = json.dumps([{"op": "replace", "path": path, "value": value}])
+        refused = cloud.client.patch(url, content=change, headers=PATCH)
+        assert refused.status_code == 409
+        assert "jetbridge disks" in refused.text
+    assert cloud.client.delete(url).status_code == 409
+    if decision == "recover":
+        recover(cloud, disk)
+        assert guest.read() == guest.id
+    else:
+        cloud.client.delete(f"{cloud.url}/jetbridge/v1/disks/{disk['id']}").raise_for_status()
+    assert cloud.client.get(url).status_code == 404
 
 
 @pytest.mark.parametrize("specs", [GPU, GPU | RELEASE], ids=["running", "released"])
