@@ -238,7 +238,10 @@ class Driver:
             assert len(found) == len(dict(found)), f"{problem}: {found}"
 
     def _recover_disks(self) -> None:
-        """Recover each displaced disk to its server, without devices if too few are free. Discard the other disks."""
+        """Recover each displaced disk to its server, without devices if too few are free. Discard the other disks.
+
+        The two ways alternate, because one server's recovery can free the host that another one needs.
+        """
         for attempt in range(8):
             if not (disks := self._markers.check()):
                 break
@@ -247,7 +250,7 @@ class Driver:
             for disk in disks:
                 self._end_resizes(disk["server"])
                 self.members.firmware.seen.pop(disk["server"], None)
-                self.admin.recover(disk, **({"flavor": self._flavor_without_devices(disk)} if attempt else {}))
+                self.admin.recover(disk, **({"flavor": self._flavor_without_devices(disk)} if attempt % 2 else {}))
                 self.cloud.wait_quiet()
         assert self._markers.check() == []
         for disk in self._markers.unused_disks():
