@@ -60,7 +60,14 @@ def mark_held_devices(host: AgentHost, node_id: int, *, starting: bool = False) 
         elif device.address in changed:
             logger.info("Device %s of host %s is no longer held by another guest", device.identity, host.name)
     if not marked and any(device.owned for device in devices):
-        _warn_of_missing(host, _missing(host, node_id, devices, holders, domains))
+        missing = _missing(host, node_id, devices, holders, domains)
+        if not missing or _generation(host, node_id) == generation:  # else a release may have ended meanwhile
+            _warn_of_missing(host, missing)
+
+
+def _generation(host: AgentHost, node_id: int) -> int:
+    with host.database.read() as conn:
+        return compute_nodes.get(conn, node_id).generation
 
 
 def changed_conditions(devices: Sequence[PciDevice], held: Holders) -> tuple[PciDevice, ...]:
