@@ -187,9 +187,11 @@ def test_a_revert_after_a_restore_from_before_the_confirmation_keeps_the_only_di
         guest.do("migrate")
         disk = guest.disk
         run_then_restore_backup(cloud, lambda: guest.do("confirmResize"))
-        guest.attempt("revertResize")
+        assert guest.attempt("revertResize") == "VERIFY_RESIZE"
         cloud.update_resources("h2")
-        assert (read_data(disk), str(disk.parent) in audit_text(cloud)) == (guest.id, True)
+        assert read_data(disk) == guest.id
+        assert guest.do("confirmResize") == "ACTIVE"
+        assert (guest.disk, guest.read()) == (disk, guest.id)
 
 
 def test_variables_that_libvirt_keeps_for_an_old_guest_are_copied_into_its_folder(cloud):
