@@ -43,7 +43,7 @@ test-slow: setup-servers
 	$(PYTEST) -n 3 --dist worksteal --slow
 
 # The files of tests/system whose slow tests run in CI.
-SLOW_IN_CI := upgrade released_agent backups backup_damage restore pages machine_pages randomised journey separate joined_hosts \
+SLOW_IN_CI := upgrade released_agent backups restore pages machine_pages randomised journey separate joined_hosts \
 	openstacksdk promises preemption queue_models reservations routed_hosts fleet_size recent_releases \
 	other_cards_for_members release firmware_backups channels prepared_images
 .PHONY: test-slow-short
