@@ -22,7 +22,7 @@ from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server_group import GroupPolicy, ServerGroup
 from jetbridge.scheduler.cache import FilterCache
-from jetbridge.scheduler.filters.load import active_filters
+from jetbridge.scheduler.filters.loader import active_filters
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.select import SelectionOptions, select_destinations
 from jetbridge.scheduler.snapshot import Interner

@@ -26,7 +26,7 @@ from benchmarks.boots import nova_cpu_ms
 from benchmarks.copies import HOST, PLACEMENT, copy_host
 from benchmarks.measure import ratio, report
 from benchmarks.running import MODES, Client, children_of, fleet
-from jetbridge.cli.memory import tune_gc
+from jetbridge.cli.machine.garbage_collector import tune_gc
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.settings import Settings
 from jetbridge.model.context import RequestContext

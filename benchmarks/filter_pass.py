@@ -27,7 +27,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.model.host_state import HostState
 from jetbridge.numa.topology import GuestTopology
 from jetbridge.scheduler.cache import FilterCache
-from jetbridge.scheduler.filters.load import load_filters
+from jetbridge.scheduler.filters.loader import load_filters
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.select import SelectionOptions, select_destinations
 from jetbridge.scheduler.snapshot import Interner

@@ -25,7 +25,7 @@ from jetbridge.placement.snapshot import PlacementSnapshot, ProviderTrees
 from jetbridge.scheduler.allocation import Allocator
 from jetbridge.scheduler.cache import FilterCache
 from jetbridge.scheduler.consume import consumed
-from jetbridge.scheduler.filters.load import active_filters
+from jetbridge.scheduler.filters.loader import active_filters
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.select import SelectionOptions, select_destinations
 from jetbridge.scheduler.snapshot import Interner

@@ -8,7 +8,7 @@ from dataclasses import replace
 from statistics import median
 
 from benchmarks.fleets import CELLS, CPUS_PER_CELL, GPU, cell
-from jetbridge.cli.memory import tune_gc
+from jetbridge.cli.machine.garbage_collector import tune_gc
 from jetbridge.db import compute_nodes, pci_devices, services
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection

@@ -1,1 +1,1 @@
-../jetbridge/cli/demo/example-fleet.yaml
+../jetbridge/cli/machine/demo/example-fleet.yaml

@@ -11,5 +11,5 @@ except ModuleNotFoundError:  # a checkout that was never installed
 
 __version__: str = VERSION
 
-sys.meta_path.append(MovedModules())
-sys.meta_path.insert(0, RenamedNames())
+# These come first. Otherwise Python would load the modules of a moved package a second time, under their old paths.
+sys.meta_path[:0] = [MovedModules(), RenamedNames()]

@@ -9,7 +9,7 @@ from datetime import timedelta
 import hypothesis
 import pytest
 
-from jetbridge.cli import memory
+from jetbridge.cli.machine import garbage_collector
 from jetbridge.db import clock
 from tests.servers.databases import SERVERS, DatabaseServer
 from tests.servers.rabbitmq import RabbitNode
@@ -56,7 +56,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 
 def pytest_collection_finish() -> None:
-    memory.tune_gc()  # keeps the collector from walking every imported module and collected test
+    garbage_collector.tune_gc()  # keeps the collector from walking every imported module and collected test
 
 
 def _selected(item: pytest.Item) -> bool:

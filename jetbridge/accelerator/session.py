@@ -8,8 +8,8 @@ from typing import Any
 from keystoneauth1 import adapter, service_token
 from keystoneauth1.plugin import BaseAuthPlugin
 
+from jetbridge.config.sessions import local_adapter, service_adapter, service_auth
 from jetbridge.config.settings import Settings
-from jetbridge.sessions import local_adapter, service_adapter, service_auth
 
 GROUP = "cyborg"
 

@@ -28,10 +28,10 @@ from jetbridge.volume.volumes import Volumes
 if TYPE_CHECKING:
     from jetbridge.accelerator.client import AcceleratorClient
     from jetbridge.accelerator.service import AcceleratorService
-    from jetbridge.backup_notes import BackupNotes
-    from jetbridge.certificates import Expiry
     from jetbridge.db.engine import Database
+    from jetbridge.files.backup_notes import BackupNotes
     from jetbridge.image.store import ImageDirectory
+    from jetbridge.tls.certificates import Expiry
 
 
 @dataclass(frozen=True)

@@ -12,8 +12,8 @@ from typer.core import TyperGroup
 
 from jetbridge.cli import slips
 from jetbridge.cli.commands import HELP_OPTIONS, LazyCommands
-from jetbridge.cli.failures import FAILURE, NOT_FOUND, USAGE, CliError
 from jetbridge.cli.overview import print_overview
+from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, USAGE, CliError
 from jetbridge.errors import JetbridgeError
 
 INTERRUPTED = 130
@@ -48,7 +48,7 @@ app = typer.Typer(
 
 def _print_version(wanted: bool) -> None:
     if wanted:
-        from jetbridge.cli.status import version
+        from jetbridge.cli.admin.status import version
 
         version()
         raise typer.Exit

@@ -16,13 +16,13 @@ from typing import Any
 
 import xxhash
 
-from jetbridge import archive
 from jetbridge.compute import firmware, ownership, space, store, volume_files
 from jetbridge.compute.devices.base import Background
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import export
 from jetbridge.db import operations, volumes
 from jetbridge.errors import Conflict, HypervisorError, JetbridgeError, NotFound, NotSupported, error_text
+from jetbridge.formats import archive
 from jetbridge.model.backup import BUSY
 from jetbridge.model.context import RequestContext
 from jetbridge.model.firmware import recorded, with_property

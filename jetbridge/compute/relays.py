@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from jetbridge.certificates import new_link_certificate
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import volume_space
 from jetbridge.model.network import is_loopback
-from jetbridge.pinned_tls import KeyPair
 from jetbridge.rpc import replies
+from jetbridge.tls.certificates import new_link_certificate
+from jetbridge.tls.pinned import KeyPair
 
 Serve = Callable[[str, KeyPair | None], tuple[int, str]]
 """Opens a one-time port on an address, with TLS if it gets a key. Returns port and secret."""

@@ -16,6 +16,7 @@ from jetbridge import limits
 from jetbridge.config.fleet_fields import Section, read_yaml
 from jetbridge.config.named_sections import section_name
 from jetbridge.errors import InvalidFleet
+from jetbridge.files.textfile import NotText, read_text
 from jetbridge.model.fleet import (
     DISCOVERY_MODES,
     HYPERVISOR_CALLS,
@@ -29,7 +30,6 @@ from jetbridge.model.fleet import (
     VgpuTypeSpec,
     vf_address,
 )
-from jetbridge.textfile import NotText, read_text
 
 __all__ = [
     "FailSpec",

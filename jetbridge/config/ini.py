@@ -11,8 +11,8 @@ from pathlib import Path
 from oslo_config import iniparser
 
 from jetbridge.config.named_sections import section_name
+from jetbridge.files.textfile import NotText, read_text
 from jetbridge.findings import ERROR, Finding
-from jetbridge.textfile import NotText, read_text
 
 OUR_FILES = "jetbridge*.conf"
 

@@ -11,7 +11,7 @@ import sqlalchemy as sa
 from sqlalchemy import event
 from sqlalchemy.engine import URL, Engine
 
-from jetbridge.db import idle
+from jetbridge.db import connection_pool
 from jetbridge.db.connection import WRITES
 from jetbridge.db.retry import first_line, mark_lost
 from jetbridge.db.url import shown
@@ -106,7 +106,7 @@ def _set_up_mariadb(shown_url: str, writes: bool, connection: Any, record: objec
 def _server_engine(url: URL, writes: bool, arguments: dict[str, Any]) -> Engine:
     try:
         # No pre-ping: a connection that broke while idle fails on its first statement, which is then retried.
-        engine = idle.create_engine(
+        engine = connection_pool.create_engine(
             url,
             isolation_level="READ COMMITTED" if writes else "REPEATABLE READ",
             execution_options={WRITES: writes},

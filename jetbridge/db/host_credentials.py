@@ -14,7 +14,7 @@ from jetbridge.db.codec import from_row
 from jetbridge.db.connection import Connection
 from jetbridge.db.tables import host_credentials, link_certificates
 from jetbridge.errors import Forbidden
-from jetbridge.pinned_tls import KeyPair
+from jetbridge.tls.pinned import KeyPair
 
 _t = host_credentials.c
 _NEW_TOKEN_ADVICE = "Run `jetbridge hosts token NAME` on the controller, and join with the new token."

@@ -15,6 +15,7 @@ from jetbridge.db import accelerators, nvlink, pci_devices, server_arqs, tables,
 from jetbridge.db.batches import FilterableQuery
 from jetbridge.db.codec import decoded
 from jetbridge.db.holdings import ACCELERATOR, PCI, VGPU
+from jetbridge.formats.pci_ids import product_name
 from jetbridge.mdev.config import DEFAULT_CLASS
 from jetbridge.mdev.values import State
 from jetbridge.model.accelerator import AcceleratorCondition, AttachType
@@ -23,7 +24,6 @@ from jetbridge.model.request_group import OWNER_TRAIT
 from jetbridge.pci.device import OWNED, Condition
 from jetbridge.pci.problem import DISABLED, problem_from_text
 from jetbridge.pci.used import is_drive
-from jetbridge.products import product_name
 
 FREE, USED, BLOCKED, CLEANING, FAULTY, OFFLINE = STATES = ("free", "used", "blocked", "cleaning", "faulty", "offline")
 """Blocked: a related function is in use. Offline: the device or its host is disabled, or the host is down."""

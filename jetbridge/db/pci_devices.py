@@ -17,13 +17,13 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, from_row
 from jetbridge.db.holdings import HOST, NODE, PCI, PORT, Device, History, with_owner
 from jetbridge.db.tables import compute_nodes, device_holdings, instances, pci_devices, virtual_interfaces
+from jetbridge.formats.pci_ids import product_name
 from jetbridge.model.claim import Claim
 from jetbridge.pci.device import Condition, DeviceType, PciDevice, Status
 from jetbridge.pci.existing import Existing, withheld_note
 from jetbridge.pci.problem import problem_from_text
 from jetbridge.pci.resource_class import resource_class_name
 from jetbridge.pci.wiring import wiring_from_text
-from jetbridge.products import product_name
 
 _t = pci_devices.c
 

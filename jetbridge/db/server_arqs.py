@@ -17,9 +17,9 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, from_row, to_row
 from jetbridge.db.holdings import ACCELERATOR, Device, History, with_owner
 from jetbridge.db.tables import attach_handles, claims, compute_nodes, device_holdings, instances, server_arqs
+from jetbridge.formats.pci_ids import product_name
 from jetbridge.model.accelerator import ServerArq
 from jetbridge.model.claim import Role
-from jetbridge.products import product_name
 
 _t = server_arqs.c
 

@@ -11,11 +11,11 @@ from sqlalchemy.engine import Connection
 from jetbridge.db import tables
 from jetbridge.db.batches import LookupQuery
 from jetbridge.db.codec import decoded
+from jetbridge.formats.pci_ids import product_name
 from jetbridge.model.accelerator import AcceleratorCondition, AttachType
 from jetbridge.model.claim import Role
 from jetbridge.model.gpu_state import HeldGpu, is_gpu
 from jetbridge.pci.device import Condition
-from jetbridge.products import product_name
 
 _c, _d, _v, _k = tables.claims.c, tables.pci_devices.c, tables.vgpus.c, tables.vgpu_cards.c
 _a, _h, _r = tables.accelerators.c, tables.attach_handles.c, tables.server_arqs.c

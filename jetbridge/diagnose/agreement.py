@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from jetbridge.diagnose.machine import AliasLine, Machine
 from jetbridge.findings import ERROR, INFO, WARNING, Finding
 from jetbridge.pci.request import Alias, NumaPolicy
-from jetbridge.scheduler.filters.load import installed_filters
+from jetbridge.scheduler.filters.loader import installed_filters
 from jetbridge.scheduler.filters.unsupported import intended_filter, missing_filters
 
 _FILTERS_OPTION = ("filter_scheduler", "enabled_filters")

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from jetbridge.config.fleet import Fleet, FleetHost, load_fleet
 from jetbridge.config.ini import is_ours
-from jetbridge.config.load import read_settings
+from jetbridge.config.loader import read_settings
 from jetbridge.config.overrides import apply_overrides
 from jetbridge.diagnose.agreement import disagreements
 from jetbridge.diagnose.machine import Hardware, Machine

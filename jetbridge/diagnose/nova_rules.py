@@ -12,7 +12,7 @@ from oslo_config import types
 from jetbridge.config.ini import Entry, read_entries
 from jetbridge.findings import INFO, WARNING, Finding
 from jetbridge.pci.parsing import nearest
-from jetbridge.scheduler.filters.load import IMPLEMENTED, NOT_IMPLEMENTED
+from jetbridge.scheduler.filters.loader import IMPLEMENTED, NOT_IMPLEMENTED
 from jetbridge.scheduler.filters.unsupported import intended_filter
 
 Entries = Mapping[tuple[str, str], Sequence[Entry]]

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import UTC, datetime
 
-from jetbridge.certificates import expiry_of
 from jetbridge.config.settings import Settings
 from jetbridge.findings import ERROR, WARNING, Finding
+from jetbridge.tls.certificates import expiry_of
 
 
 def helper_findings(host: str, problem: str | None) -> Iterator[Finding]:

@@ -20,9 +20,9 @@ from urllib.parse import urlsplit
 from pydantic import BaseModel, Field
 
 from jetbridge.errors import Forbidden, Invalid, ServiceUnavailable
+from jetbridge.formats.pasted import unwrapped
 from jetbridge.hostlink.wire import DIGEST_HEADER, JOIN_PATH
-from jetbridge.pasted import unwrapped
-from jetbridge.pinned_tls import pinning
+from jetbridge.tls.pinned import pinning
 
 CONNECT_SECONDS = 10.0
 _PREFIX = "jbhost1."

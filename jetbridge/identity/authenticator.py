@@ -21,6 +21,7 @@ import bcrypt
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
 from jetbridge.errors import Conflict, InvalidConfiguration, ServiceUnavailable, Unauthorized
+from jetbridge.files.watched import WatchedFile
 from jetbridge.identity import credentials, overrides
 from jetbridge.identity.credentials import LOGIN_PREFIX
 from jetbridge.identity.directory import UserDirectory
@@ -39,7 +40,6 @@ from jetbridge.model.application_credential import ApplicationCredential
 from jetbridge.model.context import RequestContext
 from jetbridge.model.token import Token
 from jetbridge.policy.engine import Policy, default_policy, policy_source
-from jetbridge.watched import WatchedFile
 
 logger = logging.getLogger(__name__)
 

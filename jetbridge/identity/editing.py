@@ -10,8 +10,8 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from jetbridge.errors import Conflict, JetbridgeError, NotFound
+from jetbridge.files.textfile import NotText, read_text
 from jetbridge.identity.users import hash_password, read_password_file, user_line
-from jetbridge.textfile import NotText, read_text
 
 
 def add_user(path: Path, name: str, password: str, project: str, roles: Sequence[str]) -> None:

@@ -12,7 +12,7 @@ from cryptography import x509
 from cryptography.hazmat.primitives.serialization import Encoding
 
 from jetbridge.errors import Invalid, InvalidConfiguration
-from jetbridge.pasted import unwrapped
+from jetbridge.formats.pasted import unwrapped
 
 _PAGE = "/ui/#/invitation/"
 _URL = re.compile(rf"(https?://[^/]+){_PAGE}([0-9a-f]{{40}})(?:\.([a-z2-7]{{52}})|(?!\.?\w))")

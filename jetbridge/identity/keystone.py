@@ -10,10 +10,10 @@ import requests
 from keystoneauth1 import access, exceptions, identity, loading, session
 from oslo_config import cfg
 
+from jetbridge.config.sessions import require_options, verify
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Forbidden, InvalidConfiguration, ServiceUnavailable, Unauthorized
 from jetbridge.identity.users import Principal
-from jetbridge.sessions import require_options, verify
 
 GROUP = "keystone_authtoken"
 TIMEOUT_SECONDS = 30

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 
 from keystoneauth1 import exceptions, session
 
+from jetbridge.config.sessions import keystone_password, verify
 from jetbridge.config.settings import Settings
 from jetbridge.identity.keystone import CREDENTIALS, GROUP
-from jetbridge.sessions import keystone_password, verify
 
 SECTIONS = (GROUP, "glance", "neutron", "placement", "cyborg")
 TIMEOUT_SECONDS = 10

@@ -17,9 +17,9 @@ from pathlib import Path
 import bcrypt
 
 from jetbridge.errors import Invalid, InvalidConfiguration
+from jetbridge.files.textfile import NotText, read_text
 from jetbridge.model.application_credential import Delegation
 from jetbridge.model.context import ADMIN_ID, RequestContext
-from jetbridge.textfile import NotText, read_text
 
 logger = logging.getLogger(__name__)
 

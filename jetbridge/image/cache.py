@@ -18,11 +18,11 @@ from dataclasses import dataclass
 from pathlib import Path, PosixPath
 from typing import Any
 
-from jetbridge.durable import sync
 from jetbridge.errors import Invalid, NotFound, ServiceUnavailable
+from jetbridge.files.durable import sync
+from jetbridge.files.space import measure
 from jetbridge.image.formats import CONVERTED_FORMATS, DISK_FORMATS, inspect, refuse_packed
 from jetbridge.image.permissions import restrict
-from jetbridge.space import measure
 from jetbridge.virt.image_conversion import convert_to_qcow2
 from jetbridge.virt.storage import ImageFile
 

@@ -10,10 +10,10 @@ from urllib.parse import quote
 import requests
 from keystoneauth1 import exceptions
 
+from jetbridge.config.sessions import on_behalf_of, service_adapter, service_auth
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Conflict, Forbidden, ImageChecksumMismatch, Invalid, NotFound, ServiceUnavailable
 from jetbridge.model.context import RequestContext
-from jetbridge.sessions import on_behalf_of, service_adapter, service_auth
 
 GROUP = "glance"
 CHUNK_BYTES = 1024 * 1024

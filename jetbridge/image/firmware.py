@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from jetbridge.boot_loaders import boot_loaders
+from jetbridge.formats.boot_loaders import boot_loaders
 from jetbridge.model.firmware import PROPERTY as PROPERTY
 from jetbridge.model.firmware import EfiLoader, Firmware
 

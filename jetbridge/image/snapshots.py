@@ -9,6 +9,7 @@ from datetime import datetime
 from functools import cached_property
 from typing import Any
 
+from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import Conflict, NotFound
@@ -18,7 +19,6 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.image import Image, ImageStatus, Visibility
 from jetbridge.model.prepared_image import PREFIX as PREPARED_PREFIX
 from jetbridge.model.server import Server
-from jetbridge.sessions import is_configured
 
 # Properties that describe the original image's data, not the guest.
 _NOT_INHERITED = ("img_signature", "os_glance", "owner_specified.", "description", "cinder_encryption", PREPARED_PREFIX)

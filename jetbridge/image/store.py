@@ -23,15 +23,16 @@ from pathlib import Path
 from typing import Any
 
 from jetbridge import limits
-from jetbridge.boot_loaders import boot_loaders
 from jetbridge.config.settings import Settings
 from jetbridge.db import image_users
 from jetbridge.db import images as rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.durable import sync
 from jetbridge.errors import Conflict, Invalid, NotFound, ServiceUnavailable, TooLarge
+from jetbridge.files.durable import sync
+from jetbridge.files.space import measure
+from jetbridge.formats.boot_loaders import boot_loaders
 from jetbridge.image import notes, tiny
 from jetbridge.image.formats import inspect, refuse_packed
 from jetbridge.image.permissions import restrict
@@ -43,7 +44,6 @@ from jetbridge.model.image_use import ImageUser, Use
 from jetbridge.model.space import Space
 from jetbridge.quota.images import admit_image, image_allowance, require_space
 from jetbridge.quota.resources import Allowance
-from jetbridge.space import measure
 
 logger = logging.getLogger(__name__)
 

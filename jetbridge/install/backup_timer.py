@@ -11,8 +11,8 @@ from pathlib import Path
 
 from pydantic import BaseModel, ConfigDict, ValidationError
 
-from jetbridge.backup_notes import BackupNotes
 from jetbridge.errors import JetbridgeError
+from jetbridge.files.backup_notes import BackupNotes
 from jetbridge.install import machine
 from jetbridge.install.plan import CONFIG, UNITS, PlannedFile
 from jetbridge.install.shipped import program, unit_argument

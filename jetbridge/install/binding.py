@@ -9,14 +9,14 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from jetbridge import textfile
 from jetbridge.accelerator.device_spec import first_match as accelerator_line
-from jetbridge.config.load import SHARE_WITHDRAWN
+from jetbridge.config.loader import SHARE_WITHDRAWN
 from jetbridge.diagnose.drivers import intent_of
 from jetbridge.diagnose.lint import read_machine
 from jetbridge.diagnose.machine import Hardware, Machine
 from jetbridge.diagnose.next_boot import read_host
 from jetbridge.errors import Invalid, JetbridgeError
+from jetbridge.files import textfile
 from jetbridge.findings import ERROR
 from jetbridge.install import bound_offers, machine
 from jetbridge.install.boot_files import IOMMU_ARGUMENT, NVLINK, Binding, BootFiles, has_initramfs_tools

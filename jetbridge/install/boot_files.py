@@ -15,8 +15,8 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from jetbridge import durable
 from jetbridge.errors import JetbridgeError
+from jetbridge.files import durable
 from jetbridge.install.machine import make_folder
 from jetbridge.pci.binding import Card
 from jetbridge.virt.connection import HostFiles

@@ -9,7 +9,6 @@ from dataclasses import dataclass
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from jetbridge import certificates
 from jetbridge.config.settings import Settings
 from jetbridge.db import host_credentials
 from jetbridge.db import users as user_rows
@@ -22,6 +21,7 @@ from jetbridge.install.remote_access import RemoteAccess
 from jetbridge.reasons import some
 from jetbridge.service.http import leads_to
 from jetbridge.service.statedir import StateDir
+from jetbridge.tls import certificates
 
 NAMES_SHOWN = 20
 

@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from jetbridge.qcow2 import backing_file
+from jetbridge.formats.qcow2 import backing_file
 from jetbridge.virt.destroy import destroy
 from jetbridge.virt.guest import definition
 from jetbridge.virt.libvirt.connection import LibvirtConnection

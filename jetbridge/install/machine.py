@@ -17,7 +17,7 @@ from contextlib import closing, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
-from jetbridge.config.load import read_settings
+from jetbridge.config.loader import read_settings
 from jetbridge.db import flavors as flavor_rows
 from jetbridge.db import routed
 from jetbridge.db.engine import Database

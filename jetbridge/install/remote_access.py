@@ -14,18 +14,19 @@ import yaml
 from cryptography import x509
 from requests.utils import DEFAULT_CA_BUNDLE_PATH
 
-from jetbridge import certificates, textfile
-from jetbridge.certificates import APPLE_MAX_LIFETIME, RENEWAL_PERIOD
-from jetbridge.config.load import read_settings
+from jetbridge.config.loader import read_settings
 from jetbridge.config.settings import Settings
 from jetbridge.config.yaml_edit import with_values
 from jetbridge.errors import Invalid
+from jetbridge.files import textfile
 from jetbridge.identity.invitation import authority_pem
 from jetbridge.install import addresses
 from jetbridge.install.addresses import LOOPBACK, ApiAddresses, url_of
 from jetbridge.install.plan import CLOUDS, CONFIG, TLS, UNITS, PlannedFile
-from jetbridge.pinned_tls import KeyPair
 from jetbridge.service.http import reachable_at
+from jetbridge.tls import certificates
+from jetbridge.tls.certificates import APPLE_MAX_LIFETIME, RENEWAL_PERIOD
+from jetbridge.tls.pinned import KeyPair
 
 UNIT = UNITS / "jetbridge.service"
 _COMMAND = re.compile(r"^ExecStart=.* up\b.*[^\\\n]$", re.MULTILINE)

@@ -11,10 +11,11 @@ from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path, PosixPath
 
-from jetbridge.config.load import read_settings
+from jetbridge.config.loader import read_settings
 from jetbridge.config.settings import Settings
 from jetbridge.db.owned import Owned, read_owned
 from jetbridge.errors import Conflict, JetbridgeError
+from jetbridge.formats.qcow2 import backing_file
 from jetbridge.image import notes
 from jetbridge.image.store import BUILTIN_MARKER
 from jetbridge.install import machine
@@ -24,7 +25,6 @@ from jetbridge.install.boot_files import BootFiles
 from jetbridge.install.guests import Guest, find_guests
 from jetbridge.install.plan import ACCOUNT, CONFIG, HOST_UNIT, KEPT_UNITS, NETWORK_UNIT, STATE, UNITS
 from jetbridge.install.shipped import shipped_files
-from jetbridge.qcow2 import backing_file
 from jetbridge.service.statedir import DATABASE_NOTE
 from jetbridge.virt.disks import STORAGE_ID
 from jetbridge.virt.folders import IMAGE_CACHE, GuestFolders

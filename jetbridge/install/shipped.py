@@ -14,7 +14,7 @@ DEFAULT_STATE = Path("/var/lib/jetbridge")
 
 def shipped_files() -> Mapping[str, Path]:
     units = {unit.name: unit for unit in sorted((_PACKAGE / "install/systemd").glob("*.service"))}
-    return {**units, "fleet.yaml": _PACKAGE / "cli/demo/example-fleet.yaml"}
+    return {**units, "fleet.yaml": _PACKAGE / "cli/machine/demo/example-fleet.yaml"}
 
 
 def program() -> Path:

@@ -17,17 +17,17 @@ from pathlib import Path
 from pydantic import BaseModel
 
 from jetbridge import __version__
-from jetbridge.config.load import load_settings
+from jetbridge.config.loader import load_settings
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
-from jetbridge.durable import sync
 from jetbridge.errors import JetbridgeError
+from jetbridge.files.durable import sync
 from jetbridge.install import machine
 from jetbridge.install.backup_timer import BackupTimer
 from jetbridge.install.plan import CONFIG, NETWORK_UNIT, UNITS, PlannedFile
 from jetbridge.install.shipped import adapted_to_state, program, shipped_files, shipped_text
 from jetbridge.install.unit_merge import merge_unit, program_of, with_program
-from jetbridge.scheduler.filters.load import unknown_filters
+from jetbridge.scheduler.filters.loader import unknown_filters
 from jetbridge.service import operator_files
 from jetbridge.service.backup import MAIN_DATABASE, write_backup
 from jetbridge.service.statedir import DATABASE_NOTE, StateDir

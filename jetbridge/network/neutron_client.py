@@ -10,10 +10,10 @@ from typing import Any, ParamSpec, TypeVar
 
 from keystoneauth1 import exceptions, identity
 
+from jetbridge.config.sessions import on_behalf_of, service_adapter, service_auth
 from jetbridge.config.settings import Settings
 from jetbridge.errors import NetworkServiceFailed
 from jetbridge.model.context import RequestContext
-from jetbridge.sessions import on_behalf_of, service_adapter, service_auth
 
 logger = logging.getLogger(__name__)
 

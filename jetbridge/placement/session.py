@@ -6,8 +6,8 @@ from dataclasses import dataclass
 
 from keystoneauth1 import adapter, token_endpoint
 
+from jetbridge.config.sessions import local_adapter, require_options, service_adapter, service_auth
 from jetbridge.config.settings import Settings
-from jetbridge.sessions import local_adapter, require_options, service_adapter, service_auth
 
 GROUP = "placement"
 

@@ -13,10 +13,10 @@ from pathlib import Path
 import yaml
 
 from jetbridge.errors import Forbidden, InvalidConfiguration
+from jetbridge.files.textfile import NotText, read_text
+from jetbridge.files.watched import WatchedFile
 from jetbridge.model.context import RequestContext
 from jetbridge.policy.rules import NEED_PASSWORD, RULES
-from jetbridge.textfile import NotText, read_text
-from jetbridge.watched import WatchedFile
 
 logger = logging.getLogger(__name__)
 

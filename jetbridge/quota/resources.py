@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 from jetbridge.errors import OverQuota
-from jetbridge.products import product_name
+from jetbridge.formats.pci_ids import product_name
 from jetbridge.sentences import Sentence
 
 UNLIMITED = -1

@@ -14,6 +14,7 @@ from random import Random
 from typing import Any
 from uuid import uuid4
 
+from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings
 from jetbridge.db import aggregates, claims, consumers, origins, pci_devices, request_specs, servers, verdicts
 from jetbridge.db.connection import Connection
@@ -38,7 +39,7 @@ from jetbridge.scheduler.coordinator import Coordinator, Request, with_constrain
 from jetbridge.scheduler.devices import needs_operator_traits
 from jetbridge.scheduler.dry_run import DryRunner
 from jetbridge.scheduler.explain import Explainer
-from jetbridge.scheduler.filters import load
+from jetbridge.scheduler.filters import loader
 from jetbridge.scheduler.filters.base import FilterFactory
 from jetbridge.scheduler.filters.guest import refusal_if_empty
 from jetbridge.scheduler.filters.host import PlacementFilter
@@ -58,7 +59,6 @@ from jetbridge.scheduler.queue.shortage import find_shortages
 from jetbridge.scheduler.select import HostLimits, Outcome, SelectionOptions
 from jetbridge.scheduler.snapshot import SnapshotCache
 from jetbridge.scheduler.weighers import WeigherOptions
-from jetbridge.sessions import is_configured
 
 logger = logging.getLogger(__name__)
 
@@ -80,13 +80,13 @@ class SchedulerManager:
         installed: Mapping[str, FilterFactory] | None = None,
         rng: Random | None = None,
     ) -> None:
-        installed = load.installed_filters() if installed is None else installed
+        installed = loader.installed_filters() if installed is None else installed
         require_filters(settings, installed)
-        filters = load.active_filters(settings, installed)
+        filters = loader.active_filters(settings, installed)
         self._database = database
         self._settings = settings
         self._placement = placement
-        self._missing_filters = load.skipped_filters(settings, installed)
+        self._missing_filters = loader.skipped_filters(settings, installed)
         self._options = SelectionOptions(
             filters=filters if placement is None else (PlacementFilter(), *filters),
             random=rng or Random(),
@@ -98,8 +98,8 @@ class SchedulerManager:
         self._snapshot = snapshot or SnapshotCache(
             database,
             service_down_time=settings.service_down_time,
-            with_pools=load.needs_pools(settings),
-            with_io_ops=load.needs_io_ops(settings),
+            with_pools=loader.needs_pools(settings),
+            with_io_ops=loader.needs_io_ops(settings),
         )
         self._external_cyborg = is_configured(settings, "cyborg")
         self._view = None if placement is None else ProviderView(placement.by(SOURCE))
@@ -368,7 +368,7 @@ class SchedulerManager:
     def handle_check_image(self, context: RequestContext, payload: payloads.CheckImage) -> replies.ImageRefusals:
         """Return the reasons why a host refuses the image of a rebuild."""
         spec, fleet = request_specs.from_json(payload["spec"]), self._snapshot.hosts()
-        filters = [one for one in self._options.filters if one.name in load.REBUILD_FILTERS]
+        filters = [one for one in self._options.filters if one.name in loader.REBUILD_FILTERS]
         with self._database.read() as conn:
             origin = replace(origins.of_request(conn, spec), has_run=False)  # the new disk has not
         spec = replace(spec, constraints=Constraints(origin=origin))
@@ -383,7 +383,7 @@ class SchedulerManager:
         """Return the active filters, the enabled ones that do not exist, and aggregate properties without effect."""
         active = [one.name for one in self._options.filters]
         with self._database.read() as conn:
-            ignored = load.ignored_properties(aggregates.metadata_keys(conn), active)
+            ignored = loader.ignored_properties(aggregates.metadata_keys(conn), active)
         return {"active": active, "missing": self._missing_filters, "ignored_properties": ignored}
 
 

@@ -15,13 +15,13 @@ from jetbridge.accelerator.service import SERVICE_ROLE, AcceleratorService, Boun
 from jetbridge.accelerator.session import GROUP, embedded_adapter, external_adapter
 from jetbridge.api.app import create_accelerator_app
 from jetbridge.api.middleware.auth import Authenticator, PasswordEntry, Principal, stable_id
+from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
 from jetbridge.journey.spans import HopTracer
 from jetbridge.model.context import RequestContext
 from jetbridge.rpc.bus import Bus
 from jetbridge.service.http import HttpServer
-from jetbridge.sessions import is_configured
 
 SERVICE_PRINCIPAL = Principal(
     user_id=stable_id("user", "jetbridge"),

@@ -25,6 +25,7 @@ from jetbridge.compute.operations import resume
 from jetbridge.compute.periodic_audit import record_audit
 from jetbridge.compute.reporting.providers import retire_hosts
 from jetbridge.compute.reporting.report_queue import ReportQueue
+from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings
 from jetbridge.db import services
 from jetbridge.db.engine import Database
@@ -42,7 +43,6 @@ from jetbridge.rpc.bus import Bus, Handler
 from jetbridge.service.host_identity import host_name, hosts_of_guests
 from jetbridge.service.local_host import open_local_host
 from jetbridge.service.ticker import Timers
-from jetbridge.sessions import is_configured
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.observer import Observer
 from jetbridge.virt.cleaner import Cleaner

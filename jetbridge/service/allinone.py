@@ -8,6 +8,7 @@ from pathlib import Path
 from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.api.middleware.guards import check_listen
 from jetbridge.config.fleet import Fleet
+from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings, naming_origin
 from jetbridge.db import host_credentials, hosts, services
 from jetbridge.db.engine import Database
@@ -27,7 +28,6 @@ from jetbridge.service.http_api import start_http_api
 from jetbridge.service.image_folder import require_writable
 from jetbridge.service.placement import EmbeddedPlacement, Spawn, spawn_process
 from jetbridge.service.process import Process
-from jetbridge.sessions import is_configured
 from jetbridge.steps.observer import Observer, no_observer
 
 logger = logging.getLogger(__name__)

@@ -18,10 +18,10 @@ from pydantic import BaseModel
 from jetbridge import __version__
 from jetbridge.db.snapshot import frozen, snapshot, unfinished_operations
 from jetbridge.errors import Conflict, JetbridgeError, NotFound
+from jetbridge.files.space import measure, same_file_system
 from jetbridge.image import notes
 from jetbridge.service.operator_files import settings_in
 from jetbridge.service.statedir import DATABASE_NOTE
-from jetbridge.space import measure, same_file_system
 
 MANIFEST = "manifest.json"
 DATABASE, IMAGE, IMAGE_NOTE = "database", "image", "image note"

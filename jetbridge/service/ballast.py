@@ -6,8 +6,8 @@ import logging
 import os
 from pathlib import Path
 
+from jetbridge.files.space import measure
 from jetbridge.model.space import MIB, size_text
-from jetbridge.space import measure
 
 logger = logging.getLogger(__name__)
 

@@ -16,10 +16,10 @@ import uvicorn
 from fastapi import FastAPI
 
 from jetbridge import limits
-from jetbridge.certificates import Expiry, expiry_of
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration, JetbridgeError
 from jetbridge.service.connections import Connections, reserve_descriptors
+from jetbridge.tls.certificates import Expiry, expiry_of
 
 logger = logging.getLogger(__name__)
 

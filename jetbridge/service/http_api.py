@@ -9,7 +9,8 @@ from jetbridge.api.admin_notices import FaultWatch
 from jetbridge.api.app import create_app
 from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.api.services import ApiServices
-from jetbridge.backup_notes import BackupNotes
+from jetbridge.config.sessions import is_configured
+from jetbridge.files.backup_notes import BackupNotes
 from jetbridge.identity.limits import UnifiedLimits
 from jetbridge.image.client import GROUP as GLANCE
 from jetbridge.image.client import ImageClient
@@ -19,7 +20,6 @@ from jetbridge.service.http import HttpServer
 from jetbridge.service.process import HOUR, Process, new_id
 from jetbridge.service.sending import Sending
 from jetbridge.service.statedir import write_clouds
-from jetbridge.sessions import is_configured
 
 logger = logging.getLogger(__name__)
 

@@ -7,7 +7,7 @@ import os
 from collections.abc import Mapping
 from pathlib import Path
 
-from jetbridge.config.load import read_settings
+from jetbridge.config.loader import read_settings
 from jetbridge.config.settings import Settings
 from jetbridge.errors import JetbridgeError
 from jetbridge.service.statedir import owner_only, writing

@@ -22,6 +22,7 @@ from jetbridge.accelerator.session import NEEDS_ENDPOINT
 from jetbridge.compute.network_feed import POLL_SECONDS, NetworkFeed
 from jetbridge.compute.reporting.report_queue import MAX_CONCURRENT_REPORTS
 from jetbridge.config.fleet import Fleet
+from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings
 from jetbridge.db import (
     commits,
@@ -68,7 +69,6 @@ from jetbridge.service.logs import log_to_file, stop_logging
 from jetbridge.service.placement import EmbeddedPlacement
 from jetbridge.service.statedir import StateDir, writing
 from jetbridge.service.ticker import Ticker, shut_down_within
-from jetbridge.sessions import is_configured
 from jetbridge.steps.observer import Observer, no_observer
 from jetbridge.steps.restores import record_restore
 

@@ -17,12 +17,12 @@ from jetbridge.db import backup_channels, backup_networks, backup_servers, backu
 from jetbridge.db.migrations.head import HEAD
 from jetbridge.db.snapshot import keep_revocations
 from jetbridge.errors import Conflict, Invalid, JetbridgeError
+from jetbridge.files.space import measure
 from jetbridge.image.permissions import restrict
 from jetbridge.service.backup import DATABASE, DATABASES, IMAGE, IMAGE_NOTE, MAIN_DATABASE, Entry, Manifest, checksum
 from jetbridge.service.operator_files import recorded, settings_in
 from jetbridge.service.restored_users import keep_access_ended
 from jetbridge.service.statedir import StateDir
-from jetbridge.space import measure
 
 
 def read_manifest(archive: Path) -> Manifest:

@@ -6,6 +6,7 @@ import logging
 from concurrent.futures import Executor
 from typing import ClassVar
 
+from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings
 from jetbridge.db import services
 from jetbridge.db.clock import utcnow
@@ -18,7 +19,6 @@ from jetbridge.rpc.rabbit_bus import RabbitBus
 from jetbridge.rpc.tls import Tls
 from jetbridge.service.process import Process
 from jetbridge.service.statedir import numbered
-from jetbridge.sessions import is_configured
 
 logger = logging.getLogger(__name__)
 

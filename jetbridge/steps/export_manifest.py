@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any, Literal
 
-from jetbridge.archive import ExportedFlavor, ExportedVolume, Manifest
 from jetbridge.db import request_specs, security_groups
 from jetbridge.db.connection import Connection
 from jetbridge.extra_specs.buses import volume_bus
 from jetbridge.extra_specs.resolve import stored_settings
+from jetbridge.formats.archive import ExportedFlavor, ExportedVolume, Manifest
 from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.footprint import restored
 from jetbridge.model.hardware_version import EXPORT_PROPERTY

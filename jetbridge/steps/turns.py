@@ -9,6 +9,7 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
+from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings
 from jetbridge.db import actions, claims, images, mobility, operations, request_specs, servers, services
 from jetbridge.db.clock import utcnow
@@ -27,7 +28,6 @@ from jetbridge.model.workflow.common import END_ATTEMPT, FIND_HOST
 from jetbridge.model.workflow.released import CLAIM_DISK_SPACE
 from jetbridge.pci.port import VnicType
 from jetbridge.quota.checks import Quotas
-from jetbridge.sessions import is_configured
 from jetbridge.steps import workflows
 
 

@@ -22,8 +22,8 @@ from typing import BinaryIO
 
 import xxhash
 
-from jetbridge.pinned_tls import KeyPair, pinning, serving
-from jetbridge.space import measure
+from jetbridge.files.space import measure
+from jetbridge.tls.pinned import KeyPair, pinning, serving
 from jetbridge.virt.relay import connect_to, serve_once
 from jetbridge.virt.storage import Progress, Relay
 

@@ -13,11 +13,11 @@ from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path, PosixPath
 
-from jetbridge.durable import sync
 from jetbridge.errors import HypervisorError
+from jetbridge.files.durable import sync
 from jetbridge.model.firmware import BootLoaders
 from jetbridge.model.space import GIB
-from jetbridge.pinned_tls import KeyPair
+from jetbridge.tls.pinned import KeyPair
 from jetbridge.virt import disk_stream
 from jetbridge.virt.folders import CONSOLE_LOG, NOTE_FILE, OWNER_FILE, GuestFolders
 from jetbridge.virt.storage import (

@@ -17,9 +17,9 @@ from typing import Literal
 
 import xxhash
 
-from jetbridge import archive
-from jetbridge.archive import ExportedVolume, Manifest, Member, Role
 from jetbridge.errors import Conflict, HypervisorError
+from jetbridge.formats import archive
+from jetbridge.formats.archive import ExportedVolume, Manifest, Member, Role
 from jetbridge.model.space import GIB
 from jetbridge.virt.disks import Disks, publish
 from jetbridge.virt.firmware import Firmware

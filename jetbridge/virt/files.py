@@ -11,8 +11,8 @@ from pathlib import Path, PurePosixPath
 
 import pycdlib
 
-from jetbridge.durable import sync
 from jetbridge.errors import HypervisorError
+from jetbridge.files.durable import sync
 from jetbridge.virt.connection import DiskRequest
 
 _GIB = 1024**3

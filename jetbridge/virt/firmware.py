@@ -19,8 +19,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from uuid import UUID
 
-from jetbridge.durable import sync
 from jetbridge.errors import HypervisorError
+from jetbridge.files.durable import sync
 from jetbridge.virt.disks import publish
 from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.helper import Helper, regain_access

@@ -10,10 +10,10 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path, PosixPath
 
-from jetbridge.durable import sync
 from jetbridge.errors import HypervisorError
+from jetbridge.files.durable import sync
+from jetbridge.files.space import measure, same_file_system
 from jetbridge.model.space import Space
-from jetbridge.space import measure, same_file_system
 from jetbridge.virt.storage import IMAGE_CACHE as IMAGE_CACHE
 from jetbridge.virt.storage import HostPath
 

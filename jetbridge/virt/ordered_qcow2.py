@@ -19,7 +19,7 @@ from pathlib import Path
 from typing import NamedTuple, Protocol
 
 from jetbridge import limits
-from jetbridge.archive import CHUNK
+from jetbridge.formats.archive import CHUNK
 
 _CLUSTER_BITS = 16
 CLUSTER = 1 << _CLUSTER_BITS

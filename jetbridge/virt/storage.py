@@ -10,7 +10,7 @@ from typing import Literal, Protocol
 from jetbridge.model.context import RequestContext
 from jetbridge.model.firmware import BootLoaders
 from jetbridge.model.space import Space
-from jetbridge.pinned_tls import KeyPair
+from jetbridge.tls.pinned import KeyPair
 
 HostPath = PurePosixPath
 """A path on the compute host. Only that host can open it."""

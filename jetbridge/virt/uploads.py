@@ -15,11 +15,11 @@ from typing import BinaryIO
 
 import xxhash
 
-from jetbridge.archive import CHUNK
 from jetbridge.errors import HypervisorError, Invalid, JetbridgeError
+from jetbridge.files.space import measure
+from jetbridge.formats.archive import CHUNK
 from jetbridge.model.disk import is_uuid
 from jetbridge.model.upload import IDLE_SECONDS, Receipt, UploadedDisk
-from jetbridge.space import measure
 from jetbridge.virt.disks import Disks, publish
 from jetbridge.virt.relay import serve_once
 from jetbridge.virt.storage import EPHEMERAL_DISK

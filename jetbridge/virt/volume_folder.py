@@ -16,12 +16,12 @@ from contextlib import contextmanager, suppress
 from itertools import islice
 from pathlib import Path, PosixPath
 
-from jetbridge.durable import sync
 from jetbridge.errors import HypervisorError
+from jetbridge.files.durable import sync
+from jetbridge.files.space import measure
 from jetbridge.model.firmware import BootLoaders
 from jetbridge.model.space import GIB, Space
-from jetbridge.pinned_tls import KeyPair
-from jetbridge.space import measure
+from jetbridge.tls.pinned import KeyPair
 from jetbridge.virt import disk_stream
 from jetbridge.virt.disks import publish
 from jetbridge.virt.folders import GuestFolders

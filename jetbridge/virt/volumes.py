@@ -9,7 +9,7 @@ import xxhash
 
 from jetbridge.model.firmware import BootLoaders
 from jetbridge.model.space import Space
-from jetbridge.pinned_tls import KeyPair
+from jetbridge.tls.pinned import KeyPair
 from jetbridge.virt.storage import HostPath, ImageFile, Progress, Remote
 
 PAGE_ENTRIES = 200

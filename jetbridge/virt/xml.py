@@ -6,7 +6,7 @@ import re
 
 from lxml import etree
 
-from jetbridge.textfile import decode
+from jetbridge.files.textfile import decode
 
 Element = etree._Element
 

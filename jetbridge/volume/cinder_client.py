@@ -11,11 +11,11 @@ from keystoneauth1 import adapter, exceptions, identity, service_token
 from keystoneauth1.plugin import BaseAuthPlugin
 
 from jetbridge.config.service_options import ServiceUrl
+from jetbridge.config.sessions import on_behalf_of, service_adapter, service_auth
 from jetbridge.config.settings import Settings
 from jetbridge.config.volume_options import GROUP
 from jetbridge.errors import Conflict, Forbidden, Invalid, InvalidConfiguration, NotFound, OverQuota, ServiceUnavailable
 from jetbridge.model.context import RequestContext
-from jetbridge.sessions import on_behalf_of, service_adapter, service_auth
 
 MICROVERSION = "3.44"
 """The first with the action that completes an attachment."""

@@ -11,12 +11,12 @@ import pytest
 
 from jetbridge.compute import disks, space
 from jetbridge.errors import HypervisorError
+from jetbridge.files.space import measure
 from jetbridge.image.files import FolderImages
 from jetbridge.image.store import TINY_ID, ImageDirectory
 from jetbridge.model.image import Image, ImageStatus
 from jetbridge.model.space import GIB
 from jetbridge.service.agents import image_files
-from jetbridge.space import measure
 from jetbridge.virt import disk_stream
 from jetbridge.virt.connection import DiskRequest
 from jetbridge.virt.libvirt.connection import LibvirtConnection

@@ -7,8 +7,8 @@ import httpx
 import pycdlib
 import pytest
 
-from jetbridge import archive
 from jetbridge.config.settings import Settings
+from jetbridge.formats import archive
 from jetbridge.image import tiny
 from jetbridge.service.allinone import AllInOne
 from lab.small_linux import COMMAND_LINE, READY, small_linux

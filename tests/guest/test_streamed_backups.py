@@ -9,7 +9,7 @@ from uuid import uuid4
 import httpx
 import pytest
 
-from jetbridge import archive
+from jetbridge.formats import archive
 from jetbridge.model.space import MIB
 from jetbridge.virt.xml import parse_xml
 from lab.private_host import private_host

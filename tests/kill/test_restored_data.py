@@ -2,7 +2,7 @@
 
 import pytest
 
-from jetbridge.cli.failures import UNREACHABLE
+from jetbridge.cli.shared.failures import UNREACHABLE
 from jetbridge.steps.observer import Moment
 from tests.kill.restarts import killed_at_each
 from tests.kill.test_transfers import check_clean

@@ -24,7 +24,12 @@ from typing import Any
 REQUEST_FIFO = "/run/jetbridge-warm"
 PLACEMENT_SOCKET = "/run/jetbridge-warm-placement"
 MODULES = (
-    *("jetbridge.service.allinone", "jetbridge.cli.main", "jetbridge.cli.up", "jetbridge.cli.configuration"),
+    *(
+        "jetbridge.service.allinone",
+        "jetbridge.cli.main",
+        "jetbridge.cli.machine.up",
+        "jetbridge.cli.machine.configuration",
+    ),
     *("jetbridge.config.fleet", "jetbridge.db.migrations.runner"),
     *("jetbridge.virt.libvirt.connection", "jetbridge.virt.libvirt.files"),
     *("uvicorn.lifespan.off", "uvicorn.loops.auto", "uvicorn.protocols.http.auto"),

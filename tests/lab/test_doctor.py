@@ -3,7 +3,7 @@
 import json
 from contextlib import closing
 
-from jetbridge.cli.client import Client
+from jetbridge.client.session import Client
 from tests.lab.cloud import PASSWORD
 from tests.lab.test_scan import by_sysfs
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import shutil
 
-from jetbridge.cli.backups.night import BACKUPS
+from jetbridge.cli.machine.backups.night import BACKUPS
 from tests.long.facts import Server
 from tests.long.fleet import ADMIN, FLAVORS, HOSTS, MEMBERS
 from tests.long.repository import Backups

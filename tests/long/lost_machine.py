@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import shutil
 
-from jetbridge.cli.backups.night import BACKUPS
+from jetbridge.cli.machine.backups.night import BACKUPS
 from jetbridge.service.backup import write_backup
 from jetbridge.service.restore import restore_backup
 from jetbridge.virt.simulated.disks import as_image

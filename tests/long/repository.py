@@ -14,10 +14,10 @@ from contextlib import contextmanager, redirect_stderr, redirect_stdout
 from dataclasses import dataclass
 from datetime import UTC
 
-from jetbridge.cli.backups.everything import Outcome, Restore
-from jetbridge.cli.backups.night import BACKUPS
-from jetbridge.cli.backups.restic import ARCHIVE, Snapshot
-from jetbridge.cli.backups.site import opened
+from jetbridge.cli.machine.backups.everything import Outcome, Restore
+from jetbridge.cli.machine.backups.night import BACKUPS
+from jetbridge.cli.machine.backups.restic import ARCHIVE, Snapshot
+from jetbridge.cli.machine.backups.site import opened
 from jetbridge.db.clock import utcnow
 from tests.long.fleet import ADMIN, PASSWORD
 from tests.long.scene import Scene

@@ -10,7 +10,7 @@ import pytest
 from jetbridge.config.settings import Settings
 from jetbridge.model.constraints import UNCONSTRAINED
 from jetbridge.scheduler.cache import FilterPass
-from jetbridge.scheduler.filters.load import IMPLEMENTED, NEED_POOLS, prefilters
+from jetbridge.scheduler.filters.loader import IMPLEMENTED, NEED_POOLS, prefilters
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.select import SelectionOptions, filter_hosts, rank_hosts
 from jetbridge.scheduler.weighers import WeigherOptions

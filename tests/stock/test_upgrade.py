@@ -9,7 +9,7 @@ import tarfile
 
 import pytest
 
-from jetbridge.archive import FIRMWARE_FILES
+from jetbridge.formats.archive import FIRMWARE_FILES
 from jetbridge.virt.apparmor import PROFILE_WRITER_FILE
 from lab.cache import PROJECT, run
 from lab.stock_host import RELEASES, install

@@ -13,9 +13,9 @@ import pytest
 from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
 from cryptography.hazmat.primitives.poly1305 import Poly1305
 
-from jetbridge.cli.backups.restic import Repository
-from jetbridge.cli.failures import UNREACHABLE
+from jetbridge.cli.machine.backups.restic import Repository
 from jetbridge.cli.main import run as jetbridge
+from jetbridge.cli.shared.failures import UNREACHABLE
 from jetbridge.install.backup_timer import BackupTimer
 from lab.restic import VERSIONS, restic_folder
 from tests.system.cloud import fleet, gpu, host, running

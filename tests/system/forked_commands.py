@@ -21,10 +21,10 @@ from tests.servers.forks import ChildMain, run_as_command, serve, start
 _COMMANDS = ("openstack.compute.v2", "openstack.network.v2", "openstack.placement.v1", "openstack.accelerator.v2")
 
 _OURS = (
-    "jetbridge.cli.client",
-    "jetbridge.cli.configuration",
-    "jetbridge.cli.output",
-    "jetbridge.cli.transport",
+    "jetbridge.client.session",
+    "jetbridge.cli.machine.configuration",
+    "jetbridge.cli.shared.output",
+    "jetbridge.client.transport",
     "jetbridge.db.sql",
     "lxml.etree",
 )

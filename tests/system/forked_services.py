@@ -67,10 +67,10 @@ def _path() -> str:
 
 
 def _prepare() -> ChildMain:
-    import jetbridge.cli.demo.accelerator
-    import jetbridge.cli.demo.passthrough
-    import jetbridge.cli.demo.placement
-    import jetbridge.cli.demo.vgpu
+    import jetbridge.cli.machine.demo.accelerator
+    import jetbridge.cli.machine.demo.passthrough
+    import jetbridge.cli.machine.demo.placement
+    import jetbridge.cli.machine.demo.vgpu
     import jetbridge.db.migrations.runner
     import jetbridge.service.allinone
     import jetbridge.service.api

@@ -19,6 +19,7 @@ import httpx
 from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.options import SETTINGS
+from jetbridge.config.sessions import is_configured
 from jetbridge.config.setting import default_of
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
@@ -27,7 +28,6 @@ from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.placement.session import GROUP as PLACEMENT
 from jetbridge.rpc.rabbit_bus import RabbitBus
 from jetbridge.service.placement import EmbeddedPlacement
-from jetbridge.sessions import is_configured
 from jetbridge.steps.observer import Observer, no_observer
 from tests.servers.placement import forks
 from tests.servers.ports import free_port

@@ -5,8 +5,8 @@ from datetime import timedelta
 
 import pytest
 
-from jetbridge import certificates
 from jetbridge.config.settings import Settings
+from jetbridge.tls import certificates
 from tests.system import restores
 from tests.system.cloud import VF_CARD, VF_SPEC, fleet, gpu, host, running
 from tests.system.notices import NOTICES, Notices

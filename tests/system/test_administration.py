@@ -8,8 +8,8 @@ import sys
 
 import pytest
 
-from jetbridge.cli.client import connect
 from jetbridge.cli.main import run
+from jetbridge.client.session import connect
 from jetbridge.image import notes
 from tests.servers.certificates import Certificates
 from tests.system.clients import openstack_client

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from jetbridge.cli.failures import USAGE
 from jetbridge.cli.main import run
+from jetbridge.cli.shared.failures import USAGE
 from jetbridge.virt.simulated.disks import read_data
 from tests.system.block_storage import BlockStorage
 from tests.system.cloud import fleet, gpu, host

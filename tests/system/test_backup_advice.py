@@ -4,8 +4,8 @@ import re
 
 import pytest
 
-from jetbridge.cli.client import DEFAULT_URL, installed_service_advice
-from jetbridge.cli.failures import NOT_FOUND, USAGE
+from jetbridge.cli.shared.failures import NOT_FOUND, USAGE
+from jetbridge.client.session import DEFAULT_URL, installed_service_advice
 from tests.system.backups import nightly as nightly
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]

@@ -5,8 +5,8 @@ import shutil
 
 import pytest
 
-from jetbridge.cli.backups.check_record import CheckRecord
-from jetbridge.cli.backups.checks import part_of
+from jetbridge.cli.machine.backups.check_record import CheckRecord
+from jetbridge.cli.machine.backups.checks import part_of
 from tests.servers.restic_rest import rest_server
 from tests.system.backups import BACKUPS
 from tests.system.backups import each_restic as each_restic

@@ -15,8 +15,8 @@ from pathlib import Path
 import httpx
 import pytest
 
-from jetbridge.backup_notes import USER
-from jetbridge.cli.backups.site import opened
+from jetbridge.cli.machine.backups.site import opened
+from jetbridge.files.backup_notes import USER
 from jetbridge.steps.observer import Moment
 from tests.servers.restic_rest import rest_server
 from tests.system.backups import BACKUPS

@@ -6,9 +6,9 @@ import stat
 
 import pytest
 
-from jetbridge import archive
-from jetbridge.cli.backups.night import verified
-from jetbridge.cli.failures import CliError
+from jetbridge.cli.machine.backups.night import verified
+from jetbridge.cli.shared.failures import CliError
+from jetbridge.formats import archive
 from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.system.backups import BACKUPS, HOSTS, Nightly
 from tests.system.backups import nightly as nightly

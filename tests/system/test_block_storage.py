@@ -10,7 +10,7 @@ from tempfile import TemporaryDirectory
 
 import pytest
 
-from jetbridge.config.load import load_settings
+from jetbridge.config.loader import load_settings
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Conflict, Invalid
 from jetbridge.model.volume import Connector

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from jetbridge.cli.main import run
-from jetbridge.config.load import load_settings
+from jetbridge.config.loader import load_settings
 from jetbridge.config.settings import Settings
 from jetbridge.service import ballast, operator_files
 from tests.system.cloud import fleet, gpu, host, running

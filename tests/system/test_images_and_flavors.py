@@ -14,7 +14,7 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 
 from jetbridge.cli.main import run
-from jetbridge.qcow2 import is_truncated
+from jetbridge.formats.qcow2 import is_truncated
 from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
 from tests.unit.image.files import iso
 from tests.unit.image.test_firmware import ESP, as_qcow2, gpt_disk

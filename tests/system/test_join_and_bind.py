@@ -5,7 +5,7 @@ import json
 import pytest
 
 from jetbridge.cli.main import run
-from jetbridge.config.load import load_settings
+from jetbridge.config.loader import load_settings
 from jetbridge.config.settings import Settings
 from jetbridge.install.plan import CONFIG
 from tests.system.cloud import fleet, host

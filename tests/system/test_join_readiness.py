@@ -6,8 +6,8 @@ import pytest
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 
-from jetbridge import certificates
 from jetbridge.db.clock import utcnow
+from jetbridge.tls import certificates
 from tests.system.cloud import fleet, host
 from tests.system.joined import JoinedCloud
 

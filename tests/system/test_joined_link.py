@@ -8,9 +8,10 @@ from io import BytesIO
 
 import pytest
 
-from jetbridge import archive, limits
+from jetbridge import limits
 from jetbridge.cli.main import run
 from jetbridge.errors import HypervisorError
+from jetbridge.formats import archive
 from jetbridge.hostlink import agent as host_agent
 from jetbridge.hostlink import wire
 from jetbridge.hostlink.link import Link

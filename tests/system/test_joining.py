@@ -16,7 +16,7 @@ import pytest
 
 from jetbridge.cli.main import run
 from jetbridge.config.fleet import load_fleet
-from jetbridge.config.load import load_settings
+from jetbridge.config.loader import load_settings
 from jetbridge.config.settings import Settings
 from jetbridge.hostlink.credentials import JoinToken, new_credential, redeem
 from jetbridge.hostlink.host import host_agent

@@ -7,8 +7,8 @@ from uuid import uuid4
 
 import pytest
 
-from jetbridge.cli.failures import USAGE
 from jetbridge.cli.main import run
+from jetbridge.cli.shared.failures import USAGE
 from jetbridge.virt.folders import NOTE_FILE
 from tests.schema import migrated
 from tests.system import volumes

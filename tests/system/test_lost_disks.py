@@ -7,8 +7,8 @@ import sys
 
 import pytest
 
-from jetbridge.cli.failures import NOT_FOUND, USAGE
 from jetbridge.cli.main import run
+from jetbridge.cli.shared.failures import NOT_FOUND, USAGE
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data
 from tests.system import volumes

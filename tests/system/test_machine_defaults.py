@@ -2,8 +2,8 @@
 
 import pytest
 
-from jetbridge.cli import options
 from jetbridge.cli.main import run
+from jetbridge.cli.shared import options
 from jetbridge.db.engine import Database
 from jetbridge.service.statedir import StateDir
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from jetbridge.cli.devices import cleaning_note, shown_status
+from jetbridge.cli.admin.devices import cleaning_note, shown_status
 from tests.system.cloud import T4, gpu
 from tests.system.placement_bench import MANAGED, T4_CLASS, Bench, open_bench
 

@@ -3,7 +3,7 @@
 import pytest
 
 from jetbridge.cli.main import run
-from jetbridge.scheduler.filters.load import IMPLEMENTED
+from jetbridge.scheduler.filters.loader import IMPLEMENTED
 from tests.system.cloud import T4, T4_ALIAS, VF_CARD, VF_SPEC, fleet, gpu, host, running
 from tests.system.moves import SMART_NIC, Guest, check_agreement, delete_all, post, prepare
 from tests.system.queues import RELEASE

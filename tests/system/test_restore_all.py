@@ -4,7 +4,7 @@ import shutil
 
 import pytest
 
-from jetbridge.cli.failures import UNREACHABLE, USAGE
+from jetbridge.cli.shared.failures import UNREACHABLE, USAGE
 from tests.system.backups import Nightly
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import force_down

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.cli.failures import UNREACHABLE, USAGE
+from jetbridge.cli.shared.failures import UNREACHABLE, USAGE
 from jetbridge.virt.simulated.disks import read_data
 from tests.system import drives
 from tests.system.backups import HOSTS, Nightly

@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from jetbridge.cli.failures import NOT_FOUND, USAGE
 from jetbridge.cli.main import run
+from jetbridge.cli.shared.failures import NOT_FOUND, USAGE
 from jetbridge.model.routed import LIBVIRT_DEFAULT_ID, NETWORK_ID, SUBNET_ID
 from tests.system import routed
 from tests.system.clients import openstack_client

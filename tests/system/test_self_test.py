@@ -8,8 +8,8 @@ import threading
 
 import pytest
 
-from jetbridge.cli.failures import NOT_FOUND, USAGE
 from jetbridge.cli.main import run
+from jetbridge.cli.shared.failures import NOT_FOUND, USAGE
 from jetbridge.model.prepared_image import Prepared
 from tests.system import moves
 from tests.system.cloud import fleet, gpu, host

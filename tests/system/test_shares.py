@@ -9,7 +9,7 @@ import pytest
 
 from jetbridge.cli.main import run
 from jetbridge.config.fleet import load_fleet
-from jetbridge.config.load import read_settings
+from jetbridge.config.loader import read_settings
 from jetbridge.virt.guest import parse_domain
 from jetbridge.virt.shares import LAUNCHERS
 from jetbridge.virt.simulated.connection import open_fleet_host

@@ -7,9 +7,9 @@ from datetime import timedelta
 import httpx
 import pytest
 
-from jetbridge import certificates
 from jetbridge.cli.main import run
 from jetbridge.config.settings import Settings
+from jetbridge.tls import certificates
 from tests.system.cloud import fleet, host, running
 
 pytestmark = pytest.mark.all_in_one

@@ -13,7 +13,7 @@ import httpx
 import pytest
 import yaml
 
-from jetbridge.cli.up import DRAIN_SECONDS, shutdown_message
+from jetbridge.cli.machine.up import DRAIN_SECONDS, shutdown_message
 from jetbridge.rpc import inprocess
 from tests.system.cloud import fleet, gpu, host
 

@@ -19,10 +19,10 @@ from websockets.exceptions import ConnectionClosedError
 from websockets.sync.client import connect
 
 from jetbridge import limits
-from jetbridge.cli.client import Client
-from jetbridge.cli.failures import CliError
 from jetbridge.cli.main import run
-from jetbridge.cli.tunnel_client import Tunnel
+from jetbridge.cli.shared.failures import CliError
+from jetbridge.client.session import Client
+from jetbridge.client.tunnel import Tunnel
 from jetbridge.db import servers
 from jetbridge.errors import Conflict
 from jetbridge.network.tunnels import tunnel_nics

@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 
 from jetbridge.cli.main import run
-from jetbridge.cli.usage import write_csv
+from jetbridge.cli.member.usage import write_csv
 from jetbridge.db.clock import utcnow
 from tests.system.cloud import running
 from tests.system.teams import PROJECTS, Teams, with_users

@@ -9,7 +9,7 @@ import versioningit
 from packaging.version import Version
 
 from jetbridge import __version__
-from jetbridge.cli.status import status
+from jetbridge.cli.admin.status import status
 from tests.system.cloud import fleet, host, running
 
 ROOT = Path(__file__).parents[2]

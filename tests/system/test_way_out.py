@@ -5,8 +5,8 @@ from datetime import timedelta
 
 import pytest
 
-from jetbridge.cli.failures import NOT_FOUND, USAGE
 from jetbridge.cli.main import run
+from jetbridge.cli.shared.failures import NOT_FOUND, USAGE
 from jetbridge.db.clock import utcnow
 from jetbridge.model.host_network import GATEWAY_MAC, Passage
 from jetbridge.model.refused_destinations import Refusal

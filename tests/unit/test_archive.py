@@ -8,8 +8,8 @@ import tarfile
 
 import pytest
 
-from jetbridge import archive
-from jetbridge.archive import BadExport, ExportedFlavor, ExportedVolume, Manifest, Member, Reader
+from jetbridge.formats import archive
+from jetbridge.formats.archive import BadExport, ExportedFlavor, ExportedVolume, Manifest, Member, Reader
 
 FLAVOR = ExportedFlavor(name="small", vcpus=1, memory_mb=512, root_gb=1)
 

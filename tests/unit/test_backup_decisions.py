@@ -11,11 +11,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from jetbridge.cli.backups.check_record import CheckRecord
-from jetbridge.cli.backups.checks import EVERYTHING, due_parts
-from jetbridge.cli.backups.night import stands_for
-from jetbridge.cli.backups.restic import Snapshot
-from jetbridge.cli.backups.retention import old_snapshots
+from jetbridge.cli.machine.backups.check_record import CheckRecord
+from jetbridge.cli.machine.backups.checks import EVERYTHING, due_parts
+from jetbridge.cli.machine.backups.night import stands_for
+from jetbridge.cli.machine.backups.restic import Snapshot
+from jetbridge.cli.machine.backups.retention import old_snapshots
 from jetbridge.install.backup_timer import Schedule
 from jetbridge.install.summer_time import with_skipped_nights
 

@@ -8,7 +8,7 @@ import subprocess
 import pycdlib
 import pytest
 
-from jetbridge.boot_loaders import boot_loaders
+from jetbridge.formats.boot_loaders import boot_loaders
 from jetbridge.model.firmware import BootLoaders, EfiLoader, boot_problem
 from tests import boot_disks
 from tests.boot_disks import ESP, LINUX, LOADER, SECTOR, cloud_disk, efi_partition, ext4, grub_script, partitioned

@@ -1,6 +1,6 @@
 """Product names of PCI devices."""
 
-from jetbridge.products import parse_products, product_name
+from jetbridge.formats.pci_ids import parse_products, product_name
 
 
 def test_a_product_is_named_without_its_chip_or_else_by_its_ids():

@@ -2,8 +2,8 @@
 
 from datetime import UTC, datetime, timedelta
 
-from jetbridge.cli.backups.plan import Inventory, Record, Setting, plan
-from jetbridge.cli.backups.restic import Snapshot, in_order
+from jetbridge.cli.machine.backups.plan import Inventory, Record, Setting, plan
+from jetbridge.cli.machine.backups.restic import Snapshot, in_order
 
 NIGHT = datetime(2027, 3, 17, 2, tzinfo=UTC)
 NOW = NIGHT + timedelta(hours=20)

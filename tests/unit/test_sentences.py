@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from jetbridge.cli.sentences import failure, said
+from jetbridge.cli.shared.sentences import failure, said
 from jetbridge.sentences import Sentence, wording
 from jetbridge.sentences.sentence import WORDS
 from tests.plain_words import jargon

@@ -9,10 +9,10 @@ from datetime import datetime
 import pytest
 
 from jetbridge.api.times import parse_time
-from jetbridge.cli.client import Client
-from jetbridge.cli.failures import CliError
-from jetbridge.cli.prompts import read_pasted
-from jetbridge.cli.proxies import proxy_for
+from jetbridge.cli.shared.failures import CliError
+from jetbridge.cli.shared.prompts import read_pasted
+from jetbridge.client.proxies import proxy_for
+from jetbridge.client.session import Client
 from jetbridge.errors import Invalid
 from jetbridge.hostlink.credentials import JoinToken
 from jetbridge.identity.invitation import Invitation

@@ -18,7 +18,6 @@ from fastapi import APIRouter, Request
 from fastapi.responses import StreamingResponse
 from starlette.concurrency import run_in_threadpool
 
-from jetbridge import archive
 from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import STREAM, Call, ComputeCall
 from jetbridge.api.host_names import redact_host_in_errors
@@ -28,6 +27,7 @@ from jetbridge.api.policy import needs
 from jetbridge.db import shelved_firmware, volumes
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import Conflict, NotFound
+from jetbridge.formats import archive
 from jetbridge.model.backup import has_data, has_local_disks
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.server import PowerState, Server

@@ -17,12 +17,12 @@ from jetbridge.api.fields import Body, Text, Uuid
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
-from jetbridge.backup_notes import BackupNotes
 from jetbridge.db import backups, locks, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import Conflict
+from jetbridge.files.backup_notes import BackupNotes
 from jetbridge.model.backup import RECENT, Kind, Record, RepositoryState, Subject, left_out
 
 SAVE = "jetbridge:backups:save"

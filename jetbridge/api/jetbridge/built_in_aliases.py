@@ -8,12 +8,12 @@ from collections.abc import Iterable, Sequence
 from jetbridge.api.services import ApiServices
 from jetbridge.db import pci_devices
 from jetbridge.db.connection import Connection
+from jetbridge.formats.pci_ids import product_name
 from jetbridge.pci.alias import SUFFIXES, built_in_alias
 from jetbridge.pci.assessment import is_for_compute
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import Alias, AliasTable, PciRequest
 from jetbridge.placement.groups import pci_groups
-from jetbridge.products import product_name
 from jetbridge.quota import demand
 
 

@@ -15,12 +15,12 @@ from jetbridge.api.jetbridge.built_in_aliases import gpu_models
 from jetbridge.api.jetbridge.device_names import DeviceNames
 from jetbridge.db import flavors, queue, request_specs
 from jetbridge.errors import JetbridgeError
+from jetbridge.formats.pci_ids import product_name
 from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.idle import idle_limit
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.time_limit import limit_seconds
 from jetbridge.model.waiting import is_preemptible, longest_wait, wait_seconds
-from jetbridge.products import product_name
 from jetbridge.quota import demand, resources
 from jetbridge.quota.checks import Headroom
 

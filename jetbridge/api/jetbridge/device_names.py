@@ -9,11 +9,11 @@ from typing import NamedTuple
 
 from jetbridge.db import kinds, quota_usage
 from jetbridge.db.connection import Connection
+from jetbridge.formats.pci_ids import product_name
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.pci.request import PciRequest
 from jetbridge.placement.groups import groups_of
-from jetbridge.products import product_name
 from jetbridge.quota import demand
 
 MAX_NAMES = 3

@@ -23,11 +23,11 @@ from jetbridge.api.fields import Body
 from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
-from jetbridge.archive import CHUNK
 from jetbridge.db import operations, quotas, servers
 from jetbridge.db.connection import Connection, is_writer
 from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import Conflict, NotFound, ProjectShareUsed, ServiceUnavailable
+from jetbridge.formats.archive import CHUNK
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.rpc.bus import Payload

@@ -20,12 +20,12 @@ from jetbridge.api.services import ApiServices
 from jetbridge.db import accelerators, compute_nodes, device_profiles, flavors, kinds, pools
 from jetbridge.db.connection import Connection
 from jetbridge.db.holdings import VGPU
+from jetbridge.formats.pci_ids import product_name
 from jetbridge.model.accelerator import Accelerator, AttachType, DeviceProfile
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.gpu_flavor import HostSize, gpu_flavor, profile_flavor, requested_aliases, vgpu_flavor
 from jetbridge.pci.pool import Pool
 from jetbridge.policy.engine import require
-from jetbridge.products import product_name
 from jetbridge.quota import objects
 
 RULE = "os_compute_api:os-flavor-manage:create"

@@ -11,6 +11,7 @@ from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.db import guest_warnings, load, server_gpus
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
+from jetbridge.formats.pci_ids import product_name
 from jetbridge.model import gpu_state, readiness
 from jetbridge.model.context import RequestContext
 from jetbridge.model.gpu_report import MAX_SILENCE, ReportedGpu, gpus_in
@@ -18,7 +19,6 @@ from jetbridge.model.gpu_state import GpuStatus, HeldGpu
 from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.model.recipes import RECIPES
 from jetbridge.model.server import Footprint, PowerState, Server
-from jetbridge.products import product_name
 
 
 def guest_states(conn: Connection, context: RequestContext, servers: Sequence[Server]) -> dict[str, dict[str, Any]]:

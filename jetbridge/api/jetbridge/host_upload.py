@@ -14,7 +14,6 @@ from typing import Any
 import xxhash
 from pydantic import ValidationError
 
-from jetbridge import archive
 from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call
 from jetbridge.api.jetbridge.exports import connect
@@ -22,6 +21,7 @@ from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, Upload, damaged
 from jetbridge.db import compute_nodes, imported_images, request_specs, volume_space
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, JetbridgeError
+from jetbridge.formats import archive
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import data_only, reduced
 from jetbridge.model.image import Image

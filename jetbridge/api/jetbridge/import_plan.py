@@ -18,7 +18,6 @@ from jetbridge.api.compute.server_shares import check_shares
 from jetbridge.api.fields import Description
 from jetbridge.api.jetbridge.diagnosis import find_flavor
 from jetbridge.api.validation import describe_validation, shorten
-from jetbridge.archive import FIRMWARE_FILES, ExportedFlavor, Manifest, Member
 from jetbridge.db import flavors, servers, volume_lists
 from jetbridge.db.volume_lists import VolumeFilter
 from jetbridge.errors import Invalid, NotFound, NotSupported
@@ -26,6 +25,7 @@ from jetbridge.extra_specs.cpus import cpu_topology
 from jetbridge.extra_specs.image_properties import BOOT_PROPERTIES, effective_properties
 from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.extra_specs.table import CPU_PARTS, flavor_key, image_key
+from jetbridge.formats.archive import FIRMWARE_FILES, ExportedFlavor, Manifest, Member
 from jetbridge.image import fields
 from jetbridge.model import hardware_version
 from jetbridge.model.firmware import IMPORTED

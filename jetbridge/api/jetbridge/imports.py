@@ -13,7 +13,7 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Query, Request
 
-from jetbridge import archive, limits
+from jetbridge import limits
 from jetbridge.api.agents import send_operations
 from jetbridge.api.call import Call, ComputeCall, takes_place_in
 from jetbridge.api.compute import server_create
@@ -31,6 +31,7 @@ from jetbridge.db import shelved_firmware
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid
 from jetbridge.findings import ERROR
+from jetbridge.formats import archive
 from jetbridge.model.server import Server
 from jetbridge.model.waiting import wait_seconds
 from jetbridge.quota import volumes as volume_quotas

@@ -9,7 +9,6 @@ from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from functools import partial
 
-from jetbridge import archive
 from jetbridge.api.call import Call
 from jetbridge.api.compute import server_create, server_turns
 from jetbridge.api.compute.flavor_request import request_for
@@ -30,6 +29,7 @@ from jetbridge.db import operations, servers
 from jetbridge.db.connection import Connection
 from jetbridge.db.restores import forget_block_device
 from jetbridge.errors import Conflict, JetbridgeError
+from jetbridge.formats import archive
 from jetbridge.model.footprint import reduced
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.request_spec import RequestSpec

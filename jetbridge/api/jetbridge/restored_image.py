@@ -9,9 +9,9 @@ from jetbridge import limits
 from jetbridge.api.call import Call
 from jetbridge.api.compute.server_images import boot_image, check_size
 from jetbridge.api.jetbridge.import_plan import ImportPlan
-from jetbridge.archive import Member
 from jetbridge.db import actions, imported_images, servers
 from jetbridge.errors import Invalid, JetbridgeError, NotFound
+from jetbridge.formats.archive import Member
 from jetbridge.model.image_use import BOOT_FILES
 from jetbridge.quota.images import admit_image, image_allowance, require_space
 

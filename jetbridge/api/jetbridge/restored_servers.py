@@ -7,7 +7,6 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from jetbridge import archive
 from jetbridge.api.call import Call
 from jetbridge.api.compute.block_devices import boot_device, node_of
 from jetbridge.api.compute.fit_check import fits_now
@@ -28,6 +27,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound, NotSupported
 from jetbridge.extra_specs.resolve import stored_settings
+from jetbridge.formats import archive
 from jetbridge.model import hardware_version
 from jetbridge.model.backup import Kind, Record
 from jetbridge.model.firmware import recorded, with_firmware, with_property

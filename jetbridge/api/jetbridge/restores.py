@@ -16,7 +16,7 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Query, Request, Response
 from fastapi.responses import JSONResponse
 
-from jetbridge import archive, limits
+from jetbridge import limits
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.fields import Name, Uuid
 from jetbridge.api.jetbridge import lost_data, restored_disks, restored_servers
@@ -39,6 +39,7 @@ from jetbridge.db import (
 from jetbridge.db.connection import Connection
 from jetbridge.db.restores import forget_block_device
 from jetbridge.errors import Conflict, Invalid, NotFound, ServerNotFound
+from jetbridge.formats import archive
 from jetbridge.model.backup import DataState, Kind
 from jetbridge.model.firmware import recorded, with_property
 from jetbridge.model.local_volume import LocalVolume

@@ -8,8 +8,8 @@ from typing import Any, NamedTuple
 from jetbridge.api.services import ApiServices
 from jetbridge.db import host_space
 from jetbridge.db.connection import Connection
+from jetbridge.files.space import measure
 from jetbridge.model.space import Space
-from jetbridge.space import measure
 
 MAX_LISTED_HOSTS = 10
 

@@ -17,12 +17,13 @@ import anyio
 from fastapi import Request
 from starlette.requests import ClientDisconnect
 
-from jetbridge import archive, limits
+from jetbridge import limits
 from jetbridge.api.call import Call
 from jetbridge.api.image.routes import merged_chunks
 from jetbridge.db import imported_images
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid, JetbridgeError, ServiceUnavailable
+from jetbridge.formats import archive
 from jetbridge.image import fields
 from jetbridge.image.snapshots import Snapshots
 from jetbridge.model.image import Image

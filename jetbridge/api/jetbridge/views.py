@@ -12,6 +12,7 @@ from jetbridge.db.compute_nodes import ComputeNode, Usage
 from jetbridge.db.pci_devices import ListedDevice
 from jetbridge.db.services import Service
 from jetbridge.db.verdicts import StoredVerdict
+from jetbridge.formats.pci_ids import product_name
 from jetbridge.journey.tree import Step
 from jetbridge.model.login_offer import view_of
 from jetbridge.model.server import Server
@@ -20,7 +21,6 @@ from jetbridge.pci.pool import Pool
 from jetbridge.pci.problem import Problem
 from jetbridge.pci.used import MARK, RESERVED, USED
 from jetbridge.pci.wiring import Partition, Wiring
-from jetbridge.products import product_name
 
 
 def device_view(listed: ListedDevice, cleaning: Cleaning | None) -> dict[str, Any]:

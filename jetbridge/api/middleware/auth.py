@@ -16,9 +16,9 @@ from jetbridge.api.faults import retry_after
 from jetbridge.api.logins import run_throttled
 from jetbridge.api.middleware.guards import refuse
 from jetbridge.api.middleware.transfers import Transfer
-from jetbridge.backup_notes import USER as BACKUP_USER
-from jetbridge.backup_notes import BackupNotes
 from jetbridge.errors import Forbidden, JetbridgeError, Unauthorized
+from jetbridge.files.backup_notes import USER as BACKUP_USER
+from jetbridge.files.backup_notes import BackupNotes
 from jetbridge.identity.authenticator import TOKEN_SECONDS as TOKEN_SECONDS
 from jetbridge.identity.authenticator import Authenticator as Authenticator
 from jetbridge.identity.users import (

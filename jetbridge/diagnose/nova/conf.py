@@ -11,15 +11,15 @@ from typing import Any
 from keystoneauth1 import adapter, exceptions, loading, session, token_endpoint
 
 from jetbridge.config.ini import read_entries
-from jetbridge.config.load import read_settings
+from jetbridge.config.loader import read_settings
 from jetbridge.config.references import References
+from jetbridge.config.sessions import TIMEOUT_SECONDS
 from jetbridge.errors import InvalidConfiguration, PlacementUnavailable
 from jetbridge.findings import Finding
 from jetbridge.pci.parsing import lenient_bool
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.session import MICROVERSION
 from jetbridge.placement.transport import Transport
-from jetbridge.sessions import TIMEOUT_SECONDS
 
 DEFAULT_FILTERS = (
     "ComputeFilter",

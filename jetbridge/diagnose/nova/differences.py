@@ -15,7 +15,7 @@ from jetbridge.findings import INFO, WARNING, Finding
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.pci.device import DeviceType
 from jetbridge.scheduler.filters.aggregate import SCOPE
-from jetbridge.scheduler.filters.load import ALWAYS_APPLIED, IMPLEMENTED
+from jetbridge.scheduler.filters.loader import ALWAYS_APPLIED, IMPLEMENTED
 from jetbridge.scheduler.select import PLACEMENT
 
 _FILTER_FAULT_TEXT = "There are not enough hosts available"

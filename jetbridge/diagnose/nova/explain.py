@@ -27,7 +27,7 @@ from jetbridge.reasons import OTHER_DEVICES, Reason, some
 from jetbridge.scheduler.explain import refusal_finding
 from jetbridge.scheduler.filters.base import HostFilter
 from jetbridge.scheduler.filters.host import AvailabilityZoneFilter
-from jetbridge.scheduler.filters.load import IMPLEMENTED, prefilters
+from jetbridge.scheduler.filters.loader import IMPLEMENTED, prefilters
 from jetbridge.scheduler.select import PLACEMENT
 
 

@@ -7,7 +7,7 @@ from collections.abc import Collection
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.pci.parsing import nearest
-from jetbridge.scheduler.filters.load import ALWAYS_APPLIED, IMPLEMENTED, NOT_IMPLEMENTED
+from jetbridge.scheduler.filters.loader import ALWAYS_APPLIED, IMPLEMENTED, NOT_IMPLEMENTED
 
 REQUEST_DRIVEN = frozenset({"JsonFilter", "SimpleCIDRAffinityFilter"})
 """Nova's filters that pass every host unless the request asks for something. They enforce no rule of the operator."""

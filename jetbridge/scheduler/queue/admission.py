@@ -14,7 +14,7 @@ from functools import partial
 from math import inf
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import holders, operations, queue, request_specs, reservation_members
+from jetbridge.db import operations, queue, queue_inputs, request_specs, reservation_members
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -222,7 +222,7 @@ def _may_preempt(conn: Connection) -> bool:
 
     They can outlive their flavor, so always look while a promise exists.
     """
-    return holders.any_preemptible_flavor(conn) or queue.has_promises(conn, utcnow())
+    return queue_inputs.any_preemptible_flavor(conn) or queue.has_promises(conn, utcnow())
 
 
 def _record_if_no_promises(request: Request, selections: Sequence[Selection], conn: Connection) -> bool:

@@ -11,7 +11,7 @@ from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
-from jetbridge.db import claims, cleanings, compute_nodes, holders, kinds, pci_devices, used_devices
+from jetbridge.db import claims, cleanings, compute_nodes, kinds, pci_devices, queue_inputs, used_devices
 from jetbridge.db.connection import Connection
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.host_state import DeviceInventory, HostState
@@ -162,7 +162,7 @@ def _cleaning_times(conn: Connection, node: int, units: Mapping[str, str]) -> tu
     """Return when the cleaning of each card began, and the cards whose cleaning has failed or needs an operator."""
     uses = [each for each in used_devices.of_node(conn, node).values() if each.released]
     last = cleanings.last_of_host(conn, node)
-    released = holders.last_release(conn, [each.instance_uuid for each in uses if each.instance_uuid])
+    released = queue_inputs.last_release(conn, [each.instance_uuid for each in uses if each.instance_uuid])
     began: dict[str, datetime] = {}
     stuck: set[str] = set()
     for use in uses:

@@ -13,7 +13,7 @@ from datetime import datetime, timedelta
 from typing import TypeVar
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import holders, mobility, queue, request_specs, reservation_members, reservations
+from jetbridge.db import mobility, queue, queue_inputs, request_specs, reservation_members, reservations
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -74,8 +74,8 @@ class StateReader:
                 self._snapshot.hosts_in(conn),
                 queue.checksum(conn),
                 reservations.checksum(conn),
-                holders.timers_checksum(conn),
-                holders.in_operation(conn, RELEASING_OPERATIONS),
+                queue_inputs.timers_checksum(conn),
+                queue_inputs.in_operation(conn, RELEASING_OPERATIONS),
                 idle_servers.release_times(conn, utcnow()).keys(),
             )
 
@@ -143,7 +143,7 @@ class StateReader:
             stored |= {key: (spec, excluded) for key, spec in zip(asked, specs, strict=True)}
             kinds = {key: self._kind(conn, key, *each, granted) for key, each in stored.items()}
             booked = _following_servers(conn, reservations.current(conn, now), changed)
-            starting = {*entries, *holders.in_operation(conn, [MOVE_AND_START])} if booked else set()
+            starting = {*entries, *queue_inputs.in_operation(conn, [MOVE_AND_START])} if booked else set()
             kinds |= {each.id: self._reserved_kind(conn, each, on_hosts) for each in booked}
             self._stored = stored | {_reserved_key(conn, each): (each.spec, ()) for each in booked}
             requests = {uuid: kinds[each.shape] for uuid, each in entries.items()}
@@ -152,9 +152,9 @@ class StateReader:
             servers = Servers(
                 now,
                 frozenset(uuid for uuid, server in on_hosts.items() if server.footprint is Footprint.FULL),
-                holders.timers(conn),
+                queue_inputs.timers(conn),
                 reservation_members.read(conn, now) if booked else {},
-                holders.in_operation(conn, RELEASING_OPERATIONS),
+                queue_inputs.in_operation(conn, RELEASING_OPERATIONS),
                 self._copy_seconds(conn, movable, now),
             )
             waiting = self._waiting(servers, entries, kinds, models)

@@ -13,7 +13,15 @@ from datetime import datetime, timedelta
 from functools import partial
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import holders, quota_usage, request_specs, reservation_members, reservations, servers, time_limits
+from jetbridge.db import (
+    queue_inputs,
+    quota_usage,
+    request_specs,
+    reservation_members,
+    reservations,
+    servers,
+    time_limits,
+)
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -222,7 +230,7 @@ def _extend(payload: payloads.ExtendTimeLimit, conn: Connection, view: QueueView
     server = servers.get(conn, payload["server_uuid"])  # the row lock excludes a stop at the deadline
     timer, refused = time_limits.of_server(conn, server), f"Cannot extend server {server.display_name}"
     deadline, wanted = timer.deadline(server.flavor) if timer else None, datetime.fromisoformat(payload["deadline"])
-    if timer is None or deadline is None or server.uuid in holders.in_operation(conn, RELEASING_OPERATIONS):
+    if timer is None or deadline is None or server.uuid in queue_inputs.in_operation(conn, RELEASING_OPERATIONS):
         raise Conflict(f"{refused}: its time limit is no longer running.")
     if wanted <= deadline:  # a duplicate message
         return

@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from datetime import datetime, timedelta
 
-from jetbridge.db import holders
+from jetbridge.db import queue_inputs
 from jetbridge.db.connection import Connection
 from jetbridge.queueing.fair_share import decayed_hours
 
@@ -27,9 +27,9 @@ class RecentUsage:
     def read(self, conn: Connection, now: datetime) -> dict[str, float]:
         if self._until is None or not self._until <= now < self._until + 2 * REFRESH_INTERVAL:
             self._until = until = now - REFRESH_INTERVAL  # later rows may not be committed yet
-            self._ended = self._sum(holders.used_between(conn, until - HALF_LIVES * self._half_life, until), until)
+            self._ended = self._sum(queue_inputs.used_between(conn, until - HALF_LIVES * self._half_life, until), until)
         usage, weight = (
-            self._sum(holders.used_since(conn, self._until), now),
+            self._sum(queue_inputs.used_since(conn, self._until), now),
             0.5 ** ((now - self._until) / self._half_life),
         )
         for project, hours in self._ended.items():

@@ -16,6 +16,7 @@ from pathlib import Path
 
 from jetbridge import __version__
 from jetbridge.accelerator.device_spec import first_match, parse_accelerator_specs
+from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Forbidden
 from jetbridge.image.permissions import grant
@@ -23,7 +24,6 @@ from jetbridge.jsonform import from_json
 from jetbridge.model.host_network import NetworkUpdate
 from jetbridge.model.network import Plug
 from jetbridge.pci.device_spec import parse_device_specs
-from jetbridge.sessions import is_configured
 from jetbridge.virt import arp_probe
 from jetbridge.virt.apparmor import read_denials
 from jetbridge.virt.cleaner import Cleaner

@@ -15,7 +15,6 @@ from functools import partial
 from typing import Any
 from urllib.parse import urlsplit
 
-from jetbridge.certificates import new_link_certificate
 from jetbridge.config.settings import Settings
 from jetbridge.db import host_credentials, operations, services
 from jetbridge.db.clock import utcnow
@@ -28,7 +27,6 @@ from jetbridge.hostlink.listener import Listener
 from jetbridge.image.files import ImageStore
 from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import IN_PROGRESS
-from jetbridge.pinned_tls import KeyPair, serving
 from jetbridge.rpc import payloads, replies
 from jetbridge.service.addresses import machine_addresses
 from jetbridge.service.agents import AgentResources
@@ -38,6 +36,8 @@ from jetbridge.service.joined.lane import BoundedExecutor
 from jetbridge.service.joined.session import Session
 from jetbridge.service.joined.stability import Stability
 from jetbridge.service.open_files import raise_limit
+from jetbridge.tls.certificates import new_link_certificate
+from jetbridge.tls.pinned import KeyPair, serving
 
 logger = logging.getLogger(__name__)
 

@@ -15,8 +15,8 @@ from uuid import uuid4
 
 from lxml import etree
 
-from jetbridge.boot_loaders import boot_loaders
 from jetbridge.errors import HypervisorError, Invalid, JetbridgeError
+from jetbridge.formats.boot_loaders import boot_loaders
 from jetbridge.model.firmware import BootLoaders
 from jetbridge.virt.disks import Disks, publish
 from jetbridge.virt.folders import GuestFolders

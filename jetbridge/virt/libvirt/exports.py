@@ -9,8 +9,8 @@ from pathlib import Path, PurePath
 from typing import Any
 from uuid import uuid4
 
-from jetbridge.archive import Member
 from jetbridge.errors import BuildAborted, NotSupported
+from jetbridge.formats.archive import Member
 from jetbridge.model.space import GIB
 from jetbridge.virt.exports import DiskFile, ExportRequest, Exports, OpenFile, Source, while_unchanged
 from jetbridge.virt.firmware import Firmware

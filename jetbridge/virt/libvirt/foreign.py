@@ -14,11 +14,11 @@ from io import BytesIO
 from pathlib import Path
 from typing import Any, BinaryIO
 
-from jetbridge.archive import FIRMWARE_FILES, ExportedFlavor, ExportedVolume, Manifest, Member, Role
 from jetbridge.errors import Conflict, Invalid
+from jetbridge.files.space import measure
+from jetbridge.formats.archive import FIRMWARE_FILES, ExportedFlavor, ExportedVolume, Manifest, Member, Role
 from jetbridge.model.hardware_version import EXPORT_PROPERTY, LATEST
 from jetbridge.model.space import GIB
-from jetbridge.space import measure
 from jetbridge.virt.firmware import LibvirtFirmware
 from jetbridge.virt.guest.definition import has_tpm, nvram_of
 from jetbridge.virt.libvirt.foreign_definition import ENCRYPTED_TPM, IS_UEFI, QCOW2_NVRAM, account_for, text_of

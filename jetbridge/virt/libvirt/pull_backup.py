@@ -18,8 +18,8 @@ from pathlib import Path
 from uuid import uuid4
 
 from jetbridge.errors import DomainNotFound, HypervisorError, NotSupported
+from jetbridge.files.space import measure
 from jetbridge.model.space import MIB, size_text
-from jetbridge.space import measure
 from jetbridge.virt.helper import BACKUP_SOCKET, DOMAIN_FOLDERS, Helper
 from jetbridge.virt.libvirt.disks import QcowDisks
 from jetbridge.virt.libvirt.jobs import end_pull_job

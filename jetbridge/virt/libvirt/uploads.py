@@ -7,8 +7,8 @@ import os
 from pathlib import Path
 from typing import Any, BinaryIO
 
-from jetbridge.archive import CHUNK
 from jetbridge.errors import Invalid
+from jetbridge.formats.archive import CHUNK
 from jetbridge.model.upload import UploadedDisk
 from jetbridge.virt.image_conversion import inspect_overlay
 from jetbridge.virt.libvirt.disks import QcowDisks

@@ -7,7 +7,7 @@ import os
 from pathlib import Path
 from uuid import uuid4
 
-from jetbridge.boot_loaders import boot_loaders
+from jetbridge.formats.boot_loaders import boot_loaders
 from jetbridge.model.firmware import BootLoaders
 from jetbridge.model.space import GIB, size_text
 from jetbridge.virt.libvirt.disks import QcowDisks

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from jetbridge import durable
+from jetbridge.files import durable
 from jetbridge.jsonform import from_json, to_json
 from jetbridge.model.host_network import NetworkState, NetworkUpdate, updated
 

@@ -14,10 +14,10 @@ from dataclasses import asdict
 from pathlib import Path, PosixPath
 from typing import Any
 
-from jetbridge.boot_loaders import boot_loaders
+from jetbridge.formats.boot_loaders import boot_loaders
+from jetbridge.formats.qcow2 import is_qcow2
 from jetbridge.model.firmware import BootLoaders, EfiLoader
 from jetbridge.model.space import GIB
-from jetbridge.qcow2 import is_qcow2
 from jetbridge.virt.disks import Disks, publish
 from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.storage import DiskExport, Progress, Remote, ScratchKind

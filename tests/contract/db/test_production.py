@@ -8,7 +8,7 @@ from contextlib import closing
 import pytest
 from sqlalchemy.exc import DBAPIError
 
-from jetbridge.db import compute_nodes, flavors, idle, sql
+from jetbridge.db import compute_nodes, connection_pool, flavors, sql
 from jetbridge.db.engine import Database
 from jetbridge.errors import DatabaseAway, DatabaseUnusable, InvalidQuery
 from tests.contract.db.rows import flavor, node
@@ -41,7 +41,7 @@ def burst(database, threads=8):
 
 @on_servers
 def test_two_connections_remain_after_each_burst(database, server, monkeypatch):
-    monkeypatch.setattr(idle, "IDLE_SECONDS", 0.2)
+    monkeypatch.setattr(connection_pool, "IDLE_SECONDS", 0.2)
     for _ in range(2):
         burst(database)
         until(lambda: flavor_names(database) == [] and server.connections(database.url.database) == 2)
@@ -49,7 +49,7 @@ def test_two_connections_remain_after_each_burst(database, server, monkeypatch):
 
 @on_servers
 def test_closing_idle_connections_never_hits_one_in_use(database, monkeypatch, caplog):
-    monkeypatch.setattr(idle, "IDLE_SECONDS", 0.002)
+    monkeypatch.setattr(connection_pool, "IDLE_SECONDS", 0.002)
     caplog.set_level("DEBUG", "jetbridge")
     with database.read() as held:
         for _ in range(10):

@@ -2,8 +2,8 @@
 
 import pytest
 
-from jetbridge.cli.failures import CliError
-from jetbridge.cli.network import _range
+from jetbridge.cli.admin.network import _range
+from jetbridge.cli.shared.failures import CliError
 
 
 @pytest.mark.parametrize(

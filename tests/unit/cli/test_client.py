@@ -12,10 +12,10 @@ from typing import Any
 
 import pytest
 
-from jetbridge.cli import completion
-from jetbridge.cli.client import DEFAULT_URL, Client, connect, installed_service_advice, segment
-from jetbridge.cli.failures import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, CliError
 from jetbridge.cli.main import run
+from jetbridge.cli.shared import completion
+from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, CliError
+from jetbridge.client.session import DEFAULT_URL, Client, connect, installed_service_advice, segment
 from jetbridge.pci.device import Condition, Status
 
 

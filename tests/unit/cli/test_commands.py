@@ -15,9 +15,9 @@ import pytest
 import typer
 
 from jetbridge import __version__
-from jetbridge.cli.configuration import report_overridden_options, settings_of
+from jetbridge.cli.machine.configuration import report_overridden_options, settings_of
 from jetbridge.cli.main import app, run
-from jetbridge.cli.options import state_dir_to_query
+from jetbridge.cli.shared.options import state_dir_to_query
 from jetbridge.config.fleet import load_fleet
 from jetbridge.service.fleet_agents import fleet_settings
 from jetbridge.service.statedir import StateDir

@@ -6,8 +6,8 @@ from dataclasses import replace
 
 import pytest
 
-from jetbridge.cli.demo.passthrough import alias_of_pool, find_target, has_alias, hostdev_of
-from jetbridge.cli.failures import CliError
+from jetbridge.cli.machine.demo.passthrough import alias_of_pool, find_target, has_alias, hostdev_of
+from jetbridge.cli.shared.failures import CliError
 from jetbridge.pci.alias import parse_aliases
 from jetbridge.pci.device import DeviceType
 from jetbridge.pci.pool import Pool

@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-from jetbridge.cli.audit import no_findings_message
-from jetbridge.cli.fleet import reload_lines
-from jetbridge.cli.scan import suggested_config_lines
-from jetbridge.cli.servers import explanation
+from jetbridge.cli.admin.audit import no_findings_message
+from jetbridge.cli.admin.fleet import reload_lines
+from jetbridge.cli.machine.scan import suggested_config_lines
+from jetbridge.cli.member.servers import explanation
 from jetbridge.model.capacity import capacity_refusals
 from jetbridge.model.flavor import Flavor
 from tests.unit.scheduler.build import state

@@ -7,7 +7,7 @@ import logging
 
 import pytest
 
-from jetbridge.cli.output import cell, console, log_warnings_shown, plain_table, print_json, print_table
+from jetbridge.cli.shared.output import cell, console, log_warnings_shown, plain_table, print_json, print_table
 
 
 @pytest.mark.parametrize(

@@ -61,5 +61,9 @@ def test_completion_offers_what_the_full_help_lists(capsys):
 
 def test_a_command_imports_no_other_command():
     loaded = python("import sys, jetbridge.cli.main as m; m.run(['deadline', '--help']); print(*sys.modules)")
-    assert "jetbridge.cli.deadline" in loaded
-    assert {"jetbridge.cli.init", "jetbridge.cli.backups.command", "jetbridge.cli.users"}.isdisjoint(loaded)
+    assert "jetbridge.cli.member.deadline" in loaded
+    assert {
+        "jetbridge.cli.machine.init",
+        "jetbridge.cli.machine.backups.command",
+        "jetbridge.cli.admin.users",
+    }.isdisjoint(loaded)

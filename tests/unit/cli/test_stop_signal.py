@@ -9,7 +9,7 @@ STEPS = 25
 
 SIGNAL_AT_EVERY_STEP = f"""
 import os, signal, sys, threading
-from jetbridge.cli.stop_signal import StopSignal
+from jetbridge.cli.machine.stop_signal import StopSignal
 
 def send():
     global sent
@@ -35,7 +35,7 @@ print("stopped each time")
 """
 SIGNAL_TWICE = """
 import os, signal
-from jetbridge.cli.stop_signal import StopSignal
+from jetbridge.cli.machine.stop_signal import StopSignal
 stop = StopSignal()
 for _ in range(2):
     os.kill(os.getpid(), signal.SIGINT)
@@ -44,7 +44,7 @@ for _ in range(2):
 EXIT_WITH_BLOCKED_THREAD = """
 import sys, threading
 from concurrent.futures import ThreadPoolExecutor
-from jetbridge.cli.stop_signal import maybe_force_exit
+from jetbridge.cli.machine.stop_signal import maybe_force_exit
 ThreadPoolExecutor(1).submit(threading.Event().wait)
 print("stopped")
 maybe_force_exit(at_once=True)

@@ -2,7 +2,7 @@
 
 import socket
 
-from jetbridge.cli import up
+from jetbridge.cli.machine import up
 
 
 def test_a_second_instance_takes_a_free_placement_port(monkeypatch):

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 import yaml
 
-from jetbridge.config.load import load_settings
+from jetbridge.config.loader import load_settings
 from jetbridge.config.named_sections import FAMILIES
 from jetbridge.config.options import SETTINGS
 from jetbridge.config.settings import Settings

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.config.load import load_settings
+from jetbridge.config.loader import load_settings
 from jetbridge.config.settings import Settings, naming_origin
 from jetbridge.errors import PciInvalidAlias
 from jetbridge.pci.alias import parse_aliases

@@ -3,8 +3,8 @@
 import pytest
 
 from jetbridge.api.middleware.guards import check_listen
-from jetbridge.cli.configuration import settings_of
-from jetbridge.config.load import load_settings
+from jetbridge.cli.machine.configuration import settings_of
+from jetbridge.config.loader import load_settings
 from jetbridge.config.overrides import apply_overrides
 from jetbridge.config.restrictions import refuse_in_host_config
 from jetbridge.config.settings import Settings

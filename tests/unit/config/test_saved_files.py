@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 from oslo_config import cfg
 
-from jetbridge.cli.configuration import announce_outside_services
+from jetbridge.cli.machine.configuration import announce_outside_services
 from jetbridge.config.fleet import expand_names, load_fleet
-from jetbridge.config.load import load_settings
+from jetbridge.config.loader import load_settings
 from jetbridge.config.options import lookup
 from jetbridge.config.outside import outside_services, without_outside_services
 from jetbridge.config.overrides import apply_overrides

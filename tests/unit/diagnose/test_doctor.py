@@ -6,9 +6,9 @@ from dataclasses import replace
 
 import pytest
 
-from jetbridge.cli.doctor import save_record
-from jetbridge.cli.failures import CliError
+from jetbridge.cli.machine.doctor import save_record
 from jetbridge.cli.main import run
+from jetbridge.cli.shared.failures import CliError
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.overrides import apply_overrides
 from jetbridge.config.settings import Settings

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from jetbridge.cli.lint import warn_at_start
+from jetbridge.cli.machine.lint import warn_at_start
 from jetbridge.cli.main import run
 from jetbridge.diagnose.lint import lint_files
 

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from jetbridge.cli.scan import suggested_config_lines
+from jetbridge.cli.machine.scan import suggested_config_lines
 from jetbridge.config.settings import Settings
 from jetbridge.diagnose.doctor import examine
 from jetbridge.diagnose.machine import Hardware, Machine

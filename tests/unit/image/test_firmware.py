@@ -9,9 +9,9 @@ import uuid
 import pycdlib
 import pytest
 
+from jetbridge.formats.qcow2 import read_disk
 from jetbridge.image.firmware import firmware_of
 from jetbridge.image.formats import detect
-from jetbridge.qcow2 import read_disk
 
 ESP, BIOS_BOOT = "c12a7328-f81f-11d2-ba4b-00a0c93ec93b", "21686148-6449-6e6f-744e-656564454649"
 LINUX = "0fc63daf-8483-4772-8e79-3d69d8477de4"

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.config.load import load_settings
+from jetbridge.config.loader import load_settings
 from jetbridge.diagnose.lint import read_machine
 from jetbridge.diagnose.machine import Hardware
 from jetbridge.findings import ERROR

@@ -9,7 +9,7 @@ import yaml
 
 from jetbridge.cli.main import run
 from jetbridge.config.fleet import load_fleet
-from jetbridge.config.load import load_settings
+from jetbridge.config.loader import load_settings
 from jetbridge.install.gpus import HostSize, find_gpus, propose_flavors
 from jetbridge.install.machine import write_file
 from jetbridge.install.plan import CLOUDS, CONFIG, STATE, USERS, plan_files

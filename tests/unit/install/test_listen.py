@@ -11,15 +11,15 @@ from pathlib import Path
 import pytest
 import yaml
 
-from jetbridge import certificates
 from jetbridge.cli.main import run
-from jetbridge.config.load import load_settings
+from jetbridge.config.loader import load_settings
 from jetbridge.diagnose.services import certificate_findings
 from jetbridge.identity import editing
 from jetbridge.install.addresses import resolve_addresses
 from jetbridge.install.plan import CLOUDS, CONFIG, STATE, TLS, USERS
 from jetbridge.install.remote_access import UNIT, with_api_options
 from jetbridge.service.addresses import ordered_addresses
+from jetbridge.tls import certificates
 from tests.schema import migrated
 from tests.servers.certificates import Certificates
 

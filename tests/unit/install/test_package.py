@@ -11,9 +11,9 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.backup_notes import BackupNotes
 from jetbridge.cli.main import run
 from jetbridge.db.migrations.head import HEAD
+from jetbridge.files.backup_notes import BackupNotes
 from jetbridge.install.backup_timer import BackupTimer, Schedule
 from jetbridge.install.plan import CONFIG, NETWORK_UNIT, STATE, UNITS
 from jetbridge.install.shipped import program, shipped_text

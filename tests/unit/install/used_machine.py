@@ -6,7 +6,7 @@ import shutil
 import subprocess
 
 from jetbridge.cli.main import run
-from jetbridge.config.load import load_settings
+from jetbridge.config.loader import load_settings
 from jetbridge.install.boot_files import BootFiles
 from jetbridge.install.plan import CONFIG
 from jetbridge.virt.host_boot.script import SCRIPT

@@ -18,7 +18,7 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.pci.request import NumaPolicy
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.cache import FilterCache, FilterPass, FilterResult, request_key
-from jetbridge.scheduler.filters.load import load_filters
+from jetbridge.scheduler.filters.loader import load_filters
 from jetbridge.scheduler.fleet import Fleet, positions_of
 from tests.unit.numa.build import guest, host, host_cell
 from tests.unit.scheduler.build import FLAVOR, gpus, new_id, pool, request, spec, state

@@ -16,7 +16,7 @@ from jetbridge.reasons import Reason
 from jetbridge.scheduler.filters.base import merged
 from jetbridge.scheduler.filters.devices import PciPassthroughFilter
 from jetbridge.scheduler.filters.host import ComputeFilter, ResourceFilter
-from jetbridge.scheduler.filters.load import IMPLEMENTED, load_filters, needs_pools
+from jetbridge.scheduler.filters.loader import IMPLEMENTED, load_filters, needs_pools
 from jetbridge.scheduler.filters.numa import NUMATopologyFilter
 from tests.unit.numa.build import guest, host, host_cell
 from tests.unit.scheduler.build import gpus, pool, request, spec, state

@@ -15,7 +15,7 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import MAX_HOSTS_NAMED
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.cache import FilterCache
-from jetbridge.scheduler.filters.load import load_filters
+from jetbridge.scheduler.filters.loader import load_filters
 from jetbridge.scheduler.fleet import Fleet, differences
 from jetbridge.scheduler.select import EXCLUDED, HostLimits, SelectionOptions, filter_hosts, group_hosts, rank_hosts
 from jetbridge.scheduler.weighers import Weigher, WeigherOptions, scores

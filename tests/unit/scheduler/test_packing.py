@@ -12,7 +12,7 @@ import pytest
 from benchmarks.packing import replay
 from benchmarks.workload import generate
 from jetbridge.accelerator.profile import request_groups
-from jetbridge.config.load import load_settings
+from jetbridge.config.loader import load_settings
 from jetbridge.config.settings import Settings
 from jetbridge.model.aggregate import Membership
 from jetbridge.model.host_state import ACCELERATOR, VGPU, DeviceInventory, HostState
@@ -21,7 +21,7 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.pci.device import DeviceType
 from jetbridge.placement.groups import pci_groups
 from jetbridge.scheduler.consume import consumed
-from jetbridge.scheduler.filters.load import active_filters
+from jetbridge.scheduler.filters.loader import active_filters
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.select import SelectionOptions, select_destinations
 from jetbridge.scheduler.weighers import WeigherOptions

@@ -25,7 +25,7 @@ from jetbridge.placement.groups import pci_groups
 from jetbridge.scheduler.cache import FilterPass
 from jetbridge.scheduler.consume import consumed, pools_after
 from jetbridge.scheduler.explain import Explainer, refusal_message
-from jetbridge.scheduler.filters.load import load_filters
+from jetbridge.scheduler.filters.loader import load_filters
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.select import (
     Allocate,

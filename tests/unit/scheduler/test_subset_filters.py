@@ -9,7 +9,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.cache import FilterCache
 from jetbridge.scheduler.filters.conditions import satisfies
-from jetbridge.scheduler.filters.load import IMPLEMENTED, active_filters
+from jetbridge.scheduler.filters.loader import IMPLEMENTED, active_filters
 from jetbridge.scheduler.fleet import Fleet, positions_of
 from tests.unit.scheduler.build import FLAVOR, spec, state
 from tests.unit.scheduler.generated import random_fleet, random_host, random_request

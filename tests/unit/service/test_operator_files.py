@@ -1,6 +1,6 @@
 """The record of a service's files, from which backups and upgrades learn its settings."""
 
-from jetbridge.config.load import load_settings
+from jetbridge.config.loader import load_settings
 from jetbridge.config.overrides import apply_overrides
 from jetbridge.service import operator_files
 

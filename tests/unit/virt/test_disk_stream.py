@@ -7,8 +7,8 @@ import struct
 
 import pytest
 
-from jetbridge.certificates import new_link_certificate
 from jetbridge.model.space import GIB
+from jetbridge.tls.certificates import new_link_certificate
 from jetbridge.virt import disk_stream
 from jetbridge.virt.relay import connect_to
 from jetbridge.virt.storage import Relay

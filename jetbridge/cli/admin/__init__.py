@@ -1,0 +1,1 @@
+"""The commands with which admins manage an installation through its API."""

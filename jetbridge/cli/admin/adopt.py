@@ -1,0 +1,218 @@
+"""jetbridge adopt: make a restored database agree with what has happened on the hosts since its backup."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Annotated, Any
+
+import typer
+
+from jetbridge.cli.admin.disk_recovery import PATH
+from jetbridge.cli.admin.drain import COMPUTE, POLL_SECONDS, progress_bar, wait_for_action
+from jetbridge.cli.admin.unused_disks import REQUEST_SECONDS
+from jetbridge.cli.shared.failures import UNREACHABLE, CliError
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
+from jetbridge.cli.shared.prompts import confirm
+from jetbridge.cli.shared.sentences import failure
+from jetbridge.reasons import counted
+
+if TYPE_CHECKING:
+    from jetbridge.client.session import Client
+
+PLAN = "/jetbridge/v1/adoption-plan"
+_STARTS = {"running": "os-start", "running-without-gpus": "jetbridge:startWithoutGpus"}
+
+Item = dict[str, Any]
+
+
+def adopt(
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show the plan.")] = False,
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask. Required without a terminal.")] = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """After a restore, record every server and volume where it is now.
+
+    It adopts what was moved, created, started, released, shelved, detached
+    or given another flavor since the backup. Each stays on the host that has
+    its newest data, and no data is deleted. A running server that it changes
+    restarts. Until then, a changed server cannot be started, moved or deleted.
+
+    The exit code is 1 if something could not be adopted. The command can be
+    repeated.
+
+    [bold]Examples[/bold]
+
+      jetbridge adopt --dry-run
+
+      jetbridge adopt
+    """
+    from jetbridge.client.session import connect
+
+    client = connect(url, state_dir, user, password)
+    client.seconds = REQUEST_SECONDS
+    plan = client.post(PLAN, {})
+    items: list[Item] = plan["changes"]
+    show(plan, as_json)
+    if items and not dry_run:
+        carry_out(client, items, yes=yes)
+    if as_json:
+        print_json({**plan, "dry_run": dry_run})
+    if failed := sum("error" in item for item in items):
+        raise CliError(f"{counted(failed, 'change')} could not be adopted. Fix the causes and repeat the command")
+    if items and not dry_run and not as_json:
+        print(f"adopted {counted(len(items), 'change')}")
+
+
+def carry_out(client: Client, items: list[Item], *, yes: bool) -> None:
+    """Ask, and adopt the items. Each gets ``adopted`` or an ``error``."""
+    restarts = counted(sum(bool(item.get("restarts")) for item in items), "guest")
+    question = f"Adopt {counted(len(items), 'change')}, and restart {restarts}?"
+    confirm(yes, "nothing was adopted", question)
+    _Adoption(client).run(items)
+
+
+def show(plan: Mapping[str, Any], as_json: bool) -> None:
+    """Print the plan's changes, unless the caller prints JSON, and its warnings."""
+    if not as_json:
+        columns = ("KIND", "NAME", "SINCE THE BACKUP", "AFTERWARDS", "RESTARTS")
+        print_table(columns, map(_row, plan["changes"]), empty="there is nothing to adopt")
+    for risk in dict.fromkeys(risk for item in plan["changes"] for risk in item["risks"]):
+        warn(cell(risk))
+    for each in plan.get("not_kept", ()):
+        warn(f"server {cell(each['name'])}: {cell(each['text'])}")
+    for host, reason in plan["unseen"].items():
+        warn(f"the changes on host {cell(host)} may be missing: {cell(reason)}")
+    for each in plan["skipped"]:
+        note(f"disk {cell(each['disk'])} is left alone: it may not be the one last in use. See `jetbridge disks`")
+
+
+def _row(item: Item) -> tuple[str | None, ...]:
+    return item["kind"], item["name"] or item["id"], _what(item), item["goal"], "yes" if item.get("restarts") else "no"
+
+
+def _what(item: Item) -> str:
+    place = f" on {item['host']}" if item["host"] else ""
+    texts = {
+        "moved": f"moved from {item['recorded_host']} to {item['host']}",
+        "new-disk": f"got a new disk{place}",
+        "shelved": "was shelved or deleted",
+        "detached": f"volume {item['volume']} was detached",
+        "grown": f"its root disk grew to {item.get('size_gb')} GiB",
+        "new-flavor": f"got flavor {item['flavor']}",
+    }
+    return texts.get(item["change"], f"{item['change']}{place}")
+
+
+@dataclass(frozen=True)
+class _Adoption:
+    """Carries out the items in their order, and then starts the servers. Each item gets ``adopted`` or an ``error``."""
+
+    client: Client
+
+    def run(self, items: list[Item]) -> None:
+        is_outdated = False
+        for item in items:
+            if is_outdated and item["change"] != "detached":
+                self.client.post(PLAN, {})  # the hosts then record the guests that have these volumes now
+            self._attempt(item, self._record)
+            is_outdated = item["change"] == "detached"
+        self.client.post(PLAN, {})  # likewise, and they offer the devices that the stopped guests had
+        for item in (each for each in items if each["adopted"] and each["goal"] in _STARTS):
+            self._attempt(item, self._start)
+
+    def _attempt(self, item: Item, step: Callable[[Item], None]) -> None:
+        try:
+            step(item)
+            item["adopted"] = True
+        except CliError as error:
+            if error.code == UNREACHABLE:
+                raise
+            item.update(adopted=False, error=error.message)
+            warn(f"{item['kind']} {cell(item['name'] or item['id'])}: {cell(error.message)}")
+
+    def _record(self, item: Item) -> None:
+        if item["volume"]:
+            self.client.send("DELETE", f"{COMPUTE}/servers/{item['id']}/os-volume_attachments/{item['volume']}", {})
+        elif item["change"] == "grown":
+            self.client.send("PUT", f"/jetbridge/v1/servers/{item['id']}/root-disk", {}, {"size_gb": item["size_gb"]})
+        elif item["change"] == "shelved":
+            self.client.post(f"/jetbridge/v1/servers/{item['id']}/adopt-shelve", {})
+            with progress_bar(f"shelving server {cell(item['name'])}") as show:
+                wait_for_action(self.client, item["id"], "shelve", show)
+        elif item["disk"] is None:
+            self._release(item)
+            if item["flavor"]:
+                self.client.post(f"/jetbridge/v1/servers/{item['id']}/adopt-flavor", {})
+        elif not item["may_release"]:
+            if not item.get("restarts") or self._refusal_on_own_host(item):
+                self._recover(item)
+        elif item["goal"] != "stopped":
+            self._recover(item, to_host=item["host"], released=True)
+        elif refusal := self._refusal_on_own_host(item):
+            self._recover(item, to_host=item["host"], released=True)
+            item["goal"] = "released"
+            note(f"server {cell(item['name'])} is released instead: {cell(refusal)}")
+
+    def _refusal_on_own_host(self, item: Item) -> str | None:
+        """Recover a server with its devices on the host that has its disk, or return why that has failed."""
+        try:
+            self._recover(item, to_host=item["host"])
+        except CliError as error:
+            if error.code == UNREACHABLE:
+                raise
+            return error.message
+        return None
+
+    def _recover(self, item: Item, **choices: object) -> None:
+        from jetbridge.client.session import segment
+
+        body = {"host": item["host"], "accept": item["risks"], **choices}
+        if server := self.client.post(f"{PATH}/{segment(item['disk'])}/recover", body)["server"]:
+            with progress_bar(f"adopting server {cell(item['name'] or server)}") as show:
+                wait_for_action(self.client, server, "recoverDisk", show)
+
+    def _release(self, item: Item) -> None:
+        note(f"releasing server {cell(item['name'])}")
+        if self._server(item)["vm_state"] == "paused":
+            self._act(item, "unpause")
+        if self._server(item)["vm_state"] != "stopped":
+            self._act(item, "os-stop")
+        if self._server(item)["footprint"] != "disks_only":
+            self._act(item, "jetbridge:release")
+
+    def _start(self, item: Item) -> None:
+        if self._server(item)["vm_state"] != "stopped":
+            return
+        note(f"starting server {cell(item['name'])}")
+        while self._cleaner_runs(item["host"]):  # the devices that its guest had count as used
+            time.sleep(POLL_SECONDS)
+        try:
+            self._act(item, _STARTS[item["goal"]])
+        except CliError as error:
+            raise CliError(f"it is adopted, but did not start: {error.message}", error.code) from None
+
+    def _cleaner_runs(self, host: str) -> bool:
+        devices = self.client.get("/jetbridge/v1/devices", host=host)["devices"]
+        return any(each["cleaning"] and each["cleaning"]["state"] == "running" for each in devices)
+
+    def _act(self, item: Item, action: str) -> None:
+        """Run an action until it ends, or waits in the queue. Raises ``CliError``."""
+        path = f"{COMPUTE}/servers/{item['id']}"
+        self.client.post(f"{path}/action", {action: None})
+        while self._server(item)["task_state"] is not None:
+            if any(each["server_id"] == item["id"] for each in self.client.get("/jetbridge/v1/queue")["queue"]):
+                note(f"server {cell(item['name'])} waits in the queue")
+                return
+            time.sleep(POLL_SECONDS / 5)
+        if error := failure(self.client.get(f"{path}/os-instance-actions")["instanceActions"][0]):
+            raise error
+
+    def _server(self, item: Item) -> Any:
+        return self.client.get(f"/jetbridge/v1/servers/{item['id']}")["server"]

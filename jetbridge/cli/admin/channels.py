@@ -1,0 +1,216 @@
+"""``jetbridge notices channel``: the mail server and the chats to which notices are sent.
+
+Servers and URLs are secrets, so they come from a prompt or standard input. Arguments show in the process list.
+"""
+
+from __future__ import annotations
+
+import enum
+import re
+import sys
+from collections.abc import Iterator, Mapping
+from typing import TYPE_CHECKING, Annotated, Any
+
+import typer
+
+from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.output import note, print_json, print_table
+from jetbridge.cli.shared.prompts import read_password
+from jetbridge.reasons import counted
+
+if TYPE_CHECKING:
+    from jetbridge.client.session import Client
+
+PATH = "/jetbridge/v1/channels"
+
+channel = typer.Typer(no_args_is_help=True, help="Send notices by mail or to a chat.")
+
+Name = Annotated[str, typer.Argument(help="The channel's name.")]
+
+
+class Security(enum.StrEnum):
+    STARTTLS = "starttls"
+    TLS = "tls"
+    NONE = "none"
+
+
+@channel.command("add-mail")
+def add_mail(
+    sender: Annotated[str, typer.Option("--from", metavar="ADDRESS", help="The sender of all mail.")],
+    to: Annotated[str, typer.Option("--to", metavar="ADDRESS", help="The recipient of the test.")],
+    security: Annotated[Security, typer.Option(help="Its default port is 587, 465 or 25.")] = Security.STARTTLS,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Set up or replace the mail server, and send a test.
+
+    It asks for the server as HOST or HOST:PORT, a user and a password. Without
+    a terminal, it reads them as lines of standard input. Each user then gives
+    an address with `jetbridge notices email`.
+
+    [bold]Examples[/bold]
+
+      jetbridge notices channel add-mail --from gpus@example.org --to you@example.org
+
+      jetbridge notices channel add-mail --from gpus@example.org --to you@example.org --security tls < smtp.txt
+    """
+    client = _connect(url, state_dir, user, password)
+    if not (server := _read_line("Mail server (HOST or HOST:PORT)")):
+        raise CliError("no mail server was given: type it, or pass it as the first line of standard input", USAGE)
+    login = _read_line("User on the mail server (Enter for none)")
+    secret = read_password("Its password", new=False) if login else ""
+    mail = {"server": server, "security": security.value, "sender": sender, "user": login, "password": secret}
+    done = f"Sent a test to {to}. To get notices, each user, also an admin, now runs `jetbridge notices email ADDRESS`."
+    _put(client, "mail", {"mail": mail, "test_to": to}, as_json, done)
+
+
+@channel.command("add-chat")
+def add_chat(
+    name: Name,
+    project: Annotated[
+        list[str] | None, typer.Option(help="Send this project's notices. A name or id. Can be repeated.")
+    ] = None,
+    admins: Annotated[bool, typer.Option("--admins", help="Send the notices for admins.")] = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Set up or replace a chat channel or a webhook, and send a test.
+
+    It asks for the URL, or reads it from standard input. Give the webhook URL
+    of Slack, Discord, Teams or Google Chat, or an Apprise URL such as
+    matrixs://TOKEN@HOST/#ROOM, mmosts://HOST/TOKEN or jsons://HOST/PATH.
+
+    [bold]Examples[/bold]
+
+      jetbridge notices channel add-chat vision --project vision
+
+      jetbridge notices channel add-chat ops --admins < url.txt
+    """
+    if "://" in name:
+        raise CliError("the argument is the channel's name, such as ops. The command asks for the URL", USAGE)
+    if url and re.search(r"^(?!https?://)\w+://|hook|/workflows/|/spaces/", url):
+        raise CliError("--url is the address of Jetbridge. Leave it out: the command asks for the chat's URL", USAGE)
+    if not (project or admins):
+        raise CliError("choose what the channel gets: give --project, --admins or both", USAGE)
+    client = _connect(url, state_dir, user, password)
+    if not (secret := read_password("The chat's URL (hidden)", new=False)):
+        raise CliError("no URL was given: paste it, or pass it on standard input", USAGE)
+    body = {"url": secret, "projects": project or [], "for_admins": admins}
+    _put(client, name, body, as_json, f"Sent a test to channel {name}. It gets new notices from now on.")
+
+
+@channel.command("list")
+def list_channels(
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """List the channels, with what they get and whether they work.
+
+    [bold]Examples[/bold]
+
+      jetbridge notices channel list
+    """
+    from jetbridge.client.session import connect
+
+    answer = connect(url, state_dir, user, password).get(PATH)
+    if as_json:
+        print_json(answer)
+        return
+    rows = (
+        (each["name"], each["service"], _gets(each), each["waiting"], "; ".join(problems(each)) or "ok")
+        for each in answer["channels"]
+    )
+    empty = "no channels: `jetbridge notices channel add-mail` or `jetbridge notices channel add-chat` sets one up"
+    print_table(("NAME", "SERVICE", "NOTICES OF", "WAITING", "STATE"), rows, empty=empty)
+
+
+@channel.command("test")
+def send_test(
+    name: Name,
+    to: Annotated[str | None, typer.Option("--to", metavar="ADDRESS", help="The recipient, for mail.")] = None,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Send a test, and say why it fails. After a success, waiting notices go out.
+
+    [bold]Examples[/bold]
+
+      jetbridge notices channel test mail --to you@example.org
+
+      jetbridge notices channel test ops
+    """
+    from jetbridge.client.session import connect, segment
+
+    connect(url, state_dir, user, password).post(f"{PATH}/{segment(name)}/test", {"test_to": to})
+    print(f"Sent a test to {to or f'channel {name}'}.")
+
+
+@channel.command()
+def remove(
+    name: Name, url: Url = None, state_dir: ServiceStateDir = None, user: User = None, password: Password = None
+) -> None:
+    """Remove a channel, and the messages that wait for it.
+
+    [bold]Examples[/bold]
+
+      jetbridge notices channel remove ops
+    """
+    from jetbridge.client.session import connect, segment
+
+    connect(url, state_dir, user, password).send("DELETE", f"{PATH}/{segment(name)}", {})
+    print(f"Removed channel {name}.")
+
+
+def problems(health: Mapping[str, Any]) -> Iterator[str]:
+    """Describe what is wrong with a channel."""
+    if health["error"]:
+        yield f"failing since {health['failing_since']}: {health['error']}"
+    if health["refused"]:
+        yield f"{counted(health['refused'], 'notice')} to retry: {health['refusal']}"
+    if health["given_up"]:
+        yield f"gave up {counted(health['given_up'], 'notice')} in the last day"
+
+
+def _connect(*service: Any) -> Client:
+    """Connect, and learn of a missing role before the user types a secret."""
+    from jetbridge.client.session import connect
+
+    client = connect(*service)
+    client.get(PATH)
+    return client
+
+
+def _read_line(prompt: str) -> str:
+    if sys.stdin.isatty():
+        return str(typer.prompt(prompt, default="", show_default=False, err=True)).strip()
+    return read_password(prompt, new=False).strip()
+
+
+def _put(client: Client, name: str, body: Mapping[str, Any], as_json: bool, done: str) -> None:
+    from jetbridge.client.session import segment
+
+    answer = client.send("PUT", f"{PATH}/{segment(name)}", {}, body)
+    if as_json:
+        print_json(answer)
+    else:
+        print(done)
+    if not answer["has_links"]:
+        note("messages have no link to the console until [api]public_endpoint is set")
+
+
+def _gets(view: Mapping[str, Any]) -> list[str]:
+    if view["name"] == "mail":
+        return ["each user with an address"]
+    return [f"project {each['name']}" for each in view["projects"]] + (["admins"] if view["for_admins"] else [])

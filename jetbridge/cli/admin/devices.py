@@ -1,0 +1,175 @@
+"""jetbridge devices: lists devices with their owners and manages their condition."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Annotated, Any
+
+import typer
+
+from jetbridge.cli.admin import device_upkeep
+from jetbridge.cli.admin.device_upkeep import Host as Host
+from jetbridge.cli.shared import completion
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User, runs_subcommand
+
+devices = typer.Typer(invoke_without_command=True)
+for _command in device_upkeep.COMMANDS:
+    devices.command()(_command)
+
+
+@devices.callback()
+def listing(
+    context: typer.Context,
+    host: Host = None,
+    status: Annotated[
+        str | None,
+        typer.Option(
+            "--status",
+            help="Only in this status (available, claimed, allocated, ...) or condition (quarantined, disabled, unusable, cleaning, held, lost, ...).",
+            autocompletion=completion.statuses,
+        ),
+    ] = None,
+    server: Annotated[
+        str | None,
+        typer.Option(
+            "--server", help="List only the devices of this server (id or name).", autocompletion=completion.servers
+        ),
+    ] = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """List the PCI devices and their servers.
+
+    A device is [green]available[/green], [yellow]claimed[/yellow] during a
+    build, [cyan]allocated[/cyan] to a server, or [dim]unavailable[/dim] while
+    another function of its card or IOMMU group is in use. A device that awaits
+    cleaning is not offered.
+
+    [bold]Examples[/bold]
+
+      jetbridge devices --host gpu001
+
+      jetbridge devices --status allocated --json | jq -r '.[].address'
+    """
+    if runs_subcommand(context):
+        return
+    from jetbridge.cli.shared.output import print_json, print_table
+    from jetbridge.client.session import connect
+
+    client = connect(url, state_dir, user, password)
+    found = client.get("/jetbridge/v1/devices", host=host, status=status, server=server)["devices"]
+    if as_json:
+        print_json(found)
+        return
+    columns = ("HOST", "ADDRESS", "VENDOR:PRODUCT", "TYPE", "NUMA", "STATUS", "SERVER", "TAGS", "MODEL")
+    rows = [
+        (
+            each["host"],
+            each["address"],
+            f"{each['vendor_id']}:{each['product_id']}",
+            each["dev_type"],
+            each["numa_node"],
+            shown_status(each),
+            shown_server(each),
+            shown_tags(each["tags"]),
+            each.get("product_name"),
+        )
+        for each in found
+    ]
+    print_table(columns, rows, empty=_empty_message(host or status or server))
+    for each in found:
+        note = deleted_note(each) or cleaning_note(each) or health_note(each)
+        if note:
+            typer.echo(f"{each['host']} {each['address']}: {note}")
+
+
+def shown_tags(tags: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Omit ``remote_managed=false``, which every function of an SR-IOV card has by default."""
+    return {tag: value for tag, value in tags.items() if (tag, value) != ("remote_managed", "false")}
+
+
+def shown_status(device: Mapping[str, Any]) -> str:
+    """The status, or the condition that keeps a device from being offered."""
+    condition = "used" if device["condition"] == "ok" and device["used"] else device["condition"]
+    return str(device["status"]) if condition == "ok" else f"{device['status']} ({condition})"
+
+
+def shown_server(device: Mapping[str, Any]) -> str | None:
+    """Return the name of the server that owns a device or vGPU."""
+    name: str | None = device["server_name"] or device["instance_uuid"]
+    return f"{name} (deleted)" if device["server_deleted"] else name
+
+
+def deleted_note(device: Mapping[str, Any]) -> str | None:
+    """Explain why a deleted server still owns a device or vGPU."""
+    if not device["server_deleted"]:
+        return None
+    return f"its server {device['instance_uuid']} is deleted; it is freed when host {device['host']} is back"
+
+
+def health_note(device: Mapping[str, Any]) -> str | None:
+    problem = device.get("health")
+    return f"{problem['reason']} {problem['fix']}" if problem else None
+
+
+def cleaning_note(device: Mapping[str, Any]) -> str | None:
+    """Describe the state of a device that awaits cleaning."""
+    if device["condition"] != "cleaning" and not device["used"]:
+        return None
+    clean_command = f"jetbridge devices clean {device['host']} {device['address']}"
+    cleaning = device["cleaning"]
+    if cleaning is None or cleaning["state"] in ("done", "cut"):  # "cut": the cleaner was interrupted
+        return f"used, and not cleaned yet: {clean_command}"
+    if cleaning["state"] == "running":
+        return f"cleaner running since {cleaning['started_at']}"
+    output_note = f"; its last lines: {cleaning['output']}" if cleaning["output"] else ""
+    return f"{cleaning['reason']} (after {cleaning['seconds'] or 0:.1f} s){output_note}; fix the cause, then run: {clean_command}"
+
+
+def _empty_message(has_filter: object) -> str:
+    if has_filter:
+        return "no devices match"
+    return "there are no devices: name some in [pci]device_spec (`jetbridge scan --host HOST` prints the lines)"
+
+
+@devices.command()
+def clean(
+    host: Annotated[str, typer.Argument(help="The device's host.", autocompletion=completion.hosts)],
+    address: Annotated[str, typer.Argument(help="Its address, such as 0000:3b:00.0.")],
+    by_hand: Annotated[
+        bool, typer.Option("--by-hand", help="Mark the device as clean without running the host's cleaner.")
+    ] = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    r"""Return a used device to service.
+
+    Runs \[pci]cleaner again. With --by-hand, or without a cleaner, it marks
+    the device clean and clears its reservation in Placement. A device that
+    needs no cleaning is not an error.
+
+    [bold]Examples[/bold]
+
+      jetbridge devices clean gpu001 0000:3b:00.0
+
+      jetbridge devices clean gpu001 0000:3b:00.0 --by-hand
+    """
+    from jetbridge.cli.shared.output import print_json
+    from jetbridge.client.session import connect, segment
+
+    path = f"/jetbridge/v1/hosts/{segment(host)}/devices/{segment(address)}/clean"
+    result = connect(url, state_dir, user, password).post(path, {"by_hand": by_hand})
+    if as_json:
+        print_json(result)
+    elif result["state"] == "running":
+        typer.echo("the cleaner is running: `jetbridge devices` shows its progress")
+    elif result["state"] == "not waiting":
+        typer.echo("the device needs no cleaning, so nothing changed: `jetbridge devices` shows its condition")
+    else:
+        typer.echo("the device is available again")

@@ -1,0 +1,162 @@
+"""jetbridge flavor: creates flavors for GPUs, and sets their rules for turns."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+import typer
+
+from jetbridge.cli.shared.failures import NOT_FOUND, CliError
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.output import cell, note, print_json, print_table
+from jetbridge.cli.shared.prompts import confirm
+from jetbridge.client.session import Client, connect, segment
+from jetbridge.reasons import counted
+
+flavor = typer.Typer(
+    no_args_is_help=True,
+    help="Create flavors for GPUs, and set their rules for turns. `openstack flavor` does the rest.",
+)
+
+
+@flavor.command()
+def generate(
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show the flavors.")] = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Create a flavor for each GPU alias, vGPU class and accelerator that no flavor asks for, sized as `jetbridge init` does.
+
+    Run it after a host has joined, or after you have enabled a GPU or vGPU type in jetbridge.conf and restarted the service.
+    A model without an alias line gets its built-in alias, and an accelerator gets a device profile. No existing flavor changes.
+
+    [bold]Examples[/bold]
+
+      jetbridge flavor generate
+    """
+    client = connect(url, state_dir, user, password)
+    flavors = client.send("GET" if dry_run else "POST", "/jetbridge/v1/flavor-proposals", {})["flavors"]
+    if as_json:
+        print_json(flavors)
+        return
+    print_table(
+        ("would create" if dry_run else "created", "vcpus", "ram (MiB)", "disk (GiB)", "properties"),
+        [(each["name"], each["vcpus"], each["ram"], each["disk"], each["extra_specs"]) for each in flavors],
+        empty="no GPU lacks a flavor. A new GPU needs a device_spec line from `jetbridge scan`, and a restart",
+    )
+
+
+@flavor.command()
+def rules(
+    name: Annotated[str, typer.Argument(metavar="FLAVOR", help="Name or id.")],
+    wait: Annotated[
+        str | None,
+        typer.Option(metavar="DURATION", help="How long a request waits for busy devices, unasked. 0 forbids waiting."),
+    ] = None,
+    time_limit: Annotated[
+        str | None, typer.Option(metavar="DURATION", help="How long a server may hold its devices at a time.")
+    ] = None,
+    idle_limit: Annotated[
+        str | None, typer.Option(metavar="DURATION", help="How long a server may leave its GPUs unused.")
+    ] = None,
+    existing: Annotated[
+        bool, typer.Option("--existing", help="Also give the rules to the flavor's servers, from their next start.")
+    ] = False,
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show the result.")] = False,
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask before changing existing servers.")] = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Show or set a flavor's rules for turns: its wait, time limit and idle limit.
+
+    A duration is written as 90m, 8h or 2d, and `none` removes a rule. The
+    wait applies to every later request. The limits apply to new servers.
+
+    --existing lists the flavor's servers and what a deadline does to each,
+    and asks before it changes them. No server is stopped now, and a limit
+    from `jetbridge deadline --limit` stays.
+
+    [bold]Examples[/bold]
+
+      jetbridge flavor rules gpu.A100
+
+      jetbridge flavor rules gpu.A100 --wait 2d --time-limit 8h --idle-limit 2h --existing
+
+      jetbridge flavor rules gpu.A100 --time-limit none
+    """
+    given = {"wait": wait, "time_limit": time_limit, "idle_limit": idle_limit}
+    values = {
+        rule: None if text.strip().lower() == "none" else text for rule, text in given.items() if text is not None
+    }
+    client = connect(url, state_dir, user, password)
+
+    def send(*, dry_run: bool) -> Any:
+        body = {**values, "existing": existing, "dry_run": dry_run}
+        return client.send("PATCH", f"/jetbridge/v1/flavors/{segment(name)}/rules", {}, body)
+
+    result = send(dry_run=True) if values or existing else _present_rules(client, name)
+    if existing and not as_json:
+        _print_servers(result["servers"])
+    if (values or existing) and not dry_run:
+        if result["servers"]:
+            confirm(yes, "nothing was changed", "Give these servers the rules from their next start?")
+        result = send(dry_run=False)
+    if as_json:
+        print_json(result)
+        return
+    listed = ", ".join(f"{rule.replace('_', ' ')} {cell(value or 'none')}" for rule, value in result["rules"].items())
+    print(f"Flavor {cell(result['flavor']['name'])} {'would have' if dry_run else 'has'}: {listed}.")
+    if result.get("differing"):
+        note(f"{result['differing']} of its servers have other limits. --existing changes those too")
+    if "wait" in values:
+        queued = client.get("/jetbridge/v1/queue")["queue"]
+        if waiting := sum(one["flavor"] == result["flavor"]["name"] for one in queued):
+            note(f"the wait stays as it was for {counted(waiting, 'request')} in `jetbridge queue`")
+
+
+def find_flavor(client: Client, key: str, exit_code: int = NOT_FOUND) -> dict[str, str]:
+    """Return the id and the name of the flavor that has this id, or else this name."""
+    listed = client.get("/compute/v2.1/flavors?is_public=none")["flavors"]
+    matches = [each for each in listed if each["id"] == key] or [each for each in listed if each["name"] == key]
+    if not matches:
+        raise CliError(f"there is no flavor {cell(key)}. `jetbridge capacity` lists the flavors", exit_code)
+    return {"id": matches[0]["id"], "name": matches[0]["name"]}
+
+
+def _present_rules(client: Client, name: str) -> dict[str, Any]:
+    """Read a flavor's rules from its keys, which members can see too."""
+    from jetbridge.model.turn_rules import RULES
+
+    found = find_flavor(client, name)
+    specs = client.get(f"/compute/v2.1/flavors/{segment(found['id'])}/os-extra_specs")["extra_specs"]
+    return {"flavor": found, "rules": {rule: specs.get(keys[0]) for rule, keys in RULES.items()}}
+
+
+def _print_servers(servers: list[Any]) -> None:
+    endings = {
+        "released": "shut down and released; it keeps its disks",
+        "shelved": "shut down and shelved; its disk is copied",
+        None: None,
+    }
+    rows = [
+        (
+            one["name"],
+            one["project"],
+            one["rules"]["time_limit"],
+            one["rules"]["idle_limit"],
+            endings[one["at_deadline"]],
+        )
+        for one in servers
+    ]
+    print_table(
+        ("SERVER", "PROJECT", "TIME LIMIT", "IDLE LIMIT", "AT ITS DEADLINE"), rows, empty="the flavor has no servers"
+    )
+    for one in servers:
+        for text in one["notes"]:
+            note(f"server {cell(one['name'])}: {text}")

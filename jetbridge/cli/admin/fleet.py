@@ -1,0 +1,92 @@
+"""jetbridge fleet: the fleet file of a simulated fleet."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+import typer
+
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.reasons import some
+
+MAX_NAMED = 10
+"""How many hosts are named for each kind of change. The rest are counted, and ``--json`` lists all."""
+
+fleet = typer.Typer(no_args_is_help=True, help="Reload the simulated fleet, and list the hardware templates.")
+
+
+@fleet.command()
+def reload(
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Apply an edited fleet file to the running service.
+
+    Hosts, hardware and injected faults change at once. Changed aliases and
+    other service-wide options are listed and need a restart.
+
+    [bold]Examples[/bold]
+
+      jetbridge fleet reload && jetbridge devices
+    """
+    from jetbridge.cli.shared.output import print_json
+    from jetbridge.client.session import connect
+
+    result: dict[str, Any] = connect(url, state_dir, user, password).post("/jetbridge/v1/fleet/reload")
+    if as_json:
+        print_json(result)
+        return
+    for line in reload_lines(result):
+        typer.echo(line)
+
+
+def reload_lines(result: Mapping[str, Sequence[str]]) -> list[str]:
+    removed_with_servers = result.get("kept", ())
+    shown = {**result, "removed": [name for name in result["removed"] if name not in removed_with_servers]}
+    lines = [
+        f"{change}: {some(shown[change], MAX_NAMED)}" for change in ("added", "removed", "changed") if shown.get(change)
+    ]
+    lines += [f"{name} left the fleet but has servers: counts as down" for name in removed_with_servers]
+    if result.get("waiting"):
+        lines.append(f"waiting: {', '.join(result['waiting'])} (restart the service to apply these options)")
+    changed = bool(lines)
+    if result.get("unserved"):
+        lines.append(
+            f"unserved: {', '.join(result['unserved'])} (no running jetbridge compute selects them with --host)"
+        )
+    return lines if changed else [*lines, "nothing has changed"]
+
+
+@fleet.command()
+def templates(as_json: Json = False) -> None:
+    """List the hardware templates a fleet file can name under [bold]hardware:[/bold].
+
+    [bold]Examples[/bold]
+
+      jetbridge fleet templates
+    """
+    from jetbridge.cli.shared.output import print_json, print_table
+    from jetbridge.config.fleet import templates as known
+
+    found = known()
+    if as_json:
+        print_json(
+            [
+                {
+                    "name": template.name,
+                    "description": template.description,
+                    "devices": [
+                        {"address": each.address, "vendor_id": each.vendor_id, "product_id": each.product_id}
+                        for each in template.devices
+                    ],
+                }
+                for template in found.values()
+            ]
+        )
+        return
+    rows = [(each.name, len(each.devices), each.description) for each in found.values()]
+    print_table(("NAME", "DEVICES", "WHAT IT IS"), rows, empty="there are no templates")

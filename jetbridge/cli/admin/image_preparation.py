@@ -1,0 +1,297 @@
+"""jetbridge image prepare: runs the recipes once in a server without a GPU, and publishes its disk.
+
+Every step is an ordinary request, and only the last makes anything public. A killed run leaves at most a stopped
+server, a private flavor and a private snapshot. The next run for the same image name deletes them.
+"""
+
+from __future__ import annotations
+
+import base64
+import secrets
+import shlex
+import signal
+import sys
+import time
+from collections.abc import Callable
+from contextlib import ExitStack
+from dataclasses import dataclass
+from typing import Any
+
+import typer
+
+from jetbridge.cli.member.delete import remove
+from jetbridge.cli.member.launch_choices import Choices
+from jetbridge.cli.shared import own_servers, watch
+from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.output import cell, note, warn
+from jetbridge.cli.shared.sentences import refusal
+from jetbridge.client.session import Client
+from jetbridge.formats.pci_ids import product_name
+from jetbridge.model import recipes
+from jetbridge.model.cuda import CUDA_13_BRANCH
+from jetbridge.model.prepared_image import CARD, SERVER_KEY, Prepared, Progress, family_of, is_nvidia, read_progress
+from jetbridge.model.recipe_report import FIRST_LINE_WITHIN
+from jetbridge.model.recipes import NVIDIA
+from jetbridge.virt.in_guest.shell import program
+
+_COMPUTE = "/compute/v2.1"
+_FAMILIES = ("gpu", "amd", "intel", "gpu-legacy")
+"""In the order in which a fleet's GPUs get the default."""
+_NO_CLOUD_IMAGES = ("prepared", "snapshot", "builtin", "iso")
+_STEPS = {
+    "gpu-driver": "Installing the GPU's driver. That takes some minutes.",
+    "jupyter": "Installing JupyterLab.",
+    "clean": "Verifying the driver, and removing keys and the machine's identity.",
+}
+_CHECK_ACCESS = "`jetbridge network show` lists the addresses that servers were refused"
+_CHECK_MIRROR = "Check `nvidia_mirror` and `proxy` in the section [recipes] of the configuration"
+_FAILURES = {
+    "old-host": "the server's host runs an earlier release, which cannot prepare images. Upgrade Jetbridge there",
+    "recipes-not-run": "the image does not run recipes. It needs cloud-init and systemd",
+    "no-packages": f"the server could not download its packages, from the internet or a mirror. {_CHECK_ACCESS}",
+    "vendor-unreachable": f"the server could not reach NVIDIA's repository. {_CHECK_MIRROR}. {_CHECK_ACCESS}",
+    "vendor-key": f"NVIDIA's repository is not signed with the key that Jetbridge trusts. {_CHECK_MIRROR}",
+    "vendor-packages": f"NVIDIA's repository lacks the packages that Jetbridge expects. {_CHECK_MIRROR}",
+    "install-failed": "the server could not install its packages",
+    "card-too-old": "the image's distribution has no driver for so old a GPU. Use an earlier release of it",
+    "other-kernel": "Ubuntu has no NVIDIA module for the image's kind of kernel. Use Ubuntu's standard cloud image",
+    "disk-full": "the server's disk is full. Give a larger --disk",
+    "no-module": "the recipe has left no driver for the image's newest kernel",
+    "unsupported": "the recipes support only Debian and Ubuntu",
+    "cloud-kernel": "Debian's cloud kernel has no drivers for AMD and Intel GPUs. Use its image `generic`",
+    "driver-too-old": "no driver for this GPU could be had. Check that servers reach NVIDIA's repository or its mirror",
+    "not-cleaned": "the server could not remove its keys and its identity",
+}
+
+
+@dataclass(frozen=True)
+class Request:
+    base: str | None
+    name: str | None
+    gpu: str | None
+    network: str | None
+    accept_licence: bool
+    allow_older_driver: bool
+    cpus: int
+    ram: int
+    disk: int
+    timeout: int
+
+
+class Preparation:
+    """Creating one only chooses the base image, the card and the name. Raises ``CliError``."""
+
+    def __init__(self, client: Client, request: Request) -> None:
+        self._client, self._request = client, request
+        self._choices = choices = Choices(client)
+        if "may_prepare_images" not in choices.options:
+            raise CliError("the service runs an earlier release, which cannot prepare images. Upgrade it first")
+        if not choices.options["may_prepare_images"]:
+            raise CliError("a prepared image is public, so only an admin can make one")
+        self.base, self.card = _base_image(choices, request.base), _card(choices, request.gpu)
+        self.name = request.name or f"{(self.base['name'] or 'image')[:200]}-{family_of(self.card)}"
+        if any(each["name"] == self.name and not each["prepared"] for each in choices.options["images"]):
+            raise CliError(f"an image named {self.name!r} exists already, and is not prepared. Give another --name")
+        self._network = choices.network(request.network)
+        self._id = f"prepare-image-{secrets.token_hex(4)}"  # names the server, its flavor and its snapshot
+
+    def run(self) -> Any:
+        """Return the service's view of the public image, and of those that it replaces."""
+        source = self.base["name"] or self.base["id"]
+        watch.tell(f"Preparing the public image {self.name} from {source}, for the {name_of(self.card)}.")
+        self._ask_for_licence()
+        self._delete_leftovers()
+        with ExitStack() as undo:
+            # SIGTERM and a closed terminal act like Ctrl-C, so that the server is deleted.
+            for number in (signal.SIGTERM, signal.SIGHUP):
+                undo.callback(signal.signal, number, signal.signal(number, signal.default_int_handler))
+            undo.callback(self._clean_up)
+            server = self._create_server()
+            progress = self._wait_for_guest(server)
+            self._check_driver(progress)
+            snapshot = self._take_snapshot(server)
+            facts = {"card": self.card, "driver": progress.driver, "modules": progress.modules}
+            return self._client.post(f"/jetbridge/v1/images/{snapshot}/publish-prepared", facts)
+
+    def other_cards(self) -> list[str]:
+        """Return a card of each other kind of driver that the flavors need, and no prepared image has."""
+        flavors = [each for each in self._choices.options["flavors"] if not each["prepared_images"]]
+        by_family = {family_of(card): card for each in flavors for card in each["gpu_ids"]}
+        return [card for family, card in by_family.items() if family not in (None, family_of(self.card))]
+
+    def _ask_for_licence(self) -> None:
+        if not is_nvidia(self.card) or self._request.accept_licence:
+            return
+        terms = f"the {NVIDIA.title} ({NVIDIA.url})"
+        if not sys.stdin.isatty():
+            raise CliError(f"the driver needs your consent to {terms}. Add --accept-licence", USAGE)
+        watch.tell(f"The driver comes under {terms}. Members are shown it, but not asked.")
+        if not typer.confirm("Accept that licence for everyone who uses the image?", err=True):
+            raise CliError("nothing was created")
+
+    # --- the server ---
+
+    def _create_server(self) -> str:
+        request = self._request
+        size = {"vcpus": request.cpus, "ram": request.ram, "disk": request.disk}
+        flavor = {"id": self._id, "name": self._id, **size, "os-flavor-access:is_public": False}
+        self._client.post(f"{_COMPUTE}/flavors", {"flavor": flavor | {"description": self._purpose}}, version="2.55")
+        consent = f"accept-{NVIDIA.name}" if is_nvidia(self.card) else ""
+        script = program("prepare-image.sh", root="", card=self.card, consent=consent, recipes=recipes.SCRIPT)
+        body = {
+            "name": self._id,
+            "flavorRef": self._id,
+            "imageRef": self.base["id"],
+            "networks": [{"uuid": self._network["id"]}] if self._network else "none",
+            "metadata": {recipes.RECIPES_KEY: recipes.NONE, SERVER_KEY: self.name},
+            "user_data": base64.b64encode(script.encode()).decode(),
+        }
+        uuid = self._client.post(own_servers.SERVERS, {"server": body}, version=own_servers.VERSION)["server"]["id"]
+        watch.tell(f"Booting the server {self._id}, which has no GPU. Ctrl-C deletes it.")
+        server = watch.until_settled(self._client, uuid, "Waiting for its host.")
+        if server["vm_state"] == "error":
+            raise refusal(f"{server['fault']} A smaller --cpus, --ram or --disk may fit", server["sentence"])
+        return str(uuid)
+
+    def _wait_for_guest(self, uuid: str) -> Progress:
+        """Return the guest's report once it has powered off. Raises ``CliError`` unless that says it is done."""
+        began, progress, told = time.monotonic(), Progress(), None
+        for server in watch.views(self._client, uuid):
+            if server["task_state"] is None:
+                progress = read_progress(self._console(uuid))
+                if progress.step != told and progress.step in _STEPS:
+                    told = progress.step
+                    watch.tell(_STEPS[told])
+                if progress.failure or server["vm_state"] != "active":
+                    break
+            waited = time.monotonic() - began
+            if progress.step is None and waited > FIRST_LINE_WITHIN.total_seconds():
+                raise _failed(_FAILURES["recipes-not-run"])
+            if waited > 60 * self._request.timeout:
+                raise _failed(f"the server has not finished within {self._request.timeout} minutes. See --timeout")
+        for line in progress.log:
+            note(f"log: {cell(line)}")
+        if progress.failure:
+            raise _failed(_FAILURES.get(progress.failure, f"a recipe has failed with {progress.failure}"))
+        if not progress.is_done or server["vm_state"] != "stopped":
+            raise _failed("the server was stopped before it had finished")
+        return progress
+
+    def _console(self, uuid: str) -> str:
+        return str(self._client.post(f"{own_servers.SERVERS}/{uuid}/action", {"os-getConsoleOutput": {}})["output"])
+
+    def _check_driver(self, progress: Progress) -> None:
+        """Every later server would keep a driver that the recipe took only because a repository was down."""
+        prepared = Prepared(self.base["id"], self.card, progress.driver, progress.modules)
+        if need := prepared.obstacle(self.card):
+            raise _failed(f"the {name_of(self.card)} {need}, but the server has {progress.driver}")
+        if progress.notice:
+            warn(f"the recipe did not get the configured driver ({progress.notice}). The image's servers will say so")
+        if family_of(self.card) != "gpu" or prepared.branch >= CUDA_13_BRANCH:
+            return
+        problem = (
+            f"the server has NVIDIA's driver {progress.driver}, and PyPI's PyTorch needs {CUDA_13_BRANCH} or later."
+            " Check that servers reach NVIDIA's repository or its mirror"
+        )
+        if not self._request.allow_older_driver and not sys.stdin.isatty():
+            raise _failed(f"{problem}, or add --allow-older-driver")
+        warn(problem)
+        if not self._request.allow_older_driver and not typer.confirm("Publish the image anyway?", err=True):
+            raise CliError("no image was made")
+
+    def _take_snapshot(self, uuid: str) -> str:
+        watch.tell("Saving the disk as an image.")
+        action = {"createImage": {"name": self._id, "metadata": {SERVER_KEY: self.name}}}
+        image = self._client.post(f"{own_servers.SERVERS}/{uuid}/action", action, version="2.45")["image_id"]
+        server = watch.until_settled(self._client, uuid, "Still saving.")
+        saved = self._client.get_or_none(f"{_COMPUTE}/images/{image}", "image")
+        if saved is None or saved["status"] != "ACTIVE":
+            raise _failed(f"the disk could not be saved. {server['fault'] or 'See the log of the service'}")
+        return str(image)
+
+    # --- what a run leaves ---
+
+    @property
+    def _purpose(self) -> str:
+        return f"Prepares the image {self.name}. Jetbridge deletes it afterwards."
+
+    def _delete_leftovers(self) -> None:
+        for name in self._delete_parts(lambda name: name.startswith("prepare-image-")):
+            note(f"deleted {cell(name)}, of an earlier preparation of this image")
+
+    def _clean_up(self) -> None:
+        try:
+            self._delete_parts(lambda name: name == self._id)
+        except CliError as error:
+            warn(f"could not delete the server {self._id}: {error.message.rstrip('.')}. The next run deletes it")
+
+    def _delete_parts(self, is_meant: Callable[[str], bool]) -> set[str]:
+        """Delete the servers, snapshots and flavors with such a name that are marked for this image. Return their names."""
+        client, version = self._client, {"OpenStack-API-Version": "compute 2.55"}
+        deleted = set()
+        for server in client.get(f"{own_servers.SERVERS}/detail", name="^prepare-image-", all_tenants="1")["servers"]:
+            if is_meant(server["name"]) and server["metadata"].get(SERVER_KEY) == self.name:
+                remove(client, server["id"])
+                deleted.add(server["name"])
+        for image in client.get(f"{_COMPUTE}/images/detail", type="snapshot")["images"]:
+            if is_meant(image["name"] or "") and image["metadata"].get(SERVER_KEY) == self.name:
+                client.send("DELETE", f"{_COMPUTE}/images/{image['id']}", {})
+                deleted.add(image["name"])
+        for flavor in client.send("GET", f"{_COMPUTE}/flavors", {"is_public": "false"}, None, version)["flavors"]:
+            if is_meant(flavor["name"]) and flavor["description"] == self._purpose:
+                client.send("DELETE", f"{_COMPUTE}/flavors/{flavor['id']}", {})
+                deleted.add(flavor["name"])
+        return deleted
+
+
+def name_of(card: str) -> str:
+    return product_name(*card.split(":"))
+
+
+def _failed(cause: str) -> CliError:
+    return CliError(f"no image was made: {cause}")
+
+
+def _base_image(choices: Choices, key: str | None) -> Any:
+    try:
+        base = choices.image(key)
+    except CliError as error:  # its advice is an option of `launch`
+        usable = [each for each in choices.options["images"] if not any(each[kind] for kind in _NO_CLOUD_IMAGES)]
+        if not usable:
+            raise CliError("there is no cloud image. Add one with `jetbridge image add`", USAGE) from None
+        names = [each["name"] for each in choices.options["images"]]
+        keys = (each["name"] if each["name"] and names.count(each["name"]) == 1 else each["id"] for each in usable)
+        commands = "".join(f"\n  jetbridge image prepare {shlex.quote(cell(each))}" for each in keys)
+        problem = error.message.partition(". Choose one")[0]
+        raise CliError(f"{problem}. Name a cloud image:{commands}", USAGE) from None
+    name = cell(base["name"] or base["id"])
+    if base["prepared"]:
+        raise CliError(
+            f"the image {name} is prepared already. Name the cloud image from which to make a new one", USAGE
+        )
+    if base["snapshot"]:
+        raise CliError(f"the image {name} is a snapshot, whose files would become public. Name a cloud image", USAGE)
+    if base["builtin"] or base["iso"]:
+        raise CliError(f"the image {name} is no cloud image. Add one with `jetbridge image add`", USAGE)
+    return base
+
+
+def _card(choices: Choices, gpu: str | None) -> str:
+    """Return the card to prepare for. The newest of its kind needs the newest driver."""
+    if gpu is not None and CARD.fullmatch(gpu.lower()):
+        cards = [gpu.lower()]
+    else:
+        flavors = choices.options["flavors"] if gpu is None else [choices.flavor(gpu, None)]
+        cards = [card for each in flavors for card in each["gpu_ids"]]
+    for family in _FAMILIES:
+        if of_family := [card for card in cards if family_of(card) == family]:
+            return str(max(of_family))
+    if cards:
+        raise CliError(f"no recipe has a driver for the {name_of(cards[0])}", USAGE)
+    if gpu is not None:
+        raise CliError(f"--gpu {gpu} is no whole GPU, and no recipe installs a vGPU's driver", USAGE)
+    raise CliError(
+        "no flavor has a whole GPU, and no recipe installs a vGPU's driver. Run `jetbridge flavor generate`, or name a"
+        " card by its PCI IDs, as in --gpu 10de:20b0",
+        USAGE,
+    )

@@ -1,0 +1,218 @@
+"""jetbridge image: adds an image from a file or a URL, and prepares one for the GPUs."""
+
+from __future__ import annotations
+
+import enum
+import re
+import shlex
+from contextlib import suppress
+from pathlib import Path, PurePosixPath
+from typing import Annotated, Any
+from urllib.parse import unquote, urlsplit
+
+import typer
+
+from jetbridge.cli.shared.failures import NOT_FOUND, USAGE, CliError
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.output import cell, note, print_json, warn
+from jetbridge.client.session import Client, connect
+
+image = typer.Typer(
+    no_args_is_help=True, help="Add and prepare images. `openstack image` lists, changes and deletes them."
+)
+
+_IMAGES = "/image/v2/images"
+
+
+class Format(enum.StrEnum):
+    QCOW2 = "qcow2"
+    RAW = "raw"
+    ISO = "iso"
+
+
+class Firmware(enum.StrEnum):
+    BIOS = "bios"
+    UEFI = "uefi"
+
+
+@image.command()
+def add(
+    source: Annotated[
+        str, typer.Argument(metavar="FILE|URL", help="A disk image. It may be packed by xz, gzip or bzip2.")
+    ],
+    name: Annotated[str | None, typer.Option("--name", help="The image's name.", show_default="the file's")] = None,
+    public: Annotated[bool, typer.Option("--public", help="Let every project use it. Needs the role admin.")] = False,
+    checksum: Annotated[
+        str | None, typer.Option("--checksum", help="The file's published SHA-256 or SHA-512.", show_default=False)
+    ] = None,
+    disk_format: Annotated[
+        Format | None, typer.Option("--format", help="qcow2, raw or iso.", metavar="FORMAT", show_default="detected")
+    ] = None,
+    firmware: Annotated[
+        Firmware | None, typer.Option("--firmware", help="bios or uefi.", show_default="uefi if bios cannot boot it")
+    ] = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Upload an image, and detect its format and whether it needs UEFI. This computer downloads a URL.
+
+    [bold]Examples[/bold]
+
+      jetbridge image add https://cloud.debian.org/images/cloud/trixie/latest/debian-13-generic-amd64.qcow2 --public
+
+      jetbridge image add disk.raw.xz --name training
+    """
+    from jetbridge.cli.admin.image_source import is_url, local_image
+    from jetbridge.formats.boot_loaders import boot_loaders
+    from jetbridge.formats.qcow2 import is_truncated
+    from jetbridge.image.firmware import PROPERTY, firmware_of
+    from jetbridge.model.firmware import EfiLoader
+
+    file_name = PurePosixPath(unquote(urlsplit(source).path) if is_url(source) else source).name
+    name = name or re.sub(r"(\.(qcow2|img|raw|iso))?(\.(xz|gz|bz2))?$", "", file_name) or "image"
+    client = connect(url, state_dir, user, password)
+    _refuse_taken(client, name)
+    # Create the record first, so that a refusal comes before the download.
+    record = {"name": name, "container_format": "bare", **({"visibility": "public"} if public else {})}
+    path = f"{_IMAGES}/{client.post(_IMAGES, record)['id']}"
+    try:
+        with local_image(source, checksum) as file:
+            image_format = disk_format.value if disk_format else _format_of(file, source)
+            if is_truncated(file):
+                raise CliError(f"{source} is incomplete: the qcow2 file ends before its data does. Download it again")
+            boot_firmware = firmware.value if firmware else firmware_of(file, image_format)
+            properties = {PROPERTY: boot_firmware} if firmware or boot_firmware == "uefi" else {}
+            boots_both_ways = not properties and boot_loaders((file, image_format)).efi is EfiLoader.DEFAULT
+            _upload(client, path, file, {"disk_format": image_format, **properties})
+    except BaseException:
+        with suppress(CliError):
+            client.send("DELETE", path, {})
+        raise
+    added = client.get(path)
+    is_data_cd = boot_firmware is None and image_format == "iso"
+    if boot_firmware is None and not is_data_cd:
+        warn(
+            "could not detect the firmware, so BIOS is used. For UEFI: openstack image set --property"
+            f" {PROPERTY}=uefi {added['id']}"
+        )
+    if as_json:
+        print_json(added)
+    else:
+        boot = "not bootable" if is_data_cd else f"boots with {(boot_firmware or 'bios').upper()}"
+        boot += " (UEFI for servers with a GPU)" if boots_both_ways else ""
+        typer.echo(f"added image {name}: {image_format}, {boot}, id {added['id']}")
+
+
+@image.command()
+def prepare(
+    base: Annotated[
+        str | None, typer.Argument(metavar="[IMAGE]", help="A cloud image.", show_default="the one that `launch` takes")
+    ] = None,
+    name: Annotated[str | None, typer.Option(help="The new image's name.", show_default="such as IMAGE-gpu")] = None,
+    gpu: Annotated[
+        str | None,
+        typer.Option(metavar="MODEL", help="Such as V100, or PCI IDs such as 10de:20b0.", show_default="the newest"),
+    ] = None,
+    accept_licence: Annotated[
+        bool, typer.Option("--accept-licence", help="Accept the licence of NVIDIA's driver for the image's users.")
+    ] = False,
+    allow_older_driver: Annotated[
+        bool, typer.Option("--allow-older-driver", help="Publish even a driver that is too old for PyPI's PyTorch.")
+    ] = False,
+    network: Annotated[str | None, typer.Option(metavar="NAME", help="Another network than the default.")] = None,
+    cpus: Annotated[int, typer.Option(min=1, max=256, help="The CPUs of the server that builds the driver.")] = 2,
+    ram: Annotated[int, typer.Option(metavar="MIB", min=512, max=2**20, help="Its memory.")] = 2048,
+    disk: Annotated[
+        int, typer.Option(metavar="GIB", min=1, max=1024, help="Its disk. Smaller flavors cannot use the image.")
+    ] = 10,
+    timeout: Annotated[int, typer.Option(metavar="MINUTES", min=1, max=1440, help="How long it may take.")] = 120,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Make a public image that has the GPU's driver and JupyterLab, so that new servers install nothing.
+
+    It needs the role admin, and no GPU. `jetbridge launch` then prefers the
+    image for each GPU that its driver suits. Run it again for a fresh one,
+    which takes over the name. Existing servers do not change.
+
+    [bold]Examples[/bold]
+
+      jetbridge image prepare --accept-licence
+
+      jetbridge image prepare debian --gpu V100
+    """
+    from jetbridge.cli.admin.image_preparation import Preparation, Request, name_of
+
+    request = Request(base, name, gpu, network, accept_licence, allow_older_driver, cpus, ram, disk, timeout)
+    preparation = Preparation(connect(url, state_dir, user, password), request)
+    result = preparation.run()
+    made = result["image"]
+    if as_json:
+        print_json(result)
+    else:
+        driver = f"NVIDIA's driver {made['driver']}" if made["driver"] else "the GPU's driver"
+        typer.echo(f"prepared image {cell(made['name'])}: {driver} and JupyterLab, id {made['id']}")
+    for each in result["replaced"]:
+        note(f"the previous image is now hidden. When no server uses it, run `openstack image delete {each['id']}`")
+    for card in preparation.other_cards():
+        command = f"jetbridge image prepare {shlex.quote(cell(preparation.base['name'] or preparation.base['id']))}"
+        note(f"the {name_of(card)} needs another driver. For that, run `{command} --gpu {card}`")
+
+
+def image_id_of(client: Client, key: str) -> str:
+    """Return the ID of an image, given its name or ID. The Compute API's list also has the images of Glance."""
+    from jetbridge.model.disk import is_uuid
+
+    if is_uuid(key):
+        return key
+    found = [each["id"] for each in client.get("/compute/v2.1/images", name=key)["images"] if each["name"] == key]
+    if len(found) > 1:
+        raise CliError(f"{len(found)} images are named {key}. Give the id: {', '.join(found)}", USAGE)
+    if not found:
+        raise CliError(f"there is no image {key}. See `openstack image list`", NOT_FOUND)
+    return str(found[0])
+
+
+def _refuse_taken(client: Client, name: str) -> None:
+    """Refuse a name that is in use, because `openstack server create --image NAME` fails for a duplicate."""
+    try:
+        duplicates = client.get(_IMAGES, name=name)["images"]
+    except CliError as error:
+        if error.code == NOT_FOUND and "Glance" in error.message:
+            raise CliError("this service's images are in Glance: use `openstack image create`", USAGE) from None
+        raise
+    if duplicates:
+        raise CliError(f"an image named {name!r} exists already ({duplicates[0]['id']}). Give another --name")
+
+
+def _format_of(file: Path, source: str) -> str:
+    from jetbridge.image.formats import detect, packing
+
+    found = detect(file)
+    if found is None:
+        if advice := packing(file):
+            raise CliError(f"{source} {advice}")
+        raise CliError(
+            f"{source} is not a qcow2 or ISO image, and has no boot sector. It may be a web page."
+            " If it is a raw disk, add --format raw"
+        )
+    if found not in tuple(Format):
+        raise CliError(f"{source} is a {found} image. Convert it with `qemu-img convert -O qcow2 IN OUT`, and add that")
+    return found
+
+
+def _upload(client: Client, path: str, file: Path, fields: dict[str, Any]) -> None:
+    from jetbridge.cli.admin.image_source import chunks_of
+    from jetbridge.cli.shared.transfer import with_progress
+
+    patch = [{"op": "add", "path": f"/{key}", "value": value} for key, value in fields.items()]
+    client.send("PATCH", path, {}, patch, {"Content-Type": "application/openstack-images-v2.1-json-patch"})
+    size = file.stat().st_size
+    headers = {"Content-Type": "application/octet-stream", "Content-Length": str(size)}
+    client.send("PUT", f"{path}/file", {}, headers=headers, content=with_progress("Uploading", size, chunks_of(file)))

@@ -1,0 +1,153 @@
+"""jetbridge pools and hosts: list total and free resources."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+import typer
+
+from jetbridge.cli.admin.devices import Host, shown_tags
+from jetbridge.cli.admin.drain import drain
+from jetbridge.cli.admin.host_tokens import revoke, token
+from jetbridge.cli.shared import completion
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User, runs_subcommand
+from jetbridge.reasons import some
+
+MAX_ADDRESSES_SHOWN = 2
+
+host_commands = typer.Typer(invoke_without_command=True)
+host_commands.command()(drain)
+host_commands.command()(token)
+host_commands.command()(revoke)
+
+
+def pools(
+    host: Host = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """List each host's PCI device pools and their free devices.
+
+    A row has a host's devices of one model, type and NUMA node with the same
+    tags. For VFs, ADDRESSES names their physical functions. --json lists the
+    pools that the scheduler sees: one for the VFs of each physical function,
+    and one for every other device.
+
+    [bold]Examples[/bold]
+
+      jetbridge pools
+
+      jetbridge pools --host gpu001 --json
+    """
+    from jetbridge.cli.shared.output import print_json, print_table
+    from jetbridge.client.session import connect
+
+    found = connect(url, state_dir, user, password).get("/jetbridge/v1/pools", host=host)["pools"]
+    if as_json:
+        print_json(found)
+        return
+    columns = ("HOST", "VENDOR:PRODUCT", "TYPE", "NUMA", "ADDRESSES", "FREE", "TAGS", "MODEL")
+    rows = [
+        (
+            equal[0]["host"],
+            f"{equal[0]['vendor_id']}:{equal[0]['product_id']}",
+            equal[0]["dev_type"],
+            equal[0]["numa_node"],
+            some([pool["address"] for pool in equal if pool["address"]], MAX_ADDRESSES_SHOWN),
+            sum(pool["count"] for pool in equal),
+            shown_tags(equal[0]["tags"]),
+            equal[0].get("product_name"),
+        )
+        for equal in _equal_pools(found)
+    ]
+    print_table(columns, rows, empty="no device is free" + (f" on {host}" if host else ""))
+
+
+def _equal_pools(found: Sequence[Mapping[str, Any]]) -> list[list[Mapping[str, Any]]]:
+    """Group the pools that differ only in their address."""
+    groups: dict[tuple[Any, ...], list[Mapping[str, Any]]] = {}
+    for pool in found:
+        kind = (pool[key] for key in ("host", "vendor_id", "product_id", "dev_type", "numa_node"))
+        groups.setdefault((*kind, *sorted(pool["tags"].items())), []).append(pool)
+    return list(groups.values())
+
+
+@host_commands.callback()
+def hosts(
+    context: typer.Context,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    r"""List the hosts with their state, usage and device counts.
+
+    A host is down when it is forced down or its heartbeat is older than
+    \[DEFAULT]service_down_time.
+
+    [bold]Examples[/bold]
+
+      jetbridge hosts
+
+      jetbridge hosts --json | jq -r '.[] | select(.state == "down") | .host'
+    """
+    if runs_subcommand(context):
+        return
+    from jetbridge.cli.shared.output import print_json, print_table
+    from jetbridge.client.session import connect
+    from jetbridge.model.space import size_text
+
+    found = connect(url, state_dir, user, password).get("/jetbridge/v1/hosts")["hosts"]
+    if as_json:
+        print_json(found)
+        return
+    columns = ("HOST", "STATE", "STATUS", "SERVERS", "VCPUS", "MEMORY MIB", "DISK GIB", "FREE", "DEVICES", "NOTE")
+    rows = [
+        (
+            each["host"],
+            each["state"],
+            each["status"],
+            each["servers"],
+            f"{each['vcpus_used']}/{each['vcpus']}",
+            f"{each['memory_mb_used']}/{each['memory_mb']}",
+            f"{each['disk_gb_used']}/{each['disk_gb']}",
+            size_text(each["space"]["free_bytes"]) if each.get("space") else None,
+            _device_counts(each),
+            _note(each),
+        )
+        for each in found
+    ]
+    print_table(columns, rows, empty="there are no hosts yet")
+
+
+def _note(host: Mapping[str, Any]) -> str:
+    """Return the host's NOTE column: why its devices are unknown, or why it takes no servers."""
+    forced = "forced down" if host["forced_down"] else None
+    low_space = host["space"]["text"] if host.get("space") and host["space"]["low"] else None
+    notes = (low_space, host["probe_error"], _report_note(host), forced, host["disabled_reason"])
+    return "; ".join(note for note in notes if note) or "-"
+
+
+def _report_note(host: Mapping[str, Any]) -> str | None:
+    error = host["report_error"]
+    if not host["reported"]:
+        return f"not reported to Placement yet{f': {error}' if error else ''}"
+    return f"its report to Placement fails: {error}" if error else None
+
+
+def _device_counts(host: Mapping[str, Any]) -> Mapping[str, int]:
+    """Return the host's DEVICES column: PCI devices by status, then the other kinds by name and state."""
+    others = host.get("other_devices", {}).items()
+    named = {f"{kind} {state}": count for kind, states in others for state, count in states.items()}
+    return {**_by_status(host["devices"]), **named}
+
+
+def _by_status(counts: Mapping[str, int]) -> Mapping[str, int]:
+    """Sort the counts in lifecycle order, with unknown statuses last."""
+    known = [status for status in completion.STATUSES if status in counts]
+    return {status: counts[status] for status in [*known, *(counts.keys() - set(known))]}

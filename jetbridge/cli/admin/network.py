@@ -1,0 +1,377 @@
+"""jetbridge network."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from ipaddress import IPv4Address
+from typing import TYPE_CHECKING, Annotated, Any
+
+import typer
+
+from jetbridge.cli.admin.network_adoption import adopt
+from jetbridge.cli.shared.failures import NOT_FOUND, USAGE, CliError
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.errors import Invalid
+from jetbridge.model.refused_destinations import ago
+from jetbridge.model.way_out import LAN, may_include, outdated_agents, parse_target
+from jetbridge.reasons import some
+
+if TYPE_CHECKING:
+    from jetbridge.client.session import Client
+
+network = typer.Typer(no_args_is_help=True, help="Manage the routed network: floating IPs, and what guests may reach.")
+
+Range = Annotated[str, typer.Argument(metavar="ADDRESSES", help="One address, or a range such as 192.0.2.200-219.")]
+Target = Annotated[
+    str,
+    typer.Argument(
+        metavar="TARGET",
+        help="A service of hosts, such as tcp/2049 or udp/8000-8010. Or a destination: an address, a prefix, internet,"
+        " lan or everything.",
+    ),
+]
+Host = Annotated[str | None, typer.Option(help="Only the service of this host. Default: every host and controller.")]
+Project = Annotated[str | None, typer.Option(help="Only this project's guests, by name or id. Default: all.")]
+
+_PATH = "/jetbridge/v1/network"
+
+network.command()(adopt)
+
+
+@network.command()
+def show(
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Show the guests' subnet, the offered floating IPs, and what guests may reach.
+
+    Admins also see the addresses that guests were refused in the last day,
+    each with the command that allows it for that project.
+
+    [bold]Examples[/bold]
+
+      jetbridge network show
+    """
+    from jetbridge.cli.shared.output import print_json
+    from jetbridge.client.session import connect
+
+    client = connect(url, state_dir, user, password)
+    found = client.get(_PATH)
+    if found.get("is_admin"):  # a service of an earlier release lacks the field, and the record
+        found |= _refusals(client)
+    if as_json:
+        print_json(found)
+    elif found["neutron"]:
+        print("Neutron manages the networks. Run `openstack network list`.")
+    elif found["network"] is None:
+        print("There is no routed network, so no port is filtered. An admin creates it with `jetbridge network adopt`.")
+    else:
+        print("Network {name}: subnet {cidr}, gateway {gateway}, MTU {mtu}\n".format(**found["network"]))
+        _print_offers(found["offers"])
+        print()
+        _print_allowances(found["allowances"])
+        print()
+        _print_destinations(found["destinations"])
+        _print_refusals(found)
+        _warn_of_outdated_hosts(found)
+
+
+@network.command()
+def offer(
+    addresses: Range,
+    name: Annotated[str, typer.Option("--network", help="The external network that members take them from.")] = "lan",
+    subnet: Annotated[
+        str | None, typer.Option(metavar="PREFIX", help="The LAN's prefix. Default: as the hosts report it.")
+    ] = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Offer spare addresses of the hosts' LAN as floating IPs.
+
+    No other machine may use them, and the LAN's DHCP server must not lease
+    them. A range with a host's address or gateway is refused. Members take
+    one with `openstack floating ip create lan`.
+
+    [bold]Examples[/bold]
+
+      jetbridge network offer 192.0.2.200-192.0.2.219
+    """
+    from jetbridge.cli.shared.output import print_json
+    from jetbridge.client.session import connect
+
+    body = {**_range(addresses), "network": name, "subnet": subnet}
+    created = connect(url, state_dir, user, password).post(f"{_PATH}/offers", body)["offer"]
+    if as_json:
+        print_json(created)
+    else:
+        _print_offers([created])
+
+
+@network.command()
+def withdraw(
+    addresses: Range,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Withdraw an offer of floating IPs. It is refused while a project holds one of them.
+
+    [bold]Examples[/bold]
+
+      jetbridge network withdraw 192.0.2.200-192.0.2.219
+    """
+    from jetbridge.client.session import connect
+
+    wanted, client = _range(addresses), connect(url, state_dir, user, password)
+    found = next((each for each in client.get(_PATH)["offers"] if wanted in each["ranges"]), None)
+    if found is None:
+        raise CliError(f"{addresses} is not an offer. Give a whole range from `jetbridge network show`", NOT_FOUND)
+    if len(found["ranges"]) > 1:
+        raise CliError(f"this offer has several ranges. Change it with `openstack subnet set {found['id']}`", USAGE)
+    client.send("DELETE", f"{_PATH}/offers/{found['id']}", {})
+    print(f"Withdrew {addresses}.")
+
+
+@network.command()
+def allow(
+    service: Target,
+    host: Host = None,
+    project: Project = None,
+    description: Annotated[str, typer.Option(metavar="TEXT", help="What it is for. Members see it.")] = "",
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+    privileged_ports: Annotated[
+        bool,
+        typer.Option(
+            "--privileged-ports", help="Keep source ports below 1024. An NFS server then trusts guests like their host."
+        ),
+    ] = False,
+) -> None:
+    """Let guests reach a destination, or a service of the hosts.
+
+    On a new installation, guests on the network default reach the internet
+    and the LANs of the host's physical NICs, from source ports above 1023.
+    They get only DHCP and DNS from hosts and controllers, and never reach
+    link-local addresses. Their security groups must allow the egress too.
+
+    [bold]Examples[/bold]
+
+      jetbridge network allow 10.8.0.0/24 --description "Office VPN"
+
+      jetbridge network allow 192.0.2.50 --privileged-ports --project vision
+
+      jetbridge network allow tcp/2049 --host storage1 --privileged-ports
+
+      jetbridge network allow tcp/8774 --project ci
+    """
+    from jetbridge.cli.shared.output import print_json
+    from jetbridge.client.session import connect
+
+    noun, wanted = _parse(service, host)
+    body = {**wanted, "project": project, "description": description}
+    if privileged_ports:
+        body["privileged_ports"] = True
+    created = connect(url, state_dir, user, password).post(f"{_PATH}/{noun}s", body)[noun]
+    if as_json:
+        print_json(created)
+    elif noun == "allowance":
+        _print_allowances([created])
+    else:
+        _print_destinations([created])
+
+
+@network.command()
+def deny(
+    service: Target,
+    host: Annotated[str | None, typer.Option(help="Only what was allowed for this host.")] = None,
+    project: Annotated[str | None, typer.Option(help="Only what was allowed for this project.")] = None,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+    privileged_ports: Annotated[
+        bool, typer.Option("--privileged-ports", help="Only what was allowed with this flag.")
+    ] = False,
+) -> None:
+    """Remove a destination or a service from what guests may reach.
+
+    This also ends open connections. An upgraded installation allows
+    everything, until you deny that. A destination that was allowed for one
+    project stays, unless you name that project.
+
+    [bold]Examples[/bold]
+
+      jetbridge network deny everything
+
+      jetbridge network deny lan
+
+      jetbridge network deny tcp/2049
+    """
+    from jetbridge.client.session import connect
+
+    noun, wanted = _parse(service, host)
+    if privileged_ports:
+        wanted["privileged_ports"] = True
+    client = connect(url, state_dir, user, password)
+    entries = [each for each in client.get(_PATH)[f"{noun}s"] if wanted.items() <= each.items()]
+    if project is not None:
+        found = [each for each in entries if project in (each["project"], each["project_id"])]
+    else:
+        found = [each for each in entries if noun == "allowance" or each["project_id"] is None]
+    if not found:
+        raise CliError(_why_not_denied(service, project, entries), NOT_FOUND)
+    for each in found:
+        client.send("DELETE", f"{_PATH}/{noun}s/{each['id']}", {})
+        ports = " with privileged ports" if each.get("privileged_ports") else ""
+        print(f"Removed {service}{ports} for {each['project'] or 'all projects'} on {each.get('host') or 'all hosts'}.")
+    if noun == "destination":
+        after = client.get(_PATH)
+        _warn_of_remaining(found[0], after["destinations"])
+        _warn_of_outdated_hosts(after)
+
+
+def _why_not_denied(target: str, project: str | None, entries: Sequence[Mapping[str, Any]]) -> str:
+    """``entries`` allow the target, but not for ``project``."""
+    if not entries:
+        return (
+            f"{target} was not allowed in this way. `jetbridge network show` lists what is. To close a part of an"
+            " entry, allow what guests still need, and then deny the entry"
+        )
+    if all(each["project_id"] for each in entries):
+        return f"{target} is allowed only for {some({each['project'] for each in entries})}. Name one with --project"
+    return (
+        f"{target} is allowed for all projects. To close it for {project}, deny it without --project, and allow it"
+        " with --project for each project that needs it"
+    )
+
+
+def _warn_of_remaining(removed: Mapping[str, Any], destinations: Sequence[Mapping[str, Any]]) -> None:
+    from jetbridge.cli.shared.output import cell, warn
+
+    for each in destinations:
+        is_for_others = removed["project_id"] and each["project_id"] not in (None, removed["project_id"])
+        if may_include(each["target"], removed["target"]) and not is_for_others:
+            message = f"{each['target']} is still allowed for {cell(each['project'] or 'all projects')}"
+            if each["target"] == LAN != removed["target"]:
+                message += f", and includes {removed['target']} if that is on a host's LAN"
+            warn(message)
+
+
+def _parse(text: str, host: str | None) -> tuple[str, dict[str, Any]]:
+    """Return the API's noun for the entry, and the fields that identify it."""
+    if re.match(r"[A-Za-z]+/|[0-9]+$", text):
+        return "allowance", _service(text) | ({} if host is None else {"host": host})
+    if host is not None:
+        raise CliError(f"--host is for a service, such as tcp/2049. The destination {text} applies on all hosts", USAGE)
+    try:
+        return "destination", {"target": parse_target(text)}
+    except Invalid as error:
+        raise CliError(error.message, USAGE) from None
+
+
+def _warn_of_outdated_hosts(found: Mapping[str, Any]) -> None:
+    from jetbridge.cli.shared.output import warn
+
+    if hosts := found["outdated_hosts"]:
+        warn(outdated_agents(hosts))
+
+
+def _range(text: str) -> dict[str, str]:
+    """Parse one address or a range. Its end may leave out the leading numbers, as in 10.0.0.200-219."""
+    first, is_range, last = (part.strip() for part in text.partition("-"))
+    start, end = first.split("."), (last if is_range else first).split(".")
+    last = ".".join(start[: -len(end)] + end)
+    try:
+        return {"first": str(IPv4Address(first)), "last": str(IPv4Address(last))}
+    except ValueError:
+        examples = "192.0.2.200, 192.0.2.200-192.0.2.219 or 192.0.2.200-219"
+        raise CliError(f"{text!r} is not an IPv4 address or a range. Write {examples}", USAGE) from None
+
+
+def _service(text: str) -> dict[str, Any]:
+    match = re.fullmatch(r"(tcp|udp)/([0-9]{1,5})(?:-([0-9]{1,5}))?", text.lower())
+    if match is None:
+        raise CliError(f"{text!r} is not a service. Write tcp/PORT, udp/PORT or tcp/FIRST-LAST", USAGE)
+    first, last = int(match[2]), int(match[3] or match[2])
+    if not 1 <= first <= last <= 65535:
+        raise CliError(f"{text!r} is not a service. Write ports from 1 to 65535, the lower one first", USAGE)
+    return {"protocol": match[1], "port_min": first, "port_max": last}
+
+
+def _span(first: object, last: object) -> str:
+    return str(first) if first == last else f"{first}-{last}"
+
+
+def _print_offers(offers: Sequence[Mapping[str, Any]]) -> None:
+    from jetbridge.cli.shared.output import print_table
+
+    rows = [
+        (", ".join(_span(**pool) for pool in each["ranges"]), each["network"], each["subnet"], each["free"])
+        for each in offers
+    ]
+    print_table(("FLOATING IPS", "NETWORK", "SUBNET", "FREE"), rows, empty="no floating IPs are offered")
+
+
+def _print_allowances(allowances: Sequence[Mapping[str, Any]]) -> None:
+    from jetbridge.cli.shared.output import print_table
+
+    rows = [
+        (
+            f"{each['protocol']}/{_span(each['port_min'], each['port_max'])}",
+            "all" if each["all_hosts"] else each["host"] or "one",
+            each["project"] or "all",
+            _source_ports(each),
+            each["description"] or None,
+        )
+        for each in allowances
+    ]
+    empty = "guests get only DHCP and DNS from hosts"
+    print_table(("HOST SERVICE", "HOST", "PROJECT", "SOURCE PORTS", "DESCRIPTION"), rows, empty=empty)
+
+
+def _print_destinations(destinations: Sequence[Mapping[str, Any]]) -> None:
+    from jetbridge.cli.shared.output import print_table
+
+    rows = [
+        (each["target"], each["project"] or "all", _source_ports(each), each["description"] or None)
+        for each in destinations
+    ]
+    print_table(("DESTINATION", "PROJECT", "SOURCE PORTS", "DESCRIPTION"), rows, empty="guests have no outbound access")
+
+
+def _refusals(client: Client) -> Mapping[str, Any]:
+    """A failure is only a warning, because the rest of the network can be shown."""
+    from jetbridge.cli.shared.output import warn
+
+    try:
+        found: Mapping[str, Any] = client.get(f"{_PATH}/refused")
+    except CliError as error:
+        warn(f"could not list the refused destinations: {error.message}")
+        return {}
+    return found
+
+
+def _print_refusals(found: Mapping[str, Any]) -> None:
+    from jetbridge.cli.shared.output import cell, note
+
+    if found.get("refused"):
+        print("\nGuests were refused these addresses. Allow one only if that project should reach it:")
+    for each in found.get("refused", ()):  # not a table, which would break a long command
+        print(cell(f"  {each['command']}  # {ago(each['seconds_ago'])}, on {each['host']}"))
+    for host, reason in found.get("unread_hosts", {}).items():
+        note(f"the refused destinations of host {cell(host)} are not listed: {cell(reason)}")
+
+
+def _source_ports(entry: Mapping[str, Any]) -> str:
+    return "all" if entry.get("privileged_ports") else "above 1023"

@@ -1,0 +1,243 @@
+"""jetbridge status and version: print the service's health and version."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+import typer
+
+from jetbridge import __version__
+from jetbridge.cli.admin.channels import problems
+from jetbridge.cli.shared.failures import CliError
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.output import cell, console, print_json
+from jetbridge.model.way_out import outdated_agents
+from jetbridge.reasons import counted, some
+
+Report = Mapping[str, Any]
+Lines = Iterator[tuple[str, str | None]]
+"""Lines of output, each with its style."""
+
+
+def version(as_json: Json = False) -> None:
+    """Print the version of this program.
+
+    [bold]Examples[/bold]
+
+      jetbridge version
+
+      jetbridge version --json | jq -r .jetbridge
+    """
+    if as_json:
+        print_json({"jetbridge": __version__})
+    else:
+        typer.echo(f"jetbridge {__version__}")
+
+
+def status(
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Show the service's health.
+
+    Reports to admins: hosts up and down, services by version, Placement, devices and
+    servers by state, running drains, backups, channels for notices, and failed
+    device discovery.
+
+    [bold]Examples[/bold]
+
+      jetbridge status
+
+      jetbridge status --json | jq .hosts.down
+    """
+    from jetbridge.client.session import connect
+
+    client = connect(url, state_dir, user, password)
+    try:
+        report = client.get("/jetbridge/v1/status")
+    except CliError as error:
+        if error.sentence and error.sentence["code"] == "refused.policy":
+            error.headline = "Only admins see the service's health. `jetbridge list` shows the state of your servers."
+        raise
+    if as_json:
+        print_json({"url": client.base, **report})
+        return
+    out = console()
+    out.print(f"{client.base}: jetbridge {report['version']}", style="bold", markup=False)
+    for section in (
+        _services,
+        _versions,
+        _hosts,
+        _links,
+        _placement,
+        _devices,
+        _servers,
+        _space,
+        _backups,
+        _channels,
+        _settings,
+        _problems,
+    ):
+        for text, style in section(report):
+            out.print(text, style=style, markup=False)
+
+
+def _services(report: Report) -> Lines:
+    yield f"database {report['database']}", None
+    for service in report["services"]:
+        down = service["state"] == "down"
+        # A clean shutdown clears the heartbeat time.
+        last_seen = f"last seen {service['last_seen_up']}" if service["last_seen_up"] else "stopped"
+        suffix = f", {last_seen}" if down else ""
+        yield f"{service['binary']} on {service['host']}: {service['state']}{suffix}", "red" if down else None
+
+
+def _versions(report: Report) -> Lines:
+    for name, count in report.get("versions", {}).items():
+        mismatched = [
+            f"{each['binary']} on {each['host']}" for each in report["other_versions"] if each["version"] == name
+        ]
+        advice = (
+            f", unlike the API: {some(mismatched, 10)}. Install one version everywhere and restart"
+            if mismatched
+            else ""
+        )
+        yield f"version  {name}: {counted(count, 'service')}{advice}", "yellow" if mismatched else None
+    if report["version"] != __version__:
+        yield f"version  {__version__}: this command. After an upgrade, restart the services", None
+
+
+def _hosts(report: Report) -> Lines:
+    hosts = report["hosts"]
+    unreported = f", {hosts['not_reported']} not reported to Placement yet" if hosts["not_reported"] else ""
+    yield f"hosts    {hosts['up']} up, {hosts['down']} down{unreported}", "red" if hosts["down"] else None
+    if names := report.get("down_hosts"):
+        more = f" and {hosts['down'] - len(names)} more" if hosts["down"] > len(names) else ""
+        yield f"down     {', '.join(names)}{more}", "red"
+    for each in report.get("failed_hosts", ()):
+        cause = f"server {each['server']} failed there, but not on another host: {cell(each['error'])}"
+        yield f"hosts    {each['host']} is chosen last until {each['until']}: {cause}", "yellow"
+
+
+def _links(report: Report) -> Lines:
+    if not ((links := report.get("links")) and links["joined"]):
+        return
+    yield f"hosts    {links['joined']} joined, {links['on_database']} on the database or in this process", None
+    for name, hosts_of_version in links["other_versions"].items():
+        yield f"version  {name}: the agent on {some(hosts_of_version, 10)}", "yellow"
+    for host, problem in links["problems"].items():
+        yield f"{host} is not served: {problem}", "red"
+    for host, address in links.get("duplicates", {}).items():
+        advice = "On a clone, unmount any shared storage, run `jetbridge uninstall --purge`, and join under a new name"
+        yield f"a second machine, at {address}, has the credential of {host} and is refused. {advice}", "red"
+    for host in links.get("never_connected", ()):
+        yield f"{host} has joined, but has not connected yet. Run `jetbridge doctor` on it", "yellow"
+    for host in links.get("revoked", ()):
+        yield f"{host} is revoked. `jetbridge hosts token {host}` lets it join again", "red"
+
+
+def _placement(report: Report) -> Lines:
+    placement = report["placement"]
+    reporting = f"{counted(placement['reported'], 'host')} reported, {placement['waiting']} waiting to be reported"
+    state = placement["error"] or (f"{placement['url']} answers" if placement["url"] else "not used by this service")
+    yield f"placement {state}; {reporting}", "red" if placement["answers"] is False else None
+
+
+def _devices(report: Report) -> Lines:
+    on_down_hosts = report["devices_of_down_hosts"]
+    more = f"; {on_down_hosts} more on hosts that are down" if on_down_hosts else ""
+    yield f"devices  {cell(report['devices'])}{more}", None
+    for kind, counts in report.get("other_devices", {}).items():
+        yield f"devices  {kind}: {cell(counts)}", None
+    if conditions := {name: count for name, count in report["conditions"].items() if name != "ok" and count}:
+        yield f"devices  not offered: {cell(conditions)}. See `jetbridge devices`", "yellow"
+    if suspects := [f"{each['host']} {each['address']}" for each in report.get("suspect_cards", ())]:
+        yield f"devices  suspect after a failed start: {some(suspects)}. See `jetbridge devices health`", "yellow"
+
+
+def _servers(report: Report) -> Lines:
+    yield f"servers  {cell(report['servers'])}", None
+    for drain in report.get("drains", ()):
+        moved = sum(server["moved"] for server in drain["servers"])
+        yield f"drain    {drain['host']}: {moved} of {counted(len(drain['servers']), 'server')} moved", None
+
+
+def _space(report: Report) -> Lines:
+    space = report.get("space", {})
+    for each in space.get("file_systems", ()):
+        name = f"{each['use']} on {each['host']}" if each["host"] else each["use"]
+        yield f"space    {name}: {each['text']}", "red" if each["low"] else None
+    if space.get("low_hosts"):
+        yield f"space    low on {counted(space['low_hosts'], 'host')}: delete unused images or servers", "red"
+    for host, count in report.get("paused_on_full_disk", {}).items():
+        yield f"{host}: its disk is full and has paused {counted(count, 'server')}. Free space to resume them", "red"
+
+
+def _backups(report: Report) -> Lines:
+    if not (backups := report.get("backups")):
+        return
+    if not backups["enabled"]:
+        yield "backups  not set up. See `jetbridge backups setup`", None
+        return
+    opted_out = f", {backups['opted_out']} opted out" if backups["opted_out"] else ""
+    recent = f"in the last {backups['recent_hours']} hours"
+    yield f"backups  {backups['saved']} of {backups['covered']} saved {recent}{opted_out}", None
+
+    def label(each: Report) -> str:
+        return (
+            "the control plane"
+            if each["kind"] == "control-plane"
+            else f"{each['kind']} {cell(each['name'] or each['id'])}"
+        )
+
+    if overdue := backups["overdue"]["first"]:
+        others = backups["overdue"]["count"] - len(overdue)
+        names = ", ".join(map(label, overdue)) + (f" and {others} more" if others else "")
+        yield f"backups  none {recent}: {names}. See `journalctl -u jetbridge-backup`", "red"
+    for each in backups["failed"]["first"]:
+        if each["error"] != backups.get("night_error"):
+            yield f"backups  the last one of {label(each)} failed: {cell(each['error'])}", "yellow"
+    if error := backups.get("night_error"):
+        yield f"backups  {cell(error)}", "yellow"
+    repository = backups.get("repository", {})
+    if damage := repository.get("damage"):
+        yield f"backups  {cell(damage)}", "red"
+    for step in ("check", "retention"):
+        if error := repository.get(f"{step}_error"):
+            yield f"backups  the last {step} failed: {cell(error)}", "yellow"
+
+
+def _channels(report: Report) -> Lines:
+    for each in report.get("channels", ()):
+        waiting = f", {each['waiting']} waiting" if each["waiting"] else ""
+        found = "; ".join(problems(each))
+        style = "red" if each["error"] else "yellow" if found else None
+        yield f"notices  {each['name']}{waiting}: {found or 'ok'}", style
+
+
+def _settings(report: Report) -> Lines:
+    yield f"aliases  {cell(report['aliases'])}", None
+    filters = report.get("filters") or {}
+    for name in filters.get("missing", ()):
+        yield f"filter {name} is enabled, but Jetbridge does not have it", "yellow"
+    for key, reader in filters.get("ignored_properties", {}).items():
+        yield f"aggregate property {key} has no effect: enable {reader}", "yellow"
+
+
+def _problems(report: Report) -> Lines:
+    if (certificate := report.get("certificate")) and certificate["warning"]:
+        yield certificate["warning"], "red"
+    for host, problem in report.get("helper_problems", {}).items():
+        yield f"{host}: {problem}", "red"
+    for host, problem in report.get("network_problems", {}).items():
+        yield f"{host}: its guests are cut off: {cell(problem)}. See `jetbridge doctor --host {host}`", "red"
+    if hosts := report.get("way_out_unenforced"):
+        yield f"network  {outdated_agents(hosts)}", "red"
+    for host, error in report["probe_errors"].items():
+        yield f"{host}: discovery fails, its devices are unknown: {error}", "red"
+    for host, error in report["report_errors"].items():
+        yield f"{host}: its report to Placement fails: {error}", "red"

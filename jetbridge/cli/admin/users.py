@@ -1,0 +1,243 @@
+"""jetbridge user: manages the users of the embedded identity service."""
+
+from __future__ import annotations
+
+from contextlib import closing, suppress
+from pathlib import Path
+from typing import Annotated, Any
+from urllib.parse import urlsplit
+
+import typer
+
+from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.options import ConfigFile, Json, StateDir, clouds_to_query, selected_cloud
+from jetbridge.cli.shared.output import note, print_json, print_table, warn
+from jetbridge.cli.shared.prompts import read_password
+from jetbridge.limits import INVITATION_HOURS
+
+user = typer.Typer(
+    no_args_is_help=True,
+    help="Manage users, as root on the service's machine or as an admin after `jetbridge login`. No restart is needed.",
+)
+
+_ROLES = "admin, member, reader, monitor or service. Can be repeated."
+Name = Annotated[str, typer.Argument(metavar="NAME", help="The user's name.")]
+File = Annotated[Path | None, typer.Option("--file", help="The password file.", show_default="the service's")]
+Hours = Annotated[
+    int | None,
+    typer.Option(
+        "--hours", min=1, max=INVITATION_HOURS.maximum, help="How long the invitation is valid.", show_default="72"
+    ),
+]
+
+
+@user.command()
+def add(
+    name: Name,
+    project: Annotated[str | None, typer.Option("--project", help="The user's project.", show_default="NAME")] = None,
+    role: Annotated[list[str] | None, typer.Option("--role", help=_ROLES, show_default="member")] = None,
+    file: File = None,
+    config_file: ConfigFile = None,
+    state_dir: StateDir = None,
+    invite: Annotated[
+        bool, typer.Option("--invite", help="Print a single-use invitation, with which the user chooses a password.")
+    ] = False,
+    hours: Hours = None,
+    as_json: Json = False,
+) -> None:
+    """Add a user. Without --invite, the password is prompted for, or read from standard input.
+
+    [bold]Examples[/bold]
+
+      jetbridge user add alice --project research --invite
+
+      jetbridge user add ops --role admin < password.txt
+    """
+    from jetbridge.cli.admin.user_stores import open_users
+    from jetbridge.identity import directory
+
+    if hours and not invite:
+        raise CliError("--hours is the lifetime of an invitation: add --invite", USAGE)
+    project, roles = project or name, role or ["member"]
+    added = f"added {name} to project {project} as {', '.join(roles)}"
+    with open_users(file, config_file, state_dir) as users:
+        if invite:
+            invited = users.add_invited(name, project, roles, hours or directory.INVITATION_HOURS)
+            note(added)
+            _print_invitation(invited, as_json)
+            return
+        users.add(name, project, roles, password := read_password(f"Password for {name}", new=True))
+        _warn_if_short(password)
+        if as_json:
+            print_json({"user": next(each for each in users.list() if each["name"] == name), "invitation": None})
+        else:
+            typer.echo(added)
+
+
+def _warn_if_short(password: str) -> None:
+    """Only the API refuses a short password, because existing scripts set any password on the service's machine."""
+    from jetbridge.identity.users import MIN_PASSWORD_CHARACTERS
+
+    if len(password) < MIN_PASSWORD_CHARACTERS:
+        warn(f"this password is easy to guess. Use at least {MIN_PASSWORD_CHARACTERS} characters")
+
+
+@user.command()
+def invite(
+    name: Name, hours: Hours = None, as_json: Json = False, config_file: ConfigFile = None, state_dir: StateDir = None
+) -> None:
+    """Print a new invitation for a user whose invitation has expired, or who has lost the password.
+
+    [bold]Examples[/bold]
+
+      jetbridge user invite alice --hours 8
+    """
+    from jetbridge.cli.admin.user_stores import open_users
+    from jetbridge.identity import directory
+
+    with open_users(None, config_file, state_dir) as users:
+        _print_invitation(users.invite(name, hours or directory.INVITATION_HOURS), as_json)
+
+
+def _print_invitation(invited: Any, as_json: bool) -> None:
+    from jetbridge.api.middleware.guards import is_loopback
+
+    url, expiry = invited["invitation"]["url"], invited["invitation"]["expires_at"]
+    if is_loopback(urlsplit(url).hostname or ""):
+        warn("the invitation works only on the service's machine. `jetbridge init --listen ADDRESS` allows others")
+    if as_json:
+        print_json(invited)
+        return
+    note(f"send this URL privately. It works once, until {expiry}, in a browser or with `jetbridge login 'URL'`")
+    typer.echo(url)
+
+
+@user.command("set")
+def set_access(
+    name: Name,
+    project: Annotated[str | None, typer.Option("--project", help="The new project.", show_default=False)] = None,
+    role: Annotated[list[str] | None, typer.Option("--role", help=_ROLES, show_default=False)] = None,
+    as_json: Json = False,
+    config_file: ConfigFile = None,
+    state_dir: StateDir = None,
+) -> None:
+    """Change a user's project or roles. Servers, volumes and images stay in the old project.
+
+    [bold]Examples[/bold]
+
+      jetbridge user set alice --role admin
+    """
+    from jetbridge.cli.admin.user_stores import open_users
+
+    if project is None and not role:
+        raise CliError("nothing to change: give --project or --role", USAGE)
+    with open_users(None, config_file, state_dir) as users:
+        changed = users.set_access(name, project, role or None)
+    if as_json:
+        print_json(changed)
+    else:
+        typer.echo(f"{name} is in project {changed['project']} as {', '.join(changed['roles'])}")
+
+
+@user.command()
+def passwd(
+    name: Annotated[str | None, typer.Argument(metavar="NAME", help="The user's name.", show_default="you")] = None,
+    file: File = None,
+    config_file: ConfigFile = None,
+    state_dir: StateDir = None,
+) -> None:
+    """Change your own password, also in your clouds.yaml. With NAME, an admin sets that user's. Tokens stop working.
+
+    [bold]Examples[/bold]
+
+      jetbridge user passwd
+
+      jetbridge user passwd alice
+    """
+    from jetbridge.cli.admin.user_stores import LocalUsers, open_users
+    from jetbridge.client.clouds import DEFAULT_CLOUD, read_cloud
+
+    if name is None:
+        if file or config_file:
+            raise CliError("--file and --config-file need the user's NAME", USAGE)
+        _change_own_password(state_dir)
+        return
+    with open_users(file, config_file, state_dir) as users:
+        if not isinstance(users, LocalUsers) and users.client.user == name:
+            _change_own_password(state_dir)
+            return
+        users.set_password(name, password := read_password(f"Password for {name}", new=True))
+    _warn_if_short(password)
+    typer.echo(f"changed the password of {name}")
+    if isinstance(users, LocalUsers):
+        clouds = users.path.with_name("clouds.yaml")  # written by `jetbridge init`
+        with suppress(CliError):
+            auth = (read_cloud(clouds, DEFAULT_CLOUD) or {}).get("auth")
+            if isinstance(auth, dict) and auth.get("username") == name and "password" in auth:
+                warn(f"{clouds} still has the old password. Change it there, or remove it and set OS_PASSWORD")
+
+
+def _change_own_password(state_dir: Path | None) -> None:
+    from jetbridge.cli.admin.user_stores import connect_as_user
+    from jetbridge.client.clouds import read_cloud
+    from jetbridge.client.own_clouds import OwnClouds
+    from jetbridge.identity.users import stable_id
+
+    clouds, cloud = OwnClouds(clouds_to_query(state_dir)), selected_cloud(state_dir)
+    with closing(connect_as_user(state_dir)) as client:
+        if not (name := client.user):
+            raise CliError("no user is logged in: run `jetbridge login`, or give the user's NAME", USAGE)
+        auth = (read_cloud(clouds.path, cloud) or {}).get("auth") or {}
+        is_own_entry = auth.get("username") == name and str(auth.get("auth_url")).startswith(f"{client.base}/")
+        if stores_password := is_own_entry and "password" in auth:
+            clouds.entries()  # fail now if the new password could not be stored
+        client.password = client.password or read_password("Current password", new=False)
+        new_password = read_password(f"New password for {name}", new=True)
+        change = {"user": {"original_password": client.password, "password": new_password}}
+        client.post(f"/identity/v3/users/{stable_id('user', name)}/password", change)
+    if stores_password:
+        clouds.update(cloud, {"auth": {"password": new_password}})
+    typer.echo(f"changed the password of {name}" + (f", also in {clouds.path}" if stores_password else ""))
+
+
+@user.command()
+def remove(
+    name: Name, file: File = None, config_file: ConfigFile = None, state_dir: StateDir = None, as_json: Json = False
+) -> None:
+    """Remove a user. The user's tokens, consoles and tunnels end; servers, volumes, images and key pairs are kept.
+
+    [bold]Examples[/bold]
+
+      jetbridge user remove alice
+    """
+    from jetbridge.cli.admin.user_stores import open_users
+
+    with open_users(file, config_file, state_dir) as users:
+        users.remove(name)
+    if as_json:
+        print_json({"removed": name})
+    else:
+        typer.echo(f"removed {name}; the user's servers, volumes, images and key pairs are kept")
+
+
+@user.command("list")
+def list_users(
+    as_json: Json = False, file: File = None, config_file: ConfigFile = None, state_dir: StateDir = None
+) -> None:
+    """List the users with their projects and roles.
+
+    [bold]Examples[/bold]
+
+      jetbridge user list --json
+    """
+    from jetbridge.cli.admin.user_stores import open_users
+
+    with open_users(file, config_file, state_dir) as users:
+        found = users.list()
+    if as_json:
+        print_json(found)
+        return
+    columns = ["name", "project", "roles"]
+    if any(each["invitation_expires_at"] or each["status"] != "active" for each in found):
+        columns += ["status", "invitation_expires_at"]
+    print_table(columns, [[each[column] for column in columns] for each in found], empty="no users")

@@ -1,0 +1,102 @@
+"""jetbridge vgpu: lists vGPU types and existing vGPUs."""
+
+from __future__ import annotations
+
+import typer
+
+from jetbridge.cli.admin.devices import Host, deleted_note, shown_server
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+
+vgpu = typer.Typer(no_args_is_help=True, help="List vGPU types, and vGPUs with their servers.")
+
+
+@vgpu.command()
+def types(
+    host: Host = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """List the vGPU types that each card supports, and their capacity.
+
+    A type without a CLASS is not enabled. To enable it, add it to
+    [bold]\\[devices]enabled_mdev_types[/bold], and its cards to
+    [bold]\\[mdev_TYPE]device_addresses[/bold]. TOTAL is the number of vGPUs
+    that fit. An SR-IOV card has one row per type, which covers all its VFs.
+
+    [bold]Examples[/bold]
+
+      jetbridge vgpu types --host gpu001
+
+      jetbridge vgpu types --json | jq -r '.[] | select(.total) | .parent'
+    """
+    from jetbridge.cli.shared.output import print_json, print_table
+    from jetbridge.client.session import connect
+
+    found = connect(url, state_dir, user, password).get("/jetbridge/v1/vgpus/types", host=host)["types"]
+    if as_json:
+        print_json(found)
+        return
+    columns = ("HOST", "PARENT", "TYPE", "NAME", "KIND", "CLASS", "USED", "TOTAL")
+    rows = [
+        (
+            each["host"] + (" (down)" if each["host_state"] == "down" else ""),
+            each["parent"],
+            each["type"],
+            each["name"],
+            each["kind"],
+            each["resource_class"],
+            each["used"],
+            each["total"],
+        )
+        for each in found
+    ]
+    print_table(columns, rows, empty="no card carries vGPUs" if host is None else f"no card of {host} carries vGPUs")
+
+
+@vgpu.command("list")
+def list_vgpus(
+    host: Host = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """List the vGPUs and their servers.
+
+    Unassigned vGPUs are kept for reuse. A [dim]foreign[/dim] vGPU was created
+    outside Jetbridge and is never assigned, changed or removed.
+
+    [bold]Examples[/bold]
+
+      jetbridge vgpu list
+
+      jetbridge vgpu list --json | jq -r '.[] | select(.owner == "foreign") | .uuid'
+    """
+    from jetbridge.cli.shared.output import print_json, print_table
+    from jetbridge.client.session import connect
+
+    found = connect(url, state_dir, user, password).get("/jetbridge/v1/vgpus", host=host)["vgpus"]
+    if as_json:
+        print_json(found)
+        return
+    columns = ("UUID", "HOST", "PARENT", "TYPE", "STATE", "SERVER")
+    rows = [
+        (
+            each["uuid"],
+            each["host"],
+            each["parent"],
+            each["type"],
+            each["state"] if each["owner"] == "jetbridge" else f"{each['state']} ({each['owner']})",
+            shown_server(each),
+        )
+        for each in found
+    ]
+    print_table(columns, rows, empty="there are no vGPUs" if host is None else f"there are no vGPUs on {host}")
+    for each in found:
+        note = deleted_note(each)
+        if note:
+            typer.echo(f"{each['host']} {each['parent']}: {note}")

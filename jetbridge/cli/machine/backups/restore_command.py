@@ -1,0 +1,154 @@
+"""``jetbridge backups restore``."""
+
+from __future__ import annotations
+
+from itertools import chain, islice
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any
+
+import typer
+
+from jetbridge.cli.machine.backups.options import Location, PasswordFile, Root, StateDir
+from jetbridge.cli.shared.failures import FAILURE, USAGE, CliError
+from jetbridge.cli.shared.options import SYSTEM, Json, Password, User
+from jetbridge.cli.shared.output import note, print_json
+
+if TYPE_CHECKING:
+    from jetbridge.cli.machine.backups.everything import Outcome
+    from jetbridge.cli.machine.backups.restic import Repository
+    from jetbridge.cli.machine.backups.site import Site
+
+
+def restore(
+    server: Annotated[
+        str | None,
+        typer.Argument(
+            help="Name or id, also of a deleted server, or of a volume. With --all, a file of `jetbridge backup`."
+        ),
+    ] = None,
+    everything: Annotated[
+        bool, typer.Option("--all", help="Restore the whole installation, or all the data that it has lost.")
+    ] = False,
+    snapshot: Annotated[
+        str | None,
+        typer.Option(
+            help="From `backups list`. With --all, a control plane's snapshot or ID.", show_default="the newest"
+        ),
+    ] = None,
+    name: Annotated[str | None, typer.Option(help="The new server's name. Default: the saved one.")] = None,
+    project: Annotated[str | None, typer.Option(help="Name or id. Default: the project that it was in.")] = None,
+    flavor: Annotated[str | None, typer.Option(help="Default: the flavor with the same name or description.")] = None,
+    network: Annotated[
+        list[str] | None, typer.Option(help="Name, id or none; repeatable. Default: the networks of the same names.")
+    ] = None,
+    security_group: Annotated[
+        list[str] | None, typer.Option(help="Name, id or none; repeatable. Default: the groups of the same names.")
+    ] = None,
+    share: Annotated[list[str] | None, typer.Option(help="A share to mount; repeatable. Default: none.")] = None,
+    repository: Location = None,
+    password_file: PasswordFile = None,
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="With --all, do not ask for confirmation.")] = False,
+    as_json: Json = False,
+    root: Root = SYSTEM,
+    state_dir: StateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Restore a server for its owner, as a new server. With --all, restore everything.
+
+    No existing server, disk or volume is overwritten. One server needs only disk
+    space. It is then started or queued, or the command says why it cannot start.
+
+    If the control plane is lost, or you name its file, --all stops the service,
+    restores it and starts it again. It lists what has changed on the hosts since,
+    and asks before it adopts that. Without a file, it then restores each image,
+    volume and server whose data is gone, under its own ID and from its newest
+    backup. It shows that plan first. Those servers return stopped. The exit code is
+    1 if anything was not restored, or if a backup that may be newer was left behind.
+
+    [bold]Examples[/bold]
+
+      jetbridge backups restore train --name train-monday --snapshot 1f3a9c2e
+
+      jetbridge backups restore --all --repository /mnt/backup/jetbridge
+
+      jetbridge backups restore --all monday.tar.gz
+    """
+    from jetbridge.cli.machine.backups.site import opened
+
+    given = {"name": name, "project": project, "flavor": flavor, "network": network, "share": share}
+    options = {key: value for key, value in {**given, "security_group": security_group}.items() if value}
+    if not everything and server is None:
+        raise CliError("name a server, or give --all", USAGE)
+    if everything and options:
+        flag = min(options).replace("_", "-")
+        raise CliError(f"--{flag} is for one server. Leave it out, or name a server instead of --all", USAGE)
+    file = Path(server) if everything and server is not None else None
+    if file and not file.is_file():
+        raise CliError(f"{file} is not a file. With --all, name a file of `jetbridge backup`, or nothing", USAGE)
+    if file and (snapshot or repository or password_file):
+        raise CliError(
+            f"the control plane comes from {file}. Leave out --snapshot, --repository and --password-file", USAGE
+        )
+    with opened(root, state_dir, user, password) as site:
+        if not everything:
+            _restore_one(site, site.repository(repository, password_file), str(server), snapshot, options, as_json)
+            return
+        source = file or site.repository(repository, password_file)
+        with site.exclusive():
+            _restore_all(site, source, snapshot, yes, as_json)
+
+
+def _restore_one(
+    site: Site, source: Repository, key: str, prefix: str | None, options: dict[str, Any], as_json: bool
+) -> None:
+    from jetbridge.cli.machine.backups import choice, clock
+    from jetbridge.cli.machine.backups.restic import local_time, worth_reading
+    from jetbridge.cli.member.export import check_import, send_import
+    from jetbridge.model.backup import Kind
+
+    readable = worth_reading(source.snapshots(), prefix)
+    subject = choice.subject_named(readable, key)
+    saved = clock.settle(choice.named(readable, subject), prefix, yes=False).snapshots
+    chosen = choice.with_id(saved, prefix, f"jetbridge backups list {subject}") if prefix else saved[-1]
+    if chosen.tags["kind"] == Kind.CONTROL_PLANE:
+        raise CliError("the control plane is restored only with --all, on a new installation", USAGE)
+    owner = {} if "project" in options else {"project": chosen.tags["project_id"], "user": chosen.tags["user_id"]}
+    note(f"restoring the backup of {local_time(chosen.time)}")
+    client, options = site.connect(), {**owner, **options, "restore": "true", "origin": subject}
+    with source.reading(chosen) as chunks:
+        check_import(client, options, head := b"".join(islice(chunks, 2)))  # long enough for any manifest
+        send_import(client, options, chosen.stored_size, chain([head], chunks), as_json=as_json)
+
+
+def _restore_all(site: Site, source: Repository | Path, prefix: str | None, yes: bool, as_json: bool) -> None:
+    from jetbridge.cli.machine.backups.everything import Restore
+    from jetbridge.reasons import counted
+
+    work = Restore(site, prefix, yes, as_json)
+    if isinstance(source, Path):
+        work.from_file(source)
+    else:
+        work.from_repository(source)
+    outcome = work.outcome
+    if as_json:
+        print_json(vars(outcome))
+    else:
+        if outcome.adopted:
+            adopted = sum(each["adopted"] for each in outcome.adopted)
+            typer.echo(f"adopted {adopted} of {counted(len(outcome.adopted), 'change')}")
+        if not isinstance(source, Path):
+            _summarise_data(site, outcome)
+    if not outcome.is_complete:
+        raise typer.Exit(FAILURE)
+
+
+def _summarise_data(site: Site, outcome: Outcome) -> None:
+    left = len({each["id"] for each in outcome.left_behind})
+    behind = f", {left} may have newer data in another backup" if left else ""
+    typer.echo(f"{len(outcome.restored)} restored, {len(outcome.failed)} failed{behind}")
+    if servers := sum(each["kind"] == "server" for each in outcome.restored):
+        stuck = f"{len(outcome.cannot_start)} of {servers} cannot start now: see the warnings."
+        typer.echo(f"The servers are stopped. {stuck if outcome.cannot_start else 'Their owners can start them.'}")
+    if not site.timer.units():
+        typer.echo("To resume the nightly backup, run `jetbridge backups setup`.")

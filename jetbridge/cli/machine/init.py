@@ -1,0 +1,453 @@
+"""jetbridge init and jetbridge files: set-up from the installed package."""
+
+from __future__ import annotations
+
+import os
+import shlex
+import textwrap
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any
+from urllib.parse import urlsplit
+
+import typer
+
+from jetbridge.cli.machine import bind as bind_command
+from jetbridge.cli.machine.plans import show_difference, show_flavors
+from jetbridge.cli.machine.up import DEFAULT_PORT
+from jetbridge.cli.shared.failures import NOT_FOUND, USAGE, CliError
+from jetbridge.cli.shared.output import note, warn
+from jetbridge.cli.shared.prompts import confirm
+from jetbridge.files import textfile
+
+if TYPE_CHECKING:
+    from jetbridge.install.binding import Plan
+    from jetbridge.install.gpus import Gpu
+    from jetbridge.install.plan import PlannedFile
+    from jetbridge.install.remote_access import RemoteAccess, Request
+    from jetbridge.model.flavor import Flavor
+
+SYSTEM = Path("/")
+_REMOTE = "Remote access"
+
+
+@dataclass(frozen=True)
+class _Setup:
+    """What ``init`` has shown, and will do."""
+
+    root: Path
+    state: Path
+    runs_guests: bool
+    remote: RemoteAccess | None
+    new_files: Sequence[PlannedFile]
+    changed_files: Sequence[PlannedFile]
+    flavors: Sequence[Flavor]
+    subnet: str | None
+    needs_account: bool
+    needs_rule: bool
+    needs_restart: bool
+    binding: Plan | None
+
+
+def _pem_option(flag: str, text: str) -> Any:
+    return typer.Option(
+        flag, metavar="FILE", exists=True, dir_okay=False, help=text, show_default=False, rich_help_panel=_REMOTE
+    )
+
+
+def init(
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Write without asking.")] = False,
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show the plan.")] = False,
+    port: Annotated[
+        int | None, typer.Option("--port", min=1024, max=65535, help="Port of the API.", show_default=str(DEFAULT_PORT))
+    ] = None,
+    root: Annotated[Path, typer.Option("--root", help="Write below this folder, and create no system user.")] = SYSTEM,
+    state_dir: Annotated[
+        Path | None,
+        typer.Option(
+            "--state-dir", help="Folder for the database, images and guest disks.", show_default="/var/lib/jetbridge"
+        ),
+    ] = None,
+    listen: Annotated[
+        str | None,
+        typer.Option(
+            "--listen",
+            help="Serve other computers over TLS: this machine's DNS name, one of its addresses, 0.0.0.0 or ::.",
+            show_default="only this machine",
+            rich_help_panel=_REMOTE,
+        ),
+    ] = None,
+    name: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--name",
+            help="A name or address that clients use. Can be repeated; invitations have the first.",
+            show_default="from --listen",
+            rich_help_panel=_REMOTE,
+        ),
+    ] = None,
+    cert: Annotated[Path | None, _pem_option("--cert", "Your own certificate with its chain. It is copied.")] = None,
+    key: Annotated[Path | None, _pem_option("--key", "The key of --cert, without a passphrase.")] = None,
+    ca: Annotated[Path | None, _pem_option("--ca", "The authority of --cert, if it is not a public one.")] = None,
+    controller_only: Annotated[
+        bool, typer.Option("--controller-only", help="Run no guests here, so that no libvirt is needed. Hosts join.")
+    ] = False,
+    subnet: Annotated[
+        str | None,
+        typer.Option(
+            "--subnet", metavar="PREFIX", help="The guests' subnet, /16 to /28.", show_default="one that is not in use"
+        ),
+    ] = None,
+    bind: bind_command.BindOption = None,
+) -> None:
+    """Set up this machine: configuration, admin user, clouds.yaml, systemd units, flavors and network.
+
+    It offers the GPUs to guests, and never a disk, a NIC or a BMC display.
+    It shows its plan first, names missing programs, keeps every file that exists, and starts nothing.
+    If AppArmor would stop guests with huge pages, it adds one rule.
+    Only --listen and --bind change other existing files. They keep a copy of each, and --listen restarts a running service.
+    --yes alone changes nothing about how the machine boots.
+
+    [bold]Examples[/bold]
+
+      sudo jetbridge init
+
+      sudo jetbridge init --bind
+
+      sudo jetbridge init --listen gpu.example.org
+
+      sudo jetbridge init --state-dir /srv/jetbridge
+
+      sudo jetbridge init --controller-only
+
+      jetbridge init --root /tmp/preview --yes
+    """
+    from jetbridge.install.remote_access import Request
+
+    if listen is None and (name or cert):
+        raise CliError("--name and --cert need --listen ADDRESS", USAGE)
+    if cert is None and (key or ca):
+        raise CliError("--key and --ca need --cert FILE", USAGE)
+    root = root.resolve()
+    request = None if listen is None else Request(listen, name or (), port, cert, key, ca)
+    if port and request is None:
+        _refuse_new_port(root, port)
+    try:
+        runs_guests = _runs_guests(root, controller_only)
+        if bind and not runs_guests:
+            raise CliError("--bind is for a machine that runs guests, and this one is only a controller", USAGE)
+        binding = bind_command.offer(root, bind, may_ask=not (yes or dry_run)) if runs_guests else None
+        setup = _show_plan(root, state_dir, port or DEFAULT_PORT, request, runs_guests, subnet, binding)
+        if root == SYSTEM and setup.runs_guests:
+            check_programs(dry_run, "For a machine that only controls other hosts, add --controller-only")
+        if not (setup.new_files or setup.changed_files or setup.needs_account or setup.needs_rule or binding):
+            typer.echo("Nothing to do.")
+            return
+        if root == SYSTEM:
+            check_machine(dry_run, setup.runs_guests)
+        if setup.remote:
+            _warn_of_consequences(setup.remote, setup.state)
+        if dry_run:
+            return
+        confirm(yes, "nothing was written")
+        _apply(setup)
+    except OSError as error:
+        raise CliError(f"set-up failed: {error}. Correct this, or use sudo, and repeat the command") from None
+    _print_next_steps(setup, port or DEFAULT_PORT)
+
+
+def _refuse_new_port(root: Path, port: int) -> None:
+    from jetbridge.install.machine import installed_port
+
+    if (installed := installed_port(root)) not in (None, str(port)):
+        raise CliError(
+            f"--port {port} differs from the installed port {installed}. Leave it out, or add --listen ADDRESS, which"
+            " changes the port and turns on TLS",
+            USAGE,
+        )
+
+
+def _show_plan(
+    root: Path,
+    state_dir: Path | None,
+    port: int,
+    request: Request | None,
+    runs_guests: bool,
+    subnet: str | None,
+    binding: Plan | None,
+) -> _Setup:
+    from jetbridge.install import machine, plan
+    from jetbridge.install.apparmor_rules import CpuMapRule
+    from jetbridge.install.gpus import propose_flavors
+    from jetbridge.install.remote_access import plan_remote_access
+
+    # The state folder as the systemd units name it, without the --root prefix.
+    state_in_units = state_dir.resolve() if state_dir else machine.installed_state(root) or SYSTEM / plan.STATE
+    state, gpus = root / state_in_units.relative_to(SYSTEM), scan_gpus(root, binding) if runs_guests else ()
+    if state_dir:
+        machine.check_state(state_in_units, root)
+    planned = plan.plan_files(
+        root, gpus, kvm=machine.has_kvm(), port=port, state=state_in_units, controller_only=not runs_guests
+    )
+    remote = plan_remote_access(root, request, _missing(planned, root)) if request else None
+    files, changed_files = show_files(planned, remote.files if remote else (), root)
+    rule = CpuMapRule(root)
+    if needs_rule := runs_guests and rule.is_missing:
+        typer.echo(rule.plan)
+    if needs_restart := bool(changed_files) and root == SYSTEM and machine.is_running("jetbridge"):
+        typer.echo("restart the service jetbridge. Guests keep running")
+    # Propose GPU flavors only with a new configuration: an existing one may lack their aliases.
+    aliased_gpus = gpus if any(file.path == root / plan.CONFIG for file in files) else ()
+    creates_files = bool(_missing(planned, root))
+    flavors = _show_flavors(propose_flavors(aliased_gpus, machine.host_size(state)), state) if creates_files else ()
+    subnet = _show_subnet(subnet, is_new=bool(flavors))
+    if needs_account := root == SYSTEM and machine.find_account() is None:
+        typer.echo(f"create the system user {plan.ACCOUNT}{', in the group libvirt' if runs_guests else ''}")
+    return _Setup(
+        root,
+        state,
+        runs_guests,
+        remote,
+        files,
+        changed_files,
+        flavors,
+        subnet,
+        needs_account,
+        needs_rule,
+        needs_restart,
+        binding,
+    )
+
+
+def _warn_of_consequences(remote: RemoteAccess, state: Path) -> None:
+    from jetbridge.install import cut_off
+
+    for text in remote.warnings:
+        warn(text)
+    if remote.before:
+        for text in cut_off.consequences(remote, remote.before, cut_off.read_clients(remote.before, state)):
+            warn(text)
+
+
+def _apply(setup: _Setup) -> None:
+    from jetbridge.install import machine, plan
+    from jetbridge.install.apparmor_rules import CpuMapRule
+
+    account = None
+    if setup.root == SYSTEM:
+        account = machine.find_account() or machine.create_account(setup.state, setup.runs_guests)
+    if setup.flavors:
+        machine.create_state(setup.state, setup.flavors, account, setup.subnet)
+    for file in setup.new_files:
+        machine.write_file(file, account)
+    if setup.root == SYSTEM and any(file.path.name == plan.NETWORK_UNIT for file in setup.new_files):
+        machine.enable_network_unit()
+    if setup.needs_rule:
+        CpuMapRule(setup.root).add()
+    for file in setup.changed_files:
+        typer.echo(f"the previous {file.path.name} is {machine.replace_file(file)}")
+    if setup.changed_files and setup.root == SYSTEM and machine.has_systemd():
+        machine.systemctl("daemon-reload")
+    if setup.needs_restart:
+        machine.systemctl("restart", "jetbridge")
+    if setup.binding:
+        bind_command.apply(setup.binding)
+
+
+def _print_next_steps(setup: _Setup, port: int) -> None:
+    from jetbridge.install import plan
+    from jetbridge.model.gpu_flavor import requested_aliases
+
+    root, remote = setup.root, setup.remote
+    start_command = ["jetbridge", "up", f"--config-file={root / plan.CONFIG}", f"--state-dir={setup.state}"]
+    start_command += [f"--port={remote.port}", f"--listen={remote.bind}"] if remote else [f"--port={port}"]
+    typer.echo("\nDone. Next:")
+    needs_reboot = setup.binding is not None and setup.binding.changes_boot
+    if root == SYSTEM and needs_reboot:
+        typer.echo("  systemctl enable jetbridge\n  reboot")
+    elif not setup.needs_restart:
+        typer.echo("  " + ("systemctl enable --now jetbridge" if root == SYSTEM else shlex.join(start_command)))
+    typer.echo(f"  export OS_CLIENT_CONFIG_FILE={shlex.quote(str(root / plan.CLOUDS))} OS_CLOUD=jetbridge")
+    if not setup.runs_guests:
+        typer.echo("  jetbridge hosts token NAME")
+    if remote:
+        _print_remote_steps(remote)
+    if setup.flavors:
+        gpu_flavor = next((each.name for each in setup.flavors if requested_aliases([each])), "GPU_FLAVOR")
+        rules = f"jetbridge flavor rules {gpu_flavor} --time-limit 8h --idle-limit 2h"
+        typer.echo(f"For a team, `{rules}` bounds each turn.")
+        typer.echo("With [reservations]enabled = true, members can also book GPUs ahead.")
+    if needs_reboot:
+        bind_command.print_way_back()
+
+
+def _print_remote_steps(remote: RemoteAccess) -> None:
+    from jetbridge.api.middleware.guards import is_loopback
+
+    typer.echo("  jetbridge user add NAME --invite")
+    if is_loopback(urlsplit(remote.url).hostname or ""):
+        typer.echo(f"Only this machine reaches {remote.url}. For other computers, give --listen its DNS name.")
+    else:
+        typer.echo(f"Other computers use {remote.url}. If this machine has a firewall, open TCP port {remote.port}.")
+    if remote.is_guess:
+        note("if clients reach this machine by another name or address, repeat the command with --name")
+
+
+def _runs_guests(root: Path, controller_only: bool) -> bool:
+    """Return whether this machine will run guests. An existing configuration decides. Refuses a joined host."""
+    from jetbridge.install import machine, plan
+
+    if machine.joined_state(root):
+        raise CliError(
+            "nothing was written: this machine has joined a controller. `jetbridge join` with a new token brings its"
+            " units back. To make it an installation of its own, drain it and run `jetbridge uninstall --purge` first"
+        )
+    configured = machine.is_controller_only(root)
+    if controller_only and not configured and os.path.lexists(root / plan.CONFIG):
+        raise CliError(
+            f"nothing was written: init keeps {root / plan.CONFIG}. Move this machine's servers away, and set"
+            " [hosts]controller_only = true there"
+        )
+    return not (controller_only or configured)
+
+
+def scan_gpus(root: Path, binding: Plan | None) -> Sequence[Gpu]:
+    """Find the GPUs, and warn of those that are left out. Those of ``binding`` count as bound already."""
+    from jetbridge.install.boot_files import BootFiles
+    from jetbridge.install.gpus import find_gpus
+    from jetbridge.install.machine import hardware_files, has_kvm
+    from jetbridge.virt.scan import scan
+    from jetbridge.virt.sysfs_documents import pci_documents
+
+    sysfs = hardware_files(root)
+    documents = pci_documents(sysfs)
+    functions = scan(documents, sysfs) if documents else ()
+    bound = {card.functions[0] for card in (binding.after if binding else BootFiles(root).read()).cards}
+    gpus = find_gpus(functions, bound)
+    for gpu in gpus:
+        if gpu.objection:
+            warn(f"{gpu.address} is left out. {gpu.objection}")
+    if all(gpu.objection for gpu in gpus):
+        warn("no GPU is ready for guests. `jetbridge scan` shows every device and its problems")
+    if not has_kvm():
+        warn("/dev/kvm is missing, so guests will be emulated and slow. Enable virtualisation in the firmware")
+    return gpus
+
+
+def _missing(planned: Sequence[PlannedFile], root: Path) -> list[PlannedFile]:
+    """Return the files to create. Two files hold the admin's password, so neither is created if one exists."""
+    from jetbridge.install.plan import CLOUDS, USERS
+
+    password_files = {root / CLOUDS, root / USERS}
+    skipped = password_files if any(map(os.path.lexists, password_files)) else set()
+    return [file for file in planned if not os.path.lexists(file.path) and file.path not in skipped]
+
+
+def show_files(
+    planned: Sequence[PlannedFile], remote: Sequence[PlannedFile], root: Path
+) -> tuple[list[PlannedFile], list[PlannedFile]]:
+    """Print the plan for each file. Return the files to create, and the existing files to change.
+
+    ``remote`` are the files for remote access (--listen). They replace the ``planned`` files of the same path.
+    """
+    from jetbridge.install.plan import CONFIG
+
+    missing, remote_by_path = {file.path for file in _missing(planned, root)}, {file.path: file for file in remote}
+    new, changed = [], []
+    for file in (*remote_by_path.values(), *(each for each in planned if each.path not in remote_by_path)):
+        if not os.path.lexists(file.path) and (file.path in missing or file.path in remote_by_path):
+            new.append(file)
+            typer.echo(f"write  {file.path}: {file.purpose}")
+            if file.path == root / CONFIG:
+                typer.echo("\n" + textwrap.indent(file.text, " " * 7))
+        elif not os.path.lexists(file.path):
+            typer.echo(f"skip   {file.path}: a new password would not match the existing one. See `jetbridge user`")
+        elif file.path in remote_by_path and (before := _present_text(file)) != file.text:
+            changed.append(file)
+            typer.echo(f"change {file.path}, and keep a copy: {file.purpose}")
+            if file.path.suffix not in (".pem", ".key"):
+                show_difference(before, file.text)
+        else:
+            typer.echo(f"keep   {file.path}: it exists")
+    return new, changed
+
+
+def _present_text(file: PlannedFile) -> str:
+    return textfile.decode(file.path.read_bytes(), "surrogateescape")
+
+
+def _show_flavors(flavors: Sequence[Flavor], state: Path) -> Sequence[Flavor]:
+    """Print the flavors, and return those to create."""
+    from jetbridge.install.machine import is_unused
+
+    unused = is_unused(state)
+    typer.echo(
+        f"create {state}, with these flavors:"
+        if unused
+        else f"keep   {state}: it is in use. `jetbridge flavor generate` adds flavors for GPUs"
+    )
+    if not unused:
+        return ()
+    show_flavors(flavors)
+    return flavors
+
+
+def _show_subnet(wanted: str | None, *, is_new: bool) -> str | None:
+    """Return the subnet of the routed network, which only a new installation gets."""
+    from jetbridge.install.machine import choose_subnet
+
+    if not is_new:
+        if wanted:
+            raise CliError("--subnet is for a new installation. Use `jetbridge network adopt --subnet` instead", USAGE)
+        return None
+    subnet = choose_subnet(wanted)
+    typer.echo(f"create the network default, {subnet}, which keeps projects apart")
+    return subnet
+
+
+def check_programs(dry_run: bool, alternative: str = "") -> None:
+    from jetbridge.virt.libvirt.files import LocalHostFiles
+    from jetbridge.virt.programs import describe_missing, install_command, missing_programs
+
+    if missing := missing_programs(LocalHostFiles()):
+        message = f"{describe_missing(missing)}. On Debian, run:\n  {install_command(missing)}"
+        if any(each.essential for each in missing) and not dry_run:
+            raise CliError(f"nothing was written: {message}\n{alternative}".rstrip())
+        warn(message)
+
+
+def check_machine(dry_run: bool, runs_guests: bool = True) -> None:
+    from jetbridge.install.machine import obstacles
+
+    problems = [
+        *obstacles(runs_guests),
+        *(["writing to /etc needs root. Use sudo, or --root FOLDER"] if os.geteuid() else []),
+    ]
+    if problems and not dry_run:
+        raise CliError(f"nothing was written: {'. Also, '.join(problems)}")
+    for problem in problems:
+        warn(problem)
+
+
+def files(
+    name: Annotated[str | None, typer.Argument(help="The file to print.", show_default="list them")] = None,
+) -> None:
+    """Print a file that ships with Jetbridge: a systemd unit or the example fleet.
+
+    [bold]Examples[/bold]
+
+      jetbridge files fleet.yaml > fleet.yaml
+
+      jetbridge files jetbridge-compute.service
+    """
+    from jetbridge.install.shipped import shipped_files, shipped_text
+
+    if name is None:
+        typer.echo("\n".join(shipped_files()))
+    elif name in shipped_files():
+        typer.echo(shipped_text(name), nl=False)
+    else:
+        raise CliError(
+            f"no file named {name!r} ships with Jetbridge. Use one of {', '.join(shipped_files())}", NOT_FOUND
+        )

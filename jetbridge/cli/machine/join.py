@@ -1,0 +1,238 @@
+"""``jetbridge join``: makes this machine a compute host of a controller."""
+
+from __future__ import annotations
+
+import os
+import shlex
+import time
+from collections.abc import Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from jetbridge.cli.machine import bind as bind_command
+from jetbridge.cli.machine.init import SYSTEM, check_machine, check_programs, scan_gpus, show_files
+from jetbridge.cli.shared.failures import UNREACHABLE, USAGE, CliError
+from jetbridge.cli.shared.output import note, warn
+from jetbridge.cli.shared.prompts import confirm, read_pasted
+
+if TYPE_CHECKING:
+    from jetbridge.hostlink.credentials import Credential, JoinToken
+    from jetbridge.install.gpus import Gpu
+
+LINK_SECONDS = 180.0
+CLOCK_SECONDS = 300
+
+
+def join(
+    token: Annotated[
+        str, typer.Argument(help="From `jetbridge hosts token NAME`, or - to read it from standard input.")
+    ],
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Write without asking.")] = False,
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show the plan. The token stays valid.")] = False,
+    root: Annotated[Path, typer.Option("--root", help="Write below this folder, and start nothing.")] = SYSTEM,
+    state_dir: Annotated[
+        Path | None,
+        typer.Option("--state-dir", help="Folder for images and guest disks.", show_default="/var/lib/jetbridge"),
+    ] = None,
+    credential_only: Annotated[
+        bool, typer.Option("--credential-only", help="Only store the credential, as for a simulated host.")
+    ] = False,
+    bind: bind_command.BindOption = None,
+) -> None:
+    """Add this machine to an installation as a compute host.
+
+    Like `jetbridge init`, it offers the GPUs to guests and installs the units.
+    It keeps every file that exists. The host then holds only its own
+    credential. An existing host can join while its guests run.
+
+    [bold]Examples[/bold]
+
+      sudo jetbridge join TOKEN
+
+      sudo jetbridge join TOKEN --bind
+
+      sudo jetbridge join TOKEN --state-dir /srv/jetbridge
+    """
+    from jetbridge.hostlink.credentials import JoinToken, new_credential
+    from jetbridge.install import machine, plan
+    from jetbridge.install.apparmor_rules import CpuMapRule
+    from jetbridge.service.statedir import make_state_dir
+    from jetbridge.virt.routed.store import FOLDER, Store
+
+    if bind and credential_only:
+        raise CliError("use either --bind or --credential-only", USAGE)
+    join_token = read_pasted("Token", JoinToken.decode) if token == "-" else JoinToken.decode(token)
+    root = root.resolve()
+    state_in_units = state_dir.resolve() if state_dir else machine.state_of_host(root)
+    state, installs_service = root / state_in_units.relative_to(SYSTEM), root == SYSTEM and not credential_only
+    try:
+        files: list[plan.PlannedFile] = []
+        gpus: Sequence[Gpu] = ()
+        binding = None
+        if not credential_only:
+            _check_identity(join_token.host, root, state)
+            if state_dir:
+                machine.check_state(state_in_units, root, plan.HOST_UNIT)
+            binding = bind_command.offer(root, bind, may_ask=not (yes or dry_run))
+            gpus = scan_gpus(root, binding)
+            files, _ = show_files(
+                plan.plan_host_files(root, gpus, kvm=machine.has_kvm(), state=state_in_units), (), root
+            )
+        rule = CpuMapRule(root)
+        if needs_rule := not credential_only and rule.is_missing:
+            typer.echo(rule.plan)
+        credential = new_credential(join_token)
+        typer.echo(f"join   as host {join_token.host}, and store its credential in {state}")
+        if join_token.subnet and not credential_only:
+            _warn_of_overlap(str(join_token.subnet))
+        if installs_service:
+            typer.echo(f"start  {plan.HOST_UNIT}, as the system user {plan.ACCOUNT}. Guests keep running")
+            check_programs(dry_run)
+            check_machine(dry_run)
+        if dry_run:
+            return
+        if not credential_only:
+            confirm(yes, "nothing was written")
+        account = (machine.find_account() or machine.create_account(state)) if installs_service else None
+        if not credential_only and machine.is_unused(state):
+            machine.create_state(state, None, account)
+        if account and state.stat().st_uid != account.pw_uid:
+            raise CliError(
+                f"the agent runs as {plan.ACCOUNT}, but another user owns {state}. Run"
+                f" `chown -R {plan.ACCOUNT}: {shlex.quote(str(state))}` and repeat the command. The token is still valid"
+            )
+        if not state.is_dir():  # in an existing folder, this would create files that root owns
+            make_state_dir(state)
+        _redeem_token(join_token, credential, state)
+        if not credential_only:
+            _record_host_name(state, join_token.host)
+            # Whoever has the old credential, such as a thief or a clone, also has the old WireGuard key.
+            Store(root / FOLDER.relative_to(SYSTEM)).forget_key()
+        for file in files:
+            machine.write_file(file, account)
+        if needs_rule:
+            rule.add()
+    except OSError as error:
+        raise CliError(f"joining failed: {error}. Correct this, or use sudo, and repeat the command") from None
+    if not credential_only:
+        _warn_of_old_credentials(root, state)
+    try:
+        if installs_service and machine.has_systemd():
+            _start(state, join_token.host)
+        else:
+            command = f"jetbridge compute --state-dir {state}"
+            typer.echo(f"\nJoined. Start or restart the agent with `{command}` and its configuration.")
+    finally:  # the token is spent, so a slow agent must not cost the binding
+        if binding:
+            bind_command.apply(binding)
+            typer.echo("Reboot this machine, so that guests can get the bound cards.")
+            bind_command.print_way_back()
+    if any(gpu.objection is None for gpu in gpus):
+        typer.echo("If a GPU model is new to the controller, `jetbridge flavor generate` there creates its flavor.")
+
+
+def _check_identity(name: str, root: Path, state: Path) -> None:
+    """Refuse a machine that is an installation of its own, or that has guests under another host name."""
+    from jetbridge.install.plan import UNITS
+    from jetbridge.service.host_name_file import stored_host_name
+
+    if os.path.lexists(root / UNITS / "jetbridge.service"):
+        raise CliError(
+            "this machine is an installation of its own (jetbridge.service). To make it a host of another, export its"
+            " servers and run `jetbridge uninstall --purge`. If that controller has restored this machine's backup,"
+            " `jetbridge uninstall` is enough, and the guests keep running"
+        )
+    if (known := stored_host_name(state)) not in (None, name) and any((state / "instances").glob("*/owner")):
+        raise CliError(
+            f"this machine has guests as host {known}, but the token is for {name}. Ask for one for {known}, unless"
+            f" this machine is a clone of {known}. On a clone, unmount any shared storage, delete the copied guests"
+            " with `jetbridge uninstall --purge`, and repeat the command"
+        )
+
+
+def _warn_of_overlap(subnet: str) -> None:
+    """Warn if this machine will refuse the routed network's subnet. It can still run guests on other networks."""
+    from jetbridge.errors import HypervisorError
+    from jetbridge.virt.routed.lan import Lan
+    from jetbridge.virt.routed.validation import require_free
+
+    try:
+        if (lan := Lan.read()).routed_subnet != subnet:
+            require_free(subnet, lan.subnets)
+    except HypervisorError as error:
+        warn(error.message)
+
+
+def _record_host_name(state: Path, name: str) -> None:
+    """Record which host this machine is, and delete its credential for an earlier name."""
+    from jetbridge.service.host_name_file import store_host_name, stored_host_name
+    from jetbridge.service.host_process import credential_path
+
+    before = stored_host_name(state)
+    store_host_name(state, name)
+    if before not in (None, name):
+        credential_path(state, str(before)).unlink(missing_ok=True)
+
+
+def _warn_of_old_credentials(root: Path, state: Path) -> None:
+    from jetbridge.diagnose.joined import old_credentials
+    from jetbridge.install.machine import agent_config_files
+
+    for finding in (found := list(old_credentials(agent_config_files(root), state))):
+        warn(str(finding))
+    if found:
+        note("`jetbridge doctor` lists these until they are gone. Change the passwords once every host has joined")
+
+
+def _redeem_token(token: JoinToken, credential: Credential, state: Path) -> None:
+    """Redeem the token. The new secret is stored first, so that the command can be repeated after any failure."""
+    from jetbridge.errors import Forbidden
+    from jetbridge.hostlink.credentials import digest, redeem
+    from jetbridge.model.time_limit import format_duration
+    from jetbridge.service import host_process
+
+    pending_file = host_process.credential_path(state, token.host).with_suffix(f".{digest(token.secret)[:16]}")
+    if pending_file.exists():
+        credential = host_process.read_credential(pending_file)
+    else:
+        host_process.write_credential(pending_file, credential)
+    try:
+        clock_offset = redeem(token, credential)
+    except Forbidden:
+        pending_file.unlink()
+        raise
+    host_process.write_credential(host_process.credential_path(state, token.host), credential)
+    pending_file.unlink()
+    if abs(clock_offset) > CLOCK_SECONDS:
+        offset = f"{format_duration(round(abs(clock_offset) / 60) * 60)} {'ahead of' if clock_offset > 0 else 'behind'}"
+        warn(
+            f"this machine's clock is {offset} the controller's. The link works, but guests start with their host's"
+            " time. Correct the wrong clock, for example with `timedatectl set-ntp true`"
+        )
+
+
+def _start(state: Path, host: str) -> None:
+    """Restart the agent, and wait until the host can take servers."""
+    from jetbridge.hostlink.wire import NOT_READY_YET
+    from jetbridge.install import machine
+    from jetbridge.install.plan import HOST_UNIT
+    from jetbridge.service.host_process import NOT_RUNNING, link_state, link_state_path
+
+    path, link = link_state_path(state, host), NOT_RUNNING
+    machine.systemctl("daemon-reload")
+    machine.systemctl("enable", HOST_UNIT)
+    machine.enable_network_unit()
+    machine.systemctl("stop", HOST_UNIT)
+    path.unlink(missing_ok=True)
+    machine.systemctl("start", HOST_UNIT)
+    deadline = time.monotonic() + LINK_SECONDS
+    while not link.startswith("connected") or NOT_READY_YET in link:
+        if time.monotonic() > deadline:
+            problem = f"the host has joined, but is not ready ({link}). See `journalctl -u {HOST_UNIT}`"
+            raise CliError(problem, UNREACHABLE)
+        time.sleep(0.5)
+        if (latest := link_state(state, host)) not in (link, NOT_RUNNING):
+            note(link := latest)
+    typer.echo(f"\nHost {host} has joined. `jetbridge hosts` on the controller lists it.")

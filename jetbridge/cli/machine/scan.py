@@ -1,0 +1,193 @@
+"""jetbridge scan: every PCI function of a host, and the lines to paste for those that can be passed through."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Iterable, Mapping, Sequence
+from pathlib import Path
+from typing import Annotated, Any
+
+import typer
+
+from jetbridge.cli.machine.doctor import record_this_machine, save_record
+from jetbridge.cli.shared import completion
+from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.options import SYSTEM, Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.output import note, warn
+
+
+def scan(
+    host: Annotated[
+        str | None,
+        typer.Option(
+            "--host", help="A host of the service.", autocompletion=completion.hosts, show_default="this machine"
+        ),
+    ] = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+    nvlink: Annotated[
+        bool, typer.Option("--nvlink", help="Print this machine's NVLink options instead, read from NVML.")
+    ] = False,
+    record: Annotated[
+        Path | None,
+        typer.Option(
+            "--record", metavar="DIR", help="Save the host and its device options as an anonymised fleet file."
+        ),
+    ] = None,
+    config_file: Annotated[
+        list[Path] | None, typer.Option("--config-file", help="With --record: the configuration of this machine.")
+    ] = None,
+) -> None:
+    """List a host's PCI functions and propose passthrough configuration.
+
+    Shows each function's driver, IOMMU group and NUMA node, and any problem that
+    prevents passthrough. Prints [bold]device_spec[/bold], [bold]alias[/bold] and flavor lines for the
+    suitable devices. Changes nothing. Without --host it reads this machine's
+    sysfs, and needs neither the service nor libvirt.
+
+    [bold]Examples[/bold]
+
+      jetbridge scan
+
+      jetbridge scan --record gpu001 --config-file /etc/nova/nova.conf
+
+      jetbridge scan --host gpu001 --json | jq -r '.[].suggestion | select(. and .caution == null).device_spec'
+    """
+    from jetbridge.cli.shared.output import print_json, print_table
+
+    if config_file and (record is None or host):
+        raise CliError("--config-file needs --record, and cannot be combined with --host", USAGE)
+    if record and nvlink:
+        raise CliError("use either --record or --nvlink", USAGE)
+    if record is not None:
+        from jetbridge.client.session import connect, segment
+
+        if host is None:
+            texts = record_this_machine(config_file)
+        else:
+            texts = connect(url, state_dir, user, password).get(f"/jetbridge/v1/hosts/{segment(host)}/record")["files"]
+        save_record(record, texts, as_json=as_json)
+        return
+    if nvlink:
+        if host is not None:
+            raise typer.BadParameter(
+                "it reads this machine. Run it on the GPU host, without --host", param_hint="--nvlink"
+            )
+        _print_nvlink(as_json=as_json)
+        return
+    if host is None:
+        functions: Sequence[Mapping[str, Any]] = this_machine()
+    else:
+        from jetbridge.client.session import connect
+
+        functions = connect(url, state_dir, user, password).get("/jetbridge/v1/scan", host=host)["functions"]
+    if as_json:
+        print_json(functions)
+        return
+    columns = ("ADDRESS", "IDS", "TYPE", "NUMA", "IOMMU", "DRIVER", "CLASS", "NAME")
+    rows = [
+        (
+            each["address"],
+            f"{each['vendor_id']}:{each['product_id']}",
+            each["dev_type"],
+            each["numa_node"],
+            each["iommu_group"],
+            each["driver"],
+            each["class_name"],
+            each["name"],
+        )
+        for each in functions
+    ]
+    print_table(columns, rows, empty=f"{host or 'this machine'} has no PCI functions")
+    _print_notes(functions)
+
+
+def this_machine() -> list[dict[str, Any]]:
+    """Scan this machine's sysfs. Raises ``CliError`` if it has no PCI devices."""
+    from jetbridge.virt.libvirt.files import LocalHostFiles
+    from jetbridge.virt.scan import scan as scan_documents
+    from jetbridge.virt.sysfs_documents import DEVICES, pci_documents
+
+    files = LocalHostFiles()
+    documents = pci_documents(files)
+    if not documents:
+        raise CliError(f"{DEVICES} lists no PCI function on this machine (a container, or not Linux?)")
+    if os.geteuid():
+        note("run `sudo jetbridge scan` to see the devices that other users' processes hold")
+    return [function.to_json() for function in scan_documents(documents, files)]
+
+
+def _print_nvlink(*, as_json: bool) -> None:
+    from jetbridge.cli.shared.output import print_json
+    from jetbridge.install.boot_files import BootFiles
+    from jetbridge.virt.nvml import read_nvlink
+
+    if recorded := BootFiles(SYSTEM).recorded_nvlink():
+        note("this is what NVML reported before `jetbridge bind` took the GPUs from the nvidia driver")
+    linked, modules = recorded or read_nvlink(warn)
+    groups = [{"name": f"nvlink{number}", "gpus": gpus} for number, gpus in enumerate(linked)]
+    if as_json:
+        print_json({"nvlink_group": groups, "nvlink_module_ids": modules})
+        return
+    lines = [f"nvlink_group = {json.dumps(group)}" for group in groups] or ["# NVML reports no active NVLink."]
+    if modules:
+        ids = ",".join(f"{module}={address}" for module, address in modules.items())
+        lines += [
+            "# If Fabric Manager runs with FABRIC_MODE=1:",
+            "#fabric_manager_command = fmpm",
+            f"#nvlink_module_ids = {ids}",
+        ]
+    typer.echo("\n".join(["[pci]", *lines]))
+
+
+def _print_notes(functions: Iterable[Mapping[str, Any]]) -> None:
+    from jetbridge.cli.shared.output import console
+
+    out = console()
+    for warning in dict.fromkeys(warning for function in functions for warning in function["warnings"]):
+        out.print(f"! {warning}", style="yellow")
+    lines = suggested_config_lines(functions)
+    if not lines:
+        out.print("None of these devices is suitable for passthrough.")
+    for line in lines:
+        out.print(line, style="dim" if line.startswith("#") else None, soft_wrap=True)
+
+
+def suggested_config_lines(functions: Iterable[Mapping[str, Any]]) -> list[str]:
+    """Return the configuration lines of all suggested devices, and the flavor property of each kind."""
+    from jetbridge.virt.scan import VGPU_LINES
+
+    suggested = [function for function in functions if function["suggestion"]]
+    if not suggested:
+        return []
+    function_by_alias: dict[str, Mapping[str, Any]] = {}
+    lines = [
+        "",
+        "# Add to the configuration of the host and the API. Omit devices that guests must not get:",
+        "[pci]",
+    ]
+    for function in suggested:
+        suggestion = function["suggestion"]
+        if suggestion["caution"]:
+            lines += [f"# {function['address']} {function['name']}, {suggestion['caution']}:"]
+            specs = (suggestion["device_spec"], *suggestion.get("companion_specs", ()))
+            lines += [f"#{line}" for line in (*specs, suggestion["alias"])]
+        else:
+            lines += [f"# {function['address']} {function['name']}", suggestion["device_spec"]]
+            lines += suggestion.get("companion_specs", ())
+            function_by_alias.setdefault(suggestion["alias"], function)
+    lines += list(function_by_alias)
+    if any(function.get("for_vgpus") for function in suggested):
+        lines += VGPU_LINES
+    if not function_by_alias:
+        return lines
+    lines += ["", "# Into a flavor, one of:"]
+    lines += [
+        f"openstack flavor set FLAVOR --property {function['suggestion']['flavor']}"
+        for function in function_by_alias.values()
+    ]
+    return lines

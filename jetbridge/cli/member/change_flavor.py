@@ -1,0 +1,65 @@
+"""jetbridge change-flavor: other GPUs for a released server, on the same disks."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+import typer
+
+from jetbridge.cli.member.launch_choices import Choices, Gpu
+from jetbridge.cli.member.servers import Server
+from jetbridge.cli.shared import own_servers
+from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+
+
+def change_flavor(
+    server: Server,
+    flavor: Annotated[
+        str | None,
+        typer.Argument(
+            metavar="[FLAVOR]", help="In place of --gpu, a size from `jetbridge capacity`.", show_default=False
+        ),
+    ] = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+    gpu: Gpu = None,
+) -> None:
+    """Change the GPUs of a stopped server.
+
+    It keeps its files. Its next start claims the new GPUs, with their share of
+    CPUs and memory, and grows its disks if they come with larger ones. Disks
+    never shrink again.
+
+    [bold]Examples[/bold]
+
+      jetbridge stop train
+
+      jetbridge change-flavor train --gpu A100:4
+
+      jetbridge start train
+    """
+    from jetbridge.cli.admin.flavors import find_flavor
+    from jetbridge.cli.shared.output import cell, print_json
+    from jetbridge.client.session import connect
+    from jetbridge.model.launch import size_of
+
+    if gpu is None and flavor is None:
+        raise CliError("name the new GPUs, as in --gpu A100:2. `jetbridge capacity` lists them", USAGE)
+    client = connect(url, state_dir, user, password)
+    found = own_servers.show(client, own_servers.preferring_own(client, server))
+    if gpu is None:
+        new, size = find_flavor(client, str(flavor), exit_code=1), ""
+    else:
+        new = Choices(client).flavor(gpu, flavor)
+        size = f": {cell(size_of(new))}"
+    action = {"jetbridge:changeFlavor": {"flavorRef": new["id"]}}
+    client.post(f"/compute/v2.1/servers/{found['id']}/action", action)
+    if as_json:
+        print_json(client.get(f"/jetbridge/v1/servers/{found['id']}")["server"])
+    else:
+        typer.echo(f"Server {cell(found['name'])} has flavor {cell(new['name'])} from its next start{size}.")
+        typer.echo(f"`{own_servers.command_for('start', server)}` starts it.", err=True)

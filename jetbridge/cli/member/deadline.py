@@ -1,0 +1,86 @@
+"""jetbridge deadline."""
+
+from __future__ import annotations
+
+from typing import Annotated
+from urllib.parse import quote
+
+import typer
+
+from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+
+
+def deadline(
+    server: Annotated[str | None, typer.Argument(help="Name or id. Default: all servers with a time limit.")] = None,
+    extend: Annotated[str | None, typer.Option(help="Time to add, such as 90m, 8h or 2d.")] = None,
+    limit: Annotated[
+        str | None,
+        typer.Option(help="For admins: give the server its own limit, such as 8h, from now. none removes it."),
+    ] = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Show or extend the time until a server is stopped.
+
+    An admin can limit each turn, with `jetbridge flavor rules`. At the deadline
+    the server is shut down, gives back its GPUs and keeps its files.
+    `jetbridge start` begins a new turn. A terminal shows your local time.
+
+    A limit from --limit also applies to each later turn, with any flavor.
+
+    [bold]Examples[/bold]
+
+      jetbridge deadline
+
+      jetbridge deadline train --extend 2h
+
+      jetbridge deadline train --limit 2d
+    """
+    from jetbridge.cli.shared.output import note, print_json, print_table
+    from jetbridge.cli.shared.own_servers import command_for, preferring_own, table_time
+    from jetbridge.client.session import connect
+    from jetbridge.model.time_limit import format_duration
+
+    if extend is not None and not server:
+        raise CliError("--extend needs a server, as in `jetbridge deadline train --extend 2h`", USAGE)
+    if limit is not None and (extend is not None or not server):
+        raise CliError("--limit needs a server and no --extend, as in `jetbridge deadline train --limit 2d`", USAGE)
+    client = connect(url, state_dir, user, password)
+    if server:
+        path = f"/jetbridge/v1/servers/{quote(preferring_own(client, server), safe='')}/deadline"
+        if limit is not None:
+            found = [client.send("PUT", path, {}, {"limit": None if limit.strip().lower() == "none" else limit})]
+        else:
+            found = [client.get(path) if extend is None else client.post(path, {"extend": extend})]
+    else:
+        found = client.get("/jetbridge/v1/deadlines")["deadlines"]
+    if as_json:
+        print_json(found[0] if server else found)
+        return
+    rows = [
+        (
+            one["name"],
+            table_time(one["deadline"]),
+            format_duration(one["seconds_left"]),
+            table_time(one["latest"]),
+            one["id"],
+        )
+        for one in found
+        if one["deadline"]
+    ]
+    empty = f"no time limit is running for server {server}" if server else "no server has a running time limit"
+    print_table(("SERVER", "DEADLINE", "LEFT", "EXTENDABLE UNTIL", "ID"), rows, empty=empty)
+    for one in found:
+        if server and one["deadline"] and one["latest"] == one["deadline"]:
+            again = command_for("start", server)
+            note(f"only an admin can extend this turn. Afterwards the files stay, and `{again}` asks for a new turn")
+        if (own := one.get("own_limit_seconds")) and not one["deadline"]:
+            note(f"its limit of {format_duration(own)} starts when it next gets its devices")
+        if (end := one.get("reservation_end")) and (not one["deadline"] or end < one["deadline"]):
+            note(
+                f"server {one['name']} stops at {table_time(end)}, with its reservation. See `jetbridge reservation change`"
+            )

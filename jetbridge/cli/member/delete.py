@@ -1,0 +1,93 @@
+"""jetbridge delete."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import Annotated, Any
+
+import typer
+
+from jetbridge.cli.shared import own_servers, watch
+from jetbridge.cli.shared.failures import NOT_FOUND, CliError
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.output import cell, print_json
+from jetbridge.cli.shared.prompts import confirm
+from jetbridge.cli.shared.sentences import refusal
+from jetbridge.client.session import Client, connect
+
+
+def delete(
+    name: own_servers.Name,
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")] = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Delete a server, with all files on its disk.
+
+    It names the data that goes, and asks first. To give back the GPU and keep
+    your files, use `jetbridge stop`. Deleting a new server that still waits
+    takes it out of the queue.
+
+    [bold]Examples[/bold]
+
+      jetbridge delete train
+    """
+    client = connect(url, state_dir, user, password)
+    server = own_servers.find(client, name)
+    deleted, kept = _data_of(client, server)
+    subject = f"Server {cell(server['name'])} of {cell(server['user'])}, in project {cell(server['project'])},"
+    if deleted:
+        watch.tell(f"{subject} will be deleted. This data goes with it, for good:")
+    else:
+        watch.tell(f"{subject} will be deleted. It has no data of its own.")
+    for each in deleted:
+        watch.tell(f"  {each}")
+    if kept:
+        watch.tell(f"This stays: {', '.join(kept)}.")
+    confirm(yes, "nothing was deleted", "Delete it?")
+    remove(client, server["id"])
+    if as_json:
+        print_json({"id": server["id"], "name": server["name"], "deleted": deleted, "kept": kept})
+    else:
+        typer.echo(f"Server {cell(server['name'])} is deleted.")
+
+
+def remove(client: Client, uuid: str) -> None:
+    """Delete a server, and wait until it is gone."""
+    try:
+        client.send("DELETE", f"{own_servers.SERVERS}/{uuid}", {})
+        server = watch.until_settled(client, uuid, "Still deleting. Ctrl-C does not cancel that.")
+    except CliError as error:
+        if error.code == NOT_FOUND:
+            return
+        raise
+    raise refusal(f"server {cell(server['name'])} could not be deleted: {server['fault']}", server["sentence"])
+
+
+def _data_of(client: Client, server: Any) -> tuple[list[str], list[str]]:
+    """Describe the data that is deleted with the server, and the data that stays."""
+    details = own_servers.details(client, server["id"])
+    flavor = details["flavor"]
+    deleted: list[str] = []
+    kept: list[str] = []
+    # A server that failed or was restored may have a disk although it has no time of launch.
+    has_disks = server["vm_state"] != "building"
+    if has_disks and details["image"]:
+        size = f" of {flavor['disk']} GiB" if flavor["disk"] else ""
+        deleted.append(f"its disk{size}, with the home folders and everything installed")
+    if has_disks and flavor["ephemeral"]:
+        deleted.append(f"its scratch disk of {flavor['ephemeral']} GiB")
+    deleted += [f"the data on its drive {each['product_name']}" for each in server["devices"] if each["is_drive"]]
+    for each in details["os-extended-volumes:volumes_attached"]:
+        (deleted if each["delete_on_termination"] else kept).append(_volume(client, each["id"]))
+    return deleted, kept
+
+
+def _volume(client: Client, uuid: str) -> str:
+    with suppress(CliError):  # the volume may be in an external Cinder
+        volume = client.get(f"/volume/v3/volumes/{uuid}")["volume"]
+        return f"the volume {volume['name'] or uuid} of {volume['size']} GiB"
+    return f"the volume {uuid}"

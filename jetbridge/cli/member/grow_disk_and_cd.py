@@ -1,0 +1,171 @@
+"""jetbridge grow-disk and jetbridge cd: change the drives of an existing server."""
+
+from __future__ import annotations
+
+import re
+import time
+from typing import TYPE_CHECKING, Annotated, Any
+
+import typer
+
+from jetbridge.cli.admin.images import image_id_of
+from jetbridge.cli.member.servers import Server
+from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+
+if TYPE_CHECKING:
+    from jetbridge.client.session import Client
+
+cd = typer.Typer(help="Insert and eject ISO images.", no_args_is_help=True)
+
+POLL_SECONDS = 1.0
+_SIZE = re.compile(r"(\+?)\s*([0-9]{1,9})\s*(?:([GT])(?:i?B)?)?", re.IGNORECASE)
+
+
+def grow_disk(
+    server: Server,
+    size: Annotated[str, typer.Argument(help="The new size in GiB, or +N for N GiB more.", show_default=False)],
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Enlarge a server's root disk, also while it runs.
+
+    Nothing is copied, and a disk never shrinks again. What exceeds the flavor's
+    disk counts in the quota root_disk_growth. Until that is set, only admins can do this.
+
+    [bold]Examples[/bold]
+
+      jetbridge grow-disk train 200
+
+      jetbridge grow-disk train +50
+    """
+    from jetbridge.cli.shared.output import cell, note, print_json
+    from jetbridge.client.session import connect, segment
+
+    if (match := _SIZE.fullmatch(size.strip())) is None:
+        raise CliError(f"invalid size {size!r}: give a whole number of GiB, such as 200, 2T or +50", USAGE)
+    client, path = connect(url, state_dir, user, password), f"/jetbridge/v1/servers/{segment(server)}/root-disk"
+    size_gb = int(match[2]) * (1024 if match[3] in ("T", "t") else 1)
+    size_gb += client.get(path)["root_disk"]["size_gb"] if match[1] else 0
+    result = client.send("PUT", path, {}, {"size_gb": size_gb})
+    if as_json:
+        print_json(result["root_disk"] | {"finished": result["finished"]})
+    elif result["finished"]:
+        typer.echo(f"The root disk of server {cell(server)} has {size_gb} GiB.")
+        note(
+            "cloud-init grows the file system at the next boot. To do it now, run growpart and resize2fs in the guest."
+            " In Windows, extend the volume in Disk Management"
+        )
+    else:
+        typer.echo(f"The root disk of server {cell(server)} is still growing. See `openstack server event list`.")
+
+
+@cd.command("list")
+def list_drives(
+    server: Server,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Show a server's CD drives.
+
+    [bold]Examples[/bold]
+
+      jetbridge cd list desktop
+    """
+    from jetbridge.client.session import connect
+
+    _print(connect(url, state_dir, user, password).get(_path(server)), as_json)
+
+
+@cd.command()
+def insert(
+    server: Server,
+    image: Annotated[str, typer.Argument(help="Name or id of an ISO image.", show_default=False)],
+    drive: Annotated[int | None, typer.Option(help="1 or 2, whose CD it replaces. Default: an empty one.")] = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Put an ISO image into a CD drive, also while the server runs.
+
+    The host copies the image. A running guest that needs a new SATA drive
+    gets it at its next start.
+
+    [bold]Examples[/bold]
+
+      jetbridge cd insert desktop virtio-win
+
+      jetbridge cd insert desktop office --drive 1
+    """
+    from jetbridge.cli.admin.drain import progress_bar
+    from jetbridge.cli.shared.output import cell, note
+    from jetbridge.client.session import connect
+
+    client = connect(url, state_dir, user, password)
+    body = {"image": image_id_of(client, image), "drive": drive}
+    with progress_bar(f"copying {cell(image)} to the server's host"):
+        result = _finished(client, server, client.post(_path(server), body))
+    _print(result, as_json)
+    if result["last_change"]["at_next_start"]:
+        note("the guest gets its new drive when you reboot it with `openstack server reboot`")
+
+
+@cd.command()
+def eject(
+    server: Server,
+    drive: Annotated[int | None, typer.Option(help="1 or 2. Default: both.")] = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Take the CDs out of a server, even if its guest has locked them.
+
+    Their images can then be deleted.
+
+    [bold]Examples[/bold]
+
+      jetbridge cd eject desktop
+
+      jetbridge cd eject desktop --drive 2
+    """
+    from jetbridge.client.session import connect
+
+    client = connect(url, state_dir, user, password)
+    result = client.send("DELETE", _path(server), {} if drive is None else {"drive": str(drive)})
+    _print(_finished(client, server, result), as_json)
+
+
+def _path(server: str) -> str:
+    from jetbridge.client.session import segment
+
+    return f"/jetbridge/v1/servers/{segment(server)}/cds"
+
+
+def _finished(client: Client, server: str, result: Any) -> Any:
+    """Wait for a copy that has outlasted its request."""
+    while not result["last_change"]["finished"]:
+        time.sleep(POLL_SECONDS)
+        result = client.get(_path(server))
+    if error := result["last_change"]["error"]:
+        raise CliError(error)
+    return result
+
+
+def _print(result: Any, as_json: bool) -> None:
+    from jetbridge.cli.shared.output import print_json, print_table
+
+    if as_json:
+        print_json(result["cds"])
+    else:
+        rows = [(each["drive"], each["name"], each["image"]) for each in result["cds"]]
+        print_table(("DRIVE", "NAME", "IMAGE"), rows, empty="the server has no CD drive")

@@ -1,0 +1,131 @@
+"""jetbridge jupyter: opens a server's JupyterLab in this computer's browser, through a port forward of SSH."""
+
+from __future__ import annotations
+
+import os
+import re
+import sys
+from collections.abc import Iterable
+from typing import Annotated, Any
+
+import typer
+
+from jetbridge.cli.member.tunnels import SSH_FAILED, ssh_command
+from jetbridge.cli.shared import completion, own_servers
+from jetbridge.cli.shared.failures import CliError
+from jetbridge.cli.shared.options import Password, ServiceStateDir, Url, User
+from jetbridge.model.recipes import JUPYTER, JUPYTER_PORT, JUPYTER_TOKEN, SCRIPT
+
+USUAL_PORT = 8888
+_TOKEN = re.compile(rb"([0-9a-f]{48})\r?\n$")
+_PRINT_TOKEN = f"test -r {JUPYTER_TOKEN} && cat {JUPYTER_TOKEN} && echo && exec cat"
+"""The command in the guest. It lasts until its input is closed."""
+
+
+def jupyter(
+    server: Annotated[
+        str,
+        typer.Argument(
+            metavar="[LOGIN@]SERVER", help="A server of your project, or an id.", autocompletion=completion.servers
+        ),
+    ],
+    arguments: Annotated[list[str] | None, typer.Argument(metavar="[-- SSH OPTIONS]", help="Options of ssh.")] = None,
+    port: Annotated[
+        int | None,
+        typer.Option(min=1, max=65535, help="The port on this computer.", show_default=f"{USUAL_PORT}, or a free one"),
+    ] = None,
+    browser: Annotated[bool, typer.Option(help="Open the address in your browser.")] = True,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Open a server's JupyterLab in your browser.
+
+    The server needs `jetbridge launch --jupyter`. This command waits until
+    JupyterLab is installed, prints its address, and keeps the connection
+    until you press Ctrl-C. Notebooks go on running after that.
+
+    [bold]Examples[/bold]
+
+      jetbridge jupyter train
+
+      jetbridge jupyter train --no-browser --port 9999
+
+      jetbridge jupyter train -- -i ~/Downloads/ada.key
+    """
+    import subprocess
+    from contextlib import closing
+
+    from jetbridge.cli.shared.watch import tell, until_reported
+    from jetbridge.client.session import connect
+
+    name, options = server.rpartition("@")[2], arguments or []
+    _free_port(port)  # so that a refusal does not follow a long wait
+    with closing(connect(url, state_dir, user, password)) as client:
+        found = own_servers.find(client, name)
+        if (recipe := _recipe(found)) and recipe["state"] in ("pending", "running"):
+            until_reported(client, found["id"])
+    argv, environment, found = ssh_command(server, url, state_dir, user, password, options)
+    port = _free_port(port)
+    forward = ["-L", f"127.0.0.1:{port}:127.0.0.1:{JUPYTER_PORT}", "-o", "ExitOnForwardFailure=yes"]
+    # A shared connection would keep the forward after this command.
+    forward += ["-T", "-o", "ControlPath=none", "-o", "ServerAliveInterval=30"]
+    command = [*argv, *options, *forward, _PRINT_TOKEN]
+    with subprocess.Popen(command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as ssh:
+        try:
+            if token := _read_token(ssh.stdout or ()):
+                address = f"http://127.0.0.1:{port}/lab?token={token}"
+                print(address, flush=True)
+                tell("JupyterLab is at that address until you press Ctrl-C. Notebooks go on running after that.")
+                if browser:
+                    _open(address)
+            code = ssh.wait()
+        except KeyboardInterrupt:
+            ssh.terminate()
+            return
+    if token:
+        raise CliError(f"the connection has ended. Run `{own_servers.command_for('jupyter', server)}` again")
+    if code == SSH_FAILED:
+        raise CliError(f"could not log in to {name} with SSH, which JupyterLab needs", SSH_FAILED)
+    raise CliError(_why_absent(found, name))
+
+
+def _recipe(server: Any) -> Any:
+    return next((each for each in server.get("recipes", ()) if each["name"] == JUPYTER), None)
+
+
+def _free_port(wanted: int | None) -> int:
+    import socket
+
+    for port in [wanted] if wanted else [USUAL_PORT, 0]:
+        try:
+            with socket.create_server(("127.0.0.1", port)) as listener:
+                return int(listener.getsockname()[1])
+        except OSError as error:
+            reason = os.strerror(error.errno or 0)
+    raise CliError(f"cannot listen on port {port}: {reason}. Give another --port")
+
+
+def _read_token(lines: Iterable[bytes]) -> str | None:
+    """Skip what the account's shell prints first."""
+    return next((found[1].decode() for line in lines if (found := _TOKEN.search(line))), None)
+
+
+def _open(address: str) -> None:
+    """Without a desktop, Python would start a text browser in this terminal."""
+    import webbrowser
+
+    if sys.platform in ("darwin", "win32") or os.environ.keys() & {"DISPLAY", "WAYLAND_DISPLAY", "BROWSER"}:
+        webbrowser.open(address)
+
+
+def _why_absent(server: Any, name: str) -> str:
+    recipe, run_now = _recipe(server), f"{own_servers.command_for('ssh', name)} -- sudo sh {SCRIPT} {JUPYTER}"
+    if recipe is None:
+        return f"server {name} has no JupyterLab. Add it with `{own_servers.command_for('launch', name)} --jupyter`"
+    if recipe["state"] == "done":
+        return f"JupyterLab does not run for this login. Log in as {server['login_name']}, or start it: `{run_now}`"
+    if recipe["code"] == "next-start" and server["readiness"]["state"] in ("ready", "failed"):
+        return f"{recipe['message']} To run it now: `{run_now}`"
+    return str(recipe["message"])

@@ -1,0 +1,302 @@
+"""jetbridge launch: from a name to a guest that is ready."""
+
+from __future__ import annotations
+
+import base64
+import shlex
+from contextlib import nullcontext, suppress
+from pathlib import Path
+from typing import Annotated, Any, NamedTuple
+
+import typer
+
+from jetbridge.cli.member import launch_recipes, ssh_keys
+from jetbridge.cli.member.delete import remove
+from jetbridge.cli.member.launch_choices import Choices, Gpu
+from jetbridge.cli.member.launch_recipes import RecipeFlags
+from jetbridge.cli.member.launch_result import finish
+from jetbridge.cli.member.listing import state_and_next_step
+from jetbridge.cli.shared import own_servers, watch
+from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.output import cell, note, print_json, warn
+from jetbridge.cli.shared.prompts import agrees
+from jetbridge.cli.shared.sentences import refusal, said
+from jetbridge.client.session import Client, connect
+from jetbridge.limits import USER_DATA
+from jetbridge.model.launch import size_of
+from jetbridge.model.time_limit import DURATION_SYNTAX, format_duration
+from jetbridge.model.waiting import WAIT_HINT, parse_wait
+
+_RARE = "Rarely needed"
+_MAX_USER_DATA_BYTES = USER_DATA.maximum // 4 * 3
+
+
+class _Request(NamedTuple):
+    """The options that describe the server. ``user_data`` is in base64."""
+
+    name: str
+    gpu: str | None
+    flavor: str | None
+    image: str | None
+    network: str | None
+    public_key: str | None
+    key_name: str | None
+    user_data: str | None
+    recipes: RecipeFlags
+    queue: str | None
+    yes: bool
+
+
+def launch(
+    name: Annotated[str, typer.Argument(metavar="NAME", help="A name of your choice.", show_default=False)],
+    gpu: Gpu = None,
+    image: Annotated[
+        str | None,
+        typer.Option(metavar="NAME", help="The operating system. Default: one that an admin has prepared for the GPU."),
+    ] = None,
+    jupyter: Annotated[bool, typer.Option("--jupyter", help="Install JupyterLab, for `jetbridge jupyter`.")] = False,
+    driver: Annotated[
+        bool | None, typer.Option("--driver/--no-driver", help="Install the GPU's driver. Default: offer it.")
+    ] = None,
+    accept_licence: Annotated[
+        bool, typer.Option("--accept-licence", help="Accept the licence of NVIDIA's driver, and install that.")
+    ] = False,
+    queue: Annotated[
+        str | None,
+        typer.Option(
+            metavar="DURATION",
+            help="If the GPU is busy, wait at most this long, such as 2h. 0 fails at once. Default: as long as allowed.",
+        ),
+    ] = None,
+    no_wait: Annotated[bool, typer.Option("--no-wait", help="Return as soon as the request is accepted.")] = False,
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Ask nothing. This accepts no licence.")] = False,
+    as_json: Json = False,
+    user_data: Annotated[
+        Path | None,
+        typer.Option(metavar="FILE", help="A script or cloud-config for the first boot.", rich_help_panel=_RARE),
+    ] = None,
+    key_file: Annotated[
+        Path | None,
+        typer.Option(metavar="FILE", help="A public SSH key. Default: yours in ~/.ssh.", rich_help_panel=_RARE),
+    ] = None,
+    key_name: Annotated[
+        str | None, typer.Option(metavar="NAME", help="A key that you have added before.", rich_help_panel=_RARE)
+    ] = None,
+    flavor: Annotated[
+        str | None,
+        typer.Option(
+            metavar="NAME", help="A size from `jetbridge capacity`, in place of --gpu.", rich_help_panel=_RARE
+        ),
+    ] = None,
+    network: Annotated[
+        str | None, typer.Option(metavar="NAME", help="Another network than the default.", rich_help_panel=_RARE)
+    ] = None,
+    until_running: Annotated[
+        bool, typer.Option("--until-running", help="Return when the server begins to boot.", rich_help_panel=_RARE)
+    ] = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Create a server with a GPU, and wait until it is ready.
+
+    A server is a virtual machine of your own. Its name is enough, unless there
+    are several GPU models or operating systems: then they are listed.
+
+    If the GPU is busy, you join the queue. Ctrl-C keeps your place, and the
+    same command goes on watching. `jetbridge delete NAME` leaves the queue.
+
+    Only the public half of your SSH key is sent. If you have no key, one is
+    created. Without a terminal, every question is answered with yes, except
+    the one about a licence.
+
+    [bold]Examples[/bold]
+
+      jetbridge launch train
+
+      jetbridge launch train --gpu A100:2 --jupyter --accept-licence
+
+    [bold]Exit codes[/bold]: 0 ready, 1 refused or failed, 2 you must choose, 130 interrupted.
+    """
+    public_key = ssh_keys.read_public_key(key_file) if key_file else None
+    data = _read_user_data(user_data) if user_data else None
+    recipes = RecipeFlags(driver, jupyter, accept_licence, yes)
+    request = _Request(name, gpu, flavor, image, network, public_key, key_name, data, recipes, queue, yes)
+    _check(request)
+    client = connect(url, state_dir, user, password)
+    choices = Choices(client)
+    is_new = not own_servers.ids_named(client, name)
+    server = _create(client, choices, request) if is_new else _existing(client, choices, request)
+    if not is_new and launch_recipes.add_missing(client, server, choices, recipes):
+        if as_json:
+            print_json(own_servers.show(client, server["id"]))
+        return
+    if server["vm_state"] not in ("building", "active") and server["task_state"] is None and not is_new:
+        raise CliError(f"that name is taken: {state_and_next_step(server, name)}")
+    if not is_new:
+        note(f"server {name} exists already, and keeps its settings")
+    again = own_servers.command_for("launch", name)
+    if no_wait:
+        if as_json:
+            print_json(server)
+        else:
+            typer.echo(f"The request is accepted. `{again}` shows its progress.")
+        return
+    try:
+        server = watch.until_settled(client, server["id"], "Ctrl-C stops only the watching, not the request.")
+        if is_new and server["vm_state"] == "error":
+            _remove_failed(client, server)
+        is_test = any(each["builtin"] and each["id"] == server["image_id"] for each in choices.options["images"])
+        identity = _identity_option(key_file, public_key)
+        finish(
+            client, server["id"], wait=not until_running, has_system=not is_test, as_json=as_json, ssh_options=identity
+        )
+    except KeyboardInterrupt:
+        give_up = own_servers.command_for("delete" if server["vm_state"] == "building" else "stop", name)
+        typer.echo(f"\nThe request stays, and keeps any place in the queue. `{again}` goes on watching.", err=True)
+        typer.echo(f"`{give_up}` ends it.", err=True)
+        raise
+
+
+def _check(request: _Request) -> None:
+    name = request.name
+    if not name or name != name.strip() or name.startswith("-") or "@" in name or not name.isprintable():
+        raise CliError(f"{name!r} cannot be a server's name. Use letters, digits and hyphens, as in my-train", USAGE)
+    if request.queue is not None and parse_wait(request.queue) is None:
+        raise CliError(f"invalid --queue {request.queue!r}: write 0 or {DURATION_SYNTAX}", USAGE)
+    if request.public_key is not None and request.key_name is not None:
+        raise CliError("give either --key-name or --key-file", USAGE)
+
+
+def _read_user_data(file: Path) -> str:
+    try:
+        with file.open("rb") as stream:
+            data = stream.read(_MAX_USER_DATA_BYTES + 1)
+    except OSError as error:
+        raise CliError(f"cannot read --user-data {file}: {error.strerror}", USAGE) from None
+    if len(data) > _MAX_USER_DATA_BYTES:
+        raise CliError(f"--user-data {file} has more than {_MAX_USER_DATA_BYTES} bytes. Compress it with gzip", USAGE)
+    return base64.b64encode(data).decode()
+
+
+def _create(client: Client, choices: Choices, request: _Request) -> Any:
+    """Ask the remaining questions, and return the new server's view. Nothing is stored until all are answered."""
+    flavor = choices.flavor(request.gpu, request.flavor)
+    image = choices.image(request.image, None if request.recipes.driver is False else flavor)
+    network = choices.network(request.network)
+    _warn_of_image(choices, flavor, image, request)
+    wait = _wait(client, flavor, image, request)
+    watch.tell(f"Launching {request.name} from the image {image['name'] or image['id']}: {size_of(flavor)}.")
+    for rule in _rules(flavor):
+        watch.tell(rule)
+    body = {
+        "name": request.name,
+        "flavorRef": flavor["id"],
+        "imageRef": image["id"],
+        "networks": [{"uuid": network["id"]}] if network else "none",
+        "metadata": launch_recipes.properties(flavor, image, request.recipes, request.name),
+        **({"user_data": request.user_data} if request.user_data else {}),
+    }
+    hints = {} if wait is None else {WAIT_HINT: wait}
+    with (
+        nullcontext(request.key_name)
+        if request.key_name is not None
+        else ssh_keys.key_pair(client, request.public_key or ssh_keys.own_public_key(request.yes))
+    ) as key_name:
+        content = {"server": body | {"key_name": key_name}, "os:scheduler_hints": hints}
+        uuid = client.post(own_servers.SERVERS, content, version=own_servers.VERSION)["server"]["id"]
+    if own_servers.ids_named(client, request.name) != [uuid]:  # the API allows equal names
+        remove(client, uuid)
+        raise CliError(f"another server named {request.name} was created meanwhile. See `jetbridge list`")
+    return own_servers.show(client, uuid)
+
+
+def _warn_of_image(choices: Choices, flavor: Any, image: Any, request: _Request) -> None:
+    """Say that the image cannot run the GPU before the user waits for a turn."""
+    warnings = flavor.get("image_warnings", {})
+    if image["id"] not in warnings or request.recipes.driver is False:
+        return
+    default = flavor["default_image"]
+    others = [each["name"] or each["id"] for each in choices.options["images"] if each["id"] == default]
+    advice = f" `--image {shlex.quote(others[0])}` may suit it" if others and default not in warnings else ""
+    warn(cell(warnings[image["id"]] + advice))
+    if not agrees("Launch it anyway?", request.yes, default=False):
+        raise CliError("nothing was created")
+
+
+def _wait(client: Client, flavor: Any, image: Any, request: _Request) -> str | None:
+    """Return the wait to ask for. Raise the refusal, unless the server fits now or the user joins the queue."""
+    dry_run = client.get("/jetbridge/v1/dry-run", flavor=flavor["id"], image=image["id"])["dry_run"]
+    if dry_run["fits"]:
+        return request.queue
+    sentence, longest = dry_run["sentence"], dry_run["max_wait_seconds"]
+    if not longest:
+        raise refusal(dry_run["summary"], sentence)
+    cause = said(sentence, advice=False)
+    if sentence and sentence["remedy"] == "free_own":
+        watch.tell(f"{sentence['advice']} Run `{sentence['command']}`.")
+    if advice := own_servers.holders_advice(client, sentence):
+        watch.tell(advice)
+    if request.queue is None:
+        if not agrees(f"{cause} Join the queue?", request.yes):
+            raise CliError("nothing was created")
+        _offer_mail(client)
+        return format_duration(longest)
+    if parse_wait(request.queue) == 0:
+        raise CliError(dry_run["summary"], headline=f"{cause} Leave out --queue 0 to wait for your turn.")
+    return request.queue
+
+
+def _offer_mail(client: Client) -> None:
+    with suppress(CliError):
+        mail = client.get("/jetbridge/v1/email")["email"]
+        if mail["available"] and not mail["address"]:
+            note("to get an e-mail when your turn has come, run `jetbridge notices email ADDRESS`")
+
+
+def _rules(flavor: Any) -> list[str]:
+    rules = []
+    if seconds := flavor["time_limit_seconds"]:
+        rules.append(f"Each turn ends after {format_duration(seconds)}.")
+    if seconds := flavor["idle_limit_seconds"]:
+        rules.append(f"It can be stopped after {format_duration(seconds)} without use.")
+    if flavor["preemptible"]:
+        rules.append("It is stopped whenever a request with priority needs its place.")
+    return rules
+
+
+def _existing(client: Client, choices: Choices, request: _Request) -> Any:
+    """Return the server that has the name, if the same command could have created it."""
+    server = own_servers.find(client, request.name)
+    taken = f"that name is taken: server {request.name}"
+    if server["user_id"] != choices.options["user_id"]:
+        raise CliError(f"{taken} belongs to {cell(server['user'])}, of your project. Choose another name")
+    if request.image is not None and choices.image(request.image)["id"] != server["image_id"]:
+        raise CliError(f"{taken} has another image. Choose another name")
+    if request.gpu is not None or request.flavor is not None:
+        wanted, present = choices.flavor(request.gpu, request.flavor), choices.flavor_of(server)
+        is_same = wanted is present or (request.flavor is None and present and wanted["gpus"] == present["gpus"])
+        if not is_same:
+            raise CliError(
+                f"{taken} has other GPUs or another size. Choose another name, or see `jetbridge change-flavor --help`"
+            )
+    return server
+
+
+def _remove_failed(client: Client, server: Any) -> None:
+    """Delete the new server and raise its fault, unless it has run: then it may have data."""
+    if own_servers.details(client, server["id"])["OS-SRV-USG:launched_at"]:
+        return
+    remove(client, server["id"])
+    cause = said(server["sentence"], advice=False) or "The server could not be created."
+    detail = f"{server['fault']} See `jetbridge explain {server['id']}`"
+    raise CliError(detail, headline=f"{cause} Nothing is left of it, so you can launch again.")
+
+
+def _identity_option(key_file: Path | None, public_key: str | None) -> str:
+    """Return what `jetbridge ssh` needs for a key that it would not find in ~/.ssh."""
+    if key_file is None or public_key is None or ssh_keys.identity_of(public_key):
+        return ""
+    return f" -- -i {shlex.quote(str(key_file.absolute()).removesuffix('.pub'))}"

@@ -1,0 +1,97 @@
+"""jetbridge list: the servers of the caller's project, in a member's terms."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from jetbridge.cli.member.notices import print_current
+from jetbridge.cli.shared import guest_state, own_servers
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
+from jetbridge.cli.shared.sentences import local_time, said
+from jetbridge.cli.shared.watch import is_waiting
+from jetbridge.client.session import connect
+
+_STATES = {"building": "starting", "active": "running", "error": "failed", "shelved_offloaded": "stopped"}
+_TASKS = {
+    **dict.fromkeys(("scheduling", "spawning", "powering-on", "unshelving"), "starting"),
+    **dict.fromkeys(("powering-off", "shelving"), "stopping"),
+    **dict.fromkeys(("rebooting", "rebooting_hard"), "rebooting"),
+    "image_snapshot": "saving",
+    "resize_migrating": "moving",
+}
+_READINESS = {"starting": "booting", "installing": "installing", "ready": "ready"}
+
+
+def list_servers(
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """List your project's servers.
+
+    GPUS are those that a server holds now. At its DEADLINE, in your local
+    time, it is stopped and keeps its disk. Below the table you see why a
+    server waits or was stopped, and your unread notices.
+
+    [bold]Examples[/bold]
+
+      jetbridge list
+
+      jetbridge list --json | jq -r '.[] | select(.state == "ready") | .name'
+    """
+    client = connect(url, state_dir, user, password)
+    servers = sorted(own_servers.listed(client), key=lambda each: each["name"])
+    limits = client.get("/jetbridge/v1/deadlines", reserved="true")["deadlines"]
+    deadlines = {each["id"]: str(own_servers.stop_time(each)) for each in limits}
+    if as_json:
+        print_json([each | {"state": state_of(each), "deadline": deadlines.get(each["id"])} for each in servers])
+        return
+    rows = [
+        (
+            each["name"],
+            state_of(each),
+            guest_state.gpus_with_cuda(each, own_servers.gpus_of(each)) or None,
+            local_time(deadlines[each["id"]]) if each["id"] in deadlines else None,
+            each["user"],
+        )
+        for each in servers
+    ]
+    empty = "Your project has no servers. `jetbridge launch NAME` creates one."
+    print_table(("NAME", "STATE", "GPUS", "DEADLINE", "OWNER"), rows, empty=empty)
+    for each in servers:
+        for remark in filter(None, (said(each["sentence"]), _about_gpus(each))):
+            note(f"server {cell(each['name'])}: {remark}")
+        for text in guest_state.notices(each):
+            warn(cell(text))
+    print_current(client, {(each["id"], each["sentence"]["code"]) for each in servers if each["sentence"]})
+
+
+def state_of(server: Any) -> str:
+    if is_waiting(server):
+        return "waiting"
+    if task := server["task_state"]:
+        return _TASKS.get(task, str(task).replace("_", " "))
+    if server["vm_state"] == "active":
+        return _READINESS.get(server["readiness"]["state"], "running")
+    return _STATES.get(server["vm_state"], str(server["vm_state"]))
+
+
+def state_and_next_step(server: Any, key: str) -> str:
+    """Say why a server does not run, as in "server train is stopped. `jetbridge start train` starts it"."""
+    name, state = cell(server["name"]), state_of(server)
+    if sentence := said(server.get("sentence")):
+        return f"server {name} does not run. {sentence}"
+    if state == "stopped":
+        return f"server {name} is stopped. `{own_servers.command_for('start', key)}` starts it"
+    return f"server {name} is {state}. See `jetbridge list`"
+
+
+def _about_gpus(server: Any) -> str:
+    if state_of(server) == "stopped" and (gpus := own_servers.gpus_of(server)):
+        return f"It still holds its {cell(gpus)}. `{own_servers.command_for('stop', server['name'])}` gives that back."
+    if server["footprint"] == "without_gpus" and server["vm_state"] == "active":
+        return "It runs without its GPUs. After a stop, a start gets them again."
+    return ""

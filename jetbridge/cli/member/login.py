@@ -1,0 +1,227 @@
+"""jetbridge login: turns an invitation into an entry in clouds.yaml."""
+
+from __future__ import annotations
+
+import itertools
+import os
+import re
+import secrets
+import shlex
+import sys
+from collections.abc import Mapping
+from contextlib import closing, suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any
+from urllib.parse import urlsplit
+
+import typer
+
+from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, USAGE, CliError
+from jetbridge.cli.shared.options import Json, clouds_to_query, selected_cloud
+from jetbridge.cli.shared.output import note, print_json, warn
+from jetbridge.cli.shared.prompts import read_password, read_pasted
+from jetbridge.client.clouds import DEFAULT_CLOUD, SYSTEM_CLOUDS
+from jetbridge.client.own_clouds import OwnClouds
+from jetbridge.client.session import Client
+
+if TYPE_CHECKING:
+    from jetbridge.identity.invitation import Invitation
+
+_ADDRESS = re.compile(r"(https?://[^/\s]+)(/|/ui/?|/ui/#(?!/invitation)\S*)?")  # also a page of the web console
+
+
+def login(
+    target: Annotated[
+        str | None,
+        typer.Argument(
+            metavar="INVITATION",
+            help="The invitation's URL. To update your entry, the service's address.",
+            show_default="ask for it",
+        ),
+    ] = None,
+    cloud: Annotated[
+        str | None, typer.Option("--cloud", help="Name of the entry in clouds.yaml.", show_default=DEFAULT_CLOUD)
+    ] = None,
+    user: Annotated[
+        str | None, typer.Option("--user", help="Log in as this user, who already has a password.", show_default=False)
+    ] = None,
+    password_stdin: Annotated[
+        bool, typer.Option("--password-stdin", help="Read the password from standard input.")
+    ] = False,
+    as_json: Json = False,
+    fingerprint: Annotated[
+        str | None,
+        typer.Option(
+            help="With an address, the certificate authority to trust, as the web console's Connect shows it."
+        ),
+    ] = None,
+) -> None:
+    """Accept your invitation, or log in on another computer.
+
+    It adds the service to ~/.config/openstack/clouds.yaml, where the other commands find it.
+    The entry trusts only that installation's certificate authority, and also works with `openstack`.
+    Choose a password at the prompt; the web console needs it too. Without a terminal, one is generated.
+
+    [bold]Examples[/bold]
+
+      jetbridge login 'https://gpu.example.org:8774/ui/#/invitation/...'
+
+      jetbridge login 'https://gpu.example.org:8774/ui/#/invitation/...' --user alice   # on a second computer
+
+      jetbridge login https://gpu2.example.org:8774   # after the address or your password has changed
+    """
+    from jetbridge.api.middleware.guards import is_loopback
+
+    clouds = OwnClouds.find()
+    entries = clouds.entries()  # fails before the invitation is used up
+    base, invitation = _parse_target(target) if target and target != "-" else read_pasted("Invitation", _parse_target)
+    pinned = _fingerprint(base, invitation, fingerprint)
+    stored_entry = {} if invitation or pinned else _mapping(entries.get(cloud or DEFAULT_CLOUD))
+    if base.startswith("http:") and not is_loopback(urlsplit(base).hostname or ""):
+        warn(f"{base} has no TLS, so your password crosses the network unencrypted")
+    ca_file = _pinned_authority(base, pinned, clouds) if pinned else stored_entry.get("cacert")
+    with closing(Client(base, verify=ca_file or os.environ.get("OS_CACERT") or True)) as client:
+        if invitation and not user:
+            name, project, password = _redeem(client, invitation, password_stdin)
+        else:
+            name, project, password = _log_in(client, user, stored_entry, password_stdin)
+    entry = _entry(base, name, project, password, ca_file)
+    cloud_name = _free_name(entries, cloud or DEFAULT_CLOUD, entry)
+    if _mapping(entries.get(cloud_name)).get("verify") is False:
+        entry["verify"] = True
+    if invitation and not ca_file and _mapping(entries.get(cloud_name)).get("cacert"):
+        entry["cacert"] = None  # the service has changed to a public authority
+    if SYSTEM_CLOUDS.exists() and not clouds.path.exists():
+        warn(f"`openstack` reads only the first clouds.yaml that it finds, so {clouds.path} hides {SYSTEM_CLOUDS}")
+    clouds.update(cloud_name, entry)
+    if as_json:
+        print_json({"cloud": cloud_name, "file": str(clouds.path), "url": base, "user": name, "project": project})
+        return
+    typer.echo(f"logged in as {name} of project {project}; the cloud {cloud_name} is in {clouds.path}")
+    typer.echo(f"The web console is at {base}/ui/.")
+    if _is_selected(cloud_name, clouds):
+        typer.echo("Next, create a server with a GPU:")
+    else:
+        typer.echo(
+            f"Next, select this service, and create a server with a GPU:\n  export OS_CLOUD={shlex.quote(cloud_name)}"
+        )
+    typer.echo("  jetbridge launch NAME")
+
+
+def _is_selected(cloud_name: str, clouds: OwnClouds) -> bool:
+    """Return whether the other commands use this entry without any setting."""
+    return selected_cloud(None) == cloud_name and clouds_to_query(None).resolve() == clouds.path.resolve()
+
+
+def _fingerprint(base: str, invitation: Invitation | None, given: str | None) -> str | None:
+    if given is None:
+        return invitation.fingerprint if invitation else None
+    if invitation or not base.startswith("https:"):
+        raise CliError("--fingerprint goes with an address that starts with https://, not with an invitation", USAGE)
+    if not re.fullmatch("[a-z2-7]{52}", given):
+        raise CliError(f"invalid --fingerprint {given!r}: copy all of its 52 letters and digits", USAGE)
+    return given
+
+
+def _parse_target(text: str) -> tuple[str, Invitation | None]:
+    """Return the service's address, and the invitation if the text is one. Raises ``Invalid``."""
+    from jetbridge.identity.invitation import Invitation
+
+    bare = text.strip().strip("'\"<>")
+    if address := _ADDRESS.fullmatch(f"https://{bare}" if re.fullmatch(r"[^/\s]+:\d+", bare) else bare):
+        return address[1], None
+    invitation = Invitation.parse(text)
+    return invitation.base_url, invitation
+
+
+def _pinned_authority(base: str, fingerprint: str, clouds: OwnClouds) -> str:
+    """Fetch the service's authority, and store it if it has this fingerprint. No secret is sent."""
+    from jetbridge.identity.invitation import fingerprint_of
+
+    with closing(Client(base, verify=False)) as unverified:
+        pem = _mapping(unverified.get("/jetbridge/v1/authority")).get("certificates")
+    if not isinstance(pem, str) or fingerprint_of(pem) != fingerprint:
+        raise CliError(
+            f"{base} does not have the certificate authority that the invitation or --fingerprint names. Your"
+            " secret was not sent. Another machine may be answering at this address: tell your administrator"
+        )
+    return str(clouds.write_beside(f"jetbridge-{fingerprint[:16]}.pem", pem))
+
+
+def _redeem(client: Client, invitation: Invitation, from_stdin: bool) -> tuple[str, str, str]:
+    """Return the user, the project and the new password."""
+    user_chooses = from_stdin or sys.stdin.isatty()
+    password = read_password("Choose a password", new=True) if user_chooses else secrets.token_urlsafe(18)
+    try:
+        user = client.post("/jetbridge/v1/invitations/redeem", {"secret": invitation.secret, "password": password})
+    except CliError as error:
+        if error.code == NOT_FOUND:
+            raise CliError(
+                f"{error.message} If you have already chosen a password, add --user NAME", NOT_FOUND
+            ) from None
+        raise
+    if not user_chooses:
+        note("generated a password, which is in your clouds.yaml. `jetbridge user passwd` replaces it with your own")
+    return user["user"]["name"], user["user"]["project"], password
+
+
+def _log_in(
+    client: Client, user: str | None, stored_entry: Mapping[str, Any], from_stdin: bool
+) -> tuple[str, str, str]:
+    """Check an existing password. Return the user, the project and the password."""
+    auth = _mapping(stored_entry.get("auth"))
+    if not (name := user or auth.get("username")):
+        raise CliError(
+            "the first login on a computer needs your invitation's whole URL. If it is already used, add --user NAME",
+            USAGE,
+        )
+
+    def attempt(password: str) -> tuple[str, str, str]:
+        identity = {"methods": ["password"], "password": {"user": {"name": name, "password": password}}}
+        token = client.post("/identity/v3/auth/tokens", {"auth": {"identity": identity}})["token"]
+        return name, token["project"]["name"], password
+
+    # The stored password goes only to a service whose certificate authority an invitation has pinned.
+    is_pinned = client.base.startswith("https:") and Path(stored_entry.get("cacert") or "").name.startswith(
+        "jetbridge-"
+    )
+    if is_pinned and not from_stdin and name == auth.get("username") and "password" in auth:
+        with suppress(CliError):
+            return attempt(str(auth["password"]))
+    client.get("/jetbridge/v1/authority")  # report a wrong address or certificate before asking for the password
+    try:
+        return attempt(read_password(f"Password for {name}", new=False))
+    except CliError as error:
+        if error.code == FAILURE and "refused the credentials" in error.message:
+            raise CliError(
+                f"{client.base} refused the password of {name!r}. Retry, or ask for a new invitation"
+            ) from None
+        raise
+
+
+def _entry(base: str, user: str, project: str, password: str, ca_file: str | None) -> dict[str, Any]:
+    from jetbridge.service.statedir import cloud_entry
+
+    entry = cloud_entry(base, "http_basic")
+    entry["auth"] |= {"username": user, "password": password, "project_name": project, "project_domain_name": "Default"}
+    return entry | ({"cacert": ca_file} if ca_file else {})
+
+
+def _free_name(entries: Mapping[str, Any], wanted: str, entry: Mapping[str, Any]) -> str:
+    """Return a name that is unused, or that belongs to the same user of the same installation."""
+
+    def is_ours(other: Mapping[str, Any]) -> bool:
+        auth = _mapping(other.get("auth"))
+        same_authority = "cacert" in entry and other.get("cacert") == entry["cacert"]
+        same_service = same_authority or auth.get("auth_url") == entry["auth"]["auth_url"]
+        return bool(same_service and auth.get("username") == entry["auth"]["username"])
+
+    names = itertools.chain([wanted], (f"{wanted}-{number}" for number in itertools.count(2)))
+    name = next(each for each in names if each not in entries or is_ours(_mapping(entries[each])))
+    if name != wanted:
+        note(f"the cloud {wanted} belongs to another service or user, so this one is named {name}")
+    return name
+
+
+def _mapping(value: Any) -> Mapping[str, Any]:
+    return value if isinstance(value, Mapping) else {}

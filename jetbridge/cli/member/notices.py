@@ -1,0 +1,96 @@
+"""jetbridge notices, and the notices that follow a list of servers."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from datetime import datetime
+from typing import TYPE_CHECKING, Annotated, Any
+
+import typer
+
+from jetbridge.cli.admin.channels import channel
+from jetbridge.cli.member.notice_email import email
+from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User, runs_subcommand
+from jetbridge.cli.shared.output import cell, note, print_json
+from jetbridge.cli.shared.sentences import said
+
+if TYPE_CHECKING:
+    from jetbridge.client.session import Client
+
+PATH = "/jetbridge/v1/notices"
+SHOWN_AFTER_LIST = 5
+
+app = typer.Typer(rich_markup_mode="rich")
+app.command()(email)
+app.add_typer(channel, name="channel")
+
+
+@app.callback(invoke_without_command=True)
+def list_notices(
+    context: typer.Context,
+    everything: Annotated[bool, typer.Option("--all", help="Also the earlier notices of the last 30 days.")] = False,
+    project: Annotated[bool, typer.Option("--project", help="Also those of your project's other members.")] = False,
+    dismiss: Annotated[bool, typer.Option("--dismiss", help="Show your notices, and then only with --all.")] = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Show your notices, or have them sent to you.
+
+    A notice says that your server has started after a wait, will be stopped
+    soon or was stopped, or that your reservation has begun or is at risk.
+    Admins are also told of faults.
+
+    [bold]Examples[/bold]
+
+      jetbridge notices
+
+      jetbridge notices email ana@example.org
+
+      jetbridge notices --dismiss
+
+      jetbridge notices --all --json
+    """
+    if runs_subcommand(context):
+        return
+    from jetbridge.client.session import connect
+
+    if dismiss and project:
+        raise CliError("only your own notices can be dismissed: leave out --project", USAGE)
+    client = connect(url, state_dir, user, password)
+    found = client.get(PATH, current=str(not everything), project=str(project))["notices"]
+    if as_json:
+        print_json(found)
+    elif not found:
+        note("you have no notices" if everything else "you have no current notices. --all shows earlier ones")
+    else:
+        for each in reversed(found):
+            time = datetime.fromisoformat(each["created_at"]).astimezone()
+            typer.echo(f"{time:%Y-%m-%d %H:%M}  {cell(each['title'])}\n    {_said(each)}")
+    if dismiss and (ids := [each["id"] for each in found if each["current"]]):
+        client.post(f"{PATH}/dismiss", {"ids": ids})
+
+
+def print_current(client: Client, explained: Collection[tuple[str, str]] = ()) -> None:
+    """Print the caller's current notices on stderr. An older service has none, and an error must not spoil the list.
+
+    ``explained`` has the server's id and the code of each sentence that the command has printed itself.
+    """
+    try:
+        found = client.get(PATH, current="true")["notices"]
+    except CliError:
+        return
+    found = [each for each in found if (each["server_id"], each["sentence"]["code"]) not in explained]
+    for each in found[:SHOWN_AFTER_LIST]:
+        subject = f"{cell(each['name'])}: " if each["server_id"] else ""
+        typer.echo(f"notice: {subject}{_said(each)}", err=True)
+    if more := found[SHOWN_AFTER_LIST:]:
+        typer.echo(f"notice: `jetbridge notices` shows {len(more)} more", err=True)
+
+
+def _said(notice: Mapping[str, Any]) -> str:
+    """Leave out the advice of a notice that is no longer current."""
+    return said(notice["sentence"], advice=notice["current"])

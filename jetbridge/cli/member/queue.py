@@ -1,0 +1,80 @@
+"""jetbridge queue."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+import typer
+
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+
+COLUMNS = ("POSITION", "SERVER", "PROJECT", "ACTION", "FLAVOR", "EXPECTED START", "WAITS UNTIL", "REASON")
+
+
+def queue(
+    cancel: Annotated[
+        str | None, typer.Option(metavar="SERVER", help="Cancel this server's request. Name or id.")
+    ] = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """List the requests that wait for a GPU, or cancel one.
+
+    A request waits if it asks to: `jetbridge launch`, `jetbridge start --queue 2h`
+    or `openstack server create --hint wait=2h`. With the flavor property
+    jetbridge:wait, it waits unasked.
+
+    A start can also be cancelled while it copies its server
+    to another host. After a cancel, a stopped or shelved server stays so.
+    A new server cannot be used: `jetbridge delete` it. `jetbridge explain SERVER` says
+    which servers hold the devices, and whether they are stopped.
+
+    [bold]Examples[/bold]
+
+      jetbridge queue
+
+      jetbridge queue --cancel train
+    """
+    from jetbridge.cli.shared.output import cell, note, print_json, print_table
+    from jetbridge.cli.shared.own_servers import preferring_own, table_time
+    from jetbridge.cli.shared.sentences import said
+    from jetbridge.client.session import connect, segment
+
+    client = connect(url, state_dir, user, password)
+    if cancel is not None:
+        client.send("DELETE", f"/jetbridge/v1/queue/{segment(preferring_own(client, cancel))}", {})
+        if as_json:
+            print_json({"cancelled": cancel})
+        else:
+            print(f"Server {cancel} no longer waits for devices.")
+        return
+    reply = client.get("/jetbridge/v1/queue")
+    found = reply["queue"]
+    if as_json:
+        print_json(found)
+        return
+    rows = [
+        (
+            one["position"],
+            one["server_name"],
+            one["project_name"],
+            f"{one['action']} (preempted)" if one["preempted"] else one["action"],
+            one["flavor"],
+            table_time(one["expected_start"]) or ("unknown" if one["position"] else "now"),
+            table_time(one["expires_at"]),
+            f"{one['reason']}; then it moves to another host"
+            if one["position"] and one.get("moves")
+            else one["reason"],
+        )
+        for one in found
+    ]
+    scope = " in your project; other projects' requests are not listed" if reply.get("project_id") else ""
+    print_table(COLUMNS, rows, empty=f"no request waits for devices{scope}")
+    for one in found:
+        if sentence := said(one.get("sentence"), advice=False):
+            note(f"server {cell(one['server_name'])}: {sentence}")
+        if one["expected_start"] and one["expires_at"] and one["expires_at"] < one["expected_start"]:
+            note(f"server {cell(one['server_name'])} stops waiting before its turn, unless devices become free early")

@@ -1,0 +1,188 @@
+"""jetbridge quota and jetbridge capacity."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Annotated, Any
+from urllib.parse import quote
+
+import typer
+
+from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+
+if TYPE_CHECKING:
+    from jetbridge.client.session import Client
+
+quota = typer.Typer(no_args_is_help=True, help="Limit the devices, servers and image storage of a project.")
+
+Default = Annotated[bool, typer.Option("--default", help="The limits of all projects that have none of their own.")]
+
+_LIMIT_KEYWORDS = {"unlimited": -1, "-1": -1, "default": None}
+_DEFAULTS = "/jetbridge/v1/default-quotas"
+_MAX_DRY_RUNS = 10
+"""Each plans the whole queue. Further flavors show the scheduler's own reason."""
+
+
+@quota.command()
+def show(
+    project: Annotated[str | None, typer.Argument(help="Name or id. Default: your project.")] = None,
+    default: Default = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Show a project's limits and its use of them.
+
+    [bold]Examples[/bold]
+
+      jetbridge quota show
+
+      jetbridge quota show research --json
+    """
+    from jetbridge.client.session import connect
+
+    if default and project:
+        raise CliError("--default applies to all projects: omit it or the project", USAGE)
+    _print(connect(url, state_dir, user, password).get(_DEFAULTS if default else _path(project)), as_json)
+
+
+@quota.command("set")
+def set_limits(
+    words: Annotated[list[str], typer.Argument(metavar="PROJECT CLASS=N...", help="The project, then its limits.")],
+    default: Default = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Set limits for a project.
+
+    CLASS is a resource class, a PCI alias, instances, cores, ram or
+    image_size_total, volumes, snapshots, gigabytes, root_disk_growth.
+    The last two are in GiB, and other sizes in MiB. N is a number, unlimited or default.
+    A limit below the current use stops no server.
+
+    [bold]Examples[/bold]
+
+      jetbridge quota set research CUSTOM_PCI_10DE_1EB8=4 VGPU=8
+
+      jetbridge quota set --default GPU=1 image_size_total=51200
+    """
+    from jetbridge.client.session import connect
+
+    project, terms = (None, words) if default else (words[0], words[1:])
+    if not terms or project == "":
+        raise CliError("give a project (or --default) and a limit, as in `jetbridge quota set research GPU=4`", USAGE)
+    body = {"limits": dict(map(_limit, terms))}
+    client = connect(url, state_dir, user, password)
+    _print(client.send("PUT", _DEFAULTS if default else _path(project), {}, body), as_json)
+
+
+def capacity(
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Show the GPUs, and how many are free for you.
+
+    Each row is a flavor: a size of server, with its GPUs. CAN START is the
+    number of such servers that you could start now. If it is 0, a launch
+    joins the queue. The last column has the option for `jetbridge launch`
+    and `jetbridge change-flavor`.
+
+    The count respects your quota and the hosts that your project can use.
+    It includes what preemption would free, but no promised or reserved devices.
+    Flavors share hardware, so the rows do not add up.
+    `jetbridge explain --flavor NAME` has the details of a 0.
+
+    [bold]Examples[/bold]
+
+      jetbridge capacity
+
+      jetbridge capacity --json | jq -r '.[] | select(.fits > 0) | .name'
+    """
+    from jetbridge.cli.shared.output import cell, note, print_json, print_table
+    from jetbridge.client.session import connect
+    from jetbridge.model.launch import option_for
+    from jetbridge.reasons import counted
+
+    client = connect(url, state_dir, user, password)
+    flavors = client.get("/jetbridge/v1/capacity")["flavors"]
+    if as_json:
+        print_json(flavors)
+        return
+    fields = "vcpus", "memory_mb", "fits", "limited_by"
+    rows = (
+        [
+            each["name"],
+            each.get("models", each["devices"]),
+            *(each[field] for field in fields),
+            option_for(each, flavors) if "gpus" in each else None,
+        ]
+        for each in flavors
+    )
+    columns = "FLAVOR", "DEVICES", "VCPUS", "RAM (MiB)", "CAN START", "LIMITED BY", "CHOOSE WITH"
+    print_table(columns, rows, empty="no flavors: an admin creates them with `jetbridge flavor generate`")
+    full = [each["id"] for each in flavors if not each["fits"] and each["limited_by"] == "hosts"]
+    busy = {each: _why_busy(client, each) for each in full[:_MAX_DRY_RUNS]}
+    for flavor in flavors:
+        if reason := busy.get(flavor["id"]) or flavor["reason"]:
+            note(cell(f"{flavor['name']}: {reason}"))
+        if flavor.get("moving"):
+            note(
+                cell(
+                    f"{flavor['name']}: devices are kept for {counted(flavor['moving'], 'server')} moving between hosts"
+                )
+            )
+
+
+def _why_busy(client: Client, flavor_id: str) -> str:
+    """Say what is in use, and until when. The text is empty for other causes, whose details an admin needs."""
+    from jetbridge.cli.shared.sentences import said
+
+    try:
+        sentence = client.get("/jetbridge/v1/dry-run", flavor=flavor_id)["dry_run"].get("sentence")
+    except CliError:  # a policy may forbid dry runs
+        return ""
+    return said(sentence, advice=False) if sentence and sentence["code"].startswith("busy.") else ""
+
+
+def _path(project: str | None) -> str:
+    return f"/jetbridge/v1/quotas/{quote(project, safe='')}" if project else "/jetbridge/v1/quotas"
+
+
+def _limit(term: str) -> tuple[str, int | None]:
+    name, _, value = term.rpartition("=")
+    if not name or not (value in _LIMIT_KEYWORDS or re.fullmatch("[0-9]{1,10}", value)):
+        raise CliError(f"invalid limit {term!r}: write CLASS=N, where N is a whole number, unlimited or default", USAGE)
+    return name, _LIMIT_KEYWORDS[value] if value in _LIMIT_KEYWORDS else int(value)
+
+
+def _print(result: Mapping[str, Any], as_json: bool) -> None:
+    from jetbridge.cli.shared.output import print_json, print_table, warn
+
+    if as_json:
+        print_json(result)
+    else:
+        rows = (
+            (
+                row["resource"] + (f" ({row['unit']})" if row["unit"] else ""),
+                row["aliases"],
+                row["used"],
+                "unlimited" if row["limit"] < 0 else row["limit"],
+            )
+            for row in result["quotas"]
+        )
+        print_table(("RESOURCE", "ALIASES", "USED", "LIMIT"), rows, empty="no quotas")
+    for row in result["quotas"]:
+        if 0 <= row["limit"] < (row["used"] or 0):
+            warn(f"{row['resource']} is over its limit: existing servers are kept, and new requests are refused")
+        elif row["limit"] >= 0 and not row["offered"] and not row["used"]:
+            warn(f"no host reports a device of class {row['resource']}: check the name")

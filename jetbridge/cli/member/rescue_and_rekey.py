@@ -1,0 +1,174 @@
+"""jetbridge rescue, unrescue and rekey: get back into a server."""
+
+from __future__ import annotations
+
+import time
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any
+from urllib.parse import quote
+
+import typer
+
+from jetbridge.cli.admin.images import image_id_of
+from jetbridge.cli.member.servers import Server
+from jetbridge.cli.member.ssh_keys import KeyFile, KeyName, read_public_key
+from jetbridge.cli.member.start_stop import NoWait, run_action
+from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+
+if TYPE_CHECKING:
+    from jetbridge.client.session import Client
+
+POLL_SECONDS = 1.0
+
+SetPassword = Annotated[
+    bool, typer.Option("--set-password", help="Ask for a password for root, or for the image's os_admin_user.")
+]
+
+
+def rescue(
+    server: Server,
+    image: Annotated[str | None, typer.Option(help="Name or id of an image or ISO. Default: the server's own.")] = None,
+    key_name: KeyName = None,
+    key_file: KeyFile = None,
+    set_password: SetPassword = False,
+    no_wait: NoWait = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Boot a fresh system beside a server's disks, to repair them.
+
+    The server's guest is shut down. The rescue system has the server's address,
+    and by default its key. A released server is rescued without its GPUs.
+
+    [bold]Examples[/bold]
+
+      jetbridge rescue train --key-file ~/.ssh/id_ed25519.pub
+
+      jetbridge rescue train --image systemrescue
+    """
+    from jetbridge.client.session import connect
+
+    body = _login(key_name, key_file, set_password)
+    client = connect(url, state_dir, user, password)
+    if image is not None:
+        body["rescue_image_ref"] = image_id_of(client, image)
+    result = "runs a rescue system, which has its disks. `jetbridge unrescue` boots the server again"
+    patience = "The guest shuts down, and the rescue system boots. Ctrl-C does not cancel that."
+    run_action(client, server, {"rescue": body}, result, wait=not no_wait, as_json=as_json, patience=patience)
+
+
+def unrescue(
+    server: Server,
+    no_wait: NoWait = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Shut the rescue system down, delete its disk, and boot the server.
+
+    [bold]Examples[/bold]
+
+      jetbridge unrescue train
+    """
+    from jetbridge.client.session import connect
+
+    client, patience = connect(url, state_dir, user, password), "The rescue system shuts down."
+    run_action(client, server, {"unrescue": None}, "runs", wait=not no_wait, as_json=as_json, patience=patience)
+
+
+def rekey(
+    server: Server,
+    key_name: KeyName = None,
+    key_file: KeyFile = None,
+    replace: Annotated[
+        bool, typer.Option("--replace", help="Remove the keys that the guest got from Jetbridge before.")
+    ] = False,
+    set_password: SetPassword = False,
+    reboot: Annotated[
+        bool, typer.Option("--reboot", help="Reboot or start the server now, and wait for the guest to confirm.")
+    ] = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Give a server a new SSH key or password.
+
+    The guest applies it once, at the server's next start or reboot. Its
+    first-boot script does not run again. Without a key or password, show
+    whether the guest has confirmed the last one. The exit code is 1 if it
+    did not take it.
+
+    [bold]Examples[/bold]
+
+      jetbridge rekey train --key-file ~/.ssh/id_ed25519.pub --replace --reboot
+
+      jetbridge rekey train --set-password
+    """
+    from jetbridge.cli.shared.output import cell, note, print_json
+    from jetbridge.client.session import connect
+    from jetbridge.model.login_offer import CONFIRM_WITHIN
+
+    if replace and key_name is None and key_file is None:
+        raise CliError("--replace needs the new key: add --key-file or --key-name", USAGE)
+    body = _login(key_name, key_file, set_password)
+    client = connect(url, state_dir, user, password)
+    found = _show(client, server)
+    if body:
+        client.post(f"/compute/v2.1/servers/{found['id']}/action", {"jetbridge:rekey": {**body, "replace": replace}})
+        found = _show(client, found["id"])
+    if reboot and found["login"] is None:
+        raise CliError("--reboot needs a new login: add --key-file, --key-name or --set-password", USAGE)
+    if reboot and found["login"]["state"] != "applied":
+        found = _restart(client, found)
+        minutes = CONFIRM_WITHIN.seconds // 60
+        note(f"waiting up to {minutes} minutes for the guest to boot and confirm. Ctrl-C does not withdraw the offer")
+        while found["login"]["state"] == "offered" and found["login"]["delivered"]:
+            time.sleep(POLL_SECONDS)
+            found = _show(client, found["id"])
+    login = found["login"]
+    if as_json:
+        print_json(login)
+    elif login is None:
+        typer.echo(f"No new login has been offered to server {cell(found['name'])}.")
+    else:
+        typer.echo(cell(login["message"]))
+    if login and (login["state"] == "not_taken" or (reboot and login["state"] != "applied")):
+        raise typer.Exit(1)
+
+
+def _show(client: Client, key: str) -> Any:
+    return client.get(f"/jetbridge/v1/servers/{quote(key, safe='')}")["server"]
+
+
+def _restart(client: Client, server: Any) -> Any:
+    actions: dict[str, dict[str, Any]] = {
+        "stopped": {"os-start": None},
+        "rescued": {"unrescue": None},
+        "shelved_offloaded": {"unshelve": None},
+    }
+    try:
+        run_action(client, server["id"], actions.get(server["vm_state"], {"reboot": {"type": "SOFT"}}), None)
+    except CliError as error:
+        raise CliError(f"the login is offered, but the server was not restarted: {error.message}") from None
+    return _show(client, server["id"])
+
+
+def _login(key_name: str | None, key_file: Path | None, set_password: bool) -> dict[str, Any]:
+    from jetbridge.cli.shared.prompts import read_password
+
+    if key_name is not None and key_file is not None:
+        raise CliError("give either --key-name or --key-file", USAGE)
+    body = {
+        "key_name": key_name,
+        "public_key": read_public_key(key_file) if key_file else None,
+        "adminPass": read_password("The guest's new password", new=True) if set_password else None,
+    }
+    return {name: value for name, value in body.items() if value is not None}

@@ -1,0 +1,268 @@
+"""jetbridge reservation."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from datetime import UTC, datetime, timedelta
+from typing import Annotated, Any
+
+import typer
+
+from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+
+reservation = typer.Typer(no_args_is_help=True, help="Reserve GPUs for a period.")
+
+Key = Annotated[str, typer.Argument(metavar="RESERVATION", help="Name or id.")]
+
+_PATH = "/jetbridge/v1/reservations"
+
+
+@reservation.command()
+def create(
+    duration: Annotated[str, typer.Option(help="How long, such as 90m, 8h or 2d.")],
+    flavor: Annotated[str | None, typer.Option(help="Name or id of the servers' flavor.")] = None,
+    count: Annotated[int, typer.Option(min=1, help="The number of servers.")] = 1,
+    start: Annotated[
+        str, typer.Option(help="now, a delay such as +2h, or a time such as 2026-01-31T09:00+01:00. UTC by default.")
+    ] = "now",
+    server: Annotated[
+        str | None, typer.Option(help="Instead of --flavor: an existing server, on a host where it can start.")
+    ] = None,
+    name: Annotated[str | None, typer.Option(help="A name for the reservation.")] = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Reserve the GPUs, CPUs and memory of some servers.
+
+    The reservation is granted only if it can be kept. Otherwise the error
+    names the earliest start. While it is active, the project's servers of
+    that flavor use it when they are created, started or unshelved. At its
+    end they carry on into the project's next reservation. Without one, they
+    are stopped and released, and keep their disks.
+
+    [bold]Examples[/bold]
+
+      jetbridge reservation create --flavor gpu --count 2 --start +1d --duration 8h
+
+      jetbridge reservation create --server train --start 2026-01-31T09:00Z --duration 2d
+    """
+    from jetbridge.cli.shared.output import warn
+    from jetbridge.client.session import connect
+
+    if (flavor is None) == (server is None):
+        raise CliError("give either --flavor or --server", USAGE)
+    body = {"flavor": flavor, "server": server, "count": count, "start": _start(start), "duration": duration}
+    created = connect(url, state_dir, user, password).post(_PATH, {"reservation": {**body, "name": name}})
+    _print_one(created["reservation"], as_json)
+    if warning := created.get("warning"):
+        warn(warning)
+
+
+@reservation.command("list")
+def list_reservations(
+    ended: Annotated[bool, typer.Option("--ended", help="Also list the most recent ones that have ended.")] = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """List your project's reservations. An admin sees those of all projects.
+
+    [bold]Examples[/bold]
+
+      jetbridge reservation list
+
+      jetbridge reservation list --ended --json
+    """
+    from jetbridge.cli.shared.output import print_json, print_table
+    from jetbridge.client.session import connect
+
+    found = connect(url, state_dir, user, password).get(_PATH, ended="true" if ended else None)
+    if as_json:
+        print_json(found["reservations"])
+        return
+    rows = [
+        (
+            one["name"] or None,
+            one["project_name"],
+            one["flavor"]["name"],
+            one["count"],
+            one["start"],
+            one["end"],
+            _status(one),
+            one["id"],
+        )
+        for one in found["reservations"]
+    ]
+    empty = "no reservations" if found["enabled"] else "no reservations; an admin can set [reservations]enabled=true"
+    print_table(("NAME", "PROJECT", "FLAVOR", "COUNT", "START", "END", "STATUS", "ID"), rows, empty=empty)
+    _warn_at_risk(found["reservations"])
+
+
+@reservation.command()
+def show(
+    key: Key,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Show a reservation, its servers, and whether it is at risk.
+
+    [bold]Examples[/bold]
+
+      jetbridge reservation show workshop
+    """
+    from jetbridge.client.session import connect, segment
+
+    _print_one(connect(url, state_dir, user, password).get(f"{_PATH}/{segment(key)}")["reservation"], as_json)
+
+
+@reservation.command()
+def change(
+    key: Key,
+    extend: Annotated[str | None, typer.Option(metavar="DURATION", help="End this much later, such as 2h.")] = None,
+    shorten: Annotated[str | None, typer.Option(metavar="DURATION", help="End this much earlier.")] = None,
+    duration: Annotated[str | None, typer.Option(help="The whole length, from its start.")] = None,
+    end: Annotated[str | None, typer.Option(help="A time such as 2026-01-31T18:00+01:00. UTC by default.")] = None,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Extend or shorten a reservation.
+
+    Its servers keep running until the new end. An extension is refused if the
+    GPUs are promised to others by then, and the error names the latest end.
+
+    [bold]Examples[/bold]
+
+      jetbridge reservation change workshop --extend 2h
+
+      jetbridge reservation change workshop --end 2026-01-31T18:00Z
+    """
+    from jetbridge.client.session import connect, segment
+
+    if sum(each is not None for each in (extend, shorten, duration, end)) != 1:
+        raise CliError("give exactly one of --extend, --shorten, --duration and --end", USAGE)
+    by = (
+        _delta("--extend", extend)
+        if extend is not None
+        else -_delta("--shorten", shorten)
+        if shorten is not None
+        else None
+    )
+    client, path = connect(url, state_dir, user, password), f"{_PATH}/{segment(key)}"
+    if by is not None:
+        end = f"{datetime.fromisoformat(client.get(path)['reservation']['end']) + by:%Y-%m-%dT%H:%M:%SZ}"
+    _print_one(
+        client.send("PATCH", path, {}, {"reservation": {"end": end, "duration": duration}})["reservation"], as_json
+    )
+
+
+@reservation.command()
+def delete(
+    key: Key,
+    yes: Annotated[bool, typer.Option("--yes", help="Also if servers run in it. They are stopped.")] = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Cancel a reservation.
+
+    Servers that run in it are stopped and released, and keep their disks.
+
+    [bold]Examples[/bold]
+
+      jetbridge reservation delete workshop
+    """
+    from jetbridge.cli.shared.output import note, print_json
+    from jetbridge.client.session import connect, segment
+
+    client = connect(url, state_dir, user, password)
+    found = client.get(f"{_PATH}/{segment(key)}")["reservation"]
+    names = ", ".join(each["name"] for each in found["servers"])
+    if names and not yes:
+        raise CliError(f"cancelling reservation {key} stops its servers ({names}): add --yes to confirm", USAGE)
+    client.send("DELETE", f"{_PATH}/{found['id']}", {})
+    if as_json:
+        print_json({"id": found["id"], "stopping": found["servers"]})
+    elif found["status"] in ("ended", "cancelled"):
+        note(f"reservation {key} has already ended")
+    else:
+        note(f"cancelled reservation {key}" + (f"; stopping {names}" if names else ""))
+
+
+def _start(text: str) -> str:
+    """Turn a delay into a time. The API reads any other time, by its own clock."""
+    from jetbridge.db.clock import utcnow
+    from jetbridge.model.time_limit import DURATION_SYNTAX, parse_duration
+
+    text = text.strip()
+    if text.lower() == "now" or (text[:1].isdigit() and parse_duration(text) is None):
+        return text
+    if not text.startswith("+"):
+        raise CliError(
+            f"invalid --start {text!r}: write now, a delay such as +2h, or a time such as 2026-01-31T09:00+01:00", USAGE
+        )
+    if (seconds := parse_duration(text[1:])) is None:
+        raise CliError(f"invalid --start {text!r}: after the plus sign, write {DURATION_SYNTAX}", USAGE)
+    return (utcnow() + timedelta(seconds=seconds)).replace(tzinfo=UTC).isoformat()
+
+
+def _delta(option: str, text: str) -> timedelta:
+    from jetbridge.model.time_limit import DURATION_SYNTAX, parse_duration
+
+    if (seconds := parse_duration(text.strip().removeprefix("+"))) is None:
+        raise CliError(f"invalid {option} {text!r}: write {DURATION_SYNTAX}", USAGE)
+    return timedelta(seconds=seconds)
+
+
+def _status(view: Mapping[str, Any]) -> str:
+    return f"{view['status']}{', at risk' if view['at_risk'] else ''}"
+
+
+def _print_one(view: Mapping[str, Any], as_json: bool) -> None:
+    from jetbridge.cli.shared.output import print_json, print_table
+
+    if as_json:
+        print_json(view)
+        return
+    fields = {
+        **{name: view[name] or None for name in ("id", "name")},
+        **({"for server": view["server"]["name"]} if view.get("server") else {}),
+        "flavor": view["flavor"]["name"],
+        **{name: view[name] for name in ("count", "start", "end")},
+        **{
+            name: view[name]
+            for name, usual in (("ready", "start"), ("stop", "end"))
+            if view.get(name, view[usual]) != view[usual]
+        },
+        "status": _status(view),
+        "servers": ", ".join(each["name"] for each in view["servers"]) or None,
+        **({"carrying on": ", ".join(each["name"] for each in view["carrying_on"])} if view.get("carrying_on") else {}),
+        **({"hosts": ", ".join(dict.fromkeys(view["hosts"]))} if "hosts" in view else {}),
+    }
+    print_table(("FIELD", "VALUE"), fields.items(), empty="")
+    _warn_at_risk([view])
+
+
+def _warn_at_risk(views: Sequence[Mapping[str, Any]]) -> None:
+    from jetbridge.cli.shared.output import warn
+
+    for view in views:
+        if view["at_risk"]:
+            warn(
+                f"reservation {view['name'] or view['id']} is at risk: no host has room for {view['missing']} of its"
+                f" {view['count']} servers from {view['start']}: {view.get('risk') or 'a device or host is out of service'}."
+                " An admin finds the cause with `jetbridge audit`, `jetbridge devices health` and `jetbridge hosts`."
+            )

@@ -1,0 +1,135 @@
+"""Finds or creates the user's SSH key, and registers its public half. No file in ~/.ssh is ever replaced."""
+
+from __future__ import annotations
+
+import hashlib
+import itertools
+import os
+import subprocess
+import tempfile
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.output import note
+from jetbridge.cli.shared.prompts import agrees
+
+if TYPE_CHECKING:
+    from jetbridge.client.session import Client
+
+KeyName = Annotated[str | None, typer.Option(metavar="NAME", help="One of your key pairs.")]
+KeyFile = Annotated[Path | None, typer.Option(metavar="FILE", help="A public key, such as ~/.ssh/id_ed25519.pub.")]
+
+KEY_PAIRS = "/compute/v2.1/os-keypairs"
+_NEW_TYPES = ("ed25519", "ecdsa", "rsa")
+_DEFAULT_TYPES = (*_NEW_TYPES, "ed25519_sk", "ecdsa_sk")
+"""ssh tries the file id_TYPE of each by itself."""
+
+
+def read_public_key(file: Path) -> str:
+    from jetbridge.limits import OFFERED_KEY
+
+    try:
+        with file.open(encoding="utf-8-sig", errors="replace") as stream:
+            text = stream.read(OFFERED_KEY.maximum + 1)
+    except OSError as error:
+        raise CliError(f"cannot read the public key {file}: {error.strerror}", USAGE) from None
+    if not text.lstrip().startswith(("ssh-", "ecdsa-", "sk-")) or "PRIVATE KEY" in text:
+        raise CliError(f"{file} is not an SSH public key, so it was not sent. Use the file that ends in .pub", USAGE)
+    return text
+
+
+def default_identities() -> list[Path]:
+    return [path for kind in _DEFAULT_TYPES if (path := _folder() / f"id_{kind}").is_file()]
+
+
+def own_public_key(yes: bool) -> str:
+    """Return the public half of the first key that ssh uses by itself. Offer to create one if there is none."""
+    if not (identities := default_identities()):
+        identities = [_create(yes)]
+    if _public_file(identities[0]).exists():
+        return read_public_key(_public_file(identities[0]))
+    return _keygen("-y", "-f", str(identities[0]))
+
+
+def identity_of(public_key: str) -> Path | None:
+    """Return the file in ~/.ssh that has the private half of this key."""
+    for file in sorted(_folder().glob("*.pub")):
+        with suppress(CliError):
+            if file.with_suffix("").is_file() and _material(read_public_key(file)) == _material(public_key):
+                return file.with_suffix("")
+    return None
+
+
+def key_pair_name(public_key: str, registered: Mapping[str, str]) -> str:
+    """Return the name of the key pair that has this key, or else an unused one. ``registered`` has keys by name."""
+    for name, key in registered.items():
+        if _material(key) == _material(public_key):
+            return name
+    first = f"key-{hashlib.sha256(_material(public_key).encode()).hexdigest()[:8]}"
+    names = itertools.chain([first], (f"{first}-{number}" for number in itertools.count(2)))
+    return next(name for name in names if name not in registered)
+
+
+@contextmanager
+def key_pair(client: Client, public_key: str) -> Iterator[str]:
+    """Yield the name of the user's key pair with this key. If the block is refused, a new pair is removed again."""
+    pairs = [each["keypair"] for each in client.get(KEY_PAIRS)["keypairs"]]
+    registered = {each["name"]: each["public_key"] for each in pairs}
+    name = key_pair_name(public_key, registered)
+    if name not in registered:
+        client.post(KEY_PAIRS, {"keypair": {"name": name, "public_key": public_key.strip().splitlines()[0]}})
+    try:
+        yield name
+    except CliError:
+        if name not in registered:
+            with suppress(CliError):
+                client.send("DELETE", f"{KEY_PAIRS}/{name}", {})
+        raise
+
+
+def _folder() -> Path:
+    return Path.home() / ".ssh"
+
+
+def _public_file(identity: Path) -> Path:
+    return identity.with_name(f"{identity.name}.pub")
+
+
+def _material(public_key: str) -> str:
+    """Return a key's type and data, without its comment."""
+    return " ".join(public_key.split()[:2])
+
+
+def _create(yes: bool) -> Path:
+    """Create a key under a default name of which neither half exists. ssh-keygen would replace a lone .pub file."""
+    paths = {kind: _folder() / f"id_{kind}" for kind in _NEW_TYPES}
+    free = [kind for kind, path in paths.items() if not any(map(os.path.lexists, (path, _public_file(path))))]
+    if not free or not agrees(f"You need an SSH key to log in. Create {paths[free[0]]}?", yes):
+        raise CliError("a server needs an SSH key. Give your public key with --key-file FILE", USAGE)
+    path = paths[free[0]]
+    try:
+        _folder().mkdir(mode=0o700, exist_ok=True)
+        with tempfile.TemporaryDirectory(dir=_folder()) as scratch:
+            new = Path(scratch, path.name)
+            _keygen("-q", "-t", free[0], "-N", "", "-f", str(new))
+            os.link(new, path)  # unlike a rename, this fails if the file has appeared meanwhile
+            os.link(_public_file(new), _public_file(path))
+    except OSError as error:
+        raise CliError(f"cannot create {path}: {error.strerror}. Give a public key with --key-file FILE") from None
+    note(f"created the SSH key {path}. It has no passphrase; `ssh-keygen -p` adds one")
+    return path
+
+
+def _keygen(*arguments: str) -> str:
+    try:
+        done = subprocess.run(["ssh-keygen", *arguments], capture_output=True, text=True, check=False)
+    except FileNotFoundError:
+        raise CliError("ssh-keygen is not installed. Install OpenSSH's client") from None
+    if done.returncode:
+        raise CliError(f"ssh-keygen failed: {done.stderr.strip()}. Give a public key with --key-file FILE")
+    return done.stdout

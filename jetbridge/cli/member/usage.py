@@ -1,0 +1,100 @@
+"""jetbridge usage."""
+
+from __future__ import annotations
+
+import csv
+import re
+import sys
+from collections.abc import Callable, Mapping
+from datetime import datetime, timedelta
+from typing import Annotated, Any
+
+import typer
+
+from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+
+_HOURS = ("device_hours", "busy_hours", "measured_hours")
+_NOT_TEXT = re.compile(r"\s*(?:[=+\-@'\uff1d\uff0b\uff0d\uff20].*|[\d.][\d\s.,:/%e+-]*|true|false)", re.IGNORECASE)
+"""Cells that a spreadsheet reads as a formula, number, date or boolean."""
+
+
+def usage(
+    start: Annotated[str | None, typer.Option(help="Date or time in UTC. Default: the start of this month.")] = None,
+    end: Annotated[str | None, typer.Option(help="Date or time in UTC, exclusive. Default: now.")] = None,
+    month: Annotated[str | None, typer.Option(help="One calendar month, such as 2026-03.")] = None,
+    by: Annotated[str, typer.Option(help="Any of project, user, model, class, server, day.")] = "project,user,model",
+    project: Annotated[str | None, typer.Option(help="Only this project, by name or id.")] = None,
+    as_csv: Annotated[bool, typer.Option("--csv", help="Print CSV.")] = False,
+    as_json: Json = False,
+    url: Url = None,
+    state_dir: ServiceStateDir = None,
+    user: User = None,
+    password: Password = None,
+) -> None:
+    """Show device-hours for a period.
+
+    A device counts while a server holds it, also if the server is stopped or
+    has since been deleted. Admins see all projects, and members their own.
+
+    MEASURED are the hours for which the server's GPU load is known, and BUSY
+    those of them in which its GPUs worked.
+
+    [bold]Examples[/bold]
+
+      jetbridge usage --by project
+
+      jetbridge usage --month 2026-03 --csv > march.csv
+    """
+    from jetbridge.cli.shared.output import note, print_json, print_table
+    from jetbridge.client.session import connect
+
+    if as_csv and as_json:
+        raise CliError("give either --csv or --json", USAGE)
+    if month is not None:
+        if start or end:
+            raise CliError("give either --month, or --start and --end", USAGE)
+        start, end = _month(month)
+    client = connect(url, state_dir, user, password)
+    report = client.get("/jetbridge/v1/usage", start=start, end=end, by=by, project=project)
+    if as_json:
+        print_json(report)
+    elif as_csv:
+        write_csv(report)
+    else:
+        period = f"from {report['start']} to {report['end']}"
+        rows = [(*(row[name] for name in report["by"]), *_hours(row, "{:.2f}".format)) for row in report["rows"]]
+        print_table(
+            [*map(str.upper, report["by"]), "DEVICE-HOURS", "BUSY", "MEASURED"],
+            rows,
+            empty=f"no device was held {period}",
+        )
+        if rows:
+            note(f"{report['total_hours']:.2f} device-hours {period}")
+
+
+def write_csv(report: Mapping[str, Any]) -> None:
+    writer = csv.writer(sys.stdout, quoting=csv.QUOTE_NONNUMERIC)
+    writer.writerow([*report["by"], *_HOURS])
+    for row in report["rows"]:
+        cells = (row[name] if name == "day" else _as_text(row[name]) for name in report["by"])
+        writer.writerow([*cells, *_hours(row, lambda hours: round(hours, 4))])
+
+
+def _hours(row: Mapping[str, Any], form: Callable[[float], object]) -> list[object]:
+    return [None if row.get(name) is None else form(row[name]) for name in _HOURS]
+
+
+def _as_text(value: str) -> str:
+    from jetbridge.cli.shared.output import cell
+
+    text = cell(value)
+    return f"'{text}" if _NOT_TEXT.fullmatch(text) else text
+
+
+def _month(text: str) -> tuple[str, str]:
+    try:
+        first = datetime.strptime(text, "%Y-%m")
+        return first.isoformat(), (first + timedelta(days=31)).replace(day=1).isoformat()
+    except (ValueError, OverflowError):
+        raise CliError(f"invalid --month {text!r}: write YYYY-MM, such as 2026-03", USAGE) from None

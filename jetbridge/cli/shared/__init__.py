@@ -1,0 +1,1 @@
+"""The options, output and prompts that commands share."""

@@ -1,0 +1,47 @@
+"""Writes the API's sentences for a terminal: with local times, and with the command that follows the advice."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Any
+
+from jetbridge.cli.shared.failures import FAILURE, CliError
+from jetbridge.cli.shared.output import cell
+
+
+def said(sentence: Mapping[str, Any] | None, *, advice: bool = True) -> str:
+    """Return a sentence on one line, or "" for None, which an older service gives."""
+    if not sentence:
+        return ""
+    text = "".join(part if isinstance(part, str) else local_time(part["time"]) for part in sentence["parts"])
+    if advice and sentence["advice"] and sentence["command"]:
+        text += f" {sentence['advice'].removesuffix('.')}: `{sentence['command']}`"
+    elif advice and sentence["advice"]:
+        text += f" {sentence['advice']}"
+    return cell(text)
+
+
+def local_time(timestamp: str) -> str:
+    """Format a time in this machine's zone, as ``18:00`` if it is today, and else as ``18:00 on 2 Jan``."""
+    moment = datetime.fromisoformat(timestamp).astimezone()
+    if moment.date() == datetime.now().astimezone().date():
+        return f"{moment:%H:%M}"
+    return f"{moment:%H:%M} on {moment.day} {moment:%b}"
+
+
+def refusal(detail: str, sentence: Mapping[str, Any] | None, code: int = FAILURE) -> CliError:
+    """Return an error that shows the sentence, and then the detail. ``refused.other`` would add nothing to the detail."""
+    headline = "" if sentence and sentence["code"] == "refused.other" else said(sentence)
+    return CliError(detail, code, headline=headline, sentence=sentence)
+
+
+def failure(action: Mapping[str, Any]) -> CliError | None:
+    """Return the error of an entry of ``os-instance-actions``, or None if it has not failed."""
+    message = action["message"] or ""
+    if not action.get("jetbridge:failed", message.startswith("Error")):  # an older service has only the message
+        return None
+    detail = message.removeprefix("Error: ")
+    if detail.endswith("..."):
+        detail += f" See `jetbridge explain {action['instance_uuid']}`"
+    return refusal(detail, action.get("jetbridge:sentence"))

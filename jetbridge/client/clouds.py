@@ -1,0 +1,108 @@
+"""Reads a cloud from clouds.yaml, and logs in to Keystone as the OpenStack clients do."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from jetbridge.cli.shared.failures import FAILURE, UNREACHABLE, CliError
+from jetbridge.client.proxies import is_local
+
+DEFAULT_CLOUD = "jetbridge"
+SYSTEM_CLOUDS = Path("/etc/openstack/clouds.yaml")
+
+
+def read_cloud(path: Path, name: str) -> Mapping[str, Any] | None:
+    """Return None if the file does not exist. Raises ``CliError`` if it does not define the cloud."""
+    import yaml
+
+    try:
+        data = path.read_bytes()
+    except PermissionError:
+        raise CliError(f"no permission to read {path}: run the command as its owner, or give --url") from None
+    except OSError:
+        return None
+    with suppress(yaml.YAMLError, KeyError, TypeError):
+        cloud = yaml.safe_load(data)["clouds"][name]
+        if isinstance(cloud, Mapping):
+            return cloud
+    raise CliError(f"{path} does not define the cloud {name!r}: correct the file or OS_CLOUD, or give --url")
+
+
+def config_folder() -> Path:
+    return Path(os.environ.get("XDG_CONFIG_HOME") or Path.home() / ".config") / "openstack"
+
+
+def standard_file(name: str, folders: Sequence[Path] = ()) -> Path | None:
+    """Return the first clouds.yaml in the folders, or else in openstacksdk's search path, that defines the cloud."""
+    for folder in folders or (Path.cwd(), config_folder(), SYSTEM_CLOUDS.parent):
+        for path in (folder / "clouds.yaml", folder / "clouds.yml"):
+            with suppress(CliError):
+                if read_cloud(path, name) is not None:
+                    return path
+    return None
+
+
+@dataclass(frozen=True)
+class Login:
+    """Logs in to Keystone with the cloud ``name`` of the clouds.yaml at ``path``, or else with the OS_* variables.
+
+    ``auth`` holds the cloud's credentials, overridden by --user and --password.
+    """
+
+    path: Path | None
+    name: str
+    auth: Mapping[str, Any] = field(repr=False)
+
+    def __call__(self, keystone_url: str | None) -> tuple[str, str | None]:
+        """Return a token. Unless the service itself asked for it by ``keystone_url``, also return the service's URL."""
+        from urllib.parse import urlsplit
+        from urllib.request import getproxies
+
+        from keystoneauth1 import exceptions
+        from openstack.config import OpenStackConfig
+        from openstack.exceptions import ConfigException
+
+        try:
+            config = OpenStackConfig(config_files=[str(self.path)], load_yaml_config=self.path is not None)
+            region = config.get_one(self.name if self.path else None, auth=self._completed(keystone_url))
+            if "password" in region.config["auth_type"] and not region.auth.get("password"):
+                raise ConfigException("no password is set")
+            session = region.get_session()
+            if is_local(urlsplit(region.auth.get("auth_url", "")).hostname or ""):
+                session.session.trust_env = not getproxies()
+            token = str(session.get_token())
+            if keystone_url:
+                return token, None
+            url = session.get_endpoint(
+                service_type="compute", interface=region.get_interface("compute"), region_name=region.get_region_name()
+            )
+            return token, str(url).rpartition("/compute/")[0] or str(url)
+        except (exceptions.ClientException, ConfigException, TypeError) as error:
+            code = (
+                UNREACHABLE if isinstance(error, exceptions.ConnectionError | exceptions.DiscoveryFailure) else FAILURE
+            )
+            fix = (
+                "Check the application credential in the cloud that OS_CLOUD names"
+                if "application_credential_secret" in self.auth
+                else "Check username, password and project_name in the cloud that OS_CLOUD names, or set OS_USERNAME,"
+                " OS_PASSWORD and OS_PROJECT_NAME"
+            )
+            raise CliError(f"the Keystone login failed: {str(error).rstrip('.')}. {fix}", code) from None
+
+    def _completed(self, keystone_url: str | None) -> dict[str, Any]:
+        """Return ``auth``, with missing password-login fields filled from the OS_* variables and the defaults."""
+        if any(name in self.auth for name in ("application_credential_id", "application_credential_name", "token")):
+            return dict(self.auth)
+        names = ("auth_url", "username", "password", "project_name", "user_domain_name", "project_domain_name")
+        auth = {name: value for name in names if (value := os.environ.get(f"OS_{name.upper()}"))} | dict(self.auth)
+        if keystone_url:
+            auth.setdefault("auth_url", keystone_url)
+        for kind, name_key in (("user", "username"), ("project", "project_name")):
+            if name_key in auth and not auth.keys() & {f"{kind}_domain_id", "default_domain"}:
+                auth.setdefault(f"{kind}_domain_name", "Default")
+        return auth
