@@ -23,6 +23,7 @@ from jetbridge.client.proxies import proxy_for
 if TYPE_CHECKING:
     import ssl
 
+    from jetbridge.client.api import Client
     from jetbridge.client.transport import Transport
 
 DEFAULT_URL = "http://127.0.0.1:8774"
@@ -41,7 +42,7 @@ START_COMMANDS = "`jetbridge up` (with separate services: `jetbridge api`)"
 
 
 @dataclass
-class Client:
+class Session:
     """An HTTP client that keeps one connection open. ``base`` is http://HOST:PORT."""
 
     base: str
@@ -289,6 +290,8 @@ def connect(url: str | None, state_dir: Path | None, user: str | None = None, pa
     Raises ``CliError`` if the user named a folder or file that does not exist: another service may be listening at the
     default address.
     """
+    from jetbridge.client.api import Client
+
     path = clouds_to_query(state_dir)
     cloud_name = selected_cloud(state_dir)
     cloud = {} if url else read_cloud(path, cloud_name)

@@ -17,8 +17,9 @@ from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, ConnectionClosedError, InvalidStatus, WebSocketException
 
 from jetbridge.cli.shared.failures import UNREACHABLE, CliError
+from jetbridge.client.api import Client
 from jetbridge.client.proxies import proxy_for
-from jetbridge.client.session import Client, segment
+from jetbridge.client.session import segment
 
 CHUNK = 256 * 1024
 PIPE_BYTES = 1024 * 1024

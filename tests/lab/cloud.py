@@ -20,7 +20,7 @@ import bcrypt
 from openstack.config import OpenStackConfig
 from openstack.connection import Connection
 
-from jetbridge.client.session import Client
+from jetbridge.client.api import Client
 from jetbridge.service.statedir import write_clouds
 from jetbridge.steps.observer import Moment
 from lab.cache import PROJECT

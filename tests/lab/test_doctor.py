@@ -3,7 +3,7 @@
 import json
 from contextlib import closing
 
-from jetbridge.client.session import Client
+from jetbridge.client.api import Client
 from tests.lab.cloud import PASSWORD
 from tests.lab.test_scan import by_sysfs
 

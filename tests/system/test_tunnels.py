@@ -21,7 +21,7 @@ from websockets.sync.client import connect
 from jetbridge import limits
 from jetbridge.cli.main import run
 from jetbridge.cli.shared.failures import CliError
-from jetbridge.client.session import Client
+from jetbridge.client.api import Client
 from jetbridge.client.tunnel import Tunnel
 from jetbridge.db import servers
 from jetbridge.errors import Conflict

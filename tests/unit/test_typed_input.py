@@ -11,8 +11,8 @@ import pytest
 from jetbridge.api.times import parse_time
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.prompts import read_pasted
+from jetbridge.client.api import Client
 from jetbridge.client.proxies import proxy_for
-from jetbridge.client.session import Client
 from jetbridge.errors import Invalid
 from jetbridge.hostlink.credentials import JoinToken
 from jetbridge.identity.invitation import Invitation

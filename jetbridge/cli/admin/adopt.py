@@ -13,14 +13,15 @@ from jetbridge.cli.admin.disk_recovery import PATH
 from jetbridge.cli.admin.drain import COMPUTE, POLL_SECONDS, progress_bar, wait_for_action
 from jetbridge.cli.admin.unused_disks import REQUEST_SECONDS
 from jetbridge.cli.shared.failures import UNREACHABLE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
 from jetbridge.cli.shared.prompts import confirm
 from jetbridge.cli.shared.sentences import failure
+from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.reasons import counted
 
 if TYPE_CHECKING:
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 PLAN = "/jetbridge/v1/adoption-plan"
 _STARTS = {"running": "os-start", "running-without-gpus": "jetbridge:startWithoutGpus"}
@@ -28,14 +29,12 @@ _STARTS = {"running": "os-start", "running-without-gpus": "jetbridge:startWithou
 Item = dict[str, Any]
 
 
+@with_service
 def adopt(
+    service: Service,
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show the plan.")] = False,
     yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask. Required without a terminal.")] = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """After a restore, record every server and volume where it is now.
 
@@ -53,9 +52,8 @@ def adopt(
 
       jetbridge adopt
     """
-    from jetbridge.client.session import connect
 
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     client.seconds = REQUEST_SECONDS
     plan = client.post(PLAN, {})
     items: list[Item] = plan["changes"]

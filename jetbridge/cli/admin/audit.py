@@ -9,24 +9,19 @@ import typer
 
 from jetbridge.cli.admin.devices import Host
 from jetbridge.cli.shared.failures import FAILURE
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.reasons import counted
 
 if TYPE_CHECKING:
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 HOSTS_PER_REQUEST = 16
 """The API audits this many hosts at once, so a request lasts no longer than the timeout of one host."""
 
 
-def audit(
-    host: Host = None,
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def audit(service: Service, host: Host = None, as_json: Json = False) -> None:
     """Compare the database, libvirt and Placement, and check the promises of the queue.
 
     Changes nothing. Reconciliation repairs most differences in its next pass.
@@ -41,9 +36,8 @@ def audit(
       jetbridge audit --host gpu001 --json
     """
     from jetbridge.cli.shared.output import print_json, print_table
-    from jetbridge.client.session import connect
 
-    report = _audit_in_pages(connect(url, state_dir, user, password), host)
+    report = _audit_in_pages(service.connect(), host)
     if as_json:
         print_json(report)
     else:

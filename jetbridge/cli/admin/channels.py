@@ -14,13 +14,14 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import note, print_json, print_table
 from jetbridge.cli.shared.prompts import read_password
+from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.reasons import counted
 
 if TYPE_CHECKING:
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 PATH = "/jetbridge/v1/channels"
 
@@ -36,15 +37,13 @@ class Security(enum.StrEnum):
 
 
 @channel.command("add-mail")
+@with_service
 def add_mail(
+    service: Service,
     sender: Annotated[str, typer.Option("--from", metavar="ADDRESS", help="The sender of all mail.")],
     to: Annotated[str, typer.Option("--to", metavar="ADDRESS", help="The recipient of the test.")],
     security: Annotated[Security, typer.Option(help="Its default port is 587, 465 or 25.")] = Security.STARTTLS,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Set up or replace the mail server, and send a test.
 
@@ -58,7 +57,7 @@ def add_mail(
 
       jetbridge notices channel add-mail --from gpus@example.org --to you@example.org --security tls < smtp.txt
     """
-    client = _connect(url, state_dir, user, password)
+    client = _connect(service)
     if not (server := _read_line("Mail server (HOST or HOST:PORT)")):
         raise CliError("no mail server was given: type it, or pass it as the first line of standard input", USAGE)
     login = _read_line("User on the mail server (Enter for none)")
@@ -69,17 +68,15 @@ def add_mail(
 
 
 @channel.command("add-chat")
+@with_service
 def add_chat(
+    service: Service,
     name: Name,
     project: Annotated[
         list[str] | None, typer.Option(help="Send this project's notices. A name or id. Can be repeated.")
     ] = None,
     admins: Annotated[bool, typer.Option("--admins", help="Send the notices for admins.")] = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Set up or replace a chat channel or a webhook, and send a test.
 
@@ -95,11 +92,11 @@ def add_chat(
     """
     if "://" in name:
         raise CliError("the argument is the channel's name, such as ops. The command asks for the URL", USAGE)
-    if url and re.search(r"^(?!https?://)\w+://|hook|/workflows/|/spaces/", url):
+    if service.url and re.search(r"^(?!https?://)\w+://|hook|/workflows/|/spaces/", service.url):
         raise CliError("--url is the address of Jetbridge. Leave it out: the command asks for the chat's URL", USAGE)
     if not (project or admins):
         raise CliError("choose what the channel gets: give --project, --admins or both", USAGE)
-    client = _connect(url, state_dir, user, password)
+    client = _connect(service)
     if not (secret := read_password("The chat's URL (hidden)", new=False)):
         raise CliError("no URL was given: paste it, or pass it on standard input", USAGE)
     body = {"url": secret, "projects": project or [], "for_admins": admins}
@@ -107,22 +104,16 @@ def add_chat(
 
 
 @channel.command("list")
-def list_channels(
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def list_channels(service: Service, as_json: Json = False) -> None:
     """List the channels, with what they get and whether they work.
 
     [bold]Examples[/bold]
 
       jetbridge notices channel list
     """
-    from jetbridge.client.session import connect
 
-    answer = connect(url, state_dir, user, password).get(PATH)
+    answer = service.connect().get(PATH)
     if as_json:
         print_json(answer)
         return
@@ -135,13 +126,11 @@ def list_channels(
 
 
 @channel.command("test")
+@with_service
 def send_test(
+    service: Service,
     name: Name,
     to: Annotated[str | None, typer.Option("--to", metavar="ADDRESS", help="The recipient, for mail.")] = None,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Send a test, and say why it fails. After a success, waiting notices go out.
 
@@ -151,25 +140,24 @@ def send_test(
 
       jetbridge notices channel test ops
     """
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
-    connect(url, state_dir, user, password).post(f"{PATH}/{segment(name)}/test", {"test_to": to})
+    service.connect().post(f"{PATH}/{segment(name)}/test", {"test_to": to})
     print(f"Sent a test to {to or f'channel {name}'}.")
 
 
 @channel.command()
-def remove(
-    name: Name, url: Url = None, state_dir: ServiceStateDir = None, user: User = None, password: Password = None
-) -> None:
+@with_service
+def remove(service: Service, name: Name) -> None:
     """Remove a channel, and the messages that wait for it.
 
     [bold]Examples[/bold]
 
       jetbridge notices channel remove ops
     """
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
-    connect(url, state_dir, user, password).send("DELETE", f"{PATH}/{segment(name)}", {})
+    service.connect().send("DELETE", f"{PATH}/{segment(name)}", {})
     print(f"Removed channel {name}.")
 
 
@@ -183,11 +171,10 @@ def problems(health: Mapping[str, Any]) -> Iterator[str]:
         yield f"gave up {counted(health['given_up'], 'notice')} in the last day"
 
 
-def _connect(*service: Any) -> Client:
+def _connect(service: Service) -> Client:
     """Connect, and learn of a missing role before the user types a secret."""
-    from jetbridge.client.session import connect
 
-    client = connect(*service)
+    client = service.connect()
     client.get(PATH)
     return client
 

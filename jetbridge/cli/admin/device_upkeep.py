@@ -8,7 +8,8 @@ import typer
 
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import FAILURE
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.reasons import some
 
 Host = Annotated[
@@ -20,16 +21,8 @@ Address = Annotated[str, typer.Argument(help="Its PCI address, such as 0000:3b:0
 Reason = Annotated[str | None, typer.Option("--reason", metavar="TEXT", help="A note for other operators.")]
 
 
-def disable(
-    host: DeviceHost,
-    address: Address,
-    reason: Reason = None,
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def disable(service: Service, host: DeviceHost, address: Address, reason: Reason = None, as_json: Json = False) -> None:
     """Stop offering a device, and any VFs or vGPUs on it.
 
     A server that has the device keeps it.
@@ -39,10 +32,10 @@ def disable(
       jetbridge devices disable gpu001 0000:3b:00.0 --reason "fan noise"
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
     path = f"/jetbridge/v1/hosts/{segment(host)}/devices/{segment(address)}/disable"
-    result = connect(url, state_dir, user, password).post(path, {"reason": reason})
+    result = service.connect().post(path, {"reason": reason})
     if as_json:
         print_json(result)
         return
@@ -53,16 +46,8 @@ def disable(
         typer.echo(f"Server {owner} still has a vGPU on it. To replace the vGPU, shelve and unshelve the server.")
 
 
-def enable(
-    host: DeviceHost,
-    address: Address,
-    reason: Reason = None,
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def enable(service: Service, host: DeviceHost, address: Address, reason: Reason = None, as_json: Json = False) -> None:
     """Offer a disabled, quarantined or suspect device as usual again, and check it now.
 
     The reason is logged. Exit code 1: the device still has a problem.
@@ -72,10 +57,10 @@ def enable(
       jetbridge devices enable gpu001 0000:3b:00.0
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
     path = f"/jetbridge/v1/hosts/{segment(host)}/devices/{segment(address)}/enable"
-    result = connect(url, state_dir, user, password).post(path, {"reason": reason})
+    result = service.connect().post(path, {"reason": reason})
     problem = result["health"]
     if as_json:
         print_json(result)
@@ -87,13 +72,11 @@ def enable(
         raise typer.Exit(FAILURE)
 
 
+@with_service
 def replace(
+    service: Service,
     server: Annotated[str, typer.Argument(help="The server's id or name.", autocompletion=completion.servers)],
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Exchange a stopped server's bad devices for healthy ones of the same model and host.
 
@@ -105,11 +88,9 @@ def replace(
       jetbridge devices replace trainer
     """
     from jetbridge.cli.shared.output import print_json, print_table
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
-    result = connect(url, state_dir, user, password).post(
-        f"/jetbridge/v1/servers/{segment(server)}/replace-devices", {}
-    )
+    result = service.connect().post(f"/jetbridge/v1/servers/{segment(server)}/replace-devices", {})
     if as_json:
         print_json(result)
         return
@@ -117,14 +98,8 @@ def replace(
     print_table(("OLD", "NEW"), [(each["old"], each["new"]) for each in result["replaced"]], empty=empty)
 
 
-def health(
-    host: Host = None,
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def health(service: Service, host: Host = None, as_json: Json = False) -> None:
     """List the devices, vGPU cards and accelerators that are held back or suspect, with cause and fix.
 
     Exit code 1: there are some.
@@ -134,9 +109,8 @@ def health(
       jetbridge devices health --host gpu001
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import connect
 
-    found = connect(url, state_dir, user, password).get("/jetbridge/v1/device-health", host=host)["devices"]
+    found = service.connect().get("/jetbridge/v1/device-health", host=host)["devices"]
     if as_json:
         print_json(found)
     else:
@@ -152,14 +126,8 @@ def health(
         raise typer.Exit(FAILURE)
 
 
-def partitions(
-    host: Host = None,
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def partitions(service: Service, host: Host = None, as_json: Json = False) -> None:
     """List the NVLink partitions of HGX hosts.
 
     A partition is free, assigned to a server, active in Fabric Manager, or blocked
@@ -170,9 +138,8 @@ def partitions(
       jetbridge devices partitions --host hgx1
     """
     from jetbridge.cli.shared.output import print_json, print_table
-    from jetbridge.client.session import connect
 
-    found = connect(url, state_dir, user, password).get("/jetbridge/v1/partitions", host=host)["partitions"]
+    found = service.connect().get("/jetbridge/v1/partitions", host=host)["partitions"]
     if as_json:
         print_json(found)
         return

@@ -10,7 +10,8 @@ import typer
 from jetbridge.cli.admin import device_upkeep
 from jetbridge.cli.admin.device_upkeep import Host as Host
 from jetbridge.cli.shared import completion
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User, runs_subcommand
+from jetbridge.cli.shared.options import Json, runs_subcommand
+from jetbridge.cli.shared.service import Service, with_service
 
 devices = typer.Typer(invoke_without_command=True)
 for _command in device_upkeep.COMMANDS:
@@ -18,7 +19,9 @@ for _command in device_upkeep.COMMANDS:
 
 
 @devices.callback()
+@with_service
 def listing(
+    service: Service,
     context: typer.Context,
     host: Host = None,
     status: Annotated[
@@ -36,10 +39,6 @@ def listing(
         ),
     ] = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """List the PCI devices and their servers.
 
@@ -57,9 +56,8 @@ def listing(
     if runs_subcommand(context):
         return
     from jetbridge.cli.shared.output import print_json, print_table
-    from jetbridge.client.session import connect
 
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     found = client.get("/jetbridge/v1/devices", host=host, status=status, server=server)["devices"]
     if as_json:
         print_json(found)
@@ -136,17 +134,15 @@ def _empty_message(has_filter: object) -> str:
 
 
 @devices.command()
+@with_service
 def clean(
+    service: Service,
     host: Annotated[str, typer.Argument(help="The device's host.", autocompletion=completion.hosts)],
     address: Annotated[str, typer.Argument(help="Its address, such as 0000:3b:00.0.")],
     by_hand: Annotated[
         bool, typer.Option("--by-hand", help="Mark the device as clean without running the host's cleaner.")
     ] = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     r"""Return a used device to service.
 
@@ -161,10 +157,10 @@ def clean(
       jetbridge devices clean gpu001 0000:3b:00.0 --by-hand
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
     path = f"/jetbridge/v1/hosts/{segment(host)}/devices/{segment(address)}/clean"
-    result = connect(url, state_dir, user, password).post(path, {"by_hand": by_hand})
+    result = service.connect().post(path, {"by_hand": by_hand})
     if as_json:
         print_json(result)
     elif result["state"] == "running":

@@ -11,7 +11,7 @@ import typer
 from jetbridge.cli.shared.failures import UNREACHABLE, CliError
 
 if TYPE_CHECKING:
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 PATH = "/jetbridge/v1/disks"
 

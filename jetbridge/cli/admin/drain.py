@@ -13,10 +13,12 @@ import typer
 
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
 from jetbridge.cli.shared.sentences import failure
-from jetbridge.client.session import Client, connect, segment
+from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.client.api import Client
+from jetbridge.client.session import segment
 from jetbridge.reasons import counted
 
 COMPUTE = "/compute/v2.1"
@@ -25,7 +27,9 @@ UNDER_WAY = ("waiting", "moving", "confirming")
 NOUNS = ("server", "volume")
 
 
+@with_service
 def drain(
+    service: Service,
     host: Annotated[str, typer.Argument(help="The host to empty.", autocompletion=completion.hosts)],
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Show the plan and change nothing.")] = False,
     yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask on a terminal before moving servers.")] = False,
@@ -34,10 +38,6 @@ def drain(
     status: Annotated[bool, typer.Option("--status", help="Show the host's latest drain.")] = False,
     cancel: Annotated[bool, typer.Option("--cancel", help="Stop the drain after its current move.")] = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Disable a host and move its servers and volumes to other hosts, one at a time.
 
@@ -61,7 +61,7 @@ def drain(
         raise CliError(
             "give only one of --dry-run, --no-wait, --status and --cancel; the last two take no --reason", USAGE
         )
-    client, path = connect(url, state_dir, user, password), f"/jetbridge/v1/hosts/{segment(host)}/drain"
+    client, path = service.connect(), f"/jetbridge/v1/hosts/{segment(host)}/drain"
     if status or cancel:
         _print_drain(host, client.send("DELETE" if cancel else "GET", path, {})["drain"], as_json)
         return

@@ -7,10 +7,12 @@ from typing import Annotated, Any
 import typer
 
 from jetbridge.cli.shared.failures import NOT_FOUND, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, print_table
 from jetbridge.cli.shared.prompts import confirm
-from jetbridge.client.session import Client, connect, segment
+from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.client.api import Client
+from jetbridge.client.session import segment
 from jetbridge.reasons import counted
 
 flavor = typer.Typer(
@@ -20,13 +22,11 @@ flavor = typer.Typer(
 
 
 @flavor.command()
+@with_service
 def generate(
+    service: Service,
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show the flavors.")] = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Create a flavor for each GPU alias, vGPU class and accelerator that no flavor asks for, sized as `jetbridge init` does.
 
@@ -37,7 +37,7 @@ def generate(
 
       jetbridge flavor generate
     """
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     flavors = client.send("GET" if dry_run else "POST", "/jetbridge/v1/flavor-proposals", {})["flavors"]
     if as_json:
         print_json(flavors)
@@ -50,7 +50,9 @@ def generate(
 
 
 @flavor.command()
+@with_service
 def rules(
+    service: Service,
     name: Annotated[str, typer.Argument(metavar="FLAVOR", help="Name or id.")],
     wait: Annotated[
         str | None,
@@ -68,10 +70,6 @@ def rules(
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show the result.")] = False,
     yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask before changing existing servers.")] = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Show or set a flavor's rules for turns: its wait, time limit and idle limit.
 
@@ -94,7 +92,7 @@ def rules(
     values = {
         rule: None if text.strip().lower() == "none" else text for rule, text in given.items() if text is not None
     }
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
 
     def send(*, dry_run: bool) -> Any:
         body = {**values, "existing": existing, "dry_run": dry_run}

@@ -7,7 +7,8 @@ from typing import Any
 
 import typer
 
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.reasons import some
 
 MAX_NAMED = 10
@@ -17,13 +18,8 @@ fleet = typer.Typer(no_args_is_help=True, help="Reload the simulated fleet, and 
 
 
 @fleet.command()
-def reload(
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def reload(service: Service, as_json: Json = False) -> None:
     """Apply an edited fleet file to the running service.
 
     Hosts, hardware and injected faults change at once. Changed aliases and
@@ -34,9 +30,8 @@ def reload(
       jetbridge fleet reload && jetbridge devices
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import connect
 
-    result: dict[str, Any] = connect(url, state_dir, user, password).post("/jetbridge/v1/fleet/reload")
+    result: dict[str, Any] = service.connect().post("/jetbridge/v1/fleet/reload")
     if as_json:
         print_json(result)
         return

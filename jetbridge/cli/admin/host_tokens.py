@@ -7,12 +7,15 @@ from urllib.parse import urlsplit
 
 import typer
 
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 
 Name = Annotated[str, typer.Argument(help="The host's name in Jetbridge.")]
 
 
+@with_service
 def token(
+    service: Service,
     name: Name,
     expires_in: Annotated[str, typer.Option(help="How long the token is valid, such as 30m. At most 7d.")] = "1h",
     address: Annotated[
@@ -20,10 +23,6 @@ def token(
         typer.Option(help="HOST:PORT at which the host reaches a controller. Can be repeated.", show_default="its own"),
     ] = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Print a single-use token with which a machine joins as this host.
 
@@ -37,10 +36,10 @@ def token(
     """
     from jetbridge.cli.shared.output import note, print_json, warn
     from jetbridge.client.proxies import is_local
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
     body = {"expires_in": expires_in, "addresses": address or []}
-    issued = connect(url, state_dir, user, password).post(f"/jetbridge/v1/hosts/{segment(name)}/token", body)
+    issued = service.connect().post(f"/jetbridge/v1/hosts/{segment(name)}/token", body)
     if as_json:
         print_json(issued)
         return
@@ -55,9 +54,8 @@ def token(
     )
 
 
-def revoke(
-    name: Name, url: Url = None, state_dir: ServiceStateDir = None, user: User = None, password: Password = None
-) -> None:
+@with_service
+def revoke(service: Service, name: Name) -> None:
     """End a joined host's access, and cancel its token.
 
     Its guests keep running, and its servers stay in the database. A new token
@@ -67,7 +65,7 @@ def revoke(
 
       jetbridge hosts revoke gpu2
     """
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
-    connect(url, state_dir, user, password).send("DELETE", f"/jetbridge/v1/hosts/{segment(name)}/credential", {})
+    service.connect().send("DELETE", f"/jetbridge/v1/hosts/{segment(name)}/credential", {})
     print(f"Revoked the access of host {name}. Its link ends at the next heartbeat, and its guests keep running.")

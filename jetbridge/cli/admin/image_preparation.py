@@ -25,7 +25,7 @@ from jetbridge.cli.shared import own_servers, watch
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.output import cell, note, warn
 from jetbridge.cli.shared.sentences import refusal
-from jetbridge.client.session import Client
+from jetbridge.client.api import Client
 from jetbridge.formats.pci_ids import product_name
 from jetbridge.model import recipes
 from jetbridge.model.cuda import CUDA_13_BRANCH

@@ -13,9 +13,10 @@ from urllib.parse import unquote, urlsplit
 import typer
 
 from jetbridge.cli.shared.failures import NOT_FOUND, USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, warn
-from jetbridge.client.session import Client, connect
+from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.client.api import Client
 
 image = typer.Typer(
     no_args_is_help=True, help="Add and prepare images. `openstack image` lists, changes and deletes them."
@@ -36,7 +37,9 @@ class Firmware(enum.StrEnum):
 
 
 @image.command()
+@with_service
 def add(
+    service: Service,
     source: Annotated[
         str, typer.Argument(metavar="FILE|URL", help="A disk image. It may be packed by xz, gzip or bzip2.")
     ],
@@ -52,10 +55,6 @@ def add(
         Firmware | None, typer.Option("--firmware", help="bios or uefi.", show_default="uefi if bios cannot boot it")
     ] = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Upload an image, and detect its format and whether it needs UEFI. This computer downloads a URL.
 
@@ -73,7 +72,7 @@ def add(
 
     file_name = PurePosixPath(unquote(urlsplit(source).path) if is_url(source) else source).name
     name = name or re.sub(r"(\.(qcow2|img|raw|iso))?(\.(xz|gz|bz2))?$", "", file_name) or "image"
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     _refuse_taken(client, name)
     # Create the record first, so that a refusal comes before the download.
     record = {"name": name, "container_format": "bare", **({"visibility": "public"} if public else {})}
@@ -107,7 +106,9 @@ def add(
 
 
 @image.command()
+@with_service
 def prepare(
+    service: Service,
     base: Annotated[
         str | None, typer.Argument(metavar="[IMAGE]", help="A cloud image.", show_default="the one that `launch` takes")
     ] = None,
@@ -130,10 +131,6 @@ def prepare(
     ] = 10,
     timeout: Annotated[int, typer.Option(metavar="MINUTES", min=1, max=1440, help="How long it may take.")] = 120,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Make a public image that has the GPU's driver and JupyterLab, so that new servers install nothing.
 
@@ -150,7 +147,7 @@ def prepare(
     from jetbridge.cli.admin.image_preparation import Preparation, Request, name_of
 
     request = Request(base, name, gpu, network, accept_licence, allow_older_driver, cpus, ram, disk, timeout)
-    preparation = Preparation(connect(url, state_dir, user, password), request)
+    preparation = Preparation(service.connect(), request)
     result = preparation.run()
     made = result["image"]
     if as_json:

@@ -11,7 +11,8 @@ from jetbridge.cli.admin.devices import Host, shown_tags
 from jetbridge.cli.admin.drain import drain
 from jetbridge.cli.admin.host_tokens import revoke, token
 from jetbridge.cli.shared import completion
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User, runs_subcommand
+from jetbridge.cli.shared.options import Json, runs_subcommand
+from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.reasons import some
 
 MAX_ADDRESSES_SHOWN = 2
@@ -22,14 +23,8 @@ host_commands.command()(token)
 host_commands.command()(revoke)
 
 
-def pools(
-    host: Host = None,
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def pools(service: Service, host: Host = None, as_json: Json = False) -> None:
     """List each host's PCI device pools and their free devices.
 
     A row has a host's devices of one model, type and NUMA node with the same
@@ -44,9 +39,8 @@ def pools(
       jetbridge pools --host gpu001 --json
     """
     from jetbridge.cli.shared.output import print_json, print_table
-    from jetbridge.client.session import connect
 
-    found = connect(url, state_dir, user, password).get("/jetbridge/v1/pools", host=host)["pools"]
+    found = service.connect().get("/jetbridge/v1/pools", host=host)["pools"]
     if as_json:
         print_json(found)
         return
@@ -77,14 +71,8 @@ def _equal_pools(found: Sequence[Mapping[str, Any]]) -> list[list[Mapping[str, A
 
 
 @host_commands.callback()
-def hosts(
-    context: typer.Context,
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def hosts(service: Service, context: typer.Context, as_json: Json = False) -> None:
     r"""List the hosts with their state, usage and device counts.
 
     A host is down when it is forced down or its heartbeat is older than
@@ -99,10 +87,9 @@ def hosts(
     if runs_subcommand(context):
         return
     from jetbridge.cli.shared.output import print_json, print_table
-    from jetbridge.client.session import connect
     from jetbridge.model.space import size_text
 
-    found = connect(url, state_dir, user, password).get("/jetbridge/v1/hosts")["hosts"]
+    found = service.connect().get("/jetbridge/v1/hosts")["hosts"]
     if as_json:
         print_json(found)
         return

@@ -8,20 +8,19 @@ from typing import Annotated, Any
 import typer
 
 from jetbridge.cli.member.servers import Server
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 
 
+@with_service
 def journey(
+    service: Service,
     server: Server,
     request: Annotated[
         str | None,
         typer.Option("--request", help="Only this request.", metavar="REQ-ID", show_default="all of the server"),
     ] = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     r"""Show the traces of a server's requests.
 
@@ -37,9 +36,9 @@ def journey(
     """
     from jetbridge.cli.shared.failures import NOT_FOUND, CliError
     from jetbridge.cli.shared.output import console, print_json
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
-    result = connect(url, state_dir, user, password).get(f"/jetbridge/v1/servers/{segment(server)}/journey")
+    result = service.connect().get(f"/jetbridge/v1/servers/{segment(server)}/journey")
     if request is not None:
         result["requests"] = [each for each in result["requests"] if each["request_id"] == request]
         if not result["requests"]:

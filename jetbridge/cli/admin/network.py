@@ -11,14 +11,15 @@ import typer
 
 from jetbridge.cli.admin.network_adoption import adopt
 from jetbridge.cli.shared.failures import NOT_FOUND, USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.errors import Invalid
 from jetbridge.model.refused_destinations import ago
 from jetbridge.model.way_out import LAN, may_include, outdated_agents, parse_target
 from jetbridge.reasons import some
 
 if TYPE_CHECKING:
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 network = typer.Typer(no_args_is_help=True, help="Manage the routed network: floating IPs, and what guests may reach.")
 
@@ -40,13 +41,8 @@ network.command()(adopt)
 
 
 @network.command()
-def show(
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def show(service: Service, as_json: Json = False) -> None:
     """Show the guests' subnet, the offered floating IPs, and what guests may reach.
 
     Admins also see the addresses that guests were refused in the last day,
@@ -57,9 +53,8 @@ def show(
       jetbridge network show
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import connect
 
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     found = client.get(_PATH)
     if found.get("is_admin"):  # a service of an earlier release lacks the field, and the record
         found |= _refusals(client)
@@ -81,17 +76,15 @@ def show(
 
 
 @network.command()
+@with_service
 def offer(
+    service: Service,
     addresses: Range,
     name: Annotated[str, typer.Option("--network", help="The external network that members take them from.")] = "lan",
     subnet: Annotated[
         str | None, typer.Option(metavar="PREFIX", help="The LAN's prefix. Default: as the hosts report it.")
     ] = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Offer spare addresses of the hosts' LAN as floating IPs.
 
@@ -104,10 +97,9 @@ def offer(
       jetbridge network offer 192.0.2.200-192.0.2.219
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import connect
 
     body = {**_range(addresses), "network": name, "subnet": subnet}
-    created = connect(url, state_dir, user, password).post(f"{_PATH}/offers", body)["offer"]
+    created = service.connect().post(f"{_PATH}/offers", body)["offer"]
     if as_json:
         print_json(created)
     else:
@@ -115,22 +107,16 @@ def offer(
 
 
 @network.command()
-def withdraw(
-    addresses: Range,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def withdraw(service: Service, addresses: Range) -> None:
     """Withdraw an offer of floating IPs. It is refused while a project holds one of them.
 
     [bold]Examples[/bold]
 
       jetbridge network withdraw 192.0.2.200-192.0.2.219
     """
-    from jetbridge.client.session import connect
 
-    wanted, client = _range(addresses), connect(url, state_dir, user, password)
+    wanted, client = _range(addresses), service.connect()
     found = next((each for each in client.get(_PATH)["offers"] if wanted in each["ranges"]), None)
     if found is None:
         raise CliError(f"{addresses} is not an offer. Give a whole range from `jetbridge network show`", NOT_FOUND)
@@ -141,16 +127,14 @@ def withdraw(
 
 
 @network.command()
+@with_service
 def allow(
+    api: Service,
     service: Target,
     host: Host = None,
     project: Project = None,
     description: Annotated[str, typer.Option(metavar="TEXT", help="What it is for. Members see it.")] = "",
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
     privileged_ports: Annotated[
         bool,
         typer.Option(
@@ -176,13 +160,12 @@ def allow(
       jetbridge network allow tcp/8774 --project ci
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import connect
 
     noun, wanted = _parse(service, host)
     body = {**wanted, "project": project, "description": description}
     if privileged_ports:
         body["privileged_ports"] = True
-    created = connect(url, state_dir, user, password).post(f"{_PATH}/{noun}s", body)[noun]
+    created = api.connect().post(f"{_PATH}/{noun}s", body)[noun]
     if as_json:
         print_json(created)
     elif noun == "allowance":
@@ -192,14 +175,12 @@ def allow(
 
 
 @network.command()
+@with_service
 def deny(
+    api: Service,
     service: Target,
     host: Annotated[str | None, typer.Option(help="Only what was allowed for this host.")] = None,
     project: Annotated[str | None, typer.Option(help="Only what was allowed for this project.")] = None,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
     privileged_ports: Annotated[
         bool, typer.Option("--privileged-ports", help="Only what was allowed with this flag.")
     ] = False,
@@ -218,12 +199,11 @@ def deny(
 
       jetbridge network deny tcp/2049
     """
-    from jetbridge.client.session import connect
 
     noun, wanted = _parse(service, host)
     if privileged_ports:
         wanted["privileged_ports"] = True
-    client = connect(url, state_dir, user, password)
+    client = api.connect()
     entries = [each for each in client.get(_PATH)[f"{noun}s"] if wanted.items() <= each.items()]
     if project is not None:
         found = [each for each in entries if project in (each["project"], each["project_id"])]

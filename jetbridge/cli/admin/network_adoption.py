@@ -6,7 +6,8 @@ from typing import Annotated
 
 import typer
 
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 
 _MOVE = """
 {count} on libvirt's network, which is now called libvirt-default. Nothing filters them.
@@ -21,16 +22,14 @@ To move a server, a member of its project runs these commands. It gets a new IP 
 Unshelve a shelved server first. A stopped one needs no reboot."""
 
 
+@with_service
 def adopt(
+    service: Service,
     subnet: Annotated[
         str | None,
         typer.Option(metavar="PREFIX", help="A private subnet of /16 to /28.", show_default="one that no host uses"),
     ] = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Make the routed network the default for new servers.
 
@@ -46,10 +45,9 @@ def adopt(
       jetbridge network adopt --subnet 10.50.0.0/20
     """
     from jetbridge.cli.shared.output import cell, print_json, warn
-    from jetbridge.client.session import connect
     from jetbridge.reasons import counted
 
-    result = connect(url, state_dir, user, password).post("/jetbridge/v1/network/adopt", {"subnet": subnet})
+    result = service.connect().post("/jetbridge/v1/network/adopt", {"subnet": subnet})
     if as_json:
         print_json(result)
         return

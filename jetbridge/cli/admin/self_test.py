@@ -8,12 +8,14 @@ import typer
 
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import FAILURE, USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import print_json
-from jetbridge.client.session import connect
+from jetbridge.cli.shared.service import Service, with_service
 
 
+@with_service
 def self_test(
+    service: Service,
     image: Annotated[str, typer.Argument(help="A Linux image with cloud-init, by name or ID.")],
     host: Annotated[
         str | None,
@@ -50,10 +52,6 @@ def self_test(
         int, typer.Option(min=1, max=86400, help="Seconds to wait for the guest's answer at each boot.")
     ] = 600,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Boot an image twice with a free device, check that the guest can use the device, and delete the server.
 
@@ -81,7 +79,7 @@ def self_test(
     if (cuda is False and accept_licence) or (network is not None and not (cuda or accept_licence)):
         raise CliError("--accept-licence and --network are for the driver's recipe. Give them with --cuda", USAGE)
     request = Request(image, host, flavor, alias, ram, timeout, cuda, accept_licence, network)
-    test = SelfTest(connect(url, state_dir, user, password), request)
+    test = SelfTest(service.connect(), request)
     try:
         test.run()
     finally:  # also after Ctrl-C, and before the error of a refused request

@@ -18,7 +18,8 @@ from jetbridge.cli.member.launch_choices import Choices
 from jetbridge.cli.shared import watch
 from jetbridge.cli.shared.failures import NOT_FOUND, CliError
 from jetbridge.cli.shared.output import cell, note, warn
-from jetbridge.client.session import Client, segment
+from jetbridge.client.api import Client
+from jetbridge.client.session import segment
 from jetbridge.diagnose import guest_probe, self_test
 from jetbridge.diagnose.guest_probe import Boot
 from jetbridge.diagnose.redaction import public_text

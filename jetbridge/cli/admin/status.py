@@ -10,8 +10,9 @@ import typer
 from jetbridge import __version__
 from jetbridge.cli.admin.channels import problems
 from jetbridge.cli.shared.failures import CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, console, print_json
+from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.model.way_out import outdated_agents
 from jetbridge.reasons import counted, some
 
@@ -35,13 +36,8 @@ def version(as_json: Json = False) -> None:
         typer.echo(f"jetbridge {__version__}")
 
 
-def status(
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def status(service: Service, as_json: Json = False) -> None:
     """Show the service's health.
 
     Reports to admins: hosts up and down, services by version, Placement, devices and
@@ -54,9 +50,8 @@ def status(
 
       jetbridge status --json | jq .hosts.down
     """
-    from jetbridge.client.session import connect
 
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     try:
         report = client.get("/jetbridge/v1/status")
     except CliError as error:

@@ -10,7 +10,8 @@ import typer
 from jetbridge.cli.admin.devices import Host
 from jetbridge.cli.admin.disk_recovery import PATH, Recovery, unused_disks
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User, runs_subcommand
+from jetbridge.cli.shared.options import Json, runs_subcommand
+from jetbridge.cli.shared.service import Service, with_service
 
 REQUEST_SECONDS = 3600.0
 """Before it answers, the service may have to checksum a large image."""
@@ -22,15 +23,8 @@ DiskHost = Annotated[str | None, typer.Option("--host", help="The host with the 
 
 
 @disks.callback(invoke_without_command=True)
-def list_disks(
-    context: typer.Context,
-    host: Host = None,
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def list_disks(service: Service, context: typer.Context, host: Host = None, as_json: Json = False) -> None:
     """List the disks that no server uses, as after a restore or an evacuation.
 
     [bold]Examples[/bold]
@@ -42,10 +36,9 @@ def list_disks(
     if runs_subcommand(context):
         return
     from jetbridge.cli.shared.output import print_json, print_table
-    from jetbridge.client.session import connect
     from jetbridge.model.space import size_text
 
-    found = unused_disks(connect(url, state_dir, user, password), host)
+    found = unused_disks(service.connect(), host)
     if as_json:
         print_json(found)
         return
@@ -65,7 +58,9 @@ def list_disks(
 
 
 @disks.command()
+@with_service
 def recover(
+    service: Service,
     disk: Annotated[str | None, typer.Argument(help="The disk's id, as `jetbridge disks` shows it.")] = None,
     host: DiskHost = None,
     every: Annotated[
@@ -82,10 +77,6 @@ def recover(
         typer.Option("--yes", "-y", help="Do not ask before a joined host's word replaces a disk or gets it an image."),
     ] = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Give a disk back to its server, and wait until that is done.
 
@@ -102,13 +93,12 @@ def recover(
       jetbridge disks recover --all
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import connect
 
     if every == (disk is not None):
         raise CliError("name one disk, or give --all. `jetbridge disks` lists them", USAGE)
     if every and (server or flavor or to_host):
         raise CliError("--server, --flavor and --to-host are for one disk. Name it in place of --all", USAGE)
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     client.seconds = REQUEST_SECONDS
     recovery = Recovery(client, yes=yes, dry_run=dry_run, quiet=as_json)
     if disk is not None:
@@ -122,16 +112,14 @@ def recover(
 
 
 @disks.command()
+@with_service
 def discard(
+    service: Service,
     disk: Disk,
     host: DiskHost = None,
     yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask. Required without a terminal.")] = False,
     force: Annotated[bool, typer.Option("--force", help="Power off a guest that is running on the disk.")] = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Delete an unused disk for good, with the guest that is defined on it.
 
@@ -142,13 +130,13 @@ def discard(
       jetbridge disks discard instance-0000002a --host gpu001 --yes
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
     if not yes:
         if not sys.stdin.isatty():
             raise CliError(f"disk {disk} would be deleted for good: add --yes", USAGE)
         typer.confirm(f"Delete disk {disk} for good?", abort=True, err=True)
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     client.seconds = REQUEST_SECONDS
     parameters = {"force": str(force).lower(), **({"host": host} if host else {})}
     result = client.send("DELETE", f"{PATH}/{segment(disk)}", parameters)

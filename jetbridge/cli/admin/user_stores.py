@@ -12,8 +12,9 @@ from typing import Any
 from jetbridge.cli.machine.configuration import database_url, settings_of
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import state_dir_to_query
+from jetbridge.client.api import Client
 from jetbridge.client.clouds import DEFAULT_CLOUD, read_cloud
-from jetbridge.client.session import DEFAULT_URL, Client, connect, segment
+from jetbridge.client.session import DEFAULT_URL, connect, segment
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
 from jetbridge.db.migrations.head import is_at_head

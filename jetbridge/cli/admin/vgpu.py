@@ -5,20 +5,15 @@ from __future__ import annotations
 import typer
 
 from jetbridge.cli.admin.devices import Host, deleted_note, shown_server
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 
 vgpu = typer.Typer(no_args_is_help=True, help="List vGPU types, and vGPUs with their servers.")
 
 
 @vgpu.command()
-def types(
-    host: Host = None,
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def types(service: Service, host: Host = None, as_json: Json = False) -> None:
     """List the vGPU types that each card supports, and their capacity.
 
     A type without a CLASS is not enabled. To enable it, add it to
@@ -33,9 +28,8 @@ def types(
       jetbridge vgpu types --json | jq -r '.[] | select(.total) | .parent'
     """
     from jetbridge.cli.shared.output import print_json, print_table
-    from jetbridge.client.session import connect
 
-    found = connect(url, state_dir, user, password).get("/jetbridge/v1/vgpus/types", host=host)["types"]
+    found = service.connect().get("/jetbridge/v1/vgpus/types", host=host)["types"]
     if as_json:
         print_json(found)
         return
@@ -57,14 +51,8 @@ def types(
 
 
 @vgpu.command("list")
-def list_vgpus(
-    host: Host = None,
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def list_vgpus(service: Service, host: Host = None, as_json: Json = False) -> None:
     """List the vGPUs and their servers.
 
     Unassigned vGPUs are kept for reuse. A [dim]foreign[/dim] vGPU was created
@@ -77,9 +65,8 @@ def list_vgpus(
       jetbridge vgpu list --json | jq -r '.[] | select(.owner == "foreign") | .uuid'
     """
     from jetbridge.cli.shared.output import print_json, print_table
-    from jetbridge.client.session import connect
 
-    found = connect(url, state_dir, user, password).get("/jetbridge/v1/vgpus", host=host)["vgpus"]
+    found = service.connect().get("/jetbridge/v1/vgpus", host=host)["vgpus"]
     if as_json:
         print_json(found)
         return

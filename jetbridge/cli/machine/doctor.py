@@ -16,8 +16,9 @@ import typer
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.findings import exit_on_error, report
-from jetbridge.cli.shared.options import ConfigFile, Json, Password, ServiceStateDir, Url, User, state_dir_or_default
+from jetbridge.cli.shared.options import ConfigFile, Json, state_dir_or_default
 from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
+from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.findings import ERROR, Finding
 from jetbridge.model.network_problems import ProbeStep
 
@@ -28,7 +29,9 @@ if TYPE_CHECKING:
 DEFAULT_FILES = (Path("/etc/jetbridge/jetbridge.conf"), Path("/etc/nova/nova.conf"))
 
 
+@with_service
 def doctor(
+    service: Service,
     host: Annotated[
         str | None,
         typer.Option(
@@ -40,10 +43,6 @@ def doctor(
     ] = None,
     config_file: ConfigFile = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
     probe_network: Annotated[
         bool, typer.Option("--probe", help="Also send packets as a guest would, to the gateway and the other hosts.")
     ] = False,
@@ -78,7 +77,7 @@ def doctor(
         from jetbridge.virt.folders import GuestFolders
         from jetbridge.virt.routed.store import FOLDER as NETWORK_FOLDER
 
-        folder = _state_folder(state_dir)
+        folder = _state_folder(service.state_dir)
         files = _files(config_file)
         machine, probe = _this_machine(files, folder)
         if machine.settings.hosts_controller_only:
@@ -92,13 +91,13 @@ def doctor(
         elif NETWORK_FOLDER.is_dir():
             machine.findings += own_refusal_findings(machine.name)
         guests = GuestFolders(PosixPath(folder, "instances"), machine.name)
-        result = examine(machine, probe, guests if state_dir or folder.is_dir() else None)
+        result = examine(machine, probe, guests if service.state_dir or folder.is_dir() else None)
         result["checks"] = {**result["checks"], **link_check}
         steps = _probe_network_here() if probe_network else []
     else:
-        from jetbridge.client.session import connect, segment
+        from jetbridge.client.session import segment
 
-        client, path = connect(url, state_dir, user, password), f"/jetbridge/v1/hosts/{segment(host)}"
+        client, path = service.connect(), f"/jetbridge/v1/hosts/{segment(host)}"
         result = client.get(f"{path}/doctor")
         steps = [ProbeStep(**each) for each in client.post(f"{path}/network-probe")["steps"]] if probe_network else []
     if steps:

@@ -13,11 +13,14 @@ import typer
 from jetbridge.cli.machine.doctor import record_this_machine, save_record
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import SYSTEM, Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import SYSTEM, Json
 from jetbridge.cli.shared.output import note, warn
+from jetbridge.cli.shared.service import Service, with_service
 
 
+@with_service
 def scan(
+    service: Service,
     host: Annotated[
         str | None,
         typer.Option(
@@ -25,10 +28,6 @@ def scan(
         ),
     ] = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
     nvlink: Annotated[
         bool, typer.Option("--nvlink", help="Print this machine's NVLink options instead, read from NVML.")
     ] = False,
@@ -64,12 +63,12 @@ def scan(
     if record and nvlink:
         raise CliError("use either --record or --nvlink", USAGE)
     if record is not None:
-        from jetbridge.client.session import connect, segment
+        from jetbridge.client.session import segment
 
         if host is None:
             texts = record_this_machine(config_file)
         else:
-            texts = connect(url, state_dir, user, password).get(f"/jetbridge/v1/hosts/{segment(host)}/record")["files"]
+            texts = service.connect().get(f"/jetbridge/v1/hosts/{segment(host)}/record")["files"]
         save_record(record, texts, as_json=as_json)
         return
     if nvlink:
@@ -82,9 +81,7 @@ def scan(
     if host is None:
         functions: Sequence[Mapping[str, Any]] = this_machine()
     else:
-        from jetbridge.client.session import connect
-
-        functions = connect(url, state_dir, user, password).get("/jetbridge/v1/scan", host=host)["functions"]
+        functions = service.connect().get("/jetbridge/v1/scan", host=host)["functions"]
     if as_json:
         print_json(functions)
         return

@@ -10,10 +10,13 @@ from jetbridge.cli.member.launch_choices import Choices, Gpu
 from jetbridge.cli.member.servers import Server
 from jetbridge.cli.shared import own_servers
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 
 
+@with_service
 def change_flavor(
+    service: Service,
     server: Server,
     flavor: Annotated[
         str | None,
@@ -22,10 +25,6 @@ def change_flavor(
         ),
     ] = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
     gpu: Gpu = None,
 ) -> None:
     """Change the GPUs of a stopped server.
@@ -44,12 +43,11 @@ def change_flavor(
     """
     from jetbridge.cli.admin.flavors import find_flavor
     from jetbridge.cli.shared.output import cell, print_json
-    from jetbridge.client.session import connect
     from jetbridge.model.launch import size_of
 
     if gpu is None and flavor is None:
         raise CliError("name the new GPUs, as in --gpu A100:2. `jetbridge capacity` lists them", USAGE)
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     found = own_servers.show(client, own_servers.preferring_own(client, server))
     if gpu is None:
         new, size = find_flavor(client, str(flavor), exit_code=1), ""

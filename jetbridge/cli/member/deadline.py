@@ -8,10 +8,13 @@ from urllib.parse import quote
 import typer
 
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 
 
+@with_service
 def deadline(
+    service: Service,
     server: Annotated[str | None, typer.Argument(help="Name or id. Default: all servers with a time limit.")] = None,
     extend: Annotated[str | None, typer.Option(help="Time to add, such as 90m, 8h or 2d.")] = None,
     limit: Annotated[
@@ -19,10 +22,6 @@ def deadline(
         typer.Option(help="For admins: give the server its own limit, such as 8h, from now. none removes it."),
     ] = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Show or extend the time until a server is stopped.
 
@@ -42,14 +41,13 @@ def deadline(
     """
     from jetbridge.cli.shared.output import note, print_json, print_table
     from jetbridge.cli.shared.own_servers import command_for, preferring_own, table_time
-    from jetbridge.client.session import connect
     from jetbridge.model.time_limit import format_duration
 
     if extend is not None and not server:
         raise CliError("--extend needs a server, as in `jetbridge deadline train --extend 2h`", USAGE)
     if limit is not None and (extend is not None or not server):
         raise CliError("--limit needs a server and no --extend, as in `jetbridge deadline train --limit 2d`", USAGE)
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     if server:
         path = f"/jetbridge/v1/servers/{quote(preferring_own(client, server), safe='')}/deadline"
         if limit is not None:

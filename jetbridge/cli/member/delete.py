@@ -9,21 +9,20 @@ import typer
 
 from jetbridge.cli.shared import own_servers, watch
 from jetbridge.cli.shared.failures import NOT_FOUND, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, print_json
 from jetbridge.cli.shared.prompts import confirm
 from jetbridge.cli.shared.sentences import refusal
-from jetbridge.client.session import Client, connect
+from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.client.api import Client
 
 
+@with_service
 def delete(
+    service: Service,
     name: own_servers.Name,
     yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")] = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Delete a server, with all files on its disk.
 
@@ -35,7 +34,7 @@ def delete(
 
       jetbridge delete train
     """
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     server = own_servers.find(client, name)
     deleted, kept = _data_of(client, server)
     subject = f"Server {cell(server['name'])} of {cell(server['user'])}, in project {cell(server['project'])},"

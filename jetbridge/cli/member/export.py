@@ -16,11 +16,12 @@ from typing import TYPE_CHECKING, Annotated, Any, BinaryIO
 import typer
 
 from jetbridge.cli.shared.failures import FAILURE, USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.cli.shared.transfer import bar, with_progress
 
 if TYPE_CHECKING:
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 _POLL_SECONDS = 0.05, 1.0  # the first and the longest pause
 _HEAD_BYTES = 2 << 20  # the start of an export, long enough for the largest manifest
@@ -36,17 +37,15 @@ Libvirt = Annotated[
 ]
 
 
+@with_service
 def export(
+    service: Service,
     server: Annotated[str, typer.Argument(help="Name or id.")],
     file: Annotated[Path, typer.Argument(help="The file to write, or - for standard output.", allow_dash=True)],
     volumes: Annotated[bool, typer.Option("--volumes", help="Include the attached volumes.")] = False,
     force: Annotated[bool, typer.Option("--force", help="Replace FILE once the new export is complete.")] = False,
     libvirt: Libvirt = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Save a server's disks, UEFI variables, TPM state and description in one file.
 
@@ -60,7 +59,6 @@ def export(
       jetbridge export train --volumes - | zstd -o train.tar.zst
     """
     from jetbridge.cli.shared.output import note, print_json
-    from jetbridge.client.session import connect
     from jetbridge.formats import archive
     from jetbridge.model.space import size_text
 
@@ -71,9 +69,7 @@ def export(
         if libvirt:
             size, chunks = stack.enter_context(_export_libvirt_guest(server))
         else:
-            size, chunks = stack.enter_context(
-                _download_export(connect(url, state_dir, user, password), server, volumes)
-            )
+            size, chunks = stack.enter_context(_download_export(service.connect(), server, volumes))
         reader = archive.Reader(_tee(with_progress("Exporting", size, chunks), target))
         reader.verify()
     manifest = reader.manifest
@@ -84,7 +80,9 @@ def export(
     _print_left_out(manifest.left_out)
 
 
+@with_service
 def import_(
+    service: Service,
     file: Annotated[
         Path,
         typer.Argument(help="An export, or - for standard input. With --libvirt, the guest's name.", allow_dash=True),
@@ -103,10 +101,6 @@ def import_(
     key_name: Annotated[str | None, typer.Option(help="A key pair for cloud-init to add to the guest.")] = None,
     libvirt: Libvirt = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
     share: Annotated[
         list[str] | None, typer.Option(help="A share from `jetbridge shares` to mount; repeatable. Default: none.")
     ] = None,
@@ -124,9 +118,8 @@ def import_(
 
       jetbridge import --libvirt old-vm --flavor gpu.tesla-t4
     """
-    from jetbridge.client.session import connect
 
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     given = {"name": name, "flavor": flavor, "network": network, "key_name": key_name, "share": share}
     given |= {"security_group": security_group, "project": project}
     options = {key: value for key, value in given.items() if value is not None}

@@ -11,10 +11,11 @@ import typer
 from jetbridge.cli.admin.images import image_id_of
 from jetbridge.cli.member.servers import Server
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 cd = typer.Typer(help="Insert and eject ISO images.", no_args_is_help=True)
 
@@ -22,14 +23,12 @@ POLL_SECONDS = 1.0
 _SIZE = re.compile(r"(\+?)\s*([0-9]{1,9})\s*(?:([GT])(?:i?B)?)?", re.IGNORECASE)
 
 
+@with_service
 def grow_disk(
+    service: Service,
     server: Server,
     size: Annotated[str, typer.Argument(help="The new size in GiB, or +N for N GiB more.", show_default=False)],
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Enlarge a server's root disk, also while it runs.
 
@@ -43,11 +42,11 @@ def grow_disk(
       jetbridge grow-disk train +50
     """
     from jetbridge.cli.shared.output import cell, note, print_json
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
     if (match := _SIZE.fullmatch(size.strip())) is None:
         raise CliError(f"invalid size {size!r}: give a whole number of GiB, such as 200, 2T or +50", USAGE)
-    client, path = connect(url, state_dir, user, password), f"/jetbridge/v1/servers/{segment(server)}/root-disk"
+    client, path = service.connect(), f"/jetbridge/v1/servers/{segment(server)}/root-disk"
     size_gb = int(match[2]) * (1024 if match[3] in ("T", "t") else 1)
     size_gb += client.get(path)["root_disk"]["size_gb"] if match[1] else 0
     result = client.send("PUT", path, {}, {"size_gb": size_gb})
@@ -64,35 +63,26 @@ def grow_disk(
 
 
 @cd.command("list")
-def list_drives(
-    server: Server,
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def list_drives(service: Service, server: Server, as_json: Json = False) -> None:
     """Show a server's CD drives.
 
     [bold]Examples[/bold]
 
       jetbridge cd list desktop
     """
-    from jetbridge.client.session import connect
 
-    _print(connect(url, state_dir, user, password).get(_path(server)), as_json)
+    _print(service.connect().get(_path(server)), as_json)
 
 
 @cd.command()
+@with_service
 def insert(
+    service: Service,
     server: Server,
     image: Annotated[str, typer.Argument(help="Name or id of an ISO image.", show_default=False)],
     drive: Annotated[int | None, typer.Option(help="1 or 2, whose CD it replaces. Default: an empty one.")] = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Put an ISO image into a CD drive, also while the server runs.
 
@@ -107,9 +97,8 @@ def insert(
     """
     from jetbridge.cli.admin.drain import progress_bar
     from jetbridge.cli.shared.output import cell, note
-    from jetbridge.client.session import connect
 
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     body = {"image": image_id_of(client, image), "drive": drive}
     with progress_bar(f"copying {cell(image)} to the server's host"):
         result = _finished(client, server, client.post(_path(server), body))
@@ -119,14 +108,12 @@ def insert(
 
 
 @cd.command()
+@with_service
 def eject(
+    service: Service,
     server: Server,
     drive: Annotated[int | None, typer.Option(help="1 or 2. Default: both.")] = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Take the CDs out of a server, even if its guest has locked them.
 
@@ -138,9 +125,8 @@ def eject(
 
       jetbridge cd eject desktop --drive 2
     """
-    from jetbridge.client.session import connect
 
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     result = client.send("DELETE", _path(server), {} if drive is None else {"drive": str(drive)})
     _print(_finished(client, server, result), as_json)
 

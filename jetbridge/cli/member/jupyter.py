@@ -13,7 +13,7 @@ import typer
 from jetbridge.cli.member.tunnels import SSH_FAILED, ssh_command
 from jetbridge.cli.shared import completion, own_servers
 from jetbridge.cli.shared.failures import CliError
-from jetbridge.cli.shared.options import Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.model.recipes import JUPYTER, JUPYTER_PORT, JUPYTER_TOKEN, SCRIPT
 
 USUAL_PORT = 8888
@@ -22,7 +22,9 @@ _PRINT_TOKEN = f"test -r {JUPYTER_TOKEN} && cat {JUPYTER_TOKEN} && echo && exec 
 """The command in the guest. It lasts until its input is closed."""
 
 
+@with_service
 def jupyter(
+    service: Service,
     server: Annotated[
         str,
         typer.Argument(
@@ -35,10 +37,6 @@ def jupyter(
         typer.Option(min=1, max=65535, help="The port on this computer.", show_default=f"{USUAL_PORT}, or a free one"),
     ] = None,
     browser: Annotated[bool, typer.Option(help="Open the address in your browser.")] = True,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Open a server's JupyterLab in your browser.
 
@@ -58,15 +56,16 @@ def jupyter(
     from contextlib import closing
 
     from jetbridge.cli.shared.watch import tell, until_reported
-    from jetbridge.client.session import connect
 
     name, options = server.rpartition("@")[2], arguments or []
     _free_port(port)  # so that a refusal does not follow a long wait
-    with closing(connect(url, state_dir, user, password)) as client:
+    with closing(service.connect()) as client:
         found = own_servers.find(client, name)
         if (recipe := _recipe(found)) and recipe["state"] in ("pending", "running"):
             until_reported(client, found["id"])
-    argv, environment, found = ssh_command(server, url, state_dir, user, password, options)
+    argv, environment, found = ssh_command(
+        server, service.url, service.state_dir, service.user, service.password, options
+    )
     port = _free_port(port)
     forward = ["-L", f"127.0.0.1:{port}:127.0.0.1:{JUPYTER_PORT}", "-o", "ExitOnForwardFailure=yes"]
     # A shared connection would keep the forward after this command.

@@ -18,11 +18,12 @@ from jetbridge.cli.member.launch_result import finish
 from jetbridge.cli.member.listing import state_and_next_step
 from jetbridge.cli.shared import own_servers, watch
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, warn
 from jetbridge.cli.shared.prompts import agrees
 from jetbridge.cli.shared.sentences import refusal, said
-from jetbridge.client.session import Client, connect
+from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.client.api import Client
 from jetbridge.limits import USER_DATA
 from jetbridge.model.launch import size_of
 from jetbridge.model.time_limit import DURATION_SYNTAX, format_duration
@@ -48,7 +49,9 @@ class _Request(NamedTuple):
     yes: bool
 
 
+@with_service
 def launch(
+    service: Service,
     name: Annotated[str, typer.Argument(metavar="NAME", help="A name of your choice.", show_default=False)],
     gpu: Gpu = None,
     image: Annotated[
@@ -95,10 +98,6 @@ def launch(
     until_running: Annotated[
         bool, typer.Option("--until-running", help="Return when the server begins to boot.", rich_help_panel=_RARE)
     ] = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Create a server with a GPU, and wait until it is ready.
 
@@ -125,7 +124,7 @@ def launch(
     recipes = RecipeFlags(driver, jupyter, accept_licence, yes)
     request = _Request(name, gpu, flavor, image, network, public_key, key_name, data, recipes, queue, yes)
     _check(request)
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     choices = Choices(client)
     is_new = not own_servers.ids_named(client, name)
     server = _create(client, choices, request) if is_new else _existing(client, choices, request)

@@ -12,7 +12,7 @@ from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.model import launch
 
 if TYPE_CHECKING:
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 Gpu = Annotated[
     str | None,

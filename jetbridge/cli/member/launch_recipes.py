@@ -14,7 +14,7 @@ from jetbridge.model.recipes import GPU_DRIVER, JUPYTER, LICENCE_KEY, NONE, NVID
 
 if TYPE_CHECKING:
     from jetbridge.cli.member.launch_choices import Choices
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 
 class RecipeFlags(NamedTuple):

@@ -13,7 +13,7 @@ from jetbridge.cli.shared.output import cell, print_json, warn
 from jetbridge.model.recipes import JUPYTER
 
 if TYPE_CHECKING:
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 
 def finish(client: Client, uuid: str, *, wait: bool, has_system: bool, as_json: bool, ssh_options: str = "") -> None:

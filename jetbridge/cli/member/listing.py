@@ -6,11 +6,11 @@ from typing import Any
 
 from jetbridge.cli.member.notices import print_current
 from jetbridge.cli.shared import guest_state, own_servers
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
 from jetbridge.cli.shared.sentences import local_time, said
+from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.cli.shared.watch import is_waiting
-from jetbridge.client.session import connect
 
 _STATES = {"building": "starting", "active": "running", "error": "failed", "shelved_offloaded": "stopped"}
 _TASKS = {
@@ -23,13 +23,8 @@ _TASKS = {
 _READINESS = {"starting": "booting", "installing": "installing", "ready": "ready"}
 
 
-def list_servers(
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def list_servers(service: Service, as_json: Json = False) -> None:
     """List your project's servers.
 
     GPUS are those that a server holds now. At its DEADLINE, in your local
@@ -42,7 +37,7 @@ def list_servers(
 
       jetbridge list --json | jq -r '.[] | select(.state == "ready") | .name'
     """
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     servers = sorted(own_servers.listed(client), key=lambda each: each["name"])
     limits = client.get("/jetbridge/v1/deadlines", reserved="true")["deadlines"]
     deadlines = {each["id"]: str(own_servers.stop_time(each)) for each in limits}

@@ -9,21 +9,20 @@ from typing import Annotated, Any
 import typer
 
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 
 PATH = "/jetbridge/v1/email"
 
 
+@with_service
 def email(
+    service: Service,
     address: Annotated[str | None, typer.Argument(help="Your e-mail address. It gets a code.")] = None,
     code: Annotated[str | None, typer.Option("--code", metavar="CODE", help="Confirm the address.")] = None,
     enabled: Annotated[bool | None, typer.Option("--on/--off", help="Turn mail on or off.", show_default=False)] = None,
     remove: Annotated[bool, typer.Option("--remove", help="Delete your address.")] = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Get your notices by e-mail, or turn that off.
 
@@ -38,7 +37,6 @@ def email(
       jetbridge notices email --off
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import connect
 
     if sum(each is not None for each in (address, code, enabled)) + remove > 1:
         raise CliError("give only one of an address, --code, --on, --off and --remove", USAGE)
@@ -46,7 +44,7 @@ def email(
         raise CliError(f"{address} is no address. Write --{address}", USAGE)
     if address and address.isdecimal():
         raise CliError(f"{address} is no address. If it is the code, write --code {address}", USAGE)
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     if address is not None:
         answer = client.send("PUT", PATH, {}, {"address": address})
         if sys.stdin.isatty() and not as_json:

@@ -11,12 +11,13 @@ import typer
 from jetbridge.cli.admin.channels import channel
 from jetbridge.cli.member.notice_email import email
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User, runs_subcommand
+from jetbridge.cli.shared.options import Json, runs_subcommand
 from jetbridge.cli.shared.output import cell, note, print_json
 from jetbridge.cli.shared.sentences import said
+from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 PATH = "/jetbridge/v1/notices"
 SHOWN_AFTER_LIST = 5
@@ -27,16 +28,14 @@ app.add_typer(channel, name="channel")
 
 
 @app.callback(invoke_without_command=True)
+@with_service
 def list_notices(
+    service: Service,
     context: typer.Context,
     everything: Annotated[bool, typer.Option("--all", help="Also the earlier notices of the last 30 days.")] = False,
     project: Annotated[bool, typer.Option("--project", help="Also those of your project's other members.")] = False,
     dismiss: Annotated[bool, typer.Option("--dismiss", help="Show your notices, and then only with --all.")] = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Show your notices, or have them sent to you.
 
@@ -56,11 +55,10 @@ def list_notices(
     """
     if runs_subcommand(context):
         return
-    from jetbridge.client.session import connect
 
     if dismiss and project:
         raise CliError("only your own notices can be dismissed: leave out --project", USAGE)
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     found = client.get(PATH, current=str(not everything), project=str(project))["notices"]
     if as_json:
         print_json(found)

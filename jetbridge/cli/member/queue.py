@@ -6,20 +6,19 @@ from typing import Annotated
 
 import typer
 
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 
 COLUMNS = ("POSITION", "SERVER", "PROJECT", "ACTION", "FLAVOR", "EXPECTED START", "WAITS UNTIL", "REASON")
 
 
+@with_service
 def queue(
+    service: Service,
     cancel: Annotated[
         str | None, typer.Option(metavar="SERVER", help="Cancel this server's request. Name or id.")
     ] = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """List the requests that wait for a GPU, or cancel one.
 
@@ -41,9 +40,9 @@ def queue(
     from jetbridge.cli.shared.output import cell, note, print_json, print_table
     from jetbridge.cli.shared.own_servers import preferring_own, table_time
     from jetbridge.cli.shared.sentences import said
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     if cancel is not None:
         client.send("DELETE", f"/jetbridge/v1/queue/{segment(preferring_own(client, cancel))}", {})
         if as_json:

@@ -10,10 +10,11 @@ from urllib.parse import quote
 import typer
 
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 quota = typer.Typer(no_args_is_help=True, help="Limit the devices, servers and image storage of a project.")
 
@@ -26,14 +27,12 @@ _MAX_DRY_RUNS = 10
 
 
 @quota.command()
+@with_service
 def show(
+    service: Service,
     project: Annotated[str | None, typer.Argument(help="Name or id. Default: your project.")] = None,
     default: Default = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Show a project's limits and its use of them.
 
@@ -43,22 +42,19 @@ def show(
 
       jetbridge quota show research --json
     """
-    from jetbridge.client.session import connect
 
     if default and project:
         raise CliError("--default applies to all projects: omit it or the project", USAGE)
-    _print(connect(url, state_dir, user, password).get(_DEFAULTS if default else _path(project)), as_json)
+    _print(service.connect().get(_DEFAULTS if default else _path(project)), as_json)
 
 
 @quota.command("set")
+@with_service
 def set_limits(
+    service: Service,
     words: Annotated[list[str], typer.Argument(metavar="PROJECT CLASS=N...", help="The project, then its limits.")],
     default: Default = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Set limits for a project.
 
@@ -73,23 +69,17 @@ def set_limits(
 
       jetbridge quota set --default GPU=1 image_size_total=51200
     """
-    from jetbridge.client.session import connect
 
     project, terms = (None, words) if default else (words[0], words[1:])
     if not terms or project == "":
         raise CliError("give a project (or --default) and a limit, as in `jetbridge quota set research GPU=4`", USAGE)
     body = {"limits": dict(map(_limit, terms))}
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     _print(client.send("PUT", _DEFAULTS if default else _path(project), {}, body), as_json)
 
 
-def capacity(
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def capacity(service: Service, as_json: Json = False) -> None:
     """Show the GPUs, and how many are free for you.
 
     Each row is a flavor: a size of server, with its GPUs. CAN START is the
@@ -109,11 +99,10 @@ def capacity(
       jetbridge capacity --json | jq -r '.[] | select(.fits > 0) | .name'
     """
     from jetbridge.cli.shared.output import cell, note, print_json, print_table
-    from jetbridge.client.session import connect
     from jetbridge.model.launch import option_for
     from jetbridge.reasons import counted
 
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     flavors = client.get("/jetbridge/v1/capacity")["flavors"]
     if as_json:
         print_json(flavors)

@@ -14,10 +14,11 @@ from jetbridge.cli.member.servers import Server
 from jetbridge.cli.member.ssh_keys import KeyFile, KeyName, read_public_key
 from jetbridge.cli.member.start_stop import NoWait, run_action
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 POLL_SECONDS = 1.0
 
@@ -26,7 +27,9 @@ SetPassword = Annotated[
 ]
 
 
+@with_service
 def rescue(
+    service: Service,
     server: Server,
     image: Annotated[str | None, typer.Option(help="Name or id of an image or ISO. Default: the server's own.")] = None,
     key_name: KeyName = None,
@@ -34,10 +37,6 @@ def rescue(
     set_password: SetPassword = False,
     no_wait: NoWait = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Boot a fresh system beside a server's disks, to repair them.
 
@@ -50,10 +49,9 @@ def rescue(
 
       jetbridge rescue train --image systemrescue
     """
-    from jetbridge.client.session import connect
 
     body = _login(key_name, key_file, set_password)
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     if image is not None:
         body["rescue_image_ref"] = image_id_of(client, image)
     result = "runs a rescue system, which has its disks. `jetbridge unrescue` boots the server again"
@@ -61,28 +59,22 @@ def rescue(
     run_action(client, server, {"rescue": body}, result, wait=not no_wait, as_json=as_json, patience=patience)
 
 
-def unrescue(
-    server: Server,
-    no_wait: NoWait = False,
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def unrescue(service: Service, server: Server, no_wait: NoWait = False, as_json: Json = False) -> None:
     """Shut the rescue system down, delete its disk, and boot the server.
 
     [bold]Examples[/bold]
 
       jetbridge unrescue train
     """
-    from jetbridge.client.session import connect
 
-    client, patience = connect(url, state_dir, user, password), "The rescue system shuts down."
+    client, patience = service.connect(), "The rescue system shuts down."
     run_action(client, server, {"unrescue": None}, "runs", wait=not no_wait, as_json=as_json, patience=patience)
 
 
+@with_service
 def rekey(
+    service: Service,
     server: Server,
     key_name: KeyName = None,
     key_file: KeyFile = None,
@@ -94,10 +86,6 @@ def rekey(
         bool, typer.Option("--reboot", help="Reboot or start the server now, and wait for the guest to confirm.")
     ] = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Give a server a new SSH key or password.
 
@@ -113,13 +101,12 @@ def rekey(
       jetbridge rekey train --set-password
     """
     from jetbridge.cli.shared.output import cell, note, print_json
-    from jetbridge.client.session import connect
     from jetbridge.model.login_offer import CONFIRM_WITHIN
 
     if replace and key_name is None and key_file is None:
         raise CliError("--replace needs the new key: add --key-file or --key-name", USAGE)
     body = _login(key_name, key_file, set_password)
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     found = _show(client, server)
     if body:
         client.post(f"/compute/v2.1/servers/{found['id']}/action", {"jetbridge:rekey": {**body, "replace": replace}})

@@ -9,7 +9,8 @@ from typing import Annotated, Any
 import typer
 
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 
 reservation = typer.Typer(no_args_is_help=True, help="Reserve GPUs for a period.")
 
@@ -19,7 +20,9 @@ _PATH = "/jetbridge/v1/reservations"
 
 
 @reservation.command()
+@with_service
 def create(
+    service: Service,
     duration: Annotated[str, typer.Option(help="How long, such as 90m, 8h or 2d.")],
     flavor: Annotated[str | None, typer.Option(help="Name or id of the servers' flavor.")] = None,
     count: Annotated[int, typer.Option(min=1, help="The number of servers.")] = 1,
@@ -31,10 +34,6 @@ def create(
     ] = None,
     name: Annotated[str | None, typer.Option(help="A name for the reservation.")] = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Reserve the GPUs, CPUs and memory of some servers.
 
@@ -51,25 +50,22 @@ def create(
       jetbridge reservation create --server train --start 2026-01-31T09:00Z --duration 2d
     """
     from jetbridge.cli.shared.output import warn
-    from jetbridge.client.session import connect
 
     if (flavor is None) == (server is None):
         raise CliError("give either --flavor or --server", USAGE)
     body = {"flavor": flavor, "server": server, "count": count, "start": _start(start), "duration": duration}
-    created = connect(url, state_dir, user, password).post(_PATH, {"reservation": {**body, "name": name}})
+    created = service.connect().post(_PATH, {"reservation": {**body, "name": name}})
     _print_one(created["reservation"], as_json)
     if warning := created.get("warning"):
         warn(warning)
 
 
 @reservation.command("list")
+@with_service
 def list_reservations(
+    service: Service,
     ended: Annotated[bool, typer.Option("--ended", help="Also list the most recent ones that have ended.")] = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """List your project's reservations. An admin sees those of all projects.
 
@@ -80,9 +76,8 @@ def list_reservations(
       jetbridge reservation list --ended --json
     """
     from jetbridge.cli.shared.output import print_json, print_table
-    from jetbridge.client.session import connect
 
-    found = connect(url, state_dir, user, password).get(_PATH, ended="true" if ended else None)
+    found = service.connect().get(_PATH, ended="true" if ended else None)
     if as_json:
         print_json(found["reservations"])
         return
@@ -105,37 +100,29 @@ def list_reservations(
 
 
 @reservation.command()
-def show(
-    key: Key,
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def show(service: Service, key: Key, as_json: Json = False) -> None:
     """Show a reservation, its servers, and whether it is at risk.
 
     [bold]Examples[/bold]
 
       jetbridge reservation show workshop
     """
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
-    _print_one(connect(url, state_dir, user, password).get(f"{_PATH}/{segment(key)}")["reservation"], as_json)
+    _print_one(service.connect().get(f"{_PATH}/{segment(key)}")["reservation"], as_json)
 
 
 @reservation.command()
+@with_service
 def change(
+    service: Service,
     key: Key,
     extend: Annotated[str | None, typer.Option(metavar="DURATION", help="End this much later, such as 2h.")] = None,
     shorten: Annotated[str | None, typer.Option(metavar="DURATION", help="End this much earlier.")] = None,
     duration: Annotated[str | None, typer.Option(help="The whole length, from its start.")] = None,
     end: Annotated[str | None, typer.Option(help="A time such as 2026-01-31T18:00+01:00. UTC by default.")] = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Extend or shorten a reservation.
 
@@ -148,7 +135,7 @@ def change(
 
       jetbridge reservation change workshop --end 2026-01-31T18:00Z
     """
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
     if sum(each is not None for each in (extend, shorten, duration, end)) != 1:
         raise CliError("give exactly one of --extend, --shorten, --duration and --end", USAGE)
@@ -159,7 +146,7 @@ def change(
         if shorten is not None
         else None
     )
-    client, path = connect(url, state_dir, user, password), f"{_PATH}/{segment(key)}"
+    client, path = service.connect(), f"{_PATH}/{segment(key)}"
     if by is not None:
         end = f"{datetime.fromisoformat(client.get(path)['reservation']['end']) + by:%Y-%m-%dT%H:%M:%SZ}"
     _print_one(
@@ -168,14 +155,12 @@ def change(
 
 
 @reservation.command()
+@with_service
 def delete(
+    service: Service,
     key: Key,
     yes: Annotated[bool, typer.Option("--yes", help="Also if servers run in it. They are stopped.")] = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Cancel a reservation.
 
@@ -186,9 +171,9 @@ def delete(
       jetbridge reservation delete workshop
     """
     from jetbridge.cli.shared.output import note, print_json
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     found = client.get(f"{_PATH}/{segment(key)}")["reservation"]
     names = ", ".join(each["name"] for each in found["servers"])
     if names and not yes:

@@ -11,22 +11,21 @@ from typing import TYPE_CHECKING
 
 from jetbridge.cli.member.servers import Server
 from jetbridge.cli.shared.failures import UNREACHABLE, CliError
-from jetbridge.cli.shared.options import Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
     from ssl import SSLContext
 
     from websockets.sync.client import ClientConnection
 
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 ESCAPE = b"\x1d"
 QUIET_SECONDS = 2.0
 
 
-def console(
-    server: Server, url: Url = None, state_dir: ServiceStateDir = None, user: User = None, password: Password = None
-) -> None:
+@with_service
+def console(service: Service, server: Server) -> None:
     """Open a server's serial console. Ctrl-] closes it.
 
     A new session replaces the previous one. With piped input, the command
@@ -41,9 +40,9 @@ def console(
 
     from jetbridge.cli.shared.output import note
     from jetbridge.client.proxies import proxy_for
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     uuid = client.get(f"/jetbridge/v1/servers/{segment(server)}/verdicts")["server"]
     request = {"remote_console": {"protocol": "serial", "type": "serial"}}
     address = client.post(f"/compute/v2.1/servers/{uuid}/remote-consoles", request, version="2.6")["remote_console"][

@@ -11,12 +11,15 @@ import typer
 
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 
 FIGURES = ("gpu", "cpu", "disk", "network")
 
 
+@with_service
 def load(
+    service: Service,
     server: Annotated[
         str | None,
         typer.Argument(help="Id or name of the server.", metavar="[SERVER]", autocompletion=completion.servers),
@@ -29,10 +32,6 @@ def load(
         bool, typer.Option("--reporter", help="Print the program that reports from the guest.")
     ] = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Show a server's GPU, CPU, disk and network load, or postpone its release for being idle.
 
@@ -47,7 +46,7 @@ def load(
       jetbridge load train --postpone 8h
     """
     from jetbridge.cli.shared.output import cell, note, print_json, print_table
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
     if reporter == bool(server) or (reporter and postpone is not None):
         raise CliError("give either SERVER or --reporter. `jetbridge servers` shows the load of all servers", USAGE)
@@ -56,7 +55,7 @@ def load(
 
         print_json({"reporter": REPORTER}) if as_json else sys.stdout.write(REPORTER)
         return
-    client, path = connect(url, state_dir, user, password), f"/jetbridge/v1/servers/{segment(server)}/load"
+    client, path = service.connect(), f"/jetbridge/v1/servers/{segment(server)}/load"
     found = client.get(path, period=period) if postpone is None else client.post(path, {"postpone": postpone})
     if as_json:
         print_json(found)

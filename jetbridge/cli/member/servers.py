@@ -12,9 +12,10 @@ from jetbridge.cli.member.server_load import age, figure, idle_notice
 from jetbridge.cli.shared import completion, guest_state
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.findings import exit_on_error, print_findings
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, warn
 from jetbridge.cli.shared.sentences import said
+from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.findings import Finding
 from jetbridge.reasons import NOT_CHECKED_IN_PLACEMENT, OTHER_DEVICES, counted
 
@@ -25,13 +26,8 @@ Server = Annotated[
 MAX_HOSTS_SHOWN = 10
 
 
-def servers(
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def servers(service: Service, as_json: Json = False) -> None:
     """List servers with their owners, age, load, hosts and devices.
 
     GPU-STATE is the guest's report on its worst GPU: ready, no driver, unusable
@@ -48,9 +44,8 @@ def servers(
     """
     from jetbridge.cli.member.notices import print_current
     from jetbridge.cli.shared.output import print_json, print_table
-    from jetbridge.client.session import connect
 
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     found = client.get("/jetbridge/v1/servers")["servers"]
     if as_json:
         print_json(found)
@@ -103,14 +98,8 @@ def _state(server: Mapping[str, Any]) -> str:
     return str(server["vm_state"]) + (" (host disk is full)" if server["fault"] == FULL_DISK else note)
 
 
-def xml(
-    server: Server,
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def xml(service: Service, server: Server, as_json: Json = False) -> None:
     """Print a server's current libvirt domain XML.
 
     For a running server this is the live XML, which includes the guest
@@ -121,25 +110,23 @@ def xml(
       jetbridge xml my-server | grep -A4 hostdev
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
-    result = connect(url, state_dir, user, password).get(f"/jetbridge/v1/servers/{segment(server)}/xml")
+    result = service.connect().get(f"/jetbridge/v1/servers/{segment(server)}/xml")
     if as_json:
         print_json(result)
         return
     sys.stdout.write(result["xml"].rstrip("\n") + "\n")
 
 
+@with_service
 def explain(
+    service: Service,
     server: Annotated[
         str | None,
         typer.Argument(help="Id or name of the server.", metavar="[SERVER]", autocompletion=completion.servers),
     ] = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
     flavor: Annotated[str | None, typer.Option("--flavor", help="Dry run: name or id of a flavor.")] = None,
     image: Annotated[str | None, typer.Option("--image", help="Dry run: name or id of an image.")] = None,
     count: Annotated[int, typer.Option("--count", min=1, help="Dry run: number of servers.")] = 1,
@@ -162,11 +149,11 @@ def explain(
       jetbridge explain --flavor gpu.large --count 4
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
     if bool(server) == bool(flavor) or (server and (image or zone or count != 1)):
         raise CliError("give either SERVER, or --flavor and its options. See `jetbridge explain --help`", USAGE)
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     if not server:
         query = {"flavor": flavor, "image": image, "count": str(count), "availability_zone": zone}
         show_dry_run(client.get("/jetbridge/v1/dry-run", **query)["dry_run"], as_json=as_json)

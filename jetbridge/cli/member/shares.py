@@ -7,18 +7,17 @@ from typing import Annotated
 import typer
 
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 
 
+@with_service
 def shares(
+    service: Service,
     server: Annotated[str | None, typer.Argument(help="Name or id. Default: all shares of your project.")] = None,
     add: Annotated[list[str] | None, typer.Option(help="Give the server this share at its next start.")] = None,
     remove: Annotated[list[str] | None, typer.Option(help="Take this share from the server at its next start.")] = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """List the dataset shares that your project may use, or list and change a server's.
 
@@ -32,12 +31,12 @@ def shares(
       jetbridge shares train --add imagenet --remove coco
     """
     from jetbridge.cli.shared.output import cell, note, print_json, print_table
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
     if (add or remove) and not server:
         raise CliError("--add and --remove need a server, as in `jetbridge shares SERVER --add NAME`", USAGE)
     path = f"/jetbridge/v1/servers/{segment(server)}/shares" if server else "/jetbridge/v1/shares"
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     for method, names in (("DELETE", remove), ("PUT", add)):
         for name in names or ():
             client.send(method, f"{path}/{segment(name)}", {})

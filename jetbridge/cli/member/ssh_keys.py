@@ -19,7 +19,7 @@ from jetbridge.cli.shared.output import note
 from jetbridge.cli.shared.prompts import agrees
 
 if TYPE_CHECKING:
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 KeyName = Annotated[str | None, typer.Option(metavar="NAME", help="One of your key pairs.")]
 KeyFile = Annotated[Path | None, typer.Option(metavar="FILE", help="A public key, such as ~/.ssh/id_ed25519.pub.")]

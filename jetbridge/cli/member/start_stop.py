@@ -12,13 +12,14 @@ import typer
 from jetbridge.cli.member.servers import Server
 from jetbridge.cli.shared import own_servers, watch
 from jetbridge.cli.shared.failures import CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, warn
 from jetbridge.cli.shared.prompts import agrees
 from jetbridge.cli.shared.sentences import failure, local_time, said
+from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 SHELVED = "shelved_offloaded"
 MOVE_EVENT = "compute_move_disks"
@@ -35,14 +36,8 @@ Queue = Annotated[
 ]
 
 
-def stop(
-    name: own_servers.Name,
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def stop(service: Service, name: own_servers.Name, as_json: Json = False) -> None:
     """Shut a server down and give back its GPU.
 
     Its files stay, and `jetbridge start` brings it back. Programs that run in
@@ -52,9 +47,8 @@ def stop(
 
       jetbridge stop train
     """
-    from jetbridge.client.session import connect
 
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     server = _out_of_the_queue(client, own_servers.find(client, name), name)
     uuid, gpus = server["id"], own_servers.gpus_of(server)
     held = cell(gpus) or "CPUs and memory"
@@ -110,15 +104,8 @@ def _out_of_the_queue(client: Client, server: Any, key: str) -> Any:
     return server
 
 
-def release(
-    server: Server,
-    no_wait: NoWait = False,
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
-) -> None:
+@with_service
+def release(service: Service, server: Server, no_wait: NoWait = False, as_json: Json = False) -> None:
     """Give back the GPUs, CPUs and memory of a stopped server.
 
     It keeps its disks, addresses, TPM and passed drives. The next start claims
@@ -129,14 +116,15 @@ def release(
 
       jetbridge release train
     """
-    from jetbridge.client.session import connect
 
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     key = own_servers.preferring_own(client, server)
     run_action(client, key, {"jetbridge:release": None}, "is released", wait=not no_wait, as_json=as_json)
 
 
+@with_service
 def start(
+    service: Service,
     server: Server,
     without_gpus: Annotated[
         bool, typer.Option("--without-gpus", help="Start without a GPU, to fetch files while it is busy.")
@@ -144,10 +132,6 @@ def start(
     stay: Annotated[bool, typer.Option("--stay", help="Start only on the server's own host.")] = False,
     no_wait: NoWait = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
     queue: Queue = None,
 ) -> None:
     """Start a stopped or failed server, with its files.
@@ -172,9 +156,8 @@ def start(
 
       jetbridge start train --without-gpus
     """
-    from jetbridge.client.session import connect
 
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     key = own_servers.preferring_own(client, server)
 
     def attempt(wait: str | None) -> Any:
@@ -223,15 +206,9 @@ def _start_action(server: Any, *, without_gpus: bool, stay: bool, queue: str | N
     return {"os-start": None}
 
 
+@with_service
 def unshelve(
-    server: Server,
-    queue: Queue = None,
-    no_wait: NoWait = False,
-    as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
+    service: Service, server: Server, queue: Queue = None, no_wait: NoWait = False, as_json: Json = False
 ) -> None:
     """Start a shelved server. Unlike `openstack server unshelve`, this can ask to wait for devices.
 
@@ -239,9 +216,8 @@ def unshelve(
 
       jetbridge unshelve train --queue 2d --no-wait
     """
-    from jetbridge.client.session import connect
 
-    client, action = connect(url, state_dir, user, password), {"jetbridge:unshelve": {"wait": queue}}
+    client, action = service.connect(), {"jetbridge:unshelve": {"wait": queue}}
     run_action(client, own_servers.preferring_own(client, server), action, "runs", wait=not no_wait, as_json=as_json)
 
 

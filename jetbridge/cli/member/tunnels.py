@@ -14,12 +14,12 @@ import typer
 from jetbridge.cli.member.servers import Server
 from jetbridge.cli.shared import completion, own_servers
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
     import socket
 
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
     from jetbridge.client.tunnel import Tunnel
 
 SUFFIX = ".jetbridge"
@@ -35,7 +35,9 @@ class SshCommand(NamedTuple):
     server: Any
 
 
+@with_service
 def ssh(
+    service: Service,
     server: Annotated[
         str | None,
         typer.Argument(
@@ -51,10 +53,6 @@ def ssh(
             "--config", help="Print lines for ~/.ssh/config, with which any program reaches SERVER.jetbridge."
         ),
     ] = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Open a shell in a server.
 
@@ -78,12 +76,14 @@ def ssh(
             "OS_CLIENT_CONFIG_FILE": file and Path(file).absolute(),
         }
         variables = [f"{name}={value}" for name, value in cloud_variables.items() if value]
-        command = _proxy_command(url, state_dir, user, ["env", *variables] if variables else [])
+        command = _proxy_command(service.url, service.state_dir, service.user, ["env", *variables] if variables else [])
         print(f"\nHost *{SUFFIX}\n    ProxyCommand {command} '%n' %p")
         return
     if not server or server.startswith("-"):
         raise CliError("name the server first, as in `jetbridge ssh train`. Options of ssh follow it, after --", USAGE)
-    argv, environment, _ = ssh_command(server, url, state_dir, user, password, arguments or ())
+    argv, environment, _ = ssh_command(
+        server, service.url, service.state_dir, service.user, service.password, arguments or ()
+    )
     os.execvpe("ssh", [*argv, *(arguments or ())], environment)
 
 
@@ -169,7 +169,9 @@ def _proxy_command(url: str | None, state_dir: Path | None, user: str | None, pr
     return shlex.join(words).replace("%", "%%")
 
 
+@with_service
 def forward(
+    service: Service,
     server: Server,
     port: Annotated[int, typer.Argument(min=1, max=65535, help="The TCP port in the guest.")],
     local_port: Annotated[
@@ -178,10 +180,6 @@ def forward(
     stdio: Annotated[
         bool, typer.Option("--stdio", help="Carry one connection on standard input and output, as an SSH ProxyCommand.")
     ] = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Make a TCP port of a server available on localhost, through the API.
 
@@ -196,12 +194,11 @@ def forward(
     """
     import uvloop
 
-    from jetbridge.client.session import connect
     from jetbridge.client.tunnel import Tunnel, carry_stdio
 
     if stdio and local_port is not None:
         raise CliError("--stdio listens on no port: leave out --local-port", USAGE)
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     key = server.removesuffix(SUFFIX) if stdio else server
     tunnel = Tunnel(client, own_servers.preferring_own(client, key), port)
     if stdio:

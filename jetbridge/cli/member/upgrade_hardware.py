@@ -8,10 +8,13 @@ import typer
 
 from jetbridge.cli.admin.images import Firmware
 from jetbridge.cli.member.servers import Server
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 
 
+@with_service
 def upgrade_hardware(
+    service: Service,
     server: Server,
     to: Annotated[
         int | None, typer.Option("--to", metavar="VERSION", help="Default: the latest. Give an earlier one to go back.")
@@ -20,10 +23,6 @@ def upgrade_hardware(
         Firmware | None, typer.Option("--firmware", help="Change the firmware of a stopped server. Default: keep it.")
     ] = None,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Give a server the latest virtual hardware, from its next start or reboot.
 
@@ -43,9 +42,9 @@ def upgrade_hardware(
       jetbridge upgrade-hardware train --firmware uefi
     """
     from jetbridge.cli.shared.output import cell, print_json
-    from jetbridge.client.session import connect, segment
+    from jetbridge.client.session import segment
 
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     before = client.get(f"/jetbridge/v1/servers/{segment(server)}")["server"]
     wanted = {name: value for name, value in (("version", to), ("firmware", firmware)) if value is not None}
     action = {"jetbridge:upgradeHardware": wanted or None}

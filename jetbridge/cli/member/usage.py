@@ -12,14 +12,17 @@ from typing import Annotated, Any
 import typer
 
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import Json, Password, ServiceStateDir, Url, User
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.service import Service, with_service
 
 _HOURS = ("device_hours", "busy_hours", "measured_hours")
 _NOT_TEXT = re.compile(r"\s*(?:[=+\-@'\uff1d\uff0b\uff0d\uff20].*|[\d.][\d\s.,:/%e+-]*|true|false)", re.IGNORECASE)
 """Cells that a spreadsheet reads as a formula, number, date or boolean."""
 
 
+@with_service
 def usage(
+    service: Service,
     start: Annotated[str | None, typer.Option(help="Date or time in UTC. Default: the start of this month.")] = None,
     end: Annotated[str | None, typer.Option(help="Date or time in UTC, exclusive. Default: now.")] = None,
     month: Annotated[str | None, typer.Option(help="One calendar month, such as 2026-03.")] = None,
@@ -27,10 +30,6 @@ def usage(
     project: Annotated[str | None, typer.Option(help="Only this project, by name or id.")] = None,
     as_csv: Annotated[bool, typer.Option("--csv", help="Print CSV.")] = False,
     as_json: Json = False,
-    url: Url = None,
-    state_dir: ServiceStateDir = None,
-    user: User = None,
-    password: Password = None,
 ) -> None:
     """Show device-hours for a period.
 
@@ -47,7 +46,6 @@ def usage(
       jetbridge usage --month 2026-03 --csv > march.csv
     """
     from jetbridge.cli.shared.output import note, print_json, print_table
-    from jetbridge.client.session import connect
 
     if as_csv and as_json:
         raise CliError("give either --csv or --json", USAGE)
@@ -55,7 +53,7 @@ def usage(
         if start or end:
             raise CliError("give either --month, or --start and --end", USAGE)
         start, end = _month(month)
-    client = connect(url, state_dir, user, password)
+    client = service.connect()
     report = client.get("/jetbridge/v1/usage", start=start, end=end, by=by, project=project)
     if as_json:
         print_json(report)

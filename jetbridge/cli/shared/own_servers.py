@@ -17,7 +17,7 @@ from jetbridge.cli.shared.sentences import local_time
 from jetbridge.reasons import some
 
 if TYPE_CHECKING:
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 Name = Annotated[
     str, typer.Argument(metavar="NAME", help="A server of your project, or an id.", autocompletion=completion.servers)

@@ -15,7 +15,7 @@ from jetbridge.cli.shared.output import cell, warn
 from jetbridge.cli.shared.sentences import said
 
 if TYPE_CHECKING:
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
 
 FIRST_PAUSE, LONGEST_PAUSE = 0.1, 5.0
 PATIENCE_SECONDS = 3.0

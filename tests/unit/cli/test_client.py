@@ -15,7 +15,8 @@ import pytest
 from jetbridge.cli.main import run
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, CliError
-from jetbridge.client.session import DEFAULT_URL, Client, connect, installed_service_advice, segment
+from jetbridge.client.api import Client
+from jetbridge.client.session import DEFAULT_URL, connect, installed_service_advice, segment
 from jetbridge.pci.device import Condition, Status
 
 

@@ -24,7 +24,7 @@ from jetbridge.cli.machine.backups.restic import Snapshot, local_time
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.output import cell, note, print_table, warn
 from jetbridge.cli.shared.transfer import with_progress
-from jetbridge.client.session import Client
+from jetbridge.client.api import Client
 from jetbridge.formats import archive
 from jetbridge.model.backup import DataState, Kind
 

@@ -23,7 +23,7 @@ from jetbridge.cli.machine.backups.site import Site
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.output import cell, note, warn
 from jetbridge.cli.shared.prompts import confirm
-from jetbridge.client.session import Client
+from jetbridge.client.api import Client
 from jetbridge.db.snapshot import installation_in
 from jetbridge.errors import DatabaseUnusable
 from jetbridge.reasons import some

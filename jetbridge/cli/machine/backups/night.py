@@ -22,7 +22,7 @@ from jetbridge.cli.shared.failures import NOT_FOUND, UNREACHABLE, CliError
 from jetbridge.cli.shared.output import cell, note, warn
 from jetbridge.cli.shared.transfer import with_progress
 from jetbridge.client import transport
-from jetbridge.client.session import Client
+from jetbridge.client.api import Client
 from jetbridge.errors import JetbridgeError
 from jetbridge.formats import archive
 from jetbridge.install.backup_timer import BackupTimer, Schedule

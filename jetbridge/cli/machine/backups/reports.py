@@ -9,7 +9,7 @@ from typing import Any
 
 from jetbridge.cli.shared.failures import UNREACHABLE, CliError
 from jetbridge.cli.shared.output import cell, warn
-from jetbridge.client.session import Client
+from jetbridge.client.api import Client
 
 BACKUPS = "/jetbridge/v1/backups"
 _MAX_TEXT = 2000

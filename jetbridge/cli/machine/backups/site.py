@@ -16,7 +16,8 @@ from jetbridge.cli.machine.backups.restic import Repository
 from jetbridge.cli.shared.failures import UNREACHABLE, USAGE, CliError
 from jetbridge.cli.shared.options import SYSTEM, state_dir_to_administer
 from jetbridge.cli.shared.prompts import read_password as ask_password
-from jetbridge.client.session import Client, connect
+from jetbridge.client.api import Client
+from jetbridge.client.session import connect
 from jetbridge.files import backup_notes
 from jetbridge.install import machine
 from jetbridge.install.backup_timer import BackupTimer, Schedule, read_password

@@ -161,7 +161,7 @@ def _run_placement_demo(fleet: Fleet, folder: Path, results: DemoResults, printe
 def _service(fleet: Fleet, folder: Path) -> Iterator[tuple[DemoRun, AliasTable, PlacementClient]]:
     """Run the all-in-one service on the fleet. Yield a demo driver, the aliases and a Placement client."""
     from jetbridge.cli.machine.demo.passthrough import DemoRun
-    from jetbridge.client.session import Client
+    from jetbridge.client.api import Client
     from jetbridge.config.overrides import apply_overrides
     from jetbridge.config.settings import Settings
     from jetbridge.pci.alias import parse_aliases

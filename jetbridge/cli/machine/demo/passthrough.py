@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from jetbridge.cli.shared.failures import CliError
-from jetbridge.client.session import Client
+from jetbridge.client.api import Client
 from jetbridge.journey.spans import CLIENT
 from jetbridge.model.events import HopEvent, HopKind
 from jetbridge.pci.device import DeviceType

@@ -24,7 +24,7 @@ from jetbridge.cli.machine.demo.placement import PCI_IN_PLACEMENT_OPTIONS
 from jetbridge.cli.machine.stop_signal import StopSignal
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.output import note, print_json
-from jetbridge.client.session import Client
+from jetbridge.client.api import Client
 from jetbridge.config.fleet import Fleet, load_fleet
 from jetbridge.config.settings import Settings
 from jetbridge.identity.authenticator import Authenticator
