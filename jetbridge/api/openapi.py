@@ -1,16 +1,19 @@
-"""Adds errors, policy rules, microversions and filters to FastAPI's OpenAPI document."""
+"""Adds results, errors, policy rules, microversions and filters to FastAPI's OpenAPI document."""
 
 from __future__ import annotations
 
+from types import GenericAlias
 from typing import Any
 
 from fastapi import FastAPI
 from fastapi.openapi.utils import get_openapi
 from fastapi.routing import iter_route_contexts
+from pydantic import ConfigDict, TypeAdapter
 
 from jetbridge.api.compute.server_queries import PARAMETERS
 from jetbridge.api.microversions import COMPUTE_HEADER, MAXIMUM, MINIMUM, SERVICE_HEADER
 from jetbridge.api.policy import RuleCheck
+from jetbridge.api.results import JSON, results_of
 
 _ERROR = {
     "type": "object",
@@ -37,14 +40,16 @@ def install(app: FastAPI) -> None:
     def document() -> dict[str, Any]:
         if app.openapi_schema is None:
             schema = get_openapi(title=app.title, version=app.version, routes=app.routes)
-            app.openapi_schema = _complete_document(schema)
+            _complete_document(schema)
             _add_policy_rules(app, schema["paths"])
+            _add_views(app, schema)
+            app.openapi_schema = schema
         return app.openapi_schema
 
     app.openapi = document  # type: ignore[method-assign]  # as FastAPI documents it
 
 
-def _complete_document(document: dict[str, Any]) -> dict[str, Any]:
+def _complete_document(document: dict[str, Any]) -> None:
     schemas = document.setdefault("components", {}).setdefault("schemas", {})
     for unused in ("HTTPValidationError", "ValidationError"):
         schemas.pop(unused, None)
@@ -54,7 +59,27 @@ def _complete_document(document: dict[str, Any]) -> dict[str, Any]:
             _add_errors(operation)
             if path.startswith(_COMPUTE):
                 _add_parameters(operation, with_filters=path in _LISTS_OF_SERVERS and method == "get")
-    return document
+
+
+def _add_views(app: FastAPI, document: dict[str, Any]) -> None:
+    """Give each JSON result the schema of its view."""
+    contents, views = [], []
+    for route in iter_route_contexts(app.routes):
+        for status, result in results_of(route).items():
+            if result.view is None:
+                continue
+            for method in route.methods or ():
+                operation = document["paths"][route.path_format][method.lower()]
+                contents.append(operation["responses"][str(status)]["content"][JSON])
+                views.append(result.view)
+    # In one tuple, the views share the definitions of their parts, and inherit the configuration.
+    together: TypeAdapter[Any] = TypeAdapter(
+        GenericAlias(tuple, tuple(views)), config=ConfigDict(use_attribute_docstrings=True)
+    )
+    generated = together.json_schema(mode="serialization", ref_template="#/components/schemas/{model}")
+    for content, schema in zip(contents, generated.get("prefixItems", ()), strict=True):
+        content["schema"] = schema
+    document["components"]["schemas"].update(generated.get("$defs", {}))
 
 
 def _add_policy_rules(app: FastAPI, paths: dict[str, Any]) -> None:

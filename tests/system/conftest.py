@@ -13,6 +13,7 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from tests.conftest import DatabaseServers
+from tests.declared_results import fail_on_undeclared_results, undeclared_results  # noqa: F401
 from tests.servers.databases import SERVERS
 from tests.system import clock, host_boundary
 from tests.system.cloud import ALL_IN_ONE, DEPLOYMENT, JOINED, SEPARATE, Cloud, running

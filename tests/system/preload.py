@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest  # noqa: F401  (a child imports its parent's main module)
 
 import tests.system.child  # noqa: F401
+from tests import declared_results
 from tests.servers.external_placement import DATABASE_VARIABLE
 from tests.sql_cache import share_compiled_sql
 from tests.system.cloud import Cloud, fleet, gpu, host
@@ -37,6 +38,7 @@ def _run_a_service(folder: Path) -> None:
 
 os.environ.pop(DATABASE_VARIABLE, None)  # a child gets its Placement from the test
 share_compiled_sql()
+declared_results.check_responses(declared_results.respond_with_error)
 with tempfile.TemporaryDirectory() as _folder:
     _run_a_service(Path(_folder))
 gc.collect()

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests.declared_results import fail_on_undeclared_results, undeclared_results  # noqa: F401
 from tests.unit.api.clouds import Cloud, open_cloud
 
 

@@ -1,0 +1,65 @@
+"""Each route under /jetbridge/v1 declares its result, and the tests notice a response that differs."""
+
+from typing import Any
+
+import pytest
+from fastapi import FastAPI, Response
+from fastapi.testclient import TestClient
+from typing_extensions import TypedDict
+
+from jetbridge.api import openapi
+from jetbridge.api.results import returns, returns_file, returns_nothing
+from tests.declared_results import ResultCheck
+
+PATH = "/jetbridge/v1/cards"
+
+
+class Card(TypedDict):
+    slot: int
+    """Counted from 1."""
+
+
+class Cards(TypedDict):
+    cards: list[Card]
+
+
+def serving(declaration: dict[str, Any], result: object) -> FastAPI:
+    app = FastAPI()
+    app.get(PATH, **declaration)(lambda: result)
+    openapi.install(app)
+    return app
+
+
+@pytest.mark.parametrize(
+    ("declaration", "result", "difference"),
+    [
+        (returns(Cards), {"cards": [{"slot": 1}]}, None),
+        (returns(Cards), {"cards": [{"slot": "1"}]}, "Cards: cards[].slot: Input should be a valid integer"),
+        (returns(Cards), {"cards": [{}]}, "Cards: cards[].slot: Field required"),
+        (returns(Cards), {"cards": [{"slot": 1, "new": 2}]}, "Cards: cards[].new: Extra inputs are not permitted"),
+        (returns(Cards), Response(status_code=204), "status 204 is not declared"),
+        (returns(Cards, or_nothing=True), Response(status_code=204), None),
+        (returns_nothing(), None, None),
+        (returns_nothing(202), "text", "the body is not empty: b'text'"),
+        (returns_file("text/csv"), Response("a", media_type="text/csv"), None),
+        (returns_file("text/csv"), Response("a", media_type="text/html"), "the body is text/html, not text/csv"),
+    ],
+)
+def test_a_difference_names_the_route_and_the_field(declaration, result, difference):
+    app, found = serving(declaration, result), []
+    app.add_middleware(ResultCheck, report=found.append)
+    assert TestClient(app).get(PATH).is_success
+    assert [each.partition(" (got")[0] for each in found] == ([f"GET {PATH}: {difference}"] if difference else [])
+
+
+def test_the_service_neither_validates_nor_drops_a_field():
+    result = {"cards": [{"slot": "1", "new": 2}]}
+    assert TestClient(serving(returns(Cards), result)).get(PATH).json() == result
+
+
+def test_openapi_publishes_a_view_with_the_meaning_of_its_fields():
+    document = serving(returns(Cards, 201), None).openapi()
+    content = document["paths"][PATH]["get"]["responses"]["201"]["content"]
+    assert content == {"application/json": {"schema": {"$ref": "#/components/schemas/Cards"}}}
+    slot = document["components"]["schemas"]["Card"]["properties"]["slot"]
+    assert (slot["type"], slot["description"]) == ("integer", "Counted from 1.")
