@@ -102,7 +102,9 @@ def run(arguments: list[str]) -> int:
         code = _command()(arguments, prog_name="jetbridge", standalone_mode=False)
         sys.stdout.flush()
     except CliError as error:
-        return _fail(error.text, error.code)
+        from jetbridge.cli.shared.sentences import text_of
+
+        return _fail(text_of(error), error.code)
     except JetbridgeError as error:
         return _fail(error.message, NOT_FOUND if error.http_status == 404 else FAILURE)
     except KeyboardInterrupt:

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from jetbridge.cli.shared.failures import FAILURE, UNREACHABLE, CliError
+from jetbridge.client.errors import FAILURE, UNREACHABLE, ClientError
 from jetbridge.client.proxies import is_local
 
 DEFAULT_CLOUD = "jetbridge"
@@ -17,20 +17,20 @@ SYSTEM_CLOUDS = Path("/etc/openstack/clouds.yaml")
 
 
 def read_cloud(path: Path, name: str) -> Mapping[str, Any] | None:
-    """Return None if the file does not exist. Raises ``CliError`` if it does not define the cloud."""
+    """Return None if the file does not exist. Raises ``ClientError`` if it does not define the cloud."""
     import yaml
 
     try:
         data = path.read_bytes()
     except PermissionError:
-        raise CliError(f"no permission to read {path}: run the command as its owner, or give --url") from None
+        raise ClientError(f"no permission to read {path}: run the command as its owner, or give --url") from None
     except OSError:
         return None
     with suppress(yaml.YAMLError, KeyError, TypeError):
         cloud = yaml.safe_load(data)["clouds"][name]
         if isinstance(cloud, Mapping):
             return cloud
-    raise CliError(f"{path} does not define the cloud {name!r}: correct the file or OS_CLOUD, or give --url")
+    raise ClientError(f"{path} does not define the cloud {name!r}: correct the file or OS_CLOUD, or give --url")
 
 
 def config_folder() -> Path:
@@ -41,7 +41,7 @@ def standard_file(name: str, folders: Sequence[Path] = ()) -> Path | None:
     """Return the first clouds.yaml in the folders, or else in openstacksdk's search path, that defines the cloud."""
     for folder in folders or (Path.cwd(), config_folder(), SYSTEM_CLOUDS.parent):
         for path in (folder / "clouds.yaml", folder / "clouds.yml"):
-            with suppress(CliError):
+            with suppress(ClientError):
                 if read_cloud(path, name) is not None:
                     return path
     return None
@@ -92,7 +92,7 @@ class Login:
                 else "Check username, password and project_name in the cloud that OS_CLOUD names, or set OS_USERNAME,"
                 " OS_PASSWORD and OS_PROJECT_NAME"
             )
-            raise CliError(f"the Keystone login failed: {str(error).rstrip('.')}. {fix}", code) from None
+            raise ClientError(f"the Keystone login failed: {str(error).rstrip('.')}. {fix}", code) from None
 
     def _completed(self, keystone_url: str | None) -> dict[str, Any]:
         """Return ``auth``, with missing password-login fields filled from the OS_* variables and the defaults."""

@@ -8,8 +8,8 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from jetbridge.cli.shared.failures import CliError
 from jetbridge.client.clouds import config_folder
+from jetbridge.client.errors import ClientError
 
 
 class OwnClouds:
@@ -26,7 +26,7 @@ class OwnClouds:
         return cls(other if other.exists() and not usual.exists() else usual)
 
     def entries(self) -> Mapping[str, Any]:
-        """Return the clouds. Raises ``CliError`` if no cloud could be added to the file."""
+        """Return the clouds. Raises ``ClientError`` if no cloud could be added to the file."""
         import yaml
 
         # Try an edit and a write without keeping them, so that a failure shows before the caller changes anything.
@@ -66,7 +66,7 @@ class OwnClouds:
         except OSError as error:
             raise self._error(error) from None
 
-    def _error(self, error: Exception) -> CliError:
-        return CliError(
+    def _error(self, error: Exception) -> ClientError:
+        return ClientError(
             f"cannot change {self.path}: {error}. Correct it, or name another file in OS_CLIENT_CONFIG_FILE"
         )

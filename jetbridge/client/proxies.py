@@ -10,13 +10,13 @@ import sys
 from contextlib import suppress
 from urllib.parse import urlsplit
 
-from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.client.errors import USAGE, ClientError
 
 _SOCKS_MODULES = ("socksio", "python_socks")
 
 
 def proxy_for(url: str) -> str | None:
-    """Return the environment's proxy for an HTTP or WebSocket URL, as `openstack` chooses it. Raises ``CliError``.
+    """Return the environment's proxy for an HTTP or WebSocket URL, as `openstack` chooses it. Raises ``ClientError``.
 
     Loopback addresses get none, because a proxy cannot reach them.
     """
@@ -33,11 +33,13 @@ def proxy_for(url: str) -> str | None:
     proxy = re.sub("^socks://", "socks5h://", proxy if "://" in proxy else f"http://{proxy}").rstrip("/")
     scheme, bypass = proxy.partition("://")[0], f"add {host} to no_proxy"
     if scheme not in ("http", "https", "socks5", "socks5h"):
-        raise CliError(f"a {scheme}:// proxy is not supported: use http://, https:// or socks5h://, or {bypass}", USAGE)
+        raise ClientError(
+            f"a {scheme}:// proxy is not supported: use http://, https:// or socks5h://, or {bypass}", USAGE
+        )
     if not scheme.startswith("socks"):
         return proxy
     if not all(map(importlib.util.find_spec, _SOCKS_MODULES)):
-        raise CliError(
+        raise ClientError(
             "the environment names a SOCKS proxy, which needs two more packages: run `pip install socksio"
             f" 'python-socks[asyncio]'` where Jetbridge is installed, or {bypass}",
             USAGE,

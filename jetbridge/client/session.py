@@ -1,4 +1,4 @@
-"""The command line as a client of a running service."""
+"""Sends requests to one service, and turns its failures into errors that say what to do."""
 
 from __future__ import annotations
 
@@ -13,17 +13,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote, urlsplit
 
-from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, CliError
-from jetbridge.cli.shared.options import clouds_to_query, selected_cloud, state_dir_or_default
-from jetbridge.cli.shared.output import warn
-from jetbridge.cli.shared.sentences import refusal
-from jetbridge.client.clouds import DEFAULT_CLOUD, Login, read_cloud
+from jetbridge.client.clouds import Login
+from jetbridge.client.errors import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, ClientError
 from jetbridge.client.proxies import proxy_for
 
 if TYPE_CHECKING:
     import ssl
 
-    from jetbridge.client.api import Client
     from jetbridge.client.transport import Transport
 
 DEFAULT_URL = "http://127.0.0.1:8774"
@@ -70,7 +66,7 @@ class Session:
         try:
             return ssl.create_default_context(cafile=None if self.verify is True else Path(self.verify).expanduser())
         except OSError as error:
-            raise CliError(
+            raise ClientError(
                 f"cannot load the CA file {self.verify}: {error}. Correct cacert or OS_CACERT", USAGE
             ) from None
 
@@ -108,14 +104,14 @@ class Session:
             self._http.close()
 
     def get(self, path: str, **parameters: str | None) -> Any:
-        """Return the JSON at ``path``. Parameters that are None are omitted. Raises ``CliError``."""
+        """Return the JSON at ``path``. Parameters that are None are omitted. Raises ``ClientError``."""
         return self.send("GET", path, {key: value for key, value in parameters.items() if value is not None})
 
     def get_or_none(self, path: str, key: str) -> Any:
         """Return the value of ``key`` in the JSON at ``path``, or None if the resource is not found."""
         try:
             return self.get(path)[key]
-        except CliError as error:
+        except ClientError as error:
             if error.code == NOT_FOUND:
                 return None
             raise
@@ -135,7 +131,7 @@ class Session:
         headers: Mapping[str, str] | None = None,
         content: bytes | Iterable[bytes] | None = None,
     ) -> Any:
-        """``content`` replaces a JSON body. An iterator is sent only once, so log in first. Raises ``CliError``."""
+        """``content`` replaces a JSON body. An iterator is sent only once, so log in first. Raises ``ClientError``."""
         import httpcore
 
         from jetbridge.client.transport import ERRORS
@@ -150,38 +146,40 @@ class Session:
             if "SSL" not in str(error) and proxy_for(self.base):
                 raise self._proxy_error(error) from None
             if "certificate has expired" in str(error):
-                raise CliError(
+                raise ClientError(
                     f"the certificate of {self.base} has expired. Its administrator renews it with `jetbridge init"
                     " --listen`",
                     UNREACHABLE,
                 ) from None
             if "SSL" in str(error):
-                raise CliError(f"TLS to {self.base} failed: {error}. {self._tls_advice(error)}", UNREACHABLE) from None
+                raise ClientError(
+                    f"TLS to {self.base} failed: {error}. {self._tls_advice(error)}", UNREACHABLE
+                ) from None
             if self.base.startswith("https:") and urlsplit(self.base).hostname not in _LOCAL:
-                raise CliError(
+                raise ClientError(
                     f"nothing listens at {self.base}, or it cannot be reached: {error}. Check the service and the"
                     " firewall. If the address has changed, run `jetbridge login https://HOST:PORT`",
                     UNREACHABLE,
                 ) from None
             if advice := installed_service_advice(self.base):
-                raise CliError(f"nothing listens at {self.base}: {advice}", UNREACHABLE) from None
+                raise ClientError(f"nothing listens at {self.base}: {advice}", UNREACHABLE) from None
             advice = f"start it with {START_COMMANDS}"
             if self.missing_clouds_file:
-                raise CliError(
+                raise ClientError(
                     f"nothing listens at {self.base} (the default: {self.missing_clouds_file} does not exist):"
                     f" {advice}, or give the --state-dir of the running service",
                     UNREACHABLE,
                     headline="You are not logged in. If you have an invitation, run `jetbridge login`.",
                 ) from None
-            raise CliError(f"nothing listens at {self.base}: {advice}", UNREACHABLE) from None
+            raise ClientError(f"nothing listens at {self.base}: {advice}", UNREACHABLE) from None
         except httpcore.TimeoutException:
-            raise CliError(f"{self.base} did not answer within {self.seconds:.0f} s", UNREACHABLE) from None
+            raise ClientError(f"{self.base} did not answer within {self.seconds:.0f} s", UNREACHABLE) from None
         except ValueError:
-            raise CliError(f"{self.base!r} is not an address: write --url http://HOST:PORT", USAGE) from None
+            raise ClientError(f"{self.base!r} is not an address: write --url http://HOST:PORT", USAGE) from None
         except ERRORS as error:
             fix = " If it has TLS, give `jetbridge login` a new invitation, or use https:// in clouds.yaml or --url."
             fix = fix if self.base.startswith("http:") else ""
-            raise CliError(f"{self.base} did not return a valid HTTP response: {error}{fix}", UNREACHABLE) from None
+            raise ClientError(f"{self.base} did not return a valid HTTP response: {error}{fix}", UNREACHABLE) from None
         challenge = re.fullmatch(r'Keystone uri="(.+)"', response.headers.get("www-authenticate", ""))
         if self.login and (challenge or (self.from_catalog and "x-openstack-request-id" not in response.headers)):
             self.log_in(challenge[1] if challenge else None)
@@ -190,7 +188,7 @@ class Session:
 
     @contextmanager
     def downloading(self, path: str) -> Iterator[tuple[int, Iterator[bytes]]]:
-        """Yield the size and data of the body at ``path``, after an earlier request has logged in. Raises ``CliError``."""
+        """Yield the size and data of the body at ``path``, after an earlier request has logged in. Raises ``ClientError``."""
         from jetbridge.client.transport import ERRORS
 
         try:
@@ -199,7 +197,7 @@ class Session:
                     self._parse_response(response)
                 yield int(response.headers.get("content-length", 0)), chunks
         except ERRORS as error:
-            raise CliError(f"the download from {self.base} was interrupted: {error}", FAILURE) from None
+            raise ClientError(f"the download from {self.base} was interrupted: {error}", FAILURE) from None
 
     def _parse_response(self, response: Any) -> Any:
         if not response.content and response.status_code < 300:
@@ -218,20 +216,20 @@ class Session:
             fix = ""
             if self.user and self.base.startswith("https:"):
                 fix = f". If the password has changed, run `jetbridge login {self.base}`"
-            raise CliError(f"{self.base} refused the credentials, {hint}: {message.rstrip('.')}{fix}", FAILURE)
+            raise ClientError(f"{self.base} refused the credentials, {hint}: {message.rstrip('.')}{fix}", FAILURE)
         if response.status_code == 404:
-            raise CliError(message + _list_command_hint(message), NOT_FOUND)
-        raise refusal(message, _sentence(body))
+            raise ClientError(message + _list_command_hint(message), NOT_FOUND)
+        raise ClientError(message, sentence=_sentence(body))
 
-    def _proxy_error(self, error: Exception) -> CliError:
-        return CliError(
+    def _proxy_error(self, error: Exception) -> ClientError:
+        return ClientError(
             f"cannot reach {self.base} through the environment's proxy: {error}. Correct https_proxy, http_proxy or"
             f" all_proxy, or add {urlsplit(self.base).hostname} to no_proxy",
             UNREACHABLE,
         )
 
-    def _not_jetbridge_error(self, response: Any) -> CliError:
-        return CliError(
+    def _not_jetbridge_error(self, response: Any) -> ClientError:
+        return ClientError(
             f"there is no Jetbridge at {self.base}: it answered {response.status_code} as another service would. Give"
             " --url http://HOST:PORT with the address that `jetbridge up` prints after 'ready'",
             UNREACHABLE,
@@ -270,68 +268,13 @@ def _sentence(body: Any) -> Mapping[str, Any] | None:
 
 def installed_service_advice(url: str, root: Path = Path("/")) -> str | None:
     """Say how to reach the API if this machine has units. There, `jetbridge up` would start a second installation."""
-    from jetbridge.install.plan import HOST_UNIT, UNITS
-
+    units = root / "etc/systemd/system"
     address = urlsplit(url)
     if address.hostname not in _LOCAL or address.port != urlsplit(DEFAULT_URL).port:
         return None
     for unit in ("jetbridge", "jetbridge-api"):
-        if (root / UNITS / f"{unit}.service").exists():
+        if (units / f"{unit}.service").exists():
             return f"see `systemctl status {unit}`. If that runs on another address, correct it in clouds.yaml"
-    if (root / UNITS / HOST_UNIT).exists():
+    if (units / "jetbridge-compute.service").exists():
         return "this machine is a host without an API. Run the command on the controller, or `jetbridge login` first"
     return None
-
-
-def connect(url: str | None, state_dir: Path | None, user: str | None = None, password: str | None = None) -> Client:
-    """Return a client for ``url``, else for the service in clouds.yaml (``clouds_to_query``), else for the default
-    address.
-
-    Raises ``CliError`` if the user named a folder or file that does not exist: another service may be listening at the
-    default address.
-    """
-    from jetbridge.client.api import Client
-
-    path = clouds_to_query(state_dir)
-    cloud_name = selected_cloud(state_dir)
-    cloud = {} if url else read_cloud(path, cloud_name)
-    if cloud is None and cloud_name != DEFAULT_CLOUD:
-        raise CliError(
-            f"no clouds.yaml defines the cloud {cloud_name!r}: correct or unset OS_CLOUD, or give --url", USAGE
-        )
-    missing_clouds_file = path if cloud is None else None
-    if missing_clouds_file and (state_dir or missing_clouds_file != state_dir_or_default(None) / "clouds.yaml"):
-        source = "this --state-dir" if state_dir else "the folder that OS_CLIENT_CONFIG_FILE names"
-        raise CliError(
-            f"{path} does not exist: no service was started with {source}. Start it with {START_COMMANDS}, or give --url",
-            UNREACHABLE,
-        )
-    cloud = cloud or {}
-    auth = cloud.get("auth")
-    if not isinstance(auth, Mapping):
-        auth = {}
-    # OS_* may belong to another cloud, so use them only if this cloud needs credentials.
-    environment = os.environ if cloud.get("auth_type") == "http_basic" or "auth_url" in auth else {}
-    endpoint_override, auth_url = cloud.get("compute_endpoint_override"), str(auth.get("auth_url", DEFAULT_URL))
-    flag_credentials = {key: value for key, value in (("username", user), ("password", password)) if value}
-    # The state folder gives the address. A Keystone login still uses the caller's own cloud.
-    logs_in_elsewhere = state_dir and os.environ.get("OS_CLOUD", cloud_name) != cloud_name
-    client = Client(
-        base=(url or re.sub(r"(?<!/)/(compute|identity)(/.*)?$", "", str(endpoint_override or auth_url))).rstrip("/"),
-        user=user or auth.get("username") or environment.get("OS_USERNAME"),
-        password=password or auth.get("password") or environment.get("OS_PASSWORD"),
-        missing_clouds_file=missing_clouds_file,
-        verify=cloud.get("verify") is not False and (cloud.get("cacert") or os.environ.get("OS_CACERT") or True),
-        login=Login(None, cloud_name, flag_credentials)
-        if logs_in_elsewhere
-        else Login(path if cloud else None, cloud_name, {**auth, **flag_credentials}),
-        from_catalog="auth_url" in auth and not endpoint_override,
-    )
-    if not user and environment.get("OS_USERNAME", client.user) != client.user:
-        warn(f"OS_USERNAME is ignored, because {path} names the user {client.user}. Use --user or JETBRIDGE_USER")
-    has_credential = "application_credential_secret" in auth and not user
-    if has_credential or (
-        client.from_catalog and not (client.password and urlsplit(auth_url).path.startswith("/identity"))
-    ):
-        client.log_in()
-    return client

@@ -16,8 +16,8 @@ from contextlib import ExitStack, suppress
 from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, ConnectionClosedError, InvalidStatus, WebSocketException
 
-from jetbridge.cli.shared.failures import UNREACHABLE, CliError
 from jetbridge.client.api import Client
+from jetbridge.client.errors import UNREACHABLE, ClientError
 from jetbridge.client.proxies import proxy_for
 from jetbridge.client.session import segment
 
@@ -27,7 +27,7 @@ PIPE_BYTES = 1024 * 1024
 
 
 class Tunnel:
-    """One port of one server. Raises ``CliError`` if the API refuses it."""
+    """One port of one server. Raises ``ClientError`` if the API refuses it."""
 
     def __init__(self, client: Client, server: str, port: int) -> None:
         self._client, self._port, self.server = client, port, server
@@ -56,9 +56,9 @@ class Tunnel:
                     self.url = await asyncio.to_thread(self._request)
             return await self._connect(self.url)
         except InvalidStatus as error:
-            raise CliError(bytes(error.response.body).decode(errors="replace") or str(error)) from None
+            raise ClientError(bytes(error.response.body).decode(errors="replace") or str(error)) from None
         except (WebSocketException, OSError) as error:
-            raise CliError(f"the tunnel through {self._client.base} failed: {error}", UNREACHABLE) from None
+            raise ClientError(f"the tunnel through {self._client.base} failed: {error}", UNREACHABLE) from None
 
     async def _connect(self, url: str) -> ClientConnection:
         return await connect(
@@ -115,7 +115,7 @@ async def _carry(remote: ClientConnection, source: int, target: int, half_close:
             await remote.recv()  # the API closes when the upload has ended too
     except ConnectionClosedError as error:
         reason = error.rcvd.reason if error.rcvd else ""
-        raise CliError(reason or f"the connection to the API broke: {error}") from None
+        raise ClientError(reason or f"the connection to the API broke: {error}") from None
     except (ConnectionClosed, OSError):
         return
     finally:

@@ -21,7 +21,7 @@ from tests.servers.forks import ChildMain, run_as_command, serve, start
 _COMMANDS = ("openstack.compute.v2", "openstack.network.v2", "openstack.placement.v1", "openstack.accelerator.v2")
 
 _OURS = (
-    "jetbridge.client.session",
+    "jetbridge.client.connection",
     "jetbridge.cli.machine.configuration",
     "jetbridge.cli.shared.output",
     "jetbridge.client.transport",

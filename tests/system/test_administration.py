@@ -9,7 +9,7 @@ import sys
 import pytest
 
 from jetbridge.cli.main import run
-from jetbridge.client.session import connect
+from jetbridge.cli.shared.service import Service
 from jetbridge.image import notes
 from tests.servers.certificates import Certificates
 from tests.system.clients import openstack_client
@@ -138,7 +138,7 @@ def test_credentials_in_clouds_yaml_that_override_or_go_stale_are_named(accounts
     auth = {"auth_url": "http://127.0.0.1:1/identity/v3", "username": "root", "password": "pw"}
     (tmp_path / "clouds.yaml").write_text(json.dumps({"clouds": {"jetbridge": {"auth": auth}}}))
     monkeypatch.setenv("OS_USERNAME", "bob")
-    assert connect(None, tmp_path).user == "root"
+    assert Service(state_dir=tmp_path).connect().user == "root"
     assert "OS_USERNAME is ignored" in capsys.readouterr().err
     monkeypatch.setattr(sys, "stdin", io.StringIO("new"))
     assert run(["user", "passwd", "root", "--file", str(accounts.path)]) == 0

@@ -2,8 +2,9 @@
 
 import pytest
 
+from jetbridge.cli.machine.state_folder import state_dir_to_administer
 from jetbridge.cli.main import run
-from jetbridge.cli.shared import options
+from jetbridge.client import locations
 from jetbridge.db.engine import Database
 from jetbridge.service.statedir import StateDir
 
@@ -17,7 +18,7 @@ def make_database(state):
 
 @pytest.fixture
 def machine_state(tmp_path, monkeypatch):
-    monkeypatch.setattr(options, "SYSTEM", tmp_path)
+    monkeypatch.setattr(locations, "SYSTEM", tmp_path)
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path / "home"))
     monkeypatch.setenv("XDG_CONFIG_HOME", str(tmp_path / "home"))
     (units := tmp_path / "etc/systemd/system").mkdir(parents=True)
@@ -33,11 +34,11 @@ def test_the_machine_s_database_is_used_unless_the_user_has_one(machine_state, t
     assert f"restored database {machine_state}" in capsys.readouterr().out
     assert not (tmp_path / "home").exists()
     make_database(tmp_path / "home/jetbridge")
-    assert options.state_dir_to_administer(None) == tmp_path / "home/jetbridge"
+    assert state_dir_to_administer(None) == tmp_path / "home/jetbridge"
 
 
 def test_clients_use_the_machine_s_clouds_file_unless_the_user_has_one(machine_state, tmp_path):
     for folder in "etc/jetbridge", "home/jetbridge":
         (tmp_path / folder).mkdir(parents=True)
         (tmp_path / folder / "clouds.yaml").write_text("clouds: {}\n")
-        assert options.clouds_to_query(None) == tmp_path / folder / "clouds.yaml"
+        assert locations.clouds_to_query(None) == tmp_path / folder / "clouds.yaml"

@@ -14,7 +14,7 @@ import pytest
 import yaml
 
 from jetbridge.cli.main import run
-from jetbridge.client.session import connect
+from jetbridge.client.connection import connect
 from jetbridge.install.plan import CLOUDS, CONFIG, STATE, TLS
 from tests.servers.certificates import Certificates
 from tests.system.clients import openstack_client

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from jetbridge.cli.shared.sentences import failure, said
+from jetbridge.cli.shared.sentences import failure, said, text_of
 from jetbridge.sentences import Sentence, wording
 from jetbridge.sentences.sentence import WORDS
 from tests.plain_words import jargon
@@ -100,4 +100,4 @@ def test_a_name_that_cannot_be_typed_gets_no_command(name):
 def test_a_failed_action_is_known_by_its_field_and_on_an_older_service_by_its_message():
     assert failure({"message": "Error rates are a note", "jetbridge:failed": False}) is None
     assert failure({"message": None}) is None
-    assert failure({"message": "Error: no room"}).text == "no room"
+    assert text_of(failure({"message": "Error: no room"})) == "no room"

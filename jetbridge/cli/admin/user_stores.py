@@ -11,10 +11,11 @@ from typing import Any
 
 from jetbridge.cli.machine.configuration import database_url, settings_of
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import state_dir_to_query
+from jetbridge.cli.shared.service import Service
 from jetbridge.client.api import Client
 from jetbridge.client.clouds import DEFAULT_CLOUD, read_cloud
-from jetbridge.client.session import DEFAULT_URL, connect, segment
+from jetbridge.client.locations import state_dir_to_query
+from jetbridge.client.session import DEFAULT_URL, segment
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
 from jetbridge.db.migrations.head import is_at_head
@@ -59,7 +60,7 @@ class RemoteUsers:
 
 def connect_as_user(state_dir: Path | None) -> Client:
     url, user, password = (os.environ.get(f"JETBRIDGE_{name}") for name in ("URL", "USER", "PASSWORD"))
-    return connect(url, state_dir, user, password)
+    return Service(url=url, state_dir=state_dir, user=user, password=password).connect()
 
 
 def _url(name: str) -> str:

@@ -10,9 +10,10 @@ from urllib.parse import urlsplit
 import typer
 
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import ConfigFile, Json, StateDir, clouds_to_query, selected_cloud
+from jetbridge.cli.shared.options import ConfigFile, Json, StateDir
 from jetbridge.cli.shared.output import note, print_json, print_table, warn
 from jetbridge.cli.shared.prompts import read_password
+from jetbridge.client.locations import clouds_to_query, selected_cloud
 from jetbridge.limits import INVITATION_HOURS
 
 user = typer.Typer(

@@ -8,8 +8,9 @@ from typing import Annotated
 
 import typer
 
+from jetbridge.cli.machine.state_folder import state_dir_to_administer
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import ConfigFile, Json, StateDir, state_dir_to_administer
+from jetbridge.cli.shared.options import ConfigFile, Json, StateDir
 
 Archive = Annotated[Path, typer.Argument(metavar="FILE", help="The backup, a .tar.gz file.")]
 _NIGHTLY_COMMANDS = ("setup", "run", "list", "restore", "disable", "check", "repair", "prune")

@@ -12,9 +12,10 @@ import typer
 
 from jetbridge.cli.machine.plans import show_difference, show_flavors
 from jetbridge.cli.shared.failures import CliError
-from jetbridge.cli.shared.options import SYSTEM, Json
+from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import note, print_json, warn
 from jetbridge.cli.shared.prompts import confirm
+from jetbridge.client.locations import SYSTEM
 from jetbridge.errors import JetbridgeError
 
 if TYPE_CHECKING:

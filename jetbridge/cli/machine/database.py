@@ -11,8 +11,9 @@ from typing import Annotated
 
 import typer
 
+from jetbridge.cli.machine.state_folder import state_dir_to_administer
 from jetbridge.cli.shared.failures import NOT_FOUND, CliError
-from jetbridge.cli.shared.options import ConfigFile, DatabaseUrl, Json, StateDir, state_dir_to_administer
+from jetbridge.cli.shared.options import ConfigFile, DatabaseUrl, Json, StateDir
 
 db = typer.Typer(no_args_is_help=True, help="Upgrade or purge the database.")
 

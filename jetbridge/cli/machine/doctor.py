@@ -16,9 +16,10 @@ import typer
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.findings import exit_on_error, report
-from jetbridge.cli.shared.options import ConfigFile, Json, state_dir_or_default
+from jetbridge.cli.shared.options import ConfigFile, Json
 from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.client.locations import state_dir_or_default
 from jetbridge.findings import ERROR, Finding
 from jetbridge.model.network_problems import ProbeStep
 

@@ -11,7 +11,8 @@ import typer
 
 from jetbridge.cli.machine.stop_signal import StopSignal
 from jetbridge.cli.shared.failures import CliError
-from jetbridge.cli.shared.options import ConfigFile, StateDir, state_dir_or_default
+from jetbridge.cli.shared.options import ConfigFile, StateDir
+from jetbridge.client.locations import state_dir_or_default
 from jetbridge.virt.helper import DEFAULT_SOCKET
 
 

@@ -13,9 +13,10 @@ import typer
 from jetbridge.cli.machine.doctor import record_this_machine, save_record
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import SYSTEM, Json
+from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import note, warn
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.client.locations import SYSTEM
 
 
 @with_service

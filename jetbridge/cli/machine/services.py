@@ -13,7 +13,8 @@ from jetbridge.cli.machine import garbage_collector
 from jetbridge.cli.machine.lint import warn_at_start
 from jetbridge.cli.machine.stop_signal import StopSignal, maybe_force_exit
 from jetbridge.cli.machine.up import DEFAULT_PORT, PLACEMENT_PORT, ApiAddress, ApiPort, parse_port, shutdown_message
-from jetbridge.cli.shared.options import StateDir, state_dir_or_default
+from jetbridge.cli.shared.options import StateDir
+from jetbridge.client.locations import state_dir_or_default
 
 if TYPE_CHECKING:
     from jetbridge.config.fleet import Fleet

@@ -14,7 +14,8 @@ import typer
 from jetbridge.cli.machine import garbage_collector
 from jetbridge.cli.machine.lint import warn_at_start
 from jetbridge.cli.machine.stop_signal import StopSignal, maybe_force_exit
-from jetbridge.cli.shared.options import ConfigFile, DatabaseUrl, StateDir, state_dir_or_default
+from jetbridge.cli.shared.options import ConfigFile, DatabaseUrl, StateDir
+from jetbridge.client.locations import state_dir_or_default
 from jetbridge.reasons import counted
 
 DEFAULT_PORT = 8774

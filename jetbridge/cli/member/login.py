@@ -17,11 +17,12 @@ from urllib.parse import urlsplit
 import typer
 
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, USAGE, CliError
-from jetbridge.cli.shared.options import Json, clouds_to_query, selected_cloud
+from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import note, print_json, warn
 from jetbridge.cli.shared.prompts import read_password, read_pasted
 from jetbridge.client.api import Client
 from jetbridge.client.clouds import DEFAULT_CLOUD, SYSTEM_CLOUDS
+from jetbridge.client.locations import clouds_to_query, selected_cloud
 from jetbridge.client.own_clouds import OwnClouds
 
 if TYPE_CHECKING:

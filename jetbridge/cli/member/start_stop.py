@@ -15,7 +15,7 @@ from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, warn
 from jetbridge.cli.shared.prompts import agrees
-from jetbridge.cli.shared.sentences import failure, local_time, said
+from jetbridge.cli.shared.sentences import failure, local_time, said, text_of
 from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
@@ -64,7 +64,7 @@ def stop(service: Service, name: own_servers.Name, as_json: Json = False) -> Non
         try:
             server = run_action(client, uuid, {"jetbridge:release": None}, None)
         except CliError as error:
-            warn(f"the server still holds its {held}, so others cannot use that: {error.text}")
+            warn(f"the server still holds its {held}, so others cannot use that: {text_of(error)}")
     if as_json:
         print_json(server)
         return

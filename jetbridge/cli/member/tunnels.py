@@ -100,7 +100,6 @@ def ssh_command(
     from contextlib import closing
 
     from jetbridge.cli.shared.watch import SSH_SECONDS, until_ssh_answers
-    from jetbridge.client.session import connect
 
     def is_given(option: str) -> bool:
         return any(each.startswith(option) for each in arguments)
@@ -108,7 +107,7 @@ def ssh_command(
     if not shutil.which("ssh"):
         raise CliError("ssh is not installed. Install OpenSSH's client")
     login, _, name = server.rpartition("@")
-    with closing(connect(url, state_dir, user, password)) as client:
+    with closing(Service(url=url, state_dir=state_dir, user=user, password=password).connect()) as client:
         found = own_servers.find(client, name)
         _require_running(found, name)
         identities = [] if is_given("-i") else _identities(client, found["id"])

@@ -30,7 +30,7 @@ def statuses(incomplete: str) -> list[str]:
 
 
 def _names(path: str, collection: str, key: str) -> list[str]:
-    from jetbridge.client.session import connect
+    from jetbridge.client.connection import connect
 
     try:
         folder = os.environ.get("JETBRIDGE_STATE_DIR")

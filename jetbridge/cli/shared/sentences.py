@@ -31,9 +31,16 @@ def local_time(timestamp: str) -> str:
 
 
 def refusal(detail: str, sentence: Mapping[str, Any] | None, code: int = FAILURE) -> CliError:
-    """Return an error that shows the sentence, and then the detail. ``refused.other`` would add nothing to the detail."""
-    headline = "" if sentence and sentence["code"] == "refused.other" else said(sentence)
-    return CliError(detail, code, headline=headline, sentence=sentence)
+    """Return an error that shows the sentence, and then the detail."""
+    return CliError(detail, code, sentence=sentence)
+
+
+def text_of(error: CliError) -> str:
+    """Return an error's headline or sentence, and then its detail. ``refused.other`` would add nothing to the detail."""
+    headline = error.headline
+    if not headline and error.sentence and error.sentence["code"] != "refused.other":
+        headline = said(error.sentence)
+    return f"{headline}\ndetail: {error.message}" if headline else error.message
 
 
 def failure(action: Mapping[str, Any]) -> CliError | None:

@@ -25,9 +25,10 @@ class Service:
         self.password = password
 
     def connect(self) -> Client:
-        from jetbridge.client.session import connect
+        from jetbridge.cli.shared.output import warn
+        from jetbridge.client.connection import client_for
 
-        return connect(self.url, self.state_dir, self.user, self.password)
+        return client_for(self.url, self.state_dir, self.user, self.password, warn=warn)
 
 
 def with_service(command: Callable[..., None]) -> Callable[..., None]:

@@ -16,7 +16,8 @@ from jetbridge.cli.main import run
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, CliError
 from jetbridge.client.api import Client
-from jetbridge.client.session import DEFAULT_URL, connect, installed_service_advice, segment
+from jetbridge.client.connection import connect
+from jetbridge.client.session import DEFAULT_URL, installed_service_advice, segment
 from jetbridge.pci.device import Condition, Status
 
 
@@ -132,6 +133,17 @@ def test_service_is_found_by_the_clouds_file_of_the_state_folder(tmp_path: Path)
     assert connect(None, tmp_path).base == "http://127.0.0.1:9999"
     assert connect("http://other:1/", tmp_path).base == "http://other:1"
     assert connect("http://other:1/", tmp_path / "nowhere").base == "http://other:1"
+
+
+def test_a_script_connects_by_the_commands_variables(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    write_clouds_file(tmp_path, auth_type="none", compute_endpoint_override="http://compute:1/compute/v2.1")
+    monkeypatch.setenv("JETBRIDGE_STATE_DIR", str(tmp_path))
+    assert connect().base == "http://compute:1"
+    for name, value in {"URL": "http://other:1", "USER": "ann", "PASSWORD": "pw"}.items():
+        monkeypatch.setenv(f"JETBRIDGE_{name}", value)
+    client = connect()
+    assert (client.base, client.user, client.password) == ("http://other:1", "ann", "pw")
+    assert connect("http://given:1").base == "http://given:1"
 
 
 @pytest.mark.parametrize("cloud", ["jetbridge", "lab"])

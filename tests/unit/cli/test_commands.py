@@ -17,7 +17,7 @@ import typer
 from jetbridge import __version__
 from jetbridge.cli.machine.configuration import report_overridden_options, settings_of
 from jetbridge.cli.main import app, run
-from jetbridge.cli.shared.options import state_dir_to_query
+from jetbridge.client.locations import state_dir_to_query
 from jetbridge.config.fleet import load_fleet
 from jetbridge.service.fleet_agents import fleet_settings
 from jetbridge.service.statedir import StateDir

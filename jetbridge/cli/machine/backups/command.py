@@ -15,8 +15,9 @@ from jetbridge.cli.machine.backups.restore_command import restore
 from jetbridge.cli.machine.backups.run_command import run
 from jetbridge.cli.machine.backups.upkeep_commands import check, prune_, repair
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.options import SYSTEM, Json, Password, User
+from jetbridge.cli.shared.options import Json, Password, User
 from jetbridge.cli.shared.output import note, print_json, print_table, warn
+from jetbridge.client.locations import SYSTEM
 
 if TYPE_CHECKING:
     from jetbridge.cli.machine.backups.site import Site

@@ -10,8 +10,9 @@ import typer
 
 from jetbridge.cli.machine.backups.options import Location, PasswordFile, Root, StateDir
 from jetbridge.cli.shared.failures import FAILURE, USAGE, CliError
-from jetbridge.cli.shared.options import SYSTEM, Json, Password, User
+from jetbridge.cli.shared.options import Json, Password, User
 from jetbridge.cli.shared.output import note, print_json
+from jetbridge.client.locations import SYSTEM
 
 if TYPE_CHECKING:
     from jetbridge.cli.machine.backups.everything import Outcome

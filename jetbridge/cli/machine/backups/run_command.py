@@ -16,8 +16,9 @@ import typer
 
 from jetbridge.cli.machine.backups.options import Root
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, CliError
-from jetbridge.cli.shared.options import SYSTEM, Json, Password, User
+from jetbridge.cli.shared.options import Json, Password, User
 from jetbridge.cli.shared.output import cell, note, print_json, warn
+from jetbridge.client.locations import SYSTEM
 from jetbridge.errors import JetbridgeError
 from jetbridge.reasons import some
 

@@ -13,11 +13,12 @@ from pathlib import Path
 from jetbridge.cli.machine.backups.local import local_path
 from jetbridge.cli.machine.backups.reports import BACKUPS
 from jetbridge.cli.machine.backups.restic import Repository
+from jetbridge.cli.machine.state_folder import state_dir_to_administer
 from jetbridge.cli.shared.failures import UNREACHABLE, USAGE, CliError
-from jetbridge.cli.shared.options import SYSTEM, state_dir_to_administer
 from jetbridge.cli.shared.prompts import read_password as ask_password
+from jetbridge.cli.shared.service import Service
 from jetbridge.client.api import Client
-from jetbridge.client.session import connect
+from jetbridge.client.locations import SYSTEM
 from jetbridge.files import backup_notes
 from jetbridge.install import machine
 from jetbridge.install.backup_timer import BackupTimer, Schedule, read_password
@@ -67,7 +68,8 @@ class Site:
 
     def _client(self, user: str | None, password: str | None, seconds: float) -> Client:
         clouds = self.timer.root / CLOUDS
-        client = connect(None, clouds.parent if clouds.exists() else self.state, user, password)
+        folder = clouds.parent if clouds.exists() else self.state
+        client = Service(state_dir=folder, user=user, password=password).connect()
         client.seconds = seconds
         return client
 

@@ -12,8 +12,9 @@ import typer
 from jetbridge.cli.machine.backups.options import Root
 from jetbridge.cli.machine.backups.run_command import RetryAfter, begin, ended_by_sigterm
 from jetbridge.cli.shared.failures import FAILURE
-from jetbridge.cli.shared.options import SYSTEM, Json, Password, User
+from jetbridge.cli.shared.options import Json, Password, User
 from jetbridge.cli.shared.output import print_json
+from jetbridge.client.locations import SYSTEM
 from jetbridge.reasons import counted
 
 if TYPE_CHECKING:

@@ -1,0 +1,28 @@
+"""The client's error, and its kinds. The command line uses the kinds as exit codes."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+FAILURE = 1
+USAGE = 2
+NOT_FOUND = 3
+UNREACHABLE = 4
+
+
+class ClientError(Exception):
+    """A request that was refused, or could not be made. ``code`` is one of the kinds above.
+
+    ``sentence`` is the API's short explanation, and ``headline`` is one from the client. With either, ``message`` is
+    the detail.
+    """
+
+    def __init__(
+        self, message: str, code: int = FAILURE, *, headline: str = "", sentence: Mapping[str, Any] | None = None
+    ) -> None:
+        super().__init__(message)
+        self.message = message
+        self.code = code
+        self.headline = headline
+        self.sentence = sentence
