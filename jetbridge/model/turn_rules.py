@@ -14,6 +14,7 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
 from jetbridge.model.time_limit import LIMIT_KEY, MAX_KEY, has_limit
 from jetbridge.model.waiting import WAIT_KEY
+from jetbridge.views.flavors import TurnRules
 
 RULES = {"wait": (WAIT_KEY,), "time_limit": (LIMIT_KEY, MAX_KEY), "idle_limit": (IDLE_KEY, WARNING_KEY, WHEN_KEY)}
 """The flavor keys of each rule. The first has its value, and the others refine it."""
@@ -46,8 +47,16 @@ def keys_of(flavor: Flavor) -> dict[str, str]:
     return {key: value for key, value in flavor.extra_specs.items() if key in _KEYS}
 
 
-def values_of(flavor: Flavor) -> dict[str, str | None]:
-    return {rule: flavor.extra_specs.get(keys[0]) for rule, keys in RULES.items()}
+def values_of(flavor: Flavor) -> TurnRules:
+    return values_in(flavor.extra_specs)
+
+
+def values_in(extra_specs: Mapping[str, str]) -> TurnRules:
+    return {
+        "wait": extra_specs.get(WAIT_KEY),
+        "time_limit": extra_specs.get(LIMIT_KEY),
+        "idle_limit": extra_specs.get(IDLE_KEY),
+    }
 
 
 def with_keys(flavor: Flavor, keys: Mapping[str, str]) -> Flavor:

@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from jetbridge.cli.shared.failures import NOT_FOUND, CliError
+from jetbridge.cli.shared.flavors import find_flavor
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, print_table
 from jetbridge.cli.shared.prompts import confirm
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.client.api import Client
-from jetbridge.client.session import segment
 from jetbridge.reasons import counted
+
+if TYPE_CHECKING:
+    from jetbridge.views.flavors import FlavorRules, ServerRules
 
 flavor = typer.Typer(
     no_args_is_help=True,
@@ -38,7 +40,7 @@ def generate(
       jetbridge flavor generate
     """
     client = service.connect()
-    flavors = client.send("GET" if dry_run else "POST", "/jetbridge/v1/flavor-proposals", {})["flavors"]
+    flavors = client.flavors.generate(dry_run=dry_run)
     if as_json:
         print_json(flavors)
         return
@@ -93,50 +95,40 @@ def rules(
         rule: None if text.strip().lower() == "none" else text for rule, text in given.items() if text is not None
     }
     client = service.connect()
-
-    def send(*, dry_run: bool) -> Any:
-        body = {**values, "existing": existing, "dry_run": dry_run}
-        return client.send("PATCH", f"/jetbridge/v1/flavors/{segment(name)}/rules", {}, body)
-
-    result = send(dry_run=True) if values or existing else _present_rules(client, name)
-    if existing and not as_json:
-        _print_servers(result["servers"])
-    if (values or existing) and not dry_run:
-        if result["servers"]:
-            confirm(yes, "nothing was changed", "Give these servers the rules from their next start?")
-        result = send(dry_run=False)
+    result: FlavorRules
+    if values or existing:
+        change = client.flavors.set_rules(name, values, existing=existing, dry_run=True)
+        if existing and not as_json:
+            _print_servers(change["servers"])
+        if not dry_run:
+            if change["servers"]:
+                confirm(yes, "nothing was changed", "Give these servers the rules from their next start?")
+            change = client.flavors.set_rules(name, values, existing=existing)
+        result, differing = change, change["differing"]
+    else:
+        result, differing = _present_rules(client, name), 0
     if as_json:
         print_json(result)
         return
     listed = ", ".join(f"{rule.replace('_', ' ')} {cell(value or 'none')}" for rule, value in result["rules"].items())
     print(f"Flavor {cell(result['flavor']['name'])} {'would have' if dry_run else 'has'}: {listed}.")
-    if result.get("differing"):
-        note(f"{result['differing']} of its servers have other limits. --existing changes those too")
+    if differing:
+        note(f"{differing} of its servers have other limits. --existing changes those too")
     if "wait" in values:
         queued = client.get("/jetbridge/v1/queue")["queue"]
         if waiting := sum(one["flavor"] == result["flavor"]["name"] for one in queued):
             note(f"the wait stays as it was for {counted(waiting, 'request')} in `jetbridge queue`")
 
 
-def find_flavor(client: Client, key: str, exit_code: int = NOT_FOUND) -> dict[str, str]:
-    """Return the id and the name of the flavor that has this id, or else this name."""
-    listed = client.get("/compute/v2.1/flavors?is_public=none")["flavors"]
-    matches = [each for each in listed if each["id"] == key] or [each for each in listed if each["name"] == key]
-    if not matches:
-        raise CliError(f"there is no flavor {cell(key)}. `jetbridge capacity` lists the flavors", exit_code)
-    return {"id": matches[0]["id"], "name": matches[0]["name"]}
-
-
-def _present_rules(client: Client, name: str) -> dict[str, Any]:
+def _present_rules(client: Client, name: str) -> FlavorRules:
     """Read a flavor's rules from its keys, which members can see too."""
-    from jetbridge.model.turn_rules import RULES
+    from jetbridge.model.turn_rules import values_in
 
     found = find_flavor(client, name)
-    specs = client.get(f"/compute/v2.1/flavors/{segment(found['id'])}/os-extra_specs")["extra_specs"]
-    return {"flavor": found, "rules": {rule: specs.get(keys[0]) for rule, keys in RULES.items()}}
+    return {"flavor": found, "rules": values_in(client.flavors.extra_specs(found["id"]))}
 
 
-def _print_servers(servers: list[Any]) -> None:
+def _print_servers(servers: list[ServerRules]) -> None:
     endings = {
         "released": "shut down and released; it keeps its disks",
         "shelved": "shut down and shelved; its disk is copied",

@@ -7,12 +7,13 @@ import re
 import shlex
 from contextlib import suppress
 from pathlib import Path, PurePosixPath
-from typing import Annotated, Any
+from typing import Annotated
 from urllib.parse import unquote, urlsplit
 
 import typer
 
 from jetbridge.cli.shared.failures import NOT_FOUND, USAGE, CliError
+from jetbridge.cli.shared.firmware import Firmware
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, warn
 from jetbridge.cli.shared.service import Service, with_service
@@ -22,18 +23,11 @@ image = typer.Typer(
     no_args_is_help=True, help="Add and prepare images. `openstack image` lists, changes and deletes them."
 )
 
-_IMAGES = "/image/v2/images"
-
 
 class Format(enum.StrEnum):
     QCOW2 = "qcow2"
     RAW = "raw"
     ISO = "iso"
-
-
-class Firmware(enum.StrEnum):
-    BIOS = "bios"
-    UEFI = "uefi"
 
 
 @image.command()
@@ -76,7 +70,7 @@ def add(
     _refuse_taken(client, name)
     # Create the record first, so that a refusal comes before the download.
     record = {"name": name, "container_format": "bare", **({"visibility": "public"} if public else {})}
-    path = f"{_IMAGES}/{client.post(_IMAGES, record)['id']}"
+    image_id = client.images.create(record)["id"]
     try:
         with local_image(source, checksum) as file:
             image_format = disk_format.value if disk_format else _format_of(file, source)
@@ -85,12 +79,12 @@ def add(
             boot_firmware = firmware.value if firmware else firmware_of(file, image_format)
             properties = {PROPERTY: boot_firmware} if firmware or boot_firmware == "uefi" else {}
             boots_both_ways = not properties and boot_loaders((file, image_format)).efi is EfiLoader.DEFAULT
-            _upload(client, path, file, {"disk_format": image_format, **properties})
+            _upload(client, image_id, file, {"disk_format": image_format, **properties})
     except BaseException:
         with suppress(CliError):
-            client.send("DELETE", path, {})
+            client.images.delete(image_id)
         raise
-    added = client.get(path)
+    added = client.images.show(image_id)
     is_data_cd = boot_firmware is None and image_format == "iso"
     if boot_firmware is None and not is_data_cd:
         warn(
@@ -162,24 +156,10 @@ def prepare(
         note(f"the {name_of(card)} needs another driver. For that, run `{command} --gpu {card}`")
 
 
-def image_id_of(client: Client, key: str) -> str:
-    """Return the ID of an image, given its name or ID. The Compute API's list also has the images of Glance."""
-    from jetbridge.model.disk import is_uuid
-
-    if is_uuid(key):
-        return key
-    found = [each["id"] for each in client.get("/compute/v2.1/images", name=key)["images"] if each["name"] == key]
-    if len(found) > 1:
-        raise CliError(f"{len(found)} images are named {key}. Give the id: {', '.join(found)}", USAGE)
-    if not found:
-        raise CliError(f"there is no image {key}. See `openstack image list`", NOT_FOUND)
-    return str(found[0])
-
-
 def _refuse_taken(client: Client, name: str) -> None:
     """Refuse a name that is in use, because `openstack server create --image NAME` fails for a duplicate."""
     try:
-        duplicates = client.get(_IMAGES, name=name)["images"]
+        duplicates = client.images.named(name)
     except CliError as error:
         if error.code == NOT_FOUND and "Glance" in error.message:
             raise CliError("this service's images are in Glance: use `openstack image create`", USAGE) from None
@@ -204,12 +184,10 @@ def _format_of(file: Path, source: str) -> str:
     return found
 
 
-def _upload(client: Client, path: str, file: Path, fields: dict[str, Any]) -> None:
+def _upload(client: Client, image_id: str, file: Path, fields: dict[str, str]) -> None:
     from jetbridge.cli.admin.image_source import chunks_of
     from jetbridge.cli.shared.transfer import with_progress
 
-    patch = [{"op": "add", "path": f"/{key}", "value": value} for key, value in fields.items()]
-    client.send("PATCH", path, {}, patch, {"Content-Type": "application/openstack-images-v2.1-json-patch"})
+    client.images.update(image_id, fields)
     size = file.stat().st_size
-    headers = {"Content-Type": "application/octet-stream", "Content-Length": str(size)}
-    client.send("PUT", f"{path}/file", {}, headers=headers, content=with_progress("Uploading", size, chunks_of(file)))
+    client.images.upload(image_id, size, with_progress("Uploading", size, chunks_of(file)))

@@ -12,7 +12,6 @@ from dataclasses import dataclass
 from typing import Any
 from urllib.parse import urlsplit
 
-from jetbridge.cli.admin.images import image_id_of
 from jetbridge.cli.admin.self_test_report import Result
 from jetbridge.cli.member.launch_choices import Choices
 from jetbridge.cli.shared import watch
@@ -79,7 +78,7 @@ class SelfTest:
     def _test(self, stack: ExitStack) -> None:
         self._hosts = self._client.get(f"{_API}/hosts")["hosts"]
         self._earlier_faults = self._card_faults()
-        image_id = image_id_of(self._client, self._request.image)
+        image_id = self._client.images.id_of(self._request.image)
         recipe = self._recipe_fields(image_id)
         self._create_flavor(self._choose_flavor(), stack, installs="networks" in recipe)
         if self._host is None:  # a failed build has no host, so choose the host to examine first

@@ -41,7 +41,7 @@ def change_flavor(
 
       jetbridge start train
     """
-    from jetbridge.cli.admin.flavors import find_flavor
+    from jetbridge.cli.shared.flavors import find_flavor
     from jetbridge.cli.shared.output import cell, print_json
     from jetbridge.model.launch import size_of
 

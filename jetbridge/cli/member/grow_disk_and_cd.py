@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from jetbridge.cli.admin.images import image_id_of
 from jetbridge.cli.member.servers import Server
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
@@ -99,7 +98,7 @@ def insert(
     from jetbridge.cli.shared.output import cell, note
 
     client = service.connect()
-    body = {"image": image_id_of(client, image), "drive": drive}
+    body = {"image": client.images.id_of(image), "drive": drive}
     with progress_bar(f"copying {cell(image)} to the server's host"):
         result = _finished(client, server, client.post(_path(server), body))
     _print(result, as_json)

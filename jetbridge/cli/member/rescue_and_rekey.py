@@ -9,7 +9,6 @@ from urllib.parse import quote
 
 import typer
 
-from jetbridge.cli.admin.images import image_id_of
 from jetbridge.cli.member.servers import Server
 from jetbridge.cli.member.ssh_keys import KeyFile, KeyName, read_public_key
 from jetbridge.cli.member.start_stop import NoWait, run_action
@@ -53,7 +52,7 @@ def rescue(
     body = _login(key_name, key_file, set_password)
     client = service.connect()
     if image is not None:
-        body["rescue_image_ref"] = image_id_of(client, image)
+        body["rescue_image_ref"] = client.images.id_of(image)
     result = "runs a rescue system, which has its disks. `jetbridge unrescue` boots the server again"
     patience = "The guest shuts down, and the rescue system boots. Ctrl-C does not cancel that."
     run_action(client, server, {"rescue": body}, result, wait=not no_wait, as_json=as_json, patience=patience)

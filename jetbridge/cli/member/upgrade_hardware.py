@@ -6,8 +6,8 @@ from typing import Annotated
 
 import typer
 
-from jetbridge.cli.admin.images import Firmware
 from jetbridge.cli.member.servers import Server
+from jetbridge.cli.shared.firmware import Firmware
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.service import Service, with_service
 

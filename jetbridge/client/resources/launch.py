@@ -1,0 +1,17 @@
+"""What a new server can be made from."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from jetbridge.client.resources import V1, Resource
+
+if TYPE_CHECKING:
+    from jetbridge.views.launch import LaunchOptions
+
+
+class Launch(Resource):
+    def options(self) -> LaunchOptions:
+        """Return the caller's flavors, images and networks, and the default of each."""
+        result: LaunchOptions = self._session.get(f"{V1}/launch-options")
+        return result

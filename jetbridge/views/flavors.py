@@ -1,0 +1,57 @@
+"""The flavors that the service proposes, and a flavor's rules for turns."""
+
+from typing import Literal
+
+from typing_extensions import TypedDict
+
+
+class ProposedFlavor(TypedDict):
+    """``ram`` is in MiB, and ``disk`` in GiB."""
+
+    name: str
+    vcpus: int
+    ram: int
+    disk: int
+    extra_specs: dict[str, str]
+
+
+class FlavorProposals(TypedDict):
+    flavors: list[ProposedFlavor]
+
+
+class FlavorName(TypedDict):
+    id: str
+    name: str
+
+
+class TurnRules(TypedDict):
+    """Each is a duration such as 8h, or null without that rule."""
+
+    wait: str | None
+    time_limit: str | None
+    idle_limit: str | None
+
+
+class ServerRules(TypedDict):
+    """The rules that a server has from its next start. ``exemptions`` are codes, which the ``notes`` explain."""
+
+    id: str
+    name: str
+    project: str
+    rules: TurnRules
+    at_deadline: Literal["released", "shelved"] | None
+    keeps_present_deadline: bool
+    exemptions: list[str]
+    notes: list[str]
+
+
+class FlavorRules(TypedDict):
+    flavor: FlavorName
+    rules: TurnRules
+
+
+class FlavorRulesChange(FlavorRules):
+    """``servers`` get the rules. ``differing`` counts those whose limits stay unlike the flavor's."""
+
+    servers: list[ServerRules]
+    differing: int
