@@ -27,7 +27,8 @@ def returns(view: object, status: int = 200, *, or_nothing: bool = False) -> dic
     responses = {status: Result(JSON, view)}
     if or_nothing:
         responses[204] = Result()
-    return {"status_code": status, "response_model": None, "responses": responses}
+    # With Any, pydantic writes the JSON. With None, FastAPI would first copy the result in Python, which is far slower.
+    return {"status_code": status, "response_model": Any, "responses": responses}
 
 
 def returns_file(media_type: str) -> dict[str, Any]:
