@@ -7,10 +7,14 @@ from functools import cached_property
 from jetbridge.client.resources.adoption import Adoption
 from jetbridge.client.resources.archives import Archives
 from jetbridge.client.resources.backups import Backups
+from jetbridge.client.resources.capacity import Capacity
+from jetbridge.client.resources.console import Console
 from jetbridge.client.resources.disks import Disks
 from jetbridge.client.resources.flavors import Flavors
 from jetbridge.client.resources.images import Images
 from jetbridge.client.resources.launch import Launch
+from jetbridge.client.resources.quotas import Quotas
+from jetbridge.client.resources.reservations import Reservations
 from jetbridge.client.resources.restores import Restores
 from jetbridge.client.resources.volumes import Volumes
 from jetbridge.client.session import Session
@@ -32,6 +36,14 @@ class Client(Session):
         return Backups(self)
 
     @cached_property
+    def capacity(self) -> Capacity:
+        return Capacity(self)
+
+    @cached_property
+    def console(self) -> Console:
+        return Console(self)
+
+    @cached_property
     def disks(self) -> Disks:
         return Disks(self)
 
@@ -46,6 +58,14 @@ class Client(Session):
     @cached_property
     def launch(self) -> Launch:
         return Launch(self)
+
+    @cached_property
+    def quotas(self) -> Quotas:
+        return Quotas(self)
+
+    @cached_property
+    def reservations(self) -> Reservations:
+        return Reservations(self)
 
     @cached_property
     def restores(self) -> Restores:

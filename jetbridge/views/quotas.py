@@ -1,0 +1,25 @@
+"""The limits of projects."""
+
+from typing_extensions import TypedDict
+
+
+class QuotaView(TypedDict):
+    resource: str
+    limit: int
+    """-1 means unlimited."""
+    used: int | None
+    """Null in the defaults, and for a limit that does not apply to the project's total."""
+    unit: str | None
+    aliases: list[str]
+    """The PCI aliases that request this resource class."""
+    offered: bool
+    """False for a class of devices that no host reports."""
+
+
+class QuotaList(TypedDict):
+    quotas: list[QuotaView]
+
+
+class ProjectQuotas(QuotaList):
+    project: str
+    project_id: str
