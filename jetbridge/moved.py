@@ -233,6 +233,7 @@ MOVED = {
     "jetbridge.db.tables_providers": "jetbridge.db.tables",
     "jetbridge.db.tables_sharing": "jetbridge.db.tables",
     "jetbridge.db.tables_vgpu": "jetbridge.db.tables",
+    "jetbridge.config.yaml_edit": "jetbridge.formats.yaml_edit",
     "jetbridge.durable": "jetbridge.files.durable",
     "jetbridge.fat": "jetbridge.formats.fat",
     "jetbridge.identity.tokens": "jetbridge.identity.authenticator",

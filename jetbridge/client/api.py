@@ -11,11 +11,15 @@ from jetbridge.client.resources.capacity import Capacity
 from jetbridge.client.resources.console import Console
 from jetbridge.client.resources.disks import Disks
 from jetbridge.client.resources.flavors import Flavors
+from jetbridge.client.resources.identity import Identity
 from jetbridge.client.resources.images import Images
+from jetbridge.client.resources.keypairs import KeyPairs
 from jetbridge.client.resources.launch import Launch
 from jetbridge.client.resources.quotas import Quotas
 from jetbridge.client.resources.reservations import Reservations
 from jetbridge.client.resources.restores import Restores
+from jetbridge.client.resources.tunnels import Tunnels
+from jetbridge.client.resources.users import Users
 from jetbridge.client.resources.volumes import Volumes
 from jetbridge.client.session import Session
 
@@ -52,8 +56,16 @@ class Client(Session):
         return Flavors(self)
 
     @cached_property
+    def identity(self) -> Identity:
+        return Identity(self)
+
+    @cached_property
     def images(self) -> Images:
         return Images(self)
+
+    @cached_property
+    def keypairs(self) -> KeyPairs:
+        return KeyPairs(self)
 
     @cached_property
     def launch(self) -> Launch:
@@ -70,6 +82,14 @@ class Client(Session):
     @cached_property
     def restores(self) -> Restores:
         return Restores(self)
+
+    @cached_property
+    def tunnels(self) -> Tunnels:
+        return Tunnels(self)
+
+    @cached_property
+    def users(self) -> Users:
+        return Users(self)
 
     @cached_property
     def volumes(self) -> Volumes:

@@ -45,7 +45,7 @@ class OwnClouds:
         return self.path.read_bytes().decode() if self.path.exists() else ""
 
     def _edited(self, name: str, values: Mapping[str, Any]) -> str:
-        from jetbridge.config.yaml_edit import with_values
+        from jetbridge.formats.yaml_edit import with_values
 
         try:
             return with_values(self._text(), {"clouds": {name: values}})

@@ -19,7 +19,6 @@ from websockets.exceptions import ConnectionClosed, ConnectionClosedError, Inval
 from jetbridge.client.api import Client
 from jetbridge.client.errors import UNREACHABLE, ClientError
 from jetbridge.client.proxies import proxy_for
-from jetbridge.client.session import segment
 
 CHUNK = 256 * 1024
 PIPE_BYTES = 1024 * 1024
@@ -37,8 +36,7 @@ class Tunnel:
 
     def _request(self) -> str:
         """Request a ticket for the port, and return the WebSocket URL that contains it."""
-        path = f"/jetbridge/v1/servers/{segment(self.server)}/tunnels"
-        tunnel = self._client.post(path, {"port": self._port})["tunnel"]
+        tunnel = self._client.tunnels.create(self.server, self._port)
         self.server = tunnel["server"]  # use the id, because a later server may reuse the name
         return f"ws{self._client.base.removeprefix('http')}{tunnel['path']}"
 

@@ -16,9 +16,10 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, Unauthorized
 from jetbridge.identity.overrides import digest
-from jetbridge.identity.users import MIN_PASSWORD_CHARACTERS, Principal, hash_password, with_implied
+from jetbridge.identity.users import Principal, hash_password, with_implied
 from jetbridge.model.application_credential import ApplicationCredential, Delegation
 from jetbridge.model.ended_access import APPLICATION_CREDENTIAL, EndedAccess
+from jetbridge.model.user import MIN_PASSWORD_CHARACTERS
 
 LOGIN_PREFIX = "application:"
 """With a credential's id, this is the ``login`` to which its tokens, consoles and transfers are tied."""

@@ -21,11 +21,10 @@ from jetbridge.identity.endings import Lines
 from jetbridge.identity.overrides import NO_PASSWORD, Account, digest
 from jetbridge.identity.users import PasswordEntry, Principal, hash_password, hashed_line
 from jetbridge.model.application_credential import ApplicationCredential
-from jetbridge.model.user import StoredUser, UserRecords
+from jetbridge.model.user import DEFAULT_INVITATION_HOURS, StoredUser, UserRecords
 
 logger = logging.getLogger(__name__)
 
-INVITATION_HOURS = 72
 RETRY_SECONDS = 2.0
 """How long logins use the last known users after a failed read, so that each does not wait for a dead server."""
 
@@ -186,7 +185,7 @@ class UserDirectory:
 
         self._database.write(write)
 
-    def invite(self, key: str, hours: int = INVITATION_HOURS) -> tuple[Account, str]:
+    def invite(self, key: str, hours: int = DEFAULT_INVITATION_HOURS) -> tuple[Account, str]:
         """Return the secret of a new invitation, which replaces any other. Until it is redeemed, the old password works."""
         secret, expires = secrets.token_hex(20), int(self._clock()) + hours * 3600
 

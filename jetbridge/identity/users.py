@@ -9,7 +9,6 @@ from __future__ import annotations
 import difflib
 import logging
 import re
-import uuid
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -20,18 +19,18 @@ from jetbridge.errors import Invalid, InvalidConfiguration
 from jetbridge.files.textfile import NotText, read_text
 from jetbridge.model.application_credential import Delegation
 from jetbridge.model.context import ADMIN_ID, RequestContext
+from jetbridge.model.user import MIN_PASSWORD_CHARACTERS
+from jetbridge.model.user import stable_id as stable_id
 
 logger = logging.getLogger(__name__)
 
 BCRYPT_COST = 10
-MIN_PASSWORD_CHARACTERS = 8
 MAX_PASSWORD_BYTES = 72
 """bcrypt ignores further bytes."""
 ALL_ROLES = ("admin", "member", "reader", "service")
 _IMPLIED = {"admin": ("member", "reader"), "member": ("reader",)}
 _BCRYPT = re.compile(r"\$2[abxy]\$(0[4-9]|[12]\d|3[01])\$[./A-Za-z0-9]{53}")
 _ROLE = re.compile(r"[a-z][a-z0-9_-]*")
-_NAMESPACE = uuid.UUID("7c0f2f0e-54a8-5d2b-9d43-6a1f0b1f6f51")
 
 
 @dataclass(frozen=True)
@@ -56,15 +55,6 @@ class Principal:
 ADMIN = Principal(ADMIN_ID, "admin", ADMIN_ID, "admin", frozenset(ALL_ROLES))
 ANONYMOUS = Principal("", "", "", "", frozenset())
 """The anonymous caller of routes that need no authentication, such as the version documents."""
-
-
-def stable_id(kind: str, name: str) -> str:
-    """Derive the id of a user or project from its name.
-
-    ``admin`` keeps the id that it has without authentication, so it still owns its objects once authentication is
-    enabled.
-    """
-    return ADMIN_ID if name == "admin" else uuid.uuid5(_NAMESPACE, f"{kind}:{name}").hex
 
 
 @dataclass(frozen=True)

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from datetime import UTC, datetime
-from typing import Any
 
-from jetbridge.identity.invitation import Invitation
+from jetbridge.formats.invitation import Invitation
 from jetbridge.identity.overrides import Account
+from jetbridge.views.users import InvitationView, UserView
 
 
-def user_view(account: Account) -> dict[str, Any]:
+def user_view(account: Account) -> UserView:
     principal = account.entry.principal
     return {
         "name": principal.user_name,
@@ -22,7 +22,7 @@ def user_view(account: Account) -> dict[str, Any]:
     }
 
 
-def invitation_view(account: Account, invitation: Invitation) -> dict[str, Any]:
+def invitation_view(account: Account, invitation: Invitation) -> InvitationView:
     return {"url": invitation.url, "expires_at": _expiry(account)}
 
 

@@ -16,9 +16,9 @@ from requests.utils import DEFAULT_CA_BUNDLE_PATH
 
 from jetbridge.config.loader import read_settings
 from jetbridge.config.settings import Settings
-from jetbridge.config.yaml_edit import with_values
 from jetbridge.errors import Invalid
 from jetbridge.files import textfile
+from jetbridge.formats.yaml_edit import with_values
 from jetbridge.identity.invitation import authority_pem
 from jetbridge.install import addresses
 from jetbridge.install.addresses import LOOPBACK, ApiAddresses, url_of

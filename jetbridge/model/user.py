@@ -1,11 +1,26 @@
-"""What the database holds about the users of the embedded identity service."""
+"""The users of the embedded identity service: their ids, and what the database holds about them."""
 
 from __future__ import annotations
 
+import uuid
 from collections.abc import Mapping
 from dataclasses import dataclass
 
+from jetbridge.model.context import ADMIN_ID
 from jetbridge.model.ended_access import EndedAccess, Key
+
+MIN_PASSWORD_CHARACTERS = 8
+DEFAULT_INVITATION_HOURS = 72
+_NAMESPACE = uuid.UUID("7c0f2f0e-54a8-5d2b-9d43-6a1f0b1f6f51")
+
+
+def stable_id(kind: str, name: str) -> str:
+    """Derive the id of a user or project from its name.
+
+    ``admin`` keeps the id that it has without authentication, so it still owns its objects once authentication is
+    enabled.
+    """
+    return ADMIN_ID if name == "admin" else uuid.uuid5(_NAMESPACE, f"{kind}:{name}").hex
 
 
 @dataclass(frozen=True)

@@ -8,9 +8,10 @@ import zlib
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import IO, Any
+from typing import IO
 
 from jetbridge.errors import JetbridgeError
+from jetbridge.model.cloud_entry import cloud_entry
 
 DATABASE_NOTE = "database.url"
 
@@ -229,22 +230,3 @@ def write_clouds(
         temporary.write_text(yaml.safe_dump({"clouds": clouds}, sort_keys=False), encoding="utf-8")
         temporary.chmod(0o600)
         temporary.replace(path)
-
-
-def cloud_entry(base_url: str, auth_strategy: str, keystone_url: str | None = None) -> dict[str, Any]:
-    """Return a cloud that logs in for a token and uses the catalog. Credentials come from the OS_* variables."""
-    auth = {"auth_url": keystone_url or f"{base_url}/identity/v3"}
-    if keystone_url is None:
-        auth["user_domain_name"] = "Default"
-    if auth_strategy == "none":
-        auth |= {
-            "username": "admin",
-            "password": "not-checked",
-            "project_name": "admin",
-            "project_domain_name": "Default",
-        }
-    domain = {"identity_api_version": "3"} if keystone_url else {}  # `openstack` then assumes the default domain
-    # Without `private`, openstacksdk gives a server an interface_ip only if it has a public address.
-    addresses = {} if keystone_url else {"private": True}
-    endpoint = {"compute_endpoint_override": f"{base_url}/compute/v2.1"}
-    return {"auth_type": "password", "auth": auth, **domain, **endpoint, **addresses}

@@ -14,8 +14,8 @@ from jetbridge.cli.shared.prompts import read_pasted
 from jetbridge.client.api import Client
 from jetbridge.client.proxies import proxy_for
 from jetbridge.errors import Invalid
+from jetbridge.formats.invitation import Invitation
 from jetbridge.hostlink.credentials import JoinToken
-from jetbridge.identity.invitation import Invitation
 from jetbridge.model.time_limit import parse_duration
 from jetbridge.model.times import read_time
 from tests.unit.cli.test_client import fixed_response_server

@@ -25,7 +25,8 @@ from jetbridge.db import activity, holdings, reservation_members, routed, time_l
 from jetbridge.db import servers as server_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.identity.invitation import authority_pem, fingerprint_of
+from jetbridge.formats.invitation import fingerprint_of
+from jetbridge.identity.invitation import authority_pem
 from jetbridge.image.store import TINY_ID
 from jetbridge.model.image import ImageStatus, Visibility
 from jetbridge.model.routed import NETWORK_ID

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any
+from typing import Annotated
 
 from fastapi import APIRouter
 from pydantic import Field
@@ -13,9 +13,11 @@ from jetbridge.api.console_proxy import TUNNEL_RULE, require_running
 from jetbridge.api.fields import Body
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.errors import Forbidden
 from jetbridge.model.console import ConsoleKind
 from jetbridge.network.tunnels import tunnel_nics
+from jetbridge.views.tunnels import TunnelResult
 
 
 class NewTunnel(Body):
@@ -25,8 +27,8 @@ class NewTunnel(Body):
 router = APIRouter(prefix=PREFIX)
 
 
-@router.post("/servers/{key}/tunnels", dependencies=[needs(TUNNEL_RULE)])
-def create(key: str, body: NewTunnel, call: ComputeCall) -> Any:
+@router.post("/servers/{key}/tunnels", dependencies=[needs(TUNNEL_RULE)], **returns(TunnelResult))
+def create(key: str, body: NewTunnel, call: ComputeCall) -> TunnelResult:
     """Issue a tunnel to a guest's port.
 
     Each WebSocket to the returned ``path`` is one TCP connection, until the tunnel expires.

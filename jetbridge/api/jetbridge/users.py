@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import logging
-from typing import Annotated, Any
+from typing import Annotated
 
 from fastapi import APIRouter, Request
 from pydantic import Field
@@ -14,17 +14,20 @@ from jetbridge.api.fields import Body, Line, Name, Positive, Text
 from jetbridge.api.identity.routes import AuthenticatorOf, PrincipalOf
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.api.services import ApiServices
-from jetbridge.identity.directory import INVITATION_HOURS, UserDirectory
-from jetbridge.identity.invitation import Invitation, authority_pem
+from jetbridge.identity.directory import UserDirectory
+from jetbridge.identity.invitation import authority_pem, invitation_to
 from jetbridge.identity.users import require_long_enough
 from jetbridge.identity.views import invitation_view, user_view
+from jetbridge.model.user import DEFAULT_INVITATION_HOURS
+from jetbridge.views.users import AddedUser, AuthorityView, InvitedUser, UserList, UserResult
 
 logger = logging.getLogger(__name__)
 
 
 class NewInvitation(Body):
-    hours: Annotated[Positive, Field(le=limits.INVITATION_HOURS.maximum)] = INVITATION_HOURS
+    hours: Annotated[Positive, Field(le=limits.INVITATION_HOURS.maximum)] = DEFAULT_INVITATION_HOURS
 
 
 class NewUser(NewInvitation):
@@ -50,36 +53,37 @@ class Redemption(Body):
 router = APIRouter(prefix=PREFIX)
 
 
-def invited(services: ApiServices, request: Request, directory: UserDirectory, key: str, hours: int) -> dict[str, Any]:
+def invited(services: ApiServices, request: Request, directory: UserDirectory, key: str, hours: int) -> InvitedUser:
     account, secret = directory.invite(key, hours)
     base_url = services.settings.api_public_endpoint or str(request.base_url)
-    invitation = Invitation.of(base_url, secret, services.settings.api_ssl_ca_file)
+    invitation = invitation_to(base_url, secret, services.settings.api_ssl_ca_file)
     return {"user": user_view(account), "invitation": invitation_view(account, invitation)}
 
 
-@router.get("/users", dependencies=[needs("identity:list_users")])
-def index(authenticator: AuthenticatorOf) -> Any:
+@router.get("/users", dependencies=[needs("identity:list_users")], **returns(UserList))
+def index(authenticator: AuthenticatorOf) -> UserList:
     """List the ``users`` with their projects and roles."""
     accounts = authenticator.require_directory().accounts()
     return {"users": [user_view(accounts[name]) for name in sorted(accounts)]}
 
 
-@router.post("/users", status_code=201, dependencies=[needs("identity:create_user")])
+@router.post("/users", dependencies=[needs("identity:create_user")], **returns(AddedUser, 201))
 def create(
     services: ServicesOf, body: NewUser, request: Request, authenticator: AuthenticatorOf, caller: PrincipalOf
-) -> Any:
+) -> AddedUser:
     """Add a user. Without a password, the response has an ``invitation`` that is valid for ``hours``."""
     directory = authenticator.require_directory()
     require_long_enough(body.password)
     account = directory.add(body.name, body.project or body.name, body.roles, body.password)
     logger.info("User %a added user %a with the roles %a", caller.user_name, body.name, body.roles)
     if body.password is None:
-        return invited(services, request, directory, account.entry.principal.user_id, body.hours)
+        view = invited(services, request, directory, account.entry.principal.user_id, body.hours)
+        return {"user": view["user"], "invitation": view["invitation"]}
     return {"user": user_view(account), "invitation": None}
 
 
-@router.patch("/users/{key}", dependencies=[needs("identity:update_user")])
-def update(key: Line, body: UserChanges, authenticator: AuthenticatorOf, caller: PrincipalOf) -> Any:
+@router.patch("/users/{key}", dependencies=[needs("identity:update_user")], **returns(UserResult))
+def update(key: Line, body: UserChanges, authenticator: AuthenticatorOf, caller: PrincipalOf) -> UserResult:
     """Change a user's project, roles or password."""
     require_long_enough(body.password)
     account = authenticator.require_directory().update(key, body.project, body.roles, body.password)
@@ -94,7 +98,7 @@ def remove(key: Line, authenticator: AuthenticatorOf, caller: PrincipalOf) -> No
     logger.info("User %a removed user %a", caller.user_name, account.stored.name)
 
 
-@router.post("/users/{key}/invitation", status_code=201, dependencies=[needs("identity:update_user")])
+@router.post("/users/{key}/invitation", dependencies=[needs("identity:update_user")], **returns(InvitedUser, 201))
 def invite(
     services: ServicesOf,
     key: Line,
@@ -102,15 +106,15 @@ def invite(
     authenticator: AuthenticatorOf,
     caller: PrincipalOf,
     body: NewInvitation = NewInvitation(),
-) -> Any:
+) -> InvitedUser:
     """Issue a new invitation for a user, which is valid for ``hours``."""
     view = invited(services, request, authenticator.require_directory(), key, body.hours)
     logger.info("User %a invited user %a", caller.user_name, view["user"]["name"])
     return view
 
 
-@router.post("/invitations/redeem")
-def redeem(body: Redemption, authenticator: AuthenticatorOf) -> Any:
+@router.post("/invitations/redeem", **returns(UserResult))
+def redeem(body: Redemption, authenticator: AuthenticatorOf) -> UserResult:
     """Set an invited user's password with the invitation's ``secret``. No login is needed."""
     require_long_enough(body.password)
     account = authenticator.require_directory().redeem(body.secret, body.password)
@@ -118,8 +122,8 @@ def redeem(body: Redemption, authenticator: AuthenticatorOf) -> Any:
     return {"user": user_view(account)}
 
 
-@router.get("/authority")
-def authority(services: ServicesOf) -> Any:
+@router.get("/authority", **returns(AuthorityView))
+def authority(services: ServicesOf) -> AuthorityView:
     """Return the CA certificates.
 
     No login is needed: a new client checks them against its invitation's fingerprint.

@@ -21,7 +21,7 @@ from jetbridge.db.engine import Database
 from jetbridge.db.migrations.head import is_at_head
 from jetbridge.identity import editing, overrides
 from jetbridge.identity.directory import UserDirectory, find
-from jetbridge.identity.invitation import Invitation
+from jetbridge.identity.invitation import invitation_to
 from jetbridge.identity.users import PasswordEntry, read_password_file, stable_id
 from jetbridge.identity.views import invitation_view, user_view
 from jetbridge.install.machine import installed_state
@@ -106,7 +106,7 @@ class LocalUsers:
 
     def invite(self, name: str, hours: int) -> Any:
         account, secret = self._directory().invite(name, hours)
-        invitation = Invitation.of(self._url, secret, self._settings.api_ssl_ca_file)
+        invitation = invitation_to(self._url, secret, self._settings.api_ssl_ca_file)
         return {"user": user_view(account), "invitation": invitation_view(account, invitation)}
 
     def set_access(self, name: str, project: str | None, roles: Sequence[str] | None) -> Any:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from contextlib import closing, suppress
 from pathlib import Path
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 from urllib.parse import urlsplit
 
 import typer
@@ -15,6 +15,10 @@ from jetbridge.cli.shared.output import note, print_json, print_table, warn
 from jetbridge.cli.shared.prompts import read_password
 from jetbridge.client.locations import clouds_to_query, selected_cloud
 from jetbridge.limits import INVITATION_HOURS
+from jetbridge.model.user import DEFAULT_INVITATION_HOURS, MIN_PASSWORD_CHARACTERS
+
+if TYPE_CHECKING:
+    from jetbridge.views.users import InvitedUser
 
 user = typer.Typer(
     no_args_is_help=True,
@@ -55,7 +59,6 @@ def add(
       jetbridge user add ops --role admin < password.txt
     """
     from jetbridge.cli.admin.user_stores import open_users
-    from jetbridge.identity import directory
 
     if hours and not invite:
         raise CliError("--hours is the lifetime of an invitation: add --invite", USAGE)
@@ -63,7 +66,7 @@ def add(
     added = f"added {name} to project {project} as {', '.join(roles)}"
     with open_users(file, config_file, state_dir) as users:
         if invite:
-            invited = users.add_invited(name, project, roles, hours or directory.INVITATION_HOURS)
+            invited = users.add_invited(name, project, roles, hours or DEFAULT_INVITATION_HOURS)
             note(added)
             _print_invitation(invited, as_json)
             return
@@ -77,8 +80,6 @@ def add(
 
 def _warn_if_short(password: str) -> None:
     """Only the API refuses a short password, because existing scripts set any password on the service's machine."""
-    from jetbridge.identity.users import MIN_PASSWORD_CHARACTERS
-
     if len(password) < MIN_PASSWORD_CHARACTERS:
         warn(f"this password is easy to guess. Use at least {MIN_PASSWORD_CHARACTERS} characters")
 
@@ -94,17 +95,16 @@ def invite(
       jetbridge user invite alice --hours 8
     """
     from jetbridge.cli.admin.user_stores import open_users
-    from jetbridge.identity import directory
 
     with open_users(None, config_file, state_dir) as users:
-        _print_invitation(users.invite(name, hours or directory.INVITATION_HOURS), as_json)
+        _print_invitation(users.invite(name, hours or DEFAULT_INVITATION_HOURS), as_json)
 
 
-def _print_invitation(invited: Any, as_json: bool) -> None:
-    from jetbridge.api.middleware.guards import is_loopback
+def _print_invitation(invited: InvitedUser, as_json: bool) -> None:
+    from jetbridge.client.proxies import is_local
 
     url, expiry = invited["invitation"]["url"], invited["invitation"]["expires_at"]
-    if is_loopback(urlsplit(url).hostname or ""):
+    if is_local(urlsplit(url).hostname or ""):
         warn("the invitation works only on the service's machine. `jetbridge init --listen ADDRESS` allows others")
     if as_json:
         print_json(invited)
@@ -182,7 +182,6 @@ def _change_own_password(state_dir: Path | None) -> None:
     from jetbridge.cli.admin.user_stores import connect_as_user
     from jetbridge.client.clouds import read_cloud
     from jetbridge.client.own_clouds import OwnClouds
-    from jetbridge.identity.users import stable_id
 
     clouds, cloud = OwnClouds(clouds_to_query(state_dir)), selected_cloud(state_dir)
     with closing(connect_as_user(state_dir)) as client:
@@ -194,8 +193,7 @@ def _change_own_password(state_dir: Path | None) -> None:
             clouds.entries()  # fail now if the new password could not be stored
         client.password = client.password or read_password("Current password", new=False)
         new_password = read_password(f"New password for {name}", new=True)
-        change = {"user": {"original_password": client.password, "password": new_password}}
-        client.post(f"/identity/v3/users/{stable_id('user', name)}/password", change)
+        client.identity.change_password(name, client.password, new_password)
     if stores_password:
         clouds.update(cloud, {"auth": {"password": new_password}})
     typer.echo(f"changed the password of {name}" + (f", also in {clouds.path}" if stores_password else ""))
@@ -239,6 +237,9 @@ def list_users(
         print_json(found)
         return
     columns = ["name", "project", "roles"]
+    rows: list[list[object]] = [[each["name"], each["project"], each["roles"]] for each in found]
     if any(each["invitation_expires_at"] or each["status"] != "active" for each in found):
         columns += ["status", "invitation_expires_at"]
-    print_table(columns, [[each[column] for column in columns] for each in found], empty="no users")
+        for row, each in zip(rows, found, strict=True):
+            row.extend([each["status"], each["invitation_expires_at"]])
+    print_table(columns, rows, empty="no users")

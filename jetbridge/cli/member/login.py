@@ -11,7 +11,7 @@ import sys
 from collections.abc import Mapping
 from contextlib import closing, suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import Annotated, Any
 from urllib.parse import urlsplit
 
 import typer
@@ -24,9 +24,9 @@ from jetbridge.client.api import Client
 from jetbridge.client.clouds import DEFAULT_CLOUD, SYSTEM_CLOUDS
 from jetbridge.client.locations import clouds_to_query, selected_cloud
 from jetbridge.client.own_clouds import OwnClouds
-
-if TYPE_CHECKING:
-    from jetbridge.identity.invitation import Invitation
+from jetbridge.client.proxies import is_local
+from jetbridge.formats.invitation import Invitation, fingerprint_of
+from jetbridge.model.cloud_entry import cloud_entry
 
 _ADDRESS = re.compile(r"(https?://[^/\s]+)(/|/ui/?|/ui/#(?!/invitation)\S*)?")  # also a page of the web console
 
@@ -71,14 +71,12 @@ def login(
 
       jetbridge login https://gpu2.example.org:8774   # after the address or your password has changed
     """
-    from jetbridge.api.middleware.guards import is_loopback
-
     clouds = OwnClouds.find()
     entries = clouds.entries()  # fails before the invitation is used up
     base, invitation = _parse_target(target) if target and target != "-" else read_pasted("Invitation", _parse_target)
     pinned = _fingerprint(base, invitation, fingerprint)
     stored_entry = {} if invitation or pinned else _mapping(entries.get(cloud or DEFAULT_CLOUD))
-    if base.startswith("http:") and not is_loopback(urlsplit(base).hostname or ""):
+    if base.startswith("http:") and not is_local(urlsplit(base).hostname or ""):
         warn(f"{base} has no TLS, so your password crosses the network unencrypted")
     ca_file = _pinned_authority(base, pinned, clouds) if pinned else stored_entry.get("cacert")
     with closing(Client(base, verify=ca_file or os.environ.get("OS_CACERT") or True)) as client:
@@ -126,8 +124,6 @@ def _fingerprint(base: str, invitation: Invitation | None, given: str | None) ->
 
 def _parse_target(text: str) -> tuple[str, Invitation | None]:
     """Return the service's address, and the invitation if the text is one. Raises ``Invalid``."""
-    from jetbridge.identity.invitation import Invitation
-
     bare = text.strip().strip("'\"<>")
     if address := _ADDRESS.fullmatch(f"https://{bare}" if re.fullmatch(r"[^/\s]+:\d+", bare) else bare):
         return address[1], None
@@ -137,10 +133,10 @@ def _parse_target(text: str) -> tuple[str, Invitation | None]:
 
 def _pinned_authority(base: str, fingerprint: str, clouds: OwnClouds) -> str:
     """Fetch the service's authority, and store it if it has this fingerprint. No secret is sent."""
-    from jetbridge.identity.invitation import fingerprint_of
-
     with closing(Client(base, verify=False)) as unverified:
-        pem = _mapping(unverified.get("/jetbridge/v1/authority")).get("certificates")
+        authority = unverified.identity.authority()
+    # Anyone may have sent this, so its form is checked too.
+    pem = authority["certificates"] if "certificates" in _mapping(authority) else None
     if not isinstance(pem, str) or fingerprint_of(pem) != fingerprint:
         raise CliError(
             f"{base} does not have the certificate authority that the invitation or --fingerprint names. Your"
@@ -154,7 +150,7 @@ def _redeem(client: Client, invitation: Invitation, from_stdin: bool) -> tuple[s
     user_chooses = from_stdin or sys.stdin.isatty()
     password = read_password("Choose a password", new=True) if user_chooses else secrets.token_urlsafe(18)
     try:
-        user = client.post("/jetbridge/v1/invitations/redeem", {"secret": invitation.secret, "password": password})
+        user = client.identity.redeem(invitation.secret, password)
     except CliError as error:
         if error.code == NOT_FOUND:
             raise CliError(
@@ -163,7 +159,7 @@ def _redeem(client: Client, invitation: Invitation, from_stdin: bool) -> tuple[s
         raise
     if not user_chooses:
         note("generated a password, which is in your clouds.yaml. `jetbridge user passwd` replaces it with your own")
-    return user["user"]["name"], user["user"]["project"], password
+    return user["name"], user["project"], password
 
 
 def _log_in(
@@ -178,8 +174,7 @@ def _log_in(
         )
 
     def attempt(password: str) -> tuple[str, str, str]:
-        identity = {"methods": ["password"], "password": {"user": {"name": name, "password": password}}}
-        token = client.post("/identity/v3/auth/tokens", {"auth": {"identity": identity}})["token"]
+        token = client.identity.authenticate(name, password)
         return name, token["project"]["name"], password
 
     # The stored password goes only to a service whose certificate authority an invitation has pinned.
@@ -189,7 +184,7 @@ def _log_in(
     if is_pinned and not from_stdin and name == auth.get("username") and "password" in auth:
         with suppress(CliError):
             return attempt(str(auth["password"]))
-    client.get("/jetbridge/v1/authority")  # report a wrong address or certificate before asking for the password
+    client.identity.authority()  # report a wrong address or certificate before asking for the password
     try:
         return attempt(read_password(f"Password for {name}", new=False))
     except CliError as error:
@@ -201,8 +196,6 @@ def _log_in(
 
 
 def _entry(base: str, user: str, project: str, password: str, ca_file: str | None) -> dict[str, Any]:
-    from jetbridge.service.statedir import cloud_entry
-
     entry = cloud_entry(base, "http_basic")
     entry["auth"] |= {"username": user, "password": password, "project_name": project, "project_domain_name": "Default"}
     return entry | ({"cacert": ca_file} if ca_file else {})

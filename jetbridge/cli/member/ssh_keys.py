@@ -24,7 +24,6 @@ if TYPE_CHECKING:
 KeyName = Annotated[str | None, typer.Option(metavar="NAME", help="One of your key pairs.")]
 KeyFile = Annotated[Path | None, typer.Option(metavar="FILE", help="A public key, such as ~/.ssh/id_ed25519.pub.")]
 
-KEY_PAIRS = "/compute/v2.1/os-keypairs"
 _NEW_TYPES = ("ed25519", "ecdsa", "rsa")
 _DEFAULT_TYPES = (*_NEW_TYPES, "ed25519_sk", "ecdsa_sk")
 """ssh tries the file id_TYPE of each by itself."""
@@ -78,17 +77,16 @@ def key_pair_name(public_key: str, registered: Mapping[str, str]) -> str:
 @contextmanager
 def key_pair(client: Client, public_key: str) -> Iterator[str]:
     """Yield the name of the user's key pair with this key. If the block is refused, a new pair is removed again."""
-    pairs = [each["keypair"] for each in client.get(KEY_PAIRS)["keypairs"]]
-    registered = {each["name"]: each["public_key"] for each in pairs}
+    registered = {each["name"]: each["public_key"] for each in client.keypairs.list()}
     name = key_pair_name(public_key, registered)
     if name not in registered:
-        client.post(KEY_PAIRS, {"keypair": {"name": name, "public_key": public_key.strip().splitlines()[0]}})
+        client.keypairs.create(name, public_key.strip().splitlines()[0])
     try:
         yield name
     except CliError:
         if name not in registered:
             with suppress(CliError):
-                client.send("DELETE", f"{KEY_PAIRS}/{name}", {})
+                client.keypairs.delete(name)
         raise
 
 

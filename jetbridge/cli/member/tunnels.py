@@ -141,11 +141,10 @@ def _require_running(server: Any, key: str) -> None:
 def _identities(client: Client, uuid: str) -> list[Path]:
     """Return the file of the server's key, if it is in ~/.ssh. With -i, ssh would skip its default files, so they follow."""
     from jetbridge.cli.member import ssh_keys
-    from jetbridge.client.session import segment
 
     try:
         name = own_servers.details(client, uuid)["key_name"]
-        pair = name and client.get(f"{ssh_keys.KEY_PAIRS}/{segment(name)}")["keypair"]
+        pair = name and client.keypairs.show(name)
     except CliError:  # the key pair may be a colleague's
         return []
     identity = pair and ssh_keys.identity_of(pair["public_key"])

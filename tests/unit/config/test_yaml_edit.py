@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from jetbridge.config.yaml_edit import with_values
+from jetbridge.formats.yaml_edit import with_values
 
 NEW = {"clouds": {"new": {"auth": {"password": 'no: #"ü', "username": "0123"}, "cacert": "/a b"}}}
 

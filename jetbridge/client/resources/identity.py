@@ -1,0 +1,38 @@
+"""The caller's own login."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from jetbridge.client.resources import V1, Resource
+
+if TYPE_CHECKING:
+    from jetbridge.views.users import AuthorityView, UserResult, UserView
+
+_IDENTITY = "/identity/v3"
+
+
+class Identity(Resource):
+    def authority(self) -> AuthorityView:
+        """Return the service's certificate authority. This needs no login."""
+        result: AuthorityView = self._session.get(f"{V1}/authority")
+        return result
+
+    def redeem(self, secret: str, password: str) -> UserView:
+        """Use up an invitation, and set its user's password."""
+        result: UserResult = self._session.post(f"{V1}/invitations/redeem", {"secret": secret, "password": password})
+        return result["user"]
+
+    def authenticate(self, user: str, password: str) -> dict[str, Any]:
+        """Check a password, and return the Identity API's description of a token."""
+        identity = {"methods": ["password"], "password": {"user": {"name": user, "password": password}}}
+        token: dict[str, Any] = self._session.post(f"{_IDENTITY}/auth/tokens", {"auth": {"identity": identity}})[
+            "token"
+        ]
+        return token
+
+    def change_password(self, user: str, old: str, new: str) -> None:
+        from jetbridge.model.user import stable_id
+
+        change = {"user": {"original_password": old, "password": new}}
+        self._session.post(f"{_IDENTITY}/users/{stable_id('user', user)}/password", change)

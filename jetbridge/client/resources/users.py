@@ -1,0 +1,50 @@
+"""The users of the embedded identity service, for admins."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from jetbridge.client.resources import V1, Resource
+from jetbridge.client.session import segment
+from jetbridge.model.user import stable_id
+
+if TYPE_CHECKING:
+    from jetbridge.views.users import InvitedUser, UserList, UserResult, UserView
+
+_USERS = f"{V1}/users"
+
+
+class Users(Resource):
+    def list(self) -> list[UserView]:
+        result: UserList = self._session.get(_USERS)
+        return result["users"]
+
+    def add(self, name: str, project: str, roles: Sequence[str], password: str) -> None:
+        self._session.post(_USERS, {"name": name, "project": project, "roles": roles, "password": password})
+
+    def add_invited(self, name: str, project: str, roles: Sequence[str], hours: int) -> InvitedUser:
+        body = {"name": name, "project": project, "roles": roles, "hours": hours}
+        result: InvitedUser = self._session.post(_USERS, body)
+        return result
+
+    def invite(self, name: str, hours: int) -> InvitedUser:
+        result: InvitedUser = self._session.post(f"{_path(name)}/invitation", {"hours": hours})
+        return result
+
+    def set_access(self, name: str, project: str | None, roles: Sequence[str] | None) -> UserView:
+        result: UserResult = self._session.send("PATCH", _path(name), {}, {"project": project, "roles": roles})
+        return result["user"]
+
+    def set_password(self, name: str, password: str) -> None:
+        self._session.send("PATCH", _path(name), {}, {"password": password})
+
+    def remove(self, name: str) -> None:
+        self._session.send("DELETE", _path(name), {})
+
+
+def _path(name: str) -> str:
+    """A name that cannot be a path segment is replaced by the user's id."""
+    if "/" in name or not name.strip("."):
+        return f"{_USERS}/{stable_id('user', name)}"
+    return f"{_USERS}/{segment(name)}"

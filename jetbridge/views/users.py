@@ -1,0 +1,44 @@
+"""The users of the embedded identity service, and their invitations."""
+
+from typing import Literal
+
+from typing_extensions import TypedDict
+
+
+class UserView(TypedDict):
+    name: str
+    project: str
+    roles: list[str]
+    id: str
+    project_id: str
+    status: Literal["active", "invited"]
+    """An invited user has no password yet."""
+    invitation_expires_at: str | None
+
+
+class UserList(TypedDict):
+    users: list[UserView]
+
+
+class UserResult(TypedDict):
+    user: UserView
+
+
+class InvitationView(TypedDict):
+    url: str
+    """Holds the secret, and works once."""
+    expires_at: str | None
+
+
+class InvitedUser(UserResult):
+    invitation: InvitationView
+
+
+class AddedUser(UserResult):
+    invitation: InvitationView | None
+    """Null if the request gave a password."""
+
+
+class AuthorityView(TypedDict):
+    certificates: str | None
+    """In PEM form. Null if the service has no certificate authority of its own."""
