@@ -10,14 +10,15 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from jetbridge.cli.admin.disk_recovery import PATH
-from jetbridge.cli.admin.drain import COMPUTE, POLL_SECONDS, progress_bar, wait_for_action
 from jetbridge.cli.admin.unused_disks import REQUEST_SECONDS
 from jetbridge.cli.shared.failures import UNREACHABLE, CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
+from jetbridge.cli.shared.progress import POLL_SECONDS, progress_bar, wait_for_action
 from jetbridge.cli.shared.prompts import confirm
 from jetbridge.cli.shared.sentences import failure
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.client.resources import COMPUTE
 from jetbridge.reasons import counted
 
 if TYPE_CHECKING:

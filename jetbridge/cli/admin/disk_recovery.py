@@ -92,7 +92,8 @@ class Recovery:
         }
 
     def _wait(self, disk: str, server_id: str) -> Any:
-        from jetbridge.cli.admin.drain import COMPUTE, progress_bar, wait_for_action
+        from jetbridge.cli.shared.progress import progress_bar, wait_for_action
+        from jetbridge.client.resources import COMPUTE
 
         with progress_bar(f"recovering {disk} into server {server_id}") as show:
             wait_for_action(self.client, server_id, "recoverDisk", show)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import signal
 import sys
 import time
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import Annotated, Any
 
@@ -15,14 +15,12 @@ from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, USAGE, CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
-from jetbridge.cli.shared.sentences import failure
+from jetbridge.cli.shared.progress import POLL_SECONDS, progress_bar
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.client.api import Client
 from jetbridge.client.session import segment
 from jetbridge.reasons import counted
 
-COMPUTE = "/compute/v2.1"
-POLL_SECONDS = 0.5
 UNDER_WAY = ("waiting", "moving", "confirming")
 NOUNS = ("server", "volume")
 
@@ -204,27 +202,3 @@ def _show_plan(client: Client, path: str, as_json: bool) -> dict[str, Any]:
 def _volume_row(volume: Mapping[str, Any]) -> tuple[str, ...]:
     action = f"moves to {volume['destination']}" if volume["destination"] else f"cannot move: {volume['reason']}"
     return volume["name"], volume["kind"], f"{volume['size']} GiB", action
-
-
-def wait_for_action(client: Client, server_id: str, name: str, show: Callable[[int], None]) -> None:
-    """Wait until the server's task has ended. Raises ``CliError`` if its latest action of this name failed."""
-    path = f"{COMPUTE}/servers/{server_id}"
-    while (server := client.get(path)["server"])["OS-EXT-STS:task_state"] is not None:
-        show(server.get("progress", 0))
-        time.sleep(POLL_SECONDS)
-    history = client.get(f"{path}/os-instance-actions")["instanceActions"]
-    if error := failure(next(each for each in history if each["action"] == name)):
-        raise error
-
-
-@contextmanager
-def progress_bar(label: str) -> Iterator[Callable[[int], None]]:
-    """Print the label. On a terminal, also show a bar that takes a percentage."""
-    from rich.console import Console
-    from rich.progress import BarColumn, Progress, TaskProgressColumn, TimeElapsedColumn
-
-    print(label, file=sys.stderr)
-    columns = BarColumn(), TaskProgressColumn(), TimeElapsedColumn()
-    with Progress(*columns, console=Console(stderr=True), transient=True, disable=not sys.stderr.isatty()) as bar:
-        task = bar.add_task("")
-        yield lambda percent: bar.update(task, completed=percent or None)

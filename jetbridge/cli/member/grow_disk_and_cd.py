@@ -94,8 +94,8 @@ def insert(
 
       jetbridge cd insert desktop office --drive 1
     """
-    from jetbridge.cli.admin.drain import progress_bar
     from jetbridge.cli.shared.output import cell, note
+    from jetbridge.cli.shared.progress import progress_bar
 
     client = service.connect()
     body = {"image": client.images.id_of(image), "drive": drive}

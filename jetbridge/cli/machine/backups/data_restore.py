@@ -14,7 +14,6 @@ from itertools import chain
 from typing import Any
 
 from jetbridge.cli.admin import adopt
-from jetbridge.cli.admin.drain import POLL_SECONDS
 from jetbridge.cli.machine.backups import plan as planning
 from jetbridge.cli.machine.backups.control_plane import SavedControlPlane
 from jetbridge.cli.machine.backups.night import label
@@ -23,6 +22,7 @@ from jetbridge.cli.machine.backups.reports import BACKUPS, Reports
 from jetbridge.cli.machine.backups.restic import Snapshot, local_time
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.output import cell, note, print_table, warn
+from jetbridge.cli.shared.progress import POLL_SECONDS
 from jetbridge.cli.shared.transfer import with_progress
 from jetbridge.client.api import Client
 from jetbridge.formats import archive
