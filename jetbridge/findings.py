@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from enum import StrEnum
+
+from jetbridge.views.findings import FindingView
 
 
 class Severity(StrEnum):
@@ -31,11 +32,17 @@ class Finding:
     def __str__(self) -> str:
         return f"{self.location}: {self.cause}; {self.fix}"
 
-    def to_message(self) -> dict[str, str]:
-        return {name: str(value) for name, value in asdict(self).items()}
+    def to_message(self) -> FindingView:
+        return {
+            "code": self.code,
+            "severity": self.severity.value,
+            "location": self.location,
+            "cause": self.cause,
+            "fix": self.fix,
+        }
 
     @classmethod
-    def from_message(cls, message: Mapping[str, str]) -> Finding:
+    def from_message(cls, message: FindingView) -> Finding:
         return cls(
             message["code"], Severity(message["severity"]), message["location"], message["cause"], message["fix"]
         )

@@ -8,18 +8,29 @@ from jetbridge.client.resources.adoption import Adoption
 from jetbridge.client.resources.archives import Archives
 from jetbridge.client.resources.backups import Backups
 from jetbridge.client.resources.capacity import Capacity
+from jetbridge.client.resources.channels import Channels
 from jetbridge.client.resources.console import Console
+from jetbridge.client.resources.devices import Devices
 from jetbridge.client.resources.disks import Disks
+from jetbridge.client.resources.drains import Drains
+from jetbridge.client.resources.email import Email
 from jetbridge.client.resources.flavors import Flavors
+from jetbridge.client.resources.hosts import Hosts
 from jetbridge.client.resources.identity import Identity
 from jetbridge.client.resources.images import Images
 from jetbridge.client.resources.keypairs import KeyPairs
 from jetbridge.client.resources.launch import Launch
+from jetbridge.client.resources.network import Network
+from jetbridge.client.resources.notices import Notices
 from jetbridge.client.resources.quotas import Quotas
 from jetbridge.client.resources.reservations import Reservations
 from jetbridge.client.resources.restores import Restores
+from jetbridge.client.resources.scheduler import Scheduler
+from jetbridge.client.resources.status import Status
 from jetbridge.client.resources.tunnels import Tunnels
+from jetbridge.client.resources.usage import Usage
 from jetbridge.client.resources.users import Users
+from jetbridge.client.resources.vgpus import Vgpus
 from jetbridge.client.resources.volumes import Volumes
 from jetbridge.client.session import Session
 
@@ -44,16 +55,36 @@ class Client(Session):
         return Capacity(self)
 
     @cached_property
+    def channels(self) -> Channels:
+        return Channels(self)
+
+    @cached_property
     def console(self) -> Console:
         return Console(self)
+
+    @cached_property
+    def devices(self) -> Devices:
+        return Devices(self)
 
     @cached_property
     def disks(self) -> Disks:
         return Disks(self)
 
     @cached_property
+    def drains(self) -> Drains:
+        return Drains(self)
+
+    @cached_property
+    def email(self) -> Email:
+        return Email(self)
+
+    @cached_property
     def flavors(self) -> Flavors:
         return Flavors(self)
+
+    @cached_property
+    def hosts(self) -> Hosts:
+        return Hosts(self)
 
     @cached_property
     def identity(self) -> Identity:
@@ -72,6 +103,14 @@ class Client(Session):
         return Launch(self)
 
     @cached_property
+    def network(self) -> Network:
+        return Network(self)
+
+    @cached_property
+    def notices(self) -> Notices:
+        return Notices(self)
+
+    @cached_property
     def quotas(self) -> Quotas:
         return Quotas(self)
 
@@ -84,12 +123,28 @@ class Client(Session):
         return Restores(self)
 
     @cached_property
+    def scheduler(self) -> Scheduler:
+        return Scheduler(self)
+
+    @cached_property
+    def status(self) -> Status:
+        return Status(self)
+
+    @cached_property
     def tunnels(self) -> Tunnels:
         return Tunnels(self)
 
     @cached_property
+    def usage(self) -> Usage:
+        return Usage(self)
+
+    @cached_property
     def users(self) -> Users:
         return Users(self)
+
+    @cached_property
+    def vgpus(self) -> Vgpus:
+        return Vgpus(self)
 
     @cached_property
     def volumes(self) -> Volumes:

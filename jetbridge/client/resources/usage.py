@@ -1,0 +1,19 @@
+"""The device-hours of a period."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from jetbridge.client.resources import V1, Resource
+
+if TYPE_CHECKING:
+    from jetbridge.views.usage import UsageReport
+
+
+class Usage(Resource):
+    def report(
+        self, *, start: str | None = None, end: str | None = None, by: str | None = None, project: str | None = None
+    ) -> UsageReport:
+        """Return the hours of a period, by default this month. ``by`` has the groupings, separated by commas."""
+        result: UsageReport = self._session.get(f"{V1}/usage", start=start, end=end, by=by, project=project)
+        return result

@@ -1,0 +1,132 @@
+"""PCI devices, their health and their NVLink partitions."""
+
+from typing import Literal
+
+from typing_extensions import TypedDict
+
+DevType = Literal["type-PCI", "type-PF", "type-VF", "vdpa"]
+PartitionState = Literal["free", "assigned", "active", "blocked"]
+
+
+class DeviceHealth(TypedDict):
+    """A problem of a device."""
+
+    code: str
+    reason: str
+    fix: str
+
+
+class CleaningView(TypedDict):
+    state: str
+    """running, done, failed, or cut if the cleaner was interrupted."""
+    command: str | None
+    started_at: str
+    exit_code: int | None
+    seconds: float | None
+    output: str | None
+    """The cleaner's last lines."""
+    reason: str | None
+    """Why it failed."""
+
+
+class PartitionView(TypedDict):
+    """The GPUs and NVSwitches, by address, that a server gets together."""
+
+    id: str
+    gpus: list[str]
+    switches: list[str]
+
+
+class DeviceView(TypedDict):
+    host: str
+    address: str
+    vendor_id: str
+    product_id: str
+    product_name: str | None
+    dev_type: DevType
+    numa_node: int | None
+    status: Literal["available", "claimed", "allocated", "unclaimable", "unavailable", "removed", "deleted"]
+    condition: Literal[
+        "ok", "cleaning", "held", "accelerator", "unknown", "lost", "disabled", "quarantined", "unusable"
+    ]
+    """A device is offered only if this is ok."""
+    parent_addr: str | None
+    instance_uuid: str | None
+    server_name: str | None
+    server_deleted: bool
+    """Its server was deleted while the host was down."""
+    request_id: str | None
+    """The server's PCI request that it serves."""
+    resource_class: str | None
+    serial: str | None
+    driver: str | None
+    iommu_group: str | None
+    tags: dict[str, str | None]
+    one_time_use: bool
+    used: bool
+    """It has no server, and must be cleaned before the next one."""
+    rp_uuid: str | None
+    """Its resource provider in Placement."""
+    cleaning: CleaningView | None
+    """Its last cleaning."""
+    health: DeviceHealth | None
+    unit: str | None
+    """The lowest address of the functions that always have the same owner as this one."""
+    companions: list[str]
+    """The functions, such as audio, that are assigned with this GPU."""
+    companion_of: str | None
+    switch: str | None
+    """Its PCIe switch."""
+    fabric: str | None
+    """Its NVLink group."""
+    partitions: list[PartitionView]
+
+
+class DeviceList(TypedDict):
+    devices: list[DeviceView]
+
+
+class CleaningResult(TypedDict):
+    state: str
+    """running while the cleaner works, or "not waiting" if the device needed no cleaning. Otherwise it is clean now."""
+
+
+class DeviceChange(TypedDict):
+    """A device after it was disabled or enabled."""
+
+    health: DeviceHealth | None
+    instance_uuid: str | None
+    vgpu_servers: list[str]
+    """The IDs of the servers that have a vGPU on it."""
+
+
+class DeviceReplacement(TypedDict):
+    """Two PCI addresses. One is null if the cards have different numbers of functions."""
+
+    old: str | None
+    new: str | None
+
+
+class DeviceReplacementList(TypedDict):
+    replaced: list[DeviceReplacement]
+
+
+class UnhealthyDevice(TypedDict):
+    host: str
+    address: str
+    condition: str
+    health: DeviceHealth
+
+
+class UnhealthyDeviceList(TypedDict):
+    devices: list[UnhealthyDevice]
+
+
+class HostPartition(PartitionView):
+    host: str
+    state: PartitionState
+    instance_uuid: str | None
+
+
+class PartitionList(TypedDict):
+    partitions: list[HostPartition]

@@ -1,0 +1,41 @@
+"""The device-hours of a period."""
+
+from typing import Literal
+
+from typing_extensions import TypedDict
+
+Grouping = Literal["project", "user", "model", "class", "server", "day"]
+
+UsageGroup = TypedDict(
+    "UsageGroup",
+    {
+        "project": str,
+        "project_id": str,
+        "user": str,
+        "user_id": str,
+        "model": str,
+        "class": str,
+        "server": str,
+        "server_id": str,
+        "day": str,
+    },
+    total=False,
+)
+
+
+class UsageRow(UsageGroup):
+    """A row has a field for each grouping of its report. A project, user or server also has its ID."""
+
+    device_hours: float
+    busy_hours: float | None
+    """The measured hours in which the GPUs worked."""
+    measured_hours: float
+    """The hours for which the GPU load is known."""
+
+
+class UsageReport(TypedDict):
+    start: str
+    end: str
+    by: list[Grouping]
+    total_hours: float
+    rows: list[UsageRow]
