@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from datetime import datetime
 from functools import cache, lru_cache
-from typing import Any, ClassVar, NamedTuple
+from typing import ClassVar, NamedTuple
 
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
@@ -24,6 +24,7 @@ from jetbridge.model.request_group import OWNER_TRAIT
 from jetbridge.pci.device import OWNED, Condition
 from jetbridge.pci.problem import DISABLED, problem_from_text
 from jetbridge.pci.used import is_drive
+from jetbridge.views.servers import ServerDevices, ServerPciDevice
 
 FREE, USED, BLOCKED, CLEANING, FAULTY, OFFLINE = STATES = ("free", "used", "blocked", "cleaning", "faulty", "offline")
 """Blocked: a related function is in use. Offline: the device or its host is disabled, or the host is down."""
@@ -55,16 +56,13 @@ class DeviceModel(NamedTuple):
 class DeviceKind:
     """The database queries of one device kind. A kind overrides the queries that apply to it."""
 
-    field: ClassVar[str | None] = None
-    """The field of the API's server view that lists ``of_servers``."""
     owner: ClassVar[sa.Column[str] | None] = None
     """The column that names a device's server, if the device pins the server's memory."""
     in_use: ClassVar[sa.ColumnElement[bool]] = sa.false()
     """Whether the host of the enclosing ``compute_nodes`` query has rows that its agent must reconcile."""
 
-    def of_servers(self, conn: Connection, uuids: Collection[str]) -> Iterable[tuple[str, dict[str, Any]]]:
-        """Return each device of the servers as its server and its JSON. ``held_as`` is its name in domain XML."""
-        return ()
+    def add_to_views(self, conn: Connection, views: Mapping[str, ServerDevices]) -> None:
+        """Add each server's devices of this kind to its view. The keys are the servers' UUIDs."""
 
     def counts(self, conn: Connection, only: int | None) -> Iterable[tuple[int, DeviceGroup, int]]:
         """Count the devices by compute node, model and state. With ``only``, count those of that node by address."""
@@ -122,24 +120,32 @@ class _Pci(DeviceKind):
     _STATES = sa.select(_d.compute_node_id, _d.address, _d.vendor_id, _d.product_id, _STATE).where(_d.deleted == 0)
     _HELD_BY_OTHER_GUEST = _d.condition == Condition.HELD.value
 
-    field, owner = "devices", _d.instance_uuid
+    owner = _d.instance_uuid
     in_use = sa.exists().where(
         _d.compute_node_id == _n.id,
         _d.deleted == 0,
         _d.status.in_(sorted(each.value for each in OWNED)) | _HELD_BY_OTHER_GUEST,
     )
 
-    def of_servers(self, conn: Connection, uuids: Collection[str]) -> Iterator[tuple[str, dict[str, Any]]]:
+    def add_to_views(self, conn: Connection, views: Mapping[str, ServerDevices]) -> None:
         shown = _d.address, _d.vendor_id, _d.product_id, _d.dev_type, _d.numa_node, _d.status, _d.request_id
-        query = sa.select(_d.instance_uuid, _d.extra_info, *shown).where(_d.instance_uuid.in_(uuids), _d.deleted == 0)
+        query = sa.select(_d.instance_uuid, _d.extra_info, *shown).where(
+            _d.instance_uuid.in_(list(views)), _d.deleted == 0
+        )
         for row in conn.execute(query.order_by(_d.compute_node_id, _d.address)):
-            view = {
-                **row._asdict(),
+            device: ServerPciDevice = {
+                "address": row.address,
+                "vendor_id": row.vendor_id,
+                "product_id": row.product_id,
+                "dev_type": row.dev_type,
+                "numa_node": row.numa_node,
+                "status": row.status,
+                "request_id": row.request_id,
                 "product_name": product_name(row.vendor_id, row.product_id),
                 "held_as": row.address,
+                "is_drive": is_drive(decoded(row.extra_info).get("class")),
             }
-            view["is_drive"] = is_drive(decoded(view.pop("extra_info")).get("class"))
-            yield view.pop("instance_uuid"), view
+            views[row.instance_uuid]["devices"].append(device)
 
     def counts(self, conn: Connection, only: int | None) -> Iterator[tuple[int, DeviceGroup, int]]:
         return _count(conn, PCI, self._STATES.subquery(), only)
@@ -171,12 +177,12 @@ class _Vgpu(DeviceKind):
     )
     _TRAITS = frozenset({OWNER_TRAIT})
 
-    field, owner = "vgpus", _v.instance_uuid
+    owner = _v.instance_uuid
     in_use = sa.exists().where(_v.compute_node_id == _n.id)
 
-    def of_servers(self, conn: Connection, uuids: Collection[str]) -> Iterator[tuple[str, dict[str, Any]]]:
-        for _, each in vgpus.find(conn, _v.instance_uuid.in_(uuids)):
-            yield str(each.server), {"uuid": each.uuid, "type": each.type, "held_as": each.held_as}
+    def add_to_views(self, conn: Connection, views: Mapping[str, ServerDevices]) -> None:
+        for _, each in vgpus.find(conn, _v.instance_uuid.in_(list(views))):
+            views[str(each.server)]["vgpus"].append({"uuid": each.uuid, "type": each.type, "held_as": each.held_as})
 
     def counts(self, conn: Connection, only: int | None) -> Iterator[tuple[int, DeviceGroup, int]]:
         nodes, parse_types, in_use = None if only is None else [only], cache(decoded), Counter[tuple[int, str, str]]()
@@ -256,12 +262,14 @@ class _Accelerator(DeviceKind):
         _a.compute_node_id,
     )
 
-    field, owner = "accelerators", _r.instance_uuid
+    owner = _r.instance_uuid
     in_use = sa.exists().where(_r.hostname == _n.hypervisor_hostname)
 
-    def of_servers(self, conn: Connection, uuids: Collection[str]) -> Iterator[tuple[str, dict[str, Any]]]:
-        for arq in server_arqs.attached_to(conn, uuids):
-            yield arq.instance_uuid, {"arq": arq.arq_uuid, "profile": arq.profile, "held_as": arq.mdev or arq.address}
+    def add_to_views(self, conn: Connection, views: Mapping[str, ServerDevices]) -> None:
+        for arq in server_arqs.attached_to(conn, list(views)):
+            views[arq.instance_uuid]["accelerators"].append(
+                {"arq": arq.arq_uuid, "profile": arq.profile, "held_as": arq.mdev or arq.address}
+            )
 
     def counts(self, conn: Connection, only: int | None) -> Iterator[tuple[int, DeviceGroup, int]]:
         return _count(conn, ACCELERATOR, self._STATES.subquery(), only)
@@ -316,11 +324,15 @@ def inventories(conn: Connection, nodes: Collection[int] | None = None) -> dict[
     return {node: tuple(each) for node, each in found.items()}
 
 
-def of_servers(conn: Connection, uuids: Collection[str]) -> dict[str, dict[str, list[dict[str, Any]]]]:
-    """Return the JSON of each server's devices, by the field of their kind."""
-    shown = {kind.field: kind for kind in KINDS if kind.field}
-    found: dict[str, dict[str, list[dict[str, Any]]]] = {uuid: {field: [] for field in shown} for uuid in uuids}
-    for field, kind in shown.items():
-        for uuid, device in kind.of_servers(conn, uuids):
-            found[uuid][field].append(device)
-    return found
+def of_servers(conn: Connection, uuids: Collection[str]) -> dict[str, ServerDevices]:
+    """Return the view of each server's devices."""
+    views = {uuid: ServerDevices(devices=[], vgpus=[], accelerators=[]) for uuid in uuids}
+    for kind in KINDS:
+        kind.add_to_views(conn, views)
+    return views
+
+
+def held_as(view: ServerDevices) -> list[str]:
+    """Return the names that a server's devices have in domain XML."""
+    devices = view["devices"] + view["vgpus"] + view["accelerators"]
+    return [each["held_as"] for each in devices if each["held_as"]]

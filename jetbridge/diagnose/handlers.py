@@ -45,8 +45,7 @@ def diagnosis_handlers(host: AgentHost) -> dict[str, Handler]:
                 server = servers.get(conn, uuid)
                 guest = (server.domain_name, server.uuid)
                 if server.host == host.name:
-                    devices = (each for of_kind in kinds.of_servers(conn, [uuid])[uuid].values() for each in of_kind)
-                    held = [each["held_as"] for each in devices if each["held_as"]]
+                    held = kinds.held_as(kinds.of_servers(conn, [uuid])[uuid])
         files = read_ahead(host.files, "self-test")
         return describe_hardware(files, held or untested_functions(files, configured), guest)
 

@@ -10,10 +10,13 @@ import re
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime, timedelta
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from jetbridge.limits import OFFERED_KEYS
 from jetbridge.reasons import counted
+
+if TYPE_CHECKING:
+    from jetbridge.views.servers import LoginOfferView
 
 REPORT = "jetbridge-login:"
 CONFIRM_WITHIN = timedelta(minutes=15)
@@ -171,7 +174,7 @@ def describe(offer: LoginOffer, server_uuid: str) -> str:
     )
 
 
-def view_of(offer: LoginOffer, server_uuid: str) -> dict[str, Any]:
+def view_of(offer: LoginOffer, server_uuid: str) -> LoginOfferView:
     """Return what the API shows of an offer."""
     return {
         "state": offer.state.value,

@@ -6,10 +6,13 @@ import shlex
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, tzinfo
-from typing import Any
+from typing import TYPE_CHECKING
 
 from jetbridge.sentences import notices, wording
 from jetbridge.sentences.template import Part, Value, fill
+
+if TYPE_CHECKING:
+    from jetbridge.views.sentences import SentenceView
 
 WORDS = {**wording.WORDS, **notices.WORDS}
 
@@ -64,7 +67,7 @@ class Sentence:
         said = "".join(_with_zone(part, zone or UTC) if isinstance(part, datetime) else part for part in self.parts)
         return f"{said} {self.advice}" if self.advice else said
 
-    def view(self) -> dict[str, Any]:
+    def view(self) -> SentenceView:
         """Return the sentence as the API shows it."""
         return {
             "code": self.code,

@@ -6,7 +6,7 @@ import hashlib
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
-from typing import Any
+from typing import Any, overload
 
 from jetbridge.api.advice import with_advice
 from jetbridge.api.call import Call
@@ -47,6 +47,10 @@ _WITH_PROGRESS = frozenset({"RESIZE", "VERIFY_RESIZE", "REBUILD", "ACTIVE", "BUI
 _WITH_FAULT = frozenset({"ERROR", "DELETED"})
 
 
+@overload
+def timestamp(when: datetime) -> str: ...
+@overload
+def timestamp(when: None) -> None: ...
 def timestamp(when: datetime | None) -> str | None:
     return None if when is None else when.strftime("%Y-%m-%dT%H:%M:%SZ")
 

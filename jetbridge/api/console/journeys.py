@@ -12,7 +12,7 @@ from typing import Any
 
 from jetbridge.api.console.journey_checks import checks
 from jetbridge.api.console.journey_hops import Facts, cause_of, describe, device_models, is_undo, request_forms
-from jetbridge.api.jetbridge.views import journey_view
+from jetbridge.api.jetbridge.journeys import journey_view
 from jetbridge.api.services import ApiServices
 from jetbridge.db import actions, activity, compute_nodes, faults, holdings, request_specs, spans, verdicts
 from jetbridge.db.activity import ServerRequest

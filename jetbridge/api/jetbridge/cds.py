@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
-from typing import Annotated, Any
+from typing import Annotated
 
 from fastapi import APIRouter, Query
 from pydantic import Field
@@ -20,6 +20,7 @@ from jetbridge.api.compute.servers import admit
 from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.db import operations, request_specs
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Forbidden, NotFound
@@ -29,6 +30,7 @@ from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.workflow import CHANGE_CD
 from jetbridge.steps import workflows
+from jetbridge.views.servers import CdChange, CdDrive, CdList
 
 router = APIRouter(prefix=f"{PREFIX}/servers/{{key}}/cds")
 
@@ -42,16 +44,16 @@ class NewCd(fields.Body):
     drive: Annotated[fields.Positive, Field(le=limits.CD_DRIVES.maximum)] | None = None
 
 
-@router.get("", dependencies=[needs("jetbridge:servers:show")])
-def index(key: str, call: ComputeCall) -> Any:
+@router.get("", dependencies=[needs("jetbridge:servers:show")], **returns(CdList))
+def index(key: str, call: ComputeCall) -> CdList:
     """List a server's CD drives, which are counted from 1, and the ``last_change``."""
     server = find_server(call.services, call.context, key)
     call.require_owner(server.project_id, server.user_id)
     return _view(call, server.uuid)
 
 
-@router.post("", dependencies=[needs(_RULE)])
-def insert(key: str, body: NewCd, call: ComputeCall) -> Any:
+@router.post("", dependencies=[needs(_RULE)], **returns(CdList))
+def insert(key: str, body: NewCd, call: ComputeCall) -> CdList:
     """Insert an ISO image. Without ``drive``, the first empty one is used."""
 
     def change(cds: Cds) -> Cds:
@@ -60,15 +62,15 @@ def insert(key: str, body: NewCd, call: ComputeCall) -> Any:
     return _change(call, key, change)
 
 
-@router.delete("", dependencies=[needs(_RULE)])
+@router.delete("", dependencies=[needs(_RULE)], **returns(CdList))
 def eject(
     key: str, call: ComputeCall, drive: Annotated[int | None, Query(ge=1, le=limits.CD_DRIVES.maximum)] = None
-) -> Any:
+) -> CdList:
     """Empty one CD drive, or all."""
     return _change(call, key, lambda cds: cds.ejected(drive and drive - 1))
 
 
-def _change(call: Call, key: str, change: Callable[[Cds], Cds]) -> dict[str, Any]:
+def _change(call: Call, key: str, change: Callable[[Cds], Cds]) -> CdList:
     loaded, spec = load_for_workflow(call, find_server(call.services, call.context, key).uuid, CHANGE_CD)
     wanted = change(_cds_of(call, spec))
 
@@ -83,19 +85,20 @@ def _change(call: Call, key: str, change: Callable[[Cds], Cds]) -> dict[str, Any
     return _view(call, loaded.uuid)
 
 
-def _view(call: Call, uuid: str) -> dict[str, Any]:
+def _view(call: Call, uuid: str) -> CdList:
     """``last_change`` describes the latest insert or eject."""
     with call.services.database.read() as conn:
         changes = [each for each in operations.of_server(conn, uuid) if each.kind == CHANGE_CD]
-        spec, drives = request_specs.get(conn, uuid), []
+        spec = request_specs.get(conn, uuid)
         last_change = _change_view(call, conn, changes[-1]) if changes else None
+    drives: list[CdDrive] = []
     for number, image_id in enumerate(_cds_of(call, spec).images, 1):
         image = _visible_image(call, image_id)
-        drives.append({"drive": number, "image": image_id, "name": image and image.name})
+        drives.append({"drive": number, "image": image_id, "name": image.name if image else None})
     return {"cds": drives, "last_change": last_change}
 
 
-def _change_view(call: Call, conn: Connection, change: Operation) -> dict[str, Any]:
+def _change_view(call: Call, conn: Connection, change: Operation) -> CdChange:
     error = change.reason and redact_hosts(hidden_hosts(conn, call.context, [change.reason]), change.reason)
     return {
         "finished": change.state not in IN_PROGRESS,

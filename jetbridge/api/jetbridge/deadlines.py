@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import datetime, timedelta
-from typing import Any
 
 from fastapi import APIRouter
 
@@ -14,6 +13,7 @@ from jetbridge.api.compute.servers import find
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.db import actions, queue, reservation_members, reservations, servers, time_limits
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -32,6 +32,7 @@ from jetbridge.model.time_limit import (
 )
 from jetbridge.steps.admission import reservation_end
 from jetbridge.steps.stop_warnings import warn_of_time_limit
+from jetbridge.views.deadlines import DeadlineList, DeadlineView
 
 EXTEND = "jetbridge:servers:extend"
 
@@ -47,8 +48,8 @@ class OwnLimit(Body):
 router = APIRouter(prefix=PREFIX)
 
 
-@router.get("/deadlines", dependencies=[needs("jetbridge:servers:list")])
-def index(call: ComputeCall, reserved: bool = False) -> Any:
+@router.get("/deadlines", dependencies=[needs("jetbridge:servers:list")], **returns(DeadlineList))
+def index(call: ComputeCall, reserved: bool = False) -> DeadlineList:
     """List the ``deadlines`` of the servers that the caller sees, the earliest first.
 
     With ``reserved``, the servers that have only a ``reservation_end`` follow.
@@ -57,7 +58,7 @@ def index(call: ComputeCall, reserved: bool = False) -> Any:
         ends = reservation_members.end_times(conn, utcnow())
         running = time_limits.running(conn, call.context.project_scope)
         views = [_view(server, timer, ends.get(server.uuid)) for server, timer in running]
-        views = sorted((view for view in views if view["deadline"]), key=lambda view: view["deadline"])
+        views = sorted((view for view in views if view["deadline"]), key=lambda view: str(view["deadline"]))
         if reserved:
             for server in servers.get_many(conn, ends.keys() - {view["id"] for view in views}).values():
                 if call.context.sees(server.project_id) and server.host and not server.is_released:
@@ -65,8 +66,8 @@ def index(call: ComputeCall, reserved: bool = False) -> Any:
     return {"deadlines": views}
 
 
-@router.get("/servers/{key}/deadline", dependencies=[needs("jetbridge:servers:show")])
-def show(key: str, call: ComputeCall) -> Any:
+@router.get("/servers/{key}/deadline", dependencies=[needs("jetbridge:servers:show")], **returns(DeadlineView))
+def show(key: str, call: ComputeCall) -> DeadlineView:
     """Show the ``deadline`` of a server's time limit, and its ``reservation_end``."""
     server = find_server(call.services, call.context, key)
     call.require_owner(server.project_id, server.user_id)
@@ -74,8 +75,8 @@ def show(key: str, call: ComputeCall) -> Any:
         return _view(server, time_limits.of_server(conn, server), reservation_end(conn, server))
 
 
-@router.post("/servers/{key}/deadline", dependencies=[needs(EXTEND)])
-def extend(key: str, body: Extension, call: ComputeCall) -> Any:
+@router.post("/servers/{key}/deadline", dependencies=[needs(EXTEND)], **returns(DeadlineView))
+def extend(key: str, body: Extension, call: ComputeCall) -> DeadlineView:
     """Postpone a server's deadline by a duration, such as ``8h``."""
     uuid, seconds = find_server(call.services, call.context, key).uuid, parse_duration(body.extend)
     if seconds is None:
@@ -83,8 +84,8 @@ def extend(key: str, body: Extension, call: ComputeCall) -> Any:
     return _extend(call, uuid, seconds)
 
 
-@router.put("/servers/{key}/deadline", dependencies=[needs("jetbridge:servers:time_limit")])
-def set_limit(key: str, body: OwnLimit, call: ComputeCall) -> Any:
+@router.put("/servers/{key}/deadline", dependencies=[needs("jetbridge:servers:time_limit")], **returns(DeadlineView))
+def set_limit(key: str, body: OwnLimit, call: ComputeCall) -> DeadlineView:
     """Give the server its own time limit, such as ``8h``. Null removes it.
 
     It counts from now, and from each later claim of the devices. The server then has the field
@@ -95,7 +96,7 @@ def set_limit(key: str, body: OwnLimit, call: ComputeCall) -> Any:
     if body.limit is not None and seconds is None:
         raise Invalid(f"Invalid limit {body.limit!r}: write {DURATION_SYNTAX}.")
 
-    def write(conn: Connection) -> dict[str, Any]:
+    def write(conn: Connection) -> DeadlineView:
         server, now = find(call, uuid, conn), utcnow()
         timer = _with_own_limit(conn, server, seconds, now)
         servers.update(conn, uuid, time_limit_seconds=seconds)
@@ -136,7 +137,7 @@ def _with_own_limit(conn: Connection, server: Server, seconds: int | None, now: 
     return new
 
 
-def _extend(call: Call, uuid: str, seconds: int) -> dict[str, Any]:
+def _extend(call: Call, uuid: str, seconds: int) -> DeadlineView:
     """Store the extension.
 
     If the queue or a reservation may need the same devices, the scheduler decides and stores it.
@@ -195,21 +196,20 @@ def _extended(call: Call, conn: Connection, uuid: str, seconds: int) -> tuple[Se
     return server, timer
 
 
-def _view(server: Server, timer: Timer | None, reserved_until: datetime | None) -> dict[str, Any]:
-    """``latest`` is the deadline that the owner can reach by extending. A reservation's end stops the server regardless."""
+def _view(server: Server, timer: Timer | None, reserved_until: datetime | None) -> DeadlineView:
     stop = max(reserved_until, utcnow()) if reserved_until and server.host else None
-    view = {
+    view: DeadlineView = {
         "id": server.uuid,
         "name": server.display_name,
         "project_id": server.project_id,
         "reservation_end": timestamp(stop),
         "own_limit_seconds": server.time_limit_seconds,
+        "deadline": None,
+        "latest": None,
+        "seconds_left": None,
     }
-    if timer is None or (deadline := timer.deadline(server.flavor)) is None:
-        return {**view, "deadline": None, "latest": None, "seconds_left": None}
-    return {
-        **view,
-        "deadline": timestamp(deadline),
-        "latest": timestamp(deadline + timedelta(seconds=timer.extendable_seconds(server.flavor))),
-        "seconds_left": max(int((deadline - utcnow()).total_seconds()), 0),
-    }
+    if timer is not None and (deadline := timer.deadline(server.flavor)) is not None:
+        view["deadline"] = timestamp(deadline)
+        view["latest"] = timestamp(deadline + timedelta(seconds=timer.extendable_seconds(server.flavor)))
+        view["seconds_left"] = max(int((deadline - utcnow()).total_seconds()), 0)
+    return view

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
-from typing import Any
 
 from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.host_names import hidden_hosts, redact_hosts
@@ -19,9 +18,10 @@ from jetbridge.model.gpu_state import GpuStatus, HeldGpu
 from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.model.recipes import RECIPES
 from jetbridge.model.server import Footprint, PowerState, Server
+from jetbridge.views.guests import GuestGpu, GuestState, GuestStatus, GuestWarningView
 
 
-def guest_states(conn: Connection, context: RequestContext, servers: Sequence[Server]) -> dict[str, dict[str, Any]]:
+def guest_states(conn: Connection, context: RequestContext, servers: Sequence[Server]) -> dict[str, GuestState]:
     """Return the fields of each server's view that describe its guest."""
     uuids, now = [each.uuid for each in servers], utcnow()
     held, reports = server_gpus.of_servers(conn, uuids), load.stored(conn, uuids)
@@ -33,15 +33,19 @@ def guest_states(conn: Connection, context: RequestContext, servers: Sequence[Se
     }
     shown = _visible_warnings(conn, context, warnings)
     return {
-        each.uuid: _state(context, each, held[each.uuid].gpus, reports.get(each.uuid), now)
-        | {"guest_warnings": shown[each.uuid]}
+        each.uuid: _state(context, each, held[each.uuid].gpus, reports.get(each.uuid), shown[each.uuid], now)
         for each in servers
     }
 
 
 def _state(
-    context: RequestContext, server: Server, held: Sequence[HeldGpu], latest: load.Latest | None, now: datetime
-) -> dict[str, Any]:
+    context: RequestContext,
+    server: Server,
+    held: Sequence[HeldGpu],
+    latest: load.Latest | None,
+    warnings: list[GuestWarningView],
+    now: datetime,
+) -> GuestState:
     if latest is None or not _is_current(server, latest, now):
         latest = load.Latest(now, now)
     reported = gpus_in(latest.gpu_report) if latest.gpu_report else None
@@ -49,12 +53,19 @@ def _state(
     gpus = gpu_state.statuses(server, held, reported, has_load=latest.load.gpu is not None)
     gpus = [readiness.with_driver_recipe(server, each, recipes, latest.sampled_at) for each in gpus]
     worst = gpu_state.worst(gpus) if gpus else None
+    compute = readiness.compute(server, recipes, worst)
     return {
-        "gpu_state": worst and {**_verdict(worst), "gpus": [_gpu_view(each, held) for each in gpus]},
-        "recipes": [{"name": name, "title": RECIPES[name].title, **each._asdict()} for name, each in recipes.items()],
-        "readiness": readiness.readiness(server, recipes, worst, now)._asdict(),
-        **readiness.compute(server, recipes, worst)._asdict(),
+        "gpu_state": {**_verdict(worst), "gpus": [_gpu_view(each, held) for each in gpus]} if worst else None,
+        "recipes": [{"name": name, "title": RECIPES[name].title, **_status(each)} for name, each in recipes.items()],
+        "readiness": _status(readiness.readiness(server, recipes, worst, now)),
+        "cuda_version": compute.cuda_version,
+        "pytorch_install": compute.pytorch_install,
+        "guest_warnings": warnings,
     }
+
+
+def _status(status: readiness.Status) -> GuestStatus:
+    return {"state": status.state, "code": status.code, "message": status.message}
 
 
 def _is_current(server: Server, latest: load.Latest, now: datetime) -> bool:
@@ -63,7 +74,7 @@ def _is_current(server: Server, latest: load.Latest, now: datetime) -> bool:
     return is_running and now < max(latest.valid_until, latest.sampled_at + MAX_SILENCE)
 
 
-def _gpu_view(status: GpuStatus, held: Sequence[HeldGpu]) -> dict[str, Any]:
+def _gpu_view(status: GpuStatus, held: Sequence[HeldGpu]) -> GuestGpu:
     gpu = status.gpu
     if isinstance(gpu, ReportedGpu):
         name, address, driver = product_name(gpu.vendor_id, gpu.product_id), gpu.address, gpu.driver
@@ -74,7 +85,7 @@ def _gpu_view(status: GpuStatus, held: Sequence[HeldGpu]) -> dict[str, Any]:
     return {"product_name": name, "guest_address": address, "driver": driver, **_verdict(status)}
 
 
-def _verdict(status: GpuStatus) -> dict[str, Any]:
+def _verdict(status: GpuStatus) -> GuestStatus:
     return {"state": status.state.value, "code": status.code, "message": status.message}
 
 
@@ -95,11 +106,11 @@ def _lost_device(address: str) -> GuestWarning:
 
 def _visible_warnings(
     conn: Connection, context: RequestContext, warnings: Mapping[str, Sequence[GuestWarning]]
-) -> dict[str, list[dict[str, str]]]:
+) -> dict[str, list[GuestWarningView]]:
     """Return the warnings by server, without the hosts and commands that the caller may not see."""
     hosts = hidden_hosts(conn, context, (each.message for of_server in warnings.values() for each in of_server))
 
-    def view(warning: GuestWarning) -> dict[str, str]:
+    def view(warning: GuestWarning) -> GuestWarningView:
         return {"code": warning.code, "message": hide_admin_commands(context, redact_hosts(hosts, warning.message))}
 
     return {uuid: [view(each) for each in of_server] for uuid, of_server in warnings.items()}

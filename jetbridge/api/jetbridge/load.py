@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
-from typing import Any
 
 from fastapi import APIRouter
 
@@ -14,6 +13,7 @@ from jetbridge.api.compute.servers import find
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.db import actions, load
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -23,6 +23,7 @@ from jetbridge.model.load import HISTORY, IDLE_KEY, STEP, Load, reports_load
 from jetbridge.model.server import PowerState, Server, TaskState
 from jetbridge.model.time_limit import format_duration, parse_duration
 from jetbridge.steps import idle_servers
+from jetbridge.views.load import LoadFigures, LoadHistory, LoadSummary, ServerLoad
 
 router = APIRouter(prefix=f"{PREFIX}/servers")
 
@@ -31,8 +32,8 @@ class Postponement(Body):
     postpone: Line
 
 
-@router.get("/{key}/load", dependencies=[needs("jetbridge:servers:show")])
-def show(key: str, call: ComputeCall, period: str = "1d") -> Any:
+@router.get("/{key}/load", dependencies=[needs("jetbridge:servers:show")], **returns(LoadHistory))
+def show(key: str, call: ComputeCall, period: str = "1d") -> LoadHistory:
     """Show a server's ``load``, its ``idle`` state, and its ``history`` over a ``period`` of at most ``7d``."""
     server = find_server(call.services, call.context, key)
     call.require_owner(server.project_id, server.user_id)
@@ -40,23 +41,22 @@ def show(key: str, call: ComputeCall, period: str = "1d") -> Any:
     start = now - _duration("period", period, HISTORY)
     with call.services.database.read() as conn:
         view, points = _view(conn, server), load.history(conn, server.uuid, start)
-    return view | {
+    return {
+        **view,
         "start": timestamp(start),
         "end": timestamp(now),
         "step_seconds": int(STEP.total_seconds()),
-        "history": [
-            {"time": timestamp(each.start), "seconds": round(each.seconds), **_figures(each.load)} for each in points
-        ],
+        "history": [{**_figures(each.start, each.load), "seconds": round(each.seconds)} for each in points],
     }
 
 
-@router.post("/{key}/load", dependencies=[needs("jetbridge:servers:postpone")])
-def postpone(key: str, body: Postponement, call: ComputeCall) -> Any:
+@router.post("/{key}/load", dependencies=[needs("jetbridge:servers:postpone")], **returns(ServerLoad))
+def postpone(key: str, body: Postponement, call: ComputeCall) -> ServerLoad:
     """Postpone the release of an idle server by a duration, such as ``8h``."""
     uuid, context = find_server(call.services, call.context, key).uuid, call.context
     duration = _duration("postponement", body.postpone, MAX_POSTPONEMENT)
 
-    def write(conn: Connection) -> dict[str, Any]:
+    def write(conn: Connection) -> ServerLoad:
         server, now = find(call, uuid, conn), utcnow()  # the row lock excludes a release
         refused = f"Cannot postpone the release of server {server.display_name}"
         if idle_limit(server.flavor) is None:
@@ -71,7 +71,7 @@ def postpone(key: str, body: Postponement, call: ComputeCall) -> Any:
     return call.services.database.write(write)
 
 
-def summaries(conn: Connection, servers: Sequence[Server]) -> dict[str, dict[str, Any]]:
+def summaries(conn: Connection, servers: Sequence[Server]) -> dict[str, LoadSummary]:
     """Return the fields ``load`` and ``idle`` of each server's view."""
     now, stored = utcnow(), load.stored(conn, [each.uuid for each in servers])
     has_warnings = any(each.idleness.release_at for each in stored.values())
@@ -79,16 +79,16 @@ def summaries(conn: Connection, servers: Sequence[Server]) -> dict[str, dict[str
     return {each.uuid: _summary(each, stored.get(each.uuid), each.uuid in warned, now) for each in servers}
 
 
-def _summary(server: Server, latest: load.Latest | None, is_warned: bool, now: datetime) -> dict[str, Any]:
+def _summary(server: Server, latest: load.Latest | None, is_warned: bool, now: datetime) -> LoadSummary:
     latest, limit = latest or load.Latest(now, now), idle_limit(server.flavor)
     is_current = latest.valid_until > now and server.host is not None and not server.is_released
     postponed_until = latest.postponed_until if limit else None
     runs = is_current and server.power_state is PowerState.RUNNING
     return {
-        "load": {"time": timestamp(latest.sampled_at), **_figures(latest.load)} if runs else None,
+        "load": _figures(latest.sampled_at, latest.load) if runs else None,
         "idle": {
             "since": timestamp(latest.idleness.since if is_current else None),
-            "limit_seconds": limit and int(limit.total_seconds()),
+            "limit_seconds": int(limit.total_seconds()) if limit else None,
             "release_at": timestamp(latest.idleness.release_at if is_warned else None),
             "only_when_needed": not releases_always(server.flavor),
             "postponed_until": timestamp(postponed_until if postponed_until and postponed_until > now else None),
@@ -96,13 +96,21 @@ def _summary(server: Server, latest: load.Latest | None, is_warned: bool, now: d
     }
 
 
-def _view(conn: Connection, server: Server) -> dict[str, Any]:
-    names = {"id": server.uuid, "name": server.display_name, "reporter": reports_load(server.flavor)}
-    return names | summaries(conn, [server])[server.uuid]
+def _view(conn: Connection, server: Server) -> ServerLoad:
+    summary = summaries(conn, [server])[server.uuid]
+    return {"id": server.uuid, "name": server.display_name, "reporter": reports_load(server.flavor), **summary}
 
 
-def _figures(figures: Load) -> dict[str, float | None]:
-    return {name: None if value is None else round(value, 1) for name, value in figures._asdict().items()}
+def _figures(time: datetime, figures: Load) -> LoadFigures:
+    rounded = Load(*(None if value is None else round(value, 1) for value in figures))
+    return {
+        "time": timestamp(time),
+        "gpu": rounded.gpu,
+        "gpu_peak": rounded.gpu_peak,
+        "cpu": rounded.cpu,
+        "disk": rounded.disk,
+        "network": rounded.network,
+    }
 
 
 def _duration(name: str, text: str, maximum: timedelta) -> timedelta:

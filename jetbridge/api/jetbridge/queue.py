@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 from math import ceil
-from typing import Any
 
 from fastapi import APIRouter, Response
 
@@ -17,6 +16,7 @@ from jetbridge.api.jetbridge.capacity import requested_devices
 from jetbridge.api.jetbridge.device_names import DeviceNames
 from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.db import mobility, queue, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -26,12 +26,13 @@ from jetbridge.model.operation import Operation
 from jetbridge.rpc.replies import QueuePlace
 from jetbridge.sentences import Sentence
 from jetbridge.steps import notice_events, waiting, workflows
+from jetbridge.views.queue import QueueEntryView, QueueView
 
 router = APIRouter(prefix=f"{PREFIX}/queue")
 
 
-@router.get("", dependencies=[needs("jetbridge:queue:list")])
-def index(call: ComputeCall, names: NamesOf) -> Any:
+@router.get("", dependencies=[needs("jetbridge:queue:list")], **returns(QueueView))
+def index(call: ComputeCall, names: NamesOf) -> QueueView:
     """List the waiting requests by ``position``. ``project_id`` is the listed project, or null for all projects.
 
     Each has a plain ``sentence``, of which its ``reason`` is the detail.
@@ -41,12 +42,11 @@ def index(call: ComputeCall, names: NamesOf) -> Any:
         arrivals = {each.spec.instance_uuid: _arrival(conn, each) for each in listed if each.moving_to}
         models = DeviceNames.read(conn) if listed else DeviceNames((), frozenset())
     positions = server_sentences.forecast(call.services, call.context, listed) if listed else {}
-    views = [
-        _view(each, names, *positions.get(each.spec.instance_uuid, (None, None)))
-        | {"sentence": server_sentences.of_request(each, positions, models).view()}
-        | arrivals.get(each.spec.instance_uuid, {})
-        for each in listed
-    ]
+    views = []
+    for each in listed:
+        uuid, sentence = each.spec.instance_uuid, server_sentences.of_request(each, positions, models)
+        view = _view(each, names, sentence, *positions.get(uuid, (None, None)))
+        views.append(_while_moving(view, *arrivals[uuid]) if uuid in arrivals else view)
     return {"queue": sorted(views, key=lambda view: view["position"] or 0), "project_id": call.context.project_scope}
 
 
@@ -66,22 +66,27 @@ def cancel(key: str, call: ComputeCall) -> Response:
     return Response(status_code=204)
 
 
-def _arrival(conn: Connection, listed: QueuedRequest) -> dict[str, Any]:
-    """Return the fields of a start whose disks are being copied to another host."""
+def _arrival(conn: Connection, listed: QueuedRequest) -> tuple[datetime, int]:
+    """Return when the server's disks will have reached the other host, and the percentage that is copied."""
     server, target = servers.get(conn, listed.spec.instance_uuid, deleted_too=True), str(listed.moving_to)
     seconds = mobility.copy_seconds(conn, server, [target])[target] * (1 - server.progress / 100)
-    expected = utcnow() + timedelta(seconds=ceil(seconds))
-    reason = f"it is moving to another host ({server.progress}% copied)"
+    return utcnow() + timedelta(seconds=ceil(seconds)), server.progress
+
+
+def _while_moving(view: QueueEntryView, expected: datetime, progress: int) -> QueueEntryView:
     return {
+        **view,
         "moves": True,
-        "reason": reason,
+        "reason": f"it is moving to another host ({progress}% copied)",
         "expected_start": timestamp(expected),
         "expires_at": None,
         "sentence": Sentence.of("waiting.moving", until=expected).view(),
     }
 
 
-def _view(listed: QueuedRequest, names: Names, position: int | None, place: QueuePlace | None) -> dict[str, Any]:
+def _view(
+    listed: QueuedRequest, names: Names, sentence: Sentence, position: int | None, place: QueuePlace | None
+) -> QueueEntryView:
     """Return the view of a request. ``place`` is the scheduler's forecast, or None once devices are granted."""
     spec, expected = listed.spec, place["expected_start"] if place else None
     return {
@@ -102,4 +107,5 @@ def _view(listed: QueuedRequest, names: Names, position: int | None, place: Queu
         "moves": bool(place and place.get("moves")),
         "preempted": listed.preempted,
         "cancellable": listed.cancellable,
+        "sentence": sentence.view(),
     }

@@ -7,7 +7,7 @@ transaction stores it, so the host's capacity is taken before the disk grows.
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Annotated, Any
+from typing import Annotated
 
 from fastapi import APIRouter
 from pydantic import Field
@@ -21,6 +21,7 @@ from jetbridge.api.compute.server_workflows import load_for_workflow, next_spec,
 from jetbridge.api.compute.servers import admit
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.db import claims, compute_nodes, request_specs, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid
@@ -30,6 +31,7 @@ from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.workflow import GROW_DISK
 from jetbridge.quota import disk_growth
 from jetbridge.steps import gate, workflows
+from jetbridge.views.servers import RootDiskGrowth, RootDiskResult, RootDiskView
 
 router = APIRouter(prefix=f"{PREFIX}/servers/{{key}}/root-disk")
 
@@ -38,16 +40,16 @@ class NewSize(fields.Body):
     size_gb: Annotated[fields.Positive, Field(le=limits.ROOT_DISK_GB.maximum)]
 
 
-@router.get("", dependencies=[needs("jetbridge:servers:show")])
-def show(key: str, call: ComputeCall) -> Any:
+@router.get("", dependencies=[needs("jetbridge:servers:show")], **returns(RootDiskResult))
+def show(key: str, call: ComputeCall) -> RootDiskResult:
     """Show the size of a server's root disk."""
     server = find_server(call.services, call.context, key)
     call.require_owner(server.project_id, server.user_id)
     return {"root_disk": _view(server.flavor)}
 
 
-@router.put("", dependencies=[needs("jetbridge:servers:grow_disk")])
-def grow(key: str, body: NewSize, call: ComputeCall) -> Any:
+@router.put("", dependencies=[needs("jetbridge:servers:grow_disk")], **returns(RootDiskGrowth))
+def grow(key: str, body: NewSize, call: ComputeCall) -> RootDiskGrowth:
     """Grow a server's root disk.
 
     The present size is accepted too, so that a request that failed on the host can be repeated. A released server
@@ -95,5 +97,5 @@ def grow(key: str, body: NewSize, call: ComputeCall) -> Any:
     return {"root_disk": _view(flavor), "finished": operation.state not in IN_PROGRESS}
 
 
-def _view(flavor: Flavor) -> dict[str, Any]:
+def _view(flavor: Flavor) -> RootDiskView:
     return {"size_gb": flavor.root_disk_gb, "grown_gb": flavor.grown_gb, "on_volume": flavor.volume_backed}

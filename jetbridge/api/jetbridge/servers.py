@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-from functools import partial
-from typing import Any
-
 from fastapi import APIRouter
 
 from jetbridge.api import policy, server_sentences
@@ -14,34 +11,42 @@ from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.compute.extra_specs import ineffective_spec_warnings
 from jetbridge.api.compute.flavor_resources import unattached_devices
 from jetbridge.api.compute.server_turns import confinement
+from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.host_names import SHOW_HOST, visible_faults
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.guest_state import guest_states
+from jetbridge.api.jetbridge.journeys import journey_view
 from jetbridge.api.jetbridge.load import summaries
 from jetbridge.api.jetbridge.login_name import login_name
 from jetbridge.api.jetbridge.names import Names, NamesOf
-from jetbridge.api.jetbridge.views import journey_view, server_view, verdict_view
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.api.services import ApiServices
 from jetbridge.db import actions, kinds, operations, queue, spans, verdicts
 from jetbridge.db import servers as rows
 from jetbridge.db.connection import Connection
 from jetbridge.db.faults import Fault
 from jetbridge.db.servers import ServerFilter
+from jetbridge.db.verdicts import StoredVerdict
 from jetbridge.errors import Conflict
 from jetbridge.journey.tree import steps
 from jetbridge.model.context import RequestContext
+from jetbridge.model.login_offer import view_of
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.span import Span
 from jetbridge.model.workflow import AWAIT_COPY, COPY_STEPS, FETCH_VOLUMES
 from jetbridge.steps.firmware import server_firmware
+from jetbridge.views.journeys import ServerJourneys
+from jetbridge.views.servers import ServerList, ServerResult, ServerView, ServerXml
+from jetbridge.views.verdicts import ServerExplanation, VerdictView
 
 router = APIRouter(prefix=f"{PREFIX}/servers")
 
 _COPY_STATES = {AWAIT_COPY: "waiting", FETCH_VOLUMES: "volumes", **dict.fromkeys(COPY_STEPS, "running")}
 
 
-def views(services: ApiServices, context: RequestContext, names: Names, found: list[Server]) -> list[dict[str, Any]]:
+def views(services: ApiServices, context: RequestContext, names: Names, found: list[Server]) -> list[ServerView]:
+    """Build the servers' views. Each query covers all servers, so that a long list needs no more of them."""
     ids = [server.uuid for server in found]
     with services.database.read() as conn:
         devices = kinds.of_servers(conn, ids)
@@ -54,23 +59,46 @@ def views(services: ApiServices, context: RequestContext, names: Names, found: l
         reasons = {uuid: with_advice(services, context, failed[0], fault) for uuid, fault in reasons.items()}
     sentences = server_sentences.of_servers(services, context, found)
     copies = {uuid: _COPY_STATES[step] for uuid, step in steps_taken if step in _COPY_STATES}
-    return [
-        server_view(
-            server,
-            devices[server.uuid],
-            reasons[server.uuid].message if server.uuid in reasons else None,
-            admin=policy.allowed(context, SHOW_HOST),
-        )
-        | {"copy": copies.get(server.uuid), **loads[server.uuid], **guests[server.uuid]}
-        | {"sentence": sentences[server.uuid].view() if server.uuid in sentences else None}
-        | {"user_id": server.user_id, "user": names.users.get(server.user_id, server.user_id)}
-        | {"project": names.projects.get(server.project_id, server.project_id)}
-        for server in found
-    ]
+    shows_host = policy.allowed(context, SHOW_HOST)
+
+    def view(server: Server) -> ServerView:
+        uuid = server.uuid
+        shown: ServerView = {
+            "id": uuid,
+            "name": server.display_name,
+            "project_id": server.project_id,
+            "vm_state": server.vm_state.value,
+            "task_state": server.task_state.value if server.task_state is not None else None,
+            "power_state": server.power_state.name,
+            "flavor": server.flavor.name,
+            "image_id": server.image_ref,
+            "created_at": timestamp(server.created_at),
+            "fault": reasons[uuid].message if uuid in reasons else None,
+            "footprint": server.footprint.value,
+            "hardware_version": server.hardware_version,
+            "progress": server.progress,
+            "rescue_image_id": server.rescue_image,
+            "login": view_of(server.login_offer, uuid) if server.login_offer else None,
+            **devices[uuid],
+            "held_as": kinds.held_as(devices[uuid]),
+            "copy": copies.get(uuid),
+            **loads[uuid],
+            **guests[uuid],
+            "sentence": sentences[uuid].view() if uuid in sentences else None,
+            "user_id": server.user_id,
+            "user": names.users.get(server.user_id, server.user_id),
+            "project": names.projects.get(server.project_id, server.project_id),
+        }
+        if shows_host:
+            shown["host"] = server.host
+            shown["domain"] = server.domain_name
+        return shown
+
+    return [view(server) for server in found]
 
 
-@router.get("", dependencies=[needs("jetbridge:servers:list")])
-def index(services: ServicesOf, context: ContextOf, names: NamesOf, host: str | None = None) -> Any:
+@router.get("", dependencies=[needs("jetbridge:servers:list")], **returns(ServerList))
+def index(services: ServicesOf, context: ContextOf, names: NamesOf, host: str | None = None) -> ServerList:
     """List the ``servers`` with their devices.
 
     ``copy`` is ``waiting`` or ``running`` for a copy of the server's disks, ``volumes`` for one of a volume, or null.
@@ -84,8 +112,8 @@ def index(services: ServicesOf, context: ContextOf, names: NamesOf, host: str | 
     return {"servers": views(services, context, names, list(found))}
 
 
-@router.get("/{key}", dependencies=[needs("jetbridge:servers:show")])
-def show(services: ServicesOf, key: str, context: ContextOf, names: NamesOf) -> Any:
+@router.get("/{key}", dependencies=[needs("jetbridge:servers:show")], **returns(ServerResult))
+def show(services: ServicesOf, key: str, context: ContextOf, names: NamesOf) -> ServerResult:
     """Show a server, by ID or name. ``firmware`` is ``bios`` or ``uefi``, or null until a host decides it.
 
     ``gpu_state`` is null for a server without GPUs. Its ``gpus`` each have a ``product_name``, a ``guest_address``, a
@@ -106,12 +134,12 @@ def show(services: ServicesOf, key: str, context: ContextOf, names: NamesOf) -> 
     server = find_server(services, context, key)
     with services.database.read() as conn:
         firmware = server_firmware(conn, server)
-    own = {"firmware": firmware, "login_name": login_name(services, context, server)}
-    return {"server": views(services, context, names, [server])[0] | own}
+    (view,) = views(services, context, names, [server])
+    return {"server": {**view, "firmware": firmware, "login_name": login_name(services, context, server)}}
 
 
-@router.get("/{key}/xml", dependencies=[needs("jetbridge:servers:xml")])
-def xml(services: ServicesOf, key: str, context: ContextOf) -> Any:
+@router.get("/{key}/xml", dependencies=[needs("jetbridge:servers:xml")], **returns(ServerXml))
+def xml(services: ServicesOf, key: str, context: ContextOf) -> ServerXml:
     """Show the ``xml`` of a server's domain, as the hypervisor has it."""
     server = find_server(services, context, key)
     if server.host is None:
@@ -123,8 +151,8 @@ def xml(services: ServicesOf, key: str, context: ContextOf) -> Any:
     return {"server": server.uuid, "host": server.host, "domain": server.domain_name, "xml": reply["xml"]}
 
 
-@router.get("/{key}/verdicts", dependencies=[needs("jetbridge:servers:explain")])
-def explanations(services: ServicesOf, key: str, context: ContextOf) -> Any:
+@router.get("/{key}/verdicts", dependencies=[needs("jetbridge:servers:explain")], **returns(ServerExplanation))
+def explanations(services: ServicesOf, key: str, context: ContextOf) -> ServerExplanation:
     """Show the ``verdicts`` of the filters for each attempt to schedule a server, with its ``fault`` and ``warnings``.
 
     ``sentence``, ``gpu_state`` and ``guest_warnings`` are as in the server's view.
@@ -158,10 +186,27 @@ def explanations(services: ServicesOf, key: str, context: ContextOf) -> Any:
         "details": fault.details if fault and policy.allowed(context, SHOW_HOST) else None,
         "warnings": [*filter(None, [*waits, note]), *(f"flavor {server.flavor.name}: {text}" for text in warnings)],
         **guest,
-        "verdicts": [
-            verdict_view(each, admin=policy.allowed(context, SHOW_HOST), shown=partial(hide_admin_commands, context))
-            for each in stored
-        ],
+        "verdicts": [_verdict_view(context, each) for each in stored],
+    }
+
+
+def _verdict_view(context: RequestContext, stored: StoredVerdict) -> VerdictView:
+    group, reason = stored.group, stored.group.reason
+    return {
+        "attempt": stored.attempt,
+        "request_id": stored.request_id,
+        "created_at": timestamp(stored.created_at),
+        "passed": group.passed,
+        "filter": group.filter,
+        "rule": reason.rule if reason else None,
+        "text": hide_admin_commands(context, reason.text) if reason else None,
+        "request": reason.request if reason else None,
+        "before": reason.before if reason else None,
+        "after": reason.after if reason else None,
+        "hint": reason.hint and hide_admin_commands(context, reason.hint) if reason else None,
+        "weigher": reason.weigher if reason else None,
+        "host_count": group.host_count,
+        "hosts": list(group.hosts) if policy.allowed(context, SHOW_HOST) else None,
     }
 
 
@@ -175,8 +220,8 @@ def _is_outdated(conn: Connection, server: Server, fault: Fault) -> bool:
     )
 
 
-@router.get("/{key}/journey", dependencies=[needs("jetbridge:servers:journey")])
-def journey(services: ServicesOf, key: str, context: ContextOf) -> Any:
+@router.get("/{key}/journey", dependencies=[needs("jetbridge:servers:journey")], **returns(ServerJourneys))
+def journey(services: ServicesOf, key: str, context: ContextOf) -> ServerJourneys:
     """List the requests that involved the server, oldest first, each with its spans."""
     server = find_server(services, context, key, deleted_too=True)
     services.flush_spans()

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
-from typing import Any
 
 from fastapi import APIRouter
 
@@ -15,6 +14,7 @@ from jetbridge.api.compute.servers import admit
 from jetbridge.api.fields import Line
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.api.validation import shorten
 from jetbridge.db import compute_nodes, request_specs, shares
 from jetbridge.db.connection import Connection
@@ -28,21 +28,22 @@ from jetbridge.model.workflow import CHANGE_SHARES
 from jetbridge.reasons import some
 from jetbridge.steps import workflows
 from jetbridge.steps.shares import provide_config_drive, runs_cloud_init
+from jetbridge.views.shares import ShareList, ShareView
 
 router = APIRouter(prefix=PREFIX)
 
 _RULE = "jetbridge:servers:shares"
 
 
-@router.get("/shares", dependencies=[needs("jetbridge:shares:list")])
-def index(call: ComputeCall) -> Any:
+@router.get("/shares", dependencies=[needs("jetbridge:shares:list")], **returns(ShareList))
+def index(call: ComputeCall) -> ShareList:
     """List the ``shares`` that the caller's project may mount."""
     with call.services.database.read() as conn:
         return {"shares": [_view(share) for share in shares.of_project(conn, call.context.project).values()]}
 
 
-@router.get("/servers/{key}/shares", dependencies=[needs("jetbridge:servers:show")])
-def of_server(key: str, call: ComputeCall) -> Any:
+@router.get("/servers/{key}/shares", dependencies=[needs("jetbridge:servers:show")], **returns(ShareList))
+def of_server(key: str, call: ComputeCall) -> ShareList:
     """List a server's ``shares``.
 
     One that the guest does not mount by itself has ``mount_advice`` in place of a ``mount_point``.
@@ -53,14 +54,17 @@ def of_server(key: str, call: ComputeCall) -> Any:
         spec, offered = request_specs.get(conn, server.uuid), _offered(conn, server)
     listed = []
     for name in requested_shares(spec.hints):
-        view = {**_view(offered.get(name, Share(name, ()))), "available": name in offered}
-        advice = _mount_advice(server, spec, name)
-        listed.append(view | {"mount_point": None, "mount_advice": advice} if advice else view)
+        view = _view(offered.get(name, Share(name, ())))
+        view["available"] = name in offered
+        if advice := _mount_advice(server, spec, name):
+            view["mount_point"] = None
+            view["mount_advice"] = advice
+        listed.append(view)
     return {"shares": listed}
 
 
-@router.put("/servers/{key}/shares/{name}", dependencies=[needs(_RULE)])
-def add(key: str, name: Line, call: ComputeCall) -> Any:
+@router.put("/servers/{key}/shares/{name}", dependencies=[needs(_RULE)], **returns(ShareList))
+def add(key: str, name: Line, call: ComputeCall) -> ShareList:
     """Add a share to a server. The guest gets it at its next start."""
 
     def change(conn: Connection, server: Server, spec: RequestSpec) -> RequestSpec:
@@ -75,8 +79,8 @@ def add(key: str, name: Line, call: ComputeCall) -> Any:
     return _change(call, key, change)
 
 
-@router.delete("/servers/{key}/shares/{name}", dependencies=[needs(_RULE)])
-def remove(key: str, name: Line, call: ComputeCall) -> Any:
+@router.delete("/servers/{key}/shares/{name}", dependencies=[needs(_RULE)], **returns(ShareList))
+def remove(key: str, name: Line, call: ComputeCall) -> ShareList:
     """Remove a share from a server. A running guest keeps it until it stops."""
 
     def change(conn: Connection, server: Server, spec: RequestSpec) -> RequestSpec:
@@ -88,7 +92,7 @@ def remove(key: str, name: Line, call: ComputeCall) -> Any:
     return _change(call, key, change)
 
 
-def _change(call: Call, key: str, change: Callable[[Connection, Server, RequestSpec], RequestSpec]) -> Any:
+def _change(call: Call, key: str, change: Callable[[Connection, Server, RequestSpec], RequestSpec]) -> ShareList:
     uuid = find_server(call.services, call.context, key).uuid
 
     def write(conn: Connection) -> Operation:
@@ -128,7 +132,7 @@ def _mount_advice(server: Server, spec: RequestSpec, name: str) -> str | None:
     return None
 
 
-def _view(share: Share) -> dict[str, Any]:
+def _view(share: Share) -> ShareView:
     return {
         "name": share.name,
         "writable": share.writable,

@@ -1,9 +1,9 @@
-"""Devices, pools, hosts, servers and filter results (verdicts) as JSON. Field names are those of the tables."""
+"""Devices, pools and hosts as JSON. Field names are those of the tables."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
-from datetime import datetime, timedelta
+from collections.abc import Mapping
+from datetime import datetime
 from typing import Any
 
 from jetbridge.api.jetbridge import space
@@ -11,11 +11,7 @@ from jetbridge.db.cleanings import Cleaning
 from jetbridge.db.compute_nodes import ComputeNode, Usage
 from jetbridge.db.pci_devices import ListedDevice
 from jetbridge.db.services import Service
-from jetbridge.db.verdicts import StoredVerdict
 from jetbridge.formats.pci_ids import product_name
-from jetbridge.journey.tree import Step
-from jetbridge.model.login_offer import view_of
-from jetbridge.model.server import Server
 from jetbridge.model.space import Space
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.problem import Problem
@@ -132,90 +128,6 @@ def host_view(
         "servers": usage.servers,
         "devices": dict(devices),
     }
-
-
-def server_view(
-    server: Server, devices: Mapping[str, Sequence[Mapping[str, Any]]], fault: str | None, *, admin: bool
-) -> dict[str, Any]:
-    """Return the view of a server. ``devices`` has a field for each kind."""
-    view = {
-        "id": server.uuid,
-        "name": server.display_name,
-        "project_id": server.project_id,
-        "vm_state": server.vm_state.value,
-        "task_state": server.task_state.value if server.task_state is not None else None,
-        "power_state": server.power_state.name,
-        "flavor": server.flavor.name,
-        "image_id": server.image_ref,
-        "created_at": _time(server.created_at),
-        "fault": fault,
-        "footprint": server.footprint.value,
-        "hardware_version": server.hardware_version,
-        "progress": server.progress,
-        "rescue_image_id": server.rescue_image,
-        "login": server.login_offer and view_of(server.login_offer, server.uuid),
-        **devices,
-        "held_as": [each["held_as"] for of_kind in devices.values() for each in of_kind if each["held_as"]],
-    }
-    return {**view, "host": server.host, "domain": server.domain_name} if admin else view
-
-
-def verdict_view(stored: StoredVerdict, *, admin: bool, shown: Callable[[str], str] = str) -> dict[str, Any]:
-    """Return the view of a filter result. ``shown`` removes from a text what the caller may not see."""
-    group, reason = stored.group, stored.group.reason
-    return {
-        "attempt": stored.attempt,
-        "request_id": stored.request_id,
-        "created_at": _time(stored.created_at),
-        "passed": group.passed,
-        "filter": group.filter,
-        "rule": reason.rule if reason else None,
-        "text": shown(reason.text) if reason else None,
-        "request": reason.request if reason else None,
-        "before": reason.before if reason else None,
-        "after": reason.after if reason else None,
-        "hint": reason.hint and shown(reason.hint) if reason else None,
-        "weigher": reason.weigher if reason else None,
-        "host_count": group.host_count,
-        "hosts": list(group.hosts) if admin else None,
-    }
-
-
-def journey_view(request_id: str, steps: Sequence[Step]) -> dict[str, Any]:
-    """Return the trace of one request.
-
-    A span's ``at`` is its offset from the start, and ``seconds`` its duration. ``seam`` is the kind of call, ``what``
-    the operation name, and ``essentials`` the attributes.
-    """
-    began = min(step.span.started_at for step in steps)
-    ended = max(step.span.started_at + timedelta(seconds=step.span.seconds) for step in steps)
-    return {
-        "request_id": request_id,
-        "started_at": began.isoformat(timespec="milliseconds") + "Z",
-        "seconds": _seconds(ended - began),
-        "spans": [
-            {
-                "depth": step.depth,
-                "seam": step.span.seam.value,
-                "from": step.span.source,
-                "to": step.span.target,
-                "what": step.span.what,
-                "server": step.span.server,
-                "at": _seconds(step.span.started_at - began),
-                "seconds": round(step.span.seconds, 6),
-                "essentials": dict(step.span.essentials),
-                "error": step.span.error,
-                "trace_id": step.span.trace_id,
-                "span_id": step.span.span_id,
-                "parent_id": step.span.parent_id,
-            }
-            for step in steps
-        ],
-    }
-
-
-def _seconds(length: timedelta) -> float:
-    return round(length.total_seconds(), 6)
 
 
 def _time(moment: datetime | None) -> str | None:

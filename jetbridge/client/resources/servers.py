@@ -1,0 +1,194 @@
+"""Servers, through Jetbridge's own routes and those of the Compute API."""
+
+from __future__ import annotations
+
+import builtins
+import re
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any
+
+from jetbridge.client.resources import COMPUTE, V1, Resource
+from jetbridge.client.session import segment
+
+if TYPE_CHECKING:
+    from jetbridge.views.deadlines import DeadlineList, DeadlineView
+    from jetbridge.views.journeys import ServerJourneys
+    from jetbridge.views.load import LoadHistory, ServerLoad
+    from jetbridge.views.servers import (
+        CdList,
+        RootDiskGrowth,
+        RootDiskResult,
+        RootDiskView,
+        ServerDetail,
+        ServerList,
+        ServerResult,
+        ServerView,
+        ServerXml,
+    )
+    from jetbridge.views.verdicts import ServerExplanation
+
+_OWN_FLAVOR = "2.47"
+"""From this microversion on, a server shows its own copy of its flavor."""
+_PAGES_AND_EVENTS = "2.58"
+"""Earlier microversions list all actions of a server, and those before 2.51 show a member no events."""
+
+
+class Servers(Resource):
+    """Methods take a server's ID. ``ids_named`` finds it."""
+
+    def list(self) -> builtins.list[ServerView]:
+        """Return the servers that the caller sees. For an admin, those are of all projects."""
+        result: ServerList = self._session.get(f"{V1}/servers")
+        return result["servers"]
+
+    def show(self, uuid: str) -> ServerDetail:
+        result: ServerResult = self._session.get(_path(uuid))
+        return result["server"]
+
+    def xml(self, uuid: str) -> ServerXml:
+        result: ServerXml = self._session.get(f"{_path(uuid)}/xml")
+        return result
+
+    def explain(self, uuid: str) -> ServerExplanation:
+        result: ServerExplanation = self._session.get(f"{_path(uuid)}/verdicts")
+        return result
+
+    def journey(self, uuid: str) -> ServerJourneys:
+        result: ServerJourneys = self._session.get(f"{_path(uuid)}/journey")
+        return result
+
+    # Load and time limits. A duration is a text such as "8h".
+
+    def load(self, uuid: str, period: str = "1d") -> LoadHistory:
+        result: LoadHistory = self._session.get(f"{_path(uuid)}/load", period=period)
+        return result
+
+    def postpone_idle_release(self, uuid: str, duration: str) -> ServerLoad:
+        result: ServerLoad = self._session.post(f"{_path(uuid)}/load", {"postpone": duration})
+        return result
+
+    def deadlines(self, *, reserved: bool = False) -> builtins.list[DeadlineView]:
+        """Return the running time limits. ``reserved`` adds the servers that only a reservation's end will stop."""
+        result: DeadlineList = self._session.get(f"{V1}/deadlines", reserved="true" if reserved else None)
+        return result["deadlines"]
+
+    def deadline(self, uuid: str) -> DeadlineView:
+        result: DeadlineView = self._session.get(f"{_path(uuid)}/deadline")
+        return result
+
+    def extend(self, uuid: str, duration: str) -> DeadlineView:
+        result: DeadlineView = self._session.post(f"{_path(uuid)}/deadline", {"extend": duration})
+        return result
+
+    def set_time_limit(self, uuid: str, duration: str | None) -> DeadlineView:
+        result: DeadlineView = self._session.send("PUT", f"{_path(uuid)}/deadline", {}, {"limit": duration})
+        return result
+
+    # Drives
+
+    def root_disk(self, uuid: str) -> RootDiskView:
+        result: RootDiskResult = self._session.get(f"{_path(uuid)}/root-disk")
+        return result["root_disk"]
+
+    def grow_disk(self, uuid: str, size_gb: int) -> RootDiskGrowth:
+        result: RootDiskGrowth = self._session.send("PUT", f"{_path(uuid)}/root-disk", {}, {"size_gb": size_gb})
+        return result
+
+    def cds(self, uuid: str) -> CdList:
+        result: CdList = self._session.get(f"{_path(uuid)}/cds")
+        return result
+
+    def insert_cd(self, uuid: str, image_id: str, drive: int | None = None) -> CdList:
+        result: CdList = self._session.post(f"{_path(uuid)}/cds", {"image": image_id, "drive": drive})
+        return result
+
+    def eject_cd(self, uuid: str, drive: int | None = None) -> CdList:
+        query = {} if drive is None else {"drive": str(drive)}
+        result: CdList = self._session.send("DELETE", f"{_path(uuid)}/cds", query)
+        return result
+
+    # The Compute API. ``version`` is its microversion.
+
+    def create(
+        self, server: Mapping[str, Any], *, hints: Mapping[str, Any] | None = None, version: str = _OWN_FLAVOR
+    ) -> str:
+        """Request a server, and return its ID. ``server`` has the Compute API's fields."""
+        body = {"server": server, "os:scheduler_hints": hints} if hints else {"server": server}
+        return str(self._session.post(f"{COMPUTE}/servers", body, version=version)["server"]["id"])
+
+    def delete(self, uuid: str) -> None:
+        """Request the deletion of a server and its disks."""
+        self._session.send("DELETE", _compute_path(uuid), {})
+
+    def search(self, *, detail: bool = False, **filters: str | None) -> builtins.list[dict[str, Any]]:
+        """Return the project's servers that pass the Compute API's filters, newest first."""
+        path = f"{COMPUTE}/servers/detail" if detail else f"{COMPUTE}/servers"
+        return list(self._session.get(path, **filters)["servers"])
+
+    def named(self, name: str, *, all_projects: bool = False, deleted: bool = False) -> builtins.list[dict[str, Any]]:
+        """Return the project's servers of exactly this name, oldest first. Both options are for admins."""
+        found = self.search(
+            detail=all_projects,
+            name=f"^{re.escape(name)}$",  # this filter ignores case
+            all_tenants="true" if all_projects else None,
+            deleted="true" if deleted else None,
+        )
+        return [each for each in reversed(found) if each["name"] == name]
+
+    def ids_named(self, name: str) -> builtins.list[str]:
+        """Return the IDs of the project's servers of this name, oldest first."""
+        return [each["id"] for each in self.named(name)]
+
+    def details(self, uuid: str) -> dict[str, Any]:
+        """Return the Compute API's view of a server."""
+        return dict(self._get(_compute_path(uuid), _OWN_FLAVOR)["server"])
+
+    def details_or_none(self, uuid: str) -> dict[str, Any] | None:
+        """Return the Compute API's view in its first microversion, or None once the server is deleted."""
+        result: dict[str, Any] | None = self._session.get_or_none(_compute_path(uuid), "server")
+        return result
+
+    def action(self, uuid: str, action: Mapping[str, Any], *, version: str | None = None) -> dict[str, Any]:
+        """Request an action, such as ``{"os-start": None}``, without waiting for it."""
+        return dict(self._session.post(f"{_compute_path(uuid)}/action", action, version=version))
+
+    def history(self, uuid: str, *, limit: int | None = None) -> builtins.list[dict[str, Any]]:
+        """Return the server's actions, newest first."""
+        query = {} if limit is None else {"limit": str(limit)}
+        path = f"{_compute_path(uuid)}/os-instance-actions"
+        return list(self._get(path, _PAGES_AND_EVENTS, **query)["instanceActions"])
+
+    def outcome(self, uuid: str, request_id: str) -> dict[str, Any]:
+        """Return one entry of the history, with its events."""
+        path = f"{_compute_path(uuid)}/os-instance-actions/{segment(request_id)}"
+        return dict(self._get(path, _PAGES_AND_EVENTS)["instanceAction"])
+
+    def console_output(self, uuid: str) -> str:
+        return str(self.action(uuid, {"os-getConsoleOutput": {}})["output"])
+
+    def serial_console_url(self, uuid: str) -> str:
+        request = {"remote_console": {"protocol": "serial", "type": "serial"}}
+        result = self._session.post(f"{_compute_path(uuid)}/remote-consoles", request, version="2.6")
+        return str(result["remote_console"]["url"])
+
+    def set_metadata(self, uuid: str, metadata: Mapping[str, str]) -> None:
+        """Add or change these properties, and keep the others."""
+        self._session.post(f"{_compute_path(uuid)}/metadata", {"metadata": metadata})
+
+    def attach_volume(self, uuid: str, volume_id: str) -> None:
+        body = {"volumeAttachment": {"volumeId": volume_id}}
+        self._session.post(f"{_compute_path(uuid)}/os-volume_attachments", body)
+
+    def detach_volume(self, uuid: str, volume_id: str) -> None:
+        self._session.send("DELETE", f"{_compute_path(uuid)}/os-volume_attachments/{segment(volume_id)}", {})
+
+    def _get(self, path: str, version: str, **query: str) -> Any:
+        return self._session.send("GET", path, query, None, {"OpenStack-API-Version": f"compute {version}"})
+
+
+def _path(uuid: str) -> str:
+    return f"{V1}/servers/{segment(uuid)}"
+
+
+def _compute_path(uuid: str) -> str:
+    return f"{COMPUTE}/servers/{segment(uuid)}"

@@ -1,0 +1,35 @@
+"""The requests that wait for devices."""
+
+from typing_extensions import TypedDict
+
+from jetbridge.views.sentences import SentenceView
+
+
+class QueueEntryView(TypedDict):
+    server_id: str
+    server_name: str
+    project_id: str
+    project_name: str
+    user_id: str
+    flavor: str
+    action: str
+    devices: int
+    position: int | None
+    state: str
+    """``waiting``, or ``starting`` once it has its devices and no position."""
+    reason: str
+    """The detail of the ``sentence``."""
+    since: str
+    expires_at: str | None
+    expected_start: str | None
+    moves: bool
+    """Whether the server will start on another host."""
+    preempted: bool
+    cancellable: bool
+    sentence: SentenceView
+
+
+class QueueView(TypedDict):
+    queue: list[QueueEntryView]
+    project_id: str | None
+    """The listed project, or null for all projects."""

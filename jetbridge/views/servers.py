@@ -1,0 +1,146 @@
+"""A server, with its devices and drives."""
+
+from typing import NotRequired
+
+from typing_extensions import TypedDict
+
+from jetbridge.views.guests import GuestState
+from jetbridge.views.load import LoadSummary
+from jetbridge.views.sentences import SentenceView
+
+
+class ServerPciDevice(TypedDict):
+    address: str
+    vendor_id: str
+    product_id: str
+    dev_type: str
+    numa_node: int | None
+    status: str
+    request_id: str | None
+    product_name: str
+    held_as: str
+    is_drive: bool
+
+
+class ServerVgpu(TypedDict):
+    uuid: str
+    type: str
+    held_as: str
+
+
+class ServerAccelerator(TypedDict):
+    arq: str
+    """The ID of the accelerator request."""
+    profile: str
+    held_as: str | None
+
+
+class ServerDevices(TypedDict):
+    """``held_as`` is a device's name in domain XML: a PCI address, or the UUID of a mediated device."""
+
+    devices: list[ServerPciDevice]
+    vgpus: list[ServerVgpu]
+    accelerators: list[ServerAccelerator]
+
+
+class LoginOfferView(TypedDict):
+    """The last new key or password. ``state`` is ``offered``, ``applied`` or ``not_taken``."""
+
+    state: str
+    delivered: bool
+    """Whether the guest was started with the offer."""
+    key_name: str | None
+    unknown_keys: int
+    accounts: list[str]
+    problem: str | None
+    message: str
+
+
+class ServerView(ServerDevices, LoadSummary, GuestState):
+    """Only admins see ``host`` and ``domain``."""
+
+    id: str
+    name: str
+    project_id: str
+    vm_state: str
+    task_state: str | None
+    power_state: str
+    flavor: str
+    image_id: str | None
+    created_at: str | None
+    fault: str | None
+    footprint: str
+    """What it holds on its host: ``full``, ``without_gpus``, or ``disks_only`` once it is released."""
+    hardware_version: int
+    progress: int
+    """The percentage of its ``copy``."""
+    rescue_image_id: str | None
+    login: LoginOfferView | None
+    held_as: list[str]
+    copy: str | None
+    """``waiting`` or ``running`` for a copy of its disks, and ``volumes`` for one of a volume."""
+    sentence: SentenceView | None
+    """Why it waits, is stopped or has failed."""
+    user_id: str
+    user: str
+    project: str
+    host: NotRequired[str | None]
+    domain: NotRequired[str]
+
+
+class ServerList(TypedDict):
+    servers: list[ServerView]
+
+
+class ServerDetail(ServerView):
+    """A single server, with the fields that would be too costly in a list."""
+
+    firmware: str | None
+    login_name: str | None
+    """The account for SSH."""
+
+
+class ServerResult(TypedDict):
+    server: ServerDetail
+
+
+class ServerXml(TypedDict):
+    server: str
+    host: str
+    domain: str
+    xml: str
+
+
+class RootDiskView(TypedDict):
+    size_gb: int
+    grown_gb: int
+    """The part of the size that exceeds the flavor's disk."""
+    on_volume: bool
+
+
+class RootDiskResult(TypedDict):
+    root_disk: RootDiskView
+
+
+class RootDiskGrowth(RootDiskResult):
+    finished: bool
+
+
+class CdDrive(TypedDict):
+    """Drives are counted from 1. ``name`` is that of the image, if the caller sees it."""
+
+    drive: int
+    image: str | None
+    name: str | None
+
+
+class CdChange(TypedDict):
+    finished: bool
+    error: str | None
+    at_next_start: bool
+    """The running guest lacks the drive."""
+
+
+class CdList(TypedDict):
+    cds: list[CdDrive]
+    last_change: CdChange | None

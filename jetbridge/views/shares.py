@@ -1,0 +1,20 @@
+"""Dataset shares: folders of a host that guests mount."""
+
+from typing import NotRequired
+
+from typing_extensions import TypedDict
+
+
+class ShareView(TypedDict):
+    name: str
+    writable: bool
+    description: str
+    mount_point: str | None
+    available: NotRequired[bool]
+    """Of a server's share: whether it is still offered."""
+    mount_advice: NotRequired[str]
+    """In place of the ``mount_point``, if a server's guest does not mount the share by itself."""
+
+
+class ShareList(TypedDict):
+    shares: list[ShareView]
