@@ -14,14 +14,11 @@ from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.findings import exit_on_error, print_findings
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, warn
+from jetbridge.cli.shared.own_servers import Server
 from jetbridge.cli.shared.sentences import said
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.findings import Finding
 from jetbridge.reasons import NOT_CHECKED_IN_PLACEMENT, OTHER_DEVICES, counted
-
-Server = Annotated[
-    str, typer.Argument(help="Id or name of the server.", metavar="SERVER", autocompletion=completion.servers)
-]
 
 MAX_HOSTS_SHOWN = 10
 

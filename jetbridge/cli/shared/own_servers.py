@@ -1,26 +1,34 @@
-"""Finds servers in the caller's own project. The routes under /jetbridge/v1 show an admin those of every project."""
+"""The one rule for a server's name in a command, and what commands say about the servers of the caller's project."""
 
 from __future__ import annotations
 
 import re
 import shlex
 import sys
-from typing import TYPE_CHECKING, Annotated, Any
+from enum import Enum, auto
+from typing import TYPE_CHECKING, Annotated, Any, NamedTuple
 from urllib.parse import quote
 
 import typer
 
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, CliError
-from jetbridge.cli.shared.output import cell
+from jetbridge.cli.shared.output import cell, note
+from jetbridge.cli.shared.prompts import agrees
 from jetbridge.cli.shared.sentences import local_time
 from jetbridge.reasons import some
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
+    from jetbridge.views.deadlines import DeadlineView
+    from jetbridge.views.sentences import SentenceView
+    from jetbridge.views.servers import ServerDetail, ServerView
 
 Name = Annotated[
     str, typer.Argument(metavar="NAME", help="A server of your project, or an id.", autocompletion=completion.servers)
+]
+Server = Annotated[
+    str, typer.Argument(help="Id or name of the server.", metavar="SERVER", autocompletion=completion.servers)
 ]
 
 SERVERS = "/compute/v2.1/servers"
@@ -44,16 +52,112 @@ def ids_named(client: Client, name: str) -> list[str]:
     return [each["id"] for each in reversed(found) if each["name"] == name]
 
 
-def find(client: Client, key: str) -> Any:
-    """Return the view of the server that has this id, or of the project's server that has this name."""
-    if _ID.fullmatch(key) and (server := client.get_or_none(f"/jetbridge/v1/servers/{key}", "server")):
-        return server
-    ids = ids_named(client, key)
-    if len(ids) > 1:
-        raise CliError(f"{len(ids)} servers are named {key!r}: use one of the ids {', '.join(ids)}")
-    if not ids:
-        raise CliError(f"server {cell(key)} could not be found in your project. See `jetbridge list`", NOT_FOUND)
-    return show(client, ids[0])
+class Others(Enum):
+    """What a command does if only another project has a server of the name. Only admins see such a server."""
+
+    REFUSE = auto()
+    """Fail, and give its owner and ID."""
+    READ = auto()
+    """Name its owner."""
+    CHANGE = auto()
+    """Name its owner, and ask on a terminal."""
+
+
+class Resolved(NamedTuple):
+    id: str
+    argument: str
+    """What means this server in every command, for advice: the name as it was typed, or else the ID."""
+
+
+def resolve(client: Client, key: str, others: Others, *, yes: bool = False, deleted_too: bool = False) -> Resolved:
+    """Find the server that a command's argument means. Every command that takes a server calls this.
+
+    An ID means that server. A name means the server of the caller's project, and ``others`` applies if there is none.
+    ``deleted_too`` is for commands that read a deleted server's records.
+    """
+    if _is_id(client, key):
+        return Resolved(key, key)
+    try:
+        own = client.servers.ids_named(key)
+    except CliError as error:
+        if error.code != FAILURE or others is Others.REFUSE:
+            raise
+        return _without_a_list(client, key, others, yes)
+    if len(own) > 1:
+        raise CliError(f"{len(own)} servers are named {key!r}: use one of the ids {', '.join(own)}")
+    if own:
+        return Resolved(own[0], key)
+
+    foreign = [client.servers.show(each["id"]) for each in _in_any_project(client, key)]
+    if not foreign and deleted_too:
+        return _deleted(client, key)
+    missing = f"Server {cell(key)} could not be found in your project"
+    if not foreign:
+        raise CliError(f"{missing}. See `jetbridge list`", NOT_FOUND)
+    if others is Others.REFUSE or len(foreign) > 1:
+        choices = "".join(f"\n  {each['id']}  {cell(each['name'])} of {_owner(each)}" for each in foreign)
+        code = NOT_FOUND if others is Others.REFUSE else FAILURE
+        raise CliError(f"{missing}. For another project's server, give its ID:{choices}", code)
+    return _with_consent(foreign[0], others, yes)
+
+
+def find(client: Client, key: str, others: Others = Others.REFUSE) -> ServerDetail:
+    """Return the view of the server that a command's argument means."""
+    return client.servers.show(resolve(client, key, others).id)
+
+
+def _is_id(client: Client, key: str) -> bool:
+    """A name can look like an ID too, and the service would find it in any project."""
+    if not _ID.fullmatch(key):
+        return False
+    try:
+        return client.servers.show(key)["id"] == key
+    except CliError as error:
+        if error.code not in (NOT_FOUND, FAILURE):
+            raise
+        return True  # deleted, unknown or forbidden, which the command's own request will find out
+
+
+def _in_any_project(client: Client, name: str, *, deleted: bool = False) -> list[dict[str, Any]]:
+    """Return the Compute API's views of the servers of this name. The service refuses this to a member."""
+    try:
+        return client.servers.named(name, all_projects=True, deleted=deleted)
+    except CliError as error:
+        if error.code != FAILURE:
+            raise
+        return []
+
+
+def _deleted(client: Client, name: str) -> Resolved:
+    """Choose the newest deleted server of this name, from the caller's project if it has one."""
+    everywhere = _in_any_project(client, name, deleted=True)
+    if not everywhere:
+        return Resolved(name, name)  # a member cannot list them, but the service looks the name up in the project
+    if own := client.servers.named(name, deleted=True):
+        return Resolved(own[-1]["id"], name)
+    newest = everywhere[-1]
+    note(cell(f"the deleted server {name} belonged to {newest['user_id']}, in project {newest['tenant_id']}"))
+    return Resolved(newest["id"], newest["id"])
+
+
+def _without_a_list(client: Client, name: str, others: Others, yes: bool) -> Resolved:
+    """Let the service look the name up, because the access rules of a Keystone credential may forbid lists."""
+    try:
+        server = client.servers.show(name)
+    except CliError:
+        return Resolved(name, name)  # they may allow only the command's own request
+    return _with_consent(server, others, yes)
+
+
+def _with_consent(server: ServerView, others: Others, yes: bool) -> Resolved:
+    note(f"server {cell(server['name'])} belongs to {_owner(server)}. Its ID is {server['id']}")
+    if others is Others.CHANGE and not agrees("Continue with that server?", yes, default=False):
+        raise CliError("nothing was changed")
+    return Resolved(server["id"], server["id"])
+
+
+def _owner(server: ServerView) -> str:
+    return cell(f"{server['user']}, in project {server['project']}")
 
 
 def preferring_own(client: Client, key: str) -> str:
@@ -67,15 +171,15 @@ def preferring_own(client: Client, key: str) -> str:
     return ids[0] if len(ids) == 1 else key
 
 
-def listed(client: Client) -> list[Any]:
+def listed(client: Client) -> list[ServerView]:
     """Return the views of the project's servers."""
-    any_own = {each["id"] for each in client.get(SERVERS, limit="1")["servers"]}
-    visible = client.get("/jetbridge/v1/servers")["servers"] if any_own else []
+    any_own = {each["id"] for each in client.servers.search(limit="1")}
+    visible = client.servers.list() if any_own else []
     project = next((each["project_id"] for each in visible if each["id"] in any_own), None)
     return [each for each in visible if each["project_id"] == project]
 
 
-def holders_advice(client: Client, sentence: Any) -> str:
+def holders_advice(client: Client, sentence: SentenceView | None) -> str:
     """Name the project's running servers that have the busy GPU. Their owner might otherwise wait for them for ever."""
     gpu = sentence["fields"].get("gpu") if sentence and sentence["code"] == "busy.gpu" else None
     running = [each for each in listed(client) if each["vm_state"] == "active"] if gpu else []
@@ -86,7 +190,7 @@ def holders_advice(client: Client, sentence: Any) -> str:
 
 
 def deadline_remark(client: Client, uuid: str) -> str:
-    deadline = stop_time(client.get(f"/jetbridge/v1/servers/{uuid}/deadline"))
+    deadline = stop_time(client.servers.deadline(uuid))
     return f"It will be stopped at {local_time(deadline)}, and keeps its disk." if deadline else ""
 
 
@@ -95,8 +199,8 @@ def command_for(verb: str, key: str) -> str:
     return f"jetbridge {verb} {shlex.quote(cell(key))}"
 
 
-def stop_time(limit: Any) -> str | None:
-    """Return when a server's time limit or reservation ends. ``limit`` is the view of its deadline."""
+def stop_time(limit: DeadlineView) -> str | None:
+    """Return when a server's time limit or reservation ends."""
     return min(filter(None, (limit["deadline"], limit["reservation_end"])), default=None)
 
 
@@ -105,12 +209,12 @@ def table_time(timestamp: str | None) -> str | None:
     return local_time(timestamp) if timestamp and sys.stdout.isatty() else timestamp
 
 
-def gpus_of(server: Any) -> str:
+def gpus_of(server: ServerView) -> str:
     """Name the GPUs that a server holds, as in "2 x Tesla T4". The text is empty if it holds none."""
     names = _gpu_names(server)
     counts = {name: names.count(name) for name in names}
     return ", ".join(name if count == 1 else f"{count} x {name}" for name, count in counts.items())
 
 
-def _gpu_names(server: Any) -> list[str]:
-    return [each["product_name"] for each in (server.get("gpu_state") or {}).get("gpus", ())]
+def _gpu_names(server: ServerView) -> list[str]:
+    return [each["product_name"] for each in server["gpu_state"]["gpus"]] if server["gpu_state"] else []
