@@ -22,10 +22,13 @@ from jetbridge.client.resources.keypairs import KeyPairs
 from jetbridge.client.resources.launch import Launch
 from jetbridge.client.resources.network import Network
 from jetbridge.client.resources.notices import Notices
+from jetbridge.client.resources.queue import Queue
 from jetbridge.client.resources.quotas import Quotas
 from jetbridge.client.resources.reservations import Reservations
 from jetbridge.client.resources.restores import Restores
 from jetbridge.client.resources.scheduler import Scheduler
+from jetbridge.client.resources.servers import Servers
+from jetbridge.client.resources.shares import Shares
 from jetbridge.client.resources.status import Status
 from jetbridge.client.resources.tunnels import Tunnels
 from jetbridge.client.resources.usage import Usage
@@ -111,6 +114,10 @@ class Client(Session):
         return Notices(self)
 
     @cached_property
+    def queue(self) -> Queue:
+        return Queue(self)
+
+    @cached_property
     def quotas(self) -> Quotas:
         return Quotas(self)
 
@@ -125,6 +132,14 @@ class Client(Session):
     @cached_property
     def scheduler(self) -> Scheduler:
         return Scheduler(self)
+
+    @cached_property
+    def servers(self) -> Servers:
+        return Servers(self)
+
+    @cached_property
+    def shares(self) -> Shares:
+        return Shares(self)
 
     @cached_property
     def status(self) -> Status:
